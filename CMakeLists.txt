@@ -40,6 +40,7 @@ if(HEARTH_MUTANTS)
   add_compile_definitions(HEARTH_MUTANTS)
 endif()
 
+include(HearthCache)
 include(HearthLayer)
 add_subdirectory(messages)
 add_subdirectory(storage)

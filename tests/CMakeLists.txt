@@ -33,7 +33,6 @@ function(hearth_test layer)
   add_executable(${layer}_tests ${ARG_SOURCES} ${ARG_ALONE})
   hearth_alone(${ARG_ALONE})
   target_include_directories(${layer}_tests PRIVATE "${CMAKE_BINARY_DIR}/test_root")
-  target_compile_definitions(${layer}_tests PRIVATE "HEARTH_SOURCE_DIR=\"${CMAKE_SOURCE_DIR}\"")
   target_link_libraries(${layer}_tests PRIVATE
     ${ARG_LINKS} hearth_warnings GTest::gtest_main GTest::gmock hearth_tests_warnings)
   set_target_properties(${layer}_tests PROPERTIES

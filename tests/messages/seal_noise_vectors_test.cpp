@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <cstdlib>
 #include <fstream>
 #include <iostream>

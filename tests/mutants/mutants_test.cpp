@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <filesystem>
 #include <fstream>
 #include <iterator>

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <fstream>
 #include <sstream>
 

@@ -3,6 +3,7 @@
 
 #include "messages/base/check.hpp"
 
+#include "checkout_paths.hpp"
 #include <cstdlib>
 #include <fcntl.h>
 #include <filesystem>

@@ -1,5 +1,6 @@
 #include "tests/tidy/source_text.hpp"
 
+#include "checkout_paths.hpp"
 #include <algorithm>
 #include <cctype>
 #include <filesystem>

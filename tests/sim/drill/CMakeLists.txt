@@ -15,5 +15,4 @@ target_include_directories(drill_tests PRIVATE "${CMAKE_BINARY_DIR}/include_root
 # Not a test: pages of made-up runs, to be looked at.
 add_executable(drill_report_sample EXCLUDE_FROM_ALL report_sample.cpp made_up_runs.cpp)
 target_include_directories(drill_report_sample PRIVATE "${CMAKE_BINARY_DIR}/test_root")
-target_compile_definitions(drill_report_sample PRIVATE "HEARTH_SOURCE_DIR=\"${CMAKE_SOURCE_DIR}\"")
 target_link_libraries(drill_report_sample PRIVATE hearth::drill hearth_warnings fmt::fmt)

@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <fmt/format.h>
 #include <fstream>
 #include <iterator>

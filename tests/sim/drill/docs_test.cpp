@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <filesystem>
 #include <fmt/format.h>
 #include <fstream>

@@ -4,6 +4,7 @@
 #include "sim/drill/catalogue.hpp"
 #include "tests/sim/drill/made_up_runs.hpp"
 
+#include "checkout_paths.hpp"
 #include <cstdio>
 #include <filesystem>
 #include <fstream>

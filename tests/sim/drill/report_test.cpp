@@ -9,6 +9,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <algorithm>
 #include <filesystem>
 #include <fstream>

@@ -8,5 +8,4 @@ hearth_test(sim_program
     sim/program/sync_times_test.cpp sim/program/wrong_files_test.cpp
   LINKS hearth::sim_program fmt::fmt nlohmann_json::nlohmann_json
   COST 50)
-target_compile_definitions(sim_program_tests PRIVATE "HEARTH_PROGRAMS=\"${CMAKE_BINARY_DIR}\"")
 add_dependencies(sim_program_tests hearth hearth-drill)

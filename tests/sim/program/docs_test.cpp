@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <filesystem>
 #include <fstream>
 #include <iterator>

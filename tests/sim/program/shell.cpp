@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <cstdlib>
 #include <fmt/format.h>
 #include <fstream>

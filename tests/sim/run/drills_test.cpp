@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <algorithm>
 #include <filesystem>
 #include <string>

@@ -11,6 +11,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
 #include <algorithm>
 #include <filesystem>
 #include <fmt/format.h>
