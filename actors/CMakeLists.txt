@@ -14,10 +14,12 @@ hearth_layer(machines FOLDER actors
     directory/group_accounts.cpp directory/group_claims.cpp directory/group_pairing.cpp
     directory/group_shares.cpp directory/pairing_book.cpp
     directory/presence_table.cpp directory/recent_accounts.cpp directory/share_book.cpp
-    home/catalogue_index.cpp home/catalogue_machine.cpp home/catalogue_order.cpp home/item_id.cpp
-    home/client_sessions.cpp home/folder_ids.cpp home/home_admission.cpp home/home_guests.cpp
-    home/home_attachment.cpp home/home_machine.cpp home/library_answers.cpp home/library_machine.cpp
-    home/library_scope.cpp home/library_view.cpp home/neighbourhood.cpp
+    library/catalogue_index.cpp library/catalogue_machine.cpp library/catalogue_order.cpp
+    library/item_id.cpp
+    home/client_sessions.cpp library/folder_ids.cpp home/home_admission.cpp home/home_guests.cpp
+    home/home_attachment.cpp home/home_machine.cpp library/library_answers.cpp
+    library/library_machine.cpp
+    library/library_scope.cpp library/library_view.cpp home/neighbourhood.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_preface.cpp link/dial_plan.cpp
     link/inbound_table.cpp link/link_flow.cpp link/link_frames.cpp link/link_machine.cpp
@@ -26,20 +28,20 @@ hearth_layer(machines FOLDER actors
     relay/admission.cpp relay/presence_reporter.cpp relay/relay_drain.cpp
     relay/relay_engine_machine.cpp relay/relay_machine.cpp relay/relay_streams.cpp
     relay/relay_load.cpp relay/relay_usage.cpp relay/usage_outbox.cpp
-    replication/applied_rows.cpp replication/ballot.cpp replication/founding_members.cpp
-    replication/freshness.cpp
+    replication/applied_rows.cpp raft/ballot.cpp replication/founding_members.cpp
+    raft/freshness.cpp
     replication/group_events.cpp replication/group_health.cpp replication/group_replica.cpp
     replication/group_rows.cpp replication/group_store.cpp replication/group_streams.cpp
-    replication/member_plan.cpp replication/message_check.cpp replication/operator_desk.cpp
-    replication/pending_rows.cpp replication/progress.cpp
-    replication/quorum_recovery.cpp replication/raft_effects.cpp
-    replication/raft_election.cpp replication/raft_follower.cpp replication/raft_leader.cpp
-    replication/raft_log.cpp replication/raft_machine.cpp replication/raft_recall.cpp
-    replication/raft_receive.cpp replication/raft_reign.cpp replication/read_index.cpp
+    replication/member_plan.cpp raft/message_check.cpp replication/operator_desk.cpp
+    replication/pending_rows.cpp raft/progress.cpp
+    replication/quorum_recovery.cpp raft/raft_effects.cpp
+    raft/raft_election.cpp raft/raft_follower.cpp raft/raft_leader.cpp
+    raft/raft_log.cpp raft/raft_machine.cpp raft/raft_recall.cpp
+    raft/raft_receive.cpp raft/raft_reign.cpp raft/read_index.cpp
     replication/replica_report.cpp replication/replicated_reader.cpp replication/row_hash.cpp
     replication/snapshot_chunk.cpp
     replication/snapshot_source.cpp
-    replication/snapshot_transfer.cpp replication/staged_rows.cpp replication/write_queue.cpp
+    raft/snapshot_transfer.cpp replication/staged_rows.cpp raft/write_queue.cpp
     runtime/compared_clock.cpp
     runtime/log_writer_machine.cpp runtime/peer_clocks.cpp runtime/placement.cpp runtime/step.cpp
     client/manager_changes.cpp directory/account_sessions.cpp
@@ -58,9 +60,10 @@ hearth_layer(machines FOLDER actors
     directory/guess_limit.hpp directory/map_view.hpp directory/pairing_book.hpp
     directory/presence_table.hpp directory/recent_accounts.hpp directory/share_book.hpp
     directory/rows_by_account.hpp directory/usage_book.hpp
-    home/catalogue_index.hpp home/catalogue_machine.hpp home/catalogue_order.hpp
-    home/client_sessions.hpp home/folder_ids.hpp home/home_machine.hpp home/home_ports.hpp
-    home/library_machine.hpp home/library_scope.hpp home/library_view.hpp home/neighbourhood.hpp
+    library/catalogue_index.hpp library/catalogue_machine.hpp library/catalogue_order.hpp
+    home/client_sessions.hpp library/folder_ids.hpp home/home_machine.hpp home/home_ports.hpp
+    library/library_machine.hpp library/library_scope.hpp library/library_view.hpp
+    home/neighbourhood.hpp
     home/stream_sender_machine.hpp home/super_peer_choice.hpp home/trust_machine.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_preface.hpp link/dial_plan.hpp
     link/inbound_table.hpp link/link_limits.hpp link/link_machine.hpp link/link_output.hpp
@@ -68,20 +71,20 @@ hearth_layer(machines FOLDER actors
     link/rejection.hpp link/request_table.hpp link/tunnel_table.hpp
     relay/admission.hpp relay/presence_reporter.hpp relay/relay_engine_machine.hpp
     relay/relay_machine.hpp relay/relay_ports.hpp relay/usage_outbox.hpp
-    replication/applied_rows.hpp replication/ballot.hpp replication/founding_members.hpp
-    replication/export_pieces.hpp replication/freshness.hpp
+    replication/applied_rows.hpp raft/ballot.hpp replication/founding_members.hpp
+    replication/export_pieces.hpp raft/freshness.hpp
     replication/group_events.hpp replication/group_export.hpp replication/group_health.hpp
     replication/group_replica.hpp replication/group_restore.hpp
     replication/group_rows.hpp replication/group_store.hpp replication/group_streams.hpp
-    replication/inflight_window.hpp replication/member_plan.hpp replication/message_check.hpp
-    replication/operator_desk.hpp replication/pending_rows.hpp replication/progress.hpp
-    replication/quorum.hpp replication/quorum_recovery.hpp replication/raft_effects.hpp
-    replication/raft_log.hpp
-    replication/raft_machine.hpp replication/raft_options.hpp
-    replication/read_index.hpp replication/replica_report.hpp
+    raft/inflight_window.hpp replication/member_plan.hpp raft/message_check.hpp
+    replication/operator_desk.hpp replication/pending_rows.hpp raft/progress.hpp
+    raft/quorum.hpp replication/quorum_recovery.hpp raft/raft_effects.hpp
+    raft/raft_log.hpp
+    raft/raft_machine.hpp raft/raft_options.hpp
+    raft/read_index.hpp replication/replica_report.hpp
     replication/replicated_reader.hpp replication/row_hash.hpp
     replication/snapshot_chunk.hpp replication/snapshot_source.hpp
-    replication/snapshot_transfer.hpp replication/staged_rows.hpp replication/write_queue.hpp
+    raft/snapshot_transfer.hpp replication/staged_rows.hpp raft/write_queue.hpp
     runtime/answer_header.hpp runtime/clock.hpp runtime/compared_clock.hpp
     runtime/effect_queue.hpp runtime/log_door.hpp
     runtime/log_writer_machine.hpp runtime/peer_clocks.hpp runtime/placement.hpp

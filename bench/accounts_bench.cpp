@@ -9,8 +9,8 @@
 //                                         ASKED accounts have been asked for
 
 #include "actors/directory/group_order.hpp"
-#include "nodes/roles/actor_system.hpp"
-#include "nodes/roles/stopped_directory.hpp"
+#include "nodes/cluster/stopped_directory.hpp"
+#include "nodes/process/actor_system.hpp"
 #include "nodes/support/cluster_file.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/node_list_file.hpp"

@@ -16,9 +16,9 @@
 #include "actors/replication/group_health.hpp"
 #include "messages/directory/group_map.hpp"
 #include "messages/seal/random.hpp"
-#include "nodes/cli/cluster_client.hpp"
 #include "nodes/cli/up/cluster_plan.hpp"
-#include "nodes/roles/actor_system.hpp"
+#include "nodes/cluster/cluster_client.hpp"
+#include "nodes/process/actor_system.hpp"
 #include "nodes/support/cluster_file.hpp"
 #include "nodes/support/data_folder.hpp"
 

@@ -4,9 +4,9 @@
 // served.
 
 #include "actors/home/client_sessions.hpp"
-#include "actors/home/library_machine.hpp"
 #include "actors/home/super_peer_choice.hpp"
 #include "actors/home/trust_machine.hpp"
+#include "actors/library/library_machine.hpp"
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/server_time.hpp"
 #include "messages/seal/node_list.hpp"

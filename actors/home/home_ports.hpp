@@ -2,7 +2,7 @@
 // What the home machine and its node say to each other: the scanner's findings come in, orders to
 // scan and to serve streams go out.
 
-#include "actors/home/library_scope.hpp"
+#include "actors/library/library_scope.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/home_messages.hpp"

@@ -1,6 +1,6 @@
 #include "actors/replication/group_health.hpp"
 
-#include "actors/replication/quorum.hpp"
+#include "actors/raft/quorum.hpp"
 #include "actors/runtime/peer_clocks.hpp"
 
 #include <algorithm>

@@ -2,8 +2,8 @@
 // One group at one node: consensus, what it keeps on the disk, and what the group's machine waits
 // for. Pure but for reading the log. Inputs gather; `take` makes a turn of them.
 
+#include "actors/raft/raft_machine.hpp"
 #include "actors/replication/group_store.hpp"
-#include "actors/replication/raft_machine.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/replication/member_messages.hpp"
 #include "messages/replication/replication_messages.hpp"

@@ -14,9 +14,9 @@
 // yet is known here; machines read what is written, through the reader. A crash may take rows back,
 // which are then made anew from the entries.
 
+#include "actors/raft/raft_effects.hpp"
+#include "actors/raft/raft_log.hpp"
 #include "actors/replication/applied_rows.hpp"
-#include "actors/replication/raft_effects.hpp"
-#include "actors/replication/raft_log.hpp"
 #include "actors/replication/replicated_reader.hpp"
 #include "actors/replication/snapshot_source.hpp"
 #include "actors/replication/staged_rows.hpp"

@@ -1,8 +1,8 @@
 #include "actors/replication/member_plan.hpp"
 
+#include "actors/raft/quorum.hpp"
+#include "actors/raft/raft_options.hpp"
 #include "actors/replication/group_health.hpp"
-#include "actors/replication/quorum.hpp"
-#include "actors/replication/raft_options.hpp"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "actors/replication/quorum_recovery.hpp"
 
+#include "actors/raft/raft_log.hpp"
 #include "actors/replication/group_rows.hpp"
-#include "actors/replication/raft_log.hpp"
 
 #include <algorithm>
 #include <memory>

@@ -19,13 +19,6 @@ Error out_of_bounds(std::string detail) {
   return Error{ErrorCode::value_invalid, std::move(detail)};
 }
 
-bool is_region(std::string_view region) {
-  return !region.empty() && region.size() <= limits::region_bytes_max &&
-         std::all_of(region.begin(), region.end(), [](char c) {
-           return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-         });
-}
-
 /// Which characters may stand in an address: whether it leads anywhere shows when it is dialled.
 bool is_host(std::string_view host) {
   return !host.empty() && host.size() <= limits::host_bytes_max &&
@@ -69,6 +62,13 @@ bool signed_by_a_root(const SignedBody& parts, const std::vector<SigningKey>& ro
 }
 
 }  // namespace
+
+bool is_region(std::string_view region) {
+  return !region.empty() && region.size() <= limits::region_bytes_max &&
+         std::all_of(region.begin(), region.end(), [](char c) {
+           return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
+         });
+}
 
 NodeId ListedNode::id() const {
   return node_id_of(keys.signing);

@@ -53,4 +53,7 @@ struct NodeList {
 [[nodiscard]] Result<NodeList> verify_node_list(BytesView signed_list,
                                                 const std::vector<SigningKey>& roots, WallTime now);
 
+/// True for 1 to 16 of a-z, 0-9 and '-'.
+[[nodiscard]] bool is_region(std::string_view region);
+
 }  // namespace hearth::seal

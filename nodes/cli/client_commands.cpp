@@ -1,7 +1,7 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/library/get_command.hpp"
+#include "nodes/cli/library/library_commands.hpp"
 #include "nodes/client/connection.hpp"
-#include "nodes/client/get_command.hpp"
-#include "nodes/client/library_commands.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

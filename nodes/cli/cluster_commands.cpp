@@ -1,7 +1,7 @@
-#include "nodes/cli/cluster_client.hpp"
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/member_change.hpp"
+#include "nodes/cluster/cluster_client.hpp"
+#include "nodes/cluster/member_change.hpp"
 #include "nodes/support/json_text.hpp"
 
 #include <CLI/Config.hpp>

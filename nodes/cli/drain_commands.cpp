@@ -1,7 +1,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/cli/running_nodes.hpp"
-#include "nodes/roles/drain_socket.hpp"
+#include "nodes/process/drain_socket.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"
 

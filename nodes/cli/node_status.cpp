@@ -1,7 +1,7 @@
 #include "nodes/cli/node_status.hpp"
 
 #include "nodes/cli/ready_probe.hpp"
-#include "nodes/roles/drain_socket.hpp"
+#include "nodes/process/drain_socket.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"

@@ -1,6 +1,6 @@
-#include "nodes/cli/cluster_client.hpp"
+#include "nodes/account/usage_text.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/usage_text.hpp"
+#include "nodes/cluster/cluster_client.hpp"
 #include "nodes/support/json_text.hpp"
 
 #include <CLI/Config.hpp>

@@ -1,8 +1,8 @@
+#include "nodes/account/own_device.hpp"
 #include "nodes/cli/account/joining.hpp"
-#include "nodes/cli/account/own_device.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/role_settings.hpp"
-#include "nodes/client/terminal.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

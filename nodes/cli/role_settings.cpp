@@ -3,9 +3,9 @@
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/cli/account/own_device.hpp"
-#include "nodes/cli/account/page_signer.hpp"
-#include "nodes/cli/account/share_text.hpp"
+#include "nodes/account/own_device.hpp"
+#include "nodes/account/page_signer.hpp"
+#include "nodes/account/share_text.hpp"
 #include "nodes/support/address.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
@@ -81,7 +81,7 @@ Result<NodeOptions> node_options(const Settings& settings) {
   }
   options.admin = admin.value();
   options.region = settings.text("node.region");
-  if (!options.region.empty() && !is_region(options.region)) {
+  if (!options.region.empty() && !seal::is_region(options.region)) {
     return refused(settings, "node.region", "1 to 16 of a-z, 0-9 and '-'");
   }
   auto data = absolute_path(settings.text("node.data"));
@@ -328,12 +328,6 @@ Result<void> check_settings(const std::string& role, const Settings& settings) {
     return outcome(super_peer_options(settings));
   }
   return role == "home" ? outcome(home_options(settings)) : outcome(gateway_options(settings));
-}
-
-bool is_region(const std::string& name) {
-  return !name.empty() && name.size() <= 16 && std::all_of(name.begin(), name.end(), [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-';
-  });
 }
 
 }  // namespace hearth::cli

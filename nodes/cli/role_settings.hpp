@@ -31,7 +31,4 @@ namespace hearth::cli {
 /// Any role's, only checked.
 [[nodiscard]] Result<void> check_settings(const std::string& role, const Settings& settings);
 
-/// True for 1 to 16 of a-z, 0-9 and '-'.
-[[nodiscard]] bool is_region(const std::string& name);
-
 }  // namespace hearth::cli

@@ -13,3 +13,11 @@ hearth_layer(node_drill FOLDER nodes
   PRIVATE hearth::machines hearth::node_client hearth::sim_check fmt::fmt
     nlohmann_json::nlohmann_json Threads::Threads)
 hearth_alone(account_history.cpp account_watch.cpp prober.cpp)
+
+# Apart, because it needs CAF's io module, which hearth-drill must not load.
+hearth_layer(account_prober FOLDER nodes/drill
+  SOURCES account_prober.cpp
+  HEADERS account_prober.hpp
+  PUBLIC hearth::node_process
+  PRIVATE hearth::node_storage fmt::fmt nlohmann_json::nlohmann_json)
+target_precompile_headers(hearth_account_prober REUSE_FROM hearth_actors)

@@ -2,7 +2,7 @@
 
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
-#include "nodes/cli/usage_text.hpp"
+#include "nodes/account/usage_text.hpp"
 #include "nodes/gateway/item_json.hpp"
 
 #include <nlohmann/json.hpp>

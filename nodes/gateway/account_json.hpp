@@ -2,7 +2,7 @@
 // What the API shows of an account, as JSON. Fields that do not apply are absent.
 
 #include "actors/client/account_wishes.hpp"
-#include "nodes/cli/account/device_text.hpp"
+#include "nodes/account/device_text.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 #include <string>

@@ -3,7 +3,7 @@
 #include "actors/chain/account_chain.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/identity.hpp"
-#include "nodes/cli/account/other_devices.hpp"
+#include "nodes/account/other_devices.hpp"
 #include "nodes/gateway/account_call.hpp"
 #include "nodes/gateway/account_json.hpp"
 

@@ -1,6 +1,6 @@
 // /api/v1/account/export and delete: for who leaves.
 
-#include "nodes/cli/account/export_text.hpp"
+#include "nodes/account/export_text.hpp"
 #include "nodes/gateway/account_call.hpp"
 
 #include <array>

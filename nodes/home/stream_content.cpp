@@ -1,6 +1,6 @@
 #include "nodes/home/stream_content.hpp"
 
-#include "nodes/home/media_type.hpp"
+#include "nodes/scan/media_type.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,7 +4,7 @@
 #include "actors/home/home_ports.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/home/media_file.hpp"
+#include "nodes/scan/media_file.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -4,7 +4,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/home/probe_worker.hpp"
+#include "nodes/scan/probe_worker.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -1,10 +1,11 @@
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
-#include "nodes/roles/log_copy.hpp"
-#include "nodes/roles/node_process.hpp"
-#include "nodes/roles/operator_socket.hpp"
-#include "nodes/roles/password_workers.hpp"
-#include "nodes/roles/runtime_door.hpp"
+#include "nodes/process/log_copy.hpp"
+#include "nodes/process/node_process.hpp"
+#include "nodes/process/operator_socket.hpp"
+#include "nodes/process/password_workers.hpp"
+#include "nodes/process/runtime_door.hpp"
+#include "nodes/roles/roles.hpp"
 #include "nodes/support/files.hpp"
 
 #include <utility>

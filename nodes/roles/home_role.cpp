@@ -1,7 +1,8 @@
 #include "actors/roles/roles.hpp"
-#include "nodes/home/scanner.hpp"
 #include "nodes/home/stream_server.hpp"
-#include "nodes/roles/node_process.hpp"
+#include "nodes/process/node_process.hpp"
+#include "nodes/roles/roles.hpp"
+#include "nodes/scan/scanner.hpp"
 #include "nodes/support/logging.hpp"
 
 #include <unistd.h>

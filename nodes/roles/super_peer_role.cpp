@@ -1,9 +1,10 @@
 #include "actors/roles/roles.hpp"
 #include "nodes/link/socket.hpp"
+#include "nodes/process/drain_socket.hpp"
+#include "nodes/process/node_process.hpp"
+#include "nodes/process/runtime_door.hpp"
 #include "nodes/relay/splice_engine.hpp"
-#include "nodes/roles/drain_socket.hpp"
-#include "nodes/roles/node_process.hpp"
-#include "nodes/roles/runtime_door.hpp"
+#include "nodes/roles/roles.hpp"
 #include "nodes/support/descriptors.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // A home's library and its log.
 
-#include "actors/home/library_machine.hpp"
+#include "actors/library/library_machine.hpp"
 
 #include "messages/envelope/codec.hpp"
 #include "tests/support/catalogue_samples.hpp"

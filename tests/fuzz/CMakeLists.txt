@@ -55,7 +55,7 @@ hearth_fuzz(stream_receiver
   SOURCES fuzz_stream_receiver.cpp SEEDS fuzz/corpus/stream_receiver LINKS hearth::machines)
 hearth_fuzz(channel SOURCES fuzz_channel.cpp SEEDS fuzz/corpus/channel LINKS hearth::machines)
 hearth_fuzz(probe_answer
-  SOURCES fuzz_probe_answer.cpp SEEDS fuzz/corpus/probe_answer LINKS hearth::node_home)
+  SOURCES fuzz_probe_answer.cpp SEEDS fuzz/corpus/probe_answer LINKS hearth::node_scan)
 hearth_fuzz(cursor SOURCES fuzz_cursor.cpp SEEDS fuzz/corpus/cursor LINKS hearth::machines)
 hearth_fuzz(record_run
   SOURCES fuzz_record_run.cpp SEEDS fuzz/corpus/record_run LINKS hearth::storage)

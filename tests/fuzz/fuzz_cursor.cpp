@@ -1,6 +1,6 @@
 // Any bytes as a cursor, as a query and as a file name.
 
-#include "actors/home/catalogue_order.hpp"
+#include "actors/library/catalogue_order.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
 

@@ -11,14 +11,14 @@ hearth_test(nodes_web
     nodes/output_file_test.cpp
     nodes/request_reader_test.cpp nodes/fake_home.cpp
   ALONE nodes/http_server_test.cpp
-  LINKS hearth::node_client hearth::node_gateway hearth::node_support)
+  LINKS hearth::cli_library hearth::node_gateway hearth::node_support)
 target_include_directories(nodes_web_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_http_internal")
 
 # The home's media. Its tests use real files, made once in the build folder.
 add_executable(probe_worker_helper probe_worker_helper.cpp)
 target_include_directories(probe_worker_helper PRIVATE
-  "${CMAKE_BINARY_DIR}/include_roots/node_home_internal")
+  "${CMAKE_BINARY_DIR}/include_roots/node_scan_internal")
 target_link_libraries(probe_worker_helper PRIVATE hearth::node_prober)
 hearth_test(nodes_home
   SOURCES nodes/probe_test.cpp nodes/scanner_test.cpp nodes/stream_server_test.cpp
@@ -55,7 +55,7 @@ hearth_test(nodes_cli
 
 hearth_test(nodes_storage
   SOURCES nodes/commit_thread_test.cpp nodes/daily_purge_test.cpp nodes/log_copy_test.cpp
-  LINKS hearth::node_roles hearth::node_storage)
+  LINKS hearth::node_process hearth::node_storage)
 
 # Drills on a cluster that runs, without one.
 hearth_test(nodes_drill

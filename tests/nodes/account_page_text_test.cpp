@@ -1,6 +1,6 @@
 // What a command prints of an account's page, and what it keeps of a login.
 
-#include "nodes/cli/account/login_file.hpp"
+#include "nodes/account/login_file.hpp"
 #include "nodes/cli/account/page_text.hpp"
 #include "nodes/support/files.hpp"
 #include "tests/support/temp_folder.hpp"

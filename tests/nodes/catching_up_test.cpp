@@ -1,8 +1,8 @@
 // Which directory may export: one that has all that was acknowledged.
 
-#include "nodes/cli/export/catching_up.hpp"
+#include "nodes/cluster/catching_up.hpp"
 
-#include "nodes/roles/operator_socket.hpp"
+#include "nodes/process/operator_socket.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,8 +1,8 @@
 // The commands of a person against a gateway with a pretended home.
 
+#include "nodes/cli/library/get_command.hpp"
+#include "nodes/cli/library/library_commands.hpp"
 #include "nodes/client/api_client.hpp"
-#include "nodes/client/get_command.hpp"
-#include "nodes/client/library_commands.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/runtime_socket.hpp"
 #include "tests/nodes/gateway_fixture.hpp"

@@ -1,10 +1,10 @@
 // What `hearth cluster` does, through a real socket, with a directory that has no others.
 
 #include "messages/envelope/codec.hpp"
-#include "nodes/cli/cluster_client.hpp"
 #include "nodes/cli/cluster_text.hpp"
-#include "nodes/cli/member_change.hpp"
-#include "nodes/roles/operator_socket.hpp"
+#include "nodes/cluster/cluster_client.hpp"
+#include "nodes/cluster/member_change.hpp"
+#include "nodes/process/operator_socket.hpp"
 #include "nodes/support/order_socket.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/temp_folder.hpp"

@@ -1,9 +1,9 @@
 #include "nodes/cli/up/cluster_plan.hpp"
 
 #include "nodes/cli/role_settings.hpp"
-#include "nodes/cli/trust/list_signing.hpp"
 #include "nodes/cli/up/port_book.hpp"
 #include "nodes/cli/up/succession.hpp"
+#include "nodes/cluster/list_signing.hpp"
 #include "nodes/support/cluster_file.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/node_list_file.hpp"

@@ -1,10 +1,10 @@
 // Devices as people name them and as commands print them.
 
-#include "nodes/cli/account/device_text.hpp"
+#include "nodes/account/device_text.hpp"
 
 #include "messages/seal/identity.hpp"
-#include "nodes/cli/account/questions.hpp"
-#include "nodes/cli/account/revocation.hpp"
+#include "nodes/account/questions.hpp"
+#include "nodes/account/revocation.hpp"
 #include "tests/support/account_desk.hpp"
 #include "tests/support/identities.hpp"
 

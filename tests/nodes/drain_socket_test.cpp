@@ -1,4 +1,4 @@
-#include "nodes/roles/drain_socket.hpp"
+#include "nodes/process/drain_socket.hpp"
 
 #include "nodes/cli/node_status.hpp"
 #include "nodes/support/order_socket.hpp"

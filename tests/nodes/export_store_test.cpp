@@ -1,8 +1,8 @@
 // What a store of exports has, what comes next, and what can be had back, on real files.
 
-#include "nodes/cli/export/key_file.hpp"
-#include "nodes/cli/export/store_folder.hpp"
-#include "nodes/cli/export/store_plan.hpp"
+#include "nodes/cluster/key_file.hpp"
+#include "nodes/cluster/store_folder.hpp"
+#include "nodes/cluster/store_plan.hpp"
 #include "nodes/support/files.hpp"
 #include "tests/support/export_samples.hpp"
 #include "tests/support/log_helpers.hpp"

@@ -1,8 +1,8 @@
 // What people get when they leave: their data, and how far its erasure is.
 
 #include "messages/base/limits.hpp"
-#include "nodes/cli/account/closing.hpp"
-#include "nodes/cli/account/export_text.hpp"
+#include "nodes/account/closing.hpp"
+#include "nodes/account/export_text.hpp"
 #include "tests/support/account_desk.hpp"
 #include "tests/support/identities.hpp"
 

@@ -1,7 +1,7 @@
-#include "nodes/cli/trust/list_signing.hpp"
+#include "nodes/cluster/list_signing.hpp"
 
 #include "nodes/cli/trust/node_entry.hpp"
-#include "nodes/cli/trust/node_list_text.hpp"
+#include "nodes/cluster/node_list_text.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"

@@ -1,8 +1,8 @@
 // How a command comes by the log of a directory that runs.
 
-#include "nodes/roles/log_copy.hpp"
+#include "nodes/process/log_copy.hpp"
 
-#include "nodes/roles/operator_socket.hpp"
+#include "nodes/process/operator_socket.hpp"
 #include "nodes/roles/roles.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,4 +1,4 @@
-#include "nodes/cli/trust/nodes_file.hpp"
+#include "nodes/cluster/nodes_file.hpp"
 
 #include "nodes/support/files.hpp"
 #include "tests/support/temp_folder.hpp"

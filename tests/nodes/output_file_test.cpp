@@ -1,6 +1,6 @@
 // Files that appear when they are whole, in folders where others may write.
 
-#include "nodes/client/output_file.hpp"
+#include "nodes/cli/library/output_file.hpp"
 
 #include "nodes/support/files.hpp"
 #include "tests/support/log_helpers.hpp"

@@ -1,6 +1,6 @@
 // Real threads; every wait is for something that must happen.
 
-#include "nodes/roles/password_workers.hpp"
+#include "nodes/process/password_workers.hpp"
 
 #include "messages/seal/password.hpp"
 

@@ -1,8 +1,8 @@
 // What the probers read from real files, and what of it is believed.
 
-#include "nodes/home/media_type.hpp"
-#include "nodes/home/probe_answer.hpp"
-#include "nodes/home/probe_worker.hpp"
+#include "nodes/scan/media_type.hpp"
+#include "nodes/scan/probe_answer.hpp"
+#include "nodes/scan/probe_worker.hpp"
 #include "nodes/support/unique_fd.hpp"
 #include "tests/support/media_samples.hpp"
 #include "tests/support/scan_driver.hpp"

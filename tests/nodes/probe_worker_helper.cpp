@@ -1,7 +1,7 @@
 // A probe worker for tests. Its mood says what it does when a FLAC file comes.
 
-#include "nodes/home/probe_child.hpp"
-#include "nodes/home/probe_socket.hpp"
+#include "nodes/scan/probe_child.hpp"
+#include "nodes/scan/probe_socket.hpp"
 
 #include <csignal>
 #include <cstdlib>

@@ -1,9 +1,9 @@
 // What `hearth cluster recover` makes of what folders have.
 
-#include "nodes/cli/recovery/recovery_plan.hpp"
+#include "nodes/cluster/recovery_plan.hpp"
 
 #include "messages/seal/identity.hpp"
-#include "nodes/cli/recovery/recovery_text.hpp"
+#include "nodes/cluster/recovery_text.hpp"
 
 #include <gtest/gtest.h>
 

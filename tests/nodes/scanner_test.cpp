@@ -1,6 +1,6 @@
 // The scanner on real folders with real media files.
 
-#include "nodes/home/scanner.hpp"
+#include "nodes/scan/scanner.hpp"
 
 #include "nodes/support/unique_fd.hpp"
 #include "tests/support/capabilities.hpp"

@@ -1,8 +1,8 @@
 // Shares as people name them and as commands print them.
 
-#include "nodes/cli/account/share_text.hpp"
+#include "nodes/account/share_text.hpp"
 
-#include "nodes/cli/account/device_text.hpp"
+#include "nodes/account/device_text.hpp"
 #include "tests/support/account_desk.hpp"
 #include "tests/support/identities.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "nodes/home/stream_server.hpp"
 
-#include "nodes/home/media_file.hpp"
+#include "nodes/scan/media_file.hpp"
 #include "tests/support/media_samples.hpp"
 #include "tests/support/scan_driver.hpp"
 #include "tests/support/served_client.hpp"

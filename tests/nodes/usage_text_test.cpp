@@ -1,6 +1,6 @@
 // Amounts as people say them, and usage as commands print it.
 
-#include "nodes/cli/usage_text.hpp"
+#include "nodes/account/usage_text.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,8 +1,8 @@
 #pragma once
 // A home around a scanner: takes its findings into a catalogue, as the home machine does.
 
-#include "actors/home/catalogue_machine.hpp"
-#include "nodes/home/scanner.hpp"
+#include "actors/library/catalogue_machine.hpp"
+#include "nodes/scan/scanner.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,13 +1,13 @@
 // device ls|rename|revoke
 
 #include "messages/seal/identity.hpp"
+#include "nodes/account/device_text.hpp"
+#include "nodes/account/other_devices.hpp"
+#include "nodes/account/questions.hpp"
+#include "nodes/account/revocation.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/cli/account/device_text.hpp"
-#include "nodes/cli/account/other_devices.hpp"
-#include "nodes/cli/account/questions.hpp"
-#include "nodes/cli/account/revocation.hpp"
-#include "nodes/client/terminal.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -2,10 +2,10 @@
 
 #include "messages/directory/pairing_link.hpp"
 #include "messages/seal/key_words.hpp"
+#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/qr_text.hpp"
-#include "nodes/cli/account/questions.hpp"
-#include "nodes/client/terminal.hpp"
 #include "nodes/support/exit_code.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <chrono>
 #include <fmt/format.h>

@@ -6,7 +6,7 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/roles/directory_session.hpp"
+#include "nodes/account/directory_session.hpp"
 
 #include <string>
 

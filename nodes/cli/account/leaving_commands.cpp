@@ -1,12 +1,12 @@
 // account export|delete
 
-#include "nodes/cli/account/closing.hpp"
+#include "nodes/account/closing.hpp"
+#include "nodes/account/export_text.hpp"
+#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/cli/account/export_text.hpp"
-#include "nodes/cli/account/questions.hpp"
-#include "nodes/client/terminal.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,12 +2,12 @@
 
 #include "actors/chain/account_chain.hpp"
 #include "messages/seal/random.hpp"
+#include "nodes/account/login_file.hpp"
+#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/cli/account/login_file.hpp"
-#include "nodes/cli/account/questions.hpp"
 #include "nodes/cli/account/secret_input.hpp"
-#include "nodes/client/terminal.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -4,13 +4,13 @@
 #include "messages/directory/pairing_link.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
+#include "nodes/account/device_text.hpp"
+#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/cli/account/device_text.hpp"
 #include "nodes/cli/account/joining.hpp"
-#include "nodes/cli/account/questions.hpp"
-#include "nodes/client/terminal.hpp"
 #include "nodes/support/exit_code.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <cstdio>
 #include <fmt/format.h>

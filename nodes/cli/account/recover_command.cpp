@@ -1,12 +1,12 @@
 // account recover
 
 #include "messages/seal/identity.hpp"
+#include "nodes/account/device_text.hpp"
+#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/cli/account/device_text.hpp"
-#include "nodes/cli/account/questions.hpp"
 #include "nodes/cli/account/recovery_key_io.hpp"
-#include "nodes/client/terminal.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <fmt/format.h>
 #include <vector>

@@ -2,14 +2,14 @@
 
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
+#include "nodes/account/homes_session.hpp"
+#include "nodes/account/questions.hpp"
+#include "nodes/account/revocation.hpp"
+#include "nodes/account/share_text.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/cli/account/questions.hpp"
-#include "nodes/cli/account/revocation.hpp"
-#include "nodes/cli/account/share_text.hpp"
-#include "nodes/client/terminal.hpp"
-#include "nodes/roles/homes_session.hpp"
 #include "nodes/support/exit_code.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "nodes/cli/export/export_text.hpp"
 
-#include "nodes/cli/trust/node_list_text.hpp"
+#include "nodes/cluster/node_list_text.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/time_text.hpp"
 

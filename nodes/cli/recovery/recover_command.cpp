@@ -1,10 +1,10 @@
 // cluster recover
 
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/recovery/recovery_plan.hpp"
-#include "nodes/cli/recovery/recovery_text.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
-#include "nodes/roles/stopped_directory.hpp"
+#include "nodes/cluster/recovery_plan.hpp"
+#include "nodes/cluster/recovery_text.hpp"
+#include "nodes/cluster/stopped_directory.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/node_list_file.hpp"
 

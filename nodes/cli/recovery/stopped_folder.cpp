@@ -1,7 +1,7 @@
 #include "nodes/cli/recovery/stopped_folder.hpp"
 
 #include "nodes/cli/role_settings.hpp"
-#include "nodes/client/terminal.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

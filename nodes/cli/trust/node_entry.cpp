@@ -1,6 +1,6 @@
 #include "nodes/cli/trust/node_entry.hpp"
 
-#include "nodes/cli/account/own_device.hpp"
+#include "nodes/account/own_device.hpp"
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/endpoint_text.hpp"

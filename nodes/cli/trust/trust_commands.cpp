@@ -1,10 +1,10 @@
 // cluster init|sign|nodes
 
-#include "nodes/cli/account/own_device.hpp"
+#include "nodes/account/own_device.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/trust/list_signing.hpp"
-#include "nodes/cli/trust/node_list_text.hpp"
-#include "nodes/cli/trust/nodes_file.hpp"
+#include "nodes/cluster/list_signing.hpp"
+#include "nodes/cluster/node_list_text.hpp"
+#include "nodes/cluster/nodes_file.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/node_list_file.hpp"

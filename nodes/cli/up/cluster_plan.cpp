@@ -1,7 +1,7 @@
 #include "nodes/cli/up/cluster_plan.hpp"
 
-#include "nodes/cli/trust/list_signing.hpp"
 #include "nodes/cli/up/port_book.hpp"
+#include "nodes/cluster/list_signing.hpp"
 #include "nodes/network/host.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/address.hpp"

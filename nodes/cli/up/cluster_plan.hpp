@@ -5,8 +5,8 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
+#include "nodes/account/enrolment.hpp"
 #include "nodes/cli/up/options.hpp"
-#include "nodes/roles/enrolment.hpp"
 #include "nodes/support/data_folder.hpp"
 
 #include <filesystem>

@@ -2,7 +2,7 @@
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/up/succession.hpp"
-#include "nodes/roles/account_prober.hpp"
+#include "nodes/drill/account_prober.hpp"
 #include "nodes/support/cluster_file.hpp"
 #include "nodes/support/node_list_file.hpp"
 

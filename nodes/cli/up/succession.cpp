@@ -1,7 +1,7 @@
 #include "nodes/cli/up/succession.hpp"
 
-#include "nodes/cli/member_change.hpp"
-#include "nodes/cli/trust/list_signing.hpp"
+#include "nodes/cluster/list_signing.hpp"
+#include "nodes/cluster/member_change.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/cluster_file.hpp"
 #include "nodes/support/exit_code.hpp"

@@ -98,7 +98,7 @@ Result<up::Options> checked(const UpFlags& flags) {
     options.media.push_back(std::move(absolute.value()));
   }
   for (const auto& region : flags.regions) {
-    if (!is_region(region)) {
+    if (!seal::is_region(region)) {
       return refused(fmt::format("'{}' is no region: 1 to 16 of a-z, 0-9 and '-'", region));
     }
     options.regions.push_back(region);

@@ -1,6 +1,6 @@
 #include "tests/actors/replication/raft_checker.hpp"
 
-#include "actors/replication/quorum.hpp"
+#include "actors/raft/quorum.hpp"
 
 #include <algorithm>
 

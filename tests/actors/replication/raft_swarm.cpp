@@ -1,6 +1,6 @@
 #include "tests/actors/replication/raft_swarm.hpp"
 
-#include "actors/replication/quorum.hpp"
+#include "actors/raft/quorum.hpp"
 #include "sim/random.hpp"
 #include "tests/actors/replication/describe.hpp"
 #include "tests/actors/replication/raft_checker.hpp"

@@ -2,7 +2,7 @@
 // One replica with all that a machine has around it in a node, without a node: a disk whose writes
 // are done in order and lost in a crash, and a state that entries are applied to.
 
-#include "actors/replication/raft_machine.hpp"
+#include "actors/raft/raft_machine.hpp"
 
 #include <cstdint>
 #include <deque>

@@ -3,8 +3,8 @@
 // Its group's machine is a table: every command puts a row of its own, and a large one that others
 // put too.
 
+#include "actors/raft/raft_machine.hpp"
 #include "actors/replication/group_store.hpp"
-#include "actors/replication/raft_machine.hpp"
 #include "messages/replication/replication_messages.hpp"
 #include "tests/support/log_places.hpp"
 

@@ -1,0 +1,16 @@
+# process: the actor system of a node, and the sockets through which operators reach it.
+hearth_layer(node_process FOLDER nodes/process
+  SOURCES
+    drain_socket.cpp log_copy.cpp node_process.cpp operator_socket.cpp order_desk.cpp
+    password_workers.cpp running_nodes.cpp runtime_door.cpp short_node.cpp
+  HEADERS
+    actor_input.hpp actor_system.hpp drain_socket.hpp log_copy.hpp node_options.hpp node_process.hpp
+    operator_socket.hpp order_desk.hpp password_workers.hpp running_nodes.hpp runtime_door.hpp
+    short_node.hpp system_clock.hpp
+  PUBLIC hearth::actors hearth::node_link hearth::node_support
+  PRIVATE
+    hearth::node_admin hearth::node_storage hearth::storage_rocks fmt::fmt
+    nlohmann_json::nlohmann_json)
+target_compile_definitions(hearth_node_process PRIVATE "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
+target_precompile_headers(hearth_node_process REUSE_FROM hearth_actors)
+hearth_alone(order_desk.cpp running_nodes.cpp)

@@ -1,0 +1,36 @@
+#pragma once
+// The settings and the data folder that the process of every role starts from.
+
+#include "messages/base/result.hpp"
+#include "messages/seal/identity.hpp"
+#include "messages/seal/node_list.hpp"
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+
+namespace hearth::cli {
+
+/// What every role is started with.
+struct NodeOptions {
+  std::filesystem::path data;
+  seal::Endpoint admin;             ///< For /healthz, /readyz and /metrics; port 0: any.
+  std::filesystem::path cluster;    ///< cluster.toml.
+  std::filesystem::path node_list;  ///< Signed by a root of the cluster.
+  std::string region;               ///< Of a home or gateway: the one to prefer, or empty.
+  int ready_fd = -1;                ///< For `announce_ready`.
+};
+
+/// Makes what a data folder of a role begins with: an empty event log, and then the keys, which
+/// say that it is complete. A folder that has keys is left as it is.
+/// Errors: those of `DataFolder` and of the log.
+[[nodiscard]] Result<seal::Identity> init_node_folder(const std::filesystem::path& data,
+                                                      std::string_view role);
+
+/// An empty event log for a home whose old one its owner has moved aside: it keeps its keys, scans
+/// its media anew and asks the directories whom to trust. What other roles have promised to others
+/// is lost with their logs. Errors: `already_exists` (it has a log), those of `DataFolder` and of
+/// the log.
+[[nodiscard]] Result<seal::Identity> begin_home_anew(const std::filesystem::path& data);
+
+}  // namespace hearth::cli

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "actors/replication/operator_desk.hpp"
+#include "messages/base/result.hpp"
+#include "nodes/process/order_desk.hpp"
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <utility>
+
+namespace hearth::cli {
+
+/// Where `hearth cluster` finds a directory: its `OrderDesk`, at which an order is an encoded
+/// `OperatorOrder`, and its answer an `OperatorAnswer`.
+class OperatorSocket final {
+ public:
+  static constexpr const char* name = OrderDesk::socket_name;
+
+  /// Who carries out what. Both outlive the socket.
+  struct Ports {
+    /// Hands a request to the directory's actors and returns at once.
+    std::function<void(replication::OperatorRequest)> post;
+    /// Obeys a `CopyLog`, on the socket's thread; other orders wait meanwhile.
+    std::function<Result<void>()> copy_log;
+  };
+
+  /// Errors: those of `OrderDesk::serve`.
+  [[nodiscard]] static Result<std::unique_ptr<OperatorSocket>> serve(
+      const std::filesystem::path& data, Ports ports);
+
+  /// From the actors. Any thread; never blocks. An answer that comes too late is dropped.
+  void answer(const replication::OperatorReply& reply);
+
+ private:
+  explicit OperatorSocket(std::unique_ptr<OrderDesk> desk) : desk_(std::move(desk)) {}
+
+  std::unique_ptr<OrderDesk> desk_;
+};
+
+}  // namespace hearth::cli

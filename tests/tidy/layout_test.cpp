@@ -1,0 +1,48 @@
+// The folders of nodes/ stand in rows, and a folder includes only those in lower rows.
+
+#include "tests/tidy/source_text.hpp"
+
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace hearth::tidy {
+namespace {
+
+/// The rows of the table in nodes/README.md, counted from the bottom.
+const std::map<std::string, int> row_of_folder{
+    {"http", 0},    {"support", 1}, {"link", 2},    {"network", 2}, {"process", 3}, {"client", 3},
+    {"account", 4}, {"scan", 4},    {"media", 4},   {"api", 5},     {"home", 6},    {"gateway", 6},
+    {"relay", 6},   {"roles", 7},   {"cluster", 8}, {"drill", 8},   {"cli", 9}};
+
+/// The folder whose name follows `prefix` in `text`. Empty if `text` starts otherwise.
+std::string folder_after(std::string_view prefix, std::string_view text) {
+  if (!text.starts_with(prefix)) {
+    return {};
+  }
+  text.remove_prefix(prefix.size());
+  return std::string(text.substr(0, text.find('/')));
+}
+
+TEST(Layout, FoldersOfNodesAreIncludedOnlyFromHigherRows) {
+  for (const auto& file : read_sources()) {
+    if (file.is_test() || file.path.starts_with("bench/")) {
+      continue;
+    }
+    const auto own = folder_after("nodes/", file.path);
+    for (const auto& line : file.code) {
+      const auto other = folder_after("#include \"nodes/", line);
+      if (other.empty() || other == own) {
+        continue;
+      }
+      ASSERT_TRUE(row_of_folder.contains(own) && row_of_folder.contains(other))
+          << file.path << ": " << line;
+      EXPECT_GT(row_of_folder.at(own), row_of_folder.at(other)) << file.path << ": " << line;
+    }
+  }
+}
+
+}  // namespace
+}  // namespace hearth::tidy
