@@ -47,6 +47,7 @@ hearth_layer(machines FOLDER actors
     client/manager_changes.cpp directory/account_sessions.cpp
     directory/directory_logins.cpp directory/errand_pages.cpp directory/group_pages.cpp
     replication/export_pieces.cpp replication/group_export.cpp replication/group_restore.cpp
+    link/node_list_gossip.cpp link/time_sync.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -90,6 +91,7 @@ hearth_layer(machines FOLDER actors
     runtime/log_writer_machine.hpp runtime/peer_clocks.hpp runtime/placement.hpp
     runtime/server_time.hpp runtime/step.hpp
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
+    link/node_list_gossip.hpp link/time_sync.hpp
   PUBLIC hearth::messages hearth::storage)
 target_precompile_headers(hearth_machines PRIVATE
   <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <set> <string> <variant>

@@ -35,6 +35,7 @@ hearth_layer(messages FOLDER messages
     seal/folder_id.cpp
     directory/account_page_codec.cpp seal/password.cpp
     replication/export_header.cpp seal/sealed_secret.cpp
+    link/list_download.cpp seal/sign_up.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -55,6 +56,7 @@ hearth_layer(messages FOLDER messages
     seal/noise.hpp seal/random.hpp seal/recovery_key.hpp seal/short_hash.hpp
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
     directory/account_page_messages.hpp seal/password.hpp
+    link/list_download.hpp seal/sign_up.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     replication/member_codec.hpp

@@ -35,7 +35,7 @@ class Decider {
           {},
           self_.keys.signing,
           directory::AccountOpened{wish.name, wish.recovery, wish.device}};
-      return checked({sign_event(first, self_.signing_seed), {}});
+      return checked({sign_event(first, self_.signing_seed), {}, wish.sign_up_proof});
     }
     return is_one_name(account->state().name, wish.name)
                ? done()

@@ -24,6 +24,7 @@ struct CreateAccount {
   std::string name;
   SigningKey recovery;
   directory::Device device;
+  Signature sign_up_proof = {};  ///< Where the node list asks for an invitation.
 };
 
 /// This device becomes a manager of the account that `seed` recovers; those from before sign

@@ -120,6 +120,7 @@ ClientEffects ClientMachine::start(Instant now) {
 ClientEffects ClientMachine::step(const NodesListed& input, Instant /*now*/) {
   ClientEffects effects;
   config_.nodes = input.nodes;
+  config_.region = input.region.empty() ? config_.region : input.region;
   const auto before = std::exchange(directories_, nearest_directories());
   move_connections(before, directories_, effects.link);
   return effects;
@@ -160,6 +161,11 @@ ClientEffects ClientMachine::step(const PeerUp& input, Instant now) {
   }
   advance(now, effects);
   return effects;
+}
+
+ClientEffects ClientMachine::step(const PeerTime& input, Instant now) {
+  time_.heard(input.session, input.wall, now);
+  return {};
 }
 
 ClientEffects ClientMachine::step(const PeerDown& input, Instant now) {

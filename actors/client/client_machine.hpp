@@ -47,6 +47,7 @@ class ClientMachine {
   [[nodiscard]] ClientEffects step(const PeerUp& input, Instant now);
   [[nodiscard]] ClientEffects step(const PeerDown& input, Instant now);
   [[nodiscard]] ClientEffects step(const TimerFired& input, Instant now);
+  [[nodiscard]] ClientEffects step(const PeerTime& input, Instant now);
   [[nodiscard]] ClientEffects step(const NodesListed& input, Instant now);
   [[nodiscard]] ClientEffects step(const UiQuestion& input, Instant now);
 

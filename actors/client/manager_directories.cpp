@@ -22,13 +22,15 @@ ManagerMachine::Effects ManagerMachine::start(Instant /*now*/) {
   return effects;
 }
 
-/// Those that are still listed stay.
+/// Those that are still listed stay, unless the nearest region has only now been found.
 ManagerMachine::Effects ManagerMachine::step(const NodesListed& input, Instant /*now*/) {
   Effects effects;
   const auto before = directories_;
-  std::erase_if(directories_, [&](const auto& id) { return input.nodes.find(id) == nullptr; });
+  std::erase_if(directories_, [&](const auto& id) {
+    return input.nodes.find(id) == nullptr || !input.region.empty();
+  });
   for (const auto& id :
-       choose_nodes(input.nodes, Role::directory, {}, self_.id, directories_asked)) {
+       choose_nodes(input.nodes, Role::directory, input.region, self_.id, directories_asked)) {
     const bool is_new = ranges::find(directories_, id) == directories_.end();
     if (is_new && directories_.size() < directories_asked) {
       directories_.push_back(id);

@@ -6,6 +6,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/seal/sign_up.hpp"
 
 #include <utility>
 
@@ -48,6 +49,17 @@ bool is_for_a_front(const Question& question) {
     }
     default: return false;
   }
+}
+
+Result<void> check_invited(const seal::NodeList& nodes, const Question& opening) {
+  if (nodes.sign_up_key.is_zero()) {
+    return {};
+  }
+  const auto command = unpack<AppendEvent>(opening.envelope);
+  return command && seal::verify_sign_up(nodes.sign_up_key, opening.asker.node,
+                                         command.value().sign_up_proof)
+             ? Result<void>()
+             : Error{ErrorCode::not_allowed, "a new account needs the current invitation"};
 }
 
 bool is_wrong_group(const Result<Envelope>& answer) {
@@ -287,7 +299,9 @@ Result<Envelope> DirectoryMachine::begin(const Delivered& input, Question questi
     return signs(account, key, now);
   });
   if (errand.errand.opens_account()) {
-    if (const auto allowed = count_account(errand.errand.question().asker, now); !allowed) {
+    auto allowed = check_invited(config_.nodes, errand.errand.question());
+    allowed = allowed ? count_account(errand.errand.question().asker, now) : allowed;
+    if (!allowed) {
       leave_line(errand);
       return allowed.error();
     }

@@ -110,6 +110,7 @@ void HomeMachine::wake_within(Millis wait, Instant now, HomeEffects& effects) {
 HomeEffects HomeMachine::step(const NodesListed& input, Instant now) {
   HomeEffects effects;
   config_.nodes = input.nodes;
+  config_.region = input.region.empty() ? config_.region : input.region;
   const auto directories = std::exchange(directories_, nearest_directories());
   move_connections(directories, directories_, effects.link);
   choice_.replace(super_peers_around());
@@ -200,6 +201,11 @@ HomeEffects HomeMachine::step(const PeerUp& input, Instant now) {
     attach(peer.node, effects);
   }
   return effects;
+}
+
+HomeEffects HomeMachine::step(const PeerTime& input, Instant now) {
+  time_.heard(input.session, input.wall, now);
+  return {};
 }
 
 HomeEffects HomeMachine::step(const PeerDown& input, Instant now) {

@@ -48,6 +48,7 @@ class HomeMachine {
   [[nodiscard]] HomeEffects step(const PeerUp& input, Instant now);
   [[nodiscard]] HomeEffects step(const PeerDown& input, Instant now);
   [[nodiscard]] HomeEffects step(const TimerFired& input, Instant now);
+  [[nodiscard]] HomeEffects step(const PeerTime& input, Instant now);
   [[nodiscard]] HomeEffects step(const NodesListed& input, Instant now);
   [[nodiscard]] HomeEffects step(const HomeExternal& input, Instant now);
 

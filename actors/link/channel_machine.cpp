@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/link/list_download.hpp"
 
 #include <algorithm>
 #include <array>
@@ -132,6 +133,11 @@ std::optional<ChannelEvent> ChannelMachine::on_unit(std::span<std::uint8_t> unit
 }
 
 std::optional<ChannelEvent> ChannelMachine::on_prelude(BytesView unit) {
+  if (purpose_ == Purpose::control && (self_->features & feature_node_lists) != 0 &&
+      std::equal(unit.begin(), unit.end(), list_request.begin(), list_request.end())) {
+    stage_ = Stage::failed;
+    return ListRequested{};
+  }
   const auto prelude = decode_prelude(unit);
   if (!prelude) {
     return fail(prelude.error().code == ErrorCode::version_unsupported ? Rejection::version
@@ -237,6 +243,7 @@ void ChannelMachine::introduce(const LinkTime& at, Bytes& out) {
   introduction.age_s = age_of(*self_, at.now);
   FrameHeader header;
   header.kind = FrameKind::introduction;
+  header.correlation = self_->features;
   std::array<std::uint8_t, frame_header_bytes> head{};
   write_header(header, head.data());
   append_sealed(session_.send, head, encode_introduction(introduction), out);
@@ -302,9 +309,16 @@ ChannelEvent ChannelMachine::on_introduction(const FrameHeader& header, BytesVie
     return fail(Rejection::identity);
   }
   proven_ = true;
-  return PeerProven{node,          said.role,         keys,
-                    session_.hash, session_.exported, WallTime(Millis(said.wall_ms)),
-                    said.load,     said.run,          std::chrono::seconds(said.age_s)};
+  return PeerProven{node,
+                    said.role,
+                    keys,
+                    session_.hash,
+                    session_.exported,
+                    WallTime(Millis(said.wall_ms)),
+                    said.load,
+                    said.run,
+                    std::chrono::seconds(said.age_s),
+                    header.correlation};
 }
 
 bool ChannelMachine::is_expected(const PublicKeys& keys, const NodeId& node) const {

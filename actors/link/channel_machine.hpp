@@ -33,6 +33,7 @@ struct PeerProven {
   std::uint16_t load = 0;
   std::uint64_t run = 0;        ///< Of its process; 0: it does not tell.
   std::chrono::seconds age{0};  ///< Likewise.
+  std::uint64_t features = 0;
 };
 
 struct FrameReceived {
@@ -45,7 +46,10 @@ struct ChannelFailed {
   Rejection reason = Rejection::malformed;
 };
 
-using ChannelEvent = std::variant<PeerProven, FrameReceived, ChannelFailed>;
+/// The caller wants only the node list, and no channel. No event follows.
+struct ListRequested {};
+
+using ChannelEvent = std::variant<PeerProven, FrameReceived, ChannelFailed, ListRequested>;
 
 class ChannelMachine {
  public:

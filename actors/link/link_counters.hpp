@@ -7,6 +7,8 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <map>
+#include <memory>
 
 namespace hearth::link {
 
@@ -26,6 +28,13 @@ class LinkCounters {
   }
 
   PeerClocks clocks;
+
+  /// The newest signed node list that the link has adopted. Null while it has its first one.
+  std::atomic<std::shared_ptr<const Bytes>> node_list;
+
+  /// The directories and super-peers with which the link has a session. Never null.
+  using Servers = std::map<NodeId, Role>;
+  std::atomic<std::shared_ptr<const Servers>> servers{std::make_shared<const Servers>()};
 
  private:
   std::array<std::atomic<std::uint64_t>, link_count_count> counts_{};

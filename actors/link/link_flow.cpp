@@ -128,6 +128,28 @@ void LinkMachine::balance(LinkSession& session) {
   }
 }
 
+void LinkMachine::send_gossip(Instant now) {
+  for (auto& [number, frame] : gossip_.take_frames(now)) {
+    auto& session = sessions_.at(number);
+    push(session, std::move(frame));
+    flush(session);
+  }
+}
+
+void LinkMachine::ask_time(const LinkTime& at) {
+  const auto request =
+      is_listed(self_.role) ? std::nullopt : time_sync_.start_round(at, is_at_rest_);
+  if (!request) {
+    return;
+  }
+  for (auto& [number, session] : sessions_) {
+    if (session.tells_time) {
+      push(session, *request);
+      flush(session);
+    }
+  }
+}
+
 void LinkMachine::written(std::uint64_t connection, std::size_t unsent, const LinkTime& at) {
   auto* session = find(connection);
   if (session == nullptr) {

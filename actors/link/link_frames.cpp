@@ -15,6 +15,7 @@ void LinkMachine::received(std::uint64_t connection, BytesView bytes, const Link
     return;
   }
   session->heard = at.now;
+  session->awaits_keep_alive = false;
   session->channel.feed(bytes);
   drain(connection, at);
 }
@@ -36,6 +37,8 @@ void LinkMachine::drain(std::uint64_t number, const LinkTime& at) {
       reject(number, failed->reason, at);
     } else if (const auto* proven = std::get_if<PeerProven>(&*event)) {
       on_proven(number, *proven, at);
+    } else if (std::holds_alternative<ListRequested>(*event)) {
+      transmit(*session, gossip_.download());  // It stays a stranger, with a stranger's deadline.
     } else {
       on_frame(*session, std::get<FrameReceived>(*event), at);
       reject_if_flooded(number, at);
@@ -54,9 +57,10 @@ void LinkMachine::reject_if_flooded(std::uint64_t number, const LinkTime& at) {
 void LinkMachine::on_frame(LinkSession& session, const FrameReceived& frame, const LinkTime& at) {
   const auto& header = frame.header;
   const bool is_message = header.kind == FrameKind::request || header.kind == FrameKind::answer ||
-                          header.kind == FrameKind::tell;
-  const bool has_body =
-      is_message || header.kind == FrameKind::tunnel || header.kind == FrameKind::duplicate;
+                          header.kind == FrameKind::tell || header.kind == FrameKind::node_list;
+  const bool has_body = is_message || header.kind == FrameKind::tunnel ||
+                        header.kind == FrameKind::duplicate ||
+                        header.kind == FrameKind::list_version || header.kind == FrameKind::time;
   if ((header.flags != 0 && !is_message) || (!has_body && !frame.body.empty())) {
     reject(session.number, Rejection::malformed, at);
     return;
@@ -73,6 +77,15 @@ void LinkMachine::on_frame(LinkSession& session, const FrameReceived& frame, con
       on_tunnel_closed(TunnelEnd{session.number, header.correlation}, at);
       break;
     case FrameKind::duplicate: on_duplicate(session, frame, at); break;
+    case FrameKind::list_version:
+      if (gossip_.on_version(session.number, frame.body)) {
+        send_gossip(at.now);
+      } else {
+        reject(session.number, Rejection::malformed, at);
+      }
+      break;
+    case FrameKind::time_request:
+    case FrameKind::time: on_time(session, frame, at); break;
     case FrameKind::introduction: reject(session.number, Rejection::malformed, at); break;
     default: on_message(session, frame, at);
   }
@@ -91,6 +104,11 @@ void LinkMachine::on_message(LinkSession& session, const FrameReceived& frame, c
     return;
   }
   const auto& header = whole.value()->header;
+  if (header.kind == FrameKind::node_list) {
+    // Another peer may have been quicker, or this one may trust a root that we do not.
+    static_cast<void>(replace_nodes(whole.value()->body, at));
+    return;
+  }
   auto envelope = Envelope::from_bytes(whole.value()->body);
   if (!envelope) {
     reject(session.number, Rejection::malformed, at);
@@ -187,6 +205,19 @@ void LinkMachine::refuse(LinkSession& session, const FrameHeader& header, ErrorC
   failure.correlation = header.correlation;
   push(session, OutFrame{failure, {}, {}});
   flush(session);
+}
+
+void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, const LinkTime& at) {
+  const auto round = frame.header.correlation;
+  if (frame.header.kind == FrameKind::time) {
+    const auto wall = time_sync_.read_answer(round, frame.body, at.now);
+    if (wall && session.tells_time) {
+      outputs_.emplace_back(PeerTime{session.number, *wall});
+    }
+  } else if (is_listed(self_.role) && is_clock_trusted_()) {
+    push(session, TimeSync::answer(round, at.wall));
+    flush(session);
+  }
 }
 
 void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {

@@ -44,8 +44,10 @@ struct LinkLimits {
   Millis ping_after{1500};     ///< Of about so much silence.
   Millis silence_max{5000};
   /// Of a client or home that nobody uses. RFC 5382 wants routers to keep a connection for two
-  /// hours, but some forget it after five minutes.
-  Millis ping_at_rest{240'000};
+  /// hours, but some forget it after four minutes. Each connection lost at rest halves the period,
+  /// down to `ping_at_rest_min`.
+  Millis ping_at_rest{220'000};
+  Millis ping_at_rest_min{55'000};
   Millis silence_at_rest{600'000};  ///< Then such a one has gone.
   /// Two connections, one dialled by each side, that are proven within this time crossed.
   Millis crossing_window{3000};

@@ -17,11 +17,14 @@ constexpr Millis sweep_period{100};
 LinkMachine::LinkMachine(LinkOptions options)
     : self_(std::move(options.self)),
       nodes_(std::move(options.nodes)),
-      roots_(std::move(options.roots)),
+      gossip_(std::move(options.roots), std::move(options.signed_list), nodes_.version()),
+      is_clock_trusted_(std::move(options.is_clock_trusted)),
       limits_(options.limits),
       requests_(limits_),
       tunnels_(limits_),
-      plan_(options.seed) {}
+      plan_(options.seed) {
+  self_.features = feature_time | (signed_list().empty() ? 0 : feature_node_lists);
+}
 
 void LinkMachine::ask(std::uint64_t asker, const Ask& ask, const LinkTime& at) {
   Question question;
@@ -144,7 +147,9 @@ void LinkMachine::reply(const Reply& reply, const LinkTime& at) {
 
 void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
   if (const auto* dial = std::get_if<Dial>(&order)) {
-    if (nodes_.find(dial->node) != nullptr && dial->node != self_.identity.id) {
+    if (nodes_.find(dial->node) == nullptr) {
+      awaited_.insert(dial->node);
+    } else if (dial->node != self_.identity.id) {
       plan_.want(dial->node);
       if (session_of(dial->node) != nullptr) {
         plan_.came(dial->node, at.now);
@@ -172,6 +177,7 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
 }
 
 void LinkMachine::let_go(const NodeId& node, const LinkTime& at) {
+  awaited_.erase(node);
   plan_.forget(node);
   answer_all(requests_.give_up(node));
   std::vector<std::uint64_t> numbers;
@@ -198,18 +204,14 @@ void LinkMachine::answer_all(std::vector<Settled> settled) {
 }
 
 Result<void> LinkMachine::replace_nodes(BytesView signed_list, const LinkTime& at) {
-  auto list = seal::verify_node_list(signed_list, roots_, at.wall);
+  auto list = gossip_.adopt(signed_list);
   if (!list) {
     return list.error();
-  }
-  if (list.value().serial <= nodes_.serial) {
-    return Error{ErrorCode::value_invalid, "node list " + std::to_string(list.value().serial) +
-                                               " is not newer than " +
-                                               std::to_string(nodes_.serial)};
   }
   nodes_ = std::move(list.value());
   for (const auto& node : plan_.wanted()) {
     if (nodes_.find(node) == nullptr) {
+      awaited_.insert(node);
       plan_.forget(node);
       answer_all(requests_.give_up(node));
     }
@@ -230,6 +232,10 @@ Result<void> LinkMachine::replace_nodes(BytesView signed_list, const LinkTime& a
     reject(number, Rejection::identity, at);
   }
   outputs_.emplace_back(NodesListed{nodes_});
+  send_gossip(at.now);
+  for (const auto& node : std::exchange(awaited_, {})) {
+    order(Dial{node}, at);
+  }
   return {};
 }
 
@@ -245,11 +251,14 @@ void LinkMachine::sweep(const LinkTime& at) {
   sweep_twins(at);
   sweep_strangers(at);
   sweep_sessions(at);
+  send_gossip(at.now);
+  ask_time(at);
   dial_due(at);
 }
 
 std::optional<Instant> LinkMachine::wake_at(Instant now) const {
-  auto wake = std::min(plan_.next().value_or(Instant::max()), requests_.next_deadline());
+  auto wake = std::min(
+      {plan_.next().value_or(Instant::max()), requests_.next_deadline(), gossip_.wake_at()});
   if (!strangers_.empty() || !expected_.empty()) {
     wake = std::min(wake, now + sweep_period);
   }

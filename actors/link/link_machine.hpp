@@ -11,12 +11,15 @@
 #include "actors/link/link_limits.hpp"
 #include "actors/link/link_output.hpp"
 #include "actors/link/link_session.hpp"
+#include "actors/link/node_list_gossip.hpp"
 #include "actors/link/request_table.hpp"
+#include "actors/link/time_sync.hpp"
 #include "actors/link/tunnel_table.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -33,6 +36,9 @@ struct LinkOptions {
   std::vector<SigningKey> roots;  ///< Who may sign the next one.
   LinkLimits limits;
   std::uint64_t seed = 0;  ///< Of the jitter of dialling; need not be secret.
+  Bytes signed_list = {};  ///< The bytes of `nodes`. Without them the link exchanges no lists.
+  /// A server whose clock is refuted by the others does not tell the time again.
+  std::function<bool()> is_clock_trusted = [] { return true; };
 };
 
 class LinkMachine final {
@@ -73,7 +79,7 @@ class LinkMachine final {
 
   /// A newer list takes the place of ours; sessions with nodes that are struck or changed end, and
   /// actors hear of it (`NodesListed`).
-  /// Errors: as `seal::verify_node_list`, and `value_invalid` for a serial that is not higher.
+  /// Errors: as `seal::verify_node_list`, and `value_invalid` for a list that is not newer.
   [[nodiscard]] Result<void> replace_nodes(BytesView signed_list, const LinkTime& at);
 
   /// Deadlines, silence, dialling: call at `wake_at`, or any time.
@@ -82,6 +88,9 @@ class LinkMachine final {
   [[nodiscard]] std::optional<Instant> wake_at(Instant now) const;
 
   [[nodiscard]] std::vector<LinkOutput> take_outputs();
+
+  [[nodiscard]] const seal::NodeList& nodes() const { return nodes_; }
+  [[nodiscard]] const Bytes& signed_list() const { return gossip_.signed_list(); }
 
   // ---- for tests and metrics ----
 
@@ -112,6 +121,7 @@ class LinkMachine final {
   void on_message(LinkSession& session, const FrameReceived& frame, const LinkTime& at);
   void on_answer(LinkSession& session, std::uint64_t correlation, Result<Envelope> answer,
                  Instant now);
+  void on_time(LinkSession& session, const FrameReceived& frame, const LinkTime& at);
   void on_ping(LinkSession& session, std::uint64_t correlation);
   void on_pong(LinkSession& session, std::uint64_t correlation, const LinkTime& at);
   /// To which actor, `actor_unknown`, or why the session must end.
@@ -176,6 +186,8 @@ class LinkMachine final {
   void pong(LinkSession& session, std::uint64_t correlation);
   void transmit(LinkSession& session, Bytes bytes);
   void balance(LinkSession& session);
+  void send_gossip(Instant now);
+  void ask_time(const LinkTime& at);
 
   // link_tunnels.cpp
   void attach(const AttachTunnel& order, const LinkTime& at);
@@ -192,7 +204,9 @@ class LinkMachine final {
 
   LinkSelf self_;
   seal::NodeList nodes_;
-  std::vector<SigningKey> roots_;
+  NodeListGossip gossip_;
+  TimeSync time_sync_;
+  std::function<bool()> is_clock_trusted_;
   LinkLimits limits_;
   std::set<std::string, std::less<>> actors_;
   std::uint64_t session_last_ = 0;
@@ -207,6 +221,7 @@ class LinkMachine final {
   RequestTable requests_;
   TunnelTable tunnels_;
   DialPlan plan_;
+  std::set<NodeId> awaited_;            ///< To be dialled as soon as a node list has them.
   bool is_at_rest_ = false;             ///< Nobody uses this node.
   Instant next_check_{};                ///< Of silence and expiry.
   std::optional<Millis> clock_offset_;  ///< Of the wall clock from the steady one.

@@ -77,8 +77,8 @@ struct Rejected {
   Rejection reason = Rejection::malformed;
 };
 
-using LinkOutput =
-    std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading, ResumeReading, DeliverTo,
-                 AnswerAsker, PeerUp, PeerDown, NodesListed, IdentityTaken, Counted, Rejected>;
+using LinkOutput = std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading,
+                                ResumeReading, DeliverTo, AnswerAsker, PeerUp, PeerDown, PeerTime,
+                                NodesListed, IdentityTaken, Counted, Rejected>;
 
 }  // namespace hearth::link

@@ -19,6 +19,7 @@ struct LinkSelf {
   /// commands of a device do.
   std::uint64_t run = 0;
   Instant started{};
+  std::uint64_t features = 0;  ///< Announced in introductions; the link machine sets them.
 };
 
 /// The time of an input.

@@ -42,6 +42,8 @@ struct LinkSession {
   Instant spoke{};  ///< Of the handshake: when our last message left.
   Instant up_since{};
   bool paused = false;
+  bool tells_time = false;         ///< The peer is a server that answers a `time_request`.
+  bool awaits_keep_alive = false;  ///< It was pinged after a long rest, and has not answered.
 
   /// Bytes that the wire, or the peer at a tunnel's far end, has not yet taken.
   std::size_t unsent = 0;

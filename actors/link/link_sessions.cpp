@@ -160,6 +160,11 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   plan_.came(proven.node, at.now);
   count(LinkCount::proven);
   outputs_.emplace_back(PeerUp{*session.peer});
+  session.tells_time = is_listed(proven.role) && (proven.features & feature_time) != 0;
+  if ((proven.features & self_.features & feature_node_lists) != 0) {
+    gossip_.add(number);
+    send_gossip(at.now);
+  }
   pump(proven.node, at.now);
 }
 
@@ -225,6 +230,10 @@ void LinkMachine::forget(std::uint64_t number, bool tell_far_end, const LinkTime
   const auto session = std::move(found->second);
   sessions_.erase(found);
   session_by_number_.erase(number);
+  gossip_.remove(number);
+  if (session.awaits_keep_alive && limits_.ping_at_rest / 2 >= limits_.ping_at_rest_min) {
+    limits_.ping_at_rest /= 2;  // A router on the way may forget idle connections sooner.
+  }
   expected_.erase(number);
   if (strangers_.erase(number) != 0) {
     decrease(strangers_by_source_, session.source);
@@ -346,6 +355,7 @@ void LinkMachine::rest(bool is_at_rest, const LinkTime& at) {
   }
   next_check_ = at.now;
   sweep_sessions(at);
+  ask_time(at);
 }
 
 /// What others told of the time says nothing to a clock that was set since, nor to a machine that
@@ -393,6 +403,7 @@ void LinkMachine::sweep_sessions(const LinkTime& at) {
     } else {
       next_check_ = std::min(next_check_, check_due(session, watch, at.now));
       if (silent >= watch.ping_after) {
+        session.awaits_keep_alive = watch.ping_after > limits_.silence_max;
         push_frame(session, FrameKind::ping, session.sent, TrafficClass::command);
         flush(session);
       }

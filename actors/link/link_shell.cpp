@@ -10,6 +10,21 @@
 
 namespace hearth::link {
 
+namespace {
+
+LinkOptions with_clock(LinkOptions options, const WallClock* wall) {
+  options.is_clock_trusted = [wall] { return wall->trusted().ok(); };
+  return options;
+}
+
+}  // namespace
+
+LinkShell::LinkShell(const Parts& parts, LinkOptions options)
+    : parts_(parts), machine_(with_clock(std::move(options), parts.wall)) {
+  parts_.counters->clocks.lost_all();  // the process before may have used the same counters
+  parts_.counters->servers = std::make_shared<const LinkCounters::Servers>();
+}
+
 caf::message_handler LinkShell::handlers() {
   return {
       [this](BindActor& bind) {
@@ -34,6 +49,9 @@ caf::message_handler LinkShell::handlers() {
         // A list that is not newer, or not valid, changes nothing; whoever offers it knows why.
         static_cast<void>(machine_.replace_nodes(offer.signed_list, now()));
         settle();
+      },
+      [this](const PreferRegion& near) {
+        announce(NodesListed{machine_.nodes(), near.region});
       },
       [this](const SweepLink& sweep) { on_sweep(sweep.alarm); },
   };
@@ -161,12 +179,34 @@ void LinkShell::announce(const PeerUp& up) {
     parts_.counters->clocks.heard(up.peer.session, up.peer.wall, now().now);
   }
   up_[up.peer.node] = up.peer;
+  publish_server(up.peer, true);
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, up);
   }
 }
 
+void LinkShell::publish_server(const PeerInfo& peer, bool is_up) const {
+  if (!is_listed(peer.role)) {
+    return;
+  }
+  auto servers = *parts_.counters->servers.load();
+  if (is_up) {
+    servers.emplace(peer.node, peer.role);
+  } else {
+    servers.erase(peer.node);
+  }
+  parts_.counters->servers = std::make_shared<const LinkCounters::Servers>(std::move(servers));
+}
+
+void LinkShell::announce(const PeerTime& time) {
+  parts_.counters->clocks.heard(time.session, time.wall, now().now);
+  for (const auto& watcher : watchers_) {
+    caf::anon_send(watcher, time);
+  }
+}
+
 void LinkShell::announce(const NodesListed& listed) {
+  parts_.counters->node_list = std::make_shared<const Bytes>(machine_.signed_list());
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, listed);
   }
@@ -176,6 +216,7 @@ void LinkShell::announce(const PeerDown& down) {
   parts_.counters->clocks.lost(down.session);
   const auto found = up_.find(down.node);
   if (found != up_.end() && found->second.session == down.session) {
+    publish_server(found->second, false);
     up_.erase(found);
   }
   for (const auto& watcher : watchers_) {

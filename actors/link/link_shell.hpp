@@ -34,9 +34,7 @@ class LinkShell final {
     std::function<void(const Error&)> failed = {};  ///< Why the node must stop.
   };
 
-  LinkShell(const Parts& parts, LinkOptions options) : parts_(parts), machine_(std::move(options)) {
-    parts_.counters->clocks.lost_all();  // the process before may have used the same counters
-  }
+  LinkShell(const Parts& parts, LinkOptions options);
 
   /// BindActor, WatchPeers, Ask, Tell, Reply, LinkOrder, OfferNodeList and the shell's own timer.
   [[nodiscard]] caf::message_handler handlers();
@@ -59,7 +57,9 @@ class LinkShell final {
   void answer(AnswerAsker& message);
   void announce(const PeerUp& up);
   void announce(const PeerDown& down);
+  void announce(const PeerTime& time);
   void announce(const NodesListed& listed);
+  void publish_server(const PeerInfo& peer, bool is_up) const;
 
   Parts parts_;
   LinkMachine machine_;

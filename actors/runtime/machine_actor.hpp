@@ -59,9 +59,9 @@ concept GroupMachine = requires(M& machine, const LeadershipChanged& change) {
   machine.step(change, Instant{});
 };
 
-template <class M>
-concept NodesMachine = requires(M& machine, const NodesListed& listed) {
-  machine.step(listed, Instant{});
+template <class M, class Input>
+concept StepsOn = requires(M& machine, const Input& input) {
+  machine.step(input, Instant{});
 };
 
 namespace detail {
@@ -177,10 +177,10 @@ void drop_held(MachineActor<M>* self) {
   }
 }
 
-template <class M>
-void on_nodes(MachineActor<M>* self, const NodesListed& listed) {
-  if constexpr (NodesMachine<M>) {
-    run(self, self->state.machine->step(listed, self->clock().now()));
+template <class M, class Input>
+void step_if_wanted(MachineActor<M>* self, const Input& input) {
+  if constexpr (StepsOn<M, Input>) {
+    run(self, self->state.machine->step(input, self->clock().now()));
   }
 }
 
@@ -243,7 +243,8 @@ caf::behavior machine_actor(caf::stateful_actor<MachineActorState<M>>* self,
       [step](const PeerUp& input) { step(input); },
       [step](const PeerDown& input) { step(input); },
       [step](const TimerFired& input) { step(input); },
-      [self](const NodesListed& input) { detail::on_nodes(self, input); },
+      [self](const NodesListed& input) { detail::step_if_wanted(self, input); },
+      [self](const PeerTime& input) { detail::step_if_wanted(self, input); },
       [step](const ExternalInput<typename M::External>& input) { step(input.value); },
       [self](const Durable&) {
         self->state.queue.durable();

@@ -69,6 +69,11 @@ struct PeerDown {
   NodeId node;
   std::uint64_t session = 0;
 };
+/// A server has told a home or client the time again. For machines that have a `step` for it.
+struct PeerTime {
+  std::uint64_t session = 0;
+  WallTime wall;
+};
 struct TimerFired {
   std::uint32_t timer = 0;
 };
@@ -76,6 +81,8 @@ struct TimerFired {
 /// are struck end by themselves.
 struct NodesListed {
   seal::NodeList nodes;
+  /// The nearest region, for a home or client that found none at its start. Empty: no change.
+  std::string region = {};
 };
 
 /// To a machine that decides for a group of replicas, which only the leader's may. Another reign

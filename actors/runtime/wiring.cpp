@@ -33,8 +33,11 @@ caf::behavior node_root(Root* self, const NodePorts& ports, const std::vector<No
     self->send(link, WatchPeers{actor});
   }
   return {[self](link::OfferNodeList& offer) {
-    self->send(self->state.children.front(), std::move(offer));  // the link
-  }};
+            self->send(self->state.children.front(), std::move(offer));  // the link
+          },
+          [self](link::PreferRegion& region) {
+            self->send(self->state.children.front(), std::move(region));
+          }};
 }
 
 }  // namespace

@@ -78,11 +78,16 @@ struct Codec<AppendEvent> {
   using Wire = wire::AppendEvent;
   static void write(Wire::Builder to, const AppendEvent& from) {
     Codec<SignedEvent>::write(to.initEvent(), from.event);
-    to.setCode(text_of(from.code));
+    const auto code = from.sign_up_proof.is_zero() ? from.code : to_text(from.sign_up_proof);
+    to.setCode(text_of(code));
   }
   static AppendEvent read(Wire::Reader from, FieldReader& in) {
+    const auto code = from.getCode();
+    if (const auto proof = Signature::parse({code.cStr(), code.size()})) {
+      return {Codec<SignedEvent>::read(from.getEvent(), in), {}, *proof};
+    }
     return {Codec<SignedEvent>::read(from.getEvent(), in),
-            in.text(from.getCode(), limits::pairing_code_size, "code")};
+            in.text(code, limits::pairing_code_size, "code")};
   }
 };
 

@@ -26,6 +26,8 @@ struct AppendEvent {
   static constexpr MessageKind kind = MessageKind::append_event;
   SignedEvent event;
   std::string code;  ///< Of the device that it enrols, which uses the code; empty: no code.
+  /// In place of `code`, for the event that opens an account: see `seal::prove_sign_up`.
+  Signature sign_up_proof = {};
   friend bool operator==(const AppendEvent&, const AppendEvent&) = default;
 };
 

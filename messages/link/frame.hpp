@@ -28,7 +28,15 @@ enum class FrameKind : std::uint8_t {
   tunnel_closed = 9,  ///< No body. The tunnel named by `correlation` is over.
   duplicate = 10,     ///< Another process with the receiver's keys was here first. Body: where it
                       ///< is, or nothing. The session ends.
+  list_version = 11,  ///< Body: the version of the sender's node list.
+  node_list = 12,     ///< Body: a signed node list.
+  time_request = 13,  ///< No body. Answered with the same correlation.
+  time = 14,          ///< Body: the sender's wall clock, in milliseconds since 1970.
 };
+
+// Bits in the correlation of an introduction. Each names frames that the sender understands.
+inline constexpr std::uint64_t feature_node_lists = 1;  ///< `list_version` and `node_list`.
+inline constexpr std::uint64_t feature_time = 2;        ///< `time_request` and `time`.
 
 /// Consensus is never refused; commands have credit; bulk has at most half of it.
 enum class TrafficClass : std::uint8_t { consensus = 0, command = 1, bulk = 2 };

@@ -56,6 +56,7 @@ struct AccountForgotten {
 struct AppendEvent {
   event @0 :SignedEvent;
   code @1 :Text;  # Of the pairing that the event ends. Absent: none.
+                  # For the event that opens an account: the sign-up proof, 128 hex digits.
 }
 
 struct EventAppended {

@@ -14,6 +14,8 @@ namespace hearth::seal {
 namespace {
 
 constexpr std::string_view domain = "hearth node list 1";
+constexpr std::string_view amendment_domain = "hearth node list amendment 1";
+constexpr std::chrono::days lease_max{365};
 
 Error out_of_bounds(std::string detail) {
   return Error{ErrorCode::value_invalid, std::move(detail)};
@@ -61,6 +63,58 @@ bool signed_by_a_root(const SignedBody& parts, const std::vector<SigningKey>& ro
   });
 }
 
+Result<NodeList> checked_list(BytesView body) {
+  auto list = decode_node_list(body);
+  const auto checked = list ? check_node_list(list.value()) : list.error();
+  return checked ? std::move(list) : checked.error();
+}
+
+Result<NodeList> verify_root_list(BytesView signed_list, const std::vector<SigningKey>& roots) {
+  const auto parts = split_signature(signed_list);
+  if (!parts || signed_list.size() > limits::node_list_bytes_max) {
+    return Error{ErrorCode::message_malformed, "the node list is too short or too long"};
+  }
+  if (!signed_by_a_root(*parts, roots)) {
+    return Error{ErrorCode::identity_unknown, "the node list is not signed by a root key"};
+  }
+  return checked_list(parts->body);
+}
+
+std::vector<ListedNode> directories_in(const NodeList& list) {
+  auto nodes = list.nodes;
+  std::erase_if(nodes, [](const ListedNode& node) { return node.role != Role::directory; });
+  return nodes;
+}
+
+bool is_delegate(const NodeList& root_list, const SigningKey& key) {
+  const auto* node = root_list.find(node_id_of(key));
+  return root_list.is_delegated() && node != nullptr && node->role == Role::directory;
+}
+
+Result<void> check_amendment(const NodeList& root_list, const NodeList& amended) {
+  if (amended.serial != root_list.serial || amended.lease != root_list.lease ||
+      directories_in(amended) != directories_in(root_list)) {
+    return Error{ErrorCode::not_allowed,
+                 "only a root key can change the directories, the serial or the delegation"};
+  }
+  return {};
+}
+
+Result<NodeList> verify_amendment(const Amendment& amendment, const SignedBody& parts,
+                                  const std::vector<SigningKey>& roots) {
+  const auto root_list = verify_root_list(amendment.root_list, roots);
+  if (!root_list) {
+    return root_list.error();
+  }
+  if (!is_delegate(root_list.value(), amendment.signer) ||
+      !verify_in_domain(amendment_domain, parts.body, amendment.signer, parts.signature)) {
+    return Error{ErrorCode::identity_unknown, "the node list was amended without a delegation"};
+  }
+  auto list = checked_list(amendment.body);
+  const auto covered = list ? check_amendment(root_list.value(), list.value()) : list.error();
+  return covered ? std::move(list) : covered.error();
+}
+
 }  // namespace
 
 bool is_region(std::string_view region) {
@@ -84,6 +138,9 @@ Result<void> check_node_list(const NodeList& list) {
   if (list.nodes.empty() || list.nodes.size() > limits::nodes_max) {
     return out_of_bounds("a node list has 1 to 2048 nodes");
   }
+  if (list.lease < Millis{0} || list.lease > lease_max) {
+    return out_of_bounds("a node list is renewed for at most 365 days at a time");
+  }
   std::set<SigningKey> signing;
   std::set<ExchangeKey> exchange;
   for (const auto& node : list.nodes) {
@@ -94,7 +151,9 @@ Result<void> check_node_list(const NodeList& list) {
       return out_of_bounds("node " + to_text(node.id()) + ": one of its keys is listed twice");
     }
   }
-  if (encode_node_list(list).size() + signature_bytes > limits::node_list_bytes_max) {
+  // An amendment holds two lists, and has to fit into 1 MiB.
+  const auto reserve = signature_bytes + (list.is_delegated() ? amendment_header_bytes : 0);
+  if (encode_node_list(list).size() + reserve > limits::node_list_bytes_max) {
     return out_of_bounds("the node list is longer than 512 KiB");
   }
   return {};
@@ -105,21 +164,33 @@ Bytes sign_node_list(const NodeList& list, const SecretKey& root_seed) {
   return with_signature(domain, encode_node_list(list), root_seed);
 }
 
+Result<Bytes> amend_node_list(BytesView signed_list, const NodeList& amended,
+                              const Identity& directory) {
+  const auto earlier = decode_amendment(split_signature(signed_list).value().body);
+  const auto root_bytes = earlier ? earlier->root_list : signed_list;
+  const auto root_list = decode_node_list(split_signature(root_bytes).value().body);
+  if (!root_list || !is_delegate(root_list.value(), directory.keys.signing)) {
+    return Error{ErrorCode::not_allowed, "the root has not delegated the node list to this node"};
+  }
+  auto checked = check_node_list(amended);
+  checked = checked ? check_amendment(root_list.value(), amended) : checked;
+  if (!checked) {
+    return checked.error();
+  }
+  const auto body = encode_node_list(amended);
+  return with_signature(amendment_domain,
+                        encode_amendment({root_bytes, directory.keys.signing, body}),
+                        directory.signing_seed);
+}
+
 Result<NodeList> verify_node_list(BytesView signed_list, const std::vector<SigningKey>& roots,
                                   WallTime now) {
   const auto parts = split_signature(signed_list);
-  if (!parts || signed_list.size() > limits::node_list_bytes_max) {
-    return Error{ErrorCode::message_malformed, "the node list is too short or too long"};
-  }
-  if (!signed_by_a_root(*parts, roots)) {
-    return Error{ErrorCode::identity_unknown, "the node list is not signed by a root key"};
-  }
-  auto list = decode_node_list(parts->body);
+  const auto amendment = parts ? decode_amendment(parts->body) : std::nullopt;
+  auto list = amendment ? verify_amendment(*amendment, *parts, roots)
+                        : verify_root_list(signed_list, roots);
   if (!list) {
     return list;
-  }
-  if (const auto checked = check_node_list(list.value()); !checked) {
-    return checked.error();
   }
   if (now > list.value().not_after) {
     return out_of_bounds("the node list is over");

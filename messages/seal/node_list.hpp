@@ -6,6 +6,7 @@
 #include "messages/base/types.hpp"
 #include "messages/seal/identity.hpp"
 
+#include <compare>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -31,11 +32,29 @@ struct ListedNode {
   [[nodiscard]] NodeId id() const;
 };
 
+/// Orders the lists of one cluster. A root's list outranks every amendment of an earlier one, and
+/// an amendment that changes something outranks every mere renewal.
+struct NodeListVersion {
+  std::uint64_t serial = 0;
+  std::uint64_t revision = 0;
+  WallTime not_after;
+  friend auto operator<=>(const NodeListVersion&, const NodeListVersion&) = default;
+};
+
 struct NodeList {
   std::uint64_t serial = 0;  ///< Only grows.
   WallTime not_after;
   std::vector<ListedNode> nodes;  ///< 1 to `limits::nodes_max`, no key twice.
+  /// Above zero, the root lets the listed directories amend the list and renew it for this long.
+  Millis lease{0};
+  /// Counts the amendments of this serial that changed more than `not_after`.
+  std::uint64_t revision = 0;
+  /// The public key of the invitation that a new account needs. Zero lets anybody sign up.
+  SigningKey sign_up_key = {};
   friend bool operator==(const NodeList&, const NodeList&) = default;
+
+  [[nodiscard]] bool is_delegated() const { return lease > Millis{0}; }
+  [[nodiscard]] NodeListVersion version() const { return {serial, revision, not_after}; }
 
   /// Null when the list does not know `id`. Goes through the list and hashes: for rare questions.
   [[nodiscard]] const ListedNode* find(const NodeId& id) const;
@@ -48,6 +67,13 @@ struct NodeList {
 /// Precondition: `check_node_list(list)` is good.
 [[nodiscard]] Bytes sign_node_list(const NodeList& list, const SecretKey& root_seed);
 
+/// Signs `amended` with the key of `directory`, under the delegation that the verified
+/// `signed_list` carries. Only the super-peers, `not_after`, `revision` and `sign_up_key` may
+/// differ. Errors: `not_allowed` (no delegation, or it does not cover the change), `value_invalid`.
+[[nodiscard]] Result<Bytes> amend_node_list(BytesView signed_list, const NodeList& amended,
+                                            const Identity& directory);
+
+/// Takes a root's list or an amendment of one; an amendment beyond its delegation is `not_allowed`.
 /// Either root key may have signed. Errors: `message_malformed`, `identity_unknown` (signature),
 /// `value_invalid` (over, duplicates, bounds; the detail says which).
 [[nodiscard]] Result<NodeList> verify_node_list(BytesView signed_list,

@@ -1,0 +1,38 @@
+#pragma once
+
+#include "actors/link/link_self.hpp"
+#include "actors/link/outbox.hpp"
+
+#include <optional>
+
+namespace hearth::link {
+
+/// TimeSync decides when a home or client asks its servers for the time again. Their steady clock
+/// drifts and stands still during suspend, so the time of an introduction does not last. All
+/// servers are asked in one round, because old answers would outvote new ones. Pure.
+class TimeSync {
+ public:
+  static constexpr Millis period_in_use{10'000};
+  static constexpr Millis period_at_rest{1'800'000};
+  /// A step of the wall clock against the steady one means a suspend, or a clock that was set.
+  static constexpr Millis step_max{500};
+  /// An answer that took longer says too little about the time.
+  static constexpr Millis round_trip_max{2000};
+
+  /// Starts a round if one is due, and returns the request for every server. It needs no timer of
+  /// its own: call it whenever the link is awake.
+  [[nodiscard]] std::optional<OutFrame> start_round(const LinkTime& at, bool is_at_rest);
+
+  /// The time in a `time` frame, unless it is late, malformed or of an earlier round.
+  [[nodiscard]] std::optional<WallTime> read_answer(std::uint64_t round, BytesView body,
+                                                    Instant now) const;
+
+  /// A server's answer to the request of `round`.
+  [[nodiscard]] static OutFrame answer(std::uint64_t round, WallTime now);
+
+ private:
+  std::uint64_t round_ = 0;
+  std::optional<LinkTime> started_;
+};
+
+}  // namespace hearth::link
