@@ -7,16 +7,14 @@
 #include "nodes/link/socket.hpp"
 #include "nodes/link/tcp_link.hpp"
 #include "nodes/process/actor_system.hpp"
+#include "nodes/process/node_list_keeper.hpp"
 #include "nodes/process/system_clock.hpp"
 #include "nodes/support/admin_server.hpp"
-#include "nodes/support/cluster_file.hpp"
 #include "nodes/support/commit_thread.hpp"
 #include "nodes/support/daily_purge.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/descriptors.hpp"
-#include "nodes/support/file_watch.hpp"
 #include "nodes/support/logging.hpp"
-#include "nodes/support/node_list_file.hpp"
 #include "nodes/support/ready_pipe.hpp"
 #include "storage/rocks_event_log.hpp"
 
@@ -36,7 +34,7 @@ storage::RocksOptions log_options(const std::filesystem::path& data) {
   return {(data / "log").string(), nullptr};
 }
 
-/// How often the file of the node list is looked at.
+/// How often the node list is looked at.
 constexpr Millis list_period{1000};
 
 void show(Metrics& metrics, const link::LinkCounters& counters) {
@@ -51,6 +49,7 @@ void show(Metrics& metrics, const link::LinkCounters& counters) {
 void show(Metrics& metrics, const seal::NodeList& list) {
   const auto end = std::chrono::duration<double>(list.not_after.time_since_epoch());
   metrics.set_gauge("hearth_node_list_serial", {}, static_cast<double>(list.serial));
+  metrics.set_gauge("hearth_node_list_revision", {}, static_cast<double>(list.revision));
   metrics.set_gauge("hearth_node_list_end_timestamp_seconds", {}, end.count());
 }
 
@@ -95,10 +94,9 @@ struct NodeProcess::State {
   Metrics metrics;
   std::unique_ptr<DataFolder> folder;
   seal::Identity identity;
-  Cluster cluster;
-  std::optional<FileWatch> list_file;  ///< As it was before `nodes` was read from it.
-  bool clock_is_off = false;           ///< And the log says so.
-  seal::NodeList nodes;
+  std::optional<NodeListKeeper> lists;
+  bool clock_is_off = false;   ///< And the log says so.
+  bool was_connected = false;  ///< To any server, at the last look.
   std::vector<UniqueFd> listeners;
   std::vector<seal::Endpoint> bound;
   std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
@@ -116,14 +114,12 @@ struct NodeProcess::State {
   std::unique_ptr<AdminServer> admin;
 
   Result<void> load();
-  Result<void> load_cluster_files();
-  /// Whether `nodes` let this node be what it is.
-  [[nodiscard]] Result<void> check_listed() const;
   Result<void> bind(const std::vector<seal::Endpoint>& listen);
   Result<void> open_log();
   void purge_log(std::atomic<bool>& cancelled);
   [[nodiscard]] LinkMaker link_maker();
   void take_nodes();
+  void find_region();
   void check_clock();
 };
 
@@ -138,49 +134,15 @@ Result<void> NodeProcess::State::load() {
   }
   identity = own.value();
   logs::name_node(to_text(identity.id));
-  return load_cluster_files();
-}
-
-Result<void> NodeProcess::State::load_cluster_files() {
-  list_file.emplace(options.node_list);
-  auto trusted = load_cluster(options.cluster);
-  auto loaded = trusted ? load_current_node_list(options.node_list, trusted.value(), clock.now())
-                        : trusted.error();
-  if (!loaded) {
-    return loaded.error();
+  lists.emplace(options, identity, role, clock);
+  if (auto loaded = lists->load(); !loaded) {
+    return loaded;
   }
-  cluster = std::move(trusted.value());
-  nodes = std::move(loaded.value().list);
-  if (auto listed = check_listed(); !listed) {
-    return listed;
-  }
-  const auto here =
-      link::is_listed(role) ? check_region(nodes, identity.id, options.region) : Result<void>();
-  if (!here) {
-    return here;
-  }
+  const auto& nodes = lists->current().list;
   region = link::is_listed(role)     ? nodes.find(identity.id)->region
            : !options.region.empty() ? options.region
                                      : nearest_region(nodes, identity.id);
-  if (role == Role::directory && cluster.founders.empty()) {
-    return Error{ErrorCode::value_invalid, options.cluster.string() +
-                                               " names no founders: take the one that `hearth "
-                                               "cluster sign` wrote them into"};
-  }
-  return follow_node_list(options.data, cluster, nodes);
-}
-
-Result<void> NodeProcess::State::check_listed() const {
-  const auto* entry = nodes.find(identity.id);
-  if (!link::is_listed(role) || (entry != nullptr && entry->role == role)) {
-    return {};
-  }
-  const auto who = options.node_list.string() + (entry == nullptr ? " does not list" : " lists") +
-                   " this node, " + to_text(identity.id);
-  return Error{ErrorCode::identity_unknown,
-               who + (entry == nullptr ? ": it was struck, or never signed in"
-                                       : ", as a " + std::string(name_of(entry->role)) +
-                                             ", not as a " + role_name)};
+  return {};
 }
 
 Result<void> NodeProcess::State::bind(const std::vector<seal::Endpoint>& listen) {
@@ -228,8 +190,9 @@ LinkMaker NodeProcess::State::link_maker() {
     tcp.link.self.run = seal::random_u64();
     tcp.link.self.started = std::chrono::steady_clock::now();
   }
-  tcp.link.nodes = nodes;
-  tcp.link.roots = cluster.roots;
+  tcp.link.nodes = lists->current().list;
+  tcp.link.signed_list = lists->current().bytes;
+  tcp.link.roots = lists->cluster().roots;
   tcp.link.seed = seal::random_u64();
   tcp.listeners = std::move(listeners);
   tcp.wall = &clock;
@@ -237,28 +200,28 @@ LinkMaker NodeProcess::State::link_maker() {
   return tcp_link_maker(std::move(tcp));
 }
 
-/// After a change of the file. One that is no good leaves things as they are; one that strikes this
-/// node ends it.
 void NodeProcess::State::take_nodes() {
-  auto loaded = load_current_node_list(options.node_list, cluster, clock.now());
-  if (!loaded || loaded.value().list.serial <= nodes.serial) {
-    logs::warning("node_list.refused", "the node list is not used",
-                  {{"why", loaded ? "its serial is not higher" : loaded.error().detail}});
+  const auto changed = lists->poll(*counters, std::chrono::steady_clock::now());
+  if (!changed) {
+    stop.fail(changed.error());
+  } else if (changed.value()) {
+    show(metrics, lists->current().list);
+    caf::anon_send(root, link::OfferNodeList{lists->current().bytes});
+  }
+}
+
+/// A home or gateway that started without a network looks for its region at the first contact.
+void NodeProcess::State::find_region() {
+  const bool is_connected = !counters->servers.load()->empty();
+  if (std::exchange(was_connected, is_connected) || !is_connected || !region.empty()) {
     return;
   }
-  if (auto followed = follow_node_list(options.data, cluster, loaded.value().list); !followed) {
-    stop.fail(followed.error());
-    return;
+  region = nearest_region(lists->current().list, identity.id);
+  if (!region.empty()) {
+    logs::info("region.found", "the nearest region is preferred from now on",
+               {{"nearest", region}});
+    caf::anon_send(root, link::PreferRegion{region});
   }
-  nodes = std::move(loaded.value().list);
-  if (auto listed = check_listed(); !listed) {
-    stop.fail(listed.error());
-    return;
-  }
-  show(metrics, nodes);
-  logs::info("node_list.taken", "a newer node list is in force",
-             {{"serial", std::to_string(nodes.serial)}});
-  caf::anon_send(root, link::OfferNodeList{std::move(loaded.value().bytes)});
 }
 
 /// Homes go by the time of the service, whatever their own clock says.
@@ -306,7 +269,8 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
   state->metrics.describe("hearth_link_rejected_total", "Connections and frames turned away.");
   state->metrics.describe("hearth_node_list_serial", "Of the node list that is in force.");
   state->metrics.describe("hearth_node_list_end_timestamp_seconds", "When that list is over.");
-  show(state->metrics, state->nodes);
+  state->metrics.describe("hearth_node_list_revision", "Amendments of that list by directories.");
+  show(state->metrics, state->lists->current().list);
   state->metrics.describe("hearth_clock_ahead_seconds",
                           "Of the median of the other nodes' clocks; negative: behind.");
   state->metrics.observe([state = state.get()](Metrics& metrics) {
@@ -321,8 +285,10 @@ const seal::Identity& NodeProcess::identity() const {
   return state_->identity;
 }
 Membership NodeProcess::membership() const {
-  return {state_->identity,         state_->nodes,          state_->region,
-          state_->cluster.founders, state_->cluster.groups, state_->cluster.quota_bytes};
+  const auto& cluster = state_->lists->cluster();
+  return {state_->identity, state_->lists->current().list,
+          state_->region,   cluster.founders,
+          cluster.groups,   cluster.quota_bytes};
 }
 const WallClock& NodeProcess::clock() const {
   return state_->clock;
@@ -331,7 +297,7 @@ Millis NodeProcess::clock_ahead() const {
   return state_->clock.ahead();
 }
 const SigningKey& NodeProcess::root_key() const {
-  return state_->cluster.roots.front();
+  return state_->lists->cluster().roots.front();
 }
 Metrics& NodeProcess::metrics() {
   return state_->metrics;
@@ -381,9 +347,8 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more) {
   announce_ready(state.options.ready_fd, ready);
   auto ended = state.stop.wait(list_period);
   for (; !ended; ended = state.stop.wait(list_period)) {
-    if (state.list_file->changed()) {
-      state.take_nodes();
-    }
+    state.take_nodes();
+    state.find_region();
     state.check_clock();
   }
   state.serving = false;

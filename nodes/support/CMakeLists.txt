@@ -6,12 +6,14 @@ hearth_layer(node_support FOLDER nodes/support
     exit_code.cpp file_watch.cpp files.cpp json_text.cpp logging.cpp metrics.cpp
     node_list_file.cpp order_socket.cpp ready_pipe.cpp resolver.cpp runtime_socket.cpp
     stop_signals.cpp time_text.cpp token_file.cpp terminal.cpp
+    invitation.cpp journal.cpp
   HEADERS
     account_line.hpp
     address.hpp cluster_file.hpp config.hpp data_folder.hpp descriptors.hpp endpoint_text.hpp
     exit_code.hpp file_watch.hpp files.hpp json_text.hpp logging.hpp metrics.hpp
     node_list_file.hpp order_socket.hpp ready_pipe.hpp resolver.hpp runtime_socket.hpp
     stop_signals.hpp terminal.hpp time_text.hpp token_file.hpp unique_fd.hpp
+    invitation.hpp journal.hpp
   PUBLIC hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json PkgConfig::TOMLPLUSPLUS
     PkgConfig::PROMETHEUS Threads::Threads)

@@ -16,6 +16,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t node_list_bytes_max = std::size_t{1} << 20U;
 constexpr std::size_t memory_bytes_max = 4U << 10U;
+constexpr const char* newest_list_file = "node_list_newest";
 
 /// What `follow_node_list` keeps.
 struct Followed {
@@ -96,10 +97,25 @@ Result<SignedList> load_node_list(const fs::path& path, const Cluster& cluster) 
 Result<SignedList> load_current_node_list(const fs::path& path, const Cluster& cluster,
                                           WallTime now) {
   auto loaded = load_node_list(path, cluster);
-  if (!loaded) {
-    return loaded;
+  const auto current = loaded ? check_current(path, loaded.value().list, now) : loaded.error();
+  return current ? std::move(loaded) : current.error();
+}
+
+SignedList newest_node_list(SignedList known, const fs::path& data, const Cluster& cluster) {
+  auto stored = load_node_list(data / newest_list_file, cluster);
+  const bool is_newer = stored && stored.value().list.version() > known.list.version();
+  return is_newer ? std::move(stored.value()) : std::move(known);
+}
+
+Result<void> store_node_list(const fs::path& data, const SignedList& list) {
+  return write_file(data / newest_list_file, list.bytes, 0644);
+}
+
+Result<void> check_current(const fs::path& path, const seal::NodeList& list, WallTime now) {
+  if (list.is_delegated()) {
+    return {};
   }
-  const auto end = loaded.value().list.not_after;
+  const auto end = list.not_after;
   if (now > end) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("{}: the node list is over since {}, and it is {} here: sign a new "
@@ -113,7 +129,7 @@ Result<SignedList> load_current_node_list(const fs::path& path, const Cluster& c
                              "the clock",
                              path.string(), time_text(now))};
   }
-  return loaded;
+  return {};
 }
 
 Result<void> check_region(const seal::NodeList& list, const NodeId& self,

@@ -29,6 +29,20 @@ struct SignedList {
 [[nodiscard]] Result<SignedList> load_current_node_list(const std::filesystem::path& path,
                                                         const Cluster& cluster, WallTime now);
 
+/// The check of `load_current_node_list`, for a list read from `path`. A delegated list always
+/// passes, because the directories renew it as soon as they run.
+[[nodiscard]] Result<void> check_current(const std::filesystem::path& path,
+                                         const seal::NodeList& list, WallTime now);
+
+/// The newer of `known` and the list that `store_node_list` left in the data folder `data`. A
+/// stored list that is damaged is passed over: the next peer supplies it again.
+[[nodiscard]] SignedList newest_node_list(SignedList known, const std::filesystem::path& data,
+                                          const Cluster& cluster);
+
+/// Keeps a verified list in the data folder `data`. The configured file is never written.
+[[nodiscard]] Result<void> store_node_list(const std::filesystem::path& data,
+                                           const SignedList& list);
+
 /// Whether the node `self` is in `region` by `list`; empty: it has not been told where it is.
 /// Precondition: it is listed. Errors: `value_invalid`.
 [[nodiscard]] Result<void> check_region(const seal::NodeList& list, const NodeId& self,

@@ -85,10 +85,14 @@ Result<Exporter> exporter_of(const ExportFlags& flags) {
       options ? load_identity(options.value().data / "identity") : options.error();
   const auto key = identity ? exports::load_public_key(flags.key) : identity.error();
   auto cluster = key ? load_cluster(options.value().cluster) : key.error();
-  auto nodes = cluster
-                   ? load_current_node_list(options.value().node_list, cluster.value(), wall_now())
-                   : cluster.error();
-  auto folder = nodes ? folder_in(flags.to, cluster.value().name) : nodes.error();
+  auto nodes =
+      cluster ? load_node_list(options.value().node_list, cluster.value()) : cluster.error();
+  if (!nodes) {
+    return nodes.error();
+  }
+  nodes = newest_node_list(std::move(nodes.value()), options.value().data, cluster.value());
+  const auto current = check_current(options.value().node_list, nodes.value().list, wall_now());
+  auto folder = current ? folder_in(flags.to, cluster.value().name) : current.error();
   if (!folder) {
     return folder.error();
   }
