@@ -83,6 +83,9 @@ Result<NodeList> verify_root_list(BytesView signed_list, const std::vector<Signi
 std::vector<ListedNode> directories_in(const NodeList& list) {
   auto nodes = list.nodes;
   std::erase_if(nodes, [](const ListedNode& node) { return node.role != Role::directory; });
+  std::sort(nodes.begin(), nodes.end(), [](const ListedNode& one, const ListedNode& other) {
+    return one.keys.signing < other.keys.signing;
+  });
   return nodes;
 }
 

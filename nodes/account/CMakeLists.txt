@@ -3,9 +3,11 @@ hearth_layer(node_account FOLDER nodes/account
   SOURCES
     chain_memory.cpp closing.cpp directory_session.cpp enrolment.cpp homes_session.cpp
     login_file.cpp own_device.cpp page_signer.cpp questions.cpp revocation.cpp
+    joined_cluster.cpp
   HEADERS
     chain_memory.hpp closing.hpp directory_session.hpp enrolment.hpp homes_session.hpp
     login_file.hpp own_device.hpp page_signer.hpp questions.hpp revocation.hpp
+    joined_cluster.hpp
   PUBLIC hearth::account_text hearth::node_support
   PRIVATE hearth::node_process fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_node_account REUSE_FROM hearth_actors)

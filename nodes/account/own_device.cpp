@@ -2,6 +2,8 @@
 
 #include "messages/base/limits.hpp"
 #include "nodes/account/chain_memory.hpp"
+#include "nodes/account/joined_cluster.hpp"
+#include "nodes/link/list_fetch.hpp"
 #include "nodes/support/cluster_file.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/node_list_file.hpp"
@@ -32,14 +34,33 @@ fs::path user_data() {
   return base / "hearth";
 }
 
-Result<OwnDevice> open(const Places& places, bool make) {
-  auto nodes = load_cluster_nodes(places.cluster, places.node_list);
-  if (!nodes) {
-    return nodes.error();
+Result<void> accept_invitation(const std::string& argument, const fs::path& data) {
+  const auto invitation = read_invitation(argument);
+  const auto folder = invitation ? DataFolder::open(data, role) : invitation.error();
+  if (!folder) {
+    return folder.error();
   }
+  // A device that came into its account without an invitation goes by the machine's cluster.
+  const auto usual = place_of({}, "cluster.toml");
+  const bool goes_by_usual =
+      is_there(data / "chain") && !is_there(data / "cluster.toml") && is_there(usual);
+  const auto same =
+      goes_by_usual ? check_same_cluster(invitation.value(), usual, data) : Result<void>();
+  return same ? join_cluster(invitation.value(), data) : same;
+}
+
+Result<OwnDevice> open(const Places& places, bool make) {
   const auto path = absolute_path(places.data.empty() ? usual_folder() : fs::path(places.data));
   if (!path) {
     return path.error();
+  }
+  const auto joined = places.invitation.empty()
+                          ? Result<void>()
+                          : accept_invitation(places.invitation, path.value());
+  auto nodes = joined ? load_cluster_nodes({path.value(), places.cluster, places.node_list})
+                      : joined.error();
+  if (!nodes) {
+    return nodes.error();
   }
   auto folder =
       make ? DataFolder::open(path.value(), role) : DataFolder::open_existing(path.value(), role);
@@ -69,8 +90,12 @@ fs::path place_of(const std::string& given, const char* file) {
     return given;
   }
   const auto installed = fs::path("/etc/hearth") / file;
-  const auto tried = user_data() / "up" / file;
-  return !is_there(installed) && is_there(tried) ? tried : installed;
+  for (const auto& place : {installed, user_data() / "up" / file, usual_folder() / file}) {
+    if (is_there(place)) {
+      return place;
+    }
+  }
+  return installed;
 }
 
 fs::path usual_folder() {
@@ -85,17 +110,30 @@ Result<OwnDevice> open_or_make_device(const Places& places) {
   return open(places, true);
 }
 
-Result<seal::NodeList> load_cluster_nodes(const std::string& cluster,
-                                          const std::string& node_list) {
-  const auto trusted = load_cluster(place_of(cluster, "cluster.toml"));
-  if (!trusted) {
-    return trusted.error();
+Result<seal::NodeList> load_cluster_nodes(const Places& places) {
+  const fs::path data = places.data;
+  const bool has_joined = !data.empty() && is_there(data / "cluster.toml");
+  const auto find = [&](const std::string& given, const char* file) {
+    return given.empty() && has_joined ? data / file : place_of(given, file);
+  };
+  const auto cluster_file = find(places.cluster, "cluster.toml");
+  if (places.cluster.empty() && !is_there(cluster_file)) {
+    return Error{
+        ErrorCode::not_found,
+        fmt::format("this user's commands have joined no server, and {} is not there: give "
+                    "an invitation with --join, or type this where the account was made",
+                    cluster_file.string())};
   }
-  const auto path = place_of(node_list, "node_list");
-  const auto now = std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-  auto loaded = load_current_node_list(path, trusted.value(), now);
+  const auto trusted = load_cluster(cluster_file);
+  const auto path = find(places.node_list, "node_list");
+  auto loaded = trusted ? load_node_list(path, trusted.value()) : trusted.error();
   if (!loaded) {
     return loaded.error();
+  }
+  const auto known = newest_node_list(std::move(loaded.value()), data, trusted.value());
+  loaded = refresh_node_list(known, trusted.value(), cluster_file.parent_path());
+  if (loaded.value().bytes != known.bytes && is_there(data)) {
+    static_cast<void>(store_node_list(data, loaded.value()));  // Else it is fetched again.
   }
   const auto& nodes = loaded.value().list.nodes;
   if (std::none_of(nodes.begin(), nodes.end(),

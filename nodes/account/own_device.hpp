@@ -16,9 +16,10 @@ namespace hearth::cli::account {
 
 /// Where a command finds keys and cluster. Empty: the usual place.
 struct Places {
-  std::string data;       ///< Else $XDG_DATA_HOME/hearth/client.
-  std::string cluster;    ///< Else /etc/hearth/cluster.toml, or that of this user's `hearth up`.
-  std::string node_list;  ///< Likewise, beside it.
+  std::string data;             ///< Else $XDG_DATA_HOME/hearth/client.
+  std::string cluster;          ///< Else the one that `data` has joined, or as `place_of` says.
+  std::string node_list;        ///< Likewise, beside it.
+  std::string invitation = {};  ///< To join first; see `read_invitation`.
 };
 
 /// Holds the folder, so that two commands do not take each other's connection.
@@ -36,13 +37,13 @@ struct OwnDevice {
 /// Likewise, and makes it where it is missing.
 [[nodiscard]] Result<OwnDevice> open_or_make_device(const Places& places);
 
-/// The list of a cluster, verified; it names a directory. Errors: `not_found`, `not_readable`,
-/// `value_invalid`, and those of `seal::verify_node_list`.
-[[nodiscard]] Result<seal::NodeList> load_cluster_nodes(const std::string& cluster,
-                                                        const std::string& node_list);
+/// The newest list of a cluster, verified, expired or not; it names a directory. The servers are
+/// asked for a newer one, which is stored if `places.data` exists. Errors: `not_found`,
+/// `not_readable`, `value_invalid`, and those of `seal::verify_node_list`.
+[[nodiscard]] Result<seal::NodeList> load_cluster_nodes(const Places& places);
 
 /// `given`, or where `file` of a cluster usually is when that is empty: in /etc/hearth, or else
-/// in the folder of this user's `hearth up`.
+/// in the folder of this user's `hearth up`, or else in `usual_folder`.
 [[nodiscard]] std::filesystem::path place_of(const std::string& given, const char* file);
 
 /// Where the keys of this user's commands are.

@@ -14,6 +14,8 @@ hearth_layer(cli FOLDER nodes/cli
     up/cluster_plan.cpp up/drill_tasks.cpp up/order.cpp up/port_book.cpp up/ready_file.cpp
     up/status_text.cpp up/succession.cpp up/supervisor.cpp up/supervisor_orders.cpp
     up/up_commands.cpp version_command.cpp
+    role_joining.cpp serve/serve.cpp
+    serve/server_commands.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -21,6 +23,7 @@ hearth_layer(cli FOLDER nodes/cli
     role_settings.hpp trust/node_entry.hpp up/back_off.hpp up/child.hpp up/cluster_plan.hpp
     up/options.hpp up/order.hpp up/port_book.hpp up/ready_file.hpp up/status_text.hpp
     up/succession.hpp up/supervisor.hpp version.hpp
+    role_joining.hpp serve/serve.hpp
   PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json

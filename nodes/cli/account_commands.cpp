@@ -23,6 +23,8 @@ void add_places(CLI::App& command, AccountFlags& flags) {
       ->envname("HEARTH_CLUSTER");
   command.add_option("--node-list", places.node_list, "Signed list of the cluster's nodes")
       ->envname("HEARTH_NODE_LIST");
+  command.add_option("--join", places.invitation,
+                     "Invitation of the server, or a file that has it; needed only once");
   command.add_flag("--json", flags.json, "Print JSON");
 }
 

@@ -51,6 +51,12 @@ void add_restore_command(CLI::App& cluster, Invocation& invocation);
 void add_quota_command(CLI::App& cluster, Invocation& invocation);
 /// init|sign|nodes of the group `cluster`. In trust/trust_commands.cpp.
 void add_trust_commands(CLI::App& cluster, Invocation& invocation);
+/// serve and invite. In serve/server_commands.cpp.
+void add_serve_commands(CLI::App& app, Invocation& invocation);
+
+/// admit|retire of the group `cluster`. In serve/server_commands.cpp.
+void add_server_change_commands(CLI::App& cluster, Invocation& invocation);
+
 /// config check|show.
 void add_config_commands(CLI::App& app, Invocation& invocation);
 /// drill: becomes hearth-drill.

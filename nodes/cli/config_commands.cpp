@@ -29,7 +29,7 @@ Result<Settings> settings_of(const ConfigFlags& flags) {
       }
     }
   }
-  return load_settings(schema_of(flags.role), sources);
+  return load_role_settings(flags.role, sources);
 }
 
 Result<void> check(const ConfigFlags& flags) {

@@ -37,6 +37,7 @@ int run(int argc, char** argv) {
   app.require_subcommand(1);
   app.set_version_flag("--version", "hearth " + std::string(cli::version));
   cli::add_up_commands(app, invocation);
+  cli::add_serve_commands(app, invocation);
   cli::add_role_commands(app, invocation);
   cli::add_client_commands(app, invocation);
   cli::add_account_commands(app, invocation);

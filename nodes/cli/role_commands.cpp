@@ -1,8 +1,6 @@
-#include "nodes/account/own_device.hpp"
-#include "nodes/cli/account/joining.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/role_joining.hpp"
 #include "nodes/cli/role_settings.hpp"
-#include "nodes/support/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -18,8 +16,7 @@ struct RoleFlags {
   std::string config;
   bool isolated = false;  ///< Flags alone count.
   int ready_fd = -1;
-  bool pair = false;  ///< First come into an account, where the node is in none.
-  std::string page;   ///< With that: where the link leads.
+  JoinFlags join;
 };
 
 template <class Options>
@@ -42,37 +39,7 @@ Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
       sources.flags[name] = values;
     }
   }
-  return load_settings(schema_of(role), sources);
-}
-
-/// The folder and keys of the node are made where they are missing, so that one command does all.
-Result<void> join(const NodeOptions& node, const std::string& role, account::Joiner joiner) {
-  auto nodes = account::load_cluster_nodes(node.cluster.string(), node.node_list.string());
-  auto identity = nodes ? init_node_folder(node.data, role) : nodes.error();
-  if (!identity) {
-    return identity.error();
-  }
-  joiner.identity = identity.value();
-  const auto joined = account::join_account(joiner, nodes.value());
-  if (!joined) {
-    return joined.error();
-  }
-  write_stderr(account::to_text(joined.value()));
-  return {};
-}
-
-Result<void> pair_role(const std::string& role, const Settings& settings, const std::string& page) {
-  using directory::DeviceKind;
-  if (role == "home") {
-    const auto options = home_options(settings);
-    return options ? join(options.value().node, role,
-                          {{}, Role::home, DeviceKind::home, options.value().name, page})
-                   : options.error();
-  }
-  const auto options = gateway_options(settings);
-  return options ? join(options.value().node, role,
-                        {{}, Role::client, DeviceKind::gateway, account::host_name(), page})
-                 : options.error();
+  return load_role_settings(role, sources);
 }
 
 Result<void> run_role(const std::string& role, const RoleFlags& flags, const Settings& settings,
@@ -97,9 +64,9 @@ Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
   if (!settings) {
     return settings.error();
   }
-  if (flags.pair) {
-    if (auto paired = pair_role(role, settings.value(), flags.page); !paired) {
-      return paired;
+  if (role == "home" || role == "gateway") {
+    if (auto joined = join_role(role, settings.value(), flags.join); !joined) {
+      return joined;
     }
   }
   StopSignals stop;
@@ -134,10 +101,20 @@ void add_role_command(CLI::App& app, Invocation& invocation, const std::string& 
   command->add_flag("--isolated", flags->isolated)->group("");
   command->add_option("--ready-fd", flags->ready_fd)->group("");
   if (role == "home" || role == "gateway") {
-    command->add_flag("--pair", flags->pair,
+    command->add_option("--join", flags->join.invitation,
+                        "Invitation of a server, or a file that has it. The server and the other "
+                        "flags are remembered. Without --account it shows a pairing code");
+    auto* account = command->add_option(
+        "--account", flags->join.account,
+        "Create this account, managed from this machine, and add the " + role + " to it");
+    command
+        ->add_option("--recovery-key-file", flags->join.recovery_key_file,
+                     "File to make for the recovery key, instead of showing it once")
+        ->needs(account);
+    command->add_flag("--pair", flags->join.pair,
                       "First come into an account: show a code, which a manager types at `hearth "
                       "pair`, and wait. Makes folder and keys where they are missing");
-    add_page_option(*command, flags->page);
+    add_page_option(*command, flags->join.page);
   }
   command->callback([role, flags, &invocation] { report(invocation, begin_role(role, *flags)); });
 }

@@ -26,17 +26,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::string default_data(const std::string& role) {
-  const char* xdg = std::getenv("XDG_DATA_HOME");
-  const char* home = std::getenv("HOME");
-  if (::geteuid() == 0 || (xdg == nullptr && home == nullptr)) {
-    return "/var/lib/hearth/" + role;
-  }
-  const auto base =
-      xdg != nullptr && *xdg != '\0' ? fs::path(xdg) : fs::path(home) / ".local/share";
-  return (base / "hearth" / role).string();
-}
-
 std::string host_name() {
   std::array<char, limits::name_bytes_max> name{};
   return ::gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "home";
@@ -89,8 +78,13 @@ Result<NodeOptions> node_options(const Settings& settings) {
     return refused(settings, "node.data", data.error().detail);
   }
   options.data = std::move(data.value());
-  options.cluster = settings.text("node.cluster");
-  options.node_list = settings.text("node.node_list");
+  const auto file_of = [&](const char* key, const char* name) {
+    const bool is_joined =
+        settings.origin(key) == "default" && is_there(options.data / joined_file);
+    return is_joined ? options.data / name : fs::path(settings.text(key));
+  };
+  options.cluster = file_of("node.cluster", "cluster.toml");
+  options.node_list = file_of("node.node_list", "node_list");
   return options;
 }
 
@@ -154,6 +148,17 @@ std::optional<Millis> offline_grace(const std::string& text) {
 }
 
 }  // namespace
+
+std::string default_data(const std::string& role) {
+  const char* xdg = std::getenv("XDG_DATA_HOME");
+  const char* home = std::getenv("HOME");
+  if (::geteuid() == 0 || (xdg == nullptr && home == nullptr)) {
+    return "/var/lib/hearth/" + role;
+  }
+  const auto base =
+      xdg != nullptr && *xdg != '\0' ? fs::path(xdg) : fs::path(home) / ".local/share";
+  return (base / "hearth" / role).string();
+}
 
 const std::vector<std::string>& role_names() {
   static const std::vector<std::string> names{"directory", "super-peer", "home", "gateway"};
@@ -227,6 +232,17 @@ ConfigSources sources_of(const std::string& role) {
     }
   }
   return sources;
+}
+
+Result<Settings> load_role_settings(const std::string& role, ConfigSources sources) {
+  const auto schema = schema_of(role);
+  auto settings = load_settings(schema, sources);
+  const auto joined = settings ? fs::path(settings.value().text("node.data")) / joined_file : "";
+  if (!is_there(joined)) {
+    return settings;
+  }
+  sources.files.insert(sources.files.begin(), joined);
+  return load_settings(schema, sources);
 }
 
 Result<DirectoryOptions> directory_options(const Settings& settings) {

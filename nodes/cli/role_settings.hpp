@@ -20,6 +20,15 @@ namespace hearth::cli {
 /// The files of this machine and its environment, as `role` sees them.
 [[nodiscard]] ConfigSources sources_of(const std::string& role);
 
+/// In the data folder of a home or gateway: the flags that were given with `--join`.
+inline constexpr const char* joined_file = "joined.toml";
+
+/// The settings of `sources`, with those of `joined_file` just above the defaults.
+[[nodiscard]] Result<Settings> load_role_settings(const std::string& role, ConfigSources sources);
+
+/// The data folder of `role` where none is given.
+[[nodiscard]] std::string default_data(const std::string& role);
+
 /// The options that `settings`, of the schema of that role, stand for.
 /// Errors: `value_invalid`; the detail names the value and where it comes from.
 [[nodiscard]] Result<DirectoryOptions> directory_options(const Settings& settings);

@@ -1,5 +1,6 @@
 #include "nodes/cluster/list_signing.hpp"
 
+#include "nodes/link/list_fetch.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/node_list_file.hpp"
@@ -49,6 +50,10 @@ Result<seal::Identity> load_root(const fs::path& path, const Cluster& cluster) {
 /// What the list that is to be replaced says; serial 0 before the first one.
 Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster) {
   auto loaded = load_node_list(path, cluster);
+  if (loaded && loaded.value().list.is_delegated()) {
+    // A directory may have replaced the invitation since.
+    return refresh_node_list(std::move(loaded.value()), cluster, path.parent_path()).list;
+  }
   if (loaded) {
     return std::move(loaded.value().list);
   }
@@ -100,6 +105,10 @@ Result<ListSigned> sign_nodes(const ListOrder& order, std::vector<seal::ListedNo
   ListSigned done{{before.value().serial + 1, now + order.life, std::move(nodes)},
                   std::move(before.value().nodes),
                   cluster.value().founders.empty()};
+  if (order.delegates.value_or(before.value().is_delegated())) {
+    done.list.lease = order.life;
+  }
+  done.list.sign_up_key = order.sign_up_key.value_or(before.value().sign_up_key);
   if (auto checked = seal::check_node_list(done.list); !checked) {
     return checked.error();
   }

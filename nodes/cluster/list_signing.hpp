@@ -10,6 +10,7 @@
 #include <array>
 #include <chrono>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +32,9 @@ struct ListOrder {
   std::filesystem::path root;     ///< The key file of one of its root keys.
   std::filesystem::path list;     ///< To be replaced, if it is there.
   std::chrono::days life = node_list_life;
+  /// Whether directories may renew and amend the list. Nothing: as in the list before.
+  std::optional<bool> delegates = {};
+  std::optional<SigningKey> sign_up_key = {};  ///< Nothing: as in the list before.
 };
 
 struct ListSigned {

@@ -4,6 +4,7 @@
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/time_text.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <vector>
@@ -35,7 +36,8 @@ std::chrono::days days_left(const seal::NodeList& list, WallTime now) {
 }
 
 std::string time_left(const seal::NodeList& list, WallTime now) {
-  constexpr auto advice = "sign a new one with `hearth cluster sign`";
+  const auto* advice = list.is_delegated() ? "start a directory, which renews it"
+                                           : "sign a new one with `hearth cluster sign`";
   if (now > list.not_after) {
     return fmt::format("over since {}: {}", time_text(list.not_after), advice);
   }
@@ -48,7 +50,9 @@ std::string time_left(const seal::NodeList& list, WallTime now) {
 }  // namespace
 
 bool wants_renewal(const seal::NodeList& list, WallTime now) {
-  return now + renewal_margin > list.not_after;
+  // Directories renew a delegated list while two thirds of its lease are left.
+  const Millis margin = renewal_margin;
+  return now + (list.is_delegated() ? std::min(margin, list.lease / 2) : margin) > list.not_after;
 }
 
 std::string node_list_table(std::string_view cluster, const seal::NodeList& list, WallTime now) {
@@ -71,6 +75,8 @@ std::string node_list_json(std::string_view cluster, const seal::NodeList& list,
   }
   return json_object({{"cluster", json_text(cluster)},
                       {"serial", std::to_string(list.serial)},
+                      {"revision", std::to_string(list.revision)},
+                      {"delegated", json_bool(list.is_delegated())},
                       {"notAfter", json_text(time_text(list.not_after))},
                       {"daysLeft", std::to_string(days_left(list, now).count())},
                       {"over", json_bool(now > list.not_after)},

@@ -5,6 +5,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/account/closing.hpp"
 #include "nodes/account/device_text.hpp"
+#include "nodes/account/joined_cluster.hpp"
 #include "nodes/account/login_file.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/account/usage_text.hpp"
@@ -35,7 +36,7 @@ bool may_have_happened(const Error& error) {
 
 /// The key is in the person's hands before the account is: none is ever without.
 Result<directory::EventAppended> create(DirectorySession& session, const AccountFlags& flags,
-                                        const directory::Device& device) {
+                                        const directory::Device& device, const OwnDevice& own) {
   const auto listed = session.ask<client::DevicesListed>(client::ListDevices{}, patience);
   if (listed || listed.error().code != ErrorCode::device_unknown) {
     return listed ? session.ask<directory::EventAppended>(
@@ -47,12 +48,17 @@ Result<directory::EventAppended> create(DirectorySession& session, const Account
       return checked.error();
     }
   }
+  const auto proof = sign_up_proof(own.nodes, own.folder->path(), own.identity.id);
+  if (!proof) {
+    return proof.error();
+  }
   const auto key = seal::random_secret();
   if (auto handed = hand_out(key, flags.recovery_key_file); !handed) {
     return handed.error();
   }
   auto made = session.ask<directory::EventAppended>(
-      client::CreateAccount{flags.name, seal::signing_key_of(key), device}, patience);
+      client::CreateAccount{flags.name, seal::signing_key_of(key), device, proof.value()},
+      patience);
   if (!made && !may_have_happened(made.error())) {
     take_back(flags.recovery_key_file);
   }
@@ -99,7 +105,7 @@ Result<void> create_account(const AccountFlags& flags) {
   const auto& identity = own.value().identity;
   auto session = session_of(own.value());
   const auto device = own_manager(flags, identity);
-  const auto made = create(session, flags, device);
+  const auto made = create(session, flags, device, own.value());
   if (!made && !made.error().detail.empty() && made.error().code != ErrorCode::unreachable) {
     return made.error();
   }

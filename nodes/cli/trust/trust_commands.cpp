@@ -5,6 +5,7 @@
 #include "nodes/cluster/list_signing.hpp"
 #include "nodes/cluster/node_list_text.hpp"
 #include "nodes/cluster/nodes_file.hpp"
+#include "nodes/link/list_fetch.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/node_list_file.hpp"
@@ -17,6 +18,7 @@
 #include <fmt/format.h>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -35,6 +37,7 @@ struct TrustFlags {
   std::string root;
   std::string cluster;
   std::int64_t days = trust::node_list_life.count();
+  std::optional<bool> delegates;
   bool json = false;
 };
 
@@ -163,9 +166,9 @@ Result<ExitCode> sign(const TrustFlags& flags) {
   for (const auto& doubt : trust::doubts_about(file.value().nodes)) {
     write_stderr("warning: " + doubt + "\n");
   }
-  const auto done =
-      trust::sign_nodes({flags.cluster, flags.root, flags.out, std::chrono::days(flags.days)},
-                        std::move(file.value().nodes), wall_now());
+  const auto done = trust::sign_nodes(
+      {flags.cluster, flags.root, flags.out, std::chrono::days(flags.days), flags.delegates},
+      std::move(file.value().nodes), wall_now());
   if (!done) {
     return done.error();
   }
@@ -184,7 +187,11 @@ Result<ExitCode> nodes(const TrustFlags& flags) {
   if (!loaded) {
     return loaded.error();
   }
-  const auto& list = loaded.value().list;
+  // The file of a delegated list falls behind what the directories have renewed.
+  const auto list =
+      loaded.value().list.is_delegated()
+          ? refresh_node_list(loaded.value(), trusted.value(), path.parent_path()).list
+          : loaded.value().list;
   const auto& name = trusted.value().name;
   const auto now = wall_now();
   fmt::print("{}", flags.json ? trust::node_list_json(name, list, now) + "\n"
@@ -223,6 +230,9 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
   sign_command->add_option("--root", order->root, "File of a root key")->required();
   sign_command->add_option("--cluster", order->cluster, "[cluster.toml]");
   sign_command->add_option("--out", order->out, "List to replace by the new one [node_list]");
+  sign_command->add_flag(
+      "--delegate,!--no-delegate", order->delegates,
+      "Let the directories renew the list by themselves [as in the list before]");
   sign_command->add_option("--days", order->days, "How long it shall be good [30]")
       ->check(CLI::Range(std::int64_t{1}, std::int64_t{node_list_life_max.count()}));
 

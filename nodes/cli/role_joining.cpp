@@ -1,0 +1,206 @@
+#include "nodes/cli/role_joining.hpp"
+
+#include "messages/base/text.hpp"
+#include "nodes/account/joined_cluster.hpp"
+#include "nodes/account/questions.hpp"
+#include "nodes/cli/account/commands.hpp"
+#include "nodes/cli/account/joining.hpp"
+#include "nodes/cli/role_settings.hpp"
+#include "nodes/support/exit_code.hpp"
+#include "nodes/support/files.hpp"
+#include "nodes/support/json_text.hpp"
+
+#include <cstdlib>
+#include <fmt/format.h>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// A home or gateway as it is to join.
+struct JoiningNode {
+  NodeOptions options;
+  account::Joiner device;
+  std::vector<fs::path> media;
+  std::string manager;  ///< The folder of the person's device. Empty: the usual one.
+};
+
+Result<JoiningNode> joining_node(const std::string& role, const Settings& settings) {
+  using directory::DeviceKind;
+  if (role == "home") {
+    const auto home = home_options(settings);
+    if (!home) {
+      return home.error();
+    }
+    return JoiningNode{home.value().node,
+                       {{}, Role::home, DeviceKind::home, home.value().name},
+                       home.value().media,
+                       {}};
+  }
+  const auto gateway = gateway_options(settings);
+  if (!gateway) {
+    return gateway.error();
+  }
+  return JoiningNode{gateway.value().node,
+                     {{}, Role::client, DeviceKind::gateway, account::host_name()},
+                     {},
+                     settings.text("gateway.manager")};
+}
+
+/// The text of `joined_file`: what flags say now, and what they said at an earlier `--join`.
+Result<std::string> remembered_flags(const Settings& settings, const JoiningNode& node) {
+  std::string text =
+      "# The flags given with --join. Configuration files and flags override them.\n";
+  for (const auto& [name, setting] : settings.all()) {
+    const bool is_given =
+        setting.origin.starts_with("--") || setting.origin.find(joined_file) != std::string::npos;
+    if (!is_given || name == "node.data" || name.starts_with("log.")) {
+      continue;
+    }
+    const bool is_media = name == "home.media";
+    const bool is_path = name == "gateway.manager" || name == "gateway.token_file";
+    auto values =
+        is_media ? std::vector<std::string>(node.media.begin(), node.media.end()) : setting.values;
+    for (auto& value : values) {
+      if (!is_utf8(value)) {
+        return Error{ErrorCode::value_invalid,
+                     fmt::format("{} is not UTF-8, so it cannot be remembered: rename it", name)};
+      }
+      const auto path = absolute_path(value);
+      value = json_text(is_path && path ? path.value().string() : value);
+    }
+    text += fmt::format("{} = {}\n", name, is_media ? json_array(values) : values.front());
+  }
+  return text;
+}
+
+Result<void> pair_by_code(const JoiningNode& node) {
+  const auto nodes = account::load_cluster_nodes(
+      {node.options.data, node.options.cluster, node.options.node_list});
+  const auto joined = nodes ? account::join_account(node.device, nodes.value()) : nodes.error();
+  if (!joined) {
+    return joined.error();
+  }
+  write_stderr(account::to_text(joined.value()));
+  return {};
+}
+
+/// Creates the account with this user's commands as its manager, unless they are that already.
+Result<void> ensure_account(const account::Places& manager, const JoinFlags& flags) {
+  account::AccountFlags wish;
+  wish.places = manager;
+  wish.name = flags.account;
+  wish.device_name = account::host_name() + "-manager";
+  wish.recovery_key_file = flags.recovery_key_file;
+  if (wish.recovery_key_file.empty() && ::isatty(STDERR_FILENO) == 0) {
+    wish.recovery_key_file = fs::path(manager.data) / "recovery-key.txt";
+  }
+  auto created = account::create_account(wish);
+  static_cast<void>(flush_stdout());
+  if (!created && created.error().code == ErrorCode::name_taken) {
+    return Error{ErrorCode::name_taken,
+                 fmt::format("the account name \"{}\" is taken: choose another one, or if the "
+                             "account is yours, leave out --account to get a pairing code",
+                             flags.account)};
+  }
+  if (created && is_there(wish.recovery_key_file)) {
+    write_stderr(
+        fmt::format("The recovery key is in {}. Move it off this machine: only it brings "
+                    "the account back if this machine is lost.\n",
+                    wish.recovery_key_file));
+  }
+  return created;
+}
+
+Result<void> enrol_directly(const JoiningNode& node, const JoinFlags& flags,
+                            const std::optional<Invitation>& invitation) {
+  const char* chosen = std::getenv("HEARTH_CLIENT_DATA");
+  account::Places manager;
+  manager.data = !node.manager.empty()                  ? node.manager
+                 : chosen != nullptr && *chosen != '\0' ? chosen
+                                                        : account::usual_folder().string();
+  if (invitation) {
+    manager.invitation = invitation_text(*invitation);
+  } else {
+    manager.cluster = node.options.cluster;
+    manager.node_list = node.options.node_list;
+  }
+  const auto created = ensure_account(manager, flags);
+  const auto own = created ? account::open_device(manager) : created.error();
+  if (!own) {
+    return own.error();
+  }
+  const directory::Device device{node.device.identity.keys, node.device.kind, node.device.name};
+  const auto enrolled =
+      account::session_of(own.value())
+          .ask<directory::EventAppended>(client::EnrolDevice{device}, account::patience);
+  return enrolled ? Result<void>() : account::explained(enrolled.error(), "adding this machine");
+}
+
+Result<void> enter_account(const JoiningNode& node, const JoinFlags& flags,
+                           const std::optional<Invitation>& invitation) {
+  return flags.account.empty() ? pair_by_code(node) : enrol_directly(node, flags, invitation);
+}
+
+Result<void> make_keys(const std::string& role, JoiningNode& node) {
+  const auto identity = init_node_folder(node.options.data, role);
+  if (!identity) {
+    return identity.error();
+  }
+  node.device.identity = identity.value();
+  return {};
+}
+
+Result<void> join_by_invitation(const std::string& role, const Settings& settings,
+                                const JoinFlags& flags, JoiningNode& node) {
+  for (const auto* key : {"node.cluster", "node.node_list"}) {
+    if (settings.origin(key) != "default") {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("{} sets {}, and --join names the cluster too: remove one of them",
+                               settings.origin(key), key)};
+    }
+  }
+  const auto& data = node.options.data;
+  const auto invitation = read_invitation(*flags.invitation);
+  const auto remembered = invitation ? remembered_flags(settings, node) : invitation.error();
+  auto done = remembered ? make_keys(role, node) : remembered.error();
+  done = done ? account::join_cluster(invitation.value(), data) : done;
+  if (done && !is_there(data / joined_file)) {
+    node.options.cluster = data / "cluster.toml";
+    node.options.node_list = data / "node_list";
+    done = enter_account(node, flags, invitation.value());
+  }
+  return done ? write_file(data / joined_file, remembered.value(), 0600) : done;
+}
+
+}  // namespace
+
+Result<void> join_role(const std::string& role, const Settings& settings, const JoinFlags& flags) {
+  auto found = joining_node(role, settings);
+  if (!found) {
+    return found.error();
+  }
+  auto& node = found.value();
+  node.device.page = flags.page;
+  if (flags.invitation) {
+    return join_by_invitation(role, settings, flags, node);
+  }
+  const bool enters = flags.pair || !flags.account.empty();
+  const bool is_new = enters || !is_there(node.options.data);
+  if (is_new && !is_there(node.options.cluster)) {
+    return Error{
+        ErrorCode::not_found,
+        fmt::format("this {0} has joined no server, and {1} is not there: start it once as "
+                    "`hearth {0} --join INVITATION`",
+                    role, node.options.cluster.string())};
+  }
+  if (!enters) {
+    return {};
+  }
+  const auto made = make_keys(role, node);
+  return made ? enter_account(node, flags, std::nullopt) : made;
+}
+
+}  // namespace hearth::cli

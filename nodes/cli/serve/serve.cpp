@@ -1,0 +1,211 @@
+#include "nodes/cli/serve/serve.hpp"
+
+#include "nodes/cli/up/supervisor.hpp"
+#include "nodes/cluster/server_folder.hpp"
+#include "nodes/process/node_options.hpp"
+#include "nodes/process/system_clock.hpp"
+#include "nodes/support/endpoint_text.hpp"
+#include "nodes/support/exit_code.hpp"
+#include "nodes/support/files.hpp"
+#include "nodes/support/journal.hpp"
+#include "nodes/support/json_text.hpp"
+#include "nodes/support/stop_signals.hpp"
+
+#include <cstdio>
+#include <fmt/format.h>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+using Port = ServerEntry::Port;
+
+Error needs_address() {
+  return {ErrorCode::value_invalid,
+          "--public is needed at the first start: give the DNS name or IP address at which "
+          "households reach this machine"};
+}
+
+/// What the flags say of this server. What they leave out is empty.
+Result<ServerEntry> entry_from(const ServeFlags& flags) {
+  if (!flags.region.empty() && !seal::is_region(flags.region)) {
+    return Error{ErrorCode::value_invalid, "--region must be 1 to 16 of a-z, 0-9 and '-'"};
+  }
+  const auto address =
+      flags.address.empty() ? Result(seal::Endpoint{}) : parse_server_address(flags.address);
+  return address ? Result(ServerEntry{address.value(), flags.region, {}, {}}) : address.error();
+}
+
+/// Makes the keys that are missing, founds or joins the cluster, and completes `self`.
+Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, ServerEntry& self) {
+  const auto directory = init_node_folder(data / "directory", "directory");
+  const auto super_peer =
+      directory ? init_node_folder(data / "super-peer", "super-peer") : directory;
+  if (!super_peer) {
+    return super_peer.error();
+  }
+  self.directory = directory.value().keys;
+  self.super_peer = super_peer.value().keys;
+  // A region is what fails together, so each server is one by default.
+  self.region = flags.region.empty() ? "site-" + to_text(self.id()).substr(0, 4) : flags.region;
+  Result<void> done;
+  if (flags.invitation) {
+    const auto invitation = read_invitation(*flags.invitation);
+    done = invitation ? ServerFolder::join(data, invitation.value()) : invitation.error();
+  } else if (!ServerFolder::is_set_up(data)) {
+    done = ServerFolder::found(data, self, SystemClock().now());
+  }
+  auto folder = done ? ServerFolder::open(data) : done.error();
+  if (const auto listed = folder ? folder.value().find(self.id()) : std::nullopt) {
+    self.address = flags.address.empty() ? listed->address : self.address;
+    self.region = flags.region.empty() ? listed->region : self.region;
+  } else if (folder && !flags.invitation) {
+    return Error{ErrorCode::identity_unknown,
+                 fmt::format("the directory in {} is not in the node list: it was retired, never "
+                             "admitted, or has lost its data. Give --public and --join to ask "
+                             "another server to admit it, or restore the accounts from an export",
+                             data.string())};
+  }
+  return folder && self.address.host.empty() ? needs_address() : std::move(folder);
+}
+
+/// Makes the changes to the list that this machine has the keys for.
+Result<void> update_entry(ServerFolder& folder, const ServerEntry& self) {
+  const auto listed = folder.find(self.id());
+  if (!listed || *listed == self) {
+    return {};
+  }
+  if (listed->address == self.address && listed->region == self.region) {
+    return folder.replace_super_peer(self);
+  }
+  const auto root = folder.root_file({});
+  return root ? folder.sign(with_server(folder.list(), self), root.value(), SystemClock().now())
+              : Result<void>();
+}
+
+std::string ports_text(const ServerEntry& self) {
+  return fmt::format("Open these TCP ports in the firewall: {}, {}, {}\n", self.port(Port::control),
+                     self.port(Port::data), self.port(Port::directory));
+}
+
+/// Returns false if a signal came first.
+Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self) {
+  if (folder.find(self.id()) == self) {
+    return true;
+  }
+  write_stderr(
+      fmt::format("{}Then type this on a server that has a root key, usually the first:\n\n"
+                  "    hearth cluster admit '{}'\n\nWaiting to be admitted.\n",
+                  ports_text(self), admission_request(self)));
+  for (StopSignals stop; !stop.wait(Millis{1000});) {
+    auto again = ServerFolder::open(folder.path());
+    if (!again) {
+      return again.error();
+    }
+    folder = std::move(again.value());
+    if (folder.find(self.id()) == self) {
+      return true;
+    }
+  }
+  return false;
+}
+
+up::ProcessPlan process_of(const std::string& role, const fs::path& data, const ServerEntry& self,
+                           const ServeFlags& flags) {
+  const bool is_directory = role == "directory";
+  const auto admin = self.port(is_directory ? Port::directory_admin : Port::super_peer_admin);
+  up::ProcessPlan plan{role, role, {}, data / role, {role, "--isolated"}};
+  const auto add = [&plan](const char* flag, const std::string& value) {
+    plan.arguments.insert(plan.arguments.end(), {flag, value});
+  };
+  add("--data", plan.data);
+  add("--cluster", data / "cluster.toml");
+  add("--node-list", data / "node_list");
+  add("--admin", fmt::format("127.0.0.1:{}", admin));
+  add("--log-level", flags.log_level);
+  add("--log-format", "logfmt");
+  add("--listen",
+      fmt::format("[::]:{}", self.port(is_directory ? Port::directory : Port::control)));
+  if (!is_directory) {
+    add("--data-listen", fmt::format("[::]:{}", self.port(Port::data)));
+  }
+  return plan;
+}
+
+/// `invitation` is empty where it must not or cannot be shown.
+std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
+                         const std::string& invitation) {
+  auto text = fmt::format("\nHearth serves at {}.\n{}\n", self.address.host, ports_text(self));
+  text +=
+      invitation.empty()
+          ? "`hearth invite` prints the invitation.\n"
+          : fmt::format("The invitation, with which anybody can create an account here:\n\n{}\n",
+                        invitation);
+  text +=
+      "\nOn the PC with the media:  hearth home --join INVITATION --account NAME --media FOLDER\n"
+      "On every other computer:   hearth gateway --join INVITATION\n";
+  if (folder.root_file({})) {
+    text += fmt::format(
+        "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "
+        "move each to a medium of its own. They are needed only to add, move or\n"
+        "remove a server.\n",
+        folder.path().string());
+  }
+  return text;
+}
+
+Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self,
+                             const ServeFlags& flags) {
+  const auto invitation = folder.invitation();
+  const auto line = invitation ? invitation_text(invitation.value()) : std::string();
+  const auto shown = is_journal(STDOUT_FILENO) ? std::string() : line;
+  const auto port = [&self](Port which) { return std::to_string(self.port(which)); };
+  const auto ports = json_array({port(Port::control), port(Port::data), port(Port::directory)});
+  const auto text = flags.json ? json_object({{"host", json_text(self.address.host)},
+                                              {"ports", ports},
+                                              {"invitation", json_text_or_null(shown)}}) +
+                                     "\n"
+                               : summary_text(folder, self, shown);
+  std::fputs(text.c_str(), stdout);  // The server runs on where nobody can read it.
+  std::fflush(stdout);
+  return invitation && !flags.invite_file.empty() ? write_file(flags.invite_file, line + "\n", 0600)
+                                                  : Result<void>();
+}
+
+}  // namespace
+
+Result<int> serve(const ServeFlags& flags) {
+  auto entry = entry_from(flags);
+  if (entry && flags.address.empty() && !ServerFolder::is_set_up(flags.data)) {
+    return needs_address();
+  }
+  up::Supervisor::block_signals();
+  const auto lock = entry ? DataFolder::open(flags.data, ServerFolder::role) : entry.error();
+  if (!lock) {
+    return lock.error();
+  }
+  auto& self = entry.value();
+  const auto& data = lock.value()->path();
+  auto folder = set_up(data, flags, self);
+  const auto updated = folder ? update_entry(folder.value(), self) : folder.error();
+  const auto admitted = updated ? wait_for_admission(folder.value(), self) : updated.error();
+  if (!admitted || !admitted.value()) {
+    return admitted ? Result(static_cast<int>(ExitCode::ok)) : admitted.error();
+  }
+  up::SupervisorOptions options;
+  options.program = "/proc/self/exe";
+  options.plan.service = {process_of("directory", data, self, flags),
+                          process_of("super-peer", data, self, flags)};
+  options.all_ready = [&, is_first = true](const auto& /*running*/) mutable {
+    return std::exchange(is_first, false) ? announce_server(folder.value(), self, flags)
+                                          : Result<void>();
+  };
+  const auto ending = up::Supervisor(std::move(options)).run();
+  if (!ending.line.empty()) {
+    write_stderr(ending.line + "\n");
+  }
+  return ending.exit_code;
+}
+
+}  // namespace hearth::cli

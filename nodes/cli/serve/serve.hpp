@@ -1,0 +1,24 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+
+#include <optional>
+#include <string>
+
+namespace hearth::cli {
+
+struct ServeFlags {
+  std::string address;  ///< The value of --public. Empty: as in the node list.
+  std::string region;   ///< Empty: as in the node list, or one of its own.
+  std::string data;
+  std::optional<std::string> invitation;  ///< Of the cluster to join.
+  std::string invite_file;
+  std::string log_level = "info";
+  bool json = false;
+};
+
+/// Founds or joins a cluster at the first start, then supervises a directory and a super-peer until
+/// SIGTERM or SIGINT. Returns the exit code.
+[[nodiscard]] Result<int> serve(const ServeFlags& flags);
+
+}  // namespace hearth::cli
