@@ -35,6 +35,7 @@ struct LinkNode {
   link::LinkMachine machine;
   std::map<NodeId, PeerInfo> up;
   std::vector<PeerDown> downs;
+  std::map<std::uint64_t, WallTime> times;  ///< The last that a server repeated, by session.
   std::uint64_t list_told = 0;  ///< Serial of the newest node list that actors have heard of.
   std::vector<std::pair<std::string, Delivered>> delivered;
   std::map<std::uint64_t, std::vector<Result<Envelope>>> answers;  ///< By asker.
@@ -57,6 +58,7 @@ class LinkWorld {
     options.self = self;
     options.nodes = cluster_list();
     options.roots = {root_key()};
+    options.signed_list = gossips ? sign_node_list(options.nodes, root_seed) : Bytes{};
     options.limits = limits;
     options.seed = nodes_.size();
     nodes_.push_back(std::make_unique<LinkNode>(self, host, std::move(options)));
@@ -121,6 +123,7 @@ class LinkWorld {
 
   static constexpr Instant beginning{std::chrono::hours(1)};
   Instant now = beginning;
+  bool gossips = false;  ///< Whether nodes that are added from now on exchange node lists.
   Millis clocks_set{0};  ///< By so much since the beginning, on all nodes.
   /// Looks at, and may change, bytes on their way.
   std::function<void(const LinkNode& from, const LinkNode& to, Bytes& bytes)> on_bytes;
@@ -197,6 +200,8 @@ class LinkWorld {
       node.downs.push_back(*down);
     } else if (const auto* listed = std::get_if<NodesListed>(&output)) {
       node.list_told = listed->nodes.serial;
+    } else if (const auto* time = std::get_if<PeerTime>(&output)) {
+      node.times[time->session] = time->wall;
     } else if (const auto* counted = std::get_if<link::Counted>(&output)) {
       ++node.counted[counted->what];
     } else if (auto* taken = std::get_if<link::IdentityTaken>(&output)) {
