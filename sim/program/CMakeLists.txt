@@ -15,5 +15,6 @@ hearth_layer(sim_program FOLDER sim
   PUBLIC hearth::sim_run
   PRIVATE hearth::sim_swarm fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_sim_program REUSE_FROM hearth_actors)
-target_compile_definitions(hearth_sim_program PRIVATE
-  "HEARTH_DRILLS=\"${CMAKE_SOURCE_DIR}/sim/drills\"" "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
+target_compile_definitions(hearth_sim_program PRIVATE "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
+set_property(SOURCE places.cpp PROPERTY COMPILE_DEFINITIONS
+  "HEARTH_DRILLS=\"${CMAKE_SOURCE_DIR}/sim/drills\"")

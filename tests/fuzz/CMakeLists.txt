@@ -14,6 +14,8 @@ if(HEARTH_LIBFUZZER)
 endif()
 
 add_custom_target(fuzz)
+add_library(fuzz_driver OBJECT standalone_main.cpp)
+target_link_libraries(fuzz_driver PRIVATE hearth_warnings)
 
 function(hearth_fuzz name)
   cmake_parse_arguments(ARG "" "" "SOURCES;SEEDS;LINKS" ${ARGN})
@@ -29,8 +31,10 @@ function(hearth_fuzz name)
     add_test(NAME fuzz_${name}
       COMMAND ${program} -max_total_time=${HEARTH_FUZZ_SECONDS} -seed=1 "${found}" ${ARG_SEEDS})
   else()
-    target_sources(${program} PRIVATE standalone_main.cpp)
-    target_compile_definitions(${program} PRIVATE "HEARTH_FUZZ_SEEDS=\"$<JOIN:${ARG_SEEDS},:>\"")
+    set(seeds "${CMAKE_CURRENT_BINARY_DIR}/${name}_seeds.cpp")
+    file(GENERATE OUTPUT "${seeds}"
+      CONTENT "extern const char* const seed_folders = \"$<JOIN:${ARG_SEEDS},:>\";\n")
+    target_sources(${program} PRIVATE "${seeds}" $<TARGET_OBJECTS:fuzz_driver>)
     add_test(NAME fuzz_${name} COMMAND ${program} --seconds ${HEARTH_FUZZ_SECONDS})
   endif()
   set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz)

@@ -25,6 +25,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" void __sanitizer_set_death_callback(void (*callback)()) __attribute__((weak));
 
+/// Separated by colons. CMake generates the definition for each target.
+extern const char* const seed_folders;
+
 namespace {
 
 using Input = std::vector<std::uint8_t>;
@@ -66,7 +69,7 @@ Input read_file(const std::filesystem::path& path) {
 /// Sorted by path, so that every machine runs the same.
 std::vector<Input> read_seeds() {
   std::vector<std::filesystem::path> paths;
-  std::istringstream folders(HEARTH_FUZZ_SEEDS);
+  std::istringstream folders(seed_folders);
   for (std::string folder; std::getline(folders, folder, ':');) {
     for (const auto& entry : std::filesystem::directory_iterator(folder)) {
       if (entry.is_regular_file()) {

@@ -16,6 +16,6 @@ add_executable(event_log_appender event_log_appender.cpp)
 target_include_directories(event_log_appender PRIVATE "${CMAKE_BINARY_DIR}/test_root")
 target_link_libraries(event_log_appender PRIVATE
   hearth::storage_rocks hearth_warnings GTest::gtest)
-target_compile_definitions(storage_tests PRIVATE
+set_property(SOURCE rocks_kill_test.cpp PROPERTY COMPILE_DEFINITIONS
   "HEARTH_APPENDER=\"$<TARGET_FILE:event_log_appender>\"")
 add_dependencies(storage_tests event_log_appender)
