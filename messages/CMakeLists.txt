@@ -36,6 +36,7 @@ hearth_layer(messages FOLDER messages
     directory/account_page_codec.cpp seal/password.cpp
     replication/export_header.cpp seal/sealed_secret.cpp
     link/list_download.cpp seal/sign_up.cpp
+    base/outside_text.cpp base/user_folders.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -57,6 +58,7 @@ hearth_layer(messages FOLDER messages
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
     directory/account_page_messages.hpp seal/password.hpp
     link/list_download.hpp seal/sign_up.hpp
+    base/outside_text.hpp base/user_folders.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     replication/member_codec.hpp

@@ -1,6 +1,7 @@
 #include "messages/directory/pairing_code.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/base/outside_text.hpp"
 #include "messages/seal/random.hpp"
 
 #include <array>
@@ -27,7 +28,7 @@ std::string draw_pairing_code() {
 
 std::optional<std::string> read_pairing_code(std::string_view text) {
   std::string code;
-  for (const char c : text) {
+  for (const char c : normalize_typed(text)) {
     if (c == ' ' || c == '-') {
       continue;
     }

@@ -1,5 +1,6 @@
 #include "messages/seal/recovery_key.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/digest.hpp"
 
@@ -62,8 +63,8 @@ std::string recovery_key_text(const SecretKey& seed) {
 std::optional<SecretKey> read_recovery_key(std::string_view text) {
   Whole whole{};
   std::size_t count = 0;
-  for (const char c : text) {
-    if (c == ' ' || c == '-' || c == '\n' || c == '\r' || c == '\t') {
+  for (const char c : normalize_typed(text)) {
+    if (c == ' ' || c == '-') {
       continue;
     }
     const char large = c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
