@@ -21,3 +21,10 @@ hearth_layer(storage_rocks FOLDER storage
   PUBLIC hearth::storage
   PRIVATE RocksDB::rocksdb-shared)
 hearth_alone(rocks_acked_mark.cpp)
+
+# input: bounded reading of the files that people give to commands, for nodes and the simulator.
+hearth_layer(input FOLDER storage/input
+  SOURCES bounded_file.cpp nesting.cpp toml_text.cpp
+  HEADERS bounded_file.hpp nesting.hpp toml_text.hpp
+  PUBLIC hearth::messages PkgConfig::TOMLPLUSPLUS
+  PRIVATE fmt::fmt)

@@ -45,8 +45,10 @@ const Confinement places[] = {
     {R"(std::(jthread|thread|mutex|shared_mutex|async|condition_variable)\b)",
      R"(^nodes/|^bench/|^tests/(nodes|storage)/)", "concurrency belongs to CAF"},
     {R"(\bcatch\s*\()",
-     R"(^nodes/|^messages/[a-z_]+/|^storage/rocks_|^tests/|^bench/)",
+     R"(^nodes/|^messages/[a-z_]+/|^storage/(rocks_|input/toml_)|^tests/|^bench/)",
      "exceptions are foreign; the adapter of the library that throws them ends them"},
+    {R"(\btoml::parse(_file)?\()", R"(^storage/input/toml_text|^tests/)",
+     "input::parse_toml limits the depth, which toml++ does not"},
     {R"(sleep_for|sleep_until|\b(u|nano)?sleep\()", R"(^bench/)",
      "whoever sleeps does not know what to wait for; wait for that"},
 };

@@ -1,0 +1,23 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace hearth::input {
+
+/// The most levels of brackets and braces, and the most parts of one dotted key.
+inline constexpr int nesting_max = 32;
+
+struct SyntaxProblem {
+  std::uint32_t line = 1;
+  std::uint32_t column = 1;
+  std::string what;
+};
+
+/// Finds the first place where TOML or JSON text exceeds `nesting_max`. Call it before a parser
+/// builds a tree: toml++ does not limit dotted keys, and walks its tree by recursion.
+[[nodiscard]] std::optional<SyntaxProblem> find_deep_nesting(std::string_view text);
+
+}  // namespace hearth::input
