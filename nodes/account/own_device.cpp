@@ -1,6 +1,7 @@
 #include "nodes/account/own_device.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/base/user_folders.hpp"
 #include "nodes/account/chain_memory.hpp"
 #include "nodes/account/joined_cluster.hpp"
 #include "nodes/link/list_fetch.hpp"
@@ -26,12 +27,7 @@ namespace fs = std::filesystem;
 constexpr const char* role = "client";
 
 fs::path user_data() {
-  const char* xdg = std::getenv("XDG_DATA_HOME");
-  const char* home = std::getenv("HOME");
-  const auto base = xdg != nullptr && *xdg != '\0' ? fs::path(xdg)
-                    : home != nullptr              ? fs::path(home) / ".local/share"
-                                                   : fs::path("/var/lib");
-  return base / "hearth";
+  return user_folder(UserFolder::data);
 }
 
 Result<void> accept_invitation(const std::string& argument, const fs::path& data) {

@@ -1,11 +1,10 @@
 #include "nodes/account/usage_text.hpp"
 
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/quantity.hpp"
 
 #include <array>
-#include <charconv>
 #include <fmt/format.h>
-#include <limits>
 
 namespace hearth::cli {
 
@@ -49,25 +48,11 @@ std::string bytes_text(std::uint64_t bytes) {
 
 Result<std::uint64_t> read_quota(std::string_view text) {
   const Error refused{ErrorCode::value_invalid,
-                      fmt::format("\"{}\" is no amount: say for instance 500GB, or none for no "
-                                  "limit; 1B stops it",
+                      fmt::format("\"{}\" is no amount: say for instance 500GB or 1.5TB, or "
+                                  "none for no limit; 1B stops it",
                                   text)};
-  std::uint64_t bytes = 0;
-  const auto [end, failure] = std::from_chars(text.data(), text.data() + text.size(), bytes);
-  if (failure != std::errc{} || bytes == 0) {
-    return refused;
-  }
-  const auto unit = text.substr(static_cast<std::size_t>(end - text.data()));
-  for (const auto each : units) {
-    if (unit == each || (unit.empty() && each == units.front())) {
-      return bytes;
-    }
-    if (bytes > std::numeric_limits<std::uint64_t>::max() / thousand) {
-      return refused;
-    }
-    bytes *= thousand;
-  }
-  return refused;
+  const auto bytes = parse_bytes(text).value_or(0);
+  return bytes == 0 ? refused : Result<std::uint64_t>(bytes);
 }
 
 std::string usage_text(const directory::UsageShown& shown) {

@@ -14,7 +14,7 @@ namespace hearth::cli {
 [[nodiscard]] std::string month_text(directory::UsageMonth month);
 /// "12.3 GB"; units are powers of 1000.
 [[nodiscard]] std::string bytes_text(std::uint64_t bytes);
-/// Reads a quota: a whole number of bytes, kB, MB, GB or TB. Errors: `value_invalid`, also for 0,
+/// Reads a quota: an amount as `parse_bytes` takes it. Errors: `value_invalid`, also for 0,
 /// which is kept for no limit and means the opposite to people.
 [[nodiscard]] Result<std::uint64_t> read_quota(std::string_view text);
 

@@ -3,6 +3,7 @@
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/base/user_folders.hpp"
 #include "nodes/account/own_device.hpp"
 #include "nodes/account/page_signer.hpp"
 #include "nodes/account/share_text.hpp"
@@ -96,7 +97,13 @@ std::string cluster_file(const std::string& role, const char* file) {
 
 Schema common_schema(const std::string& role, const std::string& admin_port) {
   return {
-      {"node", "data", "data", false, {default_data(role)}, "Folder of its keys and its log"},
+      {"node",
+       "data",
+       "data",
+       false,
+       {default_data(role)},
+       "Folder of its keys and its log",
+       /*is_path=*/true},
       {"node",
        "admin",
        "admin",
@@ -108,13 +115,15 @@ Schema common_schema(const std::string& role, const std::string& admin_port) {
        "cluster",
        false,
        {cluster_file(role, "cluster.toml")},
-       "File with the cluster's name and root keys"},
+       "File with the cluster's name and root keys",
+       /*is_path=*/true},
       {"node",
        "node_list",
        "node-list",
        false,
        {cluster_file(role, "node_list")},
-       "Signed list of the cluster's nodes"},
+       "Signed list of the cluster's nodes",
+       /*is_path=*/true},
       {"node", "region", "region", false, {""}, "Name of its region"},
       {"log", "level", "log-level", false, {"info"}, "debug, info, warning, error or off"},
       {"log",
@@ -150,14 +159,7 @@ std::optional<Millis> offline_grace(const std::string& text) {
 }  // namespace
 
 std::string default_data(const std::string& role) {
-  const char* xdg = std::getenv("XDG_DATA_HOME");
-  const char* home = std::getenv("HOME");
-  if (::geteuid() == 0 || (xdg == nullptr && home == nullptr)) {
-    return "/var/lib/hearth/" + role;
-  }
-  const auto base =
-      xdg != nullptr && *xdg != '\0' ? fs::path(xdg) : fs::path(home) / ".local/share";
-  return (base / "hearth" / role).string();
+  return ((::geteuid() == 0 ? "/var/lib/hearth" : user_folder(UserFolder::data)) / role).string();
 }
 
 const std::vector<std::string>& role_names() {
@@ -194,7 +196,8 @@ Schema schema_of(const std::string& role) {
   }
   if (role == "home") {
     auto schema = common_schema(role, "24380");
-    schema.push_back({"home", "media", "media", true, {}, "Folder of media files"});
+    schema.push_back(
+        {"home", "media", "media", true, {}, "Folder of media files", /*is_path=*/true});
     schema.push_back({"home", "name", "name", false, {host_name()}, "What its household calls it"});
     schema.push_back({"home",
                       "offline_grace",
@@ -213,14 +216,16 @@ Schema schema_of(const std::string& role) {
                     "token-file",
                     false,
                     {""},
-                    "File with the token that opens the API; default: `token` in its data folder"});
+                    "File with the token that opens the API; default: `token` in its data folder",
+                    /*is_path=*/true});
   schema.push_back({"gateway",
                     "manager",
                     "manager",
                     false,
                     {""},
                     "Folder of the device that signs what its page changes; default: that of this "
-                    "user's commands, and none where the page is served to a network"});
+                    "user's commands, and none where the page is served to a network",
+                    /*is_path=*/true});
   return schema;
 }
 

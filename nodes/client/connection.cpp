@@ -1,8 +1,10 @@
 #include "nodes/client/connection.hpp"
 
+#include "messages/base/user_folders.hpp"
 #include "nodes/client/api_client.hpp"
-#include "nodes/support/files.hpp"
 #include "nodes/support/runtime_socket.hpp"
+#include "nodes/support/text_file.hpp"
+#include "nodes/support/toml_file.hpp"
 
 #include <optional>
 #include <toml++/toml.h>
@@ -15,24 +17,12 @@ namespace {
 
 constexpr std::size_t file_bytes_max = 1U << 20U;
 
-Result<std::string> read_text(const std::filesystem::path& path) {
-  auto bytes = read_file(path, file_bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  return std::string{bytes.value().begin(), bytes.value().end()};
-}
-
 Result<std::string> read_token(const std::filesystem::path& path) {
-  auto text = read_text(path);
-  if (text) {
-    text.value().erase(text.value().find_last_not_of(" \t\r\n") + 1);
-  }
-  return text;
+  return read_trimmed_file(path, file_bytes_max);
 }
 
 Result<Connection> from_ready_file(const std::filesystem::path& path) {
-  const auto text = read_text(path);
+  const auto text = read_json_text(path, file_bytes_max);
   if (!text) {
     return text.error();
   }
@@ -44,45 +34,43 @@ Result<Connection> from_ready_file(const std::filesystem::path& path) {
   return connection;
 }
 
-std::filesystem::path client_file(const Environment& environment) {
-  const auto config = environment("XDG_CONFIG_HOME");
-  return (config.empty() ? std::filesystem::path{environment("HOME")} / ".config"
-                         : std::filesystem::path{config}) /
-         "hearth" / "client.toml";
-}
-
 /// Empty where no context is wanted and none is said to be current.
 Result<std::optional<Connection>> from_context(const std::string& wanted,
                                                const Environment& environment) {
-  const auto path = client_file(environment);
-  const auto text = read_text(path);
-  if (!text) {
-    const bool none = wanted.empty() && text.error().code == ErrorCode::not_found;
-    return none ? Result(std::optional<Connection>{}) : text.error();
+  using Type = toml::node_type;
+  const auto path = user_folder(UserFolder::config, environment) / "client.toml";
+  const auto read = read_toml_file(path, file_bytes_max);
+  if (!read) {
+    const bool none = wanted.empty() && read.error().code == ErrorCode::not_found;
+    return none ? Result(std::optional<Connection>{}) : read.error();
   }
-  try {
-    const auto file = toml::parse(text.value());
-    const auto name = wanted.empty() ? file["context"].value_or(std::string{}) : wanted;
-    if (name.empty()) {
-      return std::optional<Connection>{};
-    }
-    const auto context = file["contexts"][name];
-    Connection connection{context["to"].value_or(std::string{}), ""};
-    if (connection.gateway.empty()) {
-      return Error{ErrorCode::value_invalid,
-                   path.string() + " has no context \"" + name + "\" with a \"to\""};
-    }
-    if (const auto token_file = context["token_file"].value<std::string>()) {
-      auto token = read_token(*token_file);
-      if (!token) {
-        return token.error();
-      }
-      connection.token = std::move(token.value());
-    }
-    return std::optional(std::move(connection));
-  } catch (const toml::parse_error& error) {
-    return Error{ErrorCode::value_invalid, path.string() + ": " + std::string{error.description()}};
+  const auto& file = read.value();
+  const TomlKeys file_keys{{"context", Type::string}, {"contexts", Type::table}};
+  if (auto checked = check_toml_keys(path, file, file_keys); !checked) {
+    return checked.error();
   }
+  const auto name = wanted.empty() ? file["context"].value_or(std::string{}) : wanted;
+  if (name.empty()) {
+    return std::optional<Connection>{};
+  }
+  const auto context = file["contexts"][name];
+  Connection connection{context["to"].value_or(std::string{}), ""};
+  if (connection.gateway.empty()) {
+    return Error{ErrorCode::value_invalid,
+                 path.string() + " has no context \"" + name + "\" with a \"to\""};
+  }
+  const TomlKeys context_keys{{"to", Type::string}, {"token_file", Type::string}};
+  if (auto checked = check_toml_keys(path, *context.node(), context_keys); !checked) {
+    return checked.error();
+  }
+  if (const auto token_file = context["token_file"].value<std::string>()) {
+    auto token = read_token(expand_home(*token_file, environment));
+    if (!token) {
+      return token.error();
+    }
+    connection.token = std::move(token.value());
+  }
+  return std::optional(std::move(connection));
 }
 
 /// The gateways of this user that run on this machine.

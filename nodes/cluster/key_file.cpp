@@ -1,7 +1,7 @@
 #include "nodes/cluster/key_file.hpp"
 
 #include "messages/seal/digest.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/support/text_file.hpp"
 
 #include <fmt/format.h>
 
@@ -30,11 +30,11 @@ std::optional<ExchangeKey> read_key_text(std::string_view text) {
 }
 
 Result<ExchangeKey> load_public_key(const std::filesystem::path& path) {
-  const auto bytes = read_file(path, file_bytes_max);
-  if (!bytes) {
-    return bytes.error();
+  const auto text = read_trimmed_file(path, file_bytes_max);
+  if (!text) {
+    return text.error();
   }
-  const auto key = read_key_text(std::string(bytes.value().begin(), bytes.value().end()));
+  const auto key = read_key_text(text.value() + "\n");
   return key ? Result<ExchangeKey>(*key)
              : Error{ErrorCode::value_invalid,
                      path.string() +

@@ -3,7 +3,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/nearest_key.hpp"
 #include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/support/toml_file.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -231,19 +231,13 @@ std::string list_of(const Texts& endpoints) {
 }  // namespace
 
 Result<NodesFile> read_nodes_file(const fs::path& path) {
-  auto bytes = read_file(path, nodes_file_bytes_max);
-  if (!bytes) {
-    return bytes.error();
+  const auto table = read_toml_file(path, nodes_file_bytes_max);
+  if (!table) {
+    return table.error();
   }
-  try {
-    Reader reader(path.string());
-    reader.read(toml::parse(std::string(bytes.value().begin(), bytes.value().end())));
-    return reader.take();
-  } catch (const toml::parse_error& error) {
-    return Error{
-        ErrorCode::value_invalid,
-        fmt::format("{}:{}: {}", path.string(), error.source().begin.line, error.description())};
-  }
+  Reader reader(path.string());
+  reader.read(table.value());
+  return reader.take();
 }
 
 std::vector<std::string> doubts_about(const std::vector<seal::ListedNode>& nodes) {

@@ -116,8 +116,11 @@ Result<std::vector<SignedList>> load_lists(const fs::path& folder, const Cluster
   }
   std::vector<SignedList> lists;
   for (const auto& name : names.value()) {
-    auto list = name.starts_with(list_prefix) ? load_node_list(folder / name, cluster)
-                                              : Error{ErrorCode::not_found, ""};
+    // A FIFO that somebody has put into the store must not be waited for.
+    std::error_code unknown;
+    const bool is_list =
+        name.starts_with(list_prefix) && fs::is_regular_file(folder / name, unknown);
+    auto list = is_list ? load_node_list(folder / name, cluster) : Error{ErrorCode::not_found, ""};
     if (list && list_name(list.value().list) == name) {
       lists.push_back(std::move(list.value()));
     }

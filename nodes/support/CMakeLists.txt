@@ -7,6 +7,7 @@ hearth_layer(node_support FOLDER nodes/support
     node_list_file.cpp order_socket.cpp ready_pipe.cpp resolver.cpp runtime_socket.cpp
     stop_signals.cpp time_text.cpp token_file.cpp terminal.cpp
     invitation.cpp journal.cpp
+    output_target.cpp quantity.cpp text_file.cpp toml_file.cpp
   HEADERS
     account_line.hpp
     address.hpp cluster_file.hpp config.hpp data_folder.hpp descriptors.hpp endpoint_text.hpp
@@ -14,8 +15,9 @@ hearth_layer(node_support FOLDER nodes/support
     node_list_file.hpp order_socket.hpp ready_pipe.hpp resolver.hpp runtime_socket.hpp
     stop_signals.hpp terminal.hpp time_text.hpp token_file.hpp unique_fd.hpp
     invitation.hpp journal.hpp
+    output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
   PUBLIC hearth::messages
-  PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json PkgConfig::TOMLPLUSPLUS
+  PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)
 
 # Apart, because it is the one part that speaks HTTP.

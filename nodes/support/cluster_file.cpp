@@ -1,10 +1,14 @@
 #include "nodes/support/cluster_file.hpp"
 
 #include "nodes/support/files.hpp"
+#include "nodes/support/quantity.hpp"
+#include "nodes/support/toml_file.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <optional>
 #include <toml++/toml.h>
+#include <utility>
 
 namespace hearth {
 namespace {
@@ -25,14 +29,49 @@ std::string quoted(const std::vector<Id>& ids) {
   return fmt::format("{}", fmt::join(texts, ", "));
 }
 
+/// Also reads a whole number in floating-point notation, such as 5e11.
+std::optional<std::int64_t> whole_number_of(const toml::node& node) {
+  return node.is_number() ? node.value<std::int64_t>() : std::nullopt;
+}
+
+std::optional<std::uint64_t> quota_of(const toml::node& node) {
+  if (const auto number = whole_number_of(node); number && *number >= 0) {
+    return static_cast<std::uint64_t>(*number);
+  }
+  const auto text = node.value_or(std::string{});
+  if (text == "none") {
+    return 0;
+  }
+  // "0GB" must not mean no limit, and `save_cluster` writes a signed integer.
+  const auto bytes = parse_bytes(text).value_or(0);
+  return bytes > 0 && std::in_range<std::int64_t>(bytes) ? std::optional(bytes) : std::nullopt;
+}
+
+Result<void> check_cluster_keys(const toml::table& table, const std::filesystem::path& path) {
+  using Type = toml::node_type;
+  auto checked = check_toml_keys(path, table, {{"cluster", Type::table}});
+  if (!checked || !table.contains("cluster")) {
+    return checked;
+  }
+  return check_toml_keys(path, *table.get("cluster"),
+                         {{"name", Type::string},
+                          {"roots", Type::array},
+                          {"founders", Type::array},
+                          {"groups", Type::none},
+                          {"quota_bytes", Type::none}});
+}
+
 Result<Cluster> cluster_from(const toml::table& table, const std::filesystem::path& path) {
+  if (auto checked = check_cluster_keys(table, path); !checked) {
+    return checked.error();
+  }
   Cluster cluster;
   cluster.name = table["cluster"]["name"].value_or(std::string{});
   if (const auto* roots = table["cluster"]["roots"].as_array()) {
     for (const auto& root : *roots) {
       const auto key = SigningKey::parse(root.value_or(std::string{}));
       if (!key) {
-        return refused(path, "a root key is 64 hexadecimal digits");
+        return toml_error(path, root, "a root key is 64 hexadecimal digits");
       }
       cluster.roots.push_back(*key);
     }
@@ -41,21 +80,27 @@ Result<Cluster> cluster_from(const toml::table& table, const std::filesystem::pa
     for (const auto& founder : *founders) {
       const auto id = NodeId::parse(founder.value_or(std::string{}));
       if (!id) {
-        return refused(path, "a founder is a node id, 64 hexadecimal digits");
+        return toml_error(path, founder, "a founder is a node id, 64 hexadecimal digits");
       }
       cluster.founders.push_back(*id);
     }
   }
-  const auto groups = table["cluster"]["groups"].value_or(std::int64_t{cluster.groups});
-  if (groups < 1 || groups > groups_max) {
-    return refused(path, "`groups` must be 1 to 1024");
+  if (const auto* node = table["cluster"]["groups"].node()) {
+    const auto groups = whole_number_of(*node).value_or(0);
+    if (groups < 1 || groups > groups_max) {
+      return toml_error(path, *node, "`groups` must be 1 to 1024, without quotes");
+    }
+    cluster.groups = static_cast<std::uint32_t>(groups);
   }
-  cluster.groups = static_cast<std::uint32_t>(groups);
-  const auto quota = table["cluster"]["quota_bytes"].value_or(std::int64_t{0});
-  if (quota < 0) {
-    return refused(path, "`quota_bytes` must not be below 0");
+  if (const auto* node = table["cluster"]["quota_bytes"].node()) {
+    const auto quota = quota_of(*node);
+    if (!quota) {
+      return toml_error(path, *node,
+                        "`quota_bytes` must be a number of bytes, an amount such as \"500GB\", "
+                        "or \"none\" for no limit");
+    }
+    cluster.quota_bytes = *quota;
   }
-  cluster.quota_bytes = static_cast<std::uint64_t>(quota);
   if (cluster.name.empty() || cluster.roots.empty()) {
     return refused(path, "[cluster] needs `name` and `roots`");
   }
@@ -65,17 +110,8 @@ Result<Cluster> cluster_from(const toml::table& table, const std::filesystem::pa
 }  // namespace
 
 Result<Cluster> load_cluster(const std::filesystem::path& path) {
-  auto bytes = read_file(path, cluster_bytes_max);
-  if (!bytes) {
-    return bytes.error();
-  }
-  try {
-    return cluster_from(toml::parse(std::string(bytes.value().begin(), bytes.value().end())), path);
-  } catch (const toml::parse_error& error) {
-    return Error{
-        ErrorCode::value_invalid,
-        fmt::format("{}:{}: {}", path.string(), error.source().begin.line, error.description())};
-  }
+  const auto table = read_toml_file(path, cluster_bytes_max);
+  return table ? cluster_from(table.value(), path) : table.error();
 }
 
 Result<void> save_cluster(const std::filesystem::path& path, const Cluster& cluster) {

@@ -2,11 +2,11 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/nearest_key.hpp"
-#include "nodes/support/files.hpp"
+#include "messages/base/user_folders.hpp"
+#include "nodes/support/toml_file.hpp"
 
 #include <algorithm>
 #include <cctype>
-#include <cstdlib>
 #include <fmt/format.h>
 #include <optional>
 #include <sstream>
@@ -42,6 +42,11 @@ Result<void> set(Values& values, const Setting& setting, std::vector<std::string
   if (!setting.is_list && wanted.size() != 1) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("{}: '{}' is one value, not a list", origin, setting.name())};
+  }
+  if (setting.is_path) {
+    for (auto& path : wanted) {
+      path = expand_home(path);
+    }
   }
   values[setting.name()] = SettingValue{std::move(wanted), std::move(origin)};
   return {};
@@ -106,19 +111,12 @@ Result<void> apply_table(Values& values, const Schema& schema, const toml::table
 }
 
 Result<void> apply_file(Values& values, const Schema& schema, const fs::path& file) {
-  auto bytes = read_file(file, config_bytes_max);
-  if (!bytes) {
-    return bytes.error().code == ErrorCode::not_found ? Result<void>()
-                                                      : Result<void>(bytes.error());
+  const auto table = read_toml_file(file, config_bytes_max);
+  if (!table) {
+    return table.error().code == ErrorCode::not_found ? Result<void>()
+                                                      : Result<void>(table.error());
   }
-  try {
-    const auto table = toml::parse(std::string(bytes.value().begin(), bytes.value().end()));
-    return apply_table(values, schema, table, file.string());
-  } catch (const toml::parse_error& error) {
-    return Error{
-        ErrorCode::value_invalid,
-        fmt::format("{}:{}: {}", file.string(), error.source().begin.line, error.description())};
-  }
+  return apply_table(values, schema, table.value(), file.string());
 }
 
 std::vector<std::string> split_commas(const std::string& text) {
@@ -183,12 +181,8 @@ const std::string& Settings::origin(const std::string& name) const {
 ConfigSources config_sources_of(const std::string& role) {
   ConfigSources sources;
   sources.files.push_back(fs::path("/etc/hearth") / (role + ".toml"));
-  const char* xdg = std::getenv("XDG_CONFIG_HOME");
-  const char* home = std::getenv("HOME");
-  if (xdg != nullptr && *xdg != '\0') {
-    sources.files.push_back(fs::path(xdg) / "hearth" / (role + ".toml"));
-  } else if (home != nullptr && *home != '\0') {
-    sources.files.push_back(fs::path(home) / ".config/hearth" / (role + ".toml"));
+  if (auto own = user_folder(UserFolder::config) / (role + ".toml"); own != sources.files.front()) {
+    sources.files.push_back(std::move(own));
   }
   for (char** entry = environ; *entry != nullptr; ++entry) {
     sources.environment.emplace_back(*entry);

@@ -24,6 +24,7 @@ struct Setting {
   bool is_list = false;               ///< In the environment: separated by commas.
   std::vector<std::string> fallback;  ///< At most one for those that are no lists.
   std::string help;
+  bool is_path = false;  ///< A leading "~/" means the home folder.
 
   [[nodiscard]] std::string name() const { return section + "." + key; }
 };

@@ -1,6 +1,7 @@
 #include "nodes/support/data_folder.hpp"
 
 #include "nodes/support/files.hpp"
+#include "storage/input/toml_text.hpp"
 
 #include <cerrno>
 #include <fcntl.h>
@@ -9,6 +10,7 @@
 #include <sys/file.h>
 #include <toml++/toml.h>
 #include <utility>
+#include <variant>
 
 namespace hearth {
 namespace {
@@ -25,8 +27,8 @@ std::string as_text(const Bytes& bytes) {
 }
 
 Result<std::string> parse_role(const fs::path& path, const std::string& text) {
-  try {
-    const auto table = toml::parse(text);
+  if (const auto parsed = input::parse_toml(text); std::holds_alternative<toml::table>(parsed)) {
+    const auto& table = std::get<toml::table>(parsed);
     const auto role = table["role"].value<std::string>();
     const auto format = table["format"].value<int>();
     if (role && format) {
@@ -38,8 +40,6 @@ Result<std::string> parse_role(const fs::path& path, const std::string& text) {
       }
       return *role;
     }
-  } catch (const toml::parse_error&) {
-    // Told below, like a file that lacks a key.
   }
   return Error{ErrorCode::message_malformed, fmt::format("{} is damaged", path.string())};
 }

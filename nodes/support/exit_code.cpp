@@ -1,5 +1,7 @@
 #include "nodes/support/exit_code.hpp"
 
+#include "messages/base/outside_text.hpp"
+
 #include <cstdio>
 #include <fmt/format.h>
 
@@ -62,8 +64,9 @@ bool flush_stdout() {
 }
 
 int report_failure(const Error& error) {
-  write_stderr(
-      fmt::format("hearth: {}\n", error.detail.empty() ? name_of(error.code) : error.detail));
+  write_stderr(fmt::format("hearth: {}\n", error.detail.empty()
+                                               ? name_of(error.code)
+                                               : mask_controls(error.detail, "\n")));
   return static_cast<int>(exit_code_of(error.code));
 }
 

@@ -18,7 +18,7 @@ bool FileWatch::changed() {
 
 FileWatch::State FileWatch::look() const {
   struct stat status {};
-  if (::stat(path_.c_str(), &status) != 0) {
+  if (::stat(path_.c_str(), &status) != 0 || !S_ISREG(status.st_mode)) {
     return {};
   }
   return {status.st_ino, status.st_size, status.st_mtim.tv_sec, status.st_mtim.tv_nsec};

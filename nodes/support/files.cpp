@@ -1,6 +1,8 @@
 #include "nodes/support/files.hpp"
 
+#include "nodes/support/output_target.hpp"
 #include "nodes/support/unique_fd.hpp"
+#include "storage/input/bounded_file.hpp"
 
 #include <cerrno>
 #include <cstring>
@@ -15,21 +17,6 @@ namespace hearth {
 namespace {
 
 namespace fs = std::filesystem;
-
-ErrorCode code_of(int error_number) {
-  switch (error_number) {
-    case ENOENT: return ErrorCode::not_found;
-    case ENAMETOOLONG: return ErrorCode::value_invalid;
-    case ENOSPC:
-    case EDQUOT: return ErrorCode::disk_full;
-    case EACCES:
-    case EPERM:
-    case EROFS:
-    case ENOTDIR:
-    case EISDIR: return ErrorCode::not_readable;
-    default: return ErrorCode::disk_failed;
-  }
-}
 
 bool write_all(int fd, BytesView bytes) {
   while (!bytes.empty()) {
@@ -48,10 +35,22 @@ bool sync_folder(const fs::path& folder) {
   return fd && ::fsync(fd.get()) == 0;
 }
 
+Result<void> write_in_place(const fs::path& path, BytesView bytes) {
+  const auto target = find_output_target(path);
+  if (!target) {
+    return target.error();
+  }
+  const auto& stream = target.value().stream;
+  if (!stream || !write_all(stream.get(), bytes)) {
+    return file_error(stream ? errno : ENOENT, path, "cannot write");
+  }
+  return {};
+}
+
 }  // namespace
 
 Error file_error(int error_number, const fs::path& path, std::string_view doing) {
-  return {code_of(error_number),
+  return {input::file_error_code(error_number),
           fmt::format("{} {}: {}", doing, path.string(), std::strerror(error_number))};
 }
 
@@ -83,34 +82,19 @@ Result<void> check_private(const fs::path& path) {
 }
 
 Result<Bytes> read_file(const fs::path& path, std::size_t bytes_max) {
-  const UniqueFd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK));
-  if (!fd) {
-    return file_error(errno, path, "cannot open");
-  }
-  Bytes bytes(bytes_max + 1);
-  std::size_t filled = 0;
-  while (filled < bytes.size()) {
-    const auto count = ::read(fd.get(), bytes.data() + filled, bytes.size() - filled);
-    if (count < 0 && errno != EINTR) {
-      return file_error(errno, path, "cannot read");
-    }
-    if (count == 0) {
-      break;
-    }
-    filled += count < 0 ? 0 : static_cast<std::size_t>(count);
-  }
-  if (filled > bytes_max) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("{} is longer than {} bytes", path.string(), bytes_max)};
-  }
-  bytes.resize(filled);
-  return bytes;
+  return input::read_bytes(path, bytes_max);
 }
 
 Result<void> write_file(const fs::path& path, BytesView bytes, mode_t mode) {
   const auto absolute = absolute_path(path);
   if (!absolute) {
     return absolute.error();
+  }
+  // Links elsewhere are replaced, not followed: others may write in an export store.
+  if (const auto& name = absolute.value().native(); absolute.value().parent_path() == "/dev" ||
+                                                    name.starts_with("/dev/fd/") ||
+                                                    name.starts_with("/proc/self/fd/")) {
+    return write_in_place(absolute.value(), bytes);
   }
   const fs::path temporary = path.string() + ".new";
   ::unlink(temporary.c_str());  // of a crash; its mode might be another

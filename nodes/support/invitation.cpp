@@ -1,8 +1,10 @@
 #include "nodes/support/invitation.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "messages/seal/digest.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
+#include "nodes/support/text_file.hpp"
 
 #include <cctype>
 #include <fmt/format.h>
@@ -25,7 +27,7 @@ Error bad_invitation(std::string_view why) {
 std::string without_wrapping(std::string_view text) {
   constexpr std::string_view punctuation = ":/,.-_[]";
   std::string kept;
-  for (const char each : text) {
+  for (const char each : normalize_typed(text)) {
     const auto byte = static_cast<unsigned char>(each);
     if (std::isalnum(byte) != 0 || punctuation.find(each) != std::string_view::npos) {
       kept += static_cast<char>(std::tolower(byte));
@@ -44,9 +46,9 @@ std::vector<std::string> split_at(char separator, const std::string& text) {
   return parts;
 }
 
-Result<Invitation> invitation_in(const Result<Bytes>& file) {
-  return file ? parse_invitation(std::string(file.value().begin(), file.value().end()))
-              : file.error();
+Result<Invitation> invitation_in(const std::filesystem::path& file) {
+  const auto text = read_text_file(file, Invitation::text_bytes_max);
+  return text ? parse_invitation(text.value()) : text.error();
 }
 
 }  // namespace
@@ -98,12 +100,11 @@ Result<Invitation> parse_invitation(std::string_view text) {
 }
 
 Result<Invitation> read_invitation(const std::string& argument) {
-  return is_there(argument) ? invitation_in(read_file(argument, Invitation::text_bytes_max))
-                            : parse_invitation(argument);
+  return is_there(argument) ? invitation_in(argument) : parse_invitation(argument);
 }
 
 Result<Invitation> load_invitation(const std::filesystem::path& folder) {
-  return invitation_in(read_file(folder / invitation_file, Invitation::text_bytes_max));
+  return invitation_in(folder / invitation_file);
 }
 
 Result<void> save_invitation(const std::filesystem::path& folder, const Invitation& invitation) {

@@ -1,5 +1,6 @@
 #include "nodes/support/json_text.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
@@ -10,7 +11,8 @@
 namespace hearth {
 
 std::string json_text(std::string_view text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return escape_json_controls(
+      nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
 }
 
 std::string json_text_or_null(std::string_view text) {

@@ -2,12 +2,14 @@
 
 #include "nodes/support/files.hpp"
 #include "nodes/support/time_text.hpp"
+#include "storage/input/toml_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <optional>
 #include <toml++/toml.h>
+#include <variant>
 
 namespace hearth {
 namespace {
@@ -40,8 +42,9 @@ Result<std::optional<Followed>> load_followed(const fs::path& path) {
                ? Result<std::optional<Followed>>(std::nullopt)
                : bytes.error();
   }
-  try {
-    const auto table = toml::parse(std::string(bytes.value().begin(), bytes.value().end()));
+  const auto parsed = input::parse_toml(std::string(bytes.value().begin(), bytes.value().end()));
+  if (std::holds_alternative<toml::table>(parsed)) {
+    const auto& table = std::get<toml::table>(parsed);
     Followed followed;
     if (const auto* roots = table["roots"].as_array()) {
       for (const auto& root : *roots) {
@@ -52,8 +55,6 @@ Result<std::optional<Followed>> load_followed(const fs::path& path) {
     if (followed.serial > 0 && !followed.roots.empty()) {
       return std::optional(followed);
     }
-  } catch (const toml::parse_error&) {
-    // Told below, like a file that lacks a key.
   }
   return Error{ErrorCode::message_malformed,
                fmt::format("{} is damaged: remove it once you are sure that the node list is the "

@@ -1,5 +1,7 @@
 #include "nodes/support/terminal.hpp"
 
+#include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/support/exit_code.hpp"
 
 #include <fmt/format.h>
@@ -10,15 +12,7 @@
 namespace hearth::cli {
 
 std::string printable(std::string_view text) {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte = static_cast<unsigned char>(text[i]);
-    const auto next = static_cast<unsigned char>(i + 1 < text.size() ? text[i + 1] : 0);
-    const bool steers = byte < 0x20 || byte == 0x7F || (byte == 0xC2 && next < 0xA0);
-    out += steers ? "?" : std::string{text[i]};
-    i += steers && byte == 0xC2 ? 1 : 0;
-  }
-  return out;
+  return mask_controls(text);
 }
 
 std::string typed_answer(std::string_view question) {
@@ -29,8 +23,8 @@ std::string typed_answer(std::string_view question) {
 }
 
 bool agrees(std::string_view question) {
-  const auto answer = typed_answer(question);
-  return answer == "y" || answer == "Y" || answer == "yes";
+  const auto answer = fold_case(normalize_typed(typed_answer(question)));
+  return answer == "y" || answer == "yes";
 }
 
 ProgressBar::ProgressBar(std::string what)

@@ -2,6 +2,7 @@
 
 #include "messages/seal/random.hpp"
 #include "nodes/support/files.hpp"
+#include "nodes/support/text_file.hpp"
 
 #include <array>
 
@@ -9,7 +10,6 @@ namespace hearth {
 namespace {
 
 constexpr std::size_t token_bytes_max = 1024;
-constexpr std::string_view blank = " \t\r\n";
 
 Result<TokenFile> create(const std::filesystem::path& path) {
   std::array<std::uint8_t, 32> bytes{};
@@ -24,20 +24,17 @@ Result<TokenFile> create(const std::filesystem::path& path) {
 }  // namespace
 
 Result<TokenFile> load_or_create_token(const std::filesystem::path& path) {
-  auto bytes = read_file(path, token_bytes_max);
-  if (!bytes) {
-    return bytes.error().code == ErrorCode::not_found ? create(path) : bytes.error();
+  auto text = read_trimmed_file(path, token_bytes_max);
+  if (!text) {
+    return text.error().code == ErrorCode::not_found ? create(path) : text.error();
   }
   if (auto hidden = check_private(path); !hidden) {
     return hidden.error();
   }
-  std::string text(bytes.value().begin(), bytes.value().end());
-  text.erase(text.find_last_not_of(blank) + 1);
-  text.erase(0, text.find_first_not_of(blank));
-  if (text.empty()) {
+  if (text.value().empty()) {
     return Error{ErrorCode::value_invalid, path.string() + " holds no token"};
   }
-  return TokenFile{std::move(text), false};
+  return TokenFile{std::move(text.value()), false};
 }
 
 }  // namespace hearth

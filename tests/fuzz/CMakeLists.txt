@@ -52,6 +52,8 @@ hearth_fuzz(noise_message
   SOURCES fuzz_noise_message.cpp SEEDS fuzz/corpus/noise_message LINKS hearth::messages)
 hearth_fuzz(data_preface
   SOURCES fuzz_data_preface.cpp SEEDS fuzz/corpus/data_preface LINKS hearth::machines)
+hearth_fuzz(input_text
+  SOURCES fuzz_input_text.cpp SEEDS fuzz/corpus/input_text LINKS hearth::input hearth::node_support)
 hearth_fuzz(range SOURCES fuzz_range.cpp SEEDS fuzz/corpus/range LINKS hearth::node_http)
 hearth_fuzz(http_request
   SOURCES fuzz_http_request.cpp SEEDS fuzz/corpus/http_request LINKS hearth::node_http)

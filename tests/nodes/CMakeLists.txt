@@ -39,7 +39,8 @@ hearth_test(nodes_support
     nodes/config_test.cpp nodes/data_folder_test.cpp nodes/node_list_file_test.cpp
     nodes/node_support_test.cpp
     nodes/order_socket_test.cpp nodes/resolver_test.cpp nodes/runtime_socket_test.cpp
-  LINKS hearth::node_support)
+    nodes/input_file_test.cpp nodes/input_text_test.cpp
+  LINKS hearth::input hearth::node_support)
 hearth_test(nodes_cli
   SOURCES nodes/cluster_plan_test.cpp nodes/device_text_test.cpp
     nodes/drain_socket_test.cpp

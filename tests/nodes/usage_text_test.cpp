@@ -19,7 +19,7 @@ TEST(ReadQuota, TakesANumberAndAUnit) {
   EXPECT_EQ(read_quota("7kB").value(), 7000U);
   EXPECT_EQ(read_quota("500GB").value(), 500'000'000'000U);
   EXPECT_EQ(read_quota("18446744073709551615").value(), ~std::uint64_t{0});
-  for (const auto* wrong : {"", "0", "0GB", "GB", "-1", "1.5GB", "5 GB", "5gb", "5GBs",
+  for (const auto* wrong : {"", "0", "0GB", "GB", "-1", "1,5GB", "0.0001kB", "5GBs",
                             "18446744073709551616", "99999999TB"}) {
     EXPECT_EQ(read_quota(wrong).error().code, ErrorCode::value_invalid) << wrong;
   }

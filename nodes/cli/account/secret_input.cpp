@@ -1,7 +1,8 @@
 #include "nodes/cli/account/secret_input.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "nodes/support/exit_code.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/support/text_file.hpp"
 
 #include <csignal>
 #include <fmt/format.h>
@@ -49,10 +50,17 @@ class Unseen {
   bool is_changed_ = false;
 };
 
-std::string line_of_stdin() {
+Result<std::string> line_of_stdin() {
   std::string line;
-  std::getline(std::cin, line);
-  return line;
+  for (char next = 0; std::cin.get(next) && next != '\n';) {
+    if (line.size() == secret_bytes_max) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("the line on stdin is longer than {} bytes, the limit for a secret",
+                               secret_bytes_max)};
+    }
+    line += next;
+  }
+  return decode_text(line);
 }
 
 }  // namespace
@@ -67,9 +75,7 @@ Result<std::string> read_secret(const std::string& file, const SecretQuestion& q
     return line_of_stdin();
   }
   if (!file.empty()) {
-    const auto bytes = read_file(file, secret_bytes_max);
-    return bytes ? Result<std::string>(std::string(bytes.value().begin(), bytes.value().end()))
-                 : bytes.error();
+    return read_text_file(file, secret_bytes_max);
   }
   if (::isatty(STDIN_FILENO) == 0) {
     return no_terminal(question.what, question.option);

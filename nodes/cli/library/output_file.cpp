@@ -1,6 +1,7 @@
 #include "nodes/cli/library/output_file.hpp"
 
 #include "nodes/support/files.hpp"
+#include "nodes/support/output_target.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -33,14 +34,14 @@ Result<OutputFile> OutputFile::create(const std::filesystem::path& path) {
   if (auto fits = check(path); !fits) {
     return fits.error();
   }
-  std::error_code unknown;
-  const auto there = std::filesystem::status(path, unknown);
-  if (std::filesystem::is_other(there)) {
-    UniqueFd file{::open(path.c_str(), O_WRONLY | O_CLOEXEC)};
-    return file ? Result<OutputFile>{OutputFile{path, {}, std::move(file)}}
-                : Result<OutputFile>{file_error(errno, path, "open")};
+  auto target = find_output_target(path);
+  if (!target) {
+    return target.error();
   }
-  return replace(path);
+  if (target.value().stream) {
+    return OutputFile{path, {}, std::move(target.value().stream)};
+  }
+  return replace(target.value().path);
 }
 
 Result<OutputFile> OutputFile::replace(const std::filesystem::path& path) {

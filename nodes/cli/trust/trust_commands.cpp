@@ -9,6 +9,7 @@
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/node_list_file.hpp"
+#include "nodes/support/terminal.hpp"
 #include "nodes/support/time_text.hpp"
 
 #include <CLI/Config.hpp>
@@ -157,7 +158,7 @@ Result<ExitCode> sign(const TrustFlags& flags) {
   const auto& problems = file.value().problems;
   if (!problems.empty()) {
     for (const auto& problem : problems) {
-      write_stderr(problem + "\n");
+      write_stderr(printable(problem) + "\n");
     }
     return Error{ErrorCode::value_invalid,
                  fmt::format("{} has {} {}: nothing was signed", flags.nodes, problems.size(),

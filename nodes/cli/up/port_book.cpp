@@ -3,6 +3,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
+#include "nodes/support/toml_file.hpp"
 #include "nodes/support/unique_fd.hpp"
 
 #include <arpa/inet.h>
@@ -90,42 +91,39 @@ Result<void> check_free(const seal::Endpoint& endpoint) {
 
 Result<PortBook> PortBook::load(const std::filesystem::path& path) {
   PortBook book;
-  auto bytes = read_file(path, book_bytes_max);
-  if (!bytes) {
-    return bytes.error().code == ErrorCode::not_found ? Result<PortBook>(book)
-                                                      : Result<PortBook>(bytes.error());
+  const auto read = read_toml_file(path, book_bytes_max);
+  if (!read) {
+    return read.error().code == ErrorCode::not_found ? Result<PortBook>(book)
+                                                     : Result<PortBook>(read.error());
   }
-  try {
-    const auto table = toml::parse(std::string(bytes.value().begin(), bytes.value().end()));
-    if (table.contains("accounts")) {
-      return Error{ErrorCode::value_invalid,
-                   fmt::format("{}: its accounts are those of one directory, from before they were "
-                               "replicated: begin anew with another --data",
-                               path.string())};
+  const auto& table = read.value();
+  if (table.contains("accounts")) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{}: its accounts are those of one directory, from before they were "
+                             "replicated: begin anew with another --data",
+                             path.string())};
+  }
+  book.replicas = regions_in(table, "replicas");
+  book.joined = regions_in(table, "joined");
+  const auto directories = table.contains("directories")
+                               ? table["directories"].value_or(std::int64_t{-1})
+                               : std::int64_t{book.replicas.empty() ? 0 : 1};
+  if (directories < 0 || directories > directories_max) {
+    return damaged(path, fmt::format("'directories' is not 1 to {}", directories_max));
+  }
+  book.directories = static_cast<std::uint32_t>(directories);
+  for (const auto& [process, purposes] : table) {
+    if (!purposes.is_table()) {
+      continue;
     }
-    book.replicas = regions_in(table, "replicas");
-    book.joined = regions_in(table, "joined");
-    const auto directories =
-        table["directories"].value_or(std::int64_t{book.replicas.empty() ? 0 : 1});
-    if (directories < 0 || directories > directories_max) {
-      return damaged(path, fmt::format("'directories' is not 1 to {}", directories_max));
-    }
-    book.directories = static_cast<std::uint32_t>(directories);
-    for (const auto& [process, purposes] : table) {
-      if (!purposes.is_table()) {
-        continue;
+    for (const auto& [purpose, port] : *purposes.as_table()) {
+      const auto number = port.value<std::int64_t>();
+      if (!number || *number < 1 || *number > 65535) {
+        return damaged(path, fmt::format("'{}.{}' is no port", process.str(), purpose.str()));
       }
-      for (const auto& [purpose, port] : *purposes.as_table()) {
-        const auto number = port.value<std::int64_t>();
-        if (!number || *number < 1 || *number > 65535) {
-          return damaged(path, fmt::format("'{}.{}' is no port", process.str(), purpose.str()));
-        }
-        book.ports_by_process_[std::string(process.str())][std::string(purpose.str())] =
-            static_cast<std::uint16_t>(*number);
-      }
+      book.ports_by_process_[std::string(process.str())][std::string(purpose.str())] =
+          static_cast<std::uint16_t>(*number);
     }
-  } catch (const toml::parse_error& error) {
-    return damaged(path, error.description());
   }
   return book;
 }

@@ -1,0 +1,17 @@
+#pragma once
+// A number and a unit as people type them. Results are rounded down. A comma is refused, because
+// it may be a decimal or a thousands separator.
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace hearth {
+
+/// Reads "1500", "500 gb", "1.5TB" or "2GiB". kB to PB are powers of 1000, KiB to PiB of 1024.
+[[nodiscard]] std::optional<std::uint64_t> parse_bytes(std::string_view text);
+
+/// Reads "90m", "1.5h", "30D" or "8 weeks". "6M" is refused, because it may mean months.
+[[nodiscard]] std::optional<std::uint64_t> parse_minutes(std::string_view text);
+
+}  // namespace hearth
