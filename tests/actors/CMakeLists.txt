@@ -28,5 +28,5 @@ hearth_test(actors
     actors/account_page_test.cpp actors/account_sessions_test.cpp actors/manager_changes_test.cpp
     actors/manager_directories_test.cpp
     actors/hedged_reads_test.cpp actors/link_rest_test.cpp actors/neighbourhood_test.cpp
-    actors/relay_load_test.cpp
+    actors/relay_load_test.cpp actors/link_gossip_test.cpp actors/directory_sign_up_test.cpp
   LINKS hearth::actors)

@@ -62,6 +62,7 @@ hearth_fuzz(stream_receiver
 hearth_fuzz(channel SOURCES fuzz_channel.cpp SEEDS fuzz/corpus/channel LINKS hearth::machines)
 hearth_fuzz(probe_answer
   SOURCES fuzz_probe_answer.cpp SEEDS fuzz/corpus/probe_answer LINKS hearth::node_scan)
+hearth_fuzz(joining SOURCES fuzz_joining.cpp SEEDS fuzz/corpus/joining LINKS hearth::node_cluster)
 hearth_fuzz(cursor SOURCES fuzz_cursor.cpp SEEDS fuzz/corpus/cursor LINKS hearth::machines)
 hearth_fuzz(record_run
   SOURCES fuzz_record_run.cpp SEEDS fuzz/corpus/record_run LINKS hearth::storage)

@@ -10,7 +10,7 @@ hearth_test(messages
     messages/seal_stream_test.cpp
     messages/seal_password_test.cpp
     support/golden_file.cpp messages/export_header_test.cpp
-  ALONE messages/seal_ticket_test.cpp messages/wire_codec_test.cpp
+  ALONE messages/seal_ticket_test.cpp messages/wire_codec_test.cpp messages/seal_amendment_test.cpp
   LINKS hearth::messages hearth_schema nlohmann_json::nlohmann_json)
 # wire_codec_test looks behind the layer's border.
 target_include_directories(messages_tests PRIVATE
