@@ -10,6 +10,7 @@
 #include <rocksdb/env.h>
 #include <rocksdb/write_batch.h>
 
+#include <csignal>
 #include <string>
 #include <utility>
 
@@ -76,10 +77,27 @@ Result<void> check_stored_format(DB& db) {
   return check_format(*format.value());
 }
 
+/// Calls `open` with SIGTERM and SIGINT blocked. The first open starts RocksDB's thread pools,
+/// which inherit the signal mask and never end. A signal delivered to them would kill a process
+/// that later waits for it in order to stop cleanly.
+template <class Open>
+rocksdb::Status with_stop_signals_blocked(const Open& open) {
+  sigset_t blocked;
+  sigset_t before;
+  ::sigemptyset(&blocked);
+  ::sigaddset(&blocked, SIGTERM);
+  ::sigaddset(&blocked, SIGINT);
+  ::pthread_sigmask(SIG_BLOCK, &blocked, &before);
+  auto status = open();
+  ::pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  return status;
+}
+
 /// The log as recovery would find it. Writes nothing.
 Result<std::unique_ptr<DB>> peek(const rocksdb::Options& rocks, const std::string& folder) {
   DB* opened = nullptr;
-  const auto status = DB::OpenForReadOnly(rocks, folder, &opened);
+  const auto status =
+      with_stop_signals_blocked([&] { return DB::OpenForReadOnly(rocks, folder, &opened); });
   HEARTH_PROBE(status.IsPathNotFound(), "log: a file is missing");
   if (status.IsPathNotFound()) {
     return lost(folder, "a file of the log is missing (" + status.ToString() + ")");
@@ -143,7 +161,7 @@ Result<void> check_before_open(const rocksdb::Options& rocks, const std::string&
 Result<std::unique_ptr<DB>> open_database(const rocksdb::Options& rocks,
                                           const std::string& folder) {
   DB* opened = nullptr;
-  const auto status = DB::Open(rocks, folder, &opened);
+  const auto status = with_stop_signals_blocked([&] { return DB::Open(rocks, folder, &opened); });
   if (!status.ok()) {
     return to_error(status, "cannot open the log in " + folder);
   }
