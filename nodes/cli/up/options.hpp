@@ -19,6 +19,7 @@ struct Options {
   seal::Endpoint http;
   std::filesystem::path ready_file;  ///< Absolute, or empty.
   std::string log_level = "info";
+  bool is_quiet = false;  ///< Prints a summary in place of the logs.
   bool json = false;
   bool drills = false;  ///< Takes orders that break it.
   /// Of the emulated network between its processes. Nothing: they use the loopback interface.

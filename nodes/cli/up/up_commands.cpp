@@ -42,7 +42,8 @@ struct UpFlags {
   std::uint32_t directories = 0;
   std::string http = "127.0.0.1:24371";
   std::string ready_file;
-  std::string log_level = "info";
+  std::optional<std::string> log_level;
+  bool quiet = false;
   bool json = false;
   bool drills = false;
   bool netns = false;
@@ -126,7 +127,8 @@ Result<up::Options> checked(const UpFlags& flags) {
       return fits.error();
     }
   }
-  options.log_level = flags.log_level;
+  options.is_quiet = !flags.log_level && (flags.quiet || ::isatty(STDERR_FILENO) != 0);
+  options.log_level = flags.log_level.value_or(options.is_quiet ? "error" : "info");
   options.json = flags.json;
   options.drills = flags.drills;
   if (flags.netns && !flags.drills) {
@@ -142,6 +144,25 @@ Result<up::Options> checked(const UpFlags& flags) {
   return options;
 }
 
+/// The login link and, where no log tells it, what runs and what to do next.
+std::string up_summary(const up::Options& options, const std::string& token,
+                       const std::vector<up::Running>& running) {
+  auto text =
+      fmt::format("\nHearth is up. Open {}/login?token={}\n", up::gateway_url(running), token);
+  if (!options.is_quiet) {
+    return text;
+  }
+  text +=
+      fmt::format("\n  running  a home, a gateway and {} server processes\n", running.size() - 2);
+  for (const auto& folder : options.media) {
+    text += fmt::format("  media    {}\n", folder.string());
+  }
+  return text +
+         fmt::format(
+             "  data     {}\n\nCtrl-C stops it. To see the logs, start it with --log-level info.\n",
+             options.data.string());
+}
+
 /// Tells people and programs that everything serves.
 Result<void> announce(const up::Options& options, const std::string& token, bool& is_first,
                       const std::vector<up::Running>& running) {
@@ -152,9 +173,7 @@ Result<void> announce(const up::Options& options, const std::string& token, bool
     }
   }
   if (std::exchange(is_first, false)) {
-    const auto told = options.json ? text
-                                   : fmt::format("\nHearth is up. Open {}/login?token={}\n",
-                                                 up::gateway_url(running), token);
+    const auto told = options.json ? text : up_summary(options, token, running);
     std::fputs(told.c_str(), stdout);  // The cluster runs on where nobody can read it.
     std::fflush(stdout);
   }
@@ -307,9 +326,12 @@ void add_up_command(CLI::App& app, Invocation& invocation) {
       ->check(CLI::Range(1U, up::directories_max));
   command->add_option("--http", flags->http, "HOST:PORT of the gateway")->capture_default_str();
   command->add_option("--ready-file", flags->ready_file, "Written once everything serves");
-  command->add_option("--log-level", flags->log_level, "debug, info, warning, error or off")
-      ->check(CLI::IsMember({"debug", "info", "warning", "error", "off"}))
-      ->capture_default_str();
+  command
+      ->add_option("--log-level", flags->log_level,
+                   "Print JSON logs from this level on, even with --quiet [info]")
+      ->check(CLI::IsMember({"debug", "info", "warning", "error", "off"}));
+  command->add_flag("--quiet", flags->quiet,
+                    "Print only a summary and errors. This is the default on a terminal");
   command->add_flag("--json", flags->json, "Print the ready file instead of the link");
   command->add_flag("--drills", flags->drills,
                     "Let `hearth drill run --on` kill, pause and replace its processes. Only where "
