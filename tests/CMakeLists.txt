@@ -58,7 +58,7 @@ foreach(folder IN ITEMS actors nodes support)  # what more than one test include
 endforeach()
 
 foreach(folder IN ITEMS
-    tidy messages storage actors actors/replication sim mutants nodes system fuzz)
+    tidy messages storage actors actors/replication sim mutants nodes system journeys fuzz)
   if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt")
     add_subdirectory(${folder})
   endif()

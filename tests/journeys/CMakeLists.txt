@@ -1,0 +1,15 @@
+# The quick journeys, built on machine.py, household.py and clock_shift.c. `./dev journey` runs
+# install.py, which also uses debian_root.py and network.py and needs root and a Debian mirror.
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+set(environment
+  "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"
+  "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system" PYTHONDONTWRITEBYTECODE=1)
+add_custom_target(journeys_tests DEPENDS hearth hearth-drill)
+
+foreach(file IN ITEMS household_test.py prefix_test.py)
+  cmake_path(GET file STEM stem)
+  add_test(NAME journey_${stem} COMMAND "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh"
+    $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}")
+  set_tests_properties(journey_${stem} PROPERTIES
+    LABELS journeys FIXTURES_REQUIRED demo_library TIMEOUT 300 COST 90 ENVIRONMENT "${environment}")
+endforeach()

@@ -1,0 +1,116 @@
+"""One computer of a journey: a user, their commands, one long-running process and its clocks."""
+
+import contextlib
+import json
+import re
+import signal
+import struct
+import subprocess
+import time
+from pathlib import Path
+
+SOURCE = Path(__file__).resolve().parents[2]
+PATIENCE_S = 60
+
+
+def run(*command, code=0, **options):
+    """The standard output of a command that must end with `code`."""
+    ended = subprocess.run([*map(str, command)], stdin=subprocess.DEVNULL, capture_output=True,
+                           text=True, check=False, **options)
+    assert ended.returncode == code, (
+        f"{ended.args}: exit code {ended.returncode}\n{ended.stdout[-3000:]}{ended.stderr[-3000:]}")
+    return ended.stdout
+
+
+def eventually(check):
+    """Repeats `check` until its assertions hold, and returns its result."""
+    deadline = time.monotonic() + PATIENCE_S
+    while time.monotonic() < deadline:
+        with contextlib.suppress(AssertionError):
+            return check()
+        time.sleep(0.3)
+    return check()
+
+
+@contextlib.contextmanager
+def step(title):
+    print(f"{title} ... ", end="", flush=True)
+    began = time.monotonic()
+    yield
+    print(f"ok ({time.monotonic() - began:.1f} s)", flush=True)
+
+
+class Machine:
+    """`home` is the user's folder inside `root`, and `enter` the command that leads there."""
+
+    def __init__(self, home, root=Path("/"), enter=(), path="/usr/bin:/bin"):
+        self.folder = root / home.relative_to("/")
+        self.folder.mkdir(exist_ok=True)
+        self.log = self.folder / "log"
+        self.process = None
+        self.offsets_ms = [0, 0, 0]
+        (self.folder / "clocks").write_bytes(struct.pack("3q", *self.offsets_ms))
+        run("cc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", self.folder / "clock_shift.so",
+            Path(__file__).with_name("clock_shift.c"))
+        self.as_user = [*enter, "env", "-i", "-C", home, f"HOME={home}", f"PATH={path}",
+                        f"XDG_RUNTIME_DIR={home}/run"]
+        self.shifting = [f"LD_PRELOAD={home}/clock_shift.so", f"CLOCK_SHIFT_FILE={home}/clocks"]
+
+    def command(self, *arguments):
+        shifting = self.shifting if any(self.offsets_ms) else []
+        return [*self.as_user, *shifting, "hearth", *arguments]
+
+    def hearth(self, *arguments, code=0):
+        return run(*self.command(*arguments), code=code, timeout=2 * PATIENCE_S)
+
+    def json(self, *arguments, code=0):
+        return json.loads(self.hearth(*arguments, "--json", code=code))
+
+    def start(self, *arguments, until="node.ready"):
+        """Starts the long-running process, and returns the match of `until` in its output."""
+        with self.log.open("ab") as log:
+            offset = log.tell()
+            self.process = subprocess.Popen(self.command(*arguments), stdin=subprocess.DEVNULL,
+                                            stdout=log, stderr=log)
+
+        def printed():
+            text = self.log.read_bytes()[offset:].decode(errors="replace")
+            if self.process.poll() is not None:
+                raise RuntimeError(f"hearth {arguments[0]} has ended: {text}")
+            found = re.search(until, text)
+            assert found, f"hearth {arguments[0]} did not print {until}"
+            return found
+
+        return eventually(printed)
+
+    def stop(self):
+        self.process.terminate()
+        code = self.process.wait(timeout=PATIENCE_S)
+        assert code == 0, f"{self.folder.name} ended with {code}"
+
+    def close(self):
+        if self.process:
+            self.process.kill()
+            self.process.wait()
+
+    def shift_clocks(self, wall=0, monotonic=0, boottime=0):
+        """Adds seconds to the clocks. The first shift must come while no process runs."""
+        assert any(self.offsets_ms) or self.process.poll() is not None
+        for index, seconds in enumerate((wall, monotonic, boottime)):
+            self.offsets_ms[index] += round(seconds * 1000)
+        with (self.folder / "clocks").open("r+b") as clocks:
+            clocks.write(struct.pack("3q", *self.offsets_ms))
+
+    @contextlib.contextmanager
+    def suspended(self):
+        """Stops the process. As in a real suspend, CLOCK_MONOTONIC does not count the time."""
+        def has_stopped():
+            for status in Path(f"/proc/{self.process.pid}/task").glob("*/status"):
+                assert "(stopped)" in status.read_text()
+
+        self.process.send_signal(signal.SIGSTOP)
+        eventually(has_stopped)
+        began = time.monotonic()
+        yield
+        self.shift_clocks(monotonic=began - time.monotonic())
+        self.process.send_signal(signal.SIGCONT)
