@@ -1,3 +1,4 @@
+find_package(GTest REQUIRED)
 include(GoogleTest)
 
 # Tests run once: they are compiled quickly rather than well, and without sanitizers, which are for
@@ -40,6 +41,12 @@ function(hearth_test layer)
   if(NOT layer STREQUAL "tidy")  # All regular expressions.
     target_compile_options(${layer}_tests PRIVATE ${HEARTH_TEST_OPTIONS})
     target_precompile_headers(${layer}_tests REUSE_FROM hearth_tests_precompiled)
+  endif()
+  # Only nodes/ opens sockets. A port or subnet that a test finds free can be taken by a parallel
+  # test before it binds, so each gets a network namespace. (TEST_LAUNCHER needs CMake 3.29.)
+  if(layer MATCHES "^nodes")
+    set_target_properties(${layer}_tests PROPERTIES
+      CROSSCOMPILING_EMULATOR "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh")
   endif()
   if(HEARTH_WHOLE_PROGRAMS)
     add_test(NAME ${layer}_tests COMMAND ${layer}_tests --gtest_brief=1)

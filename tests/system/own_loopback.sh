@@ -7,6 +7,8 @@ set -euo pipefail
 unshare=(unshare --net)
 [[ $EUID -eq 0 ]] || unshare+=(--user --map-current-user --keep-caps)
 if "${unshare[@]}" true 2>/dev/null; then
+  # An ordinary user keeps control of the network, but file permissions must still apply.
+  [[ $EUID -eq 0 ]] || set -- setpriv --inh-caps=-all,+net_admin,+net_bind_service,+sys_admin "$@"
   exec "${unshare[@]}" bash -c 'ip link set lo up && exec "$@"' own_loopback "$@"
 fi
 exec "$@"
