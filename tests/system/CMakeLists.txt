@@ -1,5 +1,6 @@
 # system: real processes, seen from outside; cluster.py starts them, people.py types what persons
-# do. Each other file is one test of the label `system`.
+# do. Each other file is one test of the label `system`, except compat_site.py, which the
+# compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(media "${CMAKE_BINARY_DIR}/demo-media")
 set(environment
@@ -13,7 +14,7 @@ add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_libra
 set_tests_properties(system_demo_library PROPERTIES
   LABELS system FIXTURES_SETUP demo_library COST 100)
 
-foreach(file IN ITEMS
+foreach(file IN ITEMS compat_test.py lint_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     drill_network_test.py drill_test.py export_test.py input_test.py
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
@@ -27,7 +28,7 @@ endforeach()
 # They mostly wait: begun first, they are done beside tests that compute.
 set_tests_properties(system_accounts_test system_start_test system_hostile_test
   system_library_test system_membership_test system_quorum_loss_test system_shares_test
-  system_founding_test system_secrets_test system_crash_test system_export_test
+  system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
   PROPERTIES COST 90)
 # They measure what a fault does to clients, which two at a time bear, but no crowd.
 set_tests_properties(system_drill_directories_test system_drill_network_test system_drill_test

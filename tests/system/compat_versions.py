@@ -1,0 +1,57 @@
+"""Old and new programs in one cluster. `./dev compat` runs this and sets HEARTH_OLD_PROGRAM."""
+
+import os
+import pathlib
+import tempfile
+import unittest
+
+from cluster import PROGRAM, media_files, sha256
+from compat_site import HOUSEHOLDS, ROLES, SERVERS, Site, known_part
+
+OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
+
+
+class MixedVersionsTest(unittest.TestCase):
+    maxDiff = None
+
+    def play(self, old):
+        """Founds, pairs, shares, revokes and plays, with the old program in the roles `old`."""
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        site = self.enterContext(Site(work, PROGRAM))
+        site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
+        site.found()
+        site.sign()  # New servers offer this list to peers that may not know the message.
+        site.populate()
+        content = site.content()
+        for name, folder in (("ann", "media"), ("bob", "media/Photos")):
+            self.assertCountEqual(
+                [item["sha256"] for item in content[name]["library"]["items"] if "sha256" in item],
+                [sha256(file.read_bytes()) for file in media_files(site.folder / folder)])
+        self.assertEqual([device["name"] for device in content["ann"]["devices"]],
+                         ["desk", "Attic", "ann-gateway"])
+        return site, content
+
+    def test_old_households_use_new_servers(self):
+        self.play(old=["home", "gateway", "client"])
+
+    def test_a_new_gateway_plays_from_an_old_home(self):
+        self.play(old=["home", "client"])
+
+    def test_an_old_gateway_plays_from_a_new_home(self):
+        self.play(old=["gateway"])
+
+    def test_new_households_use_old_servers(self):
+        self.play(old=SERVERS)
+
+    def test_servers_are_upgraded_one_by_one_under_old_households(self):
+        site, before = self.play(old=ROLES)
+        for server in SERVERS:
+            site.stop(*HOUSEHOLDS, server)
+            site.programs[server] = PROGRAM
+            site.start(server)
+            site.start(*HOUSEHOLDS)
+            self.assertEqual(known_part(site.content(), before), before, server)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
