@@ -1,0 +1,94 @@
+"""Runs clang-tidy, and caches clean results by content so that checkouts share them."""
+
+import hashlib
+import json
+import os
+import re
+import shlex
+import subprocess
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.MULTILINE)
+# Compiler warnings are left to the build. The analyzer's deep mode takes several times as long.
+EXTRA_FLAGS = ["-w", "-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
+
+
+def compiler_flags(command: str) -> list[str]:
+    """Returns the options of a command that CMake wrote, which ends in `-o OBJECT -c SOURCE`."""
+    words = shlex.split(command)
+    return [word for word in words[1:words.index("-o")] if not word.startswith("-ffile-prefix-map")]
+
+
+class ClangTidy:
+    """Lints files of the checkout `root` with the compilation database in `build`."""
+
+    def __init__(self, root: Path, build: Path, cache: Path) -> None:
+        self.root, self.build, self.cache = root, build, cache
+        database = json.loads((build / "compile_commands.json").read_text())
+        self.commands = {Path(entry["file"]): entry["command"] for entry in database}
+        self.version = subprocess.check_output(["clang-tidy", "--version"], text=True)
+        self.includes: dict[Path, set[Path]] = {}
+
+    def run(self, names: list[str]) -> bool:
+        """Prints the findings in the named sources and headers. Returns whether all are clean."""
+        files = {self.root / name for name in names}
+        sources = {file for file in files if file.suffix in (".cpp", ".c")}
+        # A header is linted with the sources that include it, or alone if none of them does.
+        covered = {file for source in sources for file in self.inputs(source)}
+        units = sorted(sources | (files - covered))
+        self.cache.mkdir(parents=True, exist_ok=True)
+        with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+            results = list(pool.map(lambda unit: self.check(unit, files), units))
+        return all(results)
+
+    def check(self, unit: Path, reported: set[Path]) -> bool:
+        inputs = self.inputs(unit)
+        names = sorted(re.escape(str(file.relative_to(self.root))) for file in inputs & reported)
+        command = ["clang-tidy", "--quiet", f"--header-filter=/({'|'.join(names)})$", str(unit),
+                   "--", *self.flags(unit), *EXTRA_FLAGS]
+        stamp = self.cache / self.key(command, inputs)
+        if stamp.exists():
+            return True
+        done = subprocess.run(command, cwd=self.build, capture_output=True, text=True, check=False)
+        clean = done.returncode == 0
+        findings = "" if clean else done.stdout or done.stderr
+        print(f"clang-tidy {unit.relative_to(self.root)}\n{findings}", end="", flush=True)
+        if clean and stamp.name == self.key(command, inputs):  # Nothing was edited meanwhile.
+            stamp.touch()
+        return clean
+
+    def key(self, command: list[str], inputs: set[Path]) -> str:
+        # The headers themselves are hashed, so a new include directory invalidates nothing.
+        words = [word.replace(str(self.root), "") for word in command if not word.startswith("-I")]
+        configs = {folder / ".clang-tidy" for file in inputs for folder in file.parents
+                   if folder.is_relative_to(self.root)}
+        digest = hashlib.sha256(json.dumps([self.version, words]).encode())
+        for file in sorted(inputs | {config for config in configs if config.exists()}):
+            digest.update(hashlib.sha256(file.read_bytes()).digest())
+        return digest.hexdigest()
+
+    def flags(self, unit: Path) -> list[str]:
+        """A file without a command borrows that of the nearest source, preferably an includer."""
+        if unit.suffix == ".c":  # Tests compile these themselves.
+            return []
+        source = unit if unit in self.commands else max(self.commands, key=lambda other: (
+            unit in self.inputs(other), len(os.path.commonpath([unit, other]))))
+        return ["-xc++", *compiler_flags(self.commands[source])]
+
+    def inputs(self, unit: Path) -> set[Path]:
+        """Returns `unit` and the project headers that it includes, directly or not."""
+        found, pending = {unit}, [unit]
+        while pending:
+            headers = self.direct_includes(pending.pop()) - found
+            found |= headers
+            pending += headers
+        return found
+
+    def direct_includes(self, file: Path) -> set[Path]:
+        if file not in self.includes:
+            names = INCLUDE.findall(file.read_text()) if file.exists() else []
+            folders = (file.parent, self.root, self.build / "generated")
+            paths = (folder / name for name in names for folder in folders)
+            self.includes[file] = {path.resolve() for path in paths if path.is_file()}
+        return self.includes[file]
