@@ -1,7 +1,7 @@
 // A preload library that shifts the clocks of a process, also while it runs. The file named by
 // CLOCK_SHIFT_FILE holds the offsets. Unlike libfaketime it allocates nothing when a clock is read,
 // so it does not deadlock with jemalloc, and it shifts each clock separately, as a suspend does.
-#define _GNU_SOURCE
+#define _GNU_SOURCE  // NOLINT(bugprone-reserved-identifier,readability-identifier-naming)
 #include <dlfcn.h>
 #include <fcntl.h>
 #include <pthread.h>
