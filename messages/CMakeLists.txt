@@ -37,6 +37,7 @@ hearth_layer(messages FOLDER messages
     replication/export_header.cpp seal/sealed_secret.cpp
     link/list_download.cpp seal/sign_up.cpp
     base/outside_text.cpp base/user_folders.cpp
+    base/names.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -59,6 +60,7 @@ hearth_layer(messages FOLDER messages
     directory/account_page_messages.hpp seal/password.hpp
     link/list_download.hpp seal/sign_up.hpp
     base/outside_text.hpp base/user_folders.hpp
+    base/names.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     replication/member_codec.hpp
