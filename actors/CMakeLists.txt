@@ -57,7 +57,7 @@ hearth_layer(machines FOLDER actors
     directory/account_cache.hpp directory/account_group.hpp directory/account_rows.hpp
     directory/chain_rows.hpp directory/claim_book.hpp
     directory/directory_machine.hpp directory/erasure_book.hpp directory/errand.hpp
-    directory/group_order.hpp
+    directory/group_order.hpp directory/name_claims.hpp
     directory/guess_limit.hpp directory/map_view.hpp directory/pairing_book.hpp
     directory/presence_table.hpp directory/recent_accounts.hpp directory/share_book.hpp
     directory/rows_by_account.hpp directory/usage_book.hpp

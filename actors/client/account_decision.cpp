@@ -1,6 +1,6 @@
 #include "actors/client/account_decision.hpp"
 
-#include "messages/base/text.hpp"
+#include "messages/base/names.hpp"
 
 #include <optional>
 #include <utility>
@@ -18,8 +18,18 @@ Decision refused(ErrorCode code, const char* detail) {
   return Result<AccountReply>(Error{code, detail});
 }
 
-bool is_one_name(const std::string& left, const std::string& right) {
-  return fold_case(left).value_or(left) == fold_case(right).value_or(right);
+/// Stricter than the rules of the chain, which must go on accepting events that were signed
+/// earlier.
+Result<void> check_names_in(const ChainAction& action) {
+  if (const auto* opened = std::get_if<directory::AccountOpened>(&action)) {
+    const auto named = check_new_name(opened->name);
+    return named ? check_new_name(opened->device.name) : named;
+  }
+  if (const auto* enrolled = std::get_if<directory::DeviceEnrolled>(&action)) {
+    return check_new_name(enrolled->device.name);
+  }
+  const auto* renamed = std::get_if<directory::DeviceRenamed>(&action);
+  return renamed != nullptr ? check_new_name(renamed->name) : Result<void>();
 }
 
 class Decider {
@@ -34,10 +44,10 @@ class Decider {
           1,
           {},
           self_.keys.signing,
-          directory::AccountOpened{wish.name, wish.recovery, wish.device}};
+          directory::AccountOpened{visible_name(wish.name), wish.recovery, wish.device}};
       return checked({sign_event(first, self_.signing_seed), {}, wish.sign_up_proof});
     }
-    return is_one_name(account->state().name, wish.name)
+    return name_key(account->state().name) == name_key(wish.name)
                ? done()
                : refused(ErrorCode::device_exists, "this device belongs to an account already");
   }
@@ -81,9 +91,10 @@ class Decider {
       return in_no_account();
     }
     const auto* device = account->find(wish.device);
-    return device != nullptr && device->name == wish.name
+    const auto name = trimmed_name(wish.name);
+    return device != nullptr && device->name == name
                ? as_manager(done())
-               : signed_by_self(directory::DeviceRenamed{wish.device, wish.name}, {});
+               : signed_by_self(directory::DeviceRenamed{wish.device, name}, {});
   }
 
   Decision on(const GrantShare& wish) const {
@@ -183,6 +194,7 @@ class Decider {
           account->check(fresh.value(), enrolled != nullptr &&
                                             known_.was_enrolled(chain::id_of(enrolled->device)));
     }
+    allowed = allowed ? check_names_in(fresh.value().event.action) : allowed;
     return allowed ? Decision(std::move(command)) : Result<AccountReply>(allowed.error());
   }
 

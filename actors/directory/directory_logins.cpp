@@ -16,14 +16,25 @@ bool is_own_machine(std::string_view source) {
 
 }  // namespace
 
-/// Every try counts: whether it was right the account's group alone knows, which counts by account.
-Result<void> DirectoryMachine::count_password(const Question& question, Instant now) {
+bool DirectoryMachine::tries_password(const Question& question) {
   if (question.header.kind != MessageKind::log_in) {
-    return {};
+    return false;
   }
   const auto command = unpack<LogIn>(question.envelope);
-  if (!command || command.value().name.empty()) {
-    return command ? Result<void>() : command.error();
+  return command && !command.value().name.empty();
+}
+
+/// Many households may share one address, so a password that was right or never checked is free.
+void DirectoryMachine::refund_password(const Question& question) {
+  if (tries_password(question)) {
+    passwords_by_source_.refund(question.asker.source);
+  }
+}
+
+/// A try counts from the start, so that parallel guesses cannot exceed the limit.
+Result<void> DirectoryMachine::count_password(const Question& question, Instant now) {
+  if (!tries_password(question)) {
+    return {};
   }
   const auto& source = question.asker.source;
   if (!passwords_by_source_.may_guess(source, now)) {

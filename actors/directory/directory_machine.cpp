@@ -371,6 +371,7 @@ Result<Envelope> DirectoryMachine::send(UnderWay errand, Effects<Command>& effec
   HEARTH_PROBE(is_gone(leader), "directory: a leader is gone, and nobody has said so yet");
   if (leader.is_zero() || is_gone(leader)) {
     HEARTH_PROBE(leader.is_zero(), "directory: no leader is known");
+    refund_password(errand.errand.question());
     leave_line(errand);
     return no_quorum();
   }
@@ -378,8 +379,9 @@ Result<Envelope> DirectoryMachine::send(UnderWay errand, Effects<Command>& effec
   if (is_here && is_for_a_front(errand.errand.question()) && errand.last.is_last) {
     return no_quorum();  // what is known here is too old
   }
-  // Events take one way, or they would overtake each other.
-  if (is_here && errand.last.is_last && !errand.last.is_event) {
+  // Events take one way, or they would overtake each other. A login's answer is needed here.
+  if (is_here && errand.last.is_last && !errand.last.is_event &&
+      !tries_password(errand.errand.question())) {
     order.map = ~std::uint64_t{0};  // who asked could make nothing of a map
     effects.commands.push_back({order.group,
                                 {errand.asker, config_.self.id, Role::directory, 0,
@@ -444,6 +446,9 @@ void DirectoryMachine::on_answer(const Answered& input, Effects<Command>& effect
       result = Error{ErrorCode::not_leader, "the map changes too often: ask again"};
     }
   } else {
+    if (input.answer && errand.last.is_last) {
+      refund_password(errand.errand.question());
+    }
     auto next = errand.errand.answered(input.answer);
     result = go_on(std::move(errand), std::move(next), effects);
   }

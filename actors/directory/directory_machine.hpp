@@ -108,6 +108,8 @@ class DirectoryMachine {
   Result<Envelope> on_forwarded(const Delivered& input, Instant now, Effects<Command>& effects);
   Result<Accepted> on_report(const Delivered& input, Instant now);
   Result<void> count_password(const Question& question, Instant now);
+  [[nodiscard]] static bool tries_password(const Question& question);
+  void refund_password(const Question& question);
   Result<void> count_account(const Asker& asker, Instant now);
 
   // ---- errands ----

@@ -3,6 +3,7 @@
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/chain_rows.hpp"
 #include "actors/directory/directory_machine.hpp"
+#include "actors/directory/name_claims.hpp"
 #include "actors/directory/share_book.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
@@ -134,16 +135,21 @@ Result<AccountFound> DirectoryMachine::find_account(const chain::AccountChain& a
 
 Result<AccountFound> DirectoryMachine::look_up(const FindAccount& request, Instant now) {
   auto id = request.account;
-  if (id.is_zero()) {
-    const auto key = claim_on_name(request.name);
+  for (const auto& key : claims_on_typed_name(request.name)) {
+    if (!id.is_zero()) {
+      break;
+    }
     if (!is_recent(config_.map->get()->group_of(bucket_of(key.id.view())), now)) {
       return too_old();
     }
     const auto claim = claim_on(key);
-    if (!claim || !claim.value() || !claim.value()->holds) {
-      return claim ? no_account() : claim.error();
+    if (!claim) {
+      return claim.error();
     }
-    id = claim.value()->account;
+    id = claim.value() && claim.value()->holds ? claim.value()->account : id;
+  }
+  if (id.is_zero()) {
+    return no_account();
   }
   if (!is_recent(config_.map->get()->group_of(bucket_of(id.view())), now)) {
     return too_old();

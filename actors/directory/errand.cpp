@@ -3,7 +3,9 @@
 #include "actors/chain/account_chain.hpp"
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/group_order.hpp"
+#include "actors/directory/name_claims.hpp"
 #include "actors/runtime/answer_header.hpp"
+#include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -80,9 +82,10 @@ Errand::Next Errand::begin_usage(const Known& known) {
     return quota.error();
   }
   if (question_.asker.role == Role::directory) {
-    keys_ = {claim_on_name(quota.value().name)};
+    keys_ = claims_on_typed_name(quota.value().name);
   }
-  return look_up(known);
+  // The second spelling must not win merely because the first is not known here.
+  return keys_.size() > 1 ? find_next() : look_up(known);
 }
 
 /// What counts is who signed the event, whoever hands it in.
@@ -123,6 +126,9 @@ Errand::Next Errand::begin_opening(const SignedEvent& event) {
     return Error{ErrorCode::not_allowed, "the first device must be the one that asks"};
   }
   const auto& state = opened.value().state();
+  if (!check_new_name(state.name) || state.name != visible_name(state.name)) {
+    return Error{ErrorCode::value_invalid, "account name has stray spaces or invisible characters"};
+  }
   account_ = state.account;
   device_ = asker;
   recovery_ = claim_on_recovery(state.recovery);

@@ -1,7 +1,7 @@
 // Errand: what is about the page of an account.
 
-#include "actors/directory/account_rows.hpp"
 #include "actors/directory/errand.hpp"
+#include "actors/directory/name_claims.hpp"
 #include "messages/directory/account_page_messages.hpp"
 #include "messages/seal/digest.hpp"
 
@@ -29,14 +29,14 @@ Errand::Next Errand::begin_at_page(const Known& known) {
     return look_up(known);
   }
   // Names that are known here are asked for all the same: others would take longer.
-  keys_ = {claim_on_name(command.value().name)};
+  keys_ = claims_on_typed_name(command.value().name);
   return find_next();
 }
 
 /// A name that nobody has costs what any other does. So it leads to an account that is none, of any
 /// group: the way to that of the name itself would be known, and its time.
 Errand::Next Errand::at_no_account() {
-  account_ = seal::digest_as<AccountId>(keys_.front().id.view());
+  account_ = seal::digest_as<AccountId>(keys_.back().id.view());
   return at_account();
 }
 

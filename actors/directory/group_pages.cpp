@@ -4,6 +4,7 @@
 #include "actors/directory/account_sessions.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/mutant.hpp"
+#include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/random.hpp"
@@ -30,7 +31,7 @@ bool is_same(const KeptPassword& left, const KeptPassword& right) {
 
 Result<void> check_values(const ChangeAccount& change) {
   const auto& name = change.display_name;
-  const auto named = name && !name->empty() ? chain::check_name(*name) : Result<void>();
+  const auto named = name && !name->empty() ? check_new_name(*name) : Result<void>();
   return named && change.password ? seal::check_password(*change.password) : named;
 }
 

@@ -2,6 +2,7 @@
 
 #include "actors/directory/account_group.hpp"
 #include "actors/runtime/answer_header.hpp"
+#include "messages/base/names.hpp"
 
 namespace hearth::directory {
 
@@ -22,7 +23,7 @@ Result<PairingOffered> AccountGroup::offer_pairing(const Request& request,
       (asker.role == Role::home) != (device.kind == DeviceKind::home)) {
     return Error{ErrorCode::not_allowed, "a device offers itself, and as what it is"};
   }
-  if (auto checked = chain::check_name(device.name); !checked) {
+  if (auto checked = check_new_name(device.name); !checked) {
     return checked.error();
   }
   if (config_.group != map_group) {

@@ -5,6 +5,8 @@
 #include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
+#include <range/v3/algorithm/find.hpp>
+
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -25,6 +27,13 @@ void AccountGroup::write_news(const chain::AccountChain& account, const chain::C
   std::set<AccountId> grantees;
   for (const auto& share : change.shares) {
     grantees.insert(share.granted.grantee);
+  }
+  // The guests of a renamed home must fetch the chain again to learn its name.
+  const auto changed = ranges::find(account.members(), change.device, &chain::Member::number);
+  for (const auto& share : account.shares()) {
+    if (changed != account.members().end() && share.granted.home == changed->id) {
+      grantees.insert(share.granted.grantee);
+    }
   }
   for (const auto& grantee : grantees) {
     shares_.write(news_of(account, grantee), appends);

@@ -42,6 +42,13 @@ class GuessLimit {
     ++wrong.count;
   }
 
+  /// Takes back one `was_wrong` that was counted before the outcome was known.
+  void refund(const Key& who) {
+    if (const auto found = wrong_.find(who); found != wrong_.end() && --found->second.count == 0) {
+      wrong_.erase(found);
+    }
+  }
+
   /// Cheap while nothing is over, however many are counted.
   void expire(Instant now) {
     if (now < none_over_before_) {

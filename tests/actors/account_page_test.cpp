@@ -2,6 +2,7 @@
 // a password, and closed to who guesses.
 
 #include "actors/directory/directory_machine.hpp"
+#include "actors/directory/name_claims.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
 #include "tests/support/directory_fixture.hpp"
@@ -275,6 +276,39 @@ TEST_F(AccountPageTest, OnePlaceTriesOnlySoManyPasswords) {
   EXPECT_EQ(log_in(stranger, "somebody", "wrong horse"), ErrorCode::too_many_attempts);
   EXPECT_EQ(log_in(friend_of_ann, "somebody", "wrong horse"), ErrorCode::login_failed)
       << "from elsewhere";
+}
+
+TEST_F(AccountPageTest, RightPasswordsNeitherUseUpNorResetTheTriesOfAnAddress) {
+  ASSERT_EQ(change(1, {{}, {}, secret}), ErrorCode::none);
+  for (std::size_t guess = 0; guess < DirectoryMachine::passwords_per_source_max; ++guess) {
+    ASSERT_EQ(log_in(stranger, "Ann", secret), ErrorCode::none) << guess;
+    ASSERT_EQ(log_in(stranger, "nobody " + std::to_string(guess), secret), ErrorCode::login_failed);
+  }
+  EXPECT_EQ(log_in(stranger, "somebody", secret), ErrorCode::too_many_attempts);
+}
+
+TEST_F(AccountPageTest, LoginsWithoutALeaderUseUpNoTries) {
+  bench->leader = {};
+  for (std::size_t retry = 0; retry <= DirectoryMachine::passwords_per_source_max; ++retry) {
+    ASSERT_EQ(log_in(stranger, "Ann", secret), ErrorCode::no_quorum) << retry;
+  }
+}
+
+TEST_F(AccountPageTest, ALookAlikeNameFindsTheAccountAndOpensNoOther) {
+  ASSERT_EQ(change(1, {{}, {}, secret}), ErrorCode::none);
+  for (const auto* name : {"ann ", " Ann", "Ann\u200b"}) {
+    EXPECT_EQ(code_of(send(stranger, opening_by(stranger, name))), ErrorCode::value_invalid);
+    EXPECT_EQ(log_in(stranger, name, secret), ErrorCode::none);
+    EXPECT_EQ(ask<AccountFound>(owner, FindAccount{name, {}}).value().account, account);
+  }
+}
+
+TEST_F(AccountPageTest, OlderNamesKeepTheirClaimsAndChains) {
+  EXPECT_NE(claim_on_name("Ann "), claim_on_name("Ann"));
+  EXPECT_EQ(claims_on_typed_name("Ann "),
+            (std::vector{claim_on_name("Ann "), claim_on_name("Ann")}));
+  EXPECT_TRUE(chain::AccountChain::open(verify_event(opening_by(owner, " a\u200b").event).value()));
+  EXPECT_TRUE(append_next(owner, DeviceRenamed{player.id, "phone\xc2\x9b"}));
 }
 
 TEST_F(AccountPageTest, WhoWaitsForAPasswordHearsThatTheLeadHasChanged) {
