@@ -51,6 +51,25 @@ void ClientMachine::poll_homes(Instant now, ClientEffects& effects) {
                           pack(header_to(*to, "accounts"), directory::ListHomes{})});
 }
 
+/// Directories show a revoked device no chain, so their refusal is the only evidence. One refusal
+/// may come from a replica that lags, and a home that still serves this device contradicts them.
+Result<void> ClientMachine::require_not_revoked() const {
+  const bool is_revoked = unknown_in_a_row_ >= 2 && known_.was_enrolled(config_.self) &&
+                          std::none_of(homes_.begin(), homes_.end(), [](const auto& entry) {
+                            return entry.second.session->up();
+                          });
+  return is_revoked ? Error{ErrorCode::not_allowed, revoked_detail} : Result<void>();
+}
+
+void ClientMachine::note_membership(const Result<Envelope>& listing, ClientEffects& effects) {
+  const bool is_unknown = !listing && listing.error().code == ErrorCode::device_unknown;
+  unknown_in_a_row_ = is_unknown ? unknown_in_a_row_ + 1 : 0;
+  const auto member = require_not_revoked();
+  while (!member && !waiting_.empty()) {
+    answer(waiting_.begin()->first, member.error(), effects);
+  }
+}
+
 void ClientMachine::on_homes(directory::HomesListed listed, Instant now, ClientEffects& effects) {
   listed_ = std::move(listed);
   take_listed(now, effects);
@@ -83,10 +102,9 @@ void ClientMachine::take_listed(Instant now, ClientEffects& effects) {
   for (const auto& [id, home] : present) {
     const auto known = homes_.find(id);
     if (known == homes_.end() || known->second.session->keys() != home.keys ||
-        known->second.owner != home.owner || known->second.owner_name != home.owner_name) {
-      auto remembered = home;
-      remembered.name = known == homes_.end() ? std::string() : known->second.name;
-      remember(remembered, effects);
+        known->second.owner != home.owner || known->second.owner_name != home.owner_name ||
+        known->second.name != home.name) {
+      remember(home, effects);
     }
     session_of(id)->located(places[id]);
   }
@@ -99,14 +117,14 @@ std::map<NodeId, HomeRemembered> ClientMachine::homes_now(Instant now) const {
   std::map<NodeId, HomeRemembered> homes;
   for (const auto& [id, number, device] : known_.chain()->members()) {
     if (device.kind == directory::DeviceKind::home) {
-      homes.emplace(id, HomeRemembered{device.keys, {}});
+      homes.emplace(id, HomeRemembered{device.keys, device.name});
     }
   }
   for (const auto& [account, owner_name, length] : listed_.granters) {
     for (const auto& share : shares_of(account, now)) {
       const auto& home = share.granted.home;
-      const auto& keys = granters_.at(account).chain()->find(home)->keys;  // else no share lives
-      homes.try_emplace(home, HomeRemembered{keys, {}, account, owner_name});
+      const auto* device = granters_.at(account).chain()->find(home);  // else no share lives
+      homes.try_emplace(home, HomeRemembered{device->keys, device->name, account, owner_name});
     }
   }
   return homes;

@@ -54,7 +54,7 @@ Header ClientMachine::header_to(const NodeId& node, const char* actor) const {
 }
 
 ClientMachine::ClientMachine(Config config)
-    : config_(std::move(config)), directories_(nearest_directories()) {}
+    : config_(std::move(config)), directories_(nearest_directories()), known_(config_.pin) {}
 
 std::vector<NodeId> ClientMachine::nearest_directories() const {
   return choose_nodes(config_.nodes, Role::directory, config_.region, config_.self,
@@ -199,6 +199,7 @@ void ClientMachine::on_answer(const Answered& input, Instant now, ClientEffects&
   if (input.token == homes_token_) {
     homes_token_ = 0;
     lists_come_ = input.answer.ok();
+    note_membership(input.answer, effects);
     if (input.answer) {
       if (auto listed = unpack<directory::HomesListed>(input.answer.value())) {
         on_homes(std::move(listed.value()), now, effects);
@@ -407,20 +408,13 @@ void ClientMachine::on_described(const Answered& input, ClientEffects& effects) 
   if (described) {
     hand_events(home, described.value(), effects);
   }
-  const auto known = homes_.find(home);
-  if (described && known != homes_.end() && known->second.name != described.value().name) {
-    const auto& before = known->second;
-    remember(HomeRemembered{before.session->keys(), described.value().name, before.owner,
-                            before.owner_name},
-             effects);
-  }
   for (auto& survey : surveys_) {
     if (survey.id != survey_id) {
       continue;
     }
     if (described) {
-      survey.views[home] = HomeView{home, described.value().name, true, described.value().scan,
-                                    events_shared_with(home, described.value())};
+      survey.views[home] = HomeView{
+          home, {}, true, described.value().scan, events_shared_with(home, described.value())};
     } else {
       survey.failed.insert(home);
     }
@@ -441,6 +435,10 @@ bool ClientMachine::is_over(const Survey& survey, Instant now) const {
 }
 
 void ClientMachine::advance_survey(Survey& survey, Instant now, ClientEffects& effects) {
+  if (const auto member = require_not_revoked(); !member) {
+    answer(std::exchange(survey.id, 0), member.error(), effects);
+    return;
+  }
   for (const auto& [id, home] : homes_) {
     if (home.session->up() && survey.asked.insert(id).second) {
       const auto token = ++number_last_;
@@ -457,6 +455,7 @@ void ClientMachine::advance_survey(Survey& survey, Instant now, ClientEffects& e
     const auto described = survey.views.find(id);
     view.homes.push_back(described == survey.views.end() ? HomeView{id, home.name, false, {}}
                                                          : described->second);
+    view.homes.back().name = home.name;
     add_owner(home, view.homes.back());
   }
   answer(std::exchange(survey.id, 0), Answer{std::move(view)}, effects);

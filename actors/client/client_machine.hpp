@@ -30,11 +30,15 @@ class ClientMachine {
   static constexpr const char* name = "client";
   static constexpr storage::StreamId stream{1};
   static constexpr std::size_t questions_max = 1024;
+  /// The detail of the `not_allowed` that answers the questions of a revoked device.
+  static constexpr const char* revoked_detail =
+      "this device was revoked: to use it again, remove its data folder and pair it anew";
 
   struct Config {
     NodeId self;
     std::string region;  ///< To be preferred.
     seal::NodeList nodes;
+    std::optional<chain::ChainPin> pin = {};  ///< For a client whose log does not persist.
   };
 
   explicit ClientMachine(Config config);
@@ -68,7 +72,7 @@ class ClientMachine {
     Instant again_at{};          ///< A link that is full refuses at once: no sooner than that.
     bool found_no_room = false;  ///< A try was refused by a link, or a home, that was full.
   };
-  /// ShowHomes: asks every home that is there, or about to come, how it calls itself.
+  /// ShowHomes: asks every home that is there, or about to come, for its state.
   struct Survey {
     std::uint64_t id = 0;
     Instant deadline;
@@ -87,6 +91,8 @@ class ClientMachine {
   void set_timer(Instant now, ClientEffects& effects);
   [[nodiscard]] bool is_idle(Instant now) const;
   void rest(bool is_at_rest, ClientEffects& effects);
+  [[nodiscard]] Result<void> require_not_revoked() const;
+  void note_membership(const Result<Envelope>& listing, ClientEffects& effects);
   void on_homes(directory::HomesListed listed, Instant now, ClientEffects& effects);
   void take_listed(Instant now, ClientEffects& effects);
   [[nodiscard]] std::map<NodeId, HomeRemembered> homes_now(Instant now) const;
@@ -139,6 +145,7 @@ class ClientMachine {
   directory::HomesListed listed_;  ///< The last; waits for the chains that it tells of.
   ServerTime time_;
   std::uint64_t homes_token_ = 0;
+  unsigned unknown_in_a_row_ = 0;  ///< Listings that were refused with `device_unknown`.
   Instant homes_polled_at_{};
   Instant homes_due_{};
   Instant questioned_at_{};

@@ -35,13 +35,17 @@ constexpr Millis certificate_patience{2000};
 constexpr Millis ask_budget{3000};
 
 /// What they may see of it is for the library to say.
-bool is_for_guests(MessageKind kind) {
+bool is_for_guests(MessageKind kind, const Envelope& request) {
   switch (kind) {
     case MessageKind::describe_home:
     case MessageKind::renew_ticket:
     case MessageKind::browse_items:
     case MessageKind::search_items:
     case MessageKind::show_item: return true;
+    case MessageKind::find_folder: {
+      const auto query = unpack<FindFolder>(request);
+      return query && !query.value().folder.is_zero();
+    }
     default: return false;
   }
 }
@@ -266,7 +270,7 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
                                             const Envelope& request, Instant now,
                                             HomeEffects& effects) {
   const bool is_guest = trust_.find(asker.node) == nullptr;
-  if (is_guest && !is_for_guests(header.kind)) {
+  if (is_guest && !is_for_guests(header.kind, request)) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   switch (header.kind) {

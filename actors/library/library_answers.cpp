@@ -4,6 +4,7 @@
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/mutant.hpp"
+#include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -22,7 +23,7 @@ StreamHeader refusal(ErrorCode code) {
 
 bool looks_for_items(MessageKind kind) {
   return kind == MessageKind::browse_items || kind == MessageKind::search_items ||
-         kind == MessageKind::show_item;
+         kind == MessageKind::show_item || kind == MessageKind::find_folder;
 }
 
 }  // namespace
@@ -54,7 +55,7 @@ Result<Envelope> LibraryMachine::answer(const Header& header, const Envelope& qu
       });
     case MessageKind::find_folder:
       return with(std::type_identity<FindFolder>{},
-                  [&](const auto& query) { return find_folder(query); });
+                  [&](const auto& query) { return find_folder(query, view); });
     case MessageKind::start_rescan: start_scan(effects); [[fallthrough]];
     case MessageKind::show_scan: return pack(answer_header(header), shown());
     default: return Error{ErrorCode::message_malformed, "not a question about the library"};
@@ -63,17 +64,23 @@ Result<Envelope> LibraryMachine::answer(const Header& header, const Envelope& qu
 
 // ---- folders ----
 
-Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query) const {
+/// A guest asks by id only, and learns no more of a path than browsing shows.
+Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query,
+                                                const LibraryView& view) const {
   if (query.folder.is_zero()) {
-    const auto found = walk(query.path);
-    return found ? Result<FolderFound>(FolderFound{folders_.id_of(found.value()), query.path})
-                 : found.error();
+    const auto found = view.scope().is_all()
+                           ? walk(query.path)
+                           : Error{ErrorCode::not_allowed, "a guest may not look up paths"};
+    const auto entry = found ? view.look_up(found.value()) : found.error();
+    return entry ? Result<FolderFound>(
+                       FolderFound{folders_.id_of(found.value()), path_of(*entry.value(), view)})
+                 : entry.error();
   }
   const auto* place = folders_.find(query.folder);
   const auto* entry =
-      place == nullptr ? nullptr : catalogue_.find(item_id_of(place->folder, place->path));
+      place == nullptr ? nullptr : view.find(item_id_of(place->folder, place->path));
   return entry == nullptr ? Error{ErrorCode::folder_unknown, "no such folder is there now"}
-                          : Result<FolderFound>(FolderFound{query.folder, path_of(*entry)});
+                          : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
 }
 
 /// By titles, as people see them.
@@ -86,8 +93,8 @@ Result<ItemId> LibraryMachine::walk(std::string_view path) const {
     if (title.empty()) {
       continue;
     }
-    auto named = index_.containers_in(at, catalogue_);
-    std::erase_if(named, [&](const auto& child) { return child.title != title; });
+    const auto named = match_by_name(index_.containers_in(at, catalogue_), title,
+                                     [](const auto& child) { return child.title; });
     if (named.size() > 1) {
       return Error{ErrorCode::value_invalid, "several folders have this path"};
     }
@@ -99,10 +106,10 @@ Result<ItemId> LibraryMachine::walk(std::string_view path) const {
   return at.is_zero() ? Error{ErrorCode::folder_unknown, "the path is empty"} : Result<ItemId>(at);
 }
 
-std::string LibraryMachine::path_of(const CatalogueEntry& entry) const {
+std::string LibraryMachine::path_of(const CatalogueEntry& entry, const LibraryView& view) {
   auto path = entry.item.title;
-  for (const auto* above = catalogue_.find(entry.item.parent); above != nullptr;
-       above = catalogue_.find(above->item.parent)) {
+  for (const auto* above = view.find(entry.item.parent); above != nullptr;
+       above = view.find(above->item.parent)) {
     path = above->item.title + '/' + path;
   }
   return path.size() <= limits::path_bytes_max ? path : entry.item.title;

@@ -6,6 +6,7 @@
 #include "actors/library/catalogue_index.hpp"
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/folder_ids.hpp"
+#include "actors/library/library_view.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/header.hpp"
 #include "messages/seal/identity.hpp"
@@ -70,9 +71,10 @@ class LibraryMachine {
   void write_snapshot(HomeEffects& effects);
   [[nodiscard]] static Found find_art(const CatalogueEntry& entry, const Item& shown,
                                       const StreamRequest& request);
-  [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query) const;
+  [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
+                                                const LibraryView& view) const;
   [[nodiscard]] Result<ItemId> walk(std::string_view path) const;
-  [[nodiscard]] std::string path_of(const CatalogueEntry& entry) const;
+  [[nodiscard]] static std::string path_of(const CatalogueEntry& entry, const LibraryView& view);
 
   std::string home_name_;
   LibraryLimits limits_;

@@ -423,6 +423,7 @@ TEST_F(ClientMachineTest, ShowsAHomeThatIsNowhereAsOfflineAtOnce) {
 }
 
 TEST_F(ClientMachineTest, RemembersTheNameOfAHomeOverARestart) {
+  book.add(directory::DeviceRenamed{attic.id, "Attic"}, owner);
   open_session();
   ask_ui(1, ShowHomes{});
   answer(MessageKind::describe_home, home::HomeDescribed{"Attic", {}, 0, {}});

@@ -91,6 +91,36 @@ TEST_F(ClientShares, WhoAsksForHomesWaitsForTheirOwnersChains) {
   EXPECT_EQ(std::get<HomesView>(answer_to(1)->value()).homes.size(), 2U);
 }
 
+TEST_F(ClientShares, AnOfflineHomeHasTheLatestNameOfItsOwnersChain) {
+  lend();
+  list_with_barn();
+  lent.add(directory::DeviceRenamed{barn.id, "Loft"}, lender);
+  list_with_barn();
+  ask_ui(1, ShowHomes{});
+  tick(4s);
+  ASSERT_NE(answer_to(1), nullptr);
+  const auto& homes = std::get<HomesView>(answer_to(1)->value()).homes;
+  EXPECT_EQ(homes.at(homes.at(0).home == barn.id ? 0 : 1).name, "Loft");
+}
+
+TEST_F(ClientShares, ReportsItsRevocationAfterTwoRefusalsUntilItIsListedAgain) {
+  lend();
+  list_with_barn();
+  ASSERT_EQ(look(1), ErrorCode::none);
+  for (int refusals = 0; refusals < 2; ++refusals) {
+    EXPECT_EQ(answer_to(1), nullptr);
+    tick(2s);
+    refuse(MessageKind::list_homes, ErrorCode::device_unknown);
+  }
+  ASSERT_NE(answer_to(1), nullptr);
+  EXPECT_EQ(answer_to(1)->error().detail, ClientMachine::revoked_detail);
+  list_with_barn();
+  ask_ui(2, ShowHomes{});
+  tick(4s);
+  ASSERT_NE(answer_to(2), nullptr);
+  EXPECT_TRUE(answer_to(2)->ok());
+}
+
 TEST_F(ClientShares, WhatADirectoryListsIsNotBelieved) {
   list_with_barn();  // nothing was shared
   EXPECT_EQ(look(1), ErrorCode::home_unknown);

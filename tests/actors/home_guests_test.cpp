@@ -274,13 +274,22 @@ TEST_F(HomeGuests, AGuestMayLookForItemsAndNoMore) {
 TEST_F(HomeGuests, AFolderIsFoundByItsPathAndByItsId) {
   const auto one = folder("Films/One");
   EXPECT_EQ(folder("/Films//One/"), one);
+  EXPECT_EQ(folder("films/ONE"), one);
   EXPECT_NE(folder("Private/One"), one);
   const auto found = unpack<FolderFound>(ask(owner, FindFolder{{}, one}).value());
   EXPECT_EQ(found.value(), (FolderFound{one, "Films/One"}));
-  for (const auto* path : {"", "Nothing", "Films/Nothing", "Films/b.mp3", "films"}) {
+  for (const auto* path : {"", "Nothing", "Films/Nothing", "Films/b.mp3"}) {
     EXPECT_EQ(outcome(owner, FindFolder{path, {}}), ErrorCode::folder_unknown) << path;
   }
   EXPECT_EQ(outcome(owner, FindFolder{{}, FolderId{{1}}}), ErrorCode::folder_unknown);
+}
+
+TEST_F(HomeGuests, AGuestLearnsTheNameOfASharedFolderAndNoOther) {
+  const auto one = folder("Films/One");
+  grant(one);
+  peer_up(guest_phone, Role::client, 5, true);
+  EXPECT_EQ(unpack<FolderFound>(ask(guest_phone, FindFolder{{}, one}).value()).value().path, "One");
+  EXPECT_EQ(outcome(guest_phone, FindFolder{{}, folder("Films")}), ErrorCode::folder_unknown);
 }
 
 TEST_F(HomeGuests, ATicketForAGuestNamesItsKey) {
