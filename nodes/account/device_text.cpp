@@ -1,5 +1,6 @@
 #include "nodes/account/device_text.hpp"
 
+#include "messages/base/names.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
 #include "nodes/support/json_text.hpp"
@@ -78,18 +79,28 @@ std::string_view name_of(DeviceKind kind) {
 }
 
 Result<Device> find_device(const std::vector<Device>& devices, const std::string& text) {
+  const auto digits = name_key(text);
   std::vector<Device> found;
   std::copy_if(devices.begin(), devices.end(), std::back_inserter(found), [&](const auto& device) {
     return device.name == text ||
-           (text.size() >= id_digits_least && to_text(id_of(device)).starts_with(text));
+           (digits.size() >= id_digits_least && to_text(id_of(device)).starts_with(digits));
   });
+  if (found.empty()) {
+    found = match_by_name(devices, text, [](const Device& device) { return device.name; });
+  }
   if (found.empty()) {
     return Error{ErrorCode::device_unknown,
                  fmt::format("no device \"{}\": `hearth device ls` has names and ids", text)};
   }
   if (found.size() > 1) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("\"{}\" is {} devices: give the id of one", text, found.size())};
+    std::string choices;
+    for (const auto& device : found) {
+      choices += fmt::format("{}{} ({})", choices.empty() ? "" : ", ", short_id(id_of(device)),
+                             name_of(device.kind));
+    }
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("\"{}\" is {} devices: give the id of one: {}", text, found.size(), choices)};
   }
   return found.front();
 }

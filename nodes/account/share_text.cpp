@@ -1,5 +1,6 @@
 #include "nodes/account/share_text.hpp"
 
+#include "messages/base/names.hpp"
 #include "messages/seal/key_words.hpp"
 #include "nodes/account/device_text.hpp"
 #include "nodes/support/json_text.hpp"
@@ -39,11 +40,29 @@ std::string end_text(const directory::ShareGranted& share, std::int64_t now_ms) 
                                              time_text(WallTime(Millis(share.expires_ms))));
 }
 
-std::string folder_text(const GivenShare& given) {
-  if (given.share.granted.folder.is_zero()) {
-    return "all";
+std::string folder_text(const directory::ShareGranted& share, const std::string& path,
+                        const std::vector<client::HomeView>& homes) {
+  if (share.folder.is_zero() || !path.empty()) {
+    return share.folder.is_zero() ? "all" : printable(path);
   }
-  return given.folder.empty() ? "(a folder that is not there now)" : printable(given.folder);
+  const bool is_online = std::any_of(homes.begin(), homes.end(), [&](const auto& home) {
+    return home.home == share.home && home.online;
+  });
+  return is_online ? "(a folder that the home does not list now)"
+                   : "(a folder; the home is offline)";
+}
+
+std::string shared_path(const FolderNames& names, const directory::ShareGranted& share) {
+  const auto found = names.find({share.home, share.folder});
+  return found == names.end() ? std::string() : found->second;
+}
+
+/// Quotes an older name that would look like another account's.
+std::string account_label(const std::string& name) {
+  if (name != visible_name(name)) {
+    return fmt::format("\"{}\"", printable(name));
+  }
+  return name.empty() ? "?" : printable(name);
 }
 
 std::string expiry_json(const directory::ShareGranted& share) {
@@ -52,7 +71,7 @@ std::string expiry_json(const directory::ShareGranted& share) {
 }
 
 std::string received_json(const client::HomeView& home, const directory::Share& share,
-                          std::int64_t now_ms) {
+                          const FolderNames& names, std::int64_t now_ms) {
   return json_object({{"number", std::to_string(share.number)},
                       {"from", json_text_or_null(home.owner_name)},
                       {"account", json_text(to_text(home.owner))},
@@ -60,6 +79,7 @@ std::string received_json(const client::HomeView& home, const directory::Share& 
                       {"home", json_text(to_text(home.home))},
                       {"homeName", json_text_or_null(home.name)},
                       {"whole", json_bool(share.granted.folder.is_zero())},
+                      {"folder", json_text_or_null(shared_path(names, share.granted))},
                       {"expires", expiry_json(share.granted)},
                       {"ended", json_bool(is_over(share.granted, now_ms))}});
 }
@@ -69,8 +89,12 @@ std::string received_json(const client::HomeView& home, const directory::Share& 
 Result<SharePlace> find_place(const std::vector<directory::Device>& devices,
                               const std::string& text) {
   const auto homes = homes_of(devices);
-  if (auto whole = find_device(homes, text)) {
+  auto whole = find_device(homes, text);
+  if (whole) {
     return SharePlace{std::move(whole.value()), {}};
+  }
+  if (whole.error().code != ErrorCode::device_unknown) {
+    return whole.error();
   }
   const auto colon = text.find(':');
   if (colon == std::string::npos) {
@@ -112,23 +136,23 @@ Result<std::chrono::minutes> read_duration(const std::string& text) {
 }
 
 std::string to_table(const std::vector<GivenShare>& given,
-                     const std::vector<client::HomeView>& homes, std::int64_t now_ms) {
+                     const std::vector<client::HomeView>& homes, std::int64_t now_ms,
+                     const FolderNames& received) {
   std::string text;
   for (const auto& each : given) {
     const auto& granted = each.share.granted;
     text += fmt::format("{:>5}  to    {}  {}:{}  {}  ({})\n", each.share.number,
-                        each.grantee.empty() ? "?" : printable(each.grantee), printable(each.home),
-                        folder_text(each), end_text(granted, now_ms),
+                        account_label(each.grantee), printable(each.home),
+                        folder_text(granted, each.folder, homes), end_text(granted, now_ms),
                         seal::account_words(granted.grantee));
   }
   for (const auto& home : homes) {
     for (const auto& share : home.shares) {
-      text +=
-          fmt::format("{:>5}  from  {}  {}:{}  {}  ({})\n", share.number,
-                      home.owner_name.empty() ? "?" : printable(home.owner_name),
-                      home.name.empty() ? to_text(home.home).substr(0, 16) : printable(home.name),
-                      share.granted.folder.is_zero() ? "all" : "a folder",
-                      end_text(share.granted, now_ms), seal::account_words(home.owner));
+      text += fmt::format(
+          "{:>5}  from  {}  {}:{}  {}  ({})\n", share.number, account_label(home.owner_name),
+          home.name.empty() ? to_text(home.home).substr(0, 16) : printable(home.name),
+          folder_text(share.granted, shared_path(received, share.granted), homes),
+          end_text(share.granted, now_ms), seal::account_words(home.owner));
     }
   }
   return text;
@@ -149,7 +173,8 @@ std::string to_json(const GivenShare& given, std::int64_t now_ms) {
 }
 
 std::string to_json(const std::vector<GivenShare>& given,
-                    const std::vector<client::HomeView>& homes, std::int64_t now_ms) {
+                    const std::vector<client::HomeView>& homes, std::int64_t now_ms,
+                    const FolderNames& received) {
   std::vector<std::string> out;
   for (const auto& each : given) {
     out.push_back(to_json(each, now_ms));
@@ -157,7 +182,7 @@ std::string to_json(const std::vector<GivenShare>& given,
   std::vector<std::string> in;
   for (const auto& home : homes) {
     for (const auto& share : home.shares) {
-      in.push_back(received_json(home, share, now_ms));
+      in.push_back(received_json(home, share, received, now_ms));
     }
   }
   return json_object({{"given", json_array(out)}, {"received", json_array(in)}});

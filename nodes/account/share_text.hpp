@@ -4,6 +4,7 @@
 #include "actors/client/account_wishes.hpp"
 #include "actors/client/client_ports.hpp"
 #include "messages/base/result.hpp"
+#include "nodes/account/folder_names.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -37,9 +38,11 @@ struct GivenShare {
 
 /// `now_ms` is Unix time.
 [[nodiscard]] std::string to_table(const std::vector<GivenShare>& given,
-                                   const std::vector<client::HomeView>& homes, std::int64_t now_ms);
+                                   const std::vector<client::HomeView>& homes, std::int64_t now_ms,
+                                   const FolderNames& received = {});
 [[nodiscard]] std::string to_json(const std::vector<GivenShare>& given,
-                                  const std::vector<client::HomeView>& homes, std::int64_t now_ms);
+                                  const std::vector<client::HomeView>& homes, std::int64_t now_ms,
+                                  const FolderNames& received = {});
 [[nodiscard]] std::string to_json(const GivenShare& given, std::int64_t now_ms);
 
 }  // namespace hearth::cli::account

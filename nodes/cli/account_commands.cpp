@@ -41,7 +41,8 @@ CLI::App* add(CLI::App& parent, Invocation& invocation, const Flags& flags, cons
 }
 
 void add_device_name(CLI::App& command, AccountFlags& flags) {
-  command.add_option("--name", flags.device_name, "What the household calls this device [host]");
+  command.add_option("--name", flags.device_name,
+                     "What the household calls this device [its host and kind]");
 }
 
 void add_page_commands(CLI::App& group, Invocation& invocation, const Flags& flags) {

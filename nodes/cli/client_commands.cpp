@@ -1,6 +1,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/library/get_command.hpp"
 #include "nodes/cli/library/library_commands.hpp"
+#include "nodes/cli/library_access.hpp"
 #include "nodes/client/connection.hpp"
 
 #include <CLI/Config.hpp>
@@ -19,6 +20,7 @@ namespace {
 
 struct ClientFlags {
   ConnectionOptions connection;
+  account::Places places;
   LibraryOptions library;
   GetOptions get;
   std::string container;
@@ -41,13 +43,14 @@ void leave_part(int /*signal*/) {
   ::_exit(static_cast<int>(ExitCode::interrupted));
 }
 
-void run(Invocation& invocation, const ClientFlags& flags, const Command& command) {
+void run(Invocation& invocation, ClientFlags& flags, const Command& command) {
   // A reader that has seen enough is no failure.
   std::signal(SIGPIPE, [](int) { ::_exit(static_cast<int>(ExitCode::ok)); });
   std::signal(SIGINT, [](int) { ::_exit(static_cast<int>(ExitCode::interrupted)); });
-  const auto connection = find_connection(flags.connection, environment);
+  const auto access = open_library(flags.connection, flags.places, environment);
+  flags.library.with_urls = access && !access.value().own_gateway;
   report(invocation,
-         connection ? command(ApiClient{connection.value()}) : Result<void>{connection.error()});
+         access ? command(ApiClient{access.value().connection}) : Result<void>{access.error()});
 }
 
 void add_connection(CLI::App& command, ClientFlags& flags) {
@@ -56,6 +59,12 @@ void add_connection(CLI::App& command, ClientFlags& flags) {
   command.add_option("--token-file", connection.token_file, "File with its token (HEARTH_TOKEN)");
   command.add_option("--ready-file", connection.ready_file, "Of a running `hearth up`");
   command.add_option("--context", connection.context, "One of the client file's");
+  command.add_option("--data", flags.places.data, "Use the device in this folder, not a gateway")
+      ->excludes("--to", "--token-file", "--ready-file", "--context");
+  command.add_option("--cluster", flags.places.cluster, "Cluster file of that device")
+      ->envname("HEARTH_CLUSTER");
+  command.add_option("--node-list", flags.places.node_list, "Node list of that device")
+      ->envname("HEARTH_NODE_LIST");
 }
 
 void add_home(CLI::App& command, ClientFlags& flags) {
@@ -79,7 +88,7 @@ void add_library_commands(CLI::App& app, Invocation& invocation,
     return list_library(api, flags->library, flags->container, flags->recursive);
   });
   list->add_option("container", flags->container, "Id of a folder");
-  list->add_flag("--recursive,-r", flags->recursive, "And all that is below it");
+  list->add_flag("--recursive,-r", flags->recursive, "And all that is below it, with paths");
   auto* search = add("search", "Find titles, artists and albums", [flags](const ApiClient& api) {
     std::string query;
     for (const auto& word : flags->words) {

@@ -1,6 +1,7 @@
 #include "nodes/cli/role_joining.hpp"
 
 #include "messages/base/text.hpp"
+#include "nodes/account/device_name.hpp"
 #include "nodes/account/joined_cluster.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
@@ -44,7 +45,7 @@ Result<JoiningNode> joining_node(const std::string& role, const Settings& settin
     return gateway.error();
   }
   return JoiningNode{gateway.value().node,
-                     {{}, Role::client, DeviceKind::gateway, account::host_name()},
+                     {{}, Role::client, DeviceKind::gateway, {}},
                      {},
                      settings.text("gateway.manager")};
 }
@@ -92,7 +93,6 @@ Result<void> ensure_account(const account::Places& manager, const JoinFlags& fla
   account::AccountFlags wish;
   wish.places = manager;
   wish.name = flags.account;
-  wish.device_name = account::host_name() + "-manager";
   wish.recovery_key_file = flags.recovery_key_file;
   if (wish.recovery_key_file.empty() && ::isatty(STDERR_FILENO) == 0) {
     wish.recovery_key_file = fs::path(manager.data) / "recovery-key.txt";
@@ -150,6 +150,8 @@ Result<void> make_keys(const std::string& role, JoiningNode& node) {
     return identity.error();
   }
   node.device.identity = identity.value();
+  node.device.name =
+      account::joining_device_name(node.device.name, node.device.kind, identity.value().id);
   return {};
 }
 

@@ -198,7 +198,13 @@ Schema schema_of(const std::string& role) {
     auto schema = common_schema(role, "24380");
     schema.push_back(
         {"home", "media", "media", true, {}, "Folder of media files", /*is_path=*/true});
-    schema.push_back({"home", "name", "name", false, {host_name()}, "What its household calls it"});
+    schema.push_back(
+        {"home",
+         "name",
+         "name",
+         false,
+         {host_name()},
+         "Its name when it joins an account; `hearth device rename` changes it later"});
     schema.push_back({"home",
                       "offline_grace",
                       "offline-grace",

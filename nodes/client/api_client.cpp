@@ -1,5 +1,6 @@
 #include "nodes/client/api_client.hpp"
 
+#include "messages/base/names.hpp"
 #include "nodes/client/http_transfer.hpp"
 
 #include <fmt/format.h>
@@ -116,20 +117,22 @@ bool is_shared(const Json& home) {
 
 /// Ids: own homes come before shared ones of the same name.
 std::vector<std::string> homes_named(const Json& homes, const std::string& wanted) {
+  std::vector<std::pair<std::string, const Json*>> spellings;
+  for (const auto& home : homes) {
+    if (text_at(home, "id") == name_key(wanted)) {
+      return {text_at(home, "id")};
+    }
+    const auto name = text_at(home, "name");
+    spellings.emplace_back(name, &home);
+    if (is_shared(home)) {
+      spellings.emplace_back(name + '@' + text_at(home["owner"], "name"), &home);
+    }
+  }
   std::vector<std::string> own;
   std::vector<std::string> shared;
-  for (const auto& home : homes) {
-    const auto id = text_at(home, "id");
-    const auto name = text_at(home, "name");
-    if (id == wanted) {
-      return {id};
-    }
-    if (!is_shared(home) && name == wanted) {
-      own.push_back(id);
-    } else if (is_shared(home) &&
-               (name == wanted || name + '@' + text_at(home["owner"], "name") == wanted)) {
-      shared.push_back(id);
-    }
+  for (const auto& [spelling, home] :
+       match_by_name(spellings, wanted, [](const auto& each) { return each.first; })) {
+    (is_shared(*home) ? shared : own).push_back(text_at(*home, "id"));
   }
   return own.empty() ? shared : own;
 }

@@ -1,7 +1,9 @@
 # The processes that Hearth consists of: each role's machines wired to the ports of this machine.
 hearth_layer(node_roles FOLDER nodes/roles
   SOURCES directory_role.cpp gateway_role.cpp home_role.cpp super_peer_role.cpp
+    device_gateway.cpp
   HEADERS roles.hpp
+    device_gateway.hpp
   PUBLIC hearth::node_account hearth::node_process
   PRIVATE
     hearth::node_gateway hearth::node_home hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json)

@@ -1,9 +1,10 @@
 // account create|show|audit|usage
 
-#include "actors/chain/account_chain.hpp"
+#include "messages/base/names.hpp"
 #include "messages/seal/key_words.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/account/closing.hpp"
+#include "nodes/account/device_name.hpp"
 #include "nodes/account/device_text.hpp"
 #include "nodes/account/joined_cluster.hpp"
 #include "nodes/account/login_file.hpp"
@@ -25,8 +26,7 @@ namespace hearth::cli::account {
 namespace {
 
 directory::Device own_manager(const AccountFlags& flags, const seal::Identity& identity) {
-  return {identity.keys, directory::DeviceKind::manager,
-          flags.device_name.empty() ? host_name() : flags.device_name};
+  return {identity.keys, directory::DeviceKind::manager, first_device_name(flags.device_name)};
 }
 
 /// Whether the account was perhaps made is not known then.
@@ -43,8 +43,8 @@ Result<directory::EventAppended> create(DirectorySession& session, const Account
                         client::CreateAccount{flags.name, {}, device}, patience)
                   : Result<directory::EventAppended>(explained(listed.error(), "own account"));
   }
-  for (const auto* name : {&flags.name, &device.name}) {
-    if (auto checked = chain::check_name(*name); !checked) {
+  for (const auto& name : {trimmed_name(flags.name), device.name}) {
+    if (auto checked = check_new_name(name); !checked) {
       return checked.error();
     }
   }
@@ -115,11 +115,11 @@ Result<void> create_account(const AccountFlags& flags) {
   const auto account = made.value().account;
   if (flags.json) {
     fmt::print("{}\n", json_object({{"account", json_text(to_text(account))},
-                                    {"name", json_text(flags.name)},
+                                    {"name", json_text(visible_name(flags.name))},
                                     {"device", to_json(device, identity.id)}}));
   } else {
     fmt::print("account   {}\nid        {}\nwords     {}\ndevice    {} (manager), keys in {}\n",
-               printable(flags.name), to_text(account), seal::account_words(account),
+               printable(visible_name(flags.name)), to_text(account), seal::account_words(account),
                printable(device.name), own.value().folder->path().string());
   }
   return {};

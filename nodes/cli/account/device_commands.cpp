@@ -1,5 +1,6 @@
 // device ls|rename|revoke
 
+#include "messages/base/names.hpp"
 #include "messages/seal/identity.hpp"
 #include "nodes/account/device_text.hpp"
 #include "nodes/account/other_devices.hpp"
@@ -127,6 +128,10 @@ Result<void> list_devices(const AccountFlags& flags) {
 }
 
 Result<void> rename_device(const AccountFlags& flags) {
+  const auto name = trimmed_name(flags.name);
+  if (auto checked = check_new_name(name); !checked) {
+    return checked;
+  }
   auto own = open_device(flags.places);
   if (!own) {
     return own.error();
@@ -138,11 +143,11 @@ Result<void> rename_device(const AccountFlags& flags) {
   if (!device) {
     return device.error();
   }
-  const client::RenameDevice command{seal::node_id_of(device.value().keys.signing), flags.name};
+  const client::RenameDevice command{seal::node_id_of(device.value().keys.signing), name};
   if (const auto done = session.ask<directory::EventAppended>(command, patience); !done) {
     return explained(done.error(), fmt::format("device \"{}\"", printable(device.value().name)));
   }
-  device.value().name = flags.name;
+  device.value().name = name;
   fmt::print("{}", flags.json ? to_json(device.value(), own.value().identity.id) + "\n"
                               : to_table({device.value()}, own.value().identity.id));
   return {};

@@ -1,7 +1,10 @@
 #include "nodes/cli/account/joining.hpp"
 
+#include "messages/base/limits.hpp"
+#include "messages/base/names.hpp"
 #include "messages/directory/pairing_link.hpp"
 #include "messages/seal/key_words.hpp"
+#include "nodes/account/pairing_wait.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/cli/account/qr_text.hpp"
 #include "nodes/support/exit_code.hpp"
@@ -9,7 +12,6 @@
 
 #include <chrono>
 #include <fmt/format.h>
-#include <optional>
 #include <poll.h>
 #include <unistd.h>
 #include <utility>
@@ -36,32 +38,6 @@ void show(const Joiner& joiner, const std::string& code, std::int64_t seconds) {
       ::isatty(STDERR_FILENO) == 1 ? qr_text(link) : "", code, seconds / 60));
 }
 
-Error nobody_approved(const std::string& code) {
-  return {ErrorCode::timed_out,
-          fmt::format("pairing: nobody approved the code {} while it held: begin again", code)};
-}
-
-/// What has become of the offer that got `code`, which is made once more. Nothing: it waits.
-std::optional<Result<Joined>> look(DirectorySession& session, const directory::OfferPairing& offer,
-                                   const std::string& code) {
-  const auto again = session.ask<directory::PairingOffered>(offer, patience);
-  if (again) {
-    return again.value().code == code ? std::nullopt
-                                      : std::optional(Result<Joined>(nobody_approved(code)));
-  }
-  auto why = again.error();
-  if (why.code == ErrorCode::device_exists) {
-    auto account = account_of(session);
-    if (account) {
-      return Result<Joined>(Joined{std::move(account.value()), false});
-    }
-    why = account.error();
-  }
-  return kind_of(why.code) == ErrorKind::transient
-             ? std::nullopt
-             : std::optional(Result<Joined>(explained(why, "pairing")));
-}
-
 }  // namespace
 
 Result<Joined> join_account(const Joiner& joiner, const seal::NodeList& nodes) {
@@ -73,21 +49,31 @@ Result<Joined> join_account(const Joiner& joiner, const seal::NodeList& nodes) {
   if (account.error().code != ErrorCode::device_unknown) {
     return explained(account.error(), "pairing");
   }
-  const directory::OfferPairing offer{{joiner.identity.keys, joiner.kind, joiner.name}};
-  const auto offered = session.ask<directory::PairingOffered>(offer, patience);
-  if (!offered) {
-    return explained(offered.error(), "pairing");
+  if (auto checked = check_new_name(joiner.name); !checked) {
+    return checked.error();
   }
-  const auto& [code, life_ms] = offered.value();
-  show(joiner, code, life_ms / 1000);
-  const auto end = std::chrono::steady_clock::now() + Millis(life_ms);
-  while (std::chrono::steady_clock::now() < end) {
+  auto end = std::chrono::steady_clock::now() + limits::pairing_life;
+  PairingPorts ports;
+  ports.ask = [&](const client::AccountRequest& request) {
+    return session.answer_to(request, patience);
+  };
+  ports.show = [&](const directory::PairingOffered& offered) {
+    const auto& [code, life_ms] = offered;
+    show(joiner, code, life_ms / 1000);
+    end = std::chrono::steady_clock::now() + Millis(life_ms);
+  };
+  ports.pause = [&] {
+    const bool has_time = std::chrono::steady_clock::now() < end;
     ::poll(nullptr, 0, static_cast<int>(look_period.count()));
-    if (auto outcome = look(session, offer, code)) {
-      return std::move(*outcome);
-    }
+    return has_time;
+  };
+  account = wait_for_pairing({{joiner.identity.keys, joiner.kind, joiner.name}}, ports);
+  if (account) {
+    return Joined{std::move(account.value()), false};
   }
-  return nobody_approved(code);
+  return account.error().code == ErrorCode::pairing_unknown
+             ? Error{ErrorCode::timed_out, "pairing: " + account.error().detail}
+             : explained(account.error(), "pairing");
 }
 
 std::string to_text(const Joined& joined) {

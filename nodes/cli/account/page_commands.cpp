@@ -1,6 +1,7 @@
 // account login|logout|password|profile
 
 #include "actors/chain/account_chain.hpp"
+#include "messages/base/names.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/account/login_file.hpp"
 #include "nodes/account/questions.hpp"
@@ -11,6 +12,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -148,8 +150,9 @@ Result<void> change_password(const AccountFlags& flags) {
 }
 
 Result<void> change_profile(const AccountFlags& flags) {
-  const auto& name = flags.display_name;
-  if (auto checked = name && !name->empty() ? chain::check_name(*name) : Result<void>(); !checked) {
+  const auto name =
+      flags.display_name ? std::optional(trimmed_name(*flags.display_name)) : std::nullopt;
+  if (auto checked = name && !name->empty() ? check_new_name(*name) : Result<void>(); !checked) {
     return checked;
   }
   directory::ChangeAccount wanted{name, {}, {}};

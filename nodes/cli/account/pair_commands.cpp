@@ -4,6 +4,7 @@
 #include "messages/directory/pairing_link.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
+#include "nodes/account/device_name.hpp"
 #include "nodes/account/device_text.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
@@ -31,7 +32,7 @@ Result<void> offer_device(const AccountFlags& flags) {
   const auto kind =
       flags.kind == "manager" ? directory::DeviceKind::manager : directory::DeviceKind::player;
   const Joiner joiner{identity,   Role::client,
-                      kind,       flags.device_name.empty() ? host_name() : flags.device_name,
+                      kind,       joining_device_name(flags.device_name, kind, identity.id),
                       flags.page, own.value().memory};
   const auto joined = join_account(joiner, own.value().nodes);
   if (!joined) {

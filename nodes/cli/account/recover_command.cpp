@@ -1,6 +1,7 @@
 // account recover
 
 #include "messages/seal/identity.hpp"
+#include "nodes/account/device_name.hpp"
 #include "nodes/account/device_text.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
@@ -73,8 +74,9 @@ Result<void> recover_account(const AccountFlags& flags) {
   }
   const auto& identity = own.value().identity;
   auto session = session_of(own.value());
-  const directory::Device device{identity.keys, directory::DeviceKind::manager,
-                                 flags.device_name.empty() ? host_name() : flags.device_name};
+  const directory::Device device{
+      identity.keys, directory::DeviceKind::manager,
+      joining_device_name(flags.device_name, directory::DeviceKind::manager, identity.id)};
   const auto done =
       session.ask<directory::EventAppended>(client::RecoverAccount{key.value(), device}, patience);
   if (!done) {

@@ -2,6 +2,7 @@
 
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
+#include "nodes/account/folder_names.hpp"
 #include "nodes/account/homes_session.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/account/revocation.hpp"
@@ -15,6 +16,7 @@
 #include <fmt/format.h>
 #include <map>
 #include <optional>
+#include <set>
 #include <unistd.h>
 #include <utility>
 
@@ -96,6 +98,10 @@ Result<GivenShare> wanted_share(const OwnDevice& own, const AccountFlags& flags)
                                                    printable(place->home.name)));
     }
     wanted.share.granted.folder = folder.value().folder;
+    wanted.folder = folder.value().path;
+    auto names = read_folder_names(own.folder->path());
+    names[{id_of(place->home), folder.value().folder}] = wanted.folder;
+    static_cast<void>(write_folder_names(own.folder->path(), names));  // It is only a cache.
   }
   return wanted;
 }
@@ -121,18 +127,33 @@ std::vector<GivenShare> with_names(DirectorySession& session,
   return given;
 }
 
-void add_folders(HomesSession& session, const std::vector<client::HomeView>& homes,
-                 std::vector<GivenShare>& given) {
-  for (auto& each : given) {
-    const auto& granted = each.share.granted;
-    const bool is_there = std::any_of(homes.begin(), homes.end(), [&](const auto& home) {
-      return home.home == granted.home && home.online;
-    });
-    if (is_there && !granted.folder.is_zero()) {
-      const auto found = session.find_folder(granted.home, {{}, granted.folder}, home_patience);
-      each.folder = found ? found.value().path : std::string();
+/// The names of all shared folders: from their homes, or from the cache where a home cannot tell.
+FolderNames name_folders(HomesSession& session, const std::vector<client::HomeView>& homes,
+                         const std::vector<GivenShare>& given, const FolderNames& cached) {
+  FolderNames names;
+  std::set<NodeId> online;
+  for (const auto& each : given) {
+    names.try_emplace({each.share.granted.home, each.share.granted.folder});
+  }
+  for (const auto& home : homes) {
+    for (const auto& share : home.shares) {
+      names.try_emplace({home.home, share.granted.folder});
+    }
+    if (home.online) {
+      online.insert(home.home);
     }
   }
+  for (auto& [place, name] : names) {
+    const auto found = online.contains(place.first) && !place.second.is_zero()
+                           ? session.find_folder(place.first, {{}, place.second}, home_patience)
+                           : Error{ErrorCode::home_offline, {}};
+    if (found) {
+      name = found.value().path;
+    } else if (found.error().code != ErrorCode::folder_unknown && cached.contains(place)) {
+      name = cached.at(place);
+    }
+  }
+  return names;
 }
 
 }  // namespace
@@ -178,9 +199,17 @@ Result<void> list_shares(const AccountFlags& flags) {
   HomesSession session(own.value().identity, own.value().nodes);
   const auto view = session.show(home_patience);
   const auto homes = view ? view.value().homes : std::vector<client::HomeView>{};
-  add_folders(session, homes, given);
-  fmt::print(
-      "{}", flags.json ? to_json(given, homes, now_ms()) + "\n" : to_table(given, homes, now_ms()));
+  const auto& data = own.value().folder->path();
+  const auto cached = read_folder_names(data);
+  const auto names = name_folders(session, homes, given, cached);
+  if (view && names != cached) {
+    static_cast<void>(write_folder_names(data, names));  // It is only a cache.
+  }
+  for (auto& each : given) {
+    each.folder = names.at({each.share.granted.home, each.share.granted.folder});
+  }
+  fmt::print("{}", flags.json ? to_json(given, homes, now_ms(), names) + "\n"
+                              : to_table(given, homes, now_ms(), names));
   return {};
 }
 

@@ -1,10 +1,12 @@
 #include "nodes/cli/library/library_commands.hpp"
 
+#include "messages/base/limits.hpp"
 #include "nodes/support/terminal.hpp"
 
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
+#include <map>
 #include <poll.h>
 #include <utility>
 #include <vector>
@@ -24,9 +26,9 @@ void print_json(const LibraryOptions& options, const Json& json) {
   fmt::print(options.out, "{}\n", json.dump());
 }
 
-std::string line_of(const Json& item) {
+std::string line_of(const Json& item, const std::string& folder = {}) {
   auto line = fmt::format("{}  {:<9}  {}", text_of(item, "id"), text_of(item, "kind"),
-                          text_of(item, "title"));
+                          folder + text_of(item, "title"));
   for (const auto* name : {"artist", "album"}) {
     if (const auto text = text_of(item, name); !text.empty()) {
       line += " · " + text;
@@ -35,8 +37,18 @@ std::string line_of(const Json& item) {
   return line;
 }
 
-void print_items(const LibraryOptions& options, const Json& page) {
+void drop_dead_urls(const LibraryOptions& options, Json& item) {
+  if (!options.with_urls && item.is_object()) {
+    item.erase("mediaUrl");
+    item.erase("artUrl");
+  }
+}
+
+void print_items(const LibraryOptions& options, Json page) {
   if (options.json) {
+    for (auto& item : page["items"]) {
+      drop_dead_urls(options, item);
+    }
     print_json(options, page);
     return;
   }
@@ -87,6 +99,30 @@ Result<Json> items_below(const ApiClient& api, const std::string& home,
     return collected.error();
   }
   return Json{{"items", std::move(items)}};
+}
+
+/// Prints each item with its path from the root. `page` has containers before their contents.
+Result<void> print_paths(const ApiClient& api, const LibraryOptions& options,
+                         const std::string& home, const Json& page) {
+  const auto items = list_at(page, "items");
+  const auto top = items.empty() ? std::string() : text_at(items.front(), "parent");
+  std::map<std::string, std::string> paths;  // By container id; each ends in a slash.
+  for (auto id = top; !id.empty() && paths[top].size() < limits::path_bytes_max;) {
+    const auto above = api.get("/homes/" + home + "/items/" + url_encoded(id));
+    if (!above) {
+      return above.error();
+    }
+    paths[top].insert(0, text_of(above.value(), "title") + '/');
+    id = text_at(above.value(), "parent");
+  }
+  for (const auto& item : items) {
+    const auto& folder = paths[text_at(item, "parent")];
+    fmt::print(options.out, "{}\n", line_of(item, folder));
+    if (text_at(item, "kind") == "container") {
+      paths[text_at(item, "id")] = folder + text_of(item, "title") + '/';
+    }
+  }
+  return {};
 }
 
 Result<Json> wait_for_scan(const ApiClient& api, const std::string& home, std::uint64_t run) {
@@ -159,11 +195,14 @@ Result<void> list_library(const ApiClient& api, const LibraryOptions& options,
   if (!home) {
     return home.error();
   }
-  const auto page = items_below(api, home.value(), container, recursive);
+  auto page = items_below(api, home.value(), container, recursive);
   if (!page) {
     return page.error();
   }
-  print_items(options, page.value());
+  if (recursive && !options.json) {
+    return print_paths(api, options, home.value(), page.value());
+  }
+  print_items(options, std::move(page.value()));
   return {};
 }
 
@@ -173,11 +212,11 @@ Result<void> search_library(const ApiClient& api, const LibraryOptions& options,
   if (!home) {
     return home.error();
   }
-  const auto page = all_pages(api, "/homes/" + home.value() + "/search", "q=" + url_encoded(words));
+  auto page = all_pages(api, "/homes/" + home.value() + "/search", "q=" + url_encoded(words));
   if (!page) {
     return page.error();
   }
-  print_items(options, page.value());
+  print_items(options, std::move(page.value()));
   return {};
 }
 
@@ -187,10 +226,11 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
   if (!home) {
     return home.error();
   }
-  const auto shown = api.get("/homes/" + home.value() + "/items/" + url_encoded(item));
+  auto shown = api.get("/homes/" + home.value() + "/items/" + url_encoded(item));
   if (!shown) {
     return shown.error();
   }
+  drop_dead_urls(options, shown.value());
   if (options.json) {
     print_json(options, shown.value());
     return {};

@@ -13,6 +13,7 @@ struct LibraryOptions {
   std::string home;  ///< Id or name; empty: see `choose_home`.
   bool json = false;
   std::FILE* out = stdout;
+  bool with_urls = true;  ///< False if the gateway ends with the command, and its URLs with it.
 };
 
 [[nodiscard]] Result<void> list_homes(const ApiClient& api, const LibraryOptions& options);

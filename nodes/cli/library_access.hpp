@@ -1,0 +1,24 @@
+#pragma once
+
+#include "nodes/account/own_device.hpp"
+#include "nodes/client/connection.hpp"
+#include "nodes/roles/device_gateway.hpp"
+
+#include <memory>
+
+namespace hearth::cli {
+
+/// A command's way to the libraries. `connection` works for as long as this object lives.
+struct LibraryAccess {
+  Connection connection;
+  std::unique_ptr<DeviceGateway> own_gateway;  ///< Null if the gateway is another process.
+};
+
+/// Uses the device in `places.data` if that is given. Otherwise it uses the gateway that
+/// `find_connection` finds, and if none is named or running, the user's own device.
+/// Errors: those of `find_connection` and `DeviceGateway::start`.
+[[nodiscard]] Result<LibraryAccess> open_library(const ConnectionOptions& options,
+                                                 account::Places places,
+                                                 const Environment& environment);
+
+}  // namespace hearth::cli
