@@ -19,7 +19,7 @@ hearth_layer(drill FOLDER sim
     drill/html_charts.hpp drill/html_text.hpp drill/json_reader.hpp drill/outcome_json.hpp
     drill/table_reader.hpp drill/toml_value.hpp
   PUBLIC hearth::messages
-  PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::input fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_drill PRIVATE
   <algorithm> <fmt/format.h> <fmt/ranges.h> <map> <optional> <string> <variant> <vector>)
 hearth_alone(fault_rules.cpp html_style.cpp report_html.cpp report_json.cpp)

@@ -1,11 +1,12 @@
 #include "messages/base/nearest_key.hpp"
+#include "messages/base/outside_text.hpp"
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/parser.hpp"
+#include "storage/input/bounded_file.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <fstream>
 #include <iterator>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -15,19 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Result<std::string> read_text(const fs::path& file) {
-  std::ifstream stream(file, std::ios::binary);
-  if (!stream || fs::is_directory(file)) {
-    return Error{ErrorCode::not_readable, fmt::format("cannot read {}", file.string())};
-  }
-  std::string text(drill_file_bytes_max + 1, '\0');
-  stream.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(stream.gcount()));
-  return text;
-}
-
 Result<Drill> read_drill(const fs::path& file) {
-  auto text = read_text(file);
+  auto text = input::read_text(file, drill_file_bytes_max);
   if (!text) {
     return text.error();
   }
@@ -43,7 +33,8 @@ std::vector<fs::path> files_in(std::span<const fs::path> folders) {
   for (const auto& folder : folders) {
     std::error_code error;
     for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-      if (at->path().extension() == ".toml") {
+      if (std::error_code unknown;
+          at->path().extension() == ".toml" && at->is_regular_file(unknown)) {
         files.push_back(at->path());
       }
     }
@@ -122,7 +113,8 @@ std::string to_json(const std::vector<ListedDrill>& drills) {
   }
   nlohmann::ordered_json document;
   document["drills"] = std::move(rows);
-  return document.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return escape_json_controls(
+      document.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
 }
 
 }  // namespace hearth::drill

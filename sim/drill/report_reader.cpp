@@ -1,6 +1,7 @@
 #include "sim/drill/outcome_json.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/drill/report.hpp"
+#include "storage/input/nesting.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -92,6 +93,9 @@ void read_samples(JsonReader& root, Report& report) {
 }  // namespace
 
 Result<Report> report_from_json(std::string_view text) {
+  if (const auto deep = input::find_deep_nesting(text)) {
+    return wrong(fmt::format("line {} is {}", deep->line, deep->what));
+  }
   const auto json = Json::parse(text, nullptr, false);
   if (json.is_discarded()) {
     return wrong("it is no JSON");

@@ -1,8 +1,6 @@
 #include "sim/drill/toml_value.hpp"
 
-// Without exceptions, and so not the compiled form, which has them.
-#define TOML_EXCEPTIONS 0
-#include <toml++/toml.h>
+#include "storage/input/toml_text.hpp"
 
 namespace hearth::drill {
 namespace {
@@ -46,11 +44,11 @@ TomlValue value_of(const toml::node& node) {
 }  // namespace
 
 std::variant<TomlTable, Problem> parse_toml(std::string_view text) {
-  const auto parsed = toml::parse(text);
-  if (!parsed) {
-    return Problem{place_of(parsed.error().source()), std::string(parsed.error().description())};
+  const auto parsed = input::parse_toml(text);
+  if (const auto* problem = std::get_if<input::SyntaxProblem>(&parsed)) {
+    return Problem{{problem->line, problem->column}, problem->what};
   }
-  return table_of(parsed.table());
+  return table_of(std::get<toml::table>(parsed));
 }
 
 }  // namespace hearth::drill

@@ -13,7 +13,7 @@ hearth_layer(sim_program FOLDER sim
     program/report_text.hpp program/stop_signals.hpp program/sync_times.hpp program/transcript.hpp
     program/worker.hpp program/workers.hpp
   PUBLIC hearth::sim_run
-  PRIVATE hearth::sim_swarm fmt::fmt nlohmann_json::nlohmann_json)
+  PRIVATE hearth::input hearth::sim_swarm fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_sim_program REUSE_FROM hearth_actors)
 target_compile_definitions(hearth_sim_program PRIVATE "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 set_property(SOURCE places.cpp PROPERTY COMPILE_DEFINITIONS

@@ -1,5 +1,6 @@
 #include "sim/program/drill_commands.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/report.hpp"
 #include "sim/program/inputs.hpp"
@@ -17,15 +18,17 @@ DrillExit list_drills(bool json) {
     return DrillExit::held;
   }
   for (const auto& each : drills) {
-    fmt::print("{:<33} {:<7} {}\n", each.name,
-               each.tolerance == drill::Tolerance::within ? "within" : "beyond",
-               each.runnable ? each.says : fmt::format("(waits for {})", each.waits_for));
+    fmt::print(
+        "{:<33} {:<7} {}\n", each.name,
+        each.tolerance == drill::Tolerance::within ? "within" : "beyond",
+        mask_controls(each.runnable ? each.says : fmt::format("(waits for {})", each.waits_for)));
   }
   return DrillExit::held;
 }
 
 DrillExit make_page(const ReportSettings& settings) {
-  const auto text = read_file(settings.file);
+  constexpr std::size_t report_bytes_max = std::size_t{64} << 20U;
+  const auto text = read_file(settings.file, report_bytes_max);
   if (!text) {
     return DrillExit::usage;
   }

@@ -4,22 +4,22 @@
 #include "sim/program/places.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/swarm/swarm.hpp"
+#include "storage/input/bounded_file.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <fstream>
-#include <iterator>
 
 namespace hearth::sim {
 
-std::optional<std::string> read_file(const std::filesystem::path& file) {
-  std::error_code error;
-  std::ifstream stream(file, std::ios::binary);
-  if (!stream || std::filesystem::is_directory(file, error)) {
-    say(fmt::format("cannot read {}", file.string()));
+std::optional<std::string> read_file(const std::filesystem::path& file, std::size_t bytes_max) {
+  auto text = input::read_text(file, bytes_max);
+  if (!text) {
+    say(text.error().code == ErrorCode::not_found
+            ? fmt::format("cannot read {}: no such file", file.string())
+            : text.error().detail);
     return std::nullopt;
   }
-  return std::string{std::istreambuf_iterator<char>(stream), {}};
+  return std::move(text.value());
 }
 
 std::optional<drill::Drill> load_drill(const std::string& name_or_file) {
@@ -50,7 +50,8 @@ std::optional<drill::Profile> load_profile(const std::string& file) {
   if (file.empty()) {
     return drill::Profile{};
   }
-  const auto text = read_file(file);
+  constexpr std::size_t profile_bytes_max = std::size_t{1} << 20U;
+  const auto text = read_file(file, profile_bytes_max);
   if (!text) {
     return std::nullopt;
   }

@@ -1,6 +1,8 @@
 #include "sim/program/places.hpp"
 
-#include <cstdlib>
+#include "messages/base/outside_text.hpp"
+#include "messages/base/user_folders.hpp"
+
 #include <fmt/format.h>
 #include <fstream>
 #include <system_error>
@@ -9,12 +11,6 @@ namespace hearth::sim {
 namespace {
 
 namespace fs = std::filesystem;
-
-/// Empty: not set.
-fs::path from_environment(const char* name) {
-  const auto* value = std::getenv(name);
-  return value == nullptr ? fs::path{} : fs::path(value);
-}
 
 }  // namespace
 
@@ -30,15 +26,11 @@ std::vector<fs::path> drill_folders() {
 }
 
 fs::path default_profile_file() {
-  auto data = from_environment("XDG_DATA_HOME");
-  if (!data.is_absolute()) {  // As its specification says.
-    data = from_environment("HOME") / ".local/share";
-  }
-  return data / "hearth/drill-profile.toml";
+  return user_folder(UserFolder::data) / "drill-profile.toml";
 }
 
 void say(const std::string& line) {
-  fmt::print(stderr, "hearth: {}\n", line);
+  fmt::print(stderr, "hearth: {}\n", mask_controls(line, "\n"));
 }
 
 bool make_folder(const fs::path& folder) {

@@ -1,5 +1,6 @@
 #include "nodes/cli/drill/live.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "nodes/drill/live_run.hpp"
 #include "sim/drill/words.hpp"
 #include "sim/program/places.hpp"
@@ -24,7 +25,7 @@ bool is_approved(const RunSettings& settings, const drill::Drill& drill) {
     return false;
   }
   fmt::print(stderr, "{} breaks the cluster in {} on purpose: {}\nGo on? [y/N] ", drill.name,
-             settings.on, drill.says);
+             settings.on, mask_controls(drill.says));
   const int answer = std::getchar();
   if (answer != 'y' && answer != 'Y') {
     say("nothing was done");
