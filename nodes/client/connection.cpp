@@ -18,7 +18,14 @@ namespace {
 constexpr std::size_t file_bytes_max = 1U << 20U;
 
 Result<std::string> read_token(const std::filesystem::path& path) {
-  return read_trimmed_file(path, file_bytes_max);
+  if (path.empty()) {
+    return Error{ErrorCode::value_invalid, "`token_file` is empty: name a file, or leave it out"};
+  }
+  auto token = read_trimmed_file(path, file_bytes_max);
+  if (token && token.value().empty()) {
+    return Error{ErrorCode::value_invalid, path.string() + " holds no token"};
+  }
+  return token;
 }
 
 Result<Connection> from_ready_file(const std::filesystem::path& path) {

@@ -1,4 +1,5 @@
 #include "messages/base/text.hpp"
+#include "messages/base/user_folders.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/ready_probe.hpp"
 #include "nodes/cli/role_settings.hpp"
@@ -11,6 +12,7 @@
 #include "nodes/network/emulated_network.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
+#include "nodes/support/text_file.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -58,12 +60,7 @@ Error refused(std::string detail) {
 }
 
 fs::path default_data() {
-  const char* xdg = std::getenv("XDG_DATA_HOME");
-  const char* home = std::getenv("HOME");
-  const auto base = xdg != nullptr && *xdg != '\0' ? fs::path(xdg)
-                    : home != nullptr              ? fs::path(home) / ".local/share"
-                                                   : fs::path("/var/lib");
-  return base / "hearth" / "up";
+  return user_folder(UserFolder::data) / "up";
 }
 
 /// What would else be told when the whole cluster runs.
@@ -250,7 +247,7 @@ Result<int> run_up(const UpFlags& flags) {
   // would lie until everything serves.
   const auto& ready_file = options.value().ready_file;
   std::error_code ignored;
-  if (!ready_file.empty()) {
+  if (fs::is_regular_file(fs::symlink_status(ready_file, ignored))) {
     fs::remove(ready_file, ignored);
   }
   auto supervised = supervise(options.value(), plan.value());
@@ -267,7 +264,7 @@ Result<int> run_up(const UpFlags& flags) {
   };
   up::Supervisor supervisor(std::move(supervised.value()));
   const auto ending = supervisor.run();
-  if (!ready_file.empty()) {
+  if (fs::is_regular_file(fs::symlink_status(ready_file, ignored))) {
     fs::remove(ready_file, ignored);
   }
   if (!ending.line.empty()) {
@@ -293,11 +290,11 @@ Result<void> run_enrolment(const fs::path& data) {
 /// Waits until the gateway sees a home online, which is when bytes can flow.
 Result<void> run_settling(const std::string& http, const fs::path& token_file) {
   auto gateway = parse_endpoint(http);
-  auto token = read_file(token_file, token_bytes_max);
+  auto token = read_trimmed_file(token_file, token_bytes_max);
   if (!gateway || !token) {
     return gateway ? token.error() : gateway.error();
   }
-  const std::string bearer(token.value().begin(), token.value().end());
+  const auto& bearer = token.value();
   for (auto left = settling_budget; left > Millis(0); left -= settling_pause) {
     const auto answer = fetch(gateway.value(), "/api/v1/homes", bearer, settling_patience);
     if (answer && answer->find("\"online\":true") != std::string::npos) {
