@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <string>
 #include <variant>
+#include <vector>
 
 namespace hearth::link {
 
@@ -19,6 +20,9 @@ struct OpenConnection {
   std::uint64_t connection = 0;
   seal::Endpoint endpoint;
   std::uint32_t attempt = 0;
+  /// The node's other endpoints, which a wire may try while `endpoint` stays silent.
+  std::vector<seal::Endpoint> alternatives = {};
+  bool is_retry = false;  ///< The previous connection to this node led to no session.
 };
 struct SendBytes {
   std::uint64_t connection = 0;

@@ -108,8 +108,13 @@ void LinkMachine::dial(const DialPlan::Try& attempt, const LinkTime& at) {
   session.dialled = true;
   expect(session, attempt.node);
   count(LinkCount::dialled);
-  outputs_.emplace_back(OpenConnection{session.number, node->control[attempt.number % endpoints],
-                                       attempt.number / endpoints});
+  OpenConnection dial{session.number, node->control[attempt.number % endpoints],
+                      attempt.number / endpoints};
+  for (std::uint32_t i = 1; i < endpoints; ++i) {
+    dial.alternatives.push_back(node->control[(attempt.number + i) % endpoints]);
+  }
+  dial.is_retry = attempt.number != 0;
+  outputs_.emplace_back(std::move(dial));
   Bytes hello;
   session.channel.open(hello);
   transmit(session, std::move(hello));

@@ -115,7 +115,7 @@ void LinkShell::carry_out(LinkOutput& output) {
       [&](auto& wanted) {
         using Wanted = std::decay_t<decltype(wanted)>;
         if constexpr (std::is_same_v<Wanted, OpenConnection>) {
-          wire.dial(wanted.connection, wanted.endpoint, wanted.attempt);
+          wire.dial(wanted);
         } else if constexpr (std::is_same_v<Wanted, SendBytes>) {
           wire.send(wanted.connection, wanted.bytes);
         } else if constexpr (std::is_same_v<Wanted, CloseConnection>) {

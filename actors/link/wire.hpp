@@ -1,7 +1,7 @@
 #pragma once
 
+#include "actors/link/link_output.hpp"
 #include "messages/base/types.hpp"
-#include "messages/seal/node_list.hpp"
 
 #include <cstdint>
 
@@ -18,9 +18,7 @@ class Wire {
   virtual ~Wire() = default;
 
   /// Begins to connect. Failure is told by `closed`, later, never from inside this call.
-  /// `attempt` turns to the next address of a name that has several.
-  virtual void dial(std::uint64_t connection, const seal::Endpoint& endpoint,
-                    std::uint32_t attempt) = 0;
+  virtual void dial(const OpenConnection& order) = 0;
   /// Also while still connecting: the bytes leave when connected.
   virtual void send(std::uint64_t connection, BytesView bytes) = 0;
   /// Ends the connection at once; unsent bytes may be lost. `closed` is not told.

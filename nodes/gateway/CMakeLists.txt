@@ -25,6 +25,6 @@ hearth_layer(node_gateway FOLDER nodes
   INTERNAL
     gateway/account_call.hpp gateway/account_json.hpp gateway/media_response.hpp
     gateway/media_routes.hpp gateway/page_arguments.hpp gateway/page_routes.hpp
-  PUBLIC hearth::machines hearth::node_http hearth::node_support
+  PUBLIC hearth::machines hearth::node_http hearth::node_socket
   PRIVATE hearth::account_text fmt::fmt nlohmann_json::nlohmann_json)
 target_sources(hearth_node_gateway PRIVATE "${embedded_source}")

@@ -1,11 +1,11 @@
 #include "nodes/gateway/data_connection.hpp"
 
+#include "nodes/link/socket.hpp"
+
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/connect.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
-#include <cstring>
-#include <fcntl.h>
 #include <utility>
 #include <vector>
 
@@ -27,10 +27,10 @@ link::DataInitiator preface_of(const client::StreamPlan& plan) {
 /// The state of one connection. Kept alive by operations under way; `closed_` ends them.
 class Pipe final : public std::enable_shared_from_this<Pipe> {
  public:
-  Pipe(http::EventLoop& loop, Resolver& resolver, std::vector<seal::Endpoint> endpoints,
+  Pipe(http::EventLoop& loop, Connector& connector, std::vector<seal::Endpoint> endpoints,
        client::StreamReceiverMachine machine, DataConnection::OnEffects on_effects)
       : loop_(loop),
-        resolver_(resolver),
+        connector_(connector),
         endpoints_(std::move(endpoints)),
         socket_(loop.context()),
         machine_(std::move(machine)),
@@ -42,7 +42,14 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
         self->step(client::DataClosed{});
       }
     });
-    loop_.post([self = shared_from_this()] { self->try_next(); });
+    dial_ =
+        connector_.connect(endpoints_, [&loop = loop_, weak = weak_from_this()](UniqueFd socket) {
+          asio::post(loop.context(), [weak, won = std::move(socket)]() mutable {
+            if (const auto self = weak.lock()) {
+              self->connected(std::move(won));
+            }
+          });
+        });
   }
 
   void close() {
@@ -50,7 +57,7 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
     deadline_.reset();
     on_effects_ = nullptr;
     ErrorCodeOf ignored;
-    resolver_.forget(lookup_);
+    connector_.forget(dial_);
     socket_.close(ignored);
   }
 
@@ -59,55 +66,16 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
   }
 
  private:
-  void try_next() {
-    if (closed_) {
-      return;
+  void connected(UniqueFd socket) {
+    if (socket && !closed_) {
+      ErrorCodeOf ignored;
+      socket_.assign(is_ipv6_socket(socket.get()) ? tcp::v6() : tcp::v4(), socket.get(), ignored);
     }
-    if (next_endpoint_ == endpoints_.size()) {
+    if (!socket_.is_open()) {
       step(client::DataClosed{});
       return;
     }
-    const auto& endpoint = endpoints_[next_endpoint_++];
-    if (const auto address = numeric_address(endpoint)) {
-      connect({*address});
-      return;
-    }
-    lookup_ = resolver_.resolve(endpoint, [weak = weak_from_this()](
-                                              std::vector<SocketAddress> addresses) {
-      if (auto self = weak.lock()) {
-        auto& loop = self->loop_;
-        loop.post([kept = std::move(self), found = std::move(addresses)] { kept->connect(found); });
-      }
-    });
-  }
-
-  void connect(const std::vector<SocketAddress>& found) {
-    if (closed_) {
-      return;
-    }
-    std::vector<tcp::endpoint> to;
-    for (const auto& address : found) {
-      std::memcpy(to.emplace_back().data(), &address.bytes, address.size);
-      to.back().resize(address.size);
-    }
-    asio::async_connect(
-        socket_, to, [self = shared_from_this()](const ErrorCodeOf& error, const tcp::endpoint&) {
-          if (error) {
-            self->try_next();
-          } else {
-            self->connected();
-          }
-        });
-  }
-
-  void connected() {
-    if (closed_) {
-      return;
-    }
-    ErrorCodeOf ignored;
-    ::fcntl(socket_.native_handle(), F_SETFD, FD_CLOEXEC);
-    socket_.set_option(tcp::no_delay(true), ignored);
-    socket_.set_option(asio::socket_base::keep_alive(true), ignored);
+    static_cast<void>(socket.release());
     input_.resize(input_bytes);
     tick();
     step(client::DataConnected{});
@@ -170,10 +138,9 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
   }
 
   http::EventLoop& loop_;
-  Resolver& resolver_;
+  Connector& connector_;
   std::vector<seal::Endpoint> endpoints_;
-  std::size_t next_endpoint_ = 0;
-  Resolver::Job lookup_ = 0;
+  Connector::Job dial_ = 0;
   tcp::socket socket_;
   client::StreamReceiverMachine machine_;
   DataConnection::OnEffects on_effects_;
@@ -196,13 +163,13 @@ class PipeHandle final : public DataConnection {
 
 }  // namespace
 
-std::unique_ptr<DataConnection> connect_stream(http::EventLoop& loop, Resolver& resolver,
+std::unique_ptr<DataConnection> connect_stream(http::EventLoop& loop, Connector& connector,
                                                client::StreamPlan plan,
                                                DataConnection::OnEffects on_effects) {
   auto endpoints = plan.data;
   auto preface = preface_of(plan);
   auto pipe = std::make_shared<Pipe>(
-      loop, resolver, std::move(endpoints),
+      loop, connector, std::move(endpoints),
       client::StreamReceiverMachine{std::move(plan), std::move(preface)}, std::move(on_effects));
   pipe->start();
   return std::make_unique<PipeHandle>(std::move(pipe));

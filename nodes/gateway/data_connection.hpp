@@ -3,7 +3,7 @@
 
 #include "actors/client/stream_receiver_machine.hpp"
 #include "nodes/http/event_loop.hpp"
-#include "nodes/support/resolver.hpp"
+#include "nodes/link/connector.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -26,11 +26,11 @@ class DataConnection {
   virtual void taken(std::uint64_t bytes) = 0;
 };
 
-/// Connects to the plan's super-peer, its endpoints in turn. `on_effects` gets header, media and
+/// Connects to the plan's super-peer, at any of its endpoints. `on_effects` gets header, media and
 /// the end; never from inside this call or `taken`.
-/// `resolver` must outlive it.
+/// `connector` must outlive it.
 [[nodiscard]] std::unique_ptr<DataConnection> connect_stream(http::EventLoop& loop,
-                                                             Resolver& resolver,
+                                                             Connector& connector,
                                                              client::StreamPlan plan,
                                                              DataConnection::OnEffects on_effects);
 

@@ -63,7 +63,7 @@ class Gateway::Impl {
     const ApiContext context{library_, capabilities_, wall_now};
     add_api_routes(router_, context);
     add_account_routes(router_, {account_, options_.account, wall_now});
-    add_media_routes(router_, loop_, resolver_, context);
+    add_media_routes(router_, loop_, connector_, context);
     add_page_routes(router_, *access_);
     add_health_routes();
     return {};
@@ -77,7 +77,7 @@ class Gateway::Impl {
 
   void stop() {
     account_.stop();
-    resolver_.stop();
+    connector_.stop();
     if (std::exchange(started_, false)) {
       std::promise<void> closed;
       loop_.post([this, &closed] {
@@ -127,7 +127,7 @@ class Gateway::Impl {
   }
 
   GatewayOptions options_;
-  Resolver resolver_;  // before all that refers to them
+  Connector connector_;  // before all that refers to them
   http::EventLoop loop_;
   Capabilities capabilities_;
   LibraryClient library_;

@@ -50,10 +50,10 @@ http::Response media_head(const home::StreamHeader& file, const std::string& eta
 
 }  // namespace
 
-MediaResponse::MediaResponse(http::EventLoop& loop, Resolver& resolver, LibraryClient& library,
+MediaResponse::MediaResponse(http::EventLoop& loop, Connector& connector, LibraryClient& library,
                              MediaName name, http::ExchangePtr exchange)
     : loop_(loop),
-      resolver_(resolver),
+      connector_(connector),
       library_(library),
       name_(name),
       exchange_(std::move(exchange)) {}
@@ -164,7 +164,7 @@ void MediaResponse::fetch(std::uint64_t offset, std::uint64_t end) {
     fetcher_->cancel();
   }
   fetcher_ = std::make_shared<StreamFetcher>(
-      loop_, resolver_, library_, Fetch{name_.home, name_.item, name_.part, version_, offset, end},
+      loop_, connector_, library_, Fetch{name_.home, name_.item, name_.part, version_, offset, end},
       *this);
   fetcher_->start();
 }

@@ -19,8 +19,8 @@ namespace hearth::gateway {
 class MediaResponse final : public StreamConsumer,
                             public std::enable_shared_from_this<MediaResponse> {
  public:
-  /// `loop`, `resolver` and `library` must outlive it.
-  MediaResponse(http::EventLoop& loop, Resolver& resolver, LibraryClient& library, MediaName name,
+  /// `loop`, `connector` and `library` must outlive it.
+  MediaResponse(http::EventLoop& loop, Connector& connector, LibraryClient& library, MediaName name,
                 http::ExchangePtr exchange);
   ~MediaResponse() override;
 
@@ -47,7 +47,7 @@ class MediaResponse final : public StreamConsumer,
   void on_scan(const Result<client::Answer>& answer, const Error& why, std::uint64_t run);
 
   http::EventLoop& loop_;
-  Resolver& resolver_;
+  Connector& connector_;
   LibraryClient& library_;
   MediaName name_;
   http::ExchangePtr exchange_;

@@ -18,10 +18,10 @@ std::optional<MediaName> name_of(const http::PathValues& values, home::StreamPar
   return home && item ? std::optional{MediaName{*home, *item, part}} : std::nullopt;
 }
 
-void add_route(http::Router& router, http::EventLoop& loop, Resolver& resolver,
+void add_route(http::Router& router, http::EventLoop& loop, Connector& connector,
                const ApiContext& context, home::StreamPart part) {
   const std::string folder = part == home::StreamPart::art ? "/art" : "/media";
-  router.add({"GET", folder + "/{capability}/{home}/{file}"}, [&loop, &resolver, context, part](
+  router.add({"GET", folder + "/{capability}/{home}/{file}"}, [&loop, &connector, context, part](
                                                                   const http::ExchangePtr& exchange,
                                                                   const http::PathValues& values) {
     const auto name = name_of(values, part);
@@ -30,16 +30,16 @@ void add_route(http::Router& router, http::EventLoop& loop, Resolver& resolver,
           http::problem(403, "capability_invalid", "This URL is over or was never given."));
       return;
     }
-    std::make_shared<MediaResponse>(loop, resolver, context.library, *name, exchange)->start();
+    std::make_shared<MediaResponse>(loop, connector, context.library, *name, exchange)->start();
   });
 }
 
 }  // namespace
 
-void add_media_routes(http::Router& router, http::EventLoop& loop, Resolver& resolver,
+void add_media_routes(http::Router& router, http::EventLoop& loop, Connector& connector,
                       const ApiContext& context) {
-  add_route(router, loop, resolver, context, home::StreamPart::media);
-  add_route(router, loop, resolver, context, home::StreamPart::art);
+  add_route(router, loop, connector, context, home::StreamPart::media);
+  add_route(router, loop, connector, context, home::StreamPart::art);
 }
 
 }  // namespace hearth::gateway

@@ -4,12 +4,12 @@
 #include "nodes/gateway/api.hpp"
 #include "nodes/http/event_loop.hpp"
 #include "nodes/http/router.hpp"
-#include "nodes/support/resolver.hpp"
+#include "nodes/link/connector.hpp"
 
 namespace hearth::gateway {
 
-/// `loop` and `resolver` must outlive the router.
-void add_media_routes(http::Router& router, http::EventLoop& loop, Resolver& resolver,
+/// `loop` and `connector` must outlive the router.
+void add_media_routes(http::Router& router, http::EventLoop& loop, Connector& connector,
                       const ApiContext& context);
 
 }  // namespace hearth::gateway

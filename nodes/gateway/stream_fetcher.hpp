@@ -41,7 +41,7 @@ class StreamConsumer {
 class StreamFetcher final : public std::enable_shared_from_this<StreamFetcher> {
  public:
   /// `consumer` must outlive the fetcher until `cancel`; the others always.
-  StreamFetcher(http::EventLoop& loop, Resolver& resolver, LibraryClient& library, Fetch fetch,
+  StreamFetcher(http::EventLoop& loop, Connector& connector, LibraryClient& library, Fetch fetch,
                 StreamConsumer& consumer);
 
   void start();
@@ -59,7 +59,7 @@ class StreamFetcher final : public std::enable_shared_from_this<StreamFetcher> {
   void fail(const Error& error);
 
   http::EventLoop& loop_;
-  Resolver& resolver_;
+  Connector& connector_;
   LibraryClient& library_;
   Fetch fetch_;  ///< `offset` moves with what was received.
   StreamConsumer* consumer_;

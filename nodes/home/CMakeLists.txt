@@ -4,4 +4,4 @@ hearth_layer(node_home FOLDER nodes/home
   HEADERS stream_server.hpp
   INTERNAL served_stream.hpp stream_content.hpp
   PUBLIC hearth::node_scan
-  PRIVATE hearth::node_http fmt::fmt)
+  PRIVATE hearth::node_http hearth::node_socket fmt::fmt)

@@ -1,13 +1,12 @@
 #include "nodes/home/served_stream.hpp"
 
+#include "nodes/link/socket.hpp"
 #include "nodes/support/logging.hpp"
 
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/connect.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <chrono>
-#include <cstring>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 #include <utility>
@@ -73,7 +72,7 @@ void ServedStream::start(Result<StreamContent> content) {
         self->end(false);
       }
     });
-    self->dial_next();
+    self->dial();
   });
 }
 
@@ -83,42 +82,24 @@ void ServedStream::cut() {
 
 // ---- connection ----
 
-void ServedStream::dial_next() {
-  if (over_ || next_endpoint_ == order_.data.size()) {
+void ServedStream::dial() {
+  dial_ = shop_.connector.connect(
+      order_.data, [self = shared_from_this(), strand = socket_.get_executor()](UniqueFd socket) {
+        boost::asio::post(
+            strand, [self, won = std::move(socket)]() mutable { self->connected(std::move(won)); });
+      });
+}
+
+void ServedStream::connected(UniqueFd socket) {
+  if (socket && !over_) {
+    Failure ignored;
+    socket_.assign(is_ipv6_socket(socket.get()) ? Tcp::v6() : Tcp::v4(), socket.get(), ignored);
+  }
+  if (!socket_.is_open()) {
     end(false);
     return;
   }
-  const auto& endpoint = order_.data[next_endpoint_++];
-  if (const auto address = numeric_address(endpoint)) {
-    dial({*address});
-    return;
-  }
-  lookup_ = shop_.resolver.resolve(
-      endpoint, [self = shared_from_this()](std::vector<SocketAddress> addresses) {
-        boost::asio::post(self->socket_.get_executor(), [self, to = std::move(addresses)] {
-          self->over_ ? void() : self->dial(to);
-        });
-      });
-}
-
-void ServedStream::dial(const std::vector<SocketAddress>& addresses) {
-  std::vector<Tcp::endpoint> to;
-  for (const auto& address : addresses) {
-    std::memcpy(to.emplace_back().data(), &address.bytes, address.size);
-    to.back().resize(address.size);
-  }
-  boost::asio::async_connect(
-      socket_, to,
-      [self = shared_from_this()](const Failure& refused, const Tcp::endpoint& /*peer*/) {
-        refused ? self->dial_next() : self->connected();
-      });
-}
-
-void ServedStream::connected() {
-  if (over_) {
-    return;
-  }
-  set_up(socket_.native_handle());
+  set_up(socket.release());
   preface_.emplace(order_.data_key, relay::AcceptStream{order_.pair});
   outgoing_ = preface_->first_flight();
   shake_hands();
@@ -164,8 +145,7 @@ void ServedStream::dial_again() {
   --dials_left_;
   Failure ignored;
   socket_.close(ignored);
-  next_endpoint_ = 0;
-  dial_next();
+  dial();
 }
 
 // ---- the stream ----
@@ -292,7 +272,7 @@ void ServedStream::end(bool complete) {
   }
   Failure ignored;
   socket_.close(ignored);
-  shop_.resolver.forget(lookup_);
+  shop_.connector.forget(dial_);
   timer_.cancel();
   on_end_({complete, order_.header.error != 0, machine_ ? machine_->media_bytes_sent() : 0});
 }

@@ -5,7 +5,7 @@
 #include "actors/home/stream_sender_machine.hpp"
 #include "actors/link/data_preface.hpp"
 #include "nodes/home/stream_content.hpp"
-#include "nodes/support/resolver.hpp"
+#include "nodes/link/connector.hpp"
 
 #include <array>
 #include <boost/asio/io_context.hpp>
@@ -36,7 +36,7 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
   struct Shop {
     boost::asio::io_context& io;
     boost::asio::thread_pool& disk;  ///< Reads files: none of the streams' threads waits for one.
-    Resolver& resolver;
+    Connector& connector;
     Millis dial_timeout;
   };
 
@@ -54,9 +54,8 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
   using Tcp = boost::asio::ip::tcp;
   using Failure = boost::system::error_code;
 
-  void dial_next();
-  void dial(const std::vector<SocketAddress>& addresses);
-  void connected();
+  void dial();
+  void connected(UniqueFd socket);
   void shake_hands();
   void take_handshake(std::size_t bytes);
   void dial_again();
@@ -74,14 +73,13 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
 
   Shop shop_;
   Tcp::socket socket_;
-  Resolver::Job lookup_ = 0;
+  Connector::Job dial_ = 0;
   boost::asio::steady_timer timer_;
   ServeStream order_;
   OnEnd on_end_;
   std::optional<StreamContent> content_;
   std::optional<link::DataInitiator> preface_;
   std::optional<StreamSenderMachine> machine_;
-  std::size_t next_endpoint_ = 0;
   std::size_t dials_left_;
   std::array<std::uint8_t, 4096> incoming_{};
   Bytes chunk_;     ///< Of the disk's thread while a read is under way.

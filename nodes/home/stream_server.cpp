@@ -63,7 +63,7 @@ class StreamServer::Engine final {
     const auto source = order.source;
     const bool has_source = order.header.error == 0;
     auto stream = std::make_shared<ServedStream>(
-        ServedStream::Shop{io_, disk_, resolver_, options_.dial_timeout}, std::move(order),
+        ServedStream::Shop{io_, disk_, connector_, options_.dial_timeout}, std::move(order),
         [this, number, refused](const ServedStream::Ended& ended) {
           forget(number, ended, refused);
         });
@@ -135,7 +135,7 @@ class StreamServer::Engine final {
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_;
   boost::asio::thread_pool files_{1};  ///< Opens files, which may take long on a sleeping disk.
   boost::asio::thread_pool disk_{disk_threads};
-  Resolver resolver_;
+  Connector connector_;
   std::vector<std::thread> threads_;
 };
 

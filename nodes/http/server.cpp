@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <map>
+#include <set>
 #include <utility>
 
 namespace hearth::http {
@@ -56,10 +57,19 @@ class Server::Impl : public std::enable_shared_from_this<Server::Impl> {
     if (error) {
       return error;
     }
+    // A name may list an address twice, or one that this machine lacks, such as ::1 without IPv6.
+    std::set<asio::ip::address> tried;
     for (const auto& entry : found) {
-      if (const auto failed = listen_at(entry.endpoint().address())) {
-        return failed;
+      if (const auto address = entry.endpoint().address(); tried.insert(address).second) {
+        error = listen_at(address);
       }
+      if (error && error != boost::system::errc::address_not_available &&
+          error != asio::error::address_family_not_supported) {
+        return error;
+      }
+    }
+    if (acceptors_.empty()) {
+      return error;
     }
     context_ = std::make_shared<SessionContext>(
         SessionContext{loop_, options_.limits, options_.observer, options_.handler,

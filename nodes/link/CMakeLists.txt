@@ -1,9 +1,17 @@
+# Listening and connecting, without CAF: data connections use them too.
+hearth_layer(node_socket FOLDER nodes/link
+  SOURCES address_history.cpp connection_race.cpp connector.cpp socket.cpp
+  HEADERS connector.hpp socket.hpp
+  INTERNAL address_history.hpp connection_race.hpp
+  PUBLIC hearth::node_support
+  PRIVATE Threads::Threads)
+
 # The link's wire over TCP: one CAF broker owns all connections of a node.
 hearth_layer(node_link FOLDER nodes/link
-  SOURCES nearest_region.cpp socket.cpp tcp_link.cpp tcp_wire.cpp
+  SOURCES nearest_region.cpp tcp_link.cpp tcp_wire.cpp
     list_fetch.cpp
-  HEADERS nearest_region.hpp socket.hpp socket_loop.hpp tcp_link.hpp
+  HEADERS nearest_region.hpp socket_loop.hpp tcp_link.hpp
     list_fetch.hpp
   INTERNAL tcp_wire.hpp
-  PUBLIC hearth::actors hearth::node_support CAF::io)
+  PUBLIC hearth::actors hearth::node_socket CAF::io)
 target_precompile_headers(hearth_node_link REUSE_FROM hearth_actors)

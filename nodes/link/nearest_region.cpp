@@ -1,15 +1,14 @@
 #include "nodes/link/nearest_region.hpp"
 
 #include "actors/runtime/placement.hpp"
+#include "nodes/link/connector.hpp"
 #include "nodes/link/socket.hpp"
 #include "nodes/support/resolver.hpp"
 
-#include <algorithm>
 #include <chrono>
 #include <condition_variable>
 #include <memory>
 #include <mutex>
-#include <poll.h>
 #include <set>
 #include <utility>
 #include <vector>
@@ -56,26 +55,28 @@ std::vector<Place> look_up_all(const std::vector<const seal::ListedNode*>& nodes
                                Clock::time_point deadline) {
   const auto found = std::make_shared<Found>();
   Resolver resolver;
+  std::size_t asked = 0;
   for (const auto* node : nodes) {
-    resolver.resolve(node->control.front(), [found, region = node->region](const auto& addresses) {
+    const auto keep = [found, region = node->region](const auto& addresses) {
       const std::lock_guard lock(found->mutex);
       ++found->answers;
-      if (!addresses.empty()) {
-        found->places.push_back({region, addresses.front()});
+      for (const auto& address : addresses) {
+        found->places.push_back({region, address});
       }
       found->came.notify_one();
-    });
+    };
+    for (const auto& endpoint : node->control) {
+      resolver.resolve(endpoint, keep);
+      ++asked;
+    }
   }
   std::unique_lock lock(found->mutex);
-  found->came.wait_until(lock, deadline, [&] { return found->answers == nodes.size(); });
+  // A name that takes long must leave the others time to connect.
+  found->came.wait_for(lock, (deadline - Clock::now()) / 2,
+                       [&] { return found->answers == asked; });
+  found->came.wait_until(lock, deadline,
+                         [&] { return found->answers == asked || !found->places.empty(); });
   return found->places;
-}
-
-bool is_connected(const pollfd& socket) {
-  int error = 0;
-  socklen_t size = sizeof error;
-  return (socket.revents & POLLOUT) != 0 &&
-         ::getsockopt(socket.fd, SOL_SOCKET, SO_ERROR, &error, &size) == 0 && error == 0;
 }
 
 }  // namespace
@@ -87,28 +88,23 @@ std::string nearest_region(const seal::NodeList& nodes, const NodeId& self, Mill
   }
   const auto deadline = Clock::now() + patience;
   const auto places = look_up_all(one_of_each(nodes, self, regions.size()), deadline);
-  std::vector<UniqueFd> connections;
-  std::vector<pollfd> waiting;
+  Found reached;
+  Connector connector;
+  // Each address is a job of its own: a staggered start would count as distance.
   for (const auto& place : places) {
-    auto connection = start_connect(place.address);
-    connections.push_back(connection ? std::move(connection.value()) : UniqueFd());
-    waiting.push_back({connections.back().get(), POLLOUT, 0});  // poll ignores those below 0
-  }
-  while (
-      std::any_of(waiting.begin(), waiting.end(), [](const auto& each) { return each.fd >= 0; })) {
-    const auto left = std::chrono::duration_cast<Millis>(deadline - Clock::now());
-    if (left <= Millis{0} ||
-        ::poll(waiting.data(), waiting.size(), static_cast<int>(left.count())) <= 0) {
-      break;
-    }
-    for (std::size_t i = 0; i < waiting.size(); ++i) {
-      if (is_connected(waiting[i])) {
-        return places[i].region;
+    connector.connect({numeric_endpoint(place.address)}, [&reached, &place](UniqueFd socket) {
+      const std::lock_guard lock(reached.mutex);
+      ++reached.answers;
+      if (socket) {
+        reached.places.push_back(place);
       }
-      waiting[i].fd = waiting[i].revents != 0 ? -1 : waiting[i].fd;
-    }
+      reached.came.notify_one();
+    });
   }
-  return {};
+  std::unique_lock lock(reached.mutex);
+  reached.came.wait_until(
+      lock, deadline, [&] { return !reached.places.empty() || reached.answers == places.size(); });
+  return reached.places.empty() ? std::string() : reached.places.front().region;
 }
 
 }  // namespace hearth

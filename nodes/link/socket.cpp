@@ -1,5 +1,7 @@
 #include "nodes/link/socket.hpp"
 
+#include "nodes/support/endpoint_text.hpp"
+
 #include <algorithm>
 #include <arpa/inet.h>
 #include <array>
@@ -52,8 +54,16 @@ Result<UniqueFd> listen_on(const std::string& host, std::uint16_t port) {
     return Error{ErrorCode::value_invalid, where + ": not a numeric address"};
   }
   UniqueFd fd(::socket(address->bytes.ss_family, SOCK_STREAM | SOCK_CLOEXEC, 0));
-  // A restart must not wait for connections of the last run to time out.
-  set_option(fd.get(), SOL_SOCKET, SO_REUSEADDR, 1);
+  const bool is_ipv6 = address->bytes.ss_family == AF_INET6;
+  if (fd) {
+    // A restart must not wait for connections of the last run to time out.
+    set_option(fd.get(), SOL_SOCKET, SO_REUSEADDR, 1);
+    if (is_ipv6) {
+      set_option(fd.get(), IPPROTO_IPV6, IPV6_V6ONLY, 0);
+    }
+  } else if (errno == EAFNOSUPPORT && is_ipv6 && is_wildcard(host)) {
+    return listen_on("0.0.0.0", port);
+  }
   if (!fd || ::bind(fd.get(), as_sockaddr(*address), address->size) != 0 ||
       ::listen(fd.get(), SOMAXCONN) != 0) {
     const auto error = errno;
@@ -65,14 +75,29 @@ Result<UniqueFd> listen_on(const std::string& host, std::uint16_t port) {
 Result<seal::Endpoint> local_endpoint(int fd) {
   SocketAddress address;
   address.size = sizeof address.bytes;
-  std::array<char, NI_MAXHOST> host{};
-  std::array<char, NI_MAXSERV> port{};
-  if (::getsockname(fd, reinterpret_cast<sockaddr*>(&address.bytes), &address.size) != 0 ||
-      ::getnameinfo(as_sockaddr(address), address.size, host.data(), host.size(), port.data(),
-                    port.size(), NI_NUMERICHOST | NI_NUMERICSERV) != 0) {
+  const bool named =
+      ::getsockname(fd, reinterpret_cast<sockaddr*>(&address.bytes), &address.size) == 0;
+  auto endpoint = named ? numeric_endpoint(address) : seal::Endpoint{};
+  if (endpoint.host.empty()) {
     return Error{ErrorCode::value_invalid, "not a listening socket"};
   }
-  return seal::Endpoint{host.data(), static_cast<std::uint16_t>(std::stoul(port.data()))};
+  return endpoint;
+}
+
+seal::Endpoint numeric_endpoint(const SocketAddress& address) {
+  std::array<char, NI_MAXHOST> host{};
+  std::array<char, NI_MAXSERV> port{};
+  if (::getnameinfo(as_sockaddr(address), address.size, host.data(), host.size(), port.data(),
+                    port.size(), NI_NUMERICHOST | NI_NUMERICSERV) != 0) {
+    return {};
+  }
+  return {host.data(), static_cast<std::uint16_t>(std::stoul(port.data()))};
+}
+
+bool is_ipv6_socket(int fd) {
+  int family = AF_UNSPEC;
+  socklen_t size = sizeof family;
+  return ::getsockopt(fd, SOL_SOCKET, SO_DOMAIN, &family, &size) == 0 && family == AF_INET6;
 }
 
 Result<UniqueFd> start_connect(const SocketAddress& address) {

@@ -12,6 +12,7 @@
 namespace hearth {
 
 /// A socket that listens on `host`, a numeric address, and `port`; port 0 takes a free one.
+/// "::" accepts IPv4 too, whatever net.ipv6.bindv6only says, and means 0.0.0.0 without IPv6.
 ///
 /// Errors: `in_use`, `not_readable` (not permitted), `value_invalid` (no numeric address),
 /// `not_found` (no such address here), `limit_reached` (descriptors). The detail names host and
@@ -20,6 +21,11 @@ namespace hearth {
 
 /// Where a listening socket listens: its own address and the port that it was given.
 [[nodiscard]] Result<seal::Endpoint> local_endpoint(int fd);
+
+/// The inverse of `numeric_address`. The host is empty unless the address is IPv4 or IPv6.
+[[nodiscard]] seal::Endpoint numeric_endpoint(const SocketAddress& address);
+
+[[nodiscard]] bool is_ipv6_socket(int fd);
 
 /// Begins to connect and returns at once; the multiplexer sees how it ends.
 /// Errors: `unreachable`, `limit_reached`.

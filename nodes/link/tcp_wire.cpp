@@ -36,59 +36,34 @@ caf::message_handler TcpWire::handlers() {
       [this](const ResumeTcp& m) { on_resume(m.connection); },
       [this](const CloseTcp& m) { on_close(m); },
       [this](const StopTcp& m) { self_->quit(m.reason); },
-      [this](const DialFailed& m) {
-        if (connections_.erase(m.connection) != 0) {
-          shell_->closed(m.connection);
-        }
-      },
-      [this](NameResolved& m) { on_resolved(m); },
+      [this](const DialEnded& m) { on_dial_ended(m); },
   };
 }
 
-void TcpWire::dial(std::uint64_t number, const seal::Endpoint& endpoint, std::uint32_t attempt) {
-  auto& connection = connections_[number];
-  connection.attempt = attempt;
-  if (const auto address = numeric_address(endpoint)) {
-    connect(number, *address);
-  } else {
-    look_up(number, connection, endpoint);
-  }
+void TcpWire::dial(const link::OpenConnection& order) {
+  auto endpoints = order.alternatives;
+  endpoints.insert(endpoints.begin(), order.endpoint);
+  connections_[order.connection].dial = connector_.connect(
+      endpoints,
+      [this, number = order.connection](UniqueFd socket) {
+        in_next_turn(DialEnded{number, std::make_shared<UniqueFd>(std::move(socket))});
+      },
+      order.is_retry ? std::optional(order.attempt) : std::nullopt);
 }
 
-void TcpWire::look_up(std::uint64_t number, Connection& connection,
-                      const seal::Endpoint& endpoint) {
-  connection.lookup =
-      resolver_.resolve(endpoint, [number, link = caf::actor_cast<caf::actor_addr>(self_)](
-                                      std::vector<SocketAddress> addresses) {
-        if (const auto alive = caf::actor_cast<caf::actor>(link)) {
-          caf::anon_send(alive, NameResolved{number, std::move(addresses)});
-        }
-      });
-}
-
-void TcpWire::on_resolved(NameResolved& resolved) {
-  const auto* connection = find(resolved.connection);
-  if (connection == nullptr) {
+void TcpWire::on_dial_ended(const DialEnded& ended) {
+  const auto number = ended.connection;
+  auto* connection = find(number);
+  if (connection == nullptr || stopping_) {
     return;  // given up meanwhile
   }
-  if (resolved.addresses.empty()) {
-    self_->send(self_, DialFailed{resolved.connection});
+  if (!*ended.socket) {
+    connections_.erase(number);
+    shell_->closed(number);
     return;
   }
-  connect(resolved.connection, resolved.addresses[connection->attempt % resolved.addresses.size()]);
-}
-
-/// connect(2) without waiting: the socket goes to the multiplexer while still connecting. What is
-/// written to it leaves when the kernel says writable; a refusal closes the connection.
-void TcpWire::connect(std::uint64_t number, const SocketAddress& address) {
-  auto fd = start_connect(address);
-  if (!fd) {
-    self_->send(self_, DialFailed{number});
-    return;
-  }
-  auto& connection = connections_[number];
-  adopt(number, connection, self_->add_scribe(fd.value().release()));
-  const auto early = std::exchange(connection.early, {});
+  adopt(number, *connection, self_->add_scribe(ended.socket->release()));
+  const auto early = std::exchange(connection->early, {});
   send(number, early);
 }
 
@@ -171,11 +146,11 @@ void TcpWire::close(std::uint64_t number) {
     return;
   }
   const auto handle = found->second.handle;
-  resolver_.forget(found->second.lookup);
+  connector_.forget(found->second.dial);
   connections_.erase(found);
   if (handle) {
     numbers_.erase(*handle);
-    // Without this a socket that is still connecting, or whose peer does not read, would stay in
+    // Without this a socket whose peer does not read would stay in
     // the multiplexer until the kernel gives up: close() only asks for a graceful end.
     break_connection(static_cast<int>(handle->id()));
     closing_[*handle] = number;

@@ -3,8 +3,8 @@
 
 #include "actors/link/link_shell.hpp"
 #include "actors/link/wire.hpp"
+#include "nodes/link/connector.hpp"
 #include "nodes/link/socket.hpp"
-#include "nodes/support/resolver.hpp"
 
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/error.hpp>
@@ -13,6 +13,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <unordered_map>
 
@@ -22,9 +23,6 @@ namespace hearth {
 struct ResumeTcp {
   std::uint64_t connection = 0;
 };
-struct DialFailed {
-  std::uint64_t connection = 0;
-};
 struct CloseTcp {
   std::uint64_t connection = 0;
   caf::io::connection_handle handle;
@@ -32,9 +30,9 @@ struct CloseTcp {
 struct StopTcp {
   caf::error reason;
 };
-struct NameResolved {
+struct DialEnded {
   std::uint64_t connection = 0;
-  std::vector<SocketAddress> addresses;
+  std::shared_ptr<UniqueFd> socket;  ///< Holds no descriptor if every address failed.
 };
 
 class TcpWire final : public link::Wire {
@@ -47,8 +45,7 @@ class TcpWire final : public link::Wire {
   /// Breaks every connection, so that none outlives the broker, and then ends the broker.
   void stop(caf::error reason);
 
-  void dial(std::uint64_t connection, const seal::Endpoint& endpoint,
-            std::uint32_t attempt) override;
+  void dial(const link::OpenConnection& order) override;
   void send(std::uint64_t connection, BytesView bytes) override;
   void close(std::uint64_t connection) override;
   void pause(std::uint64_t connection) override;
@@ -57,17 +54,14 @@ class TcpWire final : public link::Wire {
  private:
   using Handle = caf::io::connection_handle;
   struct Connection {
-    std::optional<Handle> handle;  ///< None while its name is looked up.
+    std::optional<Handle> handle;  ///< None while it connects.
     Bytes early;                   ///< Sent before there was a handle.
-    Resolver::Job lookup = 0;      ///< Of its name.
-    std::uint32_t attempt = 0;
+    Connector::Job dial = 0;
     bool paused = false;
     bool out_of_tokens = false;
     bool reads_much = false;
   };
 
-  void look_up(std::uint64_t number, Connection& connection, const seal::Endpoint& endpoint);
-  void connect(std::uint64_t number, const SocketAddress& address);
   void adopt(std::uint64_t number, Connection& connection, Handle handle);
   [[nodiscard]] Connection* find(std::uint64_t number);
   [[nodiscard]] std::optional<std::uint64_t> number_of(Handle handle) const;
@@ -79,7 +73,7 @@ class TcpWire final : public link::Wire {
   void on_close(const CloseTcp& order);
   template <class Message>
   void in_next_turn(Message message);
-  void on_resolved(NameResolved& resolved);
+  void on_dial_ended(const DialEnded& ended);
 
   caf::io::broker* self_;
   link::LinkShell* shell_ = nullptr;
@@ -88,13 +82,12 @@ class TcpWire final : public link::Wire {
   std::unordered_map<Handle, std::uint64_t> numbers_;
   std::unordered_map<Handle, std::uint64_t> closing_;  ///< Broken, and CAF not told yet.
   bool stopping_ = false;
-  Resolver resolver_;
+  Connector connector_;
 };
 
 }  // namespace hearth
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::ResumeTcp)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::DialFailed)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::CloseTcp)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::StopTcp)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::NameResolved)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::DialEnded)

@@ -38,8 +38,8 @@ class SimWire final : public link::Wire {
     }
   }
 
-  void dial(std::uint64_t connection, const seal::Endpoint& endpoint, std::uint32_t) override {
-    adopt(network_.dial(host_, endpoint, sink_), connection);
+  void dial(const link::OpenConnection& order) override {
+    adopt(network_.dial(host_, order.endpoint, sink_), order.connection);
   }
   void send(std::uint64_t connection, BytesView bytes) override {
     const auto socket = socket_of(connection);

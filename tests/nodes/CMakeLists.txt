@@ -31,6 +31,7 @@ add_dependencies(nodes_home_tests probe_worker_helper)
 hearth_test(nodes_link
   SOURCES
     nodes/link_tcp_test.cpp nodes/nearest_region_test.cpp
+  ALONE nodes/connector_test.cpp
   LINKS hearth::node_link)
 
 # What every process is made of, and the program's own commands.

@@ -293,6 +293,18 @@ TEST_F(TcpLinkTest, IsNotHeldUpByAPeerThatDropsEverySyn) {
   EXPECT_LE(open_descriptors(), descriptors + 2);
 }
 
+TEST_F(TcpLinkTest, ReachesAnEndpointBehindASilentOneInItsFirstDial) {
+  start();
+  const BlackHole hole;
+  auto options = options_of(phone, patient());
+  auto& control = options.nodes.nodes[0].control;
+  control.insert(control.begin(), {"127.0.0.1", hole.port()});
+  RealLink other(std::move(options), {});
+  other.order(Dial{directory_a.identity.id});
+  ASSERT_TRUE(other.comes_up(directory_a.identity.id));
+  EXPECT_EQ(other.counters->of(LinkCount::dialled), 1U);
+}
+
 TEST_F(TcpLinkTest, LeavesNoDescriptorsBehind) {
   start();
   for (int i = 0; i < 3; ++i) {

@@ -14,7 +14,9 @@ class MemoryWire final : public link::Wire {
 
   void start(link::LinkShell& shell) { shell_ = &shell; }
 
-  void dial(std::uint64_t connection, const seal::Endpoint& endpoint, std::uint32_t) override {
+  void dial(const link::OpenConnection& order) override {
+    const auto connection = order.connection;
+    const auto& endpoint = order.endpoint;
     const bool there = network_.links_.count(endpoint.host) != 0 &&
                        network_.cuts_.count(MemoryNetwork::pair_of(host_, endpoint.host)) == 0;
     const auto pipe = ++network_.pipe_last_;

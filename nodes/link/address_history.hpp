@@ -1,0 +1,17 @@
+#pragma once
+
+#include "nodes/support/address.hpp"
+
+#include <cstddef>
+
+namespace hearth {
+
+/// Records that `address` accepted a connection. The record is shared by the whole process, so that
+/// data connections start where the control connection succeeded. Thread-safe.
+void remember_reachable(const SocketAddress& address);
+
+/// How much speaks for trying `address` first; 0 if nothing does. An address that accepted on the
+/// same port outranks one that accepted on another, and a later success outranks an earlier one.
+[[nodiscard]] std::size_t reachability_rank(const SocketAddress& address);
+
+}  // namespace hearth
