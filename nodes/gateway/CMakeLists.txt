@@ -17,14 +17,16 @@ hearth_layer(node_gateway FOLDER nodes
     gateway/media_response.cpp gateway/media_routes.cpp gateway/page_arguments.cpp
     gateway/page_routes.cpp gateway/pairing_routes.cpp gateway/profile_routes.cpp
     gateway/share_routes.cpp gateway/stream_fetcher.cpp
+    gateway/api_server.cpp gateway/session_source.cpp
   HEADERS
     gateway/access.hpp gateway/account_port.hpp gateway/account_routes.hpp
     gateway/account_thread.hpp gateway/api.hpp gateway/capability.hpp gateway/data_connection.hpp
     gateway/embedded_files.hpp gateway/gateway.hpp gateway/item_json.hpp
     gateway/library_client.hpp gateway/stream_fetcher.hpp
+    gateway/api_server.hpp gateway/session_source.hpp
   INTERNAL
     gateway/account_call.hpp gateway/account_json.hpp gateway/media_response.hpp
     gateway/media_routes.hpp gateway/page_arguments.hpp gateway/page_routes.hpp
-  PUBLIC hearth::machines hearth::node_http hearth::node_socket
+  PUBLIC hearth::node_media hearth::node_http hearth::node_socket
   PRIVATE hearth::account_text fmt::fmt nlohmann_json::nlohmann_json)
 target_sources(hearth_node_gateway PRIVATE "${embedded_source}")

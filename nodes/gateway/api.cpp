@@ -24,18 +24,10 @@ template <class Expected>
 using Show = std::function<http::Response(const Expected&)>;
 
 template <class Expected>
-void ask(const ApiContext& context, ExchangePtr exchange, client::Question question,
-         Show<Expected> show) {
-  context.library.ask(std::move(question), [asker = std::move(exchange), shown = std::move(show)](
-                                               const Result<client::Answer>& answer) {
-    if (!answer) {
-      asker->respond(http::problem_of(answer.error()));
-    } else if (const auto* expected = std::get_if<Expected>(&answer.value())) {
-      asker->respond(shown(*expected));
-    } else {
-      asker->respond(http::problem(500, "internal", "The answer is of another kind."));
-    }
-  });
+media::Reply<Expected> answering(ExchangePtr exchange, Show<Expected> show) {
+  return [asker = std::move(exchange), shown = std::move(show)](const Result<Expected>& answer) {
+    asker->respond(answer ? shown(answer.value()) : http::problem_of(answer.error()));
+  };
 }
 
 Result<NodeId> home_of(const PathValues& values) {
@@ -53,7 +45,7 @@ Result<ItemId> item_of(const std::string& text) {
   return Error{ErrorCode::item_unknown, "no item has this id"};
 }
 
-Result<client::Question> browse_question(const http::Request& request, const NodeId& home) {
+Result<home::BrowseItems> browse_question(const http::Request& request) {
   auto arguments = page_arguments(request);
   if (!arguments) {
     return arguments.error();
@@ -67,11 +59,10 @@ Result<client::Question> browse_question(const http::Request& request, const Nod
     }
     parent = item.value();
   }
-  return client::Question{
-      client::AskHome{home, home::BrowseItems{parent, std::move(given.cursor), given.limit}}};
+  return home::BrowseItems{parent, std::move(given.cursor), given.limit};
 }
 
-Result<client::Question> search_question(const http::Request& request, const NodeId& home) {
+Result<home::SearchItems> search_question(const http::Request& request) {
   auto arguments = page_arguments(request);
   if (!arguments) {
     return arguments.error();
@@ -84,8 +75,7 @@ Result<client::Question> search_question(const http::Request& request, const Nod
   if (words.size() > limits::query_bytes_max || !is_utf8(words)) {
     return Error{ErrorCode::value_invalid, "q is too long or not UTF-8"};
   }
-  return client::Question{client::AskHome{
-      home, home::SearchItems{std::move(words), std::move(given.cursor), given.limit}}};
+  return home::SearchItems{std::move(words), std::move(given.cursor), given.limit};
 }
 
 MediaUrls urls_for(const ApiContext& context, const http::Request& request, const NodeId& home) {
@@ -93,20 +83,20 @@ MediaUrls urls_for(const ApiContext& context, const http::Request& request, cons
 }
 
 /// A route below /homes/{home} whose question is made of the request.
-using MakeQuestion = Result<client::Question> (*)(const http::Request&, const NodeId&);
-
-http::RouteHandler page_route(const ApiContext& context, MakeQuestion make) {
-  return [context, make](const ExchangePtr& exchange, const PathValues& values) {
+template <class Question, class Operation>
+http::RouteHandler page_route(const ApiContext& context,
+                              Result<Question> (*make)(const http::Request&), Operation operation) {
+  return [context, make, operation](const ExchangePtr& exchange, const PathValues& values) {
     const auto home = home_of(values);
-    auto question =
-        home ? make(exchange->request(), home.value()) : Result<client::Question>{home.error()};
+    const auto question = home ? make(exchange->request()) : home.error();
     if (!question) {
       exchange->respond(http::problem_of(question.error()));
       return;
     }
-    ask<home::ItemsPage>(context, exchange, std::move(question.value()),
-                         [urls = urls_for(context, exchange->request(), home.value())](
-                             const home::ItemsPage& page) { return ok(page_json(page, urls)); });
+    const auto show = [urls = urls_for(context, exchange->request(), home.value())](
+                          const home::ItemsPage& page) { return ok(page_json(page, urls)); };
+    (context.library.*operation)(home.value(), question.value(),
+                                 answering<home::ItemsPage>(exchange, show));
   };
 }
 
@@ -117,17 +107,13 @@ void show_item(const ApiContext& context, const ExchangePtr& exchange, const Pat
     exchange->respond(http::problem_of(home ? item.error() : home.error()));
     return;
   }
-  ask<home::ItemsPage>(
-      context, exchange, client::AskHome{home.value(), home::ShowItem{item.value()}},
-      [urls = urls_for(context, exchange->request(), home.value())](const home::ItemsPage& page) {
-        return page.items.size() == 1
-                   ? ok(item_json(page.items.front(), urls))
-                   : http::problem_of({ErrorCode::item_unknown, "no item has this id"});
-      });
+  const auto show = [urls = urls_for(context, exchange->request(), home.value())](
+                        const home::Item& found) { return ok(item_json(found, urls)); };
+  context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show));
 }
 
 /// By the path that people see, or by the id that shares have.
-Result<client::Question> folder_question(const http::Request& request, const NodeId& home) {
+Result<home::FindFolder> folder_question(const http::Request& request) {
   const auto query = http::Query::parse(request.query);
   const auto path = query ? query->find("path") : std::nullopt;
   const auto id = query ? query->find("id") : std::nullopt;
@@ -138,21 +124,21 @@ Result<client::Question> folder_question(const http::Request& request, const Nod
   if (path && (path->empty() || path->size() > limits::path_bytes_max || !is_utf8(*path))) {
     return Error{ErrorCode::value_invalid, "path is empty, too long or not UTF-8"};
   }
-  return client::Question{client::AskHome{home, home::FindFolder{path.value_or(""), *folder}}};
+  return home::FindFolder{path.value_or(""), *folder};
 }
 
 void show_folder(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
   const auto home = home_of(values);
-  auto question = home ? folder_question(exchange->request(), home.value())
-                       : Result<client::Question>{home.error()};
+  const auto question = home ? folder_question(exchange->request()) : home.error();
   if (!question) {
     exchange->respond(http::problem_of(question.error()));
     return;
   }
-  ask<home::FolderFound>(context, exchange, std::move(question.value()),
-                         [](const home::FolderFound& found) {
-                           return ok({{"id", to_text(found.folder)}, {"path", found.path}});
-                         });
+  const auto show = [](const home::FolderFound& found) {
+    return ok({{"id", to_text(found.folder)}, {"path", found.path}});
+  };
+  context.library.find_folder(home.value(), question.value(),
+                              answering<home::FolderFound>(exchange, show));
 }
 
 void ask_for_scan(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values,
@@ -162,16 +148,16 @@ void ask_for_scan(const ApiContext& context, const ExchangePtr& exchange, const 
     exchange->respond(http::problem_of(home.error()));
     return;
   }
-  client::AskHome question{home.value(), home::ShowScan{}};
+  auto reply = answering<home::ScanShown>(exchange, [start](const home::ScanShown& shown) {
+    auto response = ok(scan_json(shown));
+    response.status = start ? 202 : 200;
+    return response;
+  });
   if (start) {
-    question.question = home::StartRescan{};
+    context.library.start_scan(home.value(), std::move(reply));
+  } else {
+    context.library.show_scan(home.value(), std::move(reply));
   }
-  ask<home::ScanShown>(context, exchange, std::move(question),
-                       [start](const home::ScanShown& shown) {
-                         auto response = ok(scan_json(shown));
-                         response.status = start ? 202 : 200;
-                         return response;
-                       });
 }
 
 }  // namespace
@@ -190,13 +176,15 @@ http::Response ok(const Json& json) {
 }
 
 void add_api_routes(http::Router& router, const ApiContext& context) {
-  router.add({"GET", "/api/v1/homes"}, [context](const ExchangePtr& exchange,
-                                                 const PathValues& /*values*/) {
-    ask<client::HomesView>(context, exchange, client::ShowHomes{},
-                           [](const client::HomesView& view) { return ok(homes_json(view)); });
-  });
-  router.add({"GET", "/api/v1/homes/{home}/items"}, page_route(context, browse_question));
-  router.add({"GET", "/api/v1/homes/{home}/search"}, page_route(context, search_question));
+  router.add({"GET", "/api/v1/homes"},
+             [context](const ExchangePtr& exchange, const PathValues& /*values*/) {
+               context.library.homes(answering<client::HomesView>(
+                   exchange, [](const client::HomesView& view) { return ok(homes_json(view)); }));
+             });
+  router.add({"GET", "/api/v1/homes/{home}/items"},
+             page_route(context, browse_question, &media::MediaSource::browse));
+  router.add({"GET", "/api/v1/homes/{home}/search"},
+             page_route(context, search_question, &media::MediaSource::search));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"},
              [context](const ExchangePtr& exchange, const PathValues& values) {
                show_item(context, exchange, values);

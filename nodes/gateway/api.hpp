@@ -2,8 +2,8 @@
 // The routes of /api/v1. What they say is in openapi.json; a test keeps the two alike.
 
 #include "nodes/gateway/capability.hpp"
-#include "nodes/gateway/library_client.hpp"
 #include "nodes/http/router.hpp"
+#include "nodes/media/media_source.hpp"
 
 #include <functional>
 #include <nlohmann/json_fwd.hpp>
@@ -12,7 +12,7 @@ namespace hearth::gateway {
 
 /// What the routes need. All of it outlives the router.
 struct ApiContext {
-  LibraryClient& library;
+  media::MediaSource& library;
   const Capabilities& capabilities;
   std::function<WallTime()> now;
 };

@@ -3,9 +3,7 @@
 // everything but the bytes of streams, which it fetches itself from super-peers.
 
 #include "actors/client/client_ports.hpp"
-#include "messages/seal/identity.hpp"
-#include "nodes/gateway/account_port.hpp"
-#include "nodes/http/server.hpp"
+#include "nodes/gateway/api_server.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -15,16 +13,9 @@
 
 namespace hearth::gateway {
 
-struct GatewayOptions {
-  std::string host = "127.0.0.1";
-  std::uint16_t port = 24371;
-  std::string token;                  ///< Opens the API. Not empty.
-  seal::SecretKey capability_secret;  ///< Keep it over restarts: URLs live for 12 h.
+struct GatewayOptions : ApiOptions {
   /// Hands a question to the client actor. Must not block. Its answers go to `on_answer`.
   std::function<void(client::UiQuestion)> post;
-  AccountPort account;
-  std::function<bool()> ready;  ///< For /readyz. Called on the gateway's thread.
-  http::ServerObserver observer;
 };
 
 class Gateway final {

@@ -50,13 +50,9 @@ http::Response media_head(const home::StreamHeader& file, const std::string& eta
 
 }  // namespace
 
-MediaResponse::MediaResponse(http::EventLoop& loop, Connector& connector, LibraryClient& library,
-                             MediaName name, http::ExchangePtr exchange)
-    : loop_(loop),
-      connector_(connector),
-      library_(library),
-      name_(name),
-      exchange_(std::move(exchange)) {}
+MediaResponse::MediaResponse(http::EventLoop& loop, media::MediaSource& library, MediaName name,
+                             http::ExchangePtr exchange)
+    : loop_(loop), library_(library), name_(name), exchange_(std::move(exchange)) {}
 
 MediaResponse::~MediaResponse() {
   if (fetcher_) {
@@ -80,26 +76,24 @@ void MediaResponse::start() {
 }
 
 void MediaResponse::look_up() {
-  library_.ask(client::AskHome{name_.home, home::ShowItem{name_.item}},
-               [weak = weak_from_this()](const Result<client::Answer>& answer) {
-                 if (const auto self = weak.lock()) {
-                   self->on_item(answer);
-                 }
-               });
+  library_.show(name_.home, name_.item,
+                [weak = weak_from_this()](const Result<home::Item>& answer) {
+                  if (const auto self = weak.lock()) {
+                    self->on_item(answer);
+                  }
+                });
 }
 
-void MediaResponse::on_item(const Result<client::Answer>& answer) {
+void MediaResponse::on_item(const Result<home::Item>& answer) {
   if (!answer) {
     on_failed(answer.error());
     return;
   }
-  const auto* page = std::get_if<home::ItemsPage>(&answer.value());
-  if (page == nullptr || page->items.size() != 1 ||
-      page->items.front().kind == home::ItemKind::container) {
+  const auto& item = answer.value();
+  if (item.kind == home::ItemKind::container) {
     on_failed({ErrorCode::item_unknown, "this item has no bytes"});
     return;
   }
-  const auto& item = page->items.front();
   // The catalogue may be older than the file. Whatever is said of it, bytes or none, the home has
   // opened it in this version first: an answer without bytes asks for the none at its end.
   bytes_follow_ = decide({0, item.version, item.size, 0, item.mime}, quoted(item.version));
@@ -163,10 +157,7 @@ void MediaResponse::fetch(std::uint64_t offset, std::uint64_t end) {
   if (fetcher_) {
     fetcher_->cancel();
   }
-  fetcher_ = std::make_shared<StreamFetcher>(
-      loop_, connector_, library_, Fetch{name_.home, name_.item, name_.part, version_, offset, end},
-      *this);
-  fetcher_->start();
+  fetcher_ = library_.open({name_.home, name_.item, name_.part, version_, offset, end}, *this);
 }
 
 void MediaResponse::on_header(const home::StreamHeader& header) {
@@ -265,15 +256,13 @@ void MediaResponse::again() {
 
 /// Has the home look at its files if it still lists what it could not open.
 void MediaResponse::tell_home_of_loss() {
-  library_.ask(
-      client::AskHome{name_.home, home::ShowItem{name_.item}},
-      [&library = library_, name = name_](const Result<client::Answer>& answer) {
-        const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
-        if (page != nullptr && page->items.size() == 1 &&
-            (name.part == home::StreamPart::media || !page->items.front().art_extension.empty())) {
-          library.ask(client::AskHome{name.home, home::StartRescan{}}, [](const auto& /*run*/) {});
-        }
-      });
+  library_.show(name_.home, name_.item,
+                [&library = library_, name = name_](const Result<home::Item>& answer) {
+                  if (answer && (name.part == home::StreamPart::media ||
+                                 !answer.value().art_extension.empty())) {
+                    library.start_scan(name.home, [](const auto& /*run*/) {});
+                  }
+                });
 }
 
 /// Has the home look at its files, and tries again with what it finds. `why` is told when that
@@ -285,22 +274,26 @@ void MediaResponse::rescan(const Error& why) {
     exchange_->respond(http::problem_of(why));
     return;
   }
-  ask_scan({name_.home, home::StartRescan{}}, why, 0);
+  ask_scan(true, why, 0);
 }
 
 /// `run`: the one that is waited for; 0 while it is not known.
-void MediaResponse::ask_scan(client::AskHome question, const Error& why, std::uint64_t run) {
-  library_.ask(std::move(question),
-               [weak = weak_from_this(), why, run](const Result<client::Answer>& answer) {
-                 if (const auto self = weak.lock()) {
-                   self->on_scan(answer, why, run);
-                 }
-               });
+void MediaResponse::ask_scan(bool start, const Error& why, std::uint64_t run) {
+  const auto reply = [weak = weak_from_this(), why, run](const Result<home::ScanShown>& answer) {
+    if (const auto self = weak.lock()) {
+      self->on_scan(answer, why, run);
+    }
+  };
+  if (start) {
+    library_.start_scan(name_.home, reply);
+  } else {
+    library_.show_scan(name_.home, reply);
+  }
 }
 
-void MediaResponse::on_scan(const Result<client::Answer>& answer, const Error& why,
+void MediaResponse::on_scan(const Result<home::ScanShown>& answer, const Error& why,
                             std::uint64_t run) {
-  const auto* shown = answer ? std::get_if<home::ScanShown>(&answer.value()) : nullptr;
+  const auto* shown = answer ? &answer.value() : nullptr;
   if (shown == nullptr || http::EventLoop::now() >= *rescan_until_) {
     exchange_->respond(http::problem_of(why));
   } else if (run != 0 && shown->finished >= run) {
@@ -310,7 +303,7 @@ void MediaResponse::on_scan(const Result<client::Answer>& answer, const Error& w
     const auto wanted = run == 0 ? shown->run : std::min(run, shown->run);
     pause_ = loop_.after(scan_pause, [weak = weak_from_this(), why, wanted] {
       if (const auto self = weak.lock()) {
-        self->ask_scan({self->name_.home, home::ShowScan{}}, why, wanted);
+        self->ask_scan(false, why, wanted);
       }
     });
   }

@@ -3,9 +3,10 @@
 // not just opened, and a file that is newer than its catalogue is scanned first.
 
 #include "nodes/gateway/capability.hpp"
-#include "nodes/gateway/stream_fetcher.hpp"
 #include "nodes/http/byte_range.hpp"
+#include "nodes/http/event_loop.hpp"
 #include "nodes/http/exchange.hpp"
+#include "nodes/media/media_source.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -16,11 +17,11 @@
 namespace hearth::gateway {
 
 /// Lives on the loop's thread, until the answer is out or the client has gone.
-class MediaResponse final : public StreamConsumer,
+class MediaResponse final : public media::StreamConsumer,
                             public std::enable_shared_from_this<MediaResponse> {
  public:
-  /// `loop`, `connector` and `library` must outlive it.
-  MediaResponse(http::EventLoop& loop, Connector& connector, LibraryClient& library, MediaName name,
+  /// `loop` and `library` must outlive it.
+  MediaResponse(http::EventLoop& loop, media::MediaSource& library, MediaName name,
                 http::ExchangePtr exchange);
   ~MediaResponse() override;
 
@@ -33,7 +34,7 @@ class MediaResponse final : public StreamConsumer,
 
  private:
   void look_up();
-  void on_item(const Result<client::Answer>& answer);
+  void on_item(const Result<home::Item>& answer);
   bool decide(const home::StreamHeader& file, const std::string& etag);
   [[nodiscard]] http::RangeChoice chosen_range(const std::string& etag, std::uint64_t size) const;
   void tell_head();
@@ -43,15 +44,14 @@ class MediaResponse final : public StreamConsumer,
   void again();
   void tell_home_of_loss();
   void rescan(const Error& why);
-  void ask_scan(client::AskHome question, const Error& why, std::uint64_t run);
-  void on_scan(const Result<client::Answer>& answer, const Error& why, std::uint64_t run);
+  void ask_scan(bool start, const Error& why, std::uint64_t run);
+  void on_scan(const Result<home::ScanShown>& answer, const Error& why, std::uint64_t run);
 
   http::EventLoop& loop_;
-  Connector& connector_;
-  LibraryClient& library_;
+  media::MediaSource& library_;
   MediaName name_;
   http::ExchangePtr exchange_;
-  std::shared_ptr<StreamFetcher> fetcher_;
+  std::shared_ptr<media::MediaStream> fetcher_;
   http::Response head_;
   std::optional<http::Response> refusal_;  ///< Takes the place of `head_`.
   http::ByteRange range_;                  ///< Of what is sent.

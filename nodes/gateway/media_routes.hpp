@@ -4,12 +4,10 @@
 #include "nodes/gateway/api.hpp"
 #include "nodes/http/event_loop.hpp"
 #include "nodes/http/router.hpp"
-#include "nodes/link/connector.hpp"
 
 namespace hearth::gateway {
 
-/// `loop` and `connector` must outlive the router.
-void add_media_routes(http::Router& router, http::EventLoop& loop, Connector& connector,
-                      const ApiContext& context);
+/// `loop` must outlive the router.
+void add_media_routes(http::Router& router, http::EventLoop& loop, const ApiContext& context);
 
 }  // namespace hearth::gateway

@@ -15,7 +15,7 @@ constexpr auto full_bytes = client::credit_min / 2;
 }  // namespace
 
 StreamFetcher::StreamFetcher(http::EventLoop& loop, Connector& connector, LibraryClient& library,
-                             Fetch fetch, StreamConsumer& consumer)
+                             media::Fetch fetch, media::StreamConsumer& consumer)
     : loop_(loop),
       connector_(connector),
       library_(library),

@@ -6,6 +6,7 @@
 #include "actors/client/resume_policy.hpp"
 #include "nodes/gateway/data_connection.hpp"
 #include "nodes/gateway/library_client.hpp"
+#include "nodes/media/media_source.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -13,42 +14,18 @@
 
 namespace hearth::gateway {
 
-struct Fetch {
-  NodeId home;
-  ItemId item;
-  home::StreamPart part = home::StreamPart::media;
-  ItemVersion version;  ///< Zero: whichever there is; then pinned for what follows.
-  std::uint64_t offset = 0;
-  std::uint64_t end = 0;  ///< First byte not wanted; 0: to the end.
-};
-
-/// Called on the loop's thread, never from inside a call to the fetcher.
-class StreamConsumer {
- public:
-  StreamConsumer() = default;
-  StreamConsumer(const StreamConsumer&) = delete;
-  StreamConsumer& operator=(const StreamConsumer&) = delete;
-  virtual ~StreamConsumer() = default;
-
-  virtual void on_header(const home::StreamHeader& header) = 0;  ///< Once, first.
-  virtual void on_media(Bytes bytes) = 0;                        ///< Not empty; see `taken`.
-  virtual void on_end() = 0;                                     ///< Everything is there.
-  virtual void on_failed(const Error& error) = 0;                ///< It will never be.
-};
-
 /// Lives on the loop's thread. Holds about `client::credit_max` bytes that were given to the
 /// consumer and not taken, and fetches no more until they are.
-class StreamFetcher final : public std::enable_shared_from_this<StreamFetcher> {
+class StreamFetcher final : public media::MediaStream,
+                            public std::enable_shared_from_this<StreamFetcher> {
  public:
   /// `consumer` must outlive the fetcher until `cancel`; the others always.
-  StreamFetcher(http::EventLoop& loop, Connector& connector, LibraryClient& library, Fetch fetch,
-                StreamConsumer& consumer);
+  StreamFetcher(http::EventLoop& loop, Connector& connector, LibraryClient& library,
+                media::Fetch fetch, media::StreamConsumer& consumer);
 
   void start();
-  /// The consumer is done with so many more bytes.
-  void taken(std::uint64_t bytes);
-  /// Ends everything. The consumer is not called any more.
-  void cancel();
+  void taken(std::uint64_t bytes) override;
+  void cancel() override;
 
  private:
   void plan();
@@ -61,8 +38,8 @@ class StreamFetcher final : public std::enable_shared_from_this<StreamFetcher> {
   http::EventLoop& loop_;
   Connector& connector_;
   LibraryClient& library_;
-  Fetch fetch_;  ///< `offset` moves with what was received.
-  StreamConsumer* consumer_;
+  media::Fetch fetch_;  ///< `offset` moves with what was received.
+  media::StreamConsumer* consumer_;
   client::ResumePolicy policy_;
   std::unique_ptr<DataConnection> connection_;
   std::shared_ptr<void> retry_;

@@ -4,6 +4,7 @@
 #include "nodes/gateway/api.hpp"
 #include "nodes/gateway/capability.hpp"
 #include "nodes/gateway/item_json.hpp"
+#include "nodes/gateway/session_source.hpp"
 #include "nodes/http/text.hpp"
 #include "tests/nodes/gateway_fixture.hpp"
 #include "tests/support/json_schema.hpp"
@@ -293,7 +294,9 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   const Capabilities capabilities{testing::secret_of(1)};
   http::Router router;
   const auto now = [] { return WallTime{}; };
-  add_api_routes(router, {library, capabilities, now});
+  Connector connector;
+  SessionSource source{loop, connector, library};
+  add_api_routes(router, {source, capabilities, now});
   AccountThread thread{loop};
   const AccountPort port{};
   add_account_routes(router, {thread, port, now});
