@@ -3,7 +3,7 @@
 // everything but the bytes of streams, which it fetches itself from super-peers.
 
 #include "actors/client/client_ports.hpp"
-#include "nodes/gateway/api_server.hpp"
+#include "nodes/api/api_server.hpp"
 
 #include <cstdint>
 #include <functional>

@@ -2,7 +2,7 @@
 // The account behind a gateway, for tests: the real rules on a real chain, without directories.
 
 #include "actors/client/account_decision.hpp"
-#include "nodes/gateway/account_port.hpp"
+#include "nodes/api/account_port.hpp"
 #include "tests/support/account_desk.hpp"
 
 #include <gtest/gtest.h>

@@ -1,9 +1,9 @@
 // The gateway's API from outside: who may ask, what is answered, and that openapi.json tells it.
 
-#include "nodes/gateway/account_routes.hpp"
-#include "nodes/gateway/api.hpp"
-#include "nodes/gateway/capability.hpp"
-#include "nodes/gateway/item_json.hpp"
+#include "nodes/api/account_routes.hpp"
+#include "nodes/api/api.hpp"
+#include "nodes/api/capability.hpp"
+#include "nodes/api/item_json.hpp"
 #include "nodes/gateway/session_source.hpp"
 #include "nodes/http/text.hpp"
 #include "tests/nodes/gateway_fixture.hpp"

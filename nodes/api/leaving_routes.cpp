@@ -1,7 +1,7 @@
 // /api/v1/account/export and delete: for who leaves.
 
 #include "nodes/account/export_text.hpp"
-#include "nodes/gateway/account_call.hpp"
+#include "nodes/api/account_call.hpp"
 
 #include <array>
 

@@ -1,4 +1,4 @@
-#include "nodes/gateway/page_arguments.hpp"
+#include "nodes/api/page_arguments.hpp"
 
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"

@@ -1,4 +1,4 @@
-#include "nodes/gateway/media_response.hpp"
+#include "nodes/api/media_response.hpp"
 
 #include "messages/seal/digest.hpp"
 #include "nodes/http/conditions.hpp"

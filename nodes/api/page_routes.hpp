@@ -1,7 +1,7 @@
 #pragma once
 // The page: plain files, and the login that opens it.
 
-#include "nodes/gateway/access.hpp"
+#include "nodes/api/access.hpp"
 #include "nodes/http/router.hpp"
 
 namespace hearth::gateway {

@@ -1,4 +1,4 @@
-#include "nodes/gateway/capability.hpp"
+#include "nodes/api/capability.hpp"
 
 #include "messages/base/little_endian.hpp"
 #include "messages/seal/digest.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/seal/identity.hpp"
-#include "nodes/gateway/account_port.hpp"
+#include "nodes/api/account_port.hpp"
 #include "nodes/http/server.hpp"
 #include "nodes/media/media_source.hpp"
 

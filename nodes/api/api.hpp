@@ -1,7 +1,7 @@
 #pragma once
 // The routes of /api/v1. What they say is in openapi.json; a test keeps the two alike.
 
-#include "nodes/gateway/capability.hpp"
+#include "nodes/api/capability.hpp"
 #include "nodes/http/router.hpp"
 #include "nodes/media/media_source.hpp"
 

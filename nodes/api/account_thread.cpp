@@ -1,4 +1,4 @@
-#include "nodes/gateway/account_thread.hpp"
+#include "nodes/api/account_thread.hpp"
 
 #include "nodes/http/problem.hpp"
 

@@ -1,4 +1,4 @@
-#include "nodes/gateway/account_call.hpp"
+#include "nodes/api/account_call.hpp"
 
 #include <fmt/format.h>
 

@@ -1,10 +1,10 @@
-#include "nodes/gateway/api.hpp"
+#include "nodes/api/api.hpp"
 
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/gateway/embedded_files.hpp"
-#include "nodes/gateway/item_json.hpp"
-#include "nodes/gateway/page_arguments.hpp"
+#include "nodes/api/embedded_files.hpp"
+#include "nodes/api/item_json.hpp"
+#include "nodes/api/page_arguments.hpp"
 #include "nodes/http/problem.hpp"
 #include "nodes/http/uri.hpp"
 

@@ -1,7 +1,7 @@
 #pragma once
 // /media/… and /art/…: bytes for any player that holds the URL, without a token.
 
-#include "nodes/gateway/api.hpp"
+#include "nodes/api/api.hpp"
 #include "nodes/http/event_loop.hpp"
 #include "nodes/http/router.hpp"
 

@@ -1,9 +1,9 @@
-#include "nodes/gateway/account_json.hpp"
+#include "nodes/api/account_json.hpp"
 
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
 #include "nodes/account/usage_text.hpp"
-#include "nodes/gateway/item_json.hpp"
+#include "nodes/api/item_json.hpp"
 
 #include <nlohmann/json.hpp>
 #include <utility>

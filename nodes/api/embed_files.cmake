@@ -14,7 +14,7 @@ foreach(file IN LISTS FILES)
 endforeach()
 file(WRITE "${OUT}" "// Written by embed_files.cmake.
 #include \"messages/base/check.hpp\"
-#include \"nodes/gateway/embedded_files.hpp\"
+#include \"nodes/api/embedded_files.hpp\"
 
 namespace hearth::gateway {
 

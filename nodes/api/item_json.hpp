@@ -3,7 +3,7 @@
 
 #include "actors/client/client_ports.hpp"
 #include "messages/home/home_messages.hpp"
-#include "nodes/gateway/capability.hpp"
+#include "nodes/api/capability.hpp"
 
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>

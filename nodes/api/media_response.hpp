@@ -2,7 +2,7 @@
 // The answer to one GET or HEAD of a media or art URL. Nothing is said of a file that the home has
 // not just opened, and a file that is newer than its catalogue is scanned first.
 
-#include "nodes/gateway/capability.hpp"
+#include "nodes/api/capability.hpp"
 #include "nodes/http/byte_range.hpp"
 #include "nodes/http/event_loop.hpp"
 #include "nodes/http/exchange.hpp"

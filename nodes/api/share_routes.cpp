@@ -1,7 +1,7 @@
 // /api/v1/shares: what the account shares with others.
 
-#include "nodes/gateway/account_call.hpp"
-#include "nodes/gateway/account_json.hpp"
+#include "nodes/api/account_call.hpp"
+#include "nodes/api/account_json.hpp"
 #include "nodes/support/time_text.hpp"
 
 #include <array>

@@ -2,8 +2,8 @@
 
 #include "messages/directory/pairing_code.hpp"
 #include "messages/seal/digest.hpp"
-#include "nodes/gateway/account_call.hpp"
-#include "nodes/gateway/account_json.hpp"
+#include "nodes/api/account_call.hpp"
+#include "nodes/api/account_json.hpp"
 
 #include <array>
 

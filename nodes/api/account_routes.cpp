@@ -1,11 +1,11 @@
-#include "nodes/gateway/account_routes.hpp"
+#include "nodes/api/account_routes.hpp"
 
 #include "actors/chain/account_chain.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/identity.hpp"
 #include "nodes/account/other_devices.hpp"
-#include "nodes/gateway/account_call.hpp"
-#include "nodes/gateway/account_json.hpp"
+#include "nodes/api/account_call.hpp"
+#include "nodes/api/account_json.hpp"
 
 #include <array>
 

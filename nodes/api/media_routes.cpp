@@ -1,6 +1,6 @@
-#include "nodes/gateway/media_routes.hpp"
+#include "nodes/api/media_routes.hpp"
 
-#include "nodes/gateway/media_response.hpp"
+#include "nodes/api/media_response.hpp"
 #include "nodes/http/problem.hpp"
 
 #include <memory>

@@ -1,4 +1,4 @@
-#include "nodes/gateway/item_json.hpp"
+#include "nodes/api/item_json.hpp"
 
 #include "nodes/http/uri.hpp"
 #include "nodes/support/json_text.hpp"

@@ -1,6 +1,6 @@
-#include "nodes/gateway/page_routes.hpp"
+#include "nodes/api/page_routes.hpp"
 
-#include "nodes/gateway/embedded_files.hpp"
+#include "nodes/api/embedded_files.hpp"
 #include "nodes/http/text.hpp"
 #include "nodes/http/uri.hpp"
 

@@ -3,8 +3,8 @@
 // it, and devices that wait to be paired. docs/decisions/0019.
 
 #include "messages/base/types.hpp"
-#include "nodes/gateway/account_port.hpp"
-#include "nodes/gateway/account_thread.hpp"
+#include "nodes/api/account_port.hpp"
+#include "nodes/api/account_thread.hpp"
 #include "nodes/http/router.hpp"
 
 #include <functional>

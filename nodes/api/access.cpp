@@ -1,4 +1,4 @@
-#include "nodes/gateway/access.hpp"
+#include "nodes/api/access.hpp"
 
 #include "messages/base/check.hpp"
 #include "messages/seal/digest.hpp"

@@ -2,8 +2,8 @@
 
 #include "actors/chain/account_chain.hpp"
 #include "messages/seal/password.hpp"
-#include "nodes/gateway/account_call.hpp"
-#include "nodes/gateway/account_json.hpp"
+#include "nodes/api/account_call.hpp"
+#include "nodes/api/account_json.hpp"
 
 #include <array>
 

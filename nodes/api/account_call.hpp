@@ -2,9 +2,9 @@
 // What the routes about the account have in common: who is asked, what may be changed from here,
 // bodies and pages.
 
-#include "nodes/gateway/account_port.hpp"
-#include "nodes/gateway/api.hpp"
-#include "nodes/gateway/page_arguments.hpp"
+#include "nodes/api/account_port.hpp"
+#include "nodes/api/api.hpp"
+#include "nodes/api/page_arguments.hpp"
 #include "nodes/http/problem.hpp"
 #include "nodes/http/router.hpp"
 
