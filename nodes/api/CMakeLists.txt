@@ -1,6 +1,6 @@
 # api: the JSON API, media URLs and the page, over any MediaSource.
 set(embedded openapi.json page/account.js page/icon.svg page/index.html page/locked.html
-  page/page.css page/page.js page/parts.js)
+  page/login.html page/login.js page/page.css page/page.js page/parts.js)
 list(TRANSFORM embedded PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
 set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
 add_custom_command(OUTPUT "${embedded_source}"

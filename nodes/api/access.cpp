@@ -30,7 +30,8 @@ std::string cookie_value_of(const std::string& token, const seal::SecretKey& sec
 Access::Access(std::string token, const seal::SecretKey& secret, std::uint16_t port)
     : token_(std::move(token)),
       cookie_name_(fmt::format("hearth_{}", port)),
-      cookie_value_(cookie_value_of(token_, secret)) {
+      cookie_value_(cookie_value_of(token_, secret)),
+      page_key_(to_text(seal::mac(secret, bytes_of("hearth page key 1 " + token_)))) {
   HEARTH_CHECK(!token_.empty());
 }
 
@@ -39,6 +40,18 @@ bool Access::is_token(std::string_view text) const {
 }
 
 AccessVerdict Access::judge(const http::Request& request) const {
+  const auto verdict = judge_page_file(request);
+  if (verdict != AccessVerdict::allowed || request.fields.find("authorization")) {
+    return verdict;
+  }
+  const auto key = request.fields.find("hearth-page-key");
+  if (!key) {
+    return AccessVerdict::nothing_shown;
+  }
+  return equal(*key, page_key_) ? AccessVerdict::allowed : AccessVerdict::wrong;
+}
+
+AccessVerdict Access::judge_page_file(const http::Request& request) const {
   if (const auto shown = request.fields.find("authorization")) {
     const auto space = std::min(shown->find(' '), shown->size());
     const auto scheme = http::lower_case(std::string_view{*shown}.substr(0, space));

@@ -1,6 +1,8 @@
 #pragma once
-// Who may use the API and the page: the holder of the token, by header or by the cookie that the
-// login link sets.
+// Who may use the API and the page: the holder of the token, or a browser that has followed the
+// login link. Browsers send a cookie to every port of a host (RFC 6265, 8.5), so the cookie alone
+// opens only the page's static files. The API also wants the page key, which the page keeps in the
+// storage of its origin and sends as a header.
 
 #include "messages/seal/identity.hpp"
 #include "nodes/http/message.hpp"
@@ -20,9 +22,13 @@ class Access {
 
   /// A wrong Authorization header is wrong, whatever the cookies are.
   [[nodiscard]] AccessVerdict judge(const http::Request& request) const;
+  /// Like `judge`, for a static file of the page, which a browser requests without the page key.
+  [[nodiscard]] AccessVerdict judge_page_file(const http::Request& request) const;
   [[nodiscard]] bool is_token(std::string_view text) const;
   /// Value of Set-Cookie.
   [[nodiscard]] std::string set_cookie() const;
+  /// Value of the header Hearth-Page-Key: hexadecimal digits.
+  [[nodiscard]] const std::string& page_key() const { return page_key_; }
 
   /// A 401 that says how to show the token.
   [[nodiscard]] static http::Response refuse(AccessVerdict verdict);
@@ -33,6 +39,7 @@ class Access {
   std::string token_;
   std::string cookie_name_;  ///< Cookies know no ports: two gateways of one host need two names.
   std::string cookie_value_;
+  std::string page_key_;
 };
 
 }  // namespace hearth::gateway

@@ -32,7 +32,8 @@ bool starts_with(std::string_view text, std::string_view prefix) {
 
 /// Paths that ask for no token: they hold a capability, take the token, or tell nothing.
 bool is_open(std::string_view path) {
-  constexpr std::array paths{"/healthz", "/readyz", "/login", "/page.css", "/icon.svg"};
+  constexpr std::array paths{"/healthz",  "/readyz",   "/login",
+                             "/login.js", "/page.css", "/icon.svg"};
   return starts_with(path, "/media/") || starts_with(path, "/art/") ||
          std::find(paths.begin(), paths.end(), path) != paths.end();
 }
@@ -100,7 +101,9 @@ class ApiServer::Impl {
  private:
   void handle(const http::ExchangePtr& exchange) {
     const auto& request = exchange->request();
-    const auto verdict = is_open(request.path) ? AccessVerdict::allowed : access_->judge(request);
+    const auto verdict = is_open(request.path)        ? AccessVerdict::allowed
+                         : is_page_file(request.path) ? access_->judge_page_file(request)
+                                                      : access_->judge(request);
     if (verdict == AccessVerdict::allowed) {
       router_.handle(exchange);
       return;

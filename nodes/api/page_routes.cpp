@@ -4,8 +4,10 @@
 #include "nodes/http/text.hpp"
 #include "nodes/http/uri.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <fmt/format.h>
 #include <string>
 #include <string_view>
 
@@ -25,14 +27,16 @@ constexpr std::array page_files{
     PageFile{"/page.js", "page.js", "text/javascript; charset=utf-8"},
     PageFile{"/parts.js", "parts.js", "text/javascript; charset=utf-8"},
     PageFile{"/account.js", "account.js", "text/javascript; charset=utf-8"},
+    PageFile{"/login.js", "login.js", "text/javascript; charset=utf-8"},
     PageFile{"/icon.svg", "icon.svg", "image/svg+xml"},
 };
 
-http::Response page_response(unsigned status, const char* type, std::string body) {
+http::Response page_response(unsigned status, const char* type, std::string body,
+                             const char* caching = "no-cache") {
   http::Response response;
   response.status = status;
   response.fields.add("content-type", type);
-  response.fields.add("cache-control", "no-cache");
+  response.fields.add("cache-control", caching);
   response.fields.add("content-security-policy",
                       "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'; "
                       "frame-ancestors 'none'");
@@ -84,8 +88,10 @@ void log_in(const Access& access, const http::ExchangePtr& exchange) {
                                     token ? AccessVerdict::wrong : AccessVerdict::nothing_shown));
     return;
   }
-  auto response = page_response(303, "text/plain; charset=utf-8", "");
-  response.fields.add("location", "/");
+  // A redirect would continue a navigation that another site began, which has no Strict cookies.
+  auto response = page_response(
+      200, "text/html; charset=utf-8",
+      fmt::format(fmt::runtime(embedded_file("login.html")), access.page_key()), "no-store");
   response.fields.add("set-cookie", access.set_cookie());
   exchange->respond(std::move(response));
 }
@@ -103,6 +109,11 @@ void add_page_routes(http::Router& router, const Access& access) {
              [&access](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
                log_in(access, exchange);
              });
+}
+
+bool is_page_file(std::string_view path) {
+  return std::any_of(page_files.begin(), page_files.end(),
+                     [path](const PageFile& file) { return file.path == path; });
 }
 
 http::Response refuse_access(const http::Request& request, AccessVerdict verdict) {

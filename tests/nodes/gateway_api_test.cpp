@@ -77,19 +77,32 @@ TEST_F(GatewayApi, EveryRequestNeedsTheToken) {
   EXPECT_EQ(get("/api/v1/homes", "authorization: bearer the-token\r\n").status, 200U);
 }
 
-TEST_F(GatewayApi, TheLoginLinkSetsACookieThatOpensPageAndApi) {
+TEST_F(GatewayApi, TheLoginLinkSetsACookieThatOpensTheApiOnlyWithThePageKey) {
   const auto url = gateway_->login_url();
   const auto begin = "http://" + host();
   ASSERT_EQ(url.substr(0, begin.size()), begin);
   const auto login = get(url.substr(begin.size()), "");
-  EXPECT_EQ(login.status, 303U);
-  EXPECT_EQ(login.field("location"), "/");
+  EXPECT_EQ(login.status, 200U);
+  EXPECT_EQ(login.field("cache-control"), "no-store");
   const auto cookie = login.field("set-cookie");
   EXPECT_NE(cookie.find("; HttpOnly"), std::string::npos);
   EXPECT_NE(cookie.find("; SameSite=Strict"), std::string::npos);
   EXPECT_EQ(cookie.find(token), std::string::npos);
   const auto shown = "Cookie: other=1; " + cookie.substr(0, cookie.find(';')) + "\r\n";
-  EXPECT_EQ(get("/api/v1/homes", shown).status, 200U);
+  for (const auto* target : {"/api/v1/homes", "/api/v1/devices", "/%61pi/v1/homes"}) {
+    expect_problem(get(target, shown), 401, "token_missing");
+  }
+  const auto text_between = [](const std::string& text, const std::string& first, char last) {
+    const auto from = text.find(first) + first.size();
+    return text.substr(from, text.find(last, from) - from);
+  };
+  const auto key = "Hearth-Page-Key: " + text_between(login.body, "page-key\" content=\"", '"');
+  EXPECT_EQ(get("/api/v1/homes", shown + key + "\r\n").status, 200U);
+  expect_problem(get("/api/v1/homes", key + "\r\n"), 401, "token_missing");
+  for (const auto* header : {"Hearth-Page-Key: ", "Authorization: Bearer "}) {
+    expect_problem(get("/api/v1/homes", shown + header + text_between(cookie, "=", ';') + "\r\n"),
+                   401, "token_wrong");
+  }
   const auto page = get("/", shown);
   EXPECT_EQ(page.status, 200U);
   EXPECT_NE(page.field("content-security-policy").find("default-src 'self'"), std::string::npos);

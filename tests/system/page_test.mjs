@@ -117,20 +117,23 @@ class Page {
   async until(expression) {
     const end = Date.now() + patience_ms;
     for (;;) {
-      const value = await this.run(`(() => { try { return ${expression}; } catch { return false; } })()`);
+      // A navigation under way may take the document away from an evaluation.
+      const value = await this.run(expression).catch(() => false);
       if (value) {
         return value;
       }
-      const state = "document.body?.innerText.slice(0, 500)";
-      assert.ok(Date.now() < end, `never: ${expression}\non the page: ${await this.run(state)}`);
-      await this.run("new Promise((settle) => setTimeout(settle, 50))");
+      if (Date.now() > end) {
+        const state = await this.run("document.body?.innerText.slice(0, 500)");
+        assert.fail(`never: ${expression}\non the page: ${state}`);
+      }
+      await new Promise((settle) => setTimeout(settle, 50));
     }
   }
 }
 
 /// The first item of every kind, with its title; found through the API, as the page does.
 const find_items = `(async () => {
-  const ask = async (path) => (await fetch("/api/v1" + path)).json();
+  const { ask } = await import("/parts.js");
   const home = (await ask("/homes")).homes.find((one) => one.online).id;
   const found = {};
   const folders = [undefined];
@@ -198,9 +201,15 @@ const steps = {
     await page.go(`${gateway}/`);
     await page.until(`document.body.innerText.includes("locked")`);
   },
-  async "opens with the link"(page, { gateway, token }) {
-    await page.go(`${gateway}/login?token=${encodeURIComponent(token)}`);
+  async "opens with the link, clicked on another site"(page, { gateway, token }) {
+    const link = `${gateway}/login?token=${encodeURIComponent(token)}`;
+    await page.go(`${gateway.replace("127.0.0.1", "localhost")}/`);
+    await page.until(`location.hostname === "localhost"`);
+    await page.run(`location.href = ${JSON.stringify(link)}`);
     await page.until(`location.pathname === "/" && !!document.querySelector("a.item")`);
+  },
+  async "gets nothing from the API for its cookie alone"(page) {
+    assert.equal(await page.run(`fetch("/api/v1/devices").then((answer) => answer.status)`), 401);
   },
   async "browses into a folder and back"(page, { items }) {
     await page.run(`document.querySelector("a.item").click()`);
@@ -212,6 +221,16 @@ const steps = {
     await page.until(`document.querySelectorAll("#crumbs a").length >= 3`);
     await page.run(`document.querySelectorAll("#crumbs a")[1].click()`);
     await page.until(`!!${folder}`);
+  },
+  async "searches for exactly what was typed"(page) {
+    const heading = `document.getElementById("heading").textContent`;
+    for (const words of ["100%", "%41", "why? a/b #1 & ü+"]) {
+      await page.run(`document.getElementById("words").value = ${JSON.stringify(words)};
+        document.getElementById("search").requestSubmit()`);
+      await page.until(`${heading} === ${JSON.stringify(`“${words}”`)}`);
+    }
+    await page.run(`location.hash = location.hash.split("?")[0] + "?50%"`);
+    await page.until(`${heading} === "“50%”"`);
   },
   async "plays a track and seeks"(page, { items }) {
     await plays_and_seeks(page, items.audio);

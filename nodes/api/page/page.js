@@ -14,9 +14,14 @@ let shown = []; // the items on the page, in order
 let current = null; // what the player plays
 
 function where() {
-  const [path, words] = decodeURI(location.hash.slice(1)).split("?");
+  const [path, ...query] = location.hash.slice(1).split("?");
   const [, home, folder] = path.split("/");
-  return { home, folder, words: words && decodeURIComponent(words) };
+  const words = query.join("?");
+  try {
+    return { home, folder, words: decodeURIComponent(words) };
+  } catch {
+    return { home, folder, words }; // typed into the address bar, such as ?100%
+  }
 }
 
 function duration(ms) {

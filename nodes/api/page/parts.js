@@ -6,9 +6,12 @@ export const at = (id) => document.getElementById(id);
 export async function call(path, { method = "GET", body, headers } = {}) {
   const response = await fetch(`/api/v1${path}`, {
     method,
-    headers,
+    headers: { ...headers, "Hearth-Page-Key": localStorage.getItem("page-key") ?? "" },
     body: body && JSON.stringify(body),
   });
+  if (response.status === 401) {
+    throw new Error("This browser is not logged in. Run “hearth open” for the login link.");
+  }
   const answer = response.status === 204 ? {} : await response.json();
   if (!response.ok) {
     throw new Error(answer.detail || answer.title);
