@@ -10,7 +10,7 @@ hearth_test(nodes_web
     nodes/gateway_media_test.cpp nodes/http_session_test.cpp
     nodes/output_file_test.cpp
     nodes/request_reader_test.cpp nodes/fake_home.cpp
-  ALONE nodes/http_server_test.cpp
+  ALONE nodes/http_server_test.cpp nodes/api_server_test.cpp
   LINKS hearth::cli_library hearth::node_gateway hearth::node_support)
 target_include_directories(nodes_web_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_http_internal")
