@@ -54,7 +54,8 @@ class ApiServer::Impl {
                 options_.port,
                 [this](const http::ExchangePtr& exchange) { handle(exchange); },
                 {},
-                options_.observer});
+                options_.observer,
+                options_.aliases});
     if (!server) {
       return server.error();
     }

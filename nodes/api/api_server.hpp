@@ -22,6 +22,7 @@ struct ApiOptions {
   std::optional<AccountPort> account;  ///< Without it there are no account routes.
   std::function<bool()> ready;         ///< For /readyz. Called on the loop's thread.
   http::ServerObserver observer;
+  http::HostAliases aliases;
 };
 
 /// ApiServer serves the JSON API, media URLs and the page of one `MediaSource` over HTTP.

@@ -3,7 +3,10 @@
 #include "nodes/http/text.hpp"
 
 #include <algorithm>
+#include <arpa/inet.h>
+#include <charconv>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::http {
 
@@ -22,13 +25,62 @@ std::size_t port_colon(std::string_view authority) {
   return authority.find(':', bracket == std::string_view::npos ? 0 : bracket);
 }
 
+bool is_ipv6_literal(const std::string& text) {
+  in6_addr address{};
+  return ::inet_pton(AF_INET6, text.c_str(), &address) == 1;
+}
+
+bool is_host(const std::string& host) {
+  if (host.starts_with('[') && host.ends_with(']')) {
+    return is_ipv6_literal(host.substr(1, host.size() - 2));
+  }
+  return !host.empty() &&
+         host.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-._") == std::string::npos;
+}
+
 }  // namespace
 
-HostCheck::HostCheck(std::string_view host, std::uint16_t port) {
+std::optional<std::string> parse_host_alias(std::string_view text) {
+  constexpr std::string_view scheme = "http://";
+  auto name = lower_case(trimmed(text));
+  name.erase(0, name.starts_with(scheme) ? scheme.size() : 0);
+  name.erase(name.find_last_not_of('/') + 1);
+  if (is_ipv6_literal(name)) {
+    return fmt::format("[{}]", name);
+  }
+  const auto colon = port_colon(name);
+  if (!is_host(name.substr(0, colon))) {
+    return std::nullopt;
+  }
+  if (colon == std::string::npos) {
+    return name;
+  }
+  std::uint16_t port = 0;
+  const auto* end = name.data() + name.size();
+  if (std::from_chars(name.data() + colon + 1, end, port).ptr != end || port == 0) {
+    return std::nullopt;
+  }
+  return fmt::format("{}:{}", name.substr(0, colon), port);
+}
+
+HostCheck::HostCheck(std::string_view host, std::uint16_t port, const HostAliases& aliases)
+    : setting_(aliases.setting) {
   const bool is_v6 = host.find(':') != std::string_view::npos;
   const auto written = is_v6 ? fmt::format("[{}]", host) : std::string{host};
-  authorities_ = {fmt::format("{}:{}", lower_case(written), port),
-                  fmt::format("localhost:{}", port)};
+  auto names = aliases.names;
+  names.insert(names.begin(), {lower_case(written), "localhost"});
+  for (const auto& name : names) {
+    auto authority =
+        port_colon(name) == std::string::npos ? fmt::format("{}:{}", name, port) : name;
+    if (std::find(authorities_.begin(), authorities_.end(), authority) == authorities_.end()) {
+      authorities_.push_back(std::move(authority));
+    }
+  }
+}
+
+std::string HostCheck::refusal() const {
+  return fmt::format("This host is not served here. Use {}{}{}.", fmt::join(authorities_, " or "),
+                     setting_.empty() ? "" : ", or add the HOST:PORT that you used to ", setting_);
 }
 
 HostVerdict HostCheck::judge(std::string_view authority) const {

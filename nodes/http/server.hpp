@@ -6,6 +6,7 @@
 #include "messages/base/result.hpp"
 #include "nodes/http/event_loop.hpp"
 #include "nodes/http/exchange.hpp"
+#include "nodes/http/host_check.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -41,10 +42,11 @@ struct ServerOptions {
   Handler handler;
   ServerLimits limits;
   ServerObserver observer;
+  HostAliases aliases;
 };
 
-/// Serves `host:port` and `localhost:port`; requests for other hosts are answered 421, those of
-/// pages of other origins 403.
+/// Serves `host:port`, `localhost:port` and the aliases; requests for other hosts are answered 421,
+/// those of pages of other origins 403.
 class Server final {
  public:
   /// Binds and listens; serves from `serve` on. The loop must outlive the server.

@@ -163,7 +163,7 @@ void Session::dispatch(Request request) {
     answer_now(std::move(request), problem(status, code, detail));
   };
   if (verdict == HostVerdict::not_served) {
-    turn_away(421, "host_not_served", "This host is not served here.");
+    turn_away(421, "host_not_served", context_->hosts.refusal());
     return;
   }
   const auto origin = request.fields.find("origin");

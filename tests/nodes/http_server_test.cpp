@@ -6,10 +6,12 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
 #include <atomic>
 #include <future>
 #include <map>
 #include <mutex>
+#include <random>
 #include <string>
 
 namespace hearth::http {
@@ -300,6 +302,39 @@ TEST_F(HttpServer, APortInUseIsSaid) {
   ASSERT_FALSE(second.ok());
   EXPECT_EQ(second.error().code, ErrorCode::in_use);
   EXPECT_NE(second.error().detail.find(host()), std::string::npos) << second.error().detail;
+}
+
+TEST(HostCheck, ServesAliasesOnTheirPortOnlyAndNamesTheRemedy) {
+  const HostCheck hosts{"localhost", 81, {{"nas.test", "localhost:8080"}, "the.setting"}};
+  EXPECT_EQ(hosts.judge("NAS.test:81"), HostVerdict::served);
+  EXPECT_TRUE(hosts.own_origin("http://localhost:8080"));
+  EXPECT_FALSE(hosts.own_origin("http://nas.test:8080"));
+  EXPECT_EQ(hosts.refusal(),
+            "This host is not served here. Use localhost:81 or nas.test:81 or localhost:8080, or "
+            "add the HOST:PORT that you used to the.setting.");
+}
+
+TEST(HostCheck, ReadsAliasesAsPeopleTypeThem) {
+  EXPECT_EQ(parse_host_alias(" HTTP://Nas.test:080/"), "nas.test:80");
+  EXPECT_EQ(parse_host_alias("fd00::1"), "[fd00::1]");
+  for (const auto* wrong : {"", "*", "a:", "a:0", "a:65536", "a/b", "https://a", "[a]", "u@a"}) {
+    EXPECT_EQ(parse_host_alias(wrong), std::nullopt) << wrong;
+  }
+}
+
+TEST(HostCheck, ServesEveryAliasThatItAccepts) {
+  const std::array pieces{"a", "B", ".", ":", "::", "[", "]", "[::1]", "0", "8", "/", "http://"};
+  std::mt19937 random(1);
+  for (int round = 0; round < 5000; ++round) {
+    std::string text;
+    for (auto left = random() % 6; left != 0; --left) {
+      text += pieces[random() % pieces.size()];
+    }
+    if (const auto alias = parse_host_alias(text)) {
+      EXPECT_EQ(parse_host_alias(*alias), alias) << text;
+      EXPECT_EQ(HostCheck("::1", 80, {{*alias}, ""}).judge(*alias), HostVerdict::served) << text;
+    }
+  }
 }
 
 TEST(HostCheck, WritesAddressesOfVersionSixInBrackets) {
