@@ -1,6 +1,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/library/get_command.hpp"
 #include "nodes/cli/library/library_commands.hpp"
+#include "nodes/cli/library/open_command.hpp"
 #include "nodes/cli/library_access.hpp"
 #include "nodes/client/connection.hpp"
 
@@ -23,6 +24,7 @@ struct ClientFlags {
   account::Places places;
   LibraryOptions library;
   GetOptions get;
+  OpenOptions open;
   std::string container;
   std::string item;
   std::vector<std::string> words;
@@ -53,12 +55,15 @@ void run(Invocation& invocation, ClientFlags& flags, const Command& command) {
          access ? command(ApiClient{access.value().connection}) : Result<void>{access.error()});
 }
 
-void add_connection(CLI::App& command, ClientFlags& flags) {
-  auto& connection = flags.connection;
+void add_gateway_choice(CLI::App& command, ConnectionOptions& connection) {
   command.add_option("--to", connection.to, "URL of the gateway (HEARTH_TO)");
   command.add_option("--token-file", connection.token_file, "File with its token (HEARTH_TOKEN)");
   command.add_option("--ready-file", connection.ready_file, "Of a running `hearth up`");
   command.add_option("--context", connection.context, "One of the client file's");
+}
+
+void add_connection(CLI::App& command, ClientFlags& flags) {
+  add_gateway_choice(command, flags.connection);
   command.add_option("--data", flags.places.data, "Use the device in this folder, not a gateway")
       ->excludes("--to", "--token-file", "--ready-file", "--context");
   command.add_option("--cluster", flags.places.cluster, "Cluster file of that device")
@@ -119,6 +124,17 @@ void add_client_commands(CLI::App& app, Invocation& invocation) {
   });
 
   add_library_commands(app, invocation, flags);
+
+  auto* open =
+      app.add_subcommand("open", "Print the gateway's login link and open it in a browser");
+  add_gateway_choice(*open, flags->connection);
+  open->add_flag("--no-browser", flags->open.no_browser, "Only print the link");
+  open->add_flag("--json", flags->open.json, "Print JSON");
+  open->callback([&invocation, flags] {
+    // The page needs a gateway that outlives this command, so a device's own keys do not help.
+    const auto found = find_connection(flags->connection, environment);
+    report(invocation, found ? open_page(found.value(), flags->open, environment) : found.error());
+  });
 
   auto* get = app.add_subcommand("get", "Fetch the bytes of an item");
   add_connection(*get, *flags);

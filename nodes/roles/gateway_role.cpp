@@ -6,6 +6,7 @@
 #include "nodes/process/node_process.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/endpoint_text.hpp"
+#include "nodes/support/journal.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/logging.hpp"
 #include "nodes/support/runtime_socket.hpp"
@@ -14,6 +15,7 @@
 #include <cstdlib>
 #include <memory>
 #include <string_view>
+#include <unistd.h>
 #include <utility>
 
 namespace hearth::cli {
@@ -54,6 +56,16 @@ std::unique_ptr<RuntimeSocket> open_door(const std::string& url, const std::stri
     return nullptr;
   }
   return std::move(door.value());
+}
+
+/// The link contains the token, so it goes to stdout and never through the log or into the journal.
+void print_login_link(const std::string& link) {
+  const auto line = is_journal(STDOUT_FILENO)
+                        ? "Run `hearth open` for the login link of this gateway.\n"
+                        : "The gateway is up. Open " + link +
+                              "\n`hearth open` prints and opens this link again.\n";
+  // Not through stdio: a stdout that nobody reads must not change the exit code.
+  [[maybe_unused]] const auto written = ::write(STDOUT_FILENO, line.data(), line.size());
 }
 
 }  // namespace
@@ -104,6 +116,9 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
     gateway.serve();
     const auto door = open_door("http://" + to_text({options.http.host, gateway.port()}),
                                 token.value().text, process.identity().id);
+    if (options.node.ready_fd < 0) {  // A supervisor would copy stdout into its log.
+      print_login_link(gateway.login_url());
+    }
     started = process.serve({{options.http.host, gateway.port()}});
   }
   gateway.stop();

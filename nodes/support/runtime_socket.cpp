@@ -120,14 +120,18 @@ fs::path runtime_folder(std::string_view xdg_runtime_dir) {
   return is_there(own) ? own / "hearth" : fs::path(fmt::format("/tmp/hearth-{}", ::geteuid()));
 }
 
+Result<UniqueFd> make_runtime_folder(const fs::path& folder) {
+  if (auto made = make_folder(folder); !made) {
+    return made.error();
+  }
+  return open_own_folder(folder);
+}
+
 Result<std::unique_ptr<RuntimeSocket>> RuntimeSocket::serve(const fs::path& folder,
                                                             const std::string& name,
                                                             std::string text) {
   HEARTH_CHECK(text.size() <= text_bytes_max);
-  if (auto made = make_folder(folder); !made) {
-    return made.error();
-  }
-  auto opened = open_own_folder(folder);
+  auto opened = make_runtime_folder(folder);
   if (!opened) {
     return opened.error();
   }

@@ -20,6 +20,9 @@ namespace hearth {
 /// there, else /tmp/hearth-UID.
 [[nodiscard]] std::filesystem::path runtime_folder(std::string_view xdg_runtime_dir);
 
+/// Makes `folder` where it is missing, and closes it to other users. Errors: as `serve` below.
+[[nodiscard]] Result<UniqueFd> make_runtime_folder(const std::filesystem::path& folder);
+
 /// Answers as long as it lives, on a thread of its own.
 class RuntimeSocket final {
  public:

@@ -1,0 +1,94 @@
+"""How a person reaches a gateway's page: the printed link, `hearth open`, further host names."""
+
+import json
+import os
+import pathlib
+import subprocess
+import unittest
+
+from cluster import MEDIA, PROGRAM, Cluster, free_port, wait_for
+from people import AUTH, OK, UNREACHABLE, Person
+
+
+
+
+class LoginLinkTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = Cluster([MEDIA / "Music"], regions="eu")
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start()
+        cls.link = f"{cls.cluster.ready['gateway']}/login?token={cls.cluster.token}"
+
+    def setUp(self):
+        self.work = self.cluster.work / self.id().rsplit(".", 1)[1]
+        self.work.mkdir()
+        self.port, self.admin = free_port(), free_port()
+
+    def hearth_open(self, *arguments, code=OK, **variables):
+        environment = {**self.cluster.environment, "PATH": str(self.work), "DISPLAY": "",
+                       "WAYLAND_DISPLAY": "", "BROWSER": "", **variables}
+        done = subprocess.run([PROGRAM, "open", *arguments], env=environment, timeout=30,
+                              capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done
+
+    def install_opener(self, script):
+        (self.work / "xdg-open").write_text(f"#!/bin/sh\n{script}\n")
+        (self.work / "xdg-open").chmod(0o700)
+
+    def start_gateway(self, *arguments, journal=False):
+        """Returns its token, its stdout and its log."""
+        laptop = Person(self.cluster, self.work, "laptop")
+        self.cluster.run("node", "init", "gateway", "--data", laptop.data).check_returncode()
+        command = laptop.command("gateway", "--http", f"127.0.0.1:{self.port}",
+                                 "--admin", f"127.0.0.1:{self.admin}", *arguments)
+        out, log = self.work / "out", self.work / "log"
+        with out.open("w") as stdout, log.open("w") as stderr:
+            status = os.fstat((stdout if journal else stderr).fileno())
+            stream = {"JOURNAL_STREAM": f"{status.st_dev}:{status.st_ino}"}
+            process = subprocess.Popen(command, env=laptop.environment | stream, stdout=stdout,
+                                       stderr=stderr)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.terminate)
+        wait_for("the gateway", lambda: "node.ready" in log.read_text(), 30)
+        return (laptop.data / "token").read_text(), out.read_text(), log.read_text()
+
+    def test_the_gateway_prints_its_link_and_does_not_log_it(self):
+        token, out, log = self.start_gateway("--log-level", "debug")
+        self.assertIn(f"http://127.0.0.1:{self.port}/login?token={token}\n", out)
+        self.assertNotIn(token, log)
+        self.assertNotIn("The gateway is up", self.cluster.log())
+
+    def test_the_journal_gets_the_command_instead_of_the_link(self):
+        token, out, log = self.start_gateway(journal=True)
+        self.assertIn("hearth open", out)
+        self.assertNotIn(token, out + log)
+
+    def test_open_succeeds_without_a_display_or_a_browser(self):
+        self.assertEqual(self.hearth_open().stdout, self.link + "\n")
+        self.assertIn("xdg-open: No such file", self.hearth_open(DISPLAY=":99").stderr)
+        self.install_opener("exit 3")
+        self.assertEqual(json.loads(self.hearth_open("--json", DISPLAY=":99").stdout),
+                         {"url": self.link, "opened": False})
+
+    def test_open_hands_the_link_over_in_a_private_file(self):
+        self.install_opener('printf %s "$*" > "$0.arguments"')
+        arguments = self.work / "xdg-open.arguments"
+        self.hearth_open("--no-browser", DISPLAY=":99")
+        self.assertFalse(arguments.exists())
+        self.assertTrue(json.loads(self.hearth_open("--json", DISPLAY=":99").stdout)["opened"])
+        self.assertNotIn(self.cluster.token, arguments.read_text())
+        page = pathlib.Path(arguments.read_text())
+        self.assertEqual(page.stat().st_mode & 0o777, 0o600)
+        self.assertIn(f'url={self.link}"', page.read_text())
+
+    def test_open_prints_no_link_that_would_not_work(self):
+        to = self.cluster.ready["gateway"]
+        self.assertEqual(self.hearth_open("--to", to, code=AUTH, HEARTH_TOKEN="old").stdout, "")
+        self.hearth_open(code=UNREACHABLE, XDG_RUNTIME_DIR=str(self.work))
+
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
