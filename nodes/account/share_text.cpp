@@ -4,11 +4,11 @@
 #include "messages/seal/key_words.hpp"
 #include "nodes/account/device_text.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/quantity.hpp"
 #include "nodes/support/terminal.hpp"
 #include "nodes/support/time_text.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <fmt/format.h>
 #include <iterator>
 
@@ -116,23 +116,10 @@ Result<std::chrono::minutes> read_duration(const std::string& text) {
   const Error invalid{
       ErrorCode::value_invalid,
       fmt::format("\"{}\" is no time: like 90m, 12h, 30d or 8w, up to ten years", printable(text))};
-  std::int64_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto read = std::from_chars(text.data(), end, number);
-  if (read.ec != std::errc{} || end - read.ptr != 1 || number < 1 || number > longest.count()) {
-    return invalid;
-  }
-  const auto minutes = [&]() -> std::int64_t {
-    switch (*read.ptr) {
-      case 'm': return number;
-      case 'h': return number * 60;
-      case 'd': return number * 60 * 24;
-      case 'w': return number * 60 * 24 * 7;
-      default: return 0;
-    }
-  }();
-  return minutes == 0 || minutes > longest.count() ? Result<std::chrono::minutes>(invalid)
-                                                   : std::chrono::minutes(minutes);
+  const auto minutes = parse_minutes(text).value_or(0);
+  return minutes == 0 || minutes > static_cast<std::uint64_t>(longest.count())
+             ? Result<std::chrono::minutes>(invalid)
+             : std::chrono::minutes(minutes);
 }
 
 std::string to_table(const std::vector<GivenShare>& given,

@@ -1,3 +1,4 @@
+#include "messages/base/outside_text.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/joining.hpp"
 #include "nodes/cli/command.hpp"
@@ -5,8 +6,11 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <csignal>
+#include <fmt/format.h>
 #include <memory>
+#include <string>
 #include <unistd.h>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -145,7 +149,12 @@ void add_account_commands(CLI::App& app, Invocation& invocation) {
 
   auto* pair = add(app, invocation, flags, "pair",
                    "Admit a new home or device by the code that it shows", account::pair);
-  pair->add_option("code", flags->code, "As the new device shows it, or the link beside it");
+  pair->add_option_function<std::vector<std::string>>(
+      "code",
+      [flags](const std::vector<std::string>& parts) {
+        flags->code = normalize_typed(fmt::format("{}", fmt::join(parts, " ")));
+      },
+      "As the new device shows it, or the link beside it");
   pair->add_flag("--yes,-y", flags->yes, "Approve without a question");
   pair->add_flag("--new", flags->offer, "Be the new device: show a code and wait for a manager");
   pair->add_option("--kind", flags->kind, "With --new: player, or manager, which may admit others")

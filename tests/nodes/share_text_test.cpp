@@ -40,6 +40,7 @@ TEST(ShareDuration, IsANumberAndALetter) {
   EXPECT_EQ(read_duration("90m").value(), 90min);
   EXPECT_EQ(read_duration("12h").value(), 12h);
   EXPECT_EQ(read_duration("30d").value(), 24h * 30);
+  EXPECT_EQ(read_duration("30D").value(), 24h * 30);
   EXPECT_EQ(read_duration("8w").value(), 24h * 7 * 8);
   for (const auto* text :
        {"", "d", "30", "0d", "-1d", "1,5h", "6M", "1y", "999999999999999999h", "600w"}) {

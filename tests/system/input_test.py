@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, PROGRAM, Cluster
-from people import OK, USAGE, Person
+from people import OK, USAGE, Person, Waiting
 
 TOML_READERS = ("config check home --file {}", "cluster sign {} --root root-1.key",
                 "cluster nodes node_list --cluster {}")
@@ -106,6 +106,15 @@ class RunningClusterTest(unittest.TestCase):
         saved = self.person("saved")
         saved.json("account", "recover", "--name", "new desk", "--recovery-key-file", secret)
         self.assertIn("new desk", saved.devices())
+
+    def test_a_code_may_be_typed_in_two_words(self):
+        ben, phone = self.person("ben"), self.person("phone")
+        ben.create("ben", "desk")
+        waiting = Waiting(phone.command("pair", "--new", "--name", "phone"), phone.environment,
+                          self.work / "phone.log")
+        self.addCleanup(waiting.end)
+        ben.json("pair", waiting.code[:3], waiting.code[-3:] + "\r", "--yes")
+        self.assertIn("phone", ben.devices())
 
 
 if __name__ == "__main__":
