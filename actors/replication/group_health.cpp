@@ -57,6 +57,25 @@ MemberHealth member_health(const DirectoryReport& report, const GroupHealth& gro
   return health;
 }
 
+/// The command that puts a listed, running directory without a vote in the place of `lost`. One of
+/// the same region is preferred.
+std::optional<std::string> replace_command(const DirectoryReport& lost, const GroupHealth& group) {
+  const DirectoryReport* spare = nullptr;
+  for (const auto& each : group.each) {
+    const auto& report = *each.report;
+    const bool waits =
+        report.replica && !report.region.empty() && !group.members.is_voter(report.node);
+    if (waits && (spare == nullptr || report.region == lost.region)) {
+      spare = &report;
+    }
+  }
+  if (spare == nullptr) {
+    return std::nullopt;
+  }
+  return "`hearth cluster member replace " + to_text(lost.node).substr(0, label_digits) + " " +
+         to_text(spare->node).substr(0, label_digits) + "`";
+}
+
 void add_findings(const MemberHealth& health, GroupHealth& group) {
   const auto label = label_of(*health.report);
   auto& findings = group.findings;
@@ -66,15 +85,19 @@ void add_findings(const MemberHealth& health, GroupHealth& group) {
   if (!health.member) {
     return;
   }
+  const auto replace = replace_command(*health.report, group);
   if (health.report->region.empty()) {
-    findings.push_back("member " + label +
-                       " is not in the node list, so nobody connects to it: remove it with "
-                       "`hearth cluster member remove`, or sign a node list that has it");
+    findings.push_back("member " + label + " is not in the node list, so nobody connects to it: " +
+                       (replace ? "let the directory that waits take its place with " + *replace
+                                : "remove it with `hearth cluster member remove " + label +
+                                      "`, or sign a node list that has it"));
+    return;
   }
   if (!health.report->replica) {
-    findings.push_back("directory " + label +
-                       " does not answer: start it, or if its disk is lost, `hearth node init "
-                       "directory` elsewhere and `hearth cluster member replace`");
+    findings.push_back(
+        "directory " + label + " does not answer: start it, or if its disk is lost, " +
+        replace.value_or(
+            "`hearth node init directory` elsewhere and `hearth cluster member replace`"));
     return;
   }
   if (!health.lives && group.leader != nullptr) {

@@ -5,6 +5,7 @@
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/endpoint_text.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace hearth::cli::trust {
@@ -40,8 +41,10 @@ Result<Listening> listening_of(const std::string& role) {
                  : options.error();
 }
 
-/// `wished`, or what others can dial of `listening`.
-Result<Endpoints> endpoints(const std::vector<std::string>& wished, const Endpoints& listening) {
+/// `wished`, or what others can dial of `listening`: a wildcard stands for each of `hosts`, or else
+/// for the name of this machine.
+Result<Endpoints> endpoints(const std::vector<std::string>& wished, const Endpoints& listening,
+                            const std::vector<std::string>& hosts) {
   Endpoints found;
   for (const auto& text : wished) {
     const auto parsed = parse_endpoint(text);
@@ -50,12 +53,28 @@ Result<Endpoints> endpoints(const std::vector<std::string>& wished, const Endpoi
     }
     found.push_back(parsed.value());
   }
-  if (wished.empty()) {
-    for (const auto& each : listening) {
-      found.push_back({is_wildcard(each.host) ? account::host_name() : each.host, each.port});
+  if (!wished.empty()) {
+    return found;
+  }
+  for (const auto& each : listening) {
+    for (const auto& host : hosts.empty() ? std::vector{account::host_name()} : hosts) {
+      const seal::Endpoint endpoint{is_wildcard(each.host) ? host : each.host, each.port};
+      if (std::find(found.begin(), found.end(), endpoint) == found.end()) {
+        found.push_back(endpoint);
+      }
     }
   }
   return found;
+}
+
+std::vector<std::string> hosts_in(const std::vector<std::string>& addresses) {
+  std::vector<std::string> hosts;
+  for (const auto& address : addresses) {
+    if (const auto parsed = parse_endpoint(address)) {
+      hosts.push_back(parsed.value().host);
+    }
+  }
+  return hosts;
 }
 
 Result<seal::Identity> keys_in(const fs::path& folder, const std::string& role) {
@@ -86,8 +105,9 @@ Result<seal::ListedNode> entry_of(const fs::path& folder, const EntryWish& wish)
   if (!listening) {
     return listening.error();
   }
-  auto control = endpoints(wish.control, listening.value().control);
-  auto data = control ? endpoints(wish.data, listening.value().data) : control;
+  auto control = endpoints(wish.control, listening.value().control, hosts_in(wish.data));
+  auto data =
+      control ? endpoints(wish.data, listening.value().data, hosts_in(wish.control)) : control;
   if (!data) {
     return data.error();
   }
