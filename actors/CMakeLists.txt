@@ -48,6 +48,7 @@ hearth_layer(machines FOLDER actors
     directory/directory_logins.cpp directory/errand_pages.cpp directory/group_pages.cpp
     replication/export_pieces.cpp replication/group_export.cpp replication/group_restore.cpp
     link/node_list_gossip.cpp link/time_sync.cpp
+    home/reachability.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -92,6 +93,7 @@ hearth_layer(machines FOLDER actors
     runtime/server_time.hpp runtime/step.hpp
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
     link/node_list_gossip.hpp link/time_sync.hpp
+    home/reachability.hpp
   PUBLIC hearth::messages hearth::storage)
 target_precompile_headers(hearth_machines PRIVATE
   <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <set> <string> <variant>
@@ -103,7 +105,7 @@ hearth_layer(actors FOLDER actors
     runtime/caf_protocol.cpp runtime/log_writer.cpp runtime/wiring.cpp
   HEADERS
     link/link_counters.hpp link/link_maker.hpp link/link_messages.hpp link/link_shell.hpp
-    link/wire.hpp replication/replicas.hpp roles/roles.hpp
+    link/wire.hpp replication/replicas.hpp roles/roles.hpp roles/watched_home.hpp
     runtime/caf_protocol.hpp runtime/log_writer.hpp runtime/machine_actor.hpp runtime/wiring.hpp
   PUBLIC hearth::machines CAF::core
     $<$<CONFIG:Release>:PkgConfig::JEMALLOC>)  # sanitizers bring their own

@@ -1,5 +1,7 @@
 #include "actors/roles/roles.hpp"
 
+#include "actors/roles/watched_home.hpp"
+
 #include <memory>
 #include <utility>
 #include <variant>
@@ -19,6 +21,42 @@ MachineDoor<M> no_door() {
   return {[](std::monostate) {}, [](const caf::actor&) {}};
 }
 
+home::HomeMachine::Config home_config(const Membership& member, HomeSettings settings) {
+  home::HomeMachine::Config config;
+  config.self = member.self;
+  config.home_name = std::move(settings.name);
+  config.media_folders = std::move(settings.media_folders);
+  config.library = settings.library;
+  config.offline_grace = settings.offline_grace;
+  config.region = member.region;
+  config.nodes = member.nodes;
+  return config;
+}
+
+/// WatchedHome shows every step of a home to a ReachabilityTracker, and reports what changes.
+class WatchedHome : public home::HomeMachine {
+ public:
+  WatchedHome(const Config& config, const WallClock& clock, ReachabilityPort report)
+      : HomeMachine(config, clock), tracker_(config.self.id), report_(std::move(report)) {}
+
+  template <class Input>
+  requires StepsOn<home::HomeMachine, Input>
+  auto step(const Input& input, Instant now) {
+    tracker_.observe(input, now);
+    auto effects = HomeMachine::step(input, now);
+    const auto state = tracker_.assess(*this, effects, now);
+    if (state != std::exchange(reported_, state)) {
+      report_(state);
+    }
+    return effects;
+  }
+
+ private:
+  home::ReachabilityTracker tracker_;
+  ReachabilityPort report_;
+  home::Reachability reported_;
+};
+
 }  // namespace
 
 NodeActor super_peer_actor(const Membership& member, const WallClock& clock,
@@ -31,15 +69,17 @@ NodeActor super_peer_actor(const Membership& member, const WallClock& clock,
 
 NodeActor home_actor(const Membership& member, HomeSettings settings, const WallClock& clock,
                      MachineDoor<home::HomeMachine> door) {
-  home::HomeMachine::Config config;
-  config.self = member.self;
-  config.home_name = std::move(settings.name);
-  config.media_folders = std::move(settings.media_folders);
-  config.library = settings.library;
-  config.offline_grace = settings.offline_grace;
-  config.region = member.region;
-  config.nodes = member.nodes;
+  auto config = home_config(member, std::move(settings));
   return actor_of(std::make_shared<home::HomeMachine>(std::move(config), clock), std::move(door));
+}
+
+NodeActor watched_home_actor(const Membership& member, HomeSettings settings,
+                             const WallClock& clock, MachineDoor<home::HomeMachine> door,
+                             ReachabilityPort report) {
+  return node_actor<WatchedHome>(
+      std::make_shared<WatchedHome>(home_config(member, std::move(settings)), clock,
+                                    std::move(report)),
+      std::move(door.command), std::move(door.spawned));
 }
 
 NodeActor client_actor(const Membership& member, MachineDoor<client::ClientMachine> door) {
