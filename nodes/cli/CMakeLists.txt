@@ -17,6 +17,7 @@ hearth_layer(cli FOLDER nodes/cli
     role_joining.cpp serve/serve.cpp
     serve/server_commands.cpp
     library_access.cpp
+    local_nodes.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -26,6 +27,7 @@ hearth_layer(cli FOLDER nodes/cli
     up/succession.hpp up/supervisor.hpp version.hpp
     role_joining.hpp serve/serve.hpp
     library_access.hpp
+    local_nodes.hpp
   PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json

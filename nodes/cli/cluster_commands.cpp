@@ -10,6 +10,8 @@
 #include <fmt/format.h>
 #include <functional>
 #include <memory>
+#include <poll.h>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -50,14 +52,29 @@ Result<ExitCode> status(const ClusterFlags& flags) {
   return ExitCode::ok;
 }
 
+/// Super-peers that were started together with the directory get a moment to connect to it.
+Result<std::vector<std::string>> lasting_problems(const ClusterClient& client) {
+  constexpr int looks_max = 10;
+  constexpr int look_pause_ms = 200;
+  auto problems = client.problems();
+  for (int look = 0; look < looks_max && problems && !problems.value().empty(); ++look) {
+    ::poll(nullptr, 0, look_pause_ms);
+    problems = client.problems();
+  }
+  return problems;
+}
+
 Result<ExitCode> check(const ClusterFlags& flags) {
-  const auto surveys = surveys_of(flags);
+  const auto client = ClusterClient::find(flags.data);
+  const auto problems = client ? lasting_problems(client.value()) : client.error();
+  const auto surveys = problems ? client.value().survey_all() : problems.error();
   if (!surveys) {
     return surveys.error();
   }
   const auto cluster = health_of(surveys.value());
-  fmt::print("{}", flags.json ? check_json(cluster) + "\n" : check_text(cluster));
-  return findings_of(cluster).empty() ? ExitCode::ok : ExitCode::degraded;
+  const auto& others = problems.value();
+  fmt::print("{}", flags.json ? check_json(cluster, others) + "\n" : check_text(cluster, others));
+  return findings_of(cluster, others).empty() ? ExitCode::ok : ExitCode::degraded;
 }
 
 // ---- members ----
@@ -77,6 +94,21 @@ Result<NodeId> resolve(const Surveys& surveys, std::string_view name, bool wants
   return replication::resolve(surveys.front(), name, wants_member);
 }
 
+/// A directory that is made anew at the same address takes the old one's place in the node list,
+/// so the old one has no region to be named by. It is the one unlisted member of the groups in
+/// which `joins` has no vote yet. Returns `joins` if there is none, or more than one.
+NodeId unlisted_predecessor(const Surveys& surveys, const NodeId& joins) {
+  std::set<NodeId> unlisted;
+  for (const auto& group : health_of(surveys)) {
+    for (const auto& each : group.each) {
+      if (each.member && each.report->region.empty() && !group.members.is_voter(joins)) {
+        unlisted.insert(each.report->node);
+      }
+    }
+  }
+  return unlisted.size() == 1 ? *unlisted.begin() : joins;
+}
+
 Result<MemberGoal> goal_of(GoalKind kind, const ClusterFlags& flags, const Surveys& surveys) {
   MemberGoal goal{kind, {}, {}};
   if (kind != GoalKind::remove) {
@@ -91,7 +123,8 @@ Result<MemberGoal> goal_of(GoalKind kind, const ClusterFlags& flags, const Surve
     if (!leaves) {
       return leaves.error();
     }
-    goal.leaves = leaves.value();
+    goal.leaves =
+        leaves.value() == goal.joins ? unlisted_predecessor(surveys, goal.joins) : leaves.value();
   }
   return goal;
 }
@@ -170,7 +203,7 @@ Result<ExitCode> change(GoalKind kind, const ClusterFlags& flags) {
 CLI::App* add_command(CLI::App& group, const char* name, const char* help, ClusterFlags& flags) {
   auto* command = group.add_subcommand(name, help);
   command->add_option("--data", flags.data,
-                      "Data folder of a directory of this machine [one of yours that runs]");
+                      "Data folder of a directory or server [one of yours that runs]");
   command->add_flag("--json", flags.json, "Print JSON");
   return command;
 }

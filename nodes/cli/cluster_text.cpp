@@ -229,7 +229,8 @@ std::string status_json(const ClusterHealth& cluster) {
                       {"groups", json_array(groups)}});
 }
 
-std::vector<std::string> findings_of(const ClusterHealth& cluster) {
+std::vector<std::string> findings_of(const ClusterHealth& cluster,
+                                     const std::vector<std::string>& others) {
   std::vector<std::string> texts;
   std::map<std::string, std::vector<std::size_t>> groups_by_text;
   for (std::size_t number = 0; number < cluster.size(); ++number) {
@@ -247,11 +248,12 @@ std::vector<std::string> findings_of(const ClusterHealth& cluster) {
       text = fmt::format("group {}: {}", fmt::join(groups, ", "), text);
     }
   }
+  texts.insert(texts.end(), others.begin(), others.end());
   return texts;
 }
 
-std::string check_text(const ClusterHealth& cluster) {
-  const auto findings = findings_of(cluster);
+std::string check_text(const ClusterHealth& cluster, const std::vector<std::string>& others) {
+  const auto findings = findings_of(cluster, others);
   if (findings.empty()) {
     return "healthy: " + summary_of(cluster);
   }
@@ -262,9 +264,9 @@ std::string check_text(const ClusterHealth& cluster) {
   return text;
 }
 
-std::string check_json(const ClusterHealth& cluster) {
+std::string check_json(const ClusterHealth& cluster, const std::vector<std::string>& others) {
   std::vector<std::string> findings;
-  for (const auto& finding : findings_of(cluster)) {
+  for (const auto& finding : findings_of(cluster, others)) {
     findings.push_back(json_text(finding));
   }
   return json_object({{"healthy", json_bool(findings.empty())},

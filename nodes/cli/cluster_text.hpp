@@ -15,11 +15,15 @@ using ClusterHealth = std::vector<replication::GroupHealth>;
 [[nodiscard]] std::string status_table(const ClusterHealth& cluster);
 [[nodiscard]] std::string status_json(const ClusterHealth& cluster);
 
-/// What is wrong, in whichever group; what is wrong in all of them once.
-[[nodiscard]] std::vector<std::string> findings_of(const ClusterHealth& cluster);
+/// What is wrong, in whichever group; what is wrong in all of them once. Then `others`, the
+/// problems that belong to no group.
+[[nodiscard]] std::vector<std::string> findings_of(const ClusterHealth& cluster,
+                                                   const std::vector<std::string>& others = {});
 
 /// The findings, or that there are none.
-[[nodiscard]] std::string check_text(const ClusterHealth& cluster);
-[[nodiscard]] std::string check_json(const ClusterHealth& cluster);
+[[nodiscard]] std::string check_text(const ClusterHealth& cluster,
+                                     const std::vector<std::string>& others = {});
+[[nodiscard]] std::string check_json(const ClusterHealth& cluster,
+                                     const std::vector<std::string>& others = {});
 
 }  // namespace hearth::cli

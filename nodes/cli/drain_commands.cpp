@@ -32,7 +32,7 @@ struct DrainFlags {
 };
 
 Result<std::filesystem::path> named_folder(const std::string& name) {
-  const auto folder = absolute_path(name);
+  const auto folder = absolute_path(role_folder(name, "super-peer"));
   const auto role = folder ? role_of_folder(folder.value()) : Result<std::string>(folder.error());
   if (!role) {
     return role.error();

@@ -1,9 +1,11 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/cli/trust/node_entry.hpp"
 #include "nodes/cluster/node_list_text.hpp"
 #include "nodes/cluster/nodes_file.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
@@ -11,7 +13,9 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <memory>
+#include <set>
 
 namespace hearth::cli {
 namespace {
@@ -19,6 +23,7 @@ namespace {
 struct NodeFlags {
   std::string role;
   std::string data;
+  bool has_data = false;  ///< Whether --data was given, perhaps empty.
   trust::EntryWish entry;
   bool json = false;
 };
@@ -35,7 +40,7 @@ Result<seal::Identity> make(const std::filesystem::path& folder, const std::stri
 }
 
 Result<void> init(const NodeFlags& flags) {
-  const auto absolute = absolute_path(flags.data);
+  const auto absolute = flags.has_data ? absolute_path(flags.data) : configured_folder(flags.role);
   if (!absolute) {
     return absolute.error();
   }
@@ -58,8 +63,33 @@ Result<void> init(const NodeFlags& flags) {
   return {};
 }
 
+/// --data, or the only node of this machine. The nodes of one `hearth serve` count as one.
+Result<std::filesystem::path> folder_meant(const NodeFlags& flags) {
+  if (flags.has_data) {
+    return absolute_path(flags.data);
+  }
+  const auto found = find_local_nodes({});
+  if (!found) {
+    return found.error();
+  }
+  std::set<std::string> folders;
+  for (const auto& node : found.value()) {
+    const auto above = node.data.parent_path();
+    if (node.role != "client") {
+      folders.insert(role_folder(above, node.role) == node.data ? above : node.data);
+    }
+  }
+  if (folders.size() == 1) {
+    return std::filesystem::path(*folders.begin());
+  }
+  return Error{ErrorCode::value_invalid,
+               folders.empty() ? "--data is required: no node of yours was found on this machine"
+                               : fmt::format("--data is required to choose among {}",
+                                             fmt::join(folders, ", "))};
+}
+
 Result<void> show(const NodeFlags& flags) {
-  const auto absolute = absolute_path(flags.data);
+  const auto absolute = folder_meant(flags);
   const auto entry = absolute ? trust::entry_of(absolute.value(), flags.entry) : absolute.error();
   if (!entry) {
     return entry.error();
@@ -70,7 +100,8 @@ Result<void> show(const NodeFlags& flags) {
 }
 
 Result<void> status(const NodeFlags& flags) {
-  auto found = node_status(flags.data);
+  const auto folder = folder_meant(flags);
+  auto found = folder ? node_status(folder.value()) : folder.error();
   if (!found) {
     return found.error();
   }
@@ -84,18 +115,23 @@ void add_node_commands(CLI::App& app, Invocation& invocation) {
   auto* group = app.add_subcommand("node", "Make and look at the data folder of a node");
   group->require_subcommand(1);
   auto flags = std::make_shared<NodeFlags>();
+  const auto add_data = [flags](CLI::App& command, const char* help) {
+    command.add_option("--data", flags->data, help)->each([flags](const std::string&) {
+      flags->has_data = true;
+    });
+  };
 
   auto* init_command = group->add_subcommand("init", "Make the folder and the keys of a node");
   init_command->add_option("role", flags->role, "directory, super-peer, home or gateway")
       ->required()
       ->check(CLI::IsMember(role_names()));
-  init_command->add_option("--data", flags->data, "Its data folder")->required();
+  add_data(*init_command, "Its data folder [that of the role]");
   init_command->add_flag("--json", flags->json, "Print JSON");
   init_command->callback([flags, &invocation] { report(invocation, init(*flags)); });
 
   auto* show_command = group->add_subcommand(
       "show", "Print the block of a directory or super-peer for nodes.toml, to be signed");
-  show_command->add_option("--data", flags->data, "Its data folder")->required();
+  add_data(*show_command, "Its data folder [the only one here]");
   show_command->add_option("--region", flags->entry.region, "Its region [that of its settings]");
   show_command
       ->add_option("--control-address", flags->entry.control,
@@ -103,15 +139,16 @@ void add_node_commands(CLI::App& app, Invocation& invocation) {
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   show_command
-      ->add_option("--data-address", flags->entry.data,
-                   "HOST:PORT where others find a super-peer's data port [likewise]")
+      ->add_option(
+          "--data-address", flags->entry.data,
+          "HOST:PORT where others find a super-peer's data port [on the host of --control-address]")
       ->expected(1)
       ->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
   show_command->add_flag("--json", flags->json, "Print JSON");
   show_command->callback([flags, &invocation] { report(invocation, show(*flags)); });
 
   auto* status_command = group->add_subcommand("status", "Say what a node is and whether it runs");
-  status_command->add_option("--data", flags->data, "Its data folder")->required();
+  add_data(*status_command, "Its data folder [the only one here]");
   status_command->add_flag("--json", flags->json, "Print JSON");
   status_command->callback([flags, &invocation] { report(invocation, status(*flags)); });
 

@@ -1,11 +1,13 @@
 #include "nodes/cli/node_status.hpp"
 
 #include "nodes/cli/ready_probe.hpp"
+#include "nodes/client/api_client.hpp"
 #include "nodes/process/drain_socket.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
 #include <fmt/format.h>
 
@@ -14,9 +16,34 @@ namespace hearth::cli {
 namespace {
 constexpr std::size_t address_bytes_max = 512;
 constexpr Millis probe_budget{2000};
-}  // namespace
 
-Result<NodeStatus> node_status(const std::filesystem::path& data) {
+void read_readiness(const seal::Endpoint& admin, NodeStatus& status) {
+  const auto answer = fetch(admin, "/readyz", "", probe_budget).value_or("");
+  const auto body = answer.find("\r\n\r\n");
+  if (body == std::string::npos) {
+    status.problems.push_back(
+        {"admin", "the process does not answer on its admin port: if this lasts, restart it"});
+    return;
+  }
+  const auto json = Json::parse(answer.substr(body), nullptr, false);
+  status.ready = flag_at(json, "ready");
+  for (const auto& problem : list_at(json, "problems")) {
+    status.problems.push_back({text_at(problem, "check"), printable(text_at(problem, "message"))});
+  }
+}
+
+const char* state_word(const NodeStatus& status) {
+  if (!status.running) {
+    return "stopped";
+  }
+  if (status.ready) {
+    return status.problems.empty() ? "ready" : "ready, degraded";
+  }
+  return status.problems.empty() || status.problems.front().check == "node" ? "starting"
+                                                                            : "not ready";
+}
+
+Result<NodeStatus> folder_status(const std::filesystem::path& data) {
   const auto absolute = absolute_path(data);
   if (!absolute) {
     return absolute.error();
@@ -42,7 +69,7 @@ Result<NodeStatus> node_status(const std::filesystem::path& data) {
   }
   status.admin.assign(address.value().begin(), address.value().end());
   if (auto endpoint = parse_endpoint(status.admin)) {
-    status.ready = is_ready(endpoint.value(), probe_budget);
+    read_readiness(endpoint.value(), status);
   }
   if (status.ready && status.role == "super-peer") {
     if (const auto shown = ask_super_peer(absolute.value(), {})) {
@@ -50,6 +77,32 @@ Result<NodeStatus> node_status(const std::filesystem::path& data) {
     }
   }
   return status;
+}
+
+}  // namespace
+
+Result<NodeStatus> node_status(const std::filesystem::path& data) {
+  auto found = folder_status(data);
+  if (!found || found.value().role != "server") {
+    return found;
+  }
+  auto& server = found.value();
+  server.ready = true;
+  for (const std::string role : {"directory", "super-peer"}) {
+    auto node = folder_status(data / role);
+    if (!node) {
+      return node;
+    }
+    const auto& added = server.nodes.emplace_back(std::move(node.value()));
+    server.ready = server.ready && added.ready;
+    server.problems.insert(server.problems.end(), added.problems.begin(), added.problems.end());
+    if (server.running && !added.running) {
+      server.problems.push_back({"process", "the " + role + " does not run: see the server's log"});
+    }
+  }
+  server.id = server.nodes.front().id;
+  server.relay = server.nodes.back().relay;
+  return found;
 }
 
 bool is_empty(const relay::RelayCounts& counts) {
@@ -77,21 +130,38 @@ std::string to_json(const relay::DrainShown& shown) {
 }
 
 std::string to_json(const NodeStatus& status) {
+  std::vector<std::string> problems;
+  for (const auto& [check, message] : status.problems) {
+    problems.push_back(json_object({{"check", json_text(check)}, {"message", json_text(message)}}));
+  }
+  std::vector<std::string> nodes;
+  for (const auto& node : status.nodes) {
+    nodes.push_back(to_json(node));
+  }
   return json_object({{"role", json_text(status.role)},
                       {"id", json_text_or_null(status.id)},
                       {"data", json_text(status.data)},
                       {"running", json_bool(status.running)},
                       {"ready", json_bool(status.ready)},
                       {"admin", json_text_or_null(status.admin)},
-                      {"relay", status.relay ? to_json(*status.relay) : "null"}});
+                      {"relay", status.relay ? to_json(*status.relay) : "null"},
+                      {"healthy", json_bool(status.ready && problems.empty())},
+                      {"problems", json_array(problems)},
+                      {"nodes", json_array(nodes)}});
 }
 
 std::string to_table(const NodeStatus& status) {
-  const auto* state = !status.running ? "stopped" : status.ready ? "ready" : "starting";
-  return fmt::format("role   {}\nid     {}\ndata   {}\nstate  {}\nadmin  {}\n{}", status.role,
-                     status.id.empty() ? "none yet" : status.id, status.data, state,
-                     status.admin.empty() ? "-" : status.admin,
-                     status.relay ? "relay  " + text_of(*status.relay) + "\n" : "");
+  if (!status.nodes.empty()) {
+    return to_table(status.nodes.front()) + "\n" + to_table(status.nodes.back());
+  }
+  auto text = fmt::format("role   {}\nid     {}\ndata   {}\nstate  {}\nadmin  {}\n{}", status.role,
+                          status.id.empty() ? "none yet" : status.id, status.data,
+                          state_word(status), status.admin.empty() ? "-" : status.admin,
+                          status.relay ? "relay  " + text_of(*status.relay) + "\n" : "");
+  for (const auto& problem : status.problems) {
+    text += "- " + problem.message + "\n";
+  }
+  return text;
 }
 
 }  // namespace hearth::cli

@@ -6,8 +6,14 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace hearth::cli {
+
+struct NodeProblem {
+  std::string check;  ///< As named in /readyz.
+  std::string message;
+};
 
 struct NodeStatus {
   std::string role;
@@ -17,6 +23,8 @@ struct NodeStatus {
   std::string admin;  ///< HOST:PORT of a running one.
   bool ready = false;
   std::optional<relay::DrainShown> relay;  ///< Of a super-peer that runs and answers.
+  std::vector<NodeProblem> problems;
+  std::vector<NodeStatus> nodes;  ///< Of `hearth serve`: its directory and its super-peer.
 };
 
 /// What the data folder says, and its process if one runs. Changes nothing.

@@ -65,9 +65,4 @@ std::optional<std::string> fetch(const seal::Endpoint& from, const std::string& 
   return answer;
 }
 
-bool is_ready(const seal::Endpoint& admin, Millis budget) {
-  const auto answer = fetch(admin, "/readyz", "", budget);
-  return answer && answer->starts_with("HTTP/1.1 200 ");
-}
-
 }  // namespace hearth::cli

@@ -14,7 +14,4 @@ namespace hearth::cli {
 [[nodiscard]] std::optional<std::string> fetch(const seal::Endpoint& from, const std::string& path,
                                                const std::string& token, Millis budget);
 
-/// Whether /readyz of a process answers 200 within `budget`. Blocks.
-[[nodiscard]] bool is_ready(const seal::Endpoint& admin, Millis budget);
-
 }  // namespace hearth::cli

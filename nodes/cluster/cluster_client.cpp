@@ -6,6 +6,7 @@
 #include "nodes/process/running_nodes.hpp"
 
 #include <algorithm>
+#include <sstream>
 #include <utility>
 
 namespace hearth::cli {
@@ -62,7 +63,7 @@ Result<Wanted> expect(Result<OperatorAnswer> answer) {
 
 Result<ClusterClient> ClusterClient::find(const fs::path& data) {
   if (!data.empty()) {
-    return ClusterClient({data / OperatorSocket::name});
+    return ClusterClient({role_folder(data, "directory") / OperatorSocket::name});
   }
   auto running = running_directories();
   if (!running) {
@@ -73,14 +74,35 @@ Result<ClusterClient> ClusterClient::find(const fs::path& data) {
 
 Result<OperatorAnswer> ClusterClient::ask(const replication::OperatorOrder& order) const {
   const auto bytes = encode(order);
-  const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
+  const auto answer = send({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+  if (!answer) {
+    return answer.error();
+  }
+  const auto& said = answer.value();
+  return decode<OperatorAnswer>({reinterpret_cast<const std::uint8_t*>(said.data()), said.size()});
+}
+
+Result<std::vector<std::string>> ClusterClient::problems() const {
+  const auto answer = send(OperatorSocket::problems_order);
+  if (!answer) {
+    return answer.error();
+  }
+  std::vector<std::string> found;
+  if (answer.value().starts_with(OperatorSocket::problems_order)) {
+    std::istringstream lines(answer.value().substr(OperatorSocket::problems_order.size()));
+    for (std::string line; std::getline(lines, line);) {
+      found.push_back(line);
+    }
+  }
+  return found;
+}
+
+Result<std::string> ClusterClient::send(std::string_view text) const {
   Error last = nobody_runs();
   for (const auto& socket : sockets_) {
-    const auto answer = give_order(socket, text, patience);
+    auto answer = give_order(socket, text, patience);
     if (answer) {
-      const auto& said = answer.value();
-      return decode<OperatorAnswer>(
-          {reinterpret_cast<const std::uint8_t*>(said.data()), said.size()});
+      return answer;
     }
     last = {ErrorCode::unreachable, "no directory answers: " + answer.error().detail};
   }

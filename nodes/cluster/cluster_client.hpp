@@ -6,13 +6,14 @@
 
 #include <filesystem>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hearth::cli {
 
 class ClusterClient {
  public:
-  /// `data` is the folder of a directory; empty: those that run here, of one cluster.
+  /// `data` is the folder of a directory or server; empty: those that run here, of one cluster.
   /// Errors: `unreachable` (none runs), `value_invalid` (of several clusters).
   [[nodiscard]] static Result<ClusterClient> find(const std::filesystem::path& data);
 
@@ -21,6 +22,9 @@ class ClusterClient {
   [[nodiscard]] Result<replication::ClusterSurvey> survey(GroupId group) const;
   /// Likewise, of every group, from the first on.
   [[nodiscard]] Result<std::vector<replication::ClusterSurvey>> survey_all() const;
+  /// What a directory finds wrong with the super-peers and the node list. One of an older release
+  /// finds nothing. Errors: `unreachable`, `timed_out`.
+  [[nodiscard]] Result<std::vector<std::string>> problems() const;
 
   /// Blocks likewise. Errors: what the leader says, see `GroupReplica::change`; or the above.
   [[nodiscard]] Result<replication::MembersProposed> change(
@@ -32,6 +36,7 @@ class ClusterClient {
   explicit ClusterClient(std::vector<std::filesystem::path> sockets)
       : sockets_(std::move(sockets)) {}
 
+  [[nodiscard]] Result<std::string> send(std::string_view text) const;
   [[nodiscard]] Result<replication::OperatorAnswer> ask(
       const replication::OperatorOrder& order) const;
 

@@ -49,12 +49,6 @@ std::string time_left(const seal::NodeList& list, WallTime now) {
 
 }  // namespace
 
-bool wants_renewal(const seal::NodeList& list, WallTime now) {
-  // Directories renew a delegated list while two thirds of its lease are left.
-  const Millis margin = renewal_margin;
-  return now + (list.is_delegated() ? std::min(margin, list.lease / 2) : margin) > list.not_after;
-}
-
 std::string node_list_table(std::string_view cluster, const seal::NodeList& list, WallTime now) {
   auto text =
       fmt::format("cluster {}, serial {}, {}\n\n", cluster, list.serial, time_left(list, now));

@@ -2,6 +2,7 @@
 // A node list as people and programs read it.
 
 #include "messages/seal/node_list.hpp"
+#include "nodes/support/node_list_expiry.hpp"
 
 #include <chrono>
 #include <string>
@@ -9,11 +10,7 @@
 
 namespace hearth::cli::trust {
 
-/// Long enough before the end to sign the next list at ease.
-inline constexpr std::chrono::days renewal_margin{7};
-
-/// Whether `list` is over at `now`, or will be within `renewal_margin`.
-[[nodiscard]] bool wants_renewal(const seal::NodeList& list, WallTime now);
+using hearth::wants_renewal;
 
 [[nodiscard]] std::string node_list_table(std::string_view cluster, const seal::NodeList& list,
                                           WallTime now);

@@ -7,13 +7,16 @@
 #include "nodes/link/socket.hpp"
 #include "nodes/link/tcp_link.hpp"
 #include "nodes/process/actor_system.hpp"
+#include "nodes/process/link_health.hpp"
 #include "nodes/process/node_list_keeper.hpp"
+#include "nodes/process/runtime_door.hpp"
 #include "nodes/process/system_clock.hpp"
 #include "nodes/support/admin_server.hpp"
 #include "nodes/support/commit_thread.hpp"
 #include "nodes/support/daily_purge.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/descriptors.hpp"
+#include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/logging.hpp"
 #include "nodes/support/ready_pipe.hpp"
 #include "storage/rocks_event_log.hpp"
@@ -36,22 +39,6 @@ storage::RocksOptions log_options(const std::filesystem::path& data) {
 
 /// How often the node list is looked at.
 constexpr Millis list_period{1000};
-
-void show(Metrics& metrics, const link::LinkCounters& counters) {
-  for (std::size_t i = 0; i < link::rejection_count; ++i) {
-    const auto reason = static_cast<link::Rejection>(i);
-    metrics.set_counter("hearth_link_rejected_total", {{"reason", std::string(name_of(reason))}},
-                        static_cast<double>(counters.of(reason)));
-  }
-}
-
-/// Who watches sees which machine was not given the newest list, and when one ends.
-void show(Metrics& metrics, const seal::NodeList& list) {
-  const auto end = std::chrono::duration<double>(list.not_after.time_since_epoch());
-  metrics.set_gauge("hearth_node_list_serial", {}, static_cast<double>(list.serial));
-  metrics.set_gauge("hearth_node_list_revision", {}, static_cast<double>(list.revision));
-  metrics.set_gauge("hearth_node_list_end_timestamp_seconds", {}, end.count());
-}
 
 }  // namespace
 
@@ -95,12 +82,13 @@ struct NodeProcess::State {
   std::unique_ptr<DataFolder> folder;
   seal::Identity identity;
   std::optional<NodeListKeeper> lists;
-  bool clock_is_off = false;   ///< And the log says so.
   bool was_connected = false;  ///< To any server, at the last look.
   std::vector<UniqueFd> listeners;
   std::vector<seal::Endpoint> bound;
   std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
   ComparedClock clock{own_clock, counters->clocks, std::chrono::steady_clock::now};
+  std::shared_ptr<LinkHealth> link_health;
+  HealthMonitor health;
 
   // The engine outlives the log, the log outlives the actors.
   std::optional<CommitThread> commits;
@@ -120,7 +108,6 @@ struct NodeProcess::State {
   [[nodiscard]] LinkMaker link_maker();
   void take_nodes();
   void find_region();
-  void check_clock();
 };
 
 Result<void> NodeProcess::State::load() {
@@ -205,7 +192,7 @@ void NodeProcess::State::take_nodes() {
   if (!changed) {
     stop.fail(changed.error());
   } else if (changed.value()) {
-    show(metrics, lists->current().list);
+    link_health->follow(lists->current().list);
     caf::anon_send(root, link::OfferNodeList{lists->current().bytes});
   }
 }
@@ -221,21 +208,6 @@ void NodeProcess::State::find_region() {
     logs::info("region.found", "the nearest region is preferred from now on",
                {{"nearest", region}});
     caf::anon_send(root, link::PreferRegion{region});
-  }
-}
-
-/// Homes go by the time of the service, whatever their own clock says.
-void NodeProcess::State::check_clock() {
-  const auto ahead = clock.ahead();
-  const bool is_off = link::is_listed(role) && is_clock_off(ahead);
-  if (is_off == std::exchange(clock_is_off, is_off)) {
-    return;
-  }
-  if (is_off) {
-    logs::warning("clock.off", "this machine's clock " + clock_error_text(ahead) +
-                                   " those of the other nodes: set one of them right");
-  } else {
-    logs::info("clock.right", "this machine's clock agrees with those of the other nodes");
   }
 }
 
@@ -266,18 +238,10 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
       return done.error();
     }
   }
-  state->metrics.describe("hearth_link_rejected_total", "Connections and frames turned away.");
-  state->metrics.describe("hearth_node_list_serial", "Of the node list that is in force.");
-  state->metrics.describe("hearth_node_list_end_timestamp_seconds", "When that list is over.");
-  state->metrics.describe("hearth_node_list_revision", "Amendments of that list by directories.");
-  show(state->metrics, state->lists->current().list);
-  state->metrics.describe("hearth_clock_ahead_seconds",
-                          "Of the median of the other nodes' clocks; negative: behind.");
-  state->metrics.observe([state = state.get()](Metrics& metrics) {
-    show(metrics, *state->counters);
-    metrics.set_gauge("hearth_clock_ahead_seconds", {},
-                      std::chrono::duration<double>(state->clock.ahead()).count());
-  });
+  state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
+                                                    state->lists->current().list);
+  state->health.add(state->link_health);
+  state->metrics.observe([&health = state->health](Metrics& metrics) { health.publish(metrics); });
   return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(state)));
 }
 
@@ -302,6 +266,12 @@ const SigningKey& NodeProcess::root_key() const {
 Metrics& NodeProcess::metrics() {
   return state_->metrics;
 }
+void NodeProcess::watch(std::shared_ptr<HealthSource> source) {
+  state_->health.add(std::move(source));
+}
+HealthChecks NodeProcess::link_checks() const {
+  return state_->link_health->checks();
+}
 const std::filesystem::path& NodeProcess::data() const {
   return state_->options.data;
 }
@@ -317,7 +287,15 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   admin.region = state.region;
   admin.version = HEARTH_VERSION;
   admin.data = state.options.data;
-  admin.checks = [&state] { return std::vector<ReadyCheck>{{"node", state.serving.load()}}; };
+  admin.checks = [&state] {
+    HealthCheck node{"node", {}, true};
+    if (!state.serving) {
+      node.problems.emplace_back("the process is starting or stopping");
+    }
+    auto checks = state.health.checks();
+    checks.insert(checks.begin(), std::move(node));
+    return checks;
+  };
   auto started = AdminServer::start(std::move(admin), state.metrics);
   if (!started) {
     return started.error();
@@ -342,6 +320,11 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more) {
   auto& state = *state_;
   Ready ready{state.bound, state.admin->bound()};
   ready.listen.insert(ready.listen.end(), more.begin(), more.end());
+  const auto url =
+      state.role == Role::client && !more.empty() ? "http://" + to_text(more.front()) : "";
+  const RuntimeDoor door(
+      state.role_name, state.identity.id,
+      {to_text(root_key()), data(), state.options.cluster, state.options.node_list, url});
   state.serving = true;
   logs::info("node.ready", "serving", {{"id", to_text(state.identity.id)}});
   announce_ready(state.options.ready_fd, ready);
@@ -349,7 +332,9 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more) {
   for (; !ended; ended = state.stop.wait(list_period)) {
     state.take_nodes();
     state.find_region();
-    state.check_clock();
+    for (const auto& changed : state.health.poll(std::chrono::steady_clock::now())) {
+      log_health(changed);
+    }
   }
   state.serving = false;
   logs::info("node.stopping", "stopping");

@@ -9,6 +9,7 @@
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/process/actor_input.hpp"
+#include "nodes/process/health_monitor.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/support/metrics.hpp"
 #include "nodes/support/stop_signals.hpp"
@@ -39,6 +40,10 @@ class NodeProcess final {
   /// One key of the cluster's trust root, which tells clusters apart.
   [[nodiscard]] const SigningKey& root_key() const;
   [[nodiscard]] Metrics& metrics();
+  /// Adds the checks and metrics of a role to those of the link. Call it before `start`.
+  void watch(std::shared_ptr<HealthSource> source);
+  /// See `LinkHealth`. Any thread.
+  [[nodiscard]] HealthChecks link_checks() const;
   [[nodiscard]] const std::filesystem::path& data() const;
   /// See `RocksEventLog::copy_to`. Any thread; blocks.
   [[nodiscard]] Result<void> copy_log(const std::filesystem::path& to) const;

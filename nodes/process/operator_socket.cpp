@@ -16,6 +16,18 @@ std::string text_of(const replication::OperatorAnswer& answer) {
   return {bytes.begin(), bytes.end()};
 }
 
+std::string problem_lines(const HealthChecks& checks) {
+  std::string text(OperatorSocket::problems_order);
+  for (const auto& check : checks) {
+    for (const auto& problem : check.problems) {
+      if (text.size() + problem.size() < order_bytes_max) {
+        text += problem + "\n";
+      }
+    }
+  }
+  return text;
+}
+
 }  // namespace
 
 Result<std::unique_ptr<OperatorSocket>> OperatorSocket::serve(const std::filesystem::path& data,
@@ -23,6 +35,9 @@ Result<std::unique_ptr<OperatorSocket>> OperatorSocket::serve(const std::filesys
   const auto read = [ports = std::move(ports)](
                         std::uint64_t id,
                         std::string_view text) -> Result<std::optional<std::string>> {
+    if (text == problems_order) {
+      return std::optional(problem_lines(ports.checks()));
+    }
     auto order = decode<replication::OperatorOrder>(
         {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()});
     if (!order) {

@@ -3,10 +3,12 @@
 #include "actors/replication/operator_desk.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/process/order_desk.hpp"
+#include "nodes/support/health_check.hpp"
 
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <string_view>
 #include <utility>
 
 namespace hearth::cli {
@@ -16,6 +18,8 @@ namespace hearth::cli {
 class OperatorSocket final {
  public:
   static constexpr const char* name = OrderDesk::socket_name;
+  /// The one order in plain text. Its answer is this line, then a line for each problem.
+  static constexpr std::string_view problems_order = "problems\n";
 
   /// Who carries out what. Both outlive the socket.
   struct Ports {
@@ -23,6 +27,8 @@ class OperatorSocket final {
     std::function<void(replication::OperatorRequest)> post;
     /// Obeys a `CopyLog`, on the socket's thread; other orders wait meanwhile.
     std::function<Result<void>()> copy_log;
+    /// What no survey of a group shows. Called on the socket's thread.
+    std::function<HealthChecks()> checks = [] { return HealthChecks(); };
   };
 
   /// Errors: those of `OrderDesk::serve`.

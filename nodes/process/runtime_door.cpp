@@ -1,35 +1,45 @@
 #include "nodes/process/runtime_door.hpp"
 
-#include "nodes/process/node_process.hpp"
 #include "nodes/process/order_desk.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/logging.hpp"
 
-#include <cstdlib>
-#include <string>
+#include <unistd.h>
+#include <utility>
 
 namespace hearth::cli {
 
-std::unique_ptr<RuntimeSocket> open_runtime_door(const NodeProcess& process,
-                                                 std::string_view role) {
-  const auto* runtime = std::getenv("XDG_RUNTIME_DIR");
-  const auto text =
-      json_object({{"role", json_text(role)},
-                   {"cluster", json_text(to_text(process.root_key()))},
-                   {"operator", json_text((process.data() / OrderDesk::socket_name).string())}});
-  auto door =
-      text.size() > RuntimeSocket::text_bytes_max
-          ? Error{ErrorCode::value_invalid, "its folder's name is too long"}
-          : RuntimeSocket::serve(
-                runtime_folder(runtime == nullptr ? "" : runtime),
-                std::string(role) + "-" + to_text(process.identity().id).substr(0, 16), text);
-  if (!door) {
-    logs::warning(std::string(role) + ".hidden",
-                  "the operator's commands need --data to find this node",
+RuntimeDoor::RuntimeDoor(std::string role, const NodeId& id, const RunningNode& node)
+    : role_(std::move(role)) {
+  const auto path_json = [](const std::filesystem::path& path) {
+    std::error_code ignored;
+    return json_text(std::filesystem::absolute(path, ignored).string());
+  };
+  const auto text = json_object(
+      {{"role", json_text(role_)},
+       {"cluster", json_text(node.cluster)},
+       {"operator", is_server_role(role_) ? path_json(node.data / OrderDesk::socket_name) : "null"},
+       {"data", path_json(node.data)},
+       {"clusterFile", path_json(node.cluster_file)},
+       {"nodeList", path_json(node.node_list)},
+       {"url", json_text_or_null(node.url)}});
+  auto door = text.size() > RuntimeSocket::text_bytes_max
+                  ? Error{ErrorCode::value_invalid, "its folder's name is too long"}
+                  : RuntimeSocket::serve(announcement_folder(role_),
+                                         role_ + "-" + to_text(id).substr(0, 16), text);
+  if (door) {
+    socket_ = std::move(door.value());
+  } else {
+    logs::warning(role_ + ".hidden", "the operator's commands need --data to find this node",
                   {{"why", door.error().detail}});
-    return nullptr;
   }
-  return std::move(door.value());
+}
+
+RuntimeDoor::~RuntimeDoor() {
+  socket_.reset();
+  if (!is_server_role(role_)) {
+    ::rmdir(announcement_folder(role_).c_str());  // It fails while another node uses the folder.
+  }
 }
 
 }  // namespace hearth::cli

@@ -1,17 +1,26 @@
 #pragma once
 
+#include "messages/base/ids.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/support/runtime_socket.hpp"
 
 #include <memory>
-#include <string_view>
+#include <string>
 
 namespace hearth::cli {
 
-class NodeProcess;
+/// RuntimeDoor announces a node in the runtime folder of its user while it lives, so that
+/// `running_nodes` finds it. Where that is not possible, it logs a warning.
+class RuntimeDoor {
+ public:
+  RuntimeDoor(std::string role, const NodeId& id, const RunningNode& node);
+  RuntimeDoor(const RuntimeDoor&) = delete;
+  RuntimeDoor& operator=(const RuntimeDoor&) = delete;
+  ~RuntimeDoor();
 
-/// Says in the runtime folder of its user where the `OrderDesk` of a node is, so that the
-/// operator's commands find it without --data. Null, with a warning, where that cannot be.
-[[nodiscard]] std::unique_ptr<RuntimeSocket> open_runtime_door(const NodeProcess& process,
-                                                               std::string_view role);
+ private:
+  std::string role_;
+  std::unique_ptr<RuntimeSocket> socket_;
+};
 
 }  // namespace hearth::cli

@@ -15,6 +15,7 @@ namespace hearth::cli {
 
 struct ShortNode::State {
   SystemClock clock;
+  std::shared_ptr<link::LinkCounters> counters;
   CommitThread commits;
   storage::MemoryEventLog log{commits};
   LogDoor door;
@@ -31,12 +32,17 @@ ShortNode::ShortNode(const seal::Identity& self, Role role, const seal::NodeList
   tcp.link.nodes = nodes;
   tcp.link.seed = seal::random_u64();
   tcp.wall = &state_->clock;
+  state_->counters = tcp.counters;
   NodePorts ports;
   ports.link = tcp_link_maker(std::move(tcp));
   ports.log = &state_->log;
   ports.door = &state_->door;
   ports.failed = [](const Error&) {};  // whoever waits for an answer hears that none came
   state_->root = spawn_node(state_->system, std::move(ports), std::move(actors));
+}
+
+const link::LinkCounters& ShortNode::counters() const {
+  return *state_->counters;
 }
 
 ShortNode::~ShortNode() {

@@ -1,6 +1,7 @@
 #pragma once
 // A node for as long as a command lasts: a link on TCP that only dials, and a log in memory.
 
+#include "actors/link/link_counters.hpp"
 #include "actors/runtime/wiring.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
@@ -18,6 +19,8 @@ class ShortNode final {
   ShortNode(const ShortNode&) = delete;
   ShortNode& operator=(const ShortNode&) = delete;
   ~ShortNode();  ///< Waits until the actors have ended.
+
+  [[nodiscard]] const link::LinkCounters& counters() const;
 
  private:
   struct State;

@@ -2,8 +2,9 @@
 hearth_layer(node_roles FOLDER nodes/roles
   SOURCES directory_role.cpp gateway_role.cpp home_role.cpp super_peer_role.cpp
     device_gateway.cpp
+    home_health.cpp replica_health.cpp
   HEADERS roles.hpp
-    device_gateway.hpp
+    device_gateway.hpp home_health.hpp replica_health.hpp
   PUBLIC hearth::node_account hearth::node_process
   PRIVATE
     hearth::node_gateway hearth::node_home hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json)

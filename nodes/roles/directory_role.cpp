@@ -4,10 +4,11 @@
 #include "nodes/process/node_process.hpp"
 #include "nodes/process/operator_socket.hpp"
 #include "nodes/process/password_workers.hpp"
-#include "nodes/process/runtime_door.hpp"
+#include "nodes/roles/replica_health.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/files.hpp"
 
+#include <memory>
 #include <utility>
 
 namespace hearth::cli {
@@ -23,11 +24,13 @@ Error with_way_back(const Error& error, const DirectoryOptions& options) {
   if (!is_gone && error.code != ErrorCode::log_lost && error.code != ErrorCode::log_corrupt) {
     return error;
   }
+  // The storage layer goes on to advise a backup, with which a directory would vote twice.
+  const auto cause = error.detail.substr(0, error.detail.rfind(". Keep a copy"));
   return {is_gone ? ErrorCode::log_lost : error.code,
           data.string() +
               " has lost what this directory promised, so it must not "
               "vote under its old id (" +
-              (is_gone ? "its keys are there, and its log is not" : error.detail) +
+              (is_gone ? "its keys are there, and its log is not" : cause) +
               "): make a new one with `hearth node init directory --data FOLDER`, sign it into the "
               "node list, and let it take this one's place with `hearth cluster member replace`"};
 }
@@ -42,24 +45,28 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   auto& process = *opened.value();
   LogCopy::clear_left_over(process.data());
   ActorInput<replication::OperatorInput> input;
+  const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
   auto listening = OperatorSocket::serve(
       process.data(),
-      {[&input](replication::OperatorRequest order) { input.post(std::move(order)); },
-       [&process] { return process.copy_log(LogCopy::path_in(process.data())); }});
+      {post, [&process] { return process.copy_log(LogCopy::path_in(process.data())); },
+       [&process] { return process.link_checks(); }});
   if (!listening) {
     return listening.error();
   }
   auto& socket = *listening.value();
+  const auto health = std::make_shared<ReplicaHealth>(process.membership().groups, post);
+  process.watch(health);
+  const auto answer = [&socket, health](const replication::OperatorReply& reply) {
+    reply.id == ReplicaHealth::request_id ? health->take(reply.answer) : socket.answer(reply);
+  };
   PasswordWorkers passwords;
-  auto served = process.start(directory_actors(
-      process.membership(), process.clock(),
-      {[&socket](const replication::OperatorReply& reply) { socket.answer(reply); },
-       input.spawned(), [&process] { return process.clock_ahead(); }},
-      [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
-        passwords.work(std::move(wanted), std::move(done));
-      }));
+  auto served = process.start(
+      directory_actors(process.membership(), process.clock(),
+                       {answer, input.spawned(), [&process] { return process.clock_ahead(); }},
+                       [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
+                         passwords.work(std::move(wanted), std::move(done));
+                       }));
   if (served) {
-    const auto door = open_runtime_door(process, "directory");
     served = process.serve({});
   }
   passwords.stop();

@@ -1,10 +1,12 @@
-#include "actors/roles/roles.hpp"
+#include "actors/roles/watched_home.hpp"
 #include "nodes/home/stream_server.hpp"
 #include "nodes/process/node_process.hpp"
+#include "nodes/roles/home_health.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/scan/scanner.hpp"
 #include "nodes/support/logging.hpp"
 
+#include <memory>
 #include <unistd.h>
 
 namespace hearth::cli {
@@ -76,12 +78,15 @@ Result<void> run_home(const HomeOptions& options, StopSignals& stop) {
   home::StreamServer streams({});
   process.metrics().observe([&streams](Metrics& metrics) { show(metrics, streams.stats()); });
 
-  auto started =
-      process.start({home_actor(process.membership(), settings, process.clock(),
-                                {[port = HomePort{scanner, streams}](home::HomeCommand order) {
-                                   std::visit([&](auto& each) { port(std::move(each)); }, order);
-                                 },
-                                 input.spawned()})});
+  const auto health = std::make_shared<HomeHealth>();
+  process.watch(health);
+  auto started = process.start(
+      {watched_home_actor(process.membership(), settings, process.clock(),
+                          {[port = HomePort{scanner, streams}](home::HomeCommand order) {
+                             std::visit([&](auto& each) { port(std::move(each)); }, order);
+                           },
+                           input.spawned()},
+                          [health](const home::Reachability& state) { health->take(state); })});
   if (started) {
     started = process.serve({});
   }

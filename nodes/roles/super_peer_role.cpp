@@ -2,7 +2,6 @@
 #include "nodes/link/socket.hpp"
 #include "nodes/process/drain_socket.hpp"
 #include "nodes/process/node_process.hpp"
-#include "nodes/process/runtime_door.hpp"
 #include "nodes/relay/splice_engine.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/descriptors.hpp"
@@ -85,7 +84,6 @@ Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) 
        input.spawned()},
       fitting_limits(descriptor_limit()))});
   if (started) {
-    const auto door = open_runtime_door(process, "super-peer");
     started = process.serve(bound);
   }
   engine.value()->stop();

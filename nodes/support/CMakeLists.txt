@@ -8,6 +8,7 @@ hearth_layer(node_support FOLDER nodes/support
     stop_signals.cpp time_text.cpp token_file.cpp terminal.cpp
     invitation.cpp journal.cpp
     output_target.cpp quantity.cpp text_file.cpp toml_file.cpp
+    node_list_expiry.cpp
   HEADERS
     account_line.hpp
     address.hpp cluster_file.hpp config.hpp data_folder.hpp descriptors.hpp endpoint_text.hpp
@@ -16,6 +17,7 @@ hearth_layer(node_support FOLDER nodes/support
     stop_signals.hpp terminal.hpp time_text.hpp token_file.hpp unique_fd.hpp
     invitation.hpp journal.hpp
     output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
+    health_check.hpp node_list_expiry.hpp
   PUBLIC hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)

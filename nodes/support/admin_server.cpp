@@ -83,16 +83,23 @@ class AdminServer::Impl {
 
  private:
   [[nodiscard]] http::Response readiness() const {
-    const auto checks = options_.checks ? options_.checks() : std::vector<ReadyCheck>{};
-    const bool ready =
-        std::all_of(checks.begin(), checks.end(), [](const auto& check) { return check.ok; });
+    const auto checks = options_.checks ? options_.checks() : HealthChecks{};
+    bool ready = true;
     std::vector<std::pair<std::string_view, std::string>> listed;
+    std::vector<std::string> problems;
     for (const auto& check : checks) {
-      listed.emplace_back(check.name, json_bool(check.ok));
+      listed.emplace_back(check.name, json_bool(check.problems.empty()));
+      for (const auto& problem : check.problems) {
+        ready = ready && !check.gates_readiness;
+        problems.push_back(
+            json_object({{"check", json_text(check.name)}, {"message", json_text(problem)}}));
+      }
     }
-    return text_response(
-        ready ? 200 : 503, "application/json",
-        json_object({{"ready", json_bool(ready)}, {"checks", json_object(listed)}}) + "\n");
+    const auto body = json_object({{"ready", json_bool(ready)},
+                                   {"checks", json_object(listed)},
+                                   {"healthy", json_bool(problems.empty())},
+                                   {"problems", json_array(problems)}});
+    return text_response(ready ? 200 : 503, "application/json", body + "\n");
   }
 
   [[nodiscard]] std::filesystem::path address_file() const { return options_.data / "admin"; }

@@ -4,6 +4,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
+#include "nodes/support/health_check.hpp"
 #include "nodes/support/metrics.hpp"
 
 #include <filesystem>
@@ -14,11 +15,6 @@
 
 namespace hearth {
 
-struct ReadyCheck {
-  std::string name;  ///< As "log" or "link".
-  bool ok = false;
-};
-
 struct AdminOptions {
   seal::Endpoint listen;  ///< Port 0: any.
   std::string role;
@@ -26,8 +22,8 @@ struct AdminOptions {
   std::string version;
   /// The bound address is left in its file `admin` while the process runs, for `node status`.
   std::filesystem::path data;
-  /// Called on the server's thread. Ready when all are ok.
-  std::function<std::vector<ReadyCheck>()> checks;
+  /// Called on the server's thread.
+  std::function<HealthChecks()> checks;
 };
 
 class AdminServer final {

@@ -59,6 +59,10 @@ hearth_test(nodes_storage
   SOURCES nodes/commit_thread_test.cpp nodes/daily_purge_test.cpp nodes/log_copy_test.cpp
   LINKS hearth::node_process hearth::node_storage)
 
+hearth_test(nodes_health
+  SOURCES nodes/health_test.cpp
+  LINKS hearth::node_roles)
+
 # Drills on a cluster that runs, without one.
 hearth_test(nodes_drill
   SOURCES

@@ -9,6 +9,7 @@
 #include "nodes/cluster/key_file.hpp"
 #include "nodes/cluster/store_folder.hpp"
 #include "nodes/process/log_copy.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/node_list_file.hpp"
@@ -214,7 +215,7 @@ Result<ExportReport> export_cluster(const Exporter& exporter) {
 
 Result<void> run_export(const ExportFlags& flags) {
   // First, whatever fails then: it fills the disk of a directory that serves.
-  LogCopy::clear_left_over(flags.folder.data);
+  LogCopy::clear_left_over(role_folder(flags.folder.data, "directory"));
   const auto exporter = exporter_of(flags);
   const auto report =
       exporter ? export_cluster(exporter.value()) : Result<ExportReport>(exporter.error());
@@ -256,7 +257,7 @@ void add_export_commands(CLI::App& cluster, Invocation& invocation) {
   const auto flags = std::make_shared<ExportFlags>();
   command
       ->add_option("--data", flags->folder.data,
-                   "Data folder of a directory that runs on this machine")
+                   "Data folder of a directory or server that runs on this machine")
       ->required();
   command->add_option("--to", flags->to, "Folder of the store, which is there")->required();
   command->add_option("--key", flags->key, "Public key, FILE.pub of `export-key`")->required();

@@ -1,6 +1,7 @@
 #include "nodes/cli/recovery/stopped_folder.hpp"
 
 #include "nodes/cli/role_settings.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/support/terminal.hpp"
 
 #include <fmt/format.h>
@@ -20,7 +21,14 @@ void add_stopped_folder_options(CLI::App& command, FolderFlags& flags) {
 Result<NodeOptions> options_of(const FolderFlags& flags) {
   auto sources = sources_of("directory");
   if (!flags.data.empty()) {
-    sources.flags["node.data"] = {flags.data};
+    const auto data = role_folder(flags.data, "directory");
+    sources.flags["node.data"] = {data.string()};
+    // `hearth serve` keeps the cluster's files above the folder of its directory.
+    if (const auto above = (data / "..").lexically_normal();
+        role_folder(above, "directory") != above) {
+      sources.flags["node.cluster"] = {(above / "cluster.toml").string()};
+      sources.flags["node.node_list"] = {(above / "node_list").string()};
+    }
   }
   if (!flags.cluster.empty()) {
     sources.flags["node.cluster"] = {flags.cluster};
