@@ -12,8 +12,13 @@ PageSigner signer_in(const Places& places) {
           },
           [places](const client::AccountRequest& request) {
             const auto own = open_device(places);
-            return own ? session_of(own.value()).answer_to(request, patience)
-                       : Result<client::AccountReply>(own.error());
+            if (!own) {
+              return Result<client::AccountReply>(own.error());
+            }
+            // Not `session_of`, whose warning on stderr would land in the gateway's log.
+            const auto& device = own.value();
+            return DirectorySession(device.identity, Role::client, device.nodes, device.memory)
+                .answer_to(request, patience);
           }};
 }
 

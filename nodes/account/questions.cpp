@@ -1,6 +1,11 @@
 #include "nodes/account/questions.hpp"
 
+#include "nodes/process/system_clock.hpp"
+#include "nodes/support/exit_code.hpp"
+#include "nodes/support/node_list_expiry.hpp"
+
 #include <fmt/format.h>
+#include <mutex>
 
 namespace hearth::cli::account {
 
@@ -27,6 +32,10 @@ Error explained(const Error& error, std::string_view what) {
 }
 
 DirectorySession session_of(const OwnDevice& own) {
+  static std::once_flag warned;
+  if (const auto warning = expiry_warning(own.nodes, SystemClock().now())) {
+    std::call_once(warned, [&warning] { write_stderr("warning: " + *warning + "\n"); });
+  }
   return DirectorySession(own.identity, Role::client, own.nodes, own.memory);
 }
 

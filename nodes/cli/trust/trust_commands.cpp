@@ -2,6 +2,7 @@
 
 #include "nodes/account/own_device.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/list_signing.hpp"
 #include "nodes/cluster/node_list_text.hpp"
 #include "nodes/cluster/nodes_file.hpp"
@@ -150,7 +151,17 @@ void print_signed(const TrustFlags& flags, const trust::ListSigned& done) {
   }
 }
 
-Result<ExitCode> sign(const TrustFlags& flags) {
+/// The cluster's files are in the current folder, or else beside nodes.toml.
+TrustFlags with_default_files(TrustFlags flags) {
+  const bool is_beside = flags.cluster.empty() && !is_there(trust::cluster_file);
+  const auto folder = is_beside ? fs::path(flags.nodes).parent_path() : fs::path();
+  flags.cluster = flags.cluster.empty() ? (folder / trust::cluster_file).string() : flags.cluster;
+  flags.out = flags.out.empty() ? (folder / "node_list").string() : flags.out;
+  return flags;
+}
+
+Result<ExitCode> sign(const TrustFlags& given) {
+  const auto flags = with_default_files(given);
   auto file = trust::read_nodes_file(flags.nodes);
   if (!file) {
     return file.error();
@@ -179,21 +190,34 @@ Result<ExitCode> sign(const TrustFlags& flags) {
 
 // ---- nodes ----
 
-/// Both files are kept side by side by all who have them.
-Result<ExitCode> nodes(const TrustFlags& flags) {
-  const auto path = account::place_of(flags.nodes, "node_list");
-  const auto trusted = load_cluster(flags.cluster.empty() ? path.parent_path() / trust::cluster_file
-                                                          : fs::path(flags.cluster));
-  const auto loaded = trusted ? load_node_list(path, trusted.value()) : trusted.error();
-  if (!loaded) {
-    return loaded.error();
+/// A file is shown as it is; without one, the list that a node of this machine follows.
+Result<LocalNode> list_holder(const TrustFlags& flags) {
+  std::error_code ignored;
+  const bool is_folder = fs::is_directory(flags.nodes, ignored);
+  if (flags.nodes.empty() || is_folder) {
+    const auto found = find_local_nodes(flags.nodes);
+    if (!found && is_folder) {
+      return found.error();
+    }
+    if (found && !found.value().empty()) {
+      return found.value().front();
+    }
   }
-  // The file of a delegated list falls behind what the directories have renewed.
-  const auto list =
-      loaded.value().list.is_delegated()
-          ? refresh_node_list(loaded.value(), trusted.value(), path.parent_path()).list
-          : loaded.value().list;
-  const auto& name = trusted.value().name;
+  const auto path = account::place_of(flags.nodes, "node_list");
+  return LocalNode{{}, {}, path.parent_path() / trust::cluster_file, path};
+}
+
+Result<ExitCode> nodes(const TrustFlags& flags) {
+  auto holder = list_holder(flags);
+  if (holder && !flags.cluster.empty()) {
+    holder.value().cluster_file = flags.cluster;
+  }
+  const auto known = holder ? newest_list_of(holder.value()) : holder.error();
+  if (!known) {
+    return known.error();
+  }
+  const auto& list = known.value().nodes.list;
+  const auto& name = known.value().cluster.name;
   const auto now = wall_now();
   fmt::print("{}", flags.json ? trust::node_list_json(name, list, now) + "\n"
                               : trust::node_list_table(name, list, now));
@@ -203,10 +227,10 @@ Result<ExitCode> nodes(const TrustFlags& flags) {
 }  // namespace
 
 void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
-  const auto add = [&](const char* name, const char* help, TrustFlags defaults,
+  const auto add = [&](const char* name, const char* help,
                        Result<ExitCode> (*task)(const TrustFlags&)) {
     auto* command = cluster.add_subcommand(name, help);
-    const auto flags = std::make_shared<TrustFlags>(std::move(defaults));
+    const auto flags = std::make_shared<TrustFlags>();
     command->add_flag("--json", flags->json, "Print JSON");
     command->callback([flags, task, &invocation] {
       const auto ended = task(*flags);
@@ -216,20 +240,18 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
     return std::pair(command, flags);
   };
   const auto [init_command, made] =
-      add("init", "Make the trust root of a new cluster: two root keys and cluster.toml", {}, init);
+      add("init", "Make the trust root of a new cluster: two root keys and cluster.toml", init);
   init_command->add_option("name", made->name, "Its name")->required();
   init_command->add_option("--out", made->out, "Folder to make them in")->required();
   init_command->add_option("--groups", made->groups, "Of accounts, for good [16]")
       ->check(CLI::Range(1, 1024));
 
-  TrustFlags sign_defaults;
-  sign_defaults.cluster = trust::cluster_file;
-  sign_defaults.out = "node_list";
   const auto [sign_command, order] =
-      add("sign", "Check nodes.toml and sign it as the newest node list", sign_defaults, sign);
+      add("sign", "Check nodes.toml and sign it as the newest node list", sign);
   sign_command->add_option("nodes", order->nodes, "nodes.toml: a [[node]] for each")->required();
   sign_command->add_option("--root", order->root, "File of a root key")->required();
-  sign_command->add_option("--cluster", order->cluster, "[cluster.toml]");
+  sign_command->add_option("--cluster", order->cluster,
+                           "[cluster.toml here, or else beside nodes.toml]");
   sign_command->add_option("--out", order->out, "List to replace by the new one [node_list]");
   sign_command->add_flag(
       "--delegate,!--no-delegate", order->delegates,
@@ -237,9 +259,10 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
   sign_command->add_option("--days", order->days, "How long it shall be good [30]")
       ->check(CLI::Range(std::int64_t{1}, std::int64_t{node_list_life_max.count()}));
 
-  const auto [nodes_command, shown] = add(
-      "nodes", "Show a node list: exit code 7 if it is over, or will be within 7 days", {}, nodes);
-  nodes_command->add_option("node_list", shown->nodes, "The list [/etc/hearth/node_list]");
+  const auto [nodes_command, shown] =
+      add("nodes", "Show a node list: exit code 7 if it is over, or will be within 7 days", nodes);
+  nodes_command->add_option("node_list,--data", shown->nodes,
+                            "The list, or a data folder [the list that this machine follows]");
   nodes_command->add_option("--cluster", shown->cluster, "[cluster.toml beside the list]");
 }
 
