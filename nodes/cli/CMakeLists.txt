@@ -18,6 +18,8 @@ hearth_layer(cli FOLDER nodes/cli
     serve/server_commands.cpp
     library_access.cpp
     local_nodes.cpp
+    doctor/doctor_command.cpp doctor/machine_steps.cpp
+    doctor/media_steps.cpp doctor/network_steps.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -28,6 +30,8 @@ hearth_layer(cli FOLDER nodes/cli
     role_joining.hpp serve/serve.hpp
     library_access.hpp
     local_nodes.hpp
+    doctor/doctor_command.hpp doctor/machine_steps.hpp
+    doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
   PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json

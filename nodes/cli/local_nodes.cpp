@@ -88,14 +88,19 @@ std::vector<fs::path> usual_folders() {
 Result<LocalNodes> nodes_of_machine() {
   LocalNodes nodes;
   std::set<std::string> roles;
+  auto folders = usual_folders();
   for (const auto& role : role_names()) {
     for (const auto& node : announced(role)) {
       nodes.push_back(local_node(role, node.data));
       roles.insert(role);
+      // The other process of the same server announces nothing if it is dead or hangs.
+      if (role_folder(node.data.parent_path(), role) == node.data) {
+        folders.insert(folders.begin(), node.data.parent_path());
+      }
     }
   }
   Result<LocalNodes> nothing = LocalNodes();
-  for (const auto& folder : usual_folders()) {
+  for (const auto& folder : folders) {
     const auto found = nodes_in_folder(folder);
     if (!found && found.error().code != ErrorCode::not_found) {
       nothing = found;

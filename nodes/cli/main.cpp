@@ -1,6 +1,7 @@
 // hearth: one program for every role and every command. README.md has the exit codes.
 
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/doctor/doctor_command.hpp"
 #include "nodes/cli/version.hpp"
 
 #include <CLI/Config.hpp>
@@ -41,6 +42,7 @@ int run(int argc, char** argv) {
   cli::add_role_commands(app, invocation);
   cli::add_client_commands(app, invocation);
   cli::add_account_commands(app, invocation);
+  cli::add_doctor_command(app, invocation);
   cli::add_node_commands(app, invocation);
   cli::add_cluster_commands(app, invocation);
   cli::add_config_commands(app, invocation);

@@ -1,0 +1,143 @@
+#include "nodes/cli/doctor/machine_steps.hpp"
+
+#include "nodes/account/own_device.hpp"
+#include "nodes/cli/node_status.hpp"
+#include "nodes/process/running_nodes.hpp"
+#include "nodes/process/system_clock.hpp"
+#include "nodes/support/files.hpp"
+#include "nodes/support/node_list_expiry.hpp"
+#include "nodes/support/time_text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
+#include <utility>
+
+namespace hearth::cli::doctor {
+namespace {
+
+constexpr const char* how_to_join =
+    "run `hearth home --join INVITATION` on the PC with the media, `hearth gateway --join "
+    "INVITATION` on another computer, or `hearth serve --public HOST` on a server; name the folder "
+    "of a stopped process with --data";
+
+/// A home has no keys to play with, so those of this user's commands are examined with it.
+Result<std::vector<LocalNode>> nodes_to_examine(const std::filesystem::path& data) {
+  auto found = find_local_nodes(data);
+  const auto demo = account::usual_folder().parent_path() / "up";
+  if (found && found.value().empty() && data.empty() && is_there(demo)) {
+    return find_local_nodes(demo);
+  }
+  if (found && found.value().size() == 1 && found.value().front().role == "home") {
+    if (const auto keys = find_local_nodes(account::usual_folder())) {
+      found.value().insert(found.value().end(), keys.value().begin(), keys.value().end());
+    }
+  }
+  return found;
+}
+
+}  // namespace
+
+Verdict not_running(const LocalNode& node) {
+  const auto above = node.data.parent_path();
+  const auto role = role_of_folder(above);
+  const std::string command = !role ? node.role : role.value() == "server" ? "serve" : role.value();
+  const auto detail = fmt::format("the {} in {} does not run", node.role, node.data.string());
+  if (role && is_in_use(above)) {
+    return {Status::broken, detail, fmt::format("the log of `hearth {}` says why", command)};
+  }
+  return {Status::broken, detail,
+          fmt::format("start its service, or run `hearth {} --data '{}'`{}", command,
+                      (role ? above : node.data).string(),
+                      role || is_server_role(node.role)
+                          ? ""
+                          : "; if it shows a code, approve that with `hearth pair CODE`")};
+}
+
+Verdict MachineSteps::joined(const std::filesystem::path& data) {
+  const auto found = nodes_to_examine(data);
+  if (!found) {
+    return {Status::broken, found.error().detail,
+            "run this as the user who owns the data folder, and check --data"};
+  }
+  Result<Cluster> chosen = Error{ErrorCode::not_found, "this machine has joined no server"};
+  std::set<std::string> roles;
+  std::string others;
+  for (const auto& node : found.value()) {
+    const auto own = load_cluster(node.cluster_file);
+    chosen = chosen ? chosen : own;
+    const bool is_of_chosen = own && own.value().roots == chosen.value().roots;
+    if (is_of_chosen && (roles.insert(node.role).second || is_server_role(node.role))) {
+      nodes_.push_back(node);
+    } else {
+      others += (others.empty() ? "; use --data to examine " : ", ") + node.data.string();
+    }
+  }
+  if (!chosen) {
+    return {Status::broken, chosen.error().detail, how_to_join};
+  }
+  return {Status::ok,
+          fmt::format("cluster {}, as {}{}", chosen.value().name, fmt::join(roles, ", "), others)};
+}
+
+const LocalNode* MachineSteps::find(std::string_view role) const {
+  const auto found = std::find_if(nodes_.begin(), nodes_.end(),
+                                  [role](const auto& node) { return node.role == role; });
+  return found == nodes_.end() ? nullptr : &*found;
+}
+
+Verdict MachineSteps::node_list() {
+  auto known = newest_list_of(nodes_.front());
+  if (!known) {
+    return {Status::broken, known.error().detail,
+            "copy the file node_list from any other machine of this cluster"};
+  }
+  list_ = std::move(known.value().nodes.list);
+  if (const auto warning = expiry_warning(list_, SystemClock().now())) {
+    return verdict_on(Status::warning, *warning);
+  }
+  return {Status::ok,
+          fmt::format("serial {}, valid until {}", list_.serial, time_text(list_.not_after))};
+}
+
+Verdict MachineSteps::server() const {
+  Verdict verdict{Status::skipped, "this machine is not a server"};
+  for (const auto& node : nodes_) {
+    if (!is_server_role(node.role)) {
+      continue;
+    }
+    if (!is_in_use(node.data)) {
+      return not_running(node);
+    }
+    verdict = {Status::ok, "its processes run"};
+  }
+  return verdict;
+}
+
+Verdict MachineSteps::cluster() const {
+  Verdict verdict{Status::skipped, "this machine is not a server"};
+  for (const auto& node : nodes_) {
+    if (!is_server_role(node.role)) {
+      continue;
+    }
+    const auto status = node_status(node.data);
+    if (!status) {
+      return {Status::broken, status.error().detail, "check the data folder's owner and modes"};
+    }
+    for (const auto& [check, message] : status.value().problems) {
+      if (check != "node_list") {
+        return {check == "quorum" ? Status::broken : Status::warning, message,
+                "`hearth cluster check` lists every problem with its remedy"};
+      }
+    }
+    if (const auto& relay = status.value().relay; relay && relay->draining) {
+      return {Status::warning, "the super-peer is draining, so it takes no homes",
+              "run `hearth node undrain` when the maintenance is over"};
+    }
+    verdict = {Status::ok, "the processes of this server report no problem"};
+  }
+  return verdict;
+}
+
+}  // namespace hearth::cli::doctor

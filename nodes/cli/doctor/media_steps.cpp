@@ -1,0 +1,245 @@
+#include "nodes/cli/doctor/media_steps.hpp"
+
+#include "nodes/account/questions.hpp"
+#include "nodes/cli/node_status.hpp"
+#include "nodes/cli/role_settings.hpp"
+#include "nodes/client/api_client.hpp"
+#include "nodes/client/http_transfer.hpp"
+#include "nodes/support/files.hpp"
+
+#include <cstdlib>
+#include <fmt/format.h>
+#include <utility>
+#include <vector>
+
+namespace hearth::cli::doctor {
+namespace {
+
+constexpr const char* ask_the_home = "run `hearth doctor` on the home PC, and read the home's log";
+
+Verdict no_player() {
+  return {Status::skipped, "this machine has no device that plays"};
+}
+
+account::Places places_of(const LocalNode& node) {
+  return {node.data, node.cluster_file, node.node_list};
+}
+
+/// A gateway that has not announced itself to this user is found by its settings.
+Result<Connection> connection_to(const LocalNode& gateway) {
+  ConnectionOptions options;
+  options.to = gateway.url;
+  if (gateway.url.empty()) {
+    auto sources = sources_of("gateway");
+    sources.flags["node.data"] = {gateway.data.string()};
+    const auto settings = load_role_settings("gateway", sources);
+    if (!settings) {
+      return settings.error();
+    }
+    const auto token = settings.value().text("gateway.token_file");
+    options.to = "http://" + settings.value().text("gateway.http");
+    options.token_file = token.empty() ? (gateway.data / "token").string() : token;
+  }
+  // HEARTH_TOKEN may be that of another gateway.
+  return find_connection(options, [](const char* name) -> std::string {
+    const char* value = std::getenv(name);
+    return value == nullptr || std::string_view(name) == "HEARTH_TOKEN" ? "" : value;
+  });
+}
+
+/// The name of the account that a gateway or the keys of commands belong to.
+Result<std::string> account_of(const LocalNode& player) {
+  if (player.role == "gateway") {
+    const auto connection = connection_to(player);
+    const auto shown =
+        connection ? ApiClient(connection.value()).get("/account") : connection.error();
+    return shown ? Result(text_at(shown.value(), "name")) : shown.error();
+  }
+  const auto own = account::open_device(places_of(player));
+  if (!own) {
+    return own.error();
+  }
+  auto session = account::session_of(own.value());
+  const auto listed = account::own_account(session);
+  return listed ? Result(listed.value().name) : listed.error();
+}
+
+/// The home's own verdict, if it fails `check`.
+std::optional<Verdict> failure_of(const NodeStatus& home, std::string_view check) {
+  for (const auto& problem : home.problems) {
+    if (problem.check == check) {
+      return verdict_on(Status::broken, problem.message);
+    }
+  }
+  return std::nullopt;
+}
+
+Verdict presence_of(const Json& homes, const std::string& chosen, bool warns_of_others) {
+  constexpr const char* wake = "switch its PC on, and run `hearth doctor` there";
+  std::string name;
+  std::string offline;
+  for (const auto& each : homes) {
+    const auto label = text_at(each, text_at(each, "name").empty() ? "id" : "name");
+    const bool is_chosen = text_at(each, "id") == chosen;
+    name = is_chosen ? label : name;
+    if (flag_at(each, "online")) {
+      continue;
+    }
+    if (is_chosen) {
+      return {Status::broken, label + " is offline", wake};
+    }
+    offline += (offline.empty() ? "" : ", ") + label;
+  }
+  return offline.empty() || !warns_of_others
+             ? Verdict{Status::ok, name + " is online"}
+             : Verdict{Status::warning, name + " is online, but not " + offline, wake};
+}
+
+}  // namespace
+
+Verdict MediaSteps::device() const {
+  if (const auto* local = machine_.find("home")) {
+    const auto status = node_status(local->data);
+    if (const auto failure = status ? failure_of(status.value(), "account") : std::nullopt) {
+      return *failure;
+    }
+  }
+  const auto* running = machine_.find("gateway");
+  const auto* player = running != nullptr ? running : machine_.find("client");
+  if (player == nullptr) {
+    return no_player();
+  }
+  if (running != nullptr && !is_in_use(running->data)) {
+    return {Status::skipped, "the gateway does not run"};
+  }
+  const auto name = account_of(*player);
+  if (name) {
+    return {Status::ok, "in the account " + name.value()};
+  }
+  const auto& [code, detail] = name.error();
+  if (code == ErrorCode::not_allowed || code == ErrorCode::device_unknown ||
+      code == ErrorCode::account_closed) {
+    return {Status::broken, detail,
+            fmt::format("if it was revoked, move {} aside and run `hearth {} --join INVITATION`",
+                        player->data.string(), running != nullptr ? "gateway" : "pair --new")};
+  }
+  return {Status::warning, "its account could not be read: " + detail,
+          "if the next steps pass, try again in a moment"};
+}
+
+Verdict MediaSteps::gateway() {
+  if (const auto* local = machine_.find("gateway")) {
+    if (!is_in_use(local->data)) {
+      return not_running(*local);
+    }
+    const auto connection = connection_to(*local);
+    const auto answer =
+        connection ? ApiClient(connection.value()).get("/homes") : connection.error();
+    if (!answer) {
+      return {Status::broken, answer.error().detail, "read the gateway's log, and restart it"};
+    }
+    access_ = LibraryAccess{connection.value(), nullptr};
+    return {Status::ok, "answers at " + connection.value().gateway};
+  }
+  const auto* keys = machine_.find("client");
+  if (keys == nullptr) {
+    return no_player();
+  }
+  auto opened = open_library({}, places_of(*keys), [](const char*) { return std::string(); });
+  if (!opened) {
+    return {Status::broken, opened.error().detail,
+            "try again when no other hearth command uses these keys"};
+  }
+  access_ = std::move(opened.value());
+  return {Status::skipped, "none was found, so the keys of this user's commands are used"};
+}
+
+Verdict MediaSteps::home(std::string wanted) {
+  const auto* local = wanted.empty() ? machine_.find("home") : nullptr;
+  if (local != nullptr) {
+    const auto status = node_status(local->data);
+    if (!status || !status.value().running) {
+      return not_running(*local);
+    }
+    for (const auto* check : {"admin", "node", "reachable"}) {
+      if (const auto failure = failure_of(status.value(), check)) {
+        return *failure;
+      }
+    }
+    wanted = status.value().id;
+  }
+  if (!access_) {
+    return local != nullptr ? Verdict{Status::ok, "attached to a super-peer"} : no_player();
+  }
+  const auto answer = ApiClient(access_->connection).get("/homes");
+  if (!answer) {
+    return {Status::broken, answer.error().detail, "try again in a moment"};
+  }
+  const auto homes = list_at(answer.value(), "homes");
+  const auto chosen = choose_home(homes, wanted);
+  if (!chosen) {
+    return {Status::broken, chosen.error().detail,
+            "`hearth homes` lists this account's homes: start one, add one with `hearth home "
+            "--join INVITATION`, or ask a friend for a share"};
+  }
+  home_ = chosen.value();
+  return presence_of(homes, home_, wanted.empty());
+}
+
+Verdict MediaSteps::listing() {
+  constexpr int folders_max = 200;
+  if (!access_) {
+    return no_player();
+  }
+  const ApiClient api(access_->connection);
+  std::vector<std::string> queries{""};
+  for (int opened = 0; opened < folders_max && !queries.empty(); ++opened) {
+    const auto page = api.get("/homes/" + home_ + "/items?limit=100" + queries.back());
+    queries.pop_back();
+    if (!page) {
+      return {Status::broken, page.error().detail, ask_the_home};
+    }
+    for (const auto& item : list_at(page.value(), "items")) {
+      media_url_ = text_at(item, "mediaUrl");
+      if (!media_url_.empty()) {
+        return {Status::ok, "the home lists media"};
+      }
+      queries.push_back("&parent=" + url_encoded(text_at(item, "id")));
+    }
+  }
+  return {
+      Status::broken, "the home lists no media file",
+      "check that its --media folders are mounted and readable, then run `hearth library rescan`"};
+}
+
+Verdict MediaSteps::first_byte() const {
+  constexpr std::size_t problem_bytes_max = 16U << 10U;
+  if (!access_) {
+    return no_player();
+  }
+  std::string body;
+  TransferRequest request;
+  request.url = media_url_;
+  request.range = "0-0";
+  request.budget = Millis{30'000};
+  request.on_body = [&body](BytesView bytes) {
+    body.append(bytes.begin(), bytes.end());
+    return body.size() <= problem_bytes_max;
+  };
+  const auto head = transfer(request);
+  if (head && head.value().status == 206 && body.size() == 1) {
+    return {Status::ok, "a byte of media came from the home"};
+  }
+  const auto error = head ? error_of_problem(head.value().status, body) : head.error();
+  if (error.code == ErrorCode::quota_exceeded) {
+    return {Status::broken, error.detail,
+            "ask the operator to raise it with `hearth cluster quota`"};
+  }
+  return {Status::broken, error.detail,
+          kind_of(error.code) == ErrorKind::transient
+              ? ask_the_home
+              : "check that the home's media is mounted and readable, then run `hearth library "
+                "rescan`"};
+}
+
+}  // namespace hearth::cli::doctor

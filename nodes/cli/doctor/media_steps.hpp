@@ -1,0 +1,35 @@
+#pragma once
+
+#include "nodes/cli/doctor/machine_steps.hpp"
+#include "nodes/cli/library_access.hpp"
+
+#include <optional>
+#include <string>
+
+namespace hearth::cli::doctor {
+
+/// MediaSteps examines the way from this machine's devices to a byte of media. Call the steps in
+/// their order, until one is broken.
+///
+/// A home or gateway is asked through its own process. Only the keys of the user's commands are
+/// used directly, under the lock of their folder, and only on a machine without a gateway.
+class MediaSteps {
+ public:
+  /// `machine` outlives it.
+  explicit MediaSteps(const MachineSteps& machine) : machine_(machine) {}
+
+  [[nodiscard]] Verdict device() const;
+  [[nodiscard]] Verdict gateway();
+  /// Chooses the home named `wanted`, or else that of this machine, or else one that is online.
+  [[nodiscard]] Verdict home(std::string wanted);
+  [[nodiscard]] Verdict listing();
+  [[nodiscard]] Verdict first_byte() const;
+
+ private:
+  const MachineSteps& machine_;
+  std::optional<LibraryAccess> access_;
+  std::string home_;
+  std::string media_url_;
+};
+
+}  // namespace hearth::cli::doctor

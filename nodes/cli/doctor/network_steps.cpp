@@ -1,0 +1,175 @@
+#include "nodes/cli/doctor/network_steps.hpp"
+
+#include "actors/roles/roles.hpp"
+#include "nodes/account/directory_session.hpp"
+#include "nodes/link/nearest_region.hpp"
+#include "nodes/link/socket.hpp"
+#include "nodes/process/short_node.hpp"
+#include "nodes/process/system_clock.hpp"
+#include "nodes/support/endpoint_text.hpp"
+#include "nodes/support/resolver.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <future>
+#include <memory>
+#include <poll.h>
+#include <set>
+#include <utility>
+
+namespace hearth::cli::doctor {
+namespace {
+
+constexpr Millis network_patience{6000};
+constexpr std::string_view directory_port = "directory";
+constexpr std::string_view control_port = "super-peer control";
+constexpr std::string_view data_port = "super-peer data";
+
+}  // namespace
+
+void NetworkSteps::resolve() {
+  using Addresses = std::vector<SocketAddress>;
+  Resolver resolver;
+  std::vector<std::future<Addresses>> answers;
+  for (const auto& port : ports_) {
+    const auto answer = std::make_shared<std::promise<Addresses>>();
+    answers.push_back(answer->get_future());
+    if (const auto numeric = numeric_address(port.endpoint)) {
+      answer->set_value({*numeric});
+    } else {
+      resolver.resolve(port.endpoint,
+                       [answer](Addresses found) { answer->set_value(std::move(found)); });
+    }
+  }
+  const auto deadline = std::chrono::steady_clock::now() + network_patience;
+  for (std::size_t i = 0; i < ports_.size(); ++i) {
+    if (answers[i].wait_until(deadline) == std::future_status::ready) {
+      ports_[i].addresses = answers[i].get();
+    }
+  }
+}
+
+Verdict NetworkSteps::dns(const seal::NodeList& list) {
+  for (const auto& node : list.nodes) {
+    for (const auto& endpoint : node.control) {
+      ports_.push_back(
+          {node.id(), node.role == Role::directory ? directory_port : control_port, endpoint});
+    }
+    for (const auto& endpoint : node.data) {
+      ports_.push_back({node.id(), data_port, endpoint});
+    }
+  }
+  resolve();
+  std::set<std::string> known;
+  std::set<std::string> unknown;
+  for (const auto& port : ports_) {
+    (port.addresses.empty() ? unknown : known).insert(port.endpoint.host);
+  }
+  if (unknown.empty()) {
+    return {Status::ok, fmt::format("found {}", fmt::join(known, ", "))};
+  }
+  return {known.empty() ? Status::broken : Status::warning,
+          fmt::format("no address was found for {}", fmt::join(unknown, ", ")),
+          "check this machine's network and DNS settings; if other names resolve, the server's "
+          "owner must correct its DNS record"};
+}
+
+/// Tries all addresses at once. A port is open if one of its addresses accepts.
+void NetworkSteps::connect() {
+  constexpr int look_ms = 100;
+  std::vector<std::pair<Port*, UniqueFd>> attempts;
+  for (auto& port : ports_) {
+    for (const auto& address : port.addresses) {
+      if (auto socket = start_connect(address)) {
+        attempts.emplace_back(&port, std::move(socket.value()));
+      }
+    }
+  }
+  const auto deadline = std::chrono::steady_clock::now() + network_patience;
+  while (!attempts.empty() && std::chrono::steady_clock::now() < deadline) {
+    std::vector<pollfd> waiting(attempts.size());
+    std::transform(attempts.begin(), attempts.end(), waiting.begin(), [](const auto& each) {
+      return pollfd{each.second.get(), POLLOUT, 0};
+    });
+    ::poll(waiting.data(), waiting.size(), look_ms);
+    for (std::size_t i = 0; i < waiting.size(); ++i) {
+      auto& [port, socket] = attempts[i];
+      if (waiting[i].revents != 0) {
+        port->is_open = port->is_open || waiting[i].revents == POLLOUT;
+        socket = UniqueFd();
+      }
+    }
+    std::erase_if(attempts, [](const auto& each) { return each.first->is_open || !each.second; });
+  }
+}
+
+Verdict NetworkSteps::ports() {
+  connect();
+  std::set<std::string_view> listed;
+  std::set<std::string_view> served;
+  std::set<std::pair<NodeId, std::string_view>> open;
+  for (const auto& port : ports_) {
+    listed.insert(port.purpose);
+    if (port.is_open) {
+      served.insert(port.purpose);
+      open.emplace(port.node, port.purpose);
+    }
+  }
+  if (!listed.contains(directory_port) || !listed.contains(data_port)) {
+    return {Status::broken, "the node list lacks a directory or a super-peer",
+            "the operator must sign a list with both"};
+  }
+  std::vector<std::string> closed;
+  for (const auto& port : ports_) {
+    if (!open.contains({port.node, port.purpose})) {
+      closed.push_back(fmt::format("{} ({})", to_text(port.endpoint), port.purpose));
+    }
+  }
+  if (closed.empty()) {
+    return {Status::ok, fmt::format("all {} ports accept connections", open.size())};
+  }
+  return {served == listed ? Status::warning : Status::broken,
+          fmt::format("cannot connect to {}", fmt::join(closed, ", ")),
+          "check that the server runs, and that its firewall and this machine's network let these "
+          "TCP ports through"};
+}
+
+Verdict NetworkSteps::clock(const seal::NodeList& list) {
+  const auto keys = seal::Identity::generate();
+  DirectorySession session(ChainMemory{});
+  const ShortNode node(keys, Role::client, list,
+                       {session.actor({keys, list, nearest_region(list, keys.id), {}})});
+  const auto answer = session.ask<client::DevicesListed>(client::ListDevices{}, network_patience);
+  answer_ = answer ? ErrorCode::none : answer.error().code;
+  met_directory_ = !node.counters().servers.load()->empty();
+  const auto told = node.counters().clocks.time(std::chrono::steady_clock::now());
+  if (!told) {
+    return {Status::skipped, "no directory told the time within a second"};
+  }
+  const auto ahead = SystemClock().now() - *told;
+  if (!is_clock_off(ahead)) {
+    return {Status::ok, "within a second of the servers"};
+  }
+  return {Status::warning, "this machine's clock " + clock_error_text(ahead) + " the servers'",
+          "run `timedatectl set-ntp true` on the machine that is wrong; homes and gateways use the "
+          "servers' time meanwhile"};
+}
+
+Verdict NetworkSteps::directory() const {
+  // Only a leader that a majority confirms says that it does not know the throwaway keys.
+  if (answer_ == ErrorCode::device_unknown) {
+    return {Status::ok, "a directory answers, and has a quorum"};
+  }
+  if (!met_directory_) {
+    return {Status::broken, "the port is open, but no directory of this cluster answers on it",
+            "check for a captive portal or proxy, and run `hearth doctor` on the server; if the "
+            "server was set up anew, join it again"};
+  }
+  return {Status::broken,
+          fmt::format("a directory is connected, but no quorum answers ({})", name_of(answer_)),
+          "the operator must start the directories that `hearth cluster check` names"};
+}
+
+}  // namespace hearth::cli::doctor

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/seal/node_list.hpp"
+#include "nodes/cli/doctor/verdict.hpp"
+#include "nodes/support/address.hpp"
+
+#include <string_view>
+#include <vector>
+
+namespace hearth::cli::doctor {
+
+/// NetworkSteps examines the way from this machine to the servers of a node list. Call the steps
+/// in their order; each blocks for at most 10 s.
+///
+/// It connects with throwaway keys, because a server ends a device's session when a second one
+/// arrives with the same keys.
+class NetworkSteps {
+ public:
+  [[nodiscard]] Verdict dns(const seal::NodeList& list);
+  [[nodiscard]] Verdict ports();
+  [[nodiscard]] Verdict clock(const seal::NodeList& list);
+  [[nodiscard]] Verdict directory() const;
+
+ private:
+  struct Port {
+    NodeId node;
+    std::string_view purpose;
+    seal::Endpoint endpoint;
+    std::vector<SocketAddress> addresses = {};
+    bool is_open = false;
+  };
+
+  void resolve();
+  void connect();
+
+  std::vector<Port> ports_;
+  bool met_directory_ = false;
+  ErrorCode answer_ = ErrorCode::none;  ///< To a read that needs a quorum.
+};
+
+}  // namespace hearth::cli::doctor
