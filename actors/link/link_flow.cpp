@@ -155,7 +155,9 @@ void LinkMachine::written(std::uint64_t connection, std::size_t unsent, const Li
   if (session == nullptr) {
     return;
   }
-  if (unsent < session->unsent) {
+  // The kernel takes a ping even if the peer hangs, so only progress on a backlog counts.
+  const bool has_backlog = unsent > 0 || session->outbox.bytes() > 0;
+  if (unsent < session->unsent && has_backlog) {
     session->heard = at.now;  // it takes what we send
   }
   session->unsent = unsent;
