@@ -127,7 +127,15 @@ Result<seal::NodeList> load_cluster_nodes(const Places& places) {
     return loaded.error();
   }
   const auto known = newest_node_list(std::move(loaded.value()), data, trusted.value());
-  loaded = refresh_node_list(known, trusted.value(), cluster_file.parent_path());
+  // Commands may not run for years, while a home or gateway beside them follows every change. The
+  // device's folder has a link to those that it enrolled on this machine.
+  auto newest = known;
+  for (const auto* node : {"home", "gateway"}) {
+    for (const auto& folder : {data / node, user_data() / node}) {
+      newest = newest_node_list(std::move(newest), folder, trusted.value());
+    }
+  }
+  loaded = refresh_node_list(std::move(newest), trusted.value(), cluster_file.parent_path());
   if (loaded.value().bytes != known.bytes && is_there(data)) {
     static_cast<void>(store_node_list(data, loaded.value()));  // Else it is fetched again.
   }

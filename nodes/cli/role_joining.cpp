@@ -132,6 +132,10 @@ Result<void> enrol_directly(const JoiningNode& node, const JoinFlags& flags,
   if (!own) {
     return own.error();
   }
+  // For `load_cluster_nodes`, which only loses a source of lists if the link cannot be made.
+  const auto link = fs::path(manager.data) / (node.device.role == Role::home ? "home" : "gateway");
+  std::error_code ignored;
+  fs::create_directory_symlink(node.options.data, link, ignored);
   const directory::Device device{node.device.identity.keys, node.device.kind, node.device.name};
   const auto enrolled =
       account::session_of(own.value())

@@ -14,7 +14,7 @@ add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_libra
 set_tests_properties(system_demo_library PROPERTIES
   LABELS system FIXTURES_SETUP demo_library COST 100)
 
-foreach(file IN ITEMS compat_test.py lint_test.py
+foreach(file IN ITEMS compat_test.py lint_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     drill_network_test.py drill_test.py export_test.py input_test.py tour_test.py
     health_test.py
@@ -31,7 +31,7 @@ endforeach()
 set_tests_properties(system_accounts_test system_start_test system_hostile_test
   system_library_test system_membership_test system_quorum_loss_test system_shares_test
   system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
-  PROPERTIES COST 90)
+  system_serve_test PROPERTIES COST 90)
 # They measure what a fault does to clients, which two at a time bear, but no crowd.
 set_tests_properties(system_drill_directories_test system_drill_network_test system_drill_test
   PROPERTIES PROCESSORS 2 COST 95)

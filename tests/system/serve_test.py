@@ -1,0 +1,169 @@
+"""`hearth serve`: invitations, further servers, and households that follow by themselves."""
+
+import json
+import os
+import pathlib
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+from cluster import MEDIA, PROGRAM, wait_for
+
+OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE = 0, 2, 3, 4, 5, 6
+
+
+class Machine:
+    """A user with folders of their own, who runs one long-lived process and any commands."""
+
+    def __init__(self, folder):
+        folder.mkdir()
+        self.folder = folder
+        self.data = folder / ".local/share/hearth/server"
+        self.environment = {"PATH": os.environ["PATH"], "HOME": str(folder),
+                            "XDG_RUNTIME_DIR": str(folder / "run")}
+        self.process = None
+
+    def attempt(self, *arguments):
+        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, timeout=120,
+                              cwd=self.folder, capture_output=True, stdin=subprocess.DEVNULL,
+                              check=False, text=True)
+
+    def run(self, *arguments, code=OK):
+        ended = self.attempt(*arguments)
+        if ended.returncode != code:
+            raise AssertionError(f"{arguments}: {ended.returncode} {ended.stdout}{ended.stderr}")
+        return (ended.stdout if code == OK else ended.stderr).strip()
+
+    def operate(self, *arguments, code=OK):
+        return self.run(*arguments, "--data", self.data, code=code)
+
+    def start(self, *arguments, until):
+        with open(self.folder / "log", "wb") as log:
+            self.process = subprocess.Popen(
+                [PROGRAM, *map(str, arguments), "--data", self.data], env=self.environment,
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        return self.said(until)
+
+    def said(self, pattern):
+        def found():
+            log = (self.folder / "log").read_text()
+            if self.process.poll() is not None:
+                raise AssertionError(log)
+            return re.search(pattern, log)
+        return wait_for(pattern, found, 60)
+
+    def stop(self):
+        if self.process and self.process.poll() is None:
+            self.process.terminate()
+            self.process.wait(timeout=20)
+
+
+class ServeTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
+        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
+        self.server = self.machine("first")
+        self.invitation = self.server.start("serve", "--public", "localhost:21000",
+                                            until=r"hearth://\S+").group()
+
+    def machine(self, name):
+        machine = Machine(self.work / name)
+        self.addCleanup(machine.stop)
+        return machine
+
+    def sign_up(self, name, *flags, code=OK):
+        return self.machine(name).run("account", "create", name, "--recovery-key-file", "key",
+                                      *flags, code=code)
+
+    def household(self):
+        home, laptop = self.machine("home"), self.machine("laptop")
+        joining = ["--join", self.invitation, "--admin", "127.0.0.1:0"]
+        home.start("home", *joining, "--account", "ann", "--media", MEDIA, until="node.ready")
+        code = laptop.start("gateway", *joining, "--http", "127.0.0.1:0", until=r"code +(\S+)")
+        home.run("pair", code.group(1), "--yes")
+        self.assert_plays(laptop)
+        return home, laptop
+
+    def assert_plays(self, laptop):
+        def fetched():
+            found = laptop.attempt("library", "search", "tones", "dawn", "--json")
+            item = re.search(r'"id": ?"(\w+)"', found.stdout)
+            return item and laptop.attempt("get", item.group(1), "-o", "song").returncode == OK
+        wait_for("the laptop to play", fetched, 60, 0.5)
+        song = laptop.folder / "song"
+        originals = (each for each in pathlib.Path(MEDIA).rglob("*") if each.is_file())
+        self.assertTrue(any(each.read_bytes() == song.read_bytes() for each in originals))
+        song.unlink()
+
+    def add_server(self, name, address, admitter, *flags):
+        server = self.machine(name)
+        request = server.start("serve", "--public", address, "--join", self.invitation,
+                               until=r"cluster admit '(\S+)'").group(1)
+        self.assertIn("mistyped", admitter.operate("cluster", "admit", request[:-1], code=USAGE))
+        for _ in range(2):
+            self.assertIn(address, admitter.operate("cluster", "admit", request, *flags))
+        return server
+
+    def test_only_the_current_invitation_creates_accounts(self):
+        self.assertEqual(self.server.operate("invite"), self.invitation)
+        self.assertIn("only by invitation", self.sign_up(
+            "eve", "--cluster", self.server.data / "cluster.toml",
+            "--node-list", self.server.data / "node_list", code=AUTH))
+        home, laptop = self.household()
+
+        replaced = self.server.operate("invite", "--replace")
+        self.assertIn("was replaced", self.sign_up("late", "--join", self.invitation, code=AUTH))
+        self.sign_up("ben", "--join", f" <{replaced[:40]}\r\n{replaced[40:].upper()}>.")
+
+        # The first command line still starts the home, even while the server is down.
+        for machine in (self.server, home):
+            machine.stop()
+        home.start("home", "--join", self.invitation, "--account", "ann", until="node.ready")
+        self.assertEqual(self.server.start("serve", until=r"hearth://\S+").group(), replaced)
+        self.assert_plays(laptop)
+
+    def test_mistakes_name_their_remedy(self):
+        fingerprint = self.invitation.split("/")[3]
+        for name, invitation, code, words in (
+                ("cut", self.invitation[:-3], USAGE, "cut off"),
+                ("other", self.invitation.replace(fingerprint, "0" * 32), AUTH, "not the one"),
+                ("closed", self.invitation.replace("21002", "21902"), UNREACHABLE, "firewall")):
+            said = self.sign_up(name, "--join", invitation, code=code)
+            self.assertIn(words, said)
+            self.assertNotIn(self.invitation[-32:-3], said)
+        self.sign_up("ann", "--join", self.invitation)
+        new = self.machine("new")
+        self.assertIn("--public", new.operate("serve", code=USAGE))
+        self.assertIn("HOST:PORT", new.operate("serve", "--public", "https://a/", code=USAGE))
+        self.assertIn("--join", new.operate("gateway", code=NOT_FOUND))
+        self.assertIn("leave out --account", new.operate(
+            "gateway", "--join", self.invitation, "--account", "ann", code=CONFLICT))
+        self.assertIn("another one", new.operate(
+            "gateway", "--join", self.invitation.replace(fingerprint, "0" * 32), code=CONFLICT))
+
+    def test_households_follow_servers_that_come_and_go(self):
+        home, laptop = self.household()
+        laptop.stop()
+        second = self.add_server("second", "localhost:21100", self.server)
+        root = shutil.move(self.server.data / "root-2.key", self.work)
+        self.add_server("third", "127.0.0.1:21200", second, "--root", root)
+        self.server.stop()
+        self.assertIn("--root", second.operate("cluster", "retire", "localhost:21000",
+                                               code=NOT_FOUND))
+        left = second.operate("cluster", "retire", "localhost:21000", "--root", root, "--json")
+        self.assertEqual(json.loads(left)["servers"], ["localhost:21100", "127.0.0.1:21200"])
+
+        # The commands of the home PC last ran when the lost server was the only one.
+        self.assertIn("gateway", home.run("device", "ls"))
+
+        # The laptop knows no key of any server now, only an address that answers again.
+        self.invitation = second.operate("invite")
+        self.add_server("fourth", "localhost:21000", second, "--root", root)
+        laptop.start("gateway", until="node_list.taken")
+        self.assert_plays(laptop)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
