@@ -1,5 +1,6 @@
 #include "nodes/account/export_text.hpp"
 
+#include "messages/base/outside_text.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
 #include "nodes/account/device_text.hpp"
@@ -143,7 +144,7 @@ std::string to_json(const AccountExport& all, const NodeId& self, WallTime now) 
                                  {"sessions", sessions_json(all.page)},
                                  {"usage", usage_json(all.usage)},
                                  {"events", events_json(all.events)}});
-  return nlohmann::ordered_json::parse(text).dump(2);
+  return escape_json_controls(nlohmann::ordered_json::parse(text).dump(2));
 }
 
 }  // namespace hearth::cli::account

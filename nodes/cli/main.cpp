@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <exception>
 #include <string>
+#include <sys/prctl.h>
 #include <utility>
 
 namespace hearth {
@@ -69,6 +70,7 @@ int report_exception(const char* what) {
 
 int main(int argc, char** argv) {
   using namespace hearth;
+  ::prctl(PR_SET_NAME, "hearth");  // A supervisor starts it as /proc/self/exe.
   int exit_code = static_cast<int>(ExitCode::failed);
   try {
     exit_code = run(argc, argv);

@@ -1,6 +1,7 @@
 #include "nodes/cli/library/library_commands.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/base/outside_text.hpp"
 #include "nodes/support/terminal.hpp"
 
 #include <algorithm>
@@ -23,7 +24,7 @@ std::string text_of(const Json& json, const char* name) {
 }
 
 void print_json(const LibraryOptions& options, const Json& json) {
-  fmt::print(options.out, "{}\n", json.dump());
+  fmt::print(options.out, "{}\n", escape_json_controls(json.dump()));
 }
 
 std::string line_of(const Json& item, const std::string& folder = {}) {
