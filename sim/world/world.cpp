@@ -254,9 +254,8 @@ void World::publish_list() {
     if (struck_.contains(node.get())) {
       continue;
     }
-    engine_.befall(
-        Millis(keys_.below(list_copied_within)),
-        [this, &node, list = list_, signed_list] { node->take_list(list, signed_list); });
+    engine_.befall(Millis(keys_.below(list_copied_within)),
+                   [&node, list = list_, signed_list] { node->take_list(list, signed_list); });
   }
 }
 
