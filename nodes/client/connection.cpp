@@ -105,8 +105,8 @@ Result<Connection> the_running_one(const Environment& environment) {
   if (gateways.empty()) {
     return Error{
         ErrorCode::unreachable,
-        "no gateway of yours runs here, and none is named: start `hearth up`, give --to or "
-        "--ready-file, or set HEARTH_TO"};
+        "no gateway of yours runs here, and none is named: start `hearth gateway` or `hearth up`, "
+        "give --to or --ready-file, or set HEARTH_TO"};
   }
   if (gateways.size() > 1) {
     std::string urls;
