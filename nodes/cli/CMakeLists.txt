@@ -35,7 +35,7 @@ hearth_layer(cli FOLDER nodes/cli
   PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json
-    PkgConfig::QRENCODE PkgConfig::TOMLPLUSPLUS)
+    hearth::node_http PkgConfig::QRENCODE PkgConfig::TOMLPLUSPLUS)
 hearth_alone(account/pair_commands.cpp account/leaving_commands.cpp account/recover_command.cpp
   ready_probe.cpp export/export_command.cpp export/restore_command.cpp
   recovery/recover_command.cpp up/drill_tasks.cpp)

@@ -7,6 +7,7 @@
 #include "nodes/account/own_device.hpp"
 #include "nodes/account/page_signer.hpp"
 #include "nodes/account/share_text.hpp"
+#include "nodes/http/host_check.hpp"
 #include "nodes/support/address.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
@@ -48,6 +49,27 @@ Result<seal::Endpoint> http_endpoint(const Settings& settings, const std::string
                                                     : parsed;
 }
 
+Result<std::vector<std::string>> host_aliases(const Settings& settings, const std::string& name) {
+  std::vector<std::string> aliases;
+  for (const auto& text : settings.list(name)) {
+    auto alias = http::parse_host_alias(text);
+    if (!alias) {
+      return refused(
+          settings, name,
+          fmt::format("'{}' is not HOST or HOST:PORT, such as nas.example or localhost:8080",
+                      text));
+    }
+    aliases.push_back(std::move(*alias));
+  }
+  return aliases;
+}
+
+bool is_loopback_alias(const std::string& alias) {
+  const auto with_port = parse_endpoint(alias);
+  const auto parsed = with_port ? with_port : parse_endpoint(alias + ":0");
+  return parsed && is_loopback(parsed.value());
+}
+
 Result<std::vector<seal::Endpoint>> endpoints(const Settings& settings, const std::string& name) {
   std::vector<seal::Endpoint> found;
   for (const auto& text : settings.list(name)) {
@@ -60,6 +82,12 @@ Result<std::vector<seal::Endpoint>> endpoints(const Settings& settings, const st
   if (found.empty()) {
     return refused(settings, name, "at least one HOST:PORT is needed");
   }
+  // A listener on [::] takes IPv4 too, so one on 0.0.0.0 would find the port in use.
+  for (const auto& [host, port] : std::vector(found)) {
+    if (host == "::" && port != 0) {
+      std::erase(found, seal::Endpoint{"0.0.0.0", port});
+    }
+  }
   return found;
 }
 
@@ -70,6 +98,11 @@ Result<NodeOptions> node_options(const Settings& settings) {
     return admin.error();
   }
   options.admin = admin.value();
+  auto hosts = host_aliases(settings, "node.admin_hosts");
+  if (!hosts) {
+    return hosts.error();
+  }
+  options.admin_hosts = std::move(hosts.value());
   options.region = settings.text("node.region");
   if (!options.region.empty() && !seal::is_region(options.region)) {
     return refused(settings, "node.region", "1 to 16 of a-z, 0-9 and '-'");
@@ -110,6 +143,7 @@ Schema common_schema(const std::string& role, const std::string& admin_port) {
        false,
        {"127.0.0.1:" + admin_port},
        "HOST:PORT of /healthz, /readyz and /metrics"},
+      {"node", "admin_hosts", "admin-host", true, {}, "Further HOST[:PORT] of the admin port"},
       {"node",
        "cluster",
        "cluster",
@@ -217,6 +251,8 @@ Schema schema_of(const std::string& role) {
   auto schema = common_schema(role, "24383");
   schema.push_back(
       {"gateway", "http", "http", false, {"127.0.0.1:24371"}, "HOST:PORT of its API and page"});
+  schema.push_back(
+      {"gateway", "http_hosts", "http-host", true, {}, "Further HOST[:PORT] of its API and page"});
   schema.push_back({"gateway",
                     "token_file",
                     "token-file",
@@ -325,11 +361,18 @@ Result<GatewayOptions> gateway_options(const Settings& settings) {
   }
   options.node = node.value();
   options.http = http.value();
+  auto hosts = host_aliases(settings, "gateway.http_hosts");
+  if (!hosts) {
+    return hosts.error();
+  }
+  options.http_hosts = std::move(hosts.value());
   const auto token_file = settings.text("gateway.token_file");
   options.token_file = token_file.empty() ? options.node.data / "token" : fs::path(token_file);
+  const bool is_local =
+      is_loopback(options.http) &&
+      std::all_of(options.http_hosts.begin(), options.http_hosts.end(), is_loopback_alias);
   // Whoever has the token changes the account with it, and in a network it travels in the clear.
-  if (const auto manager = settings.text("gateway.manager");
-      !manager.empty() || is_loopback(options.http)) {
+  if (const auto manager = settings.text("gateway.manager"); !manager.empty() || is_local) {
     options.signer = account::signer_in(
         {manager, options.node.cluster.string(), options.node.node_list.string()});
   }

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -19,6 +20,8 @@ struct NodeOptions {
   std::filesystem::path node_list;  ///< Signed by a root of the cluster.
   std::string region;               ///< Of a home or gateway: the one to prefer, or empty.
   int ready_fd = -1;                ///< For `announce_ready`.
+  /// Further names of `admin`.
+  std::vector<std::string> admin_hosts;
 };
 
 /// Makes what a data folder of a role begins with: an empty event log, and then the keys, which

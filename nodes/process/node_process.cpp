@@ -283,6 +283,7 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   auto& state = *state_;
   AdminOptions admin;
   admin.listen = state.options.admin;
+  admin.hosts = state.options.admin_hosts;
   admin.role = state.role_name;
   admin.region = state.region;
   admin.version = HEARTH_VERSION;

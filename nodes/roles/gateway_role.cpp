@@ -93,6 +93,7 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
   gateway::GatewayOptions http;
   http.host = options.http.host;
   http.port = options.http.port;
+  http.aliases = {options.http_hosts, "gateway.http_hosts (hearth gateway --http-host)"};
   http.token = token.value().text;
   http.capability_secret = capability_secret(process.identity());
   http.post = [&input](client::UiQuestion question) { input.post(std::move(question)); };

@@ -44,7 +44,8 @@ struct HomeOptions {
 struct GatewayOptions {
   NodeOptions node;
   seal::Endpoint http;
-  std::filesystem::path token_file;  ///< Holds the token, mode 0600.
+  std::vector<std::string> http_hosts;  ///< Further names of `http`.
+  std::filesystem::path token_file;     ///< Holds the token, mode 0600.
   PageSigner signer;
 };
 

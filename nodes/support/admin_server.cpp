@@ -59,6 +59,8 @@ class AdminServer::Impl {
     http::ServerOptions server;
     server.host = options_.listen.host;
     server.port = options_.listen.port;
+    server.aliases = {options_.hosts,
+                      "node.admin_hosts (hearth " + options_.role + " --admin-host)"};
     server.handler = [this](const http::ExchangePtr& exchange) { router_.handle(exchange); };
     server.observer.refused = [this](std::string_view reason) {
       metrics_.count("hearth_http_refused_total",

@@ -17,6 +17,8 @@ namespace hearth {
 
 struct AdminOptions {
   seal::Endpoint listen;  ///< Port 0: any.
+  /// Further names of `listen`, as `http::HostAliases` takes them.
+  std::vector<std::string> hosts;
   std::string role;
   std::string region;
   std::string version;

@@ -1,5 +1,6 @@
 """How a person reaches a gateway's page: the printed link, `hearth open`, further host names."""
 
+import http.client
 import json
 import os
 import pathlib
@@ -7,9 +8,16 @@ import subprocess
 import unittest
 
 from cluster import MEDIA, PROGRAM, Cluster, free_port, wait_for
-from people import AUTH, OK, UNREACHABLE, Person
+from people import AUTH, OK, UNREACHABLE, USAGE, Person
 
 
+def ask_as(host, port, path):
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=10)
+    connection.request("GET", path, headers={"Host": host})
+    answer = connection.getresponse()
+    body = answer.read().decode()
+    connection.close()
+    return answer.status, body
 
 
 class LoginLinkTest(unittest.TestCase):
@@ -88,6 +96,18 @@ class LoginLinkTest(unittest.TestCase):
         self.assertEqual(self.hearth_open("--to", to, code=AUTH, HEARTH_TOKEN="old").stdout, "")
         self.hearth_open(code=UNREACHABLE, XDG_RUNTIME_DIR=str(self.work))
 
+    def test_further_host_names_are_served_and_others_get_the_remedy(self):
+        self.start_gateway("--http-host", "localhost:8080", "--admin-host", "nas.test")
+        for port, host, setting in ((self.port, "localhost:8080", "gateway.http_hosts"),
+                                    (self.admin, f"nas.test:{self.admin}", "node.admin_hosts")):
+            self.assertEqual(ask_as(host, port, "/healthz")[0], 200)
+            status, body = ask_as("other.test", port, "/healthz")
+            self.assertEqual(status, 421)
+            self.assertIn(host, body)
+            self.assertIn(setting, body)
+        refused = Person(self.cluster, self.work, "laptop").run("gateway", "--http-host", "*")
+        self.assertEqual(refused.returncode, USAGE)
+        self.assertIn(b"is not HOST or HOST:PORT", refused.stderr)
 
 
 if __name__ == "__main__":
