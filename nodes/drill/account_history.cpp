@@ -50,12 +50,13 @@ void AccountHistory::take(const AccountLine& line) {
     case AccountLine::Kind::reads:
       commands_[line.command] = {line.account, line.kind == AccountLine::Kind::reads, line.name,
                                  line.at, std::nullopt};
-      waiting_.emplace(line.command, line.at);
+      waiting_.insert(line.command);
+      meter_.began({Wait::Kind::command, 0, line.command}, line.at);
       return;
     case AccountLine::Kind::answered: return answered(line);
     case AccountLine::Kind::failed:
       waiting_.erase(line.command);
-      served_.add(line.at, 0);
+      meter_.ended({Wait::Kind::command, 0, line.command}, line.at, std::nullopt);
       return;
     case AccountLine::Kind::kept: accounts_[line.account].kept[line.length] = line.name; return;
     case AccountLine::Kind::whole: accounts_[line.account].is_whole = true; return;
@@ -69,8 +70,7 @@ void AccountHistory::answered(const AccountLine& line) {
   }
   auto& command = found->second;
   command.answer = line;
-  served_.add(line.at, 1);
-  times_.add(line.at, static_cast<double>(ms(line.at - command.asked).count()));
+  meter_.ended({Wait::Kind::command, 0, line.command}, line.at, ms(line.at - command.asked));
   auto& acknowledged = accounts_[command.account].acknowledged;
   if (!command.reads) {
     acknowledged.emplace(line.length, line);
@@ -85,32 +85,16 @@ void AccountHistory::answered(const AccountLine& line) {
 
 void AccountHistory::begin() {
   const std::lock_guard lock(mutex_);
-  served_.clear();
-  times_.clear();
+  meter_.clear();
 }
 
-std::optional<double> AccountHistory::probe(std::string_view name, Instant now) {
+Reading AccountHistory::read(std::string_view name, Instant now,
+                             std::optional<Millis> window) const {
   const std::lock_guard lock(mutex_);
-  if (name == "directory.success_ratio") {
-    const auto overdue = std::count_if(waiting_.begin(), waiting_.end(), [now](const auto& each) {
-      return now - each.second > late;
-    });
-    const auto answers = static_cast<double>(served_.size(now));
-    const auto asked = answers + static_cast<double>(overdue);
-    return asked > 0 ? std::optional(served_.mean(now).value_or(0) * answers / asked)
-                     : std::nullopt;
+  if (name == "directory.acked_lost" && !commands_.empty()) {
+    return Reading::of_total(static_cast<double>(missed_.size()));
   }
-  if (name == "directory.commit_p99") {
-    auto longest = times_.quantile(now, 0.99);
-    for (const auto& [command, since] : waiting_) {
-      longest = std::max(longest.value_or(0), static_cast<double>(ms(now - since).count()));
-    }
-    return longest;
-  }
-  if (name == "directory.acked_lost") {
-    return commands_.empty() ? std::nullopt : std::optional(static_cast<double>(missed_.size()));
-  }
-  return std::nullopt;
+  return meter_.read(name, now, window);
 }
 
 /// Missed by a reader, or by the account at the end.

@@ -5,8 +5,7 @@
 #include "messages/base/types.hpp"
 #include "nodes/support/account_line.hpp"
 #include "sim/drill/outcome.hpp"
-#include "sim/drill/recovery.hpp"
-#include "sim/drill/window.hpp"
+#include "sim/drill/probe_meter.hpp"
 
 #include <cstdint>
 #include <map>
@@ -16,21 +15,27 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 namespace hearth::drill {
 
 /// Any thread.
 class AccountHistory final {
  public:
-  /// Who waits longer for an answer does not count as served.
-  static constexpr Millis late{5000};
+  explicit AccountHistory(const std::vector<SteadyState>& bounds = {}) {
+    meter_.set_bounds(bounds);
+  }
 
   void take(const AccountLine& line);
   /// How long the cluster took to come up is no part of its steady state.
   void begin();
 
   /// Of the probes `directory.*`; nothing where there is nothing to measure yet.
-  [[nodiscard]] std::optional<double> probe(std::string_view name, Instant now);
+  [[nodiscard]] std::optional<double> probe(std::string_view name, Instant now) const {
+    return read(name, now).shown;
+  }
+  [[nodiscard]] Reading read(std::string_view name, Instant now,
+                             std::optional<Millis> window = {}) const;
 
   /// Adds what was lost, what no order of the commands explains, and whose end is not known. Times
   /// count from `zero`. Call when all lines are there.
@@ -58,10 +63,10 @@ class AccountHistory final {
 
   mutable std::mutex mutex_;
   std::map<std::uint64_t, Command> commands_;
-  std::map<std::uint64_t, Instant> waiting_;  ///< Commands without an answer.
+  std::set<std::uint64_t> waiting_;  ///< Commands without an answer.
   std::map<std::uint64_t, Account> accounts_;
   std::set<Event> missed_;  ///< By somebody who read after they had been acknowledged.
-  Window served_{probe_window}, times_{probe_window};
+  ProbeMeter meter_;
 };
 
 }  // namespace hearth::drill

@@ -1,6 +1,7 @@
 #include "nodes/drill/live_record.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hearth::drill {
 namespace {
@@ -9,42 +10,48 @@ Millis ms(Instant::duration time) {
   return std::chrono::duration_cast<Millis>(time);
 }
 
-double number(Millis time) {
-  return static_cast<double>(time.count());
+Wait opening_of(std::size_t player) {
+  return {Wait::Kind::opening, 0, player};
+}
+
+Wait gap_of(std::size_t player) {
+  return {Wait::Kind::gap, 0, player};
 }
 
 }  // namespace
 
 void LiveRecord::begin() {
   const std::lock_guard lock(mutex_);
-  for (auto* values : {&pages_, &page_times_, &openings_, &opening_times_, &gaps_}) {
-    values->clear();
-  }
+  meter_.clear();
   breaks_ = 0;
   resumes_ = 0;
   error_lines_before_ = error_lines_;
 }
 
+void LiveRecord::page_requested(std::size_t person, Instant at) {
+  const std::lock_guard lock(mutex_);
+  meter_.began({Wait::Kind::page, person, 0}, at);
+}
+
 void LiveRecord::asked_page(std::size_t person, Instant at, std::optional<Millis> took) {
   const std::lock_guard lock(mutex_);
-  pages_.add(at, took ? 1 : 0);
-  if (took) {
-    page_times_.add(at, number(*took));
-  }
-  home_answers_ = took.has_value();
-  person_has_page_[person] = took.has_value();
+  meter_.ended({Wait::Kind::page, person, 0}, at, took);
   ++counters_[took ? "pages" : "pages that did not come"];
 }
 
 void LiveRecord::asked_stream(std::size_t player, Instant at) {
   const std::lock_guard lock(mutex_);
   players_[player] = {at, at, false, false};
+  meter_.began(opening_of(player), at);
 }
 
 void LiveRecord::wants_bytes(std::size_t player, Instant at) {
   const std::lock_guard lock(mutex_);
   auto& one = players_[player];
-  one.waits_since = one.waits_since.value_or(at);
+  if (!one.waits_since) {
+    one.waits_since = at;
+    meter_.began(gap_of(player), at);
+  }
 }
 
 void LiveRecord::got_bytes(std::size_t player, Instant at, std::size_t count) {
@@ -53,17 +60,23 @@ void LiveRecord::got_bytes(std::size_t player, Instant at, std::size_t count) {
   counters_["bytes played"] += count;
   if (!one.began) {
     one.began = true;
-    openings_.add(at, 1);
-    opening_times_.add(at, number(ms(at - one.asked_at.value_or(at))));
+    meter_.ended(opening_of(player), at, ms(at - one.asked_at.value_or(at)));
     ++counters_["streams"];
-  } else if (one.waits_since && at - *one.waits_since >= hiccup) {
+  } else if (one.waits_since && at - *one.waits_since >= ProbeMeter::gap_min) {
     break_late(one, at);
-    gaps_.add(at, number(ms(at - *one.waits_since)));
+    meter_.ended(gap_of(player), at, ms(at - *one.waits_since));
+  } else {
+    meter_.dropped(gap_of(player));
   }
   if (std::exchange(one.broken, false)) {
     ++resumes_;
   }
   one.waits_since.reset();
+}
+
+void LiveRecord::fell_behind(std::size_t player, Instant at) {
+  const std::lock_guard lock(mutex_);
+  meter_.stream_starved(player, at);
 }
 
 void LiveRecord::stream_broke(std::size_t player, Instant at) {
@@ -72,14 +85,17 @@ void LiveRecord::stream_broke(std::size_t player, Instant at) {
   if (one.began) {
     break_now(one);
   } else {
-    openings_.add(at, 0);
+    meter_.ended(opening_of(player), at, std::nullopt);
+    meter_.began(opening_of(player), one.asked_at.value_or(at));
     ++counters_["streams that did not begin"];
   }
 }
 
-void LiveRecord::stream_ended(std::size_t player) {
+void LiveRecord::stream_ended(std::size_t player, Instant at) {
   const std::lock_guard lock(mutex_);
   players_.erase(player);
+  meter_.dropped(opening_of(player));
+  meter_.stream_completed(player, at);
 }
 
 void LiveRecord::saw_error_lines(std::uint64_t lines) {
@@ -108,59 +124,19 @@ void LiveRecord::break_now(Player& player) {
   }
 }
 
-std::optional<double> LiveRecord::stream_success(Instant now) {
-  std::size_t begun = 0;
-  std::size_t served = 0;
+Reading LiveRecord::read(std::string_view name, Instant now, std::optional<Millis> window) {
+  const std::lock_guard lock(mutex_);
   for (auto& [number, player] : players_) {
     if (player.began) {
       break_late(player, now);
-      ++begun;
-      served += player.waits_since && now - *player.waits_since > late ? 0 : 1;
     }
   }
-  const auto opened = openings_.mean(now);
-  if (begun == 0) {
-    return opened;
-  }
-  return std::min(opened.value_or(1), static_cast<double>(served) / static_cast<double>(begun));
-}
-
-std::optional<double> LiveRecord::share_of_pages() const {
-  if (person_has_page_.empty()) {
-    return std::nullopt;
-  }
-  const auto have = std::count_if(person_has_page_.begin(), person_has_page_.end(),
-                                  [](const auto& each) { return each.second; });
-  return static_cast<double>(have) / static_cast<double>(person_has_page_.size());
-}
-
-std::optional<double> LiveRecord::probe(std::string_view name, Instant now) {
-  const std::lock_guard lock(mutex_);
-  if (name == "browse.success_ratio") {
-    return pages_.mean(now);
-  }
-  if (name == "browse.p99") {
-    return page_times_.quantile(now, 0.99);
-  }
-  if (name == "home.reachable_ratio") {
-    return home_answers_ ? std::optional(*home_answers_ ? 1.0 : 0.0) : std::nullopt;
-  }
-  if (name == "session.connected_ratio") {
-    return share_of_pages();
-  }
-  if (name == "stream.success_ratio") {
-    return stream_success(now);
-  }
-  if (name == "stream.open_p99") {
-    return opening_times_.quantile(now, 0.99);
-  }
-  if (name == "stream.gap_p95") {
-    return gaps_.quantile(now, 0.95);
-  }
   if (name == "error.lines") {
-    return static_cast<double>(error_lines_ - error_lines_before_.value_or(error_lines_));
+    return Reading::of_total(
+        static_cast<double>(error_lines_ - error_lines_before_.value_or(error_lines_)));
   }
-  return std::nullopt;
+  // Live players have no playback buffer to measure.
+  return name == "stream.rebuffer_ratio" ? Reading{} : meter_.read(name, now, window);
 }
 
 std::optional<double> LiveRecord::resumed_ratio() const {

@@ -2,8 +2,7 @@
 // What the people of a live run noticed, counted for the probes in the way of the simulator.
 
 #include "messages/base/types.hpp"
-#include "sim/drill/recovery.hpp"
-#include "sim/drill/window.hpp"
+#include "sim/drill/probe_meter.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -12,20 +11,23 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::drill {
 
 /// Any thread.
 class LiveRecord final {
  public:
-  /// A player that has waited so long is not served in time, and one that waited less than
-  /// `hiccup` did not notice.
+  /// A stream that was silent for longer counts as broken.
   static constexpr Millis late{3000};
-  static constexpr Millis hiccup{200};
+
+  explicit LiveRecord(const std::vector<SteadyState>& bounds = {}) { meter_.set_bounds(bounds); }
 
   /// How long the cluster took to come up is no part of its steady state.
   void begin();
 
+  /// Starts the wait that `asked_page` ends.
+  void page_requested(std::size_t person, Instant at);
   /// A page of the home was asked by this person. `took`: nothing where it did not come.
   void asked_page(std::size_t person, Instant at, std::optional<Millis> took);
 
@@ -33,9 +35,11 @@ class LiveRecord final {
   void asked_stream(std::size_t player, Instant at);
   void wants_bytes(std::size_t player, Instant at);
   void got_bytes(std::size_t player, Instant at, std::size_t count);
+  /// Bytes arrive, but too slowly for the bit rate.
+  void fell_behind(std::size_t player, Instant at);
   /// Its transfer ended before its time; it goes on asking.
   void stream_broke(std::size_t player, Instant at);
-  void stream_ended(std::size_t player);
+  void stream_ended(std::size_t player, Instant at);
 
   void saw_error_lines(std::uint64_t lines);
 
@@ -43,7 +47,10 @@ class LiveRecord final {
   [[nodiscard]] Millis waits(std::size_t player, Instant now) const;
 
   /// Of `drill::probes()`; nothing where there is nothing to measure yet.
-  [[nodiscard]] std::optional<double> probe(std::string_view name, Instant now);
+  [[nodiscard]] std::optional<double> probe(std::string_view name, Instant now) {
+    return read(name, now).shown;
+  }
+  [[nodiscard]] Reading read(std::string_view name, Instant now, std::optional<Millis> window = {});
   /// Streams that broke and went on, of those that broke. Nothing: none broke.
   [[nodiscard]] std::optional<double> resumed_ratio() const;
   [[nodiscard]] std::map<std::string, std::uint64_t> counters() const;
@@ -56,16 +63,11 @@ class LiveRecord final {
     bool broken = false;
   };
 
-  [[nodiscard]] std::optional<double> stream_success(Instant now);
-  [[nodiscard]] std::optional<double> share_of_pages() const;
   void break_late(Player& player, Instant at);
   void break_now(Player& player);
 
   mutable std::mutex mutex_;
-  Window pages_{probe_window}, page_times_{probe_window};
-  Window openings_{probe_window}, opening_times_{probe_window}, gaps_{Millis{60'000}};
-  std::map<std::size_t, bool> person_has_page_;
-  std::optional<bool> home_answers_;  ///< The last page that was asked came.
+  ProbeMeter meter_;
   std::map<std::size_t, Player> players_;
   std::uint64_t breaks_ = 0;
   std::uint64_t resumes_ = 0;

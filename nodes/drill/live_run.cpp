@@ -19,7 +19,8 @@
 namespace hearth::drill {
 namespace {
 
-constexpr Millis start_patience{60'000};  ///< For all to serve, and for the steady state.
+constexpr Millis start_patience{60'000};    ///< For all to serve, and for the steady state.
+constexpr Millis start_window_max{10'000};  ///< A longer one would remember the start-up.
 constexpr Millis look_every{100};
 constexpr Millis renew_every_most{60'000};
 
@@ -33,6 +34,8 @@ class LiveRun final {
       : setting_(setting),
         drill_(setting.plan.drill),
         driver_(setting.plan, setting.cluster, setting.seed),
+        record_(drill_.steady_state),
+        accounts_(drill_.steady_state),
         moments_(moments_of(drill_.method)) {
     outcome_.seed = setting.seed;
     outcome_.not_measured = setting.plan.not_measured;
@@ -108,8 +111,9 @@ class LiveRun final {
     }
   }
 
-  [[nodiscard]] std::optional<double> measured(std::string_view name, Instant at) {
-    return name.starts_with("directory.") ? accounts_.probe(name, at) : record_.probe(name, at);
+  [[nodiscard]] Reading read(std::string_view name, Instant at, std::optional<Millis> window = {}) {
+    return name.starts_with("directory.") ? accounts_.read(name, at, window)
+                                          : record_.read(name, at, window);
   }
 
   bool wait_for_steady_state(Instant deadline) {
@@ -127,12 +131,12 @@ class LiveRun final {
 
   /// Every bound that can be measured has a value, and keeps it.
   [[nodiscard]] bool holds(Instant at) {
-    return std::all_of(drill_.steady_state.begin(), drill_.steady_state.end(),
-                       [this, at](const SteadyState& bound) {
-                         const auto value = measured(bound.probe, at);
-                         return !is_measured_live(bound.probe, drill_.workload) ||
-                                (value && bound.holds(*value));
-                       });
+    return std::all_of(
+        drill_.steady_state.begin(), drill_.steady_state.end(),
+        [this, at](const SteadyState& bound) {
+          const auto value = read(bound.probe, at, std::min(bound.window, start_window_max)).judged;
+          return !is_measured_live(bound.probe, drill_.workload) || (value && bound.holds(*value));
+        });
   }
 
   void disturb() {
@@ -148,6 +152,7 @@ class LiveRun final {
       if (at >= rollback_at(drill_) && !std::exchange(rolled_back_, true)) {
         roll_back();
       }
+      watch();
       if (at >= next_sample_) {
         next_sample_ += sampled_.every;
         sample(at);
@@ -179,6 +184,17 @@ class LiveRun final {
     setting_.tell(since_zero(), "all faults are over");
   }
 
+  void watch() {
+    const auto read_bound = [this](const SteadyState& bound) {
+      return read(bound.probe, now(), bound.window);
+    };
+    const auto at = since_zero();
+    watch_bounds(drill_, at, read_bound, sampled_);
+    for (const auto& [bound, breach] : sampled_.breaches) {
+      quiet_since_ = std::max(quiet_since_, breach.recovered ? breach.until : at);
+    }
+  }
+
   void sample(Millis at) {
     const auto status = status_of(setting_.cluster);
     if (!status) {
@@ -187,23 +203,15 @@ class LiveRun final {
     }
     record_.saw_error_lines(status.value().error_lines);
     all_serve_ = status.value().all_serve();
-    bool breached = !all_serve_;
     for (const auto& probe : probes()) {
-      if (const auto value = measured(probe.name, now())) {
+      if (const auto value = read(probe.name, now()).shown) {
         sampled_.by_probe[std::string(probe.name)].push_back({at, *value});
-        breached = breached || leaves_a_bound(probe.name, *value);
         abort_if(probe.name, *value);
       }
     }
-    if (breached) {
+    if (!all_serve_) {
       quiet_since_ = std::max(quiet_since_, at + sampled_.every);
     }
-  }
-
-  [[nodiscard]] bool leaves_a_bound(std::string_view probe, double value) const {
-    return std::any_of(
-        drill_.steady_state.begin(), drill_.steady_state.end(),
-        [&](const SteadyState& bound) { return bound.probe == probe && !bound.holds(value); });
   }
 
   void abort_if(std::string_view probe, double value) {

@@ -144,6 +144,7 @@ void Prober::browse(std::size_t person, Instant::duration first, Instant::durati
     request.on_body = [](BytesView) { return true; };
     request.on_wait = [this] { return !stopping(); };
     const auto begin = now();
+    record_.page_requested(person, begin);
     const auto head = cli::transfer(request);
     if (stopping()) {
       return;
@@ -161,7 +162,7 @@ void Prober::play(std::size_t player, double bytes_per_s) {
     if (!play_on(player, library_.titles[next % library_.titles.size()], bytes_per_s)) {
       return;
     }
-    record_.stream_ended(player);
+    record_.stream_ended(player, now());
   }
 }
 
@@ -178,8 +179,9 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
     request.url = title.url;
     request.range = fmt::format("{}-{}", offset, title.size - 1);
     request.if_range = etag;
-    request.on_wait = [this, player] {
-      return !stopping() && record_.waits(player, now()) < stream_patience;
+    request.on_wait = [this, player, asked = now()] {
+      return !stopping() &&
+             (now() - asked < stream_patience || record_.waits(player, now()) < stream_patience);
     };
     request.on_head = [&](const TransferHead& head) {
       good = is_good(head.status);
@@ -193,6 +195,9 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
       const auto due =
           begin + std::chrono::duration_cast<Instant::duration>(
                       std::chrono::duration<double>(static_cast<double>(offset) / bytes_per_s));
+      if (now() - due > ProbeMeter::deadline) {
+        record_.fell_behind(player, now());
+      }
       const bool goes_on = wait_until(due);
       record_.wants_bytes(player, now());
       return goes_on;

@@ -11,42 +11,37 @@ Millis first_fault(const Drill& drill) {
   return drill.method.empty() ? Millis{0} : drill.method.front().at;
 }
 
-/// Samples after the first fault that leave a bound.
-template <class Visit>
-void each_breach(const Drill& drill, const Sampled& sampled, const Visit& visit) {
-  for (const auto& bound : drill.steady_state) {
-    const auto found = sampled.by_probe.find(bound.probe);
-    if (found == sampled.by_probe.end()) {
-      continue;
-    }
-    for (const auto& one : found->second) {
-      if (one.at > first_fault(drill) && !bound.holds(one.value)) {
-        visit(bound, one.at);
-      }
+/// The time of the newest observation that by itself keeps (`good`) or violates the bound.
+Millis newest_observation(const Reading& reading, const SteadyState& bound, Millis now, bool good) {
+  auto newest = Millis::min();
+  for (const auto& one : reading.observations) {
+    if (bound.holds(one.value) == good) {
+      newest = std::max(newest, now - one.age);
     }
   }
+  return newest;
 }
 
 std::optional<Millis> rto_of(const Drill& drill, const Sampled& sampled) {
   auto restored = first_fault(drill);
-  each_breach(drill, sampled, [&](const SteadyState& bound, Millis at) {
-    restored = std::max(restored, at + sampled.every - bound.window);
-  });
+  for (const auto& [bound, breach] : sampled.breaches) {
+    if (!breach.recovered) {
+      return std::nullopt;
+    }
+    restored = std::max(restored, breach.until);
+  }
   if (restored + drill.objectives.hold > sampled.end) {
     return std::nullopt;
   }
   return restored - first_fault(drill);
 }
 
-/// From the first sample after the first fault that leaves a bound to the last one.
-Millis alarm_of(const Drill& drill, const Sampled& sampled) {
-  std::optional<Millis> begin;
-  Millis end{0};
-  each_breach(drill, sampled, [&](const SteadyState&, Millis at) {
-    begin = std::min(begin.value_or(at), at);
-    end = std::max(end, at + sampled.every);
-  });
-  return begin ? end - *begin : Millis{0};
+Millis since_detection(const Sampled& sampled, Millis restored) {
+  auto detected = restored;
+  for (const auto& [bound, breach] : sampled.breaches) {
+    detected = std::min(detected, breach.detected);
+  }
+  return restored - detected;
 }
 
 /// With less than a hundred commands in the probe's window the slowest is its P99.
@@ -66,6 +61,30 @@ std::optional<Millis> longest_delay(const Drill& drill, const Sampled& sampled) 
 
 }  // namespace
 
+void watch_bounds(const Drill& drill, Millis at,
+                  const std::function<Reading(const SteadyState&)>& read, Sampled& sampled) {
+  if (at <= first_fault(drill)) {
+    return;
+  }
+  for (std::size_t i = 0; i < drill.steady_state.size(); ++i) {
+    const auto& bound = drill.steady_state[i];
+    const auto reading = read(bound);
+    const auto bad = newest_observation(reading, bound, at, false);
+    if (reading.judged && !bound.holds(*reading.judged) && bad >= first_fault(drill)) {
+      auto& breach = sampled.breaches.try_emplace(i, Breach{at, bad, false}).first->second;
+      if (bad > breach.until) {
+        breach = {breach.detected, bad, false};
+      }
+    }
+    if (const auto found = sampled.breaches.find(i); found != sampled.breaches.end()) {
+      // Streams that play well produce neither openings nor gaps, so there silence is good news.
+      const bool is_sparse = bound.probe == "stream.open_p99" || bound.probe == "stream.gap_p95";
+      const auto good = is_sparse ? at : newest_observation(reading, bound, at, true);
+      found->second.recovered = found->second.recovered || good > found->second.until;
+    }
+  }
+}
+
 void judge_recovery(const Drill& drill, Sampled sampled, RunOutcome& outcome) {
   const auto first = first_fault(drill);
   outcome.faults = planned_bands(drill.method);
@@ -73,7 +92,7 @@ void judge_recovery(const Drill& drill, Sampled sampled, RunOutcome& outcome) {
   outcome.commands_delay = longest_delay(drill, sampled);
   std::optional<Millis> restored;
   if (outcome.rto) {
-    outcome.rto_from_detection = alarm_of(drill, sampled);
+    outcome.rto_from_detection = since_detection(sampled, first + *outcome.rto);
     restored = first + *outcome.rto;
   }
   for (auto& [name, samples] : sampled.by_probe) {

@@ -287,21 +287,6 @@ bool AccountRecord::is_contested(const Sent& sent) const {
          revocation_asked(sent.sender) || recovered_.contains(sent.founder);
 }
 
-std::size_t AccountRecord::overdue(Instant now) const {
-  return static_cast<std::size_t>(std::count_if(
-      waiting_.begin(), waiting_.end(),
-      [this, now](const auto& each) { return now - std::max(each.second, woken_at_) > 5s; }));
-}
-
-std::optional<double> AccountRecord::oldest_wait(Instant now) const {
-  std::optional<double> oldest;
-  for (const auto& [id, at] : waiting_) {
-    oldest = std::max(oldest.value_or(0),
-                      static_cast<double>(ms(now - std::max(at, woken_at_)).count()));
-  }
-  return oldest;
-}
-
 std::vector<std::string> AccountRecord::waiting() const {
   std::vector<std::string> all;
   for (const auto& [id, at] : waiting_) {

@@ -34,9 +34,6 @@ class AccountRecord final {
   /// Time has leapt to `now`: whoever waits waits from then on.
   void leapt(Instant now) { woken_at_ = now; }
   [[nodiscard]] bool idle() const { return waiting_.empty(); }
-  /// Commands without answer for more than 5 s.
-  [[nodiscard]] std::size_t overdue(Instant now) const;
-  [[nodiscard]] std::optional<double> oldest_wait(Instant now) const;  ///< ms
   [[nodiscard]] std::vector<std::string> waiting() const;
   /// Answers that were no success, by command.
   [[nodiscard]] std::optional<ErrorCode> refusal_of(std::uint64_t command) const;

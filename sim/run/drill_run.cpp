@@ -17,7 +17,7 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr Millis founding_patience{60'000};
-constexpr int looks_per_sample = 5;      ///< At what directories say of homes.
+constexpr int looks_per_sample = 5;      ///< At presence and at the bounds.
 constexpr double seconds_per_file = 40;  ///< That a track lasts at the drill's rate.
 
 /// The others of the link follow its backlog as they do in a deployed node.
@@ -126,16 +126,21 @@ class Run final {
 
   void disturb() {
     auto& engine = town_.world().engine();
+    town_.record().set_bounds(drill_.steady_state);
     town_.record().begin(engine.now(), drill_.method, drill_.tolerance);
     town_.begin(drill_.workload);
     for (const auto& moment : drill::moments_of(drill_.method)) {
       engine.befall(moment.at, [this, moment] { on_moment(moment); });
     }
     engine.befall(drill::rollback_at(drill_), [this] { roll_back(); });
+    const auto read = [this](const drill::SteadyState& bound) {
+      return town_.record().read(bound.probe, bound.window);
+    };
     while (since_zero() < drill::duration_of(drill_)) {
       for (int look = 0; look < looks_per_sample; ++look) {
         town_.world().run_for(sampled_.every / looks_per_sample);
         town_.record().look_at_presence();
+        drill::watch_bounds(drill_, since_zero(), read, sampled_);
       }
       sample();
     }

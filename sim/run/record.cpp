@@ -9,6 +9,7 @@ namespace hearth::sim {
 namespace {
 
 using namespace std::chrono_literals;
+using WaitKind = drill::Wait::Kind;
 
 Millis ms(Instant::duration time) {
   return std::chrono::duration_cast<Millis>(time);
@@ -58,10 +59,8 @@ void Record::begin(Instant zero, const drill::FaultPlan& method, drill::Toleranc
 }
 
 void Record::forget_windows() {
-  for (auto* values :
-       {&pages_, &page_times_, &commands_, &command_times_, &openings_, &opening_times_, &waits_}) {
-    values->clear();
-  }
+  meter_.clear();
+  meter_.restart_waits(now());
 }
 
 void Record::leapt(Millis by) {
@@ -74,7 +73,7 @@ void Record::leapt(Millis by) {
 void Record::look_at_presence() {
   presence_->look();
   if (const auto age = presence_->age_p99()) {
-    presence_ages_.add(now(), *age);
+    meter_.saw_presence_age(now(), *age);
   }
 }
 
@@ -88,22 +87,43 @@ void Record::note(const NodeId& node, std::string_view kind, std::uint64_t numbe
                        [number] { return std::to_string(number); });
 }
 
+bool Record::is_entitled(const NodeId& client, const NodeId& home) const {
+  return scene_->are_of_one_household(client, home) && !scene_->is_revoked(client);
+}
+
+std::uint64_t Record::number_of(const NodeId& node) {
+  return numbers_.try_emplace(node, numbers_.size()).first->second;
+}
+
+drill::Wait Record::wait_of(const Playback& playback) {
+  return {playback.began ? WaitKind::gap : WaitKind::opening, number_of(playback.start.client),
+          playback.start.playback};
+}
+
 // ---- pages ----
+
+void Record::page_requested(const NodeId& client, const NodeId& home) {
+  if (is_entitled(client, home)) {
+    meter_.began({WaitKind::page, number_of(client), number_of(home)}, now());
+  }
+}
 
 void Record::asked_page(const NodeId& client, const NodeId& home, ErrorCode outcome, Millis took) {
   tell(&Checker::asked_page, client, home, outcome, took);
   const bool came = outcome == ErrorCode::none;
-  if (!scene_->are_of_one_household(client, home) || scene_->is_revoked(client)) {
+  const drill::Wait wait{WaitKind::page, number_of(client), number_of(home)};
+  if (!is_entitled(client, home)) {
+    // The winner of a feud keeps its access although its revocation was requested.
+    if (came && scene_->are_of_one_household(client, home)) {
+      meter_.ended(wait, now(), took);
+    } else {
+      meter_.dropped(wait);
+    }
     note(client, came ? "page of others" : "turned away", static_cast<std::uint64_t>(outcome));
     return;
   }
   note(client, came ? "page" : "no page", static_cast<std::uint64_t>(took.count()));
-  pages_.add(now(), came ? 1 : 0);
-  if (came) {
-    page_times_.add(now(), static_cast<double>(took.count()));
-  }
-  home_answers_[home] = came;
-  client_has_page_[client] = came;
+  meter_.ended(wait, now(), came ? std::optional(took) : std::nullopt);
   pages_by_pair_[{client, home}] = outcome;
 }
 
@@ -120,19 +140,22 @@ void Record::playback_asked(const PlaybackStart& start) {
   tell(&Checker::playback_asked, start);
   scene_->playing[start.playback] = {start, start.offset, false, {}, now()};
   note(start.client, "play", start.offset);
+  if (is_entitled(start.client, start.home)) {
+    meter_.began(wait_of(scene_->playing.at(start.playback)), now());
+  }
 }
 
 void Record::playback_began(PlaybackId playback, Millis took) {
   tell(&Checker::playback_began, playback, took);
   auto& one = scene_->playing.at(playback);
+  const auto opening = wait_of(one);
   one.began = true;
   note(one.start.client, "first byte", static_cast<std::uint64_t>(took.count()));
   if (!scene_->are_of_one_household(one.start.client, one.start.home)) {
     ++counters_["first byte of others"];
     return;
   }
-  openings_.add(now(), 1);
-  opening_times_.add(now(), static_cast<double>(took.count()));
+  meter_.ended(opening, now(), took);
 }
 
 void Record::bytes_played(PlaybackId playback, const ItemVersion& version, std::uint64_t offset,
@@ -150,6 +173,9 @@ void Record::playback_broke(PlaybackId playback, const Error& error) {
   if (is_own && one.began && !one.broken_since) {  // else it may have ended with a share
     one.broken_since = now();
     ++breaks_;
+    if (is_entitled(one.start.client, one.start.home)) {
+      meter_.began(wait_of(one), now());
+    }
   }
 }
 
@@ -159,15 +185,19 @@ void Record::playback_resumed(PlaybackId playback, Millis gap) {
   note(one.start.client, "stream goes on", static_cast<std::uint64_t>(gap.count()));
   if (std::exchange(one.broken_since, std::nullopt)) {
     ++resumes_;
-    gaps_.add(now(), static_cast<double>(gap.count()));
+    meter_.ended(wait_of(one), now(), gap);
   }
 }
 
 void Record::player_went_on(PlaybackId playback, bool waited) {
   tell(&Checker::player_went_on, playback, waited);
-  waits_.add(now(), waited ? 1 : 0);
+  meter_.player_stepped(now(), waited);
   if (waited) {
     ++counters_["waits"];
+    const auto found = scene_->playing.find(playback);
+    if (found != scene_->playing.end() && !scene_->is_revoked(found->second.start.client)) {
+      meter_.stream_starved(playback, now());
+    }
   }
 }
 
@@ -175,6 +205,7 @@ void Record::playback_ended(PlaybackId playback) {
   tell(&Checker::playback_ended, playback);
   const auto& one = scene_->playing.at(playback);
   note(one.start.client, "stream ends", one.offset);
+  meter_.stream_completed(playback, now());
   scene_->playing.erase(playback);
 }
 
@@ -182,9 +213,11 @@ void Record::playback_failed(PlaybackId playback, const Error& error) {
   tell(&Checker::playback_failed, playback, error);
   const auto& one = scene_->playing.at(playback);
   note(one.start.client, "stream fails", static_cast<std::uint64_t>(error.code));
-  if (!one.began && !scene_->is_revoked(one.start.client) &&
-      scene_->are_of_one_household(one.start.client, one.start.home)) {
-    openings_.add(now(), 0);
+  if (is_entitled(one.start.client, one.start.home)) {
+    meter_.ended(wait_of(one), now(), std::nullopt);
+  } else {  // A stream that ends with its client's access has run as far as it should.
+    meter_.dropped(wait_of(one));
+    meter_.stream_completed(playback, now());
   }
   scene_->playing.erase(playback);
 }
@@ -194,6 +227,7 @@ void Record::playback_failed(PlaybackId playback, const Error& error) {
 void Record::command_sent(const NodeId& client, const client::AccountCommand& command) {
   tell(&Checker::command_sent, client, command);
   note(client, "command", command.id);
+  meter_.began({WaitKind::command, number_of(client), command.id}, now());
   const auto& founder = scene_->founder_of(client);
   scene_->accounts.sent(client, founder, command, now());
   scene_->shares.sent(founder, command, now());
@@ -204,8 +238,7 @@ void Record::command_answered(const NodeId& client, const client::AccountAnswer&
   note(client, answer.answer ? "done" : "refused", answer.id);
   scene_->shares.answered(answer, now());
   if (const auto took = scene_->accounts.answered(answer, now())) {
-    commands_.add(now(), 1);
-    command_times_.add(now(), static_cast<double>(ms(*took).count()));
+    meter_.ended({WaitKind::command, number_of(client), answer.id}, now(), ms(*took));
   }
 }
 
@@ -216,6 +249,7 @@ void Record::node_died(const NodeId& node) {
   std::erase_if(scene_->playing,
                 [&node](const auto& each) { return each.second.start.client == node; });
   scene_->accounts.forget_waiting(node);
+  meter_.drop_client(number_of(node));
 }
 
 void Record::node_failed(const std::string& node, const Error& why) {
@@ -225,75 +259,14 @@ void Record::node_failed(const std::string& node, const Error& why) {
 
 // ---- probes ----
 
-namespace {
-
-std::optional<double> share_of_true(const std::map<NodeId, bool>& answers) {
-  if (answers.empty()) {
-    return std::nullopt;
-  }
-  const auto count =
-      std::count_if(answers.begin(), answers.end(), [](const auto& each) { return each.second; });
-  return static_cast<double>(count) / static_cast<double>(answers.size());
-}
-
-}  // namespace
-
-double Record::stream_success(Instant at) {
-  const auto& playing = scene_->playing;
-  const auto late = std::count_if(playing.begin(), playing.end(), [at](const auto& each) {
-    return each.second.broken_since && at - *each.second.broken_since > 3s;
-  });
-  const auto going = 1 - static_cast<double>(late) / static_cast<double>(playing.size());
-  return std::min(openings_.mean(at).value_or(1), going);
-}
-
-std::optional<double> Record::probe(std::string_view name) {
-  const auto at = now();
-  if (name == "browse.success_ratio") {
-    return pages_.mean(at);
-  }
-  if (name == "browse.p99") {
-    return page_times_.quantile(at, 0.99);
-  }
-  if (name == "directory.success_ratio") {
-    const auto done = static_cast<double>(commands_.size(at));
-    const auto asked = done + static_cast<double>(scene_->accounts.overdue(at));
-    return asked > 0 ? std::optional(done / asked) : std::nullopt;
-  }
-  if (name == "directory.commit_p99") {
-    const auto oldest = scene_->accounts.oldest_wait(at);
-    const auto p99 = command_times_.quantile(at, 0.99);
-    return p99 || oldest ? std::optional(std::max(p99.value_or(0), oldest.value_or(0)))
-                         : std::nullopt;
-  }
+drill::Reading Record::read(std::string_view name, std::optional<Millis> window) {
   if (name == "directory.acked_lost") {
-    return static_cast<double>(scene_->accounts.lost().size());
-  }
-  if (name == "home.reachable_ratio") {
-    return share_of_true(home_answers_);
-  }
-  if (name == "presence.age_p99") {
-    return presence_ages_.quantile(at, 1);
-  }
-  if (name == "session.connected_ratio") {
-    return share_of_true(client_has_page_);
-  }
-  if (name == "stream.success_ratio") {
-    return scene_->playing.empty() ? std::nullopt : std::optional(stream_success(at));
-  }
-  if (name == "stream.open_p99") {
-    return opening_times_.quantile(at, 0.99);
-  }
-  if (name == "stream.gap_p95") {
-    return gaps_.quantile(at, 0.95);
-  }
-  if (name == "stream.rebuffer_ratio") {
-    return waits_.mean(at);
+    return drill::Reading::of_total(static_cast<double>(scene_->accounts.lost().size()));
   }
   if (name == "error.lines") {
-    return static_cast<double>(failures_);
+    return drill::Reading::of_total(static_cast<double>(failures_));
   }
-  return std::nullopt;
+  return meter_.read(name, now(), window);
 }
 
 bool Record::all_have_pages() const {

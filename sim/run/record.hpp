@@ -3,8 +3,7 @@
 // is made, and counts it for the probes.
 
 #include "sim/drill/outcome.hpp"
-#include "sim/drill/recovery.hpp"
-#include "sim/drill/window.hpp"
+#include "sim/drill/probe_meter.hpp"
 #include "sim/promises/checker.hpp"
 #include "sim/promises/presence_watch.hpp"
 #include "sim/promises/scene.hpp"
@@ -28,6 +27,7 @@ class Record final : public Observer {
   /// Times of outcomes count from `zero`; `method` is what will go wrong on purpose.
   void begin(Instant zero, const drill::FaultPlan& method,
              drill::Tolerance tolerance = drill::Tolerance::within);
+  void set_bounds(const std::vector<drill::SteadyState>& bounds) { meter_.set_bounds(bounds); }
   /// Since when outcomes count, were it not for leaps in time.
   [[nodiscard]] Instant zero() const { return scene_->zero; }
   /// Time has leapt by that much: nobody has waited for it.
@@ -40,6 +40,8 @@ class Record final : public Observer {
   /// All nodes are up, and nobody asks for anything any more.
   void finish();
 
+  /// Starts the wait that `asked_page` ends.
+  void page_requested(const NodeId& client, const NodeId& home);
   void asked_page(const NodeId& client, const NodeId& home, ErrorCode outcome,
                   Millis took) override;
   void page_shown(const NodeId& client, const NodeId& home, const home::ItemsPage& page) override;
@@ -58,7 +60,8 @@ class Record final : public Observer {
   void node_failed(const std::string& node, const Error& why) override;
 
   /// Of `drill::probes()`; nothing where there is nothing to measure yet.
-  [[nodiscard]] std::optional<double> probe(std::string_view name);
+  [[nodiscard]] std::optional<double> probe(std::string_view name) { return read(name).shown; }
+  [[nodiscard]] drill::Reading read(std::string_view name, std::optional<Millis> window = {});
 
   void violate(const std::string& promise, const std::string& node, const std::string& message) {
     scene_->violate(promise, node, message);
@@ -90,24 +93,22 @@ class Record final : public Observer {
   template <class... Parameters, class... Arguments>
   void tell(void (Checker::*heard)(Parameters...), Arguments&&... arguments);
   void note(const NodeId& node, std::string_view kind, std::uint64_t number);
-  [[nodiscard]] double stream_success(Instant at);
+  /// Whether the probes count what `client` asks of `home`: others may rightly be refused.
+  [[nodiscard]] bool is_entitled(const NodeId& client, const NodeId& home) const;
+  [[nodiscard]] std::uint64_t number_of(const NodeId& node);
+  [[nodiscard]] drill::Wait wait_of(const Playback& playback);
 
   World* world_ = nullptr;
   std::unique_ptr<Scene> scene_;
   std::vector<std::unique_ptr<Checker>> checkers_;
   std::unique_ptr<PresenceWatch> presence_;
   std::map<Pair, ErrorCode> pages_by_pair_;  ///< Of a client and a home: the last asked.
-  std::map<NodeId, bool> home_answers_;      ///< To the last page asked.
-  std::map<NodeId, bool> client_has_page_;
+  std::map<NodeId, std::uint64_t> numbers_;  ///< By which the meter knows nodes.
   std::map<std::string, std::uint64_t> counters_;
   std::uint64_t breaks_ = 0;
   std::uint64_t resumes_ = 0;
   std::size_t failures_ = 0;
-
-  static constexpr auto window = drill::probe_window;
-  drill::Window pages_{window}, page_times_{window}, commands_{window}, command_times_{window};
-  drill::Window openings_{window}, opening_times_{window}, gaps_{Millis{60'000}}, waits_{window};
-  drill::Window presence_ages_{window};
+  drill::ProbeMeter meter_;
 };
 
 }  // namespace hearth::sim

@@ -256,7 +256,9 @@ void Town::browse() {
   const bool pries = random_.below(pages_to_a_prying_one) == 0;
   const auto& homes = pries ? households[random_.below(households.size())].homes
                             : world_.household_of(*client).homes;
-  client->client()->browse(homes[random_.below(homes.size())]->id());
+  const auto& home = *homes[random_.below(homes.size())];
+  record_.page_requested(client->id(), home.id());
+  client->client()->browse(home.id());
 }
 
 /// Mostly new devices, sometimes another name or a revocation, sometimes a look.

@@ -40,12 +40,29 @@ TEST_F(LiveRecordTest, TellsAStreamThatStandsStillFromOneWhosePlayerIsFull) {
   EXPECT_EQ(record_.probe("stream.open_p99", at(30ms)), 30);
   EXPECT_EQ(record_.probe("stream.success_ratio", at(9s)), 1) << "nobody wants more";
   record_.wants_bytes(1, at(9s));
-  EXPECT_EQ(record_.probe("stream.success_ratio", at(11s)), 1);
+  EXPECT_EQ(record_.probe("stream.success_ratio", at(10s)), 1);
+  EXPECT_EQ(record_.probe("stream.success_ratio", at(11s)), 0);
   EXPECT_EQ(record_.probe("stream.success_ratio", at(12'500ms)), 0);
   record_.got_bytes(1, at(13s), 100);
   EXPECT_EQ(record_.probe("stream.success_ratio", at(13s)), 1);
   EXPECT_EQ(record_.probe("stream.gap_p95", at(13s)), 4000);
   EXPECT_EQ(record_.resumed_ratio(), 1);
+}
+
+TEST_F(LiveRecordTest, SeesAStreamThatTrickles) {
+  record_.asked_stream(1, at(0s));
+  record_.got_bytes(1, at(30ms), 100);
+  record_.fell_behind(1, at(5s));
+  EXPECT_EQ(record_.probe("stream.success_ratio", at(5500ms)), 0);
+  EXPECT_EQ(record_.probe("stream.success_ratio", at(7s)), 1);
+}
+
+TEST_F(LiveRecordTest, SeesAPageThatIsOverdue) {
+  record_.page_requested(1, at(0s));
+  EXPECT_EQ(record_.probe("home.reachable_ratio", at(2s)), 0);
+  record_.asked_page(1, at(3s), 3s);
+  EXPECT_EQ(record_.probe("home.reachable_ratio", at(3s)), 1);
+  EXPECT_EQ(record_.probe("browse.success_ratio", at(3s)), 0);
 }
 
 TEST_F(LiveRecordTest, CountsABreakOnceAndOnlyResumesWhatGoesOn) {

@@ -22,18 +22,20 @@ RunOutcome judged(Millis bad_from, Millis bad_until, Millis end = 60s) {
   for (Millis at = 1s; at <= end; at += 1s) {
     const bool bad = at >= bad_from && at < bad_until;
     sampled.by_probe["browse.success_ratio"].push_back({at, bad ? 0.0 : 1.0});
+    const auto read = [bad](const SteadyState&) { return Reading::of_total(bad ? 0 : 1); };
+    watch_bounds(drill, at, read, sampled);
   }
   RunOutcome outcome;
   judge_recovery(drill, std::move(sampled), outcome);
   return outcome;
 }
 
-TEST(Recovery, RunsFromTheFirstFaultToTheBeginOfTheWindowThatHolds) {
-  const auto outcome = judged(12s, 22s);  // Good from 22 s on: a window that began at 18 s.
-  EXPECT_EQ(outcome.rto, Millis(8s));
-  EXPECT_EQ(outcome.rto_from_detection, Millis(10s));
+TEST(Recovery, RunsFromTheFirstFaultToTheLastBadObservation) {
+  const auto outcome = judged(12s, 22s);
+  EXPECT_EQ(outcome.rto, Millis(11s));
+  EXPECT_EQ(outcome.rto_from_detection, Millis(9s));
   ASSERT_EQ(outcome.phases.size(), 2U);
-  EXPECT_EQ(outcome.phases[1].end, Millis(18s));
+  EXPECT_EQ(outcome.phases[1].end, Millis(21s));
 }
 
 TEST(Recovery, IsNoneWhereABoundWasHeldAgainstNothing) {
@@ -81,8 +83,8 @@ TEST(Recovery, DoesNotCountWhatWasBadBeforeTheFault) {
 }
 
 TEST(Recovery, NeverCameWhereTooLittleIsLeftToHold) {
-  EXPECT_TRUE(judged(12s, 58s, 60s).rto);
-  EXPECT_FALSE(judged(12s, 60s, 60s).rto);
+  EXPECT_TRUE(judged(12s, 56s, 60s).rto);
+  EXPECT_FALSE(judged(12s, 57s, 60s).rto);
   EXPECT_FALSE(judged(12s, 90s, 60s).rto_from_detection);
 }
 
@@ -90,7 +92,7 @@ TEST(Recovery, SplitsEveryProbeWhereTheFaultCameAndWhereItWasOver) {
   const auto outcome = judged(12s, 22s);
   ASSERT_EQ(outcome.probes.size(), 1U);
   EXPECT_EQ(outcome.probes[0].before, 1);
-  EXPECT_EQ(outcome.probes[0].during, 2.0 / 8);  // Good at 10 and 11 of 10 to 17.
+  EXPECT_EQ(outcome.probes[0].during, 2.0 / 11);  // Good at 10 and 11 of 10 to 20.
   EXPECT_LT(*outcome.probes[0].after, 1);
 }
 
