@@ -93,6 +93,7 @@ class DoctorTest(unittest.TestCase):
         os.rename(film, self.work / "away")
         self.assert_broken(self.laptop, "first-byte", "mounted")
         os.rename(self.work / "away", film)
+        self.laptop.run("library", "rescan")
         self.assert_plays(self.laptop)
         self.assert_plays(self.home)
 
