@@ -281,15 +281,22 @@ ConfigSources sources_of(const std::string& role) {
   return sources;
 }
 
-Result<Settings> load_role_settings(const std::string& role, ConfigSources sources) {
+Result<Settings> load_role_settings(const std::string& role, const ConfigSources& sources) {
   const auto schema = schema_of(role);
   auto settings = load_settings(schema, sources);
   const auto joined = settings ? fs::path(settings.value().text("node.data")) / joined_file : "";
   if (!is_there(joined)) {
     return settings;
   }
-  sources.files.insert(sources.files.begin(), joined);
-  return load_settings(schema, sources);
+  auto remembered = load_settings(schema, {{joined}, {}, {}, {}});
+  if (!remembered) {
+    return remembered;
+  }
+  auto values = settings.value().all();
+  for (auto& [name, value] : values) {
+    value = value.origin == "default" ? remembered.value().all().at(name) : value;
+  }
+  return Settings(std::move(values));
 }
 
 Result<DirectoryOptions> directory_options(const Settings& settings) {

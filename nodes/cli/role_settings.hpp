@@ -24,7 +24,8 @@ namespace hearth::cli {
 inline constexpr const char* joined_file = "joined.toml";
 
 /// The settings of `sources`, with those of `joined_file` just above the defaults.
-[[nodiscard]] Result<Settings> load_role_settings(const std::string& role, ConfigSources sources);
+[[nodiscard]] Result<Settings> load_role_settings(const std::string& role,
+                                                  const ConfigSources& sources);
 
 /// The data folder of `role` where none is given.
 [[nodiscard]] std::string default_data(const std::string& role);
