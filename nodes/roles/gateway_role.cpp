@@ -68,6 +68,14 @@ void print_login_link(const std::string& link) {
   [[maybe_unused]] const auto written = ::write(STDOUT_FILENO, line.data(), line.size());
 }
 
+/// Logs the first of a run of answers that report this device's revocation.
+void log_revocation(const Result<client::Answer>& answer, bool& was_revoked) {
+  const bool is_revoked = !answer && answer.error().detail == client::ClientMachine::revoked_detail;
+  if (!std::exchange(was_revoked, is_revoked) && is_revoked) {
+    logs::warning("gateway.revoked", client::ClientMachine::revoked_detail, {});
+  }
+}
+
 }  // namespace
 
 Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
@@ -108,10 +116,13 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
   }
   auto& gateway = *listening.value();
 
+  bool was_revoked = false;  // Only the client actor uses it.
   auto started = process.start(
-      {client_actor(process.membership(),
-                    {[&gateway](client::UiAnswer answer) { gateway.on_answer(std::move(answer)); },
-                     input.spawned()}),
+      {client_actor(process.membership(), {[&gateway, &was_revoked](client::UiAnswer answer) {
+                                             log_revocation(answer.answer, was_revoked);
+                                             gateway.on_answer(std::move(answer));
+                                           },
+                                           input.spawned()}),
        account.actor(process.membership())});
   if (started) {
     gateway.serve();

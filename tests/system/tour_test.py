@@ -110,7 +110,7 @@ class TourTest(unittest.TestCase):
     def test_devices_of_one_host_are_revoked_by_name_and_say_so(self):
         self.hide_demo_gateway()
         self.pair_node("home", "--media", MEDIA)
-        self.pair_node("gateway", "--http", "127.0.0.1:0")
+        gateway = self.pair_node("gateway", "--http", "127.0.0.1:0")
         self.pair("pair", "--new", *self.phone)
         names = {device["kind"]: device["name"]
                  for device in json.loads(self.hearth("device", "ls", "--json"))}
@@ -122,6 +122,7 @@ class TourTest(unittest.TestCase):
         self.wait_for_text("this device was revoked", "homes")
         self.assertIn("this device was revoked", self.hearth("library", "ls", expect=AUTH))
         self.assertIn("revoked", self.hearth("homes", *self.phone, expect=AUTH))
+        wait_for("the log line", lambda: gateway.log.read_text().count("gateway.revoked") == 1)
 
     def test_misleading_names_and_wrong_flags_are_refused(self):
         self.hearth("homes", *self.ben, expect=NOT_FOUND)
