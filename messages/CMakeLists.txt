@@ -58,7 +58,7 @@ hearth_layer(messages FOLDER messages
     seal/noise.hpp seal/random.hpp seal/recovery_key.hpp seal/short_hash.hpp
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
     directory/account_page_messages.hpp seal/password.hpp
-    link/list_download.hpp seal/sign_up.hpp
+    link/list_download.hpp seal/sign_up.hpp directory/return_event.hpp
     base/outside_text.hpp base/user_folders.hpp
     base/names.hpp
   INTERNAL

@@ -109,7 +109,7 @@ class AccountGroup {
                                             const ReadEvent& event) const;
   Result<void> check_next(const chain::AccountChain& account, const ReadEvent& event);
   /// What comes into an account's chain was checked.
-  void take(HeldAccount& held, const SignedEvent& event, const ReadEvent& read, Appends& appends);
+  void take(HeldAccount& held, const RecordedEvent& event, const ReadEvent& read, Appends& appends);
   Result<AccountId> account_fetched(const Request& request, const FetchChain& question);
   Result<ChainPage> fetch_chain(const Request& request, const FetchChain& question);
   Result<HomeRegistered> register_home(const Request& request);

@@ -8,8 +8,10 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/directory/return_event.hpp"
 #include "messages/seal/ticket.hpp"
 
+#include <algorithm>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -30,6 +32,19 @@ Error in_flight() {
 
 Error in_no_account() {
   return {ErrorCode::device_unknown, "device is enrolled in no account"};
+}
+
+/// The time of an event that a home of the account returns after a restore. A closing is dated
+/// anew, because its erasure starts again.
+std::optional<std::int64_t> first_recorded(const Envelope& request, const Device* sender,
+                                           const ReadEvent& read) {
+  if (sender == nullptr || sender->kind != DeviceKind::home ||
+      std::holds_alternative<AccountClosed>(read.event.action)) {
+    return std::nullopt;
+  }
+  const auto returned = unpack<ReturnEvent>(request);
+  const auto at_ms = returned ? returned.value().recorded.at_ms : 0;
+  return at_ms > 0 ? std::optional(at_ms) : std::nullopt;
 }
 
 }  // namespace
@@ -147,13 +162,16 @@ Result<Envelope> AccountGroup::append(const Request& request, const AppendEvent&
       return claimed.error();
     }
   }
-  take(*held.value(), command.event, read.value(), appends);
+  const auto first =
+      first_recorded(request.envelope, account.find(request.asker.node), read.value());
+  take(*held.value(), {command.event, std::min(first.value_or(now_ms()), now_ms())}, read.value(),
+       appends);
   return pack(head, answer);
 }
 
-void AccountGroup::take(HeldAccount& held, const SignedEvent& event, const ReadEvent& read,
+void AccountGroup::take(HeldAccount& held, const RecordedEvent& event, const ReadEvent& read,
                         Appends& appends) {
-  storage::Append append{stream, 0, {encode(RecordedEvent{event, now_ms()})}, {}, {}, 0};
+  storage::Append append{stream, 0, {encode(event)}, {}, {}, 0};
   const auto change = cache_.apply(held, read, ++sequence_, append.rows);
   append.rows.push_back(
       {event_key(held.account.state().account, read.event.number), append.records.back()});

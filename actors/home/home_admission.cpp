@@ -4,6 +4,7 @@
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/directory/return_event.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -88,8 +89,8 @@ void HomeMachine::on_page(const directory::ChainPage& page, const NodeId& from, 
     devices_heard_ = now;
   } else if (!is_pending(Purpose::handing, from)) {
     const auto missing = trust_.chain().after(page.length).front();
-    ask(Purpose::handing, from,
-        pack(header_to(from, "accounts"), directory::AppendEvent{missing.event, {}}), effects);
+    ask(Purpose::handing, from, pack(header_to(from, "accounts"), directory::ReturnEvent{missing}),
+        effects);
   }
   if (!fresh.value().empty() && page.length > trust_.chain().length()) {
     devices_due_ = now;  // there is more

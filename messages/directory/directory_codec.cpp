@@ -1,5 +1,6 @@
 #include "messages/directory/directory_codec.hpp"
 
+#include "messages/directory/return_event.hpp"
 #include "messages/envelope/wire_codec.hpp"
 
 namespace hearth {
@@ -88,6 +89,18 @@ struct Codec<AppendEvent> {
     }
     return {Codec<SignedEvent>::read(from.getEvent(), in),
             in.text(code, limits::pairing_code_size, "code")};
+  }
+};
+
+template <>
+struct Codec<ReturnEvent> {
+  using Wire = wire::ReturnEvent;
+  static void write(Wire::Builder to, const ReturnEvent& from) {
+    Codec<SignedEvent>::write(to.initEvent(), from.recorded.event);
+    to.setAtMs(from.recorded.at_ms);
+  }
+  static ReturnEvent read(Wire::Reader from, FieldReader& in) {
+    return {{Codec<SignedEvent>::read(from.getEvent(), in), from.getAtMs()}};
   }
 };
 
@@ -291,6 +304,7 @@ struct Codec<AccountState> {
 };
 
 HEARTH_MESSAGE_CODEC(AppendEvent);
+HEARTH_MESSAGE_CODEC(ReturnEvent);
 HEARTH_MESSAGE_CODEC(EventAppended);
 HEARTH_MESSAGE_CODEC(FetchChain);
 HEARTH_MESSAGE_CODEC(ChainPage);

@@ -59,6 +59,13 @@ struct AppendEvent {
                   # For the event that opens an account: the sign-up proof, 128 hex digits.
 }
 
+# AppendEvent with one more field. It is a struct of its own so that AppendEvent keeps its bytes.
+struct ReturnEvent {
+  event @0 :SignedEvent;
+  code @1 :Text;   # Absent.
+  atMs @2 :Int64;  # When the event was first recorded. Zero: not known.
+}
+
 struct EventAppended {
   account @0 :Data;   # AccountId, 32 bytes.
   number @1 :UInt64;  # Of the event.

@@ -7,6 +7,7 @@ import re
 import shutil
 import subprocess
 import tempfile
+import time
 import unittest
 
 from cluster import MEDIA, PROGRAM, wait_for
@@ -123,6 +124,25 @@ class ServeTest(unittest.TestCase):
         home.start("home", "--join", self.invitation, "--account", "ann", until="node.ready")
         self.assertEqual(self.server.start("serve", until=r"hearth://\S+").group(), replaced)
         self.assert_plays(laptop)
+
+    def test_a_revocation_returns_to_a_restored_server_with_its_time(self):
+        home, _ = self.household()
+        self.server.stop()
+        backup = shutil.copytree(self.server.data, self.work / "backup",
+                                 ignore=shutil.ignore_patterns("*.sock"))
+        self.server.start("serve", until="Hearth serves")
+        wait_for("the home", lambda: home.attempt("library", "ls").returncode == OK, 60, 0.5)
+        home.run("device", "revoke", "--all")
+        audit = home.run("account", "audit", "--json")
+        self.assertEqual(json.loads(audit)[-1]["what"], "revoked")
+        audited = time.monotonic()
+        self.server.stop()
+        shutil.rmtree(self.server.data)
+        shutil.move(backup, self.server.data)
+        wait_for("a later second", lambda: time.monotonic() > audited + 1)
+        self.server.start("serve", until="Hearth serves")
+        wait_for("the same audit",
+                 lambda: home.attempt("account", "audit", "--json").stdout.strip() == audit, 60, 1)
 
     def test_mistakes_name_their_remedy(self):
         fingerprint = self.invitation.split("/")[3]
