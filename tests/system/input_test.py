@@ -107,6 +107,18 @@ class RunningClusterTest(unittest.TestCase):
         saved.json("account", "recover", "--name", "new desk", "--recovery-key-file", secret)
         self.assertIn("new desk", saved.devices())
 
+    def test_a_password_stored_with_a_byte_order_mark_still_logs_in(self):
+        cy, secret = self.person("cy"), self.work / "marked"
+        cy.create("cy", "desk")
+        secret.write_text("\ufeffcorrect horse", "utf-8-sig")  # The second mark is stored.
+        cy.json("account", "password", "--password-file", secret)
+        visitor = self.person("visitor")
+        secret.write_text("correct horse")
+        self.assertEqual(
+            visitor.run("account", "login", "cy", "--password-file", secret).returncode, 5)
+        secret.write_text("correct horse", "utf-8-sig")
+        visitor.json("account", "login", "cy", "--password-file", secret)
+
     def test_a_code_may_be_typed_in_two_words(self):
         ben, phone = self.person("ben"), self.person("phone")
         ben.create("ben", "desk")

@@ -1,16 +1,19 @@
 // account login|logout|password|profile
 
 #include "actors/chain/account_chain.hpp"
+#include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/account/login_file.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/secret_input.hpp"
+#include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/terminal.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <fmt/format.h>
 #include <optional>
 #include <string>
@@ -31,6 +34,22 @@ Result<std::string> read_password(const std::string& file, const char* prompt) {
   auto line = text.value().substr(0, text.value().find_first_of("\r\n"));
   const auto checked = seal::check_password(line);
   return checked ? Result<std::string>(std::move(line)) : checked.error();
+}
+
+/// Earlier releases took a file's byte order mark as part of the password that they stored.
+std::optional<std::string> with_byte_order_mark(const std::string& password,
+                                                const std::string& file) {
+  constexpr std::size_t file_bytes_max = 4096;
+  const auto marked = "\xEF\xBB\xBF" + password;
+  std::error_code ignored;
+  if (marked.size() > limits::password_bytes_max ||
+      !std::filesystem::is_regular_file(file, ignored)) {
+    return std::nullopt;
+  }
+  const auto bytes = read_file(file, file_bytes_max);
+  return bytes && std::string(bytes.value().begin(), bytes.value().end()).starts_with(marked)
+             ? std::optional(marked)
+             : std::nullopt;
 }
 
 /// Typed twice, since nobody sees what is typed.
@@ -99,8 +118,13 @@ Result<void> log_in(const AccountFlags& flags) {
     return password.error();
   }
   auto session = session_of(own.value());
-  const directory::LogIn command{seal::random_id<SessionId>(), flags.name, password.value()};
-  const auto opened = session.ask<directory::LoggedIn>(command, patience);
+  directory::LogIn command{seal::random_id<SessionId>(), flags.name, password.value()};
+  auto opened = session.ask<directory::LoggedIn>(command, patience);
+  const auto marked = with_byte_order_mark(password.value(), flags.password_file);
+  if (marked && !opened && opened.error().code == ErrorCode::login_failed) {
+    command = {seal::random_id<SessionId>(), flags.name, *marked};
+    opened = session.ask<directory::LoggedIn>(command, patience);
+  }
   if (!opened) {
     return explained(opened.error(), fmt::format("account \"{}\"", printable(flags.name)));
   }
