@@ -51,8 +51,10 @@ Result<seal::Identity> load_root(const fs::path& path, const Cluster& cluster) {
 Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster) {
   auto loaded = load_node_list(path, cluster);
   if (loaded && loaded.value().list.is_delegated()) {
-    // A directory may have replaced the invitation since.
-    return refresh_node_list(std::move(loaded.value()), cluster, path.parent_path()).list;
+    // Other servers may have changed the list since. `hearth serve` has its directory beside it.
+    const auto folder = path.parent_path();
+    auto known = newest_node_list(std::move(loaded.value()), folder / "directory", cluster);
+    return refresh_node_list(std::move(known), cluster, folder).list;
   }
   if (loaded) {
     return std::move(loaded.value().list);

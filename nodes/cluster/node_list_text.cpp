@@ -39,7 +39,7 @@ std::string time_left(const seal::NodeList& list, WallTime now) {
   const auto* advice = list.is_delegated() ? "start a directory, which renews it"
                                            : "sign a new one with `hearth cluster sign`";
   if (now > list.not_after) {
-    return fmt::format("over since {}: {}", time_text(list.not_after), advice);
+    return fmt::format("expired on {}: {}", time_text(list.not_after), advice);
   }
   const auto days = days_left(list, now).count();
   const auto until = fmt::format("good until {}, {} {}", time_text(list.not_after), days,
@@ -50,8 +50,8 @@ std::string time_left(const seal::NodeList& list, WallTime now) {
 }  // namespace
 
 std::string node_list_table(std::string_view cluster, const seal::NodeList& list, WallTime now) {
-  auto text =
-      fmt::format("cluster {}, serial {}, {}\n\n", cluster, list.serial, time_left(list, now));
+  auto text = fmt::format("cluster {}, serial {}, {}{}\n\n", cluster, list.serial,
+                          list.is_delegated() ? "delegated, " : "", time_left(list, now));
   text += fmt::format("{:<9} {:<11} {:<17} {:<28} {}\n", "id", "role", "region", "control", "data");
   for (const auto& node : list.nodes) {
     text += fmt::format(

@@ -94,7 +94,8 @@ Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
   if (!left) {
     return left;
   }
-  change.progress(to_text(address) + " no longer replicates the accounts.");
+  change.progress(to_text(address) +
+                  " no longer replicates the accounts. Stop it if it still runs.");
   return folder.sign(without_server(folder.list(), server->id()), root.value(), change.now);
 }
 

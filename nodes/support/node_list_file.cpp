@@ -119,7 +119,7 @@ Result<void> check_current(const fs::path& path, const seal::NodeList& list, Wal
   const auto end = list.not_after;
   if (now > end) {
     return Error{ErrorCode::value_invalid,
-                 fmt::format("{}: the node list is over since {}, and it is {} here: sign a new "
+                 fmt::format("{}: the node list expired on {}, and it is {} here: sign a new "
                              "one with `hearth cluster sign`, or set the clock",
                              path.string(), time_text(end), time_text(now))};
   }

@@ -158,7 +158,7 @@ TEST_F(ListSigningTest, AListSaysWhenItEnds) {
                   .starts_with("cluster demo, serial 3, good until 2023-11-21T22:13:20Z, 1 day: "
                                "sign a new one"));
   EXPECT_TRUE(node_list_table("demo", list, today + std::chrono::days(8))
-                  .starts_with("cluster demo, serial 3, over since 2023-11-21T22:13:20Z: sign"));
+                  .starts_with("cluster demo, serial 3, expired on 2023-11-21T22:13:20Z: sign"));
   const auto json = nlohmann::json::parse(node_list_json("demo", list, today));
   EXPECT_EQ(json["serial"], 3);
   EXPECT_EQ(json["daysLeft"], 7);

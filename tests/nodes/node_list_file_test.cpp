@@ -72,7 +72,7 @@ TEST_F(NodeListFileTest, ThatIsOverIsStillReadByThoseWhoWantToKnow) {
   ASSERT_FALSE(over);
   EXPECT_EQ(over.error().code, ErrorCode::value_invalid);
   EXPECT_EQ(over.error().detail, path_.string() +
-                                     ": the node list is over since 2023-12-14T22:13:20Z, and it "
+                                     ": the node list expired on 2023-12-14T22:13:20Z, and it "
                                      "is 2023-12-14T22:13:20Z here: sign a new one with `hearth "
                                      "cluster sign`, or set the clock");
   EXPECT_TRUE(load_node_list(path_, cluster_));
