@@ -2,8 +2,8 @@
 
 #include "nodes/process/log_copy.hpp"
 
+#include "nodes/process/node_options.hpp"
 #include "nodes/process/operator_socket.hpp"
-#include "nodes/roles/roles.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>
