@@ -248,6 +248,16 @@ std::vector<std::string> findings_of(const ClusterHealth& cluster,
       text = fmt::format("group {}: {}", fmt::join(groups, ", "), text);
     }
   }
+  const bool are_members_known = std::all_of(
+      cluster.begin(), cluster.end(), [](const auto& group) { return group.leader != nullptr; });
+  for (const auto& directory : directories_of(cluster)) {
+    if (are_members_known && directory.member_of > 0 && directory.member_of < cluster.size()) {
+      texts.push_back(fmt::format(
+          "directory {} is a member of only {} of {} groups: repeat the command that "
+          "was adding or removing it",
+          replication::label_of(*directory.report), directory.member_of, cluster.size()));
+    }
+  }
   texts.insert(texts.end(), others.begin(), others.end());
   return texts;
 }

@@ -144,8 +144,12 @@ Result<std::vector<GroupId>> groups_to_change(
   std::optional<Error> done;
   for (std::uint32_t group = 0; group < surveys.size(); ++group) {
     const auto good = replication::check_goal(surveys[group], goal);
+    // `not_found` also means that the node list lacks the one that joins, which is not done.
+    const bool has_left =
+        goal.kind != replication::GoalKind::add &&
+        replication::health_of(surveys[group]).members.find(goal.leaves) == nullptr;
     const bool is_done = !good && (good.error().code == ErrorCode::already_exists ||
-                                   good.error().code == ErrorCode::not_found);
+                                   (good.error().code == ErrorCode::not_found && has_left));
     if (is_done) {
       done = good.error();
     } else if (!good) {

@@ -20,6 +20,11 @@ std::optional<ServerEntry> server_at(const ServerFolder& folder, const seal::End
   return std::nullopt;
 }
 
+/// `not_found`: the new node list has not reached the directory's replicas yet.
+bool is_worth_a_retry(ErrorCode code) {
+  return kind_of(code) == ErrorKind::transient || code == ErrorCode::not_found;
+}
+
 /// A goal that is reached already is a success.
 Result<void> reach_goal(const ServerFolder& folder, const replication::MemberGoal& goal) {
   const auto client = ClusterClient::find(folder.path() / "directory");
@@ -59,7 +64,7 @@ Result<void> admit_server(ServerFolder& folder, const ServerEntry& server,
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
   const replication::MemberGoal goal{replication::GoalKind::add, server.id(), {}};
   auto reached = reach_goal(folder, goal);
-  while (!reached && kind_of(reached.error().code) == ErrorKind::transient &&
+  while (!reached && is_worth_a_retry(reached.error().code) &&
          std::chrono::steady_clock::now() < deadline) {
     ::poll(nullptr, 0, 500);
     reached = reach_goal(folder, goal);

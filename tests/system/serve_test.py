@@ -105,6 +105,7 @@ class ServeTest(unittest.TestCase):
         self.assertIn("mistyped", admitter.operate("cluster", "admit", request[:-1], code=USAGE))
         for _ in range(2):
             self.assertIn(address, admitter.operate("cluster", "admit", request, *flags))
+            self.assertNotIn("partly", admitter.operate("cluster", "status"))
         return server
 
     def test_only_the_current_invitation_creates_accounts(self):
