@@ -54,7 +54,7 @@ Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster)
     // Other servers may have changed the list since. `hearth serve` has its directory beside it.
     const auto folder = path.parent_path();
     auto known = newest_node_list(std::move(loaded.value()), folder / "directory", cluster);
-    return refresh_node_list(std::move(known), cluster, folder).list;
+    return refresh_node_list(std::move(known), cluster, folder, Refresh::thorough).list;
   }
   if (loaded) {
     return std::move(loaded.value().list);

@@ -115,8 +115,9 @@ Result<ServerFolder> ServerFolder::open(const fs::path& path) {
   if (!filed) {
     return filed.error();
   }
-  auto nodes = refresh_node_list(
-      newest_node_list(filed.value(), path / "directory", cluster.value()), cluster.value(), path);
+  auto nodes =
+      refresh_node_list(newest_node_list(filed.value(), path / "directory", cluster.value()),
+                        cluster.value(), path, Refresh::thorough);
   if (nodes.bytes != filed.value().bytes) {
     if (auto written = write_file(path / server_list_file, nodes.bytes, 0644); !written) {
       return written.error();

@@ -2,9 +2,8 @@
 
 #include "messages/link/list_download.hpp"
 #include "messages/seal/random.hpp"
-#include "nodes/link/socket.hpp"
+#include "nodes/link/connector.hpp"
 #include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/resolver.hpp"
 
 #include <algorithm>
 #include <array>
@@ -20,7 +19,7 @@ namespace {
 
 constexpr Millis join_patience{10'000};
 constexpr Millis refresh_patience{2000};
-/// After one server has answered with nothing new, the others get this long to know better.
+/// After one server has answered, the others get this long to know better.
 constexpr Millis second_opinion{50};
 constexpr std::size_t listed_addresses_asked = 6;
 
@@ -28,16 +27,11 @@ constexpr std::size_t listed_addresses_asked = 6;
 /// come. Use it on one thread.
 class Downloads {
  public:
-  explicit Downloads(const std::vector<seal::Endpoint>& endpoints) {
+  explicit Downloads(const std::vector<seal::Endpoint>& endpoints) : connecting_(endpoints.size()) {
     for (const auto& endpoint : endpoints) {
-      if (const auto address = numeric_address(endpoint)) {
-        connect(*address);
-        continue;
-      }
-      ++unresolved_;
-      resolver_.resolve(endpoint, [this](std::vector<SocketAddress> addresses) {
+      connector_.connect({endpoint}, [this](UniqueFd socket) {
         const std::lock_guard lock(mutex_);
-        resolved_.push_back(std::move(addresses));
+        connected_.push_back(std::move(socket));
       });
     }
   }
@@ -45,14 +39,14 @@ class Downloads {
   /// Returns nothing when all addresses are done with, at `deadline`, and at `stop`.
   std::optional<link::ListDownload> next(Instant deadline, const std::stop_token& stop) {
     while (std::chrono::steady_clock::now() < deadline && !stop.stop_requested()) {
-      connect_resolved();
+      ask_connected();
       std::erase_if(attempts_, [](const Attempt& attempt) { return !attempt.socket; });
-      if (attempts_.empty() && unresolved_ == 0) {
+      if (attempts_.empty() && connecting_ == 0) {
         break;
       }
       std::vector<pollfd> waiting(attempts_.size());
       std::transform(attempts_.begin(), attempts_.end(), waiting.begin(), [](const Attempt& each) {
-        return pollfd{each.socket.get(), static_cast<short>(each.has_asked ? POLLIN : POLLOUT), 0};
+        return pollfd{each.socket.get(), POLLIN, 0};
       });
       ::poll(waiting.data(), waiting.size(), look_period_ms);
       for (std::size_t i = 0; i < waiting.size(); ++i) {
@@ -65,40 +59,27 @@ class Downloads {
   }
 
  private:
-  /// How often resolved names and the stop token are looked at.
-  static constexpr int look_period_ms = 10;
+  /// How often new connections and the stop token are looked at.
+  static constexpr int look_period_ms = 5;
 
   struct Attempt {
     UniqueFd socket;  ///< Closed when the attempt is over.
-    bool has_asked = false;
     Bytes received = {};
   };
 
-  void connect(const SocketAddress& address) {
-    if (auto socket = start_connect(address)) {
-      attempts_.push_back({std::move(socket.value())});
-    }
-  }
-
-  void connect_resolved() {
+  void ask_connected() {
+    const auto& request = link::list_request;
     const std::lock_guard lock(mutex_);
-    for (const auto& addresses : std::exchange(resolved_, {})) {
-      --unresolved_;
-      for (const auto& address : addresses) {
-        connect(address);
+    for (auto& socket : std::exchange(connected_, {})) {
+      --connecting_;
+      if (socket && ::send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL) ==
+                        std::ssize(request)) {
+        attempts_.push_back({std::move(socket)});
       }
     }
   }
 
   static std::optional<link::ListDownload> advance(Attempt& attempt) {
-    const auto& request = link::list_request;
-    if (!std::exchange(attempt.has_asked, true)) {
-      const auto sent = ::send(attempt.socket.get(), request.data(), request.size(), MSG_NOSIGNAL);
-      if (sent != std::ssize(request)) {
-        attempt.socket = UniqueFd();
-      }
-      return std::nullopt;
-    }
     std::array<std::uint8_t, 16U << 10U> buffer{};
     const auto count = ::recv(attempt.socket.get(), buffer.data(), buffer.size(), 0);
     const bool has_ended = count == 0 || (count < 0 && errno != EAGAIN && errno != EINTR);
@@ -112,10 +93,10 @@ class Downloads {
   }
 
   std::vector<Attempt> attempts_;
-  std::size_t unresolved_ = 0;
+  std::size_t connecting_;
   std::mutex mutex_;
-  std::vector<std::vector<SocketAddress>> resolved_;  ///< Under `mutex_`.
-  Resolver resolver_;                                 ///< Ends first: it calls back.
+  std::vector<UniqueFd> connected_;  ///< Under `mutex_`.
+  Connector connector_;              ///< Ends first: it calls back.
 };
 
 /// The invitation's addresses and a random few of the list's, so that repeated tries reach all.
@@ -168,16 +149,16 @@ Result<FetchedCluster> fetch_cluster(const Invitation& invitation) {
 }
 
 SignedList refresh_node_list(SignedList known, const Cluster& cluster,
-                             const std::filesystem::path& folder, const std::stop_token& stop) {
+                             const std::filesystem::path& folder, Refresh mode,
+                             const std::stop_token& stop) {
   auto deadline = std::chrono::steady_clock::now() + refresh_patience;
   Downloads downloads(addresses_to_ask(known.list, folder));
   while (auto answer = downloads.next(deadline, stop)) {
     auto list = seal::verify_node_list(answer->signed_list, cluster.roots, WallTime{});
     if (list && list.value().version() > known.list.version()) {
-      return {std::move(answer->signed_list), std::move(list.value())};
+      known = {std::move(answer->signed_list), list.value()};
     }
-    // Nobody waits for a download that can be stopped, so it hears every server out.
-    if (list && !stop.stop_possible()) {
+    if (list && mode == Refresh::quick) {
       deadline = std::min(deadline, std::chrono::steady_clock::now() + second_opinion);
     }
   }

@@ -25,10 +25,16 @@ struct FetchedCluster {
 /// Errors: `unreachable`, `identity_unknown` (another cluster answers there).
 [[nodiscard]] Result<FetchedCluster> fetch_cluster(const Invitation& invitation);
 
+enum class Refresh : std::uint8_t {
+  quick,     ///< Goes by the first answers, for a person who waits.
+  thorough,  ///< Hears every server out, as whoever signs the next list must.
+};
+
 /// Asks the nodes of `known`, and the addresses of the invitation in `folder` if there is one.
 /// Returns the newest of the lists, which may be `known`. Blocks for at most 2 s.
 [[nodiscard]] SignedList refresh_node_list(SignedList known, const Cluster& cluster,
                                            const std::filesystem::path& folder,
+                                           Refresh mode = Refresh::quick,
                                            const std::stop_token& stop = {});
 
 }  // namespace hearth

@@ -42,7 +42,8 @@ Result<void> NodeListKeeper::load() {
 
 Result<void> NodeListKeeper::check_server() {
   if (!check_current(options_.node_list, current_.list, clock_.now())) {
-    current_ = refresh_node_list(current_, cluster_, options_.cluster.parent_path());
+    current_ =
+        refresh_node_list(current_, cluster_, options_.cluster.parent_path(), Refresh::thorough);
   }
   auto checked = check_current(options_.node_list, current_.list, clock_.now());
   checked = checked ? check_listed(current_.list) : checked;
@@ -154,7 +155,8 @@ void NodeListKeeper::download_if_cut_off(const link::LinkCounters::Servers& conn
   download_due_ = now + download_pause_;
   std::packaged_task<SignedList(std::stop_token)> task(
       [this, known = current_](const std::stop_token& stop) {
-        return refresh_node_list(known, cluster_, options_.cluster.parent_path(), stop);
+        return refresh_node_list(known, cluster_, options_.cluster.parent_path(), Refresh::thorough,
+                                 stop);
       });
   downloaded_ = task.get_future();
   download_ = std::jthread(std::move(task));
