@@ -34,19 +34,6 @@ std::vector<NodeId> directories_of(const std::vector<seal::ListedNode>& nodes) {
   return found;
 }
 
-Result<seal::Identity> load_root(const fs::path& path, const Cluster& cluster) {
-  auto root = load_identity(path);
-  const auto& known = cluster.roots;
-  if (root && std::find(known.begin(), known.end(), root.value().keys.signing) == known.end()) {
-    return Error{ErrorCode::identity_unknown,
-                 fmt::format("{}, {}, is no root key of the cluster {}: cluster.toml names {} and "
-                             "signs with none else",
-                             path.string(), to_text(root.value().keys.signing), cluster.name,
-                             to_text(known.front()))};
-  }
-  return root;
-}
-
 /// What the list that is to be replaced says; serial 0 before the first one.
 Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster) {
   auto loaded = load_node_list(path, cluster);
@@ -72,6 +59,19 @@ Result<seal::NodeList> list_before(const fs::path& path, const Cluster& cluster)
 }
 
 }  // namespace
+
+Result<seal::Identity> load_root(const fs::path& path, const Cluster& cluster) {
+  auto root = load_identity(path);
+  const auto& known = cluster.roots;
+  if (root && std::find(known.begin(), known.end(), root.value().keys.signing) == known.end()) {
+    return Error{ErrorCode::identity_unknown,
+                 fmt::format("{}, {}, is no root key of the cluster {}: cluster.toml names {} and "
+                             "signs with none else",
+                             path.string(), to_text(root.value().keys.signing), cluster.name,
+                             to_text(known.front()))};
+  }
+  return root;
+}
 
 Result<Cluster> make_trust_root(const fs::path& folder, const std::string& name,
                                 std::uint32_t groups) {

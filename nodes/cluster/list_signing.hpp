@@ -27,6 +27,10 @@ inline constexpr std::chrono::days node_list_life{30};
 [[nodiscard]] Result<Cluster> make_trust_root(const std::filesystem::path& folder,
                                               const std::string& name, std::uint32_t groups);
 
+/// The root key of `cluster` in the file `path`. Errors: `identity_unknown`, those of reading.
+[[nodiscard]] Result<seal::Identity> load_root(const std::filesystem::path& path,
+                                               const Cluster& cluster);
+
 struct ListOrder {
   std::filesystem::path cluster;  ///< cluster.toml.
   std::filesystem::path root;     ///< The key file of one of its root keys.

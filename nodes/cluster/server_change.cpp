@@ -20,6 +20,15 @@ std::optional<ServerEntry> server_at(const ServerFolder& folder, const seal::End
   return std::nullopt;
 }
 
+/// The super-peers that belong to no server. An operator or a stolen directory may have listed
+/// them.
+std::vector<seal::ListedNode> lone_super_peers(seal::NodeList list) {
+  for (const auto& server : servers_of(list)) {
+    list.nodes = without_server(list, server.id());
+  }
+  return std::move(list.nodes);
+}
+
 /// `not_found`: the new node list has not reached the directory's replicas yet.
 bool is_worth_a_retry(ErrorCode code) {
   return kind_of(code) == ErrorKind::transient || code == ErrorCode::not_found;
@@ -80,6 +89,14 @@ Result<void> admit_server(ServerFolder& folder, const ServerEntry& server,
 Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
                            const ServerChange& change) {
   const auto server = server_at(folder, address);
+  for (const auto& lone : lone_super_peers(folder.list())) {
+    if (lone.control.front() == address) {
+      auto nodes = folder.list().nodes;
+      std::erase(nodes, lone);
+      const auto root = folder.root_file(change.root);
+      return root ? folder.sign(std::move(nodes), root.value(), change.now) : root.error();
+    }
+  }
   if (!server) {
     std::string listed;
     for (const auto& each : servers_of(folder.list())) {
@@ -101,6 +118,17 @@ Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
   }
   change.progress(to_text(address) +
                   " no longer replicates the accounts. Stop it if it still runs.");
+  auto current = ServerFolder::open(folder.path());  // A server may have been admitted meanwhile.
+  if (!current) {
+    return current.error();
+  }
+  folder = std::move(current.value());
+  for (const auto& lone : lone_super_peers(folder.list())) {
+    change.progress(
+        fmt::format("The super-peer at {0} belongs to no server. If it is not yours, "
+                    "type `hearth cluster retire {0}`.",
+                    to_text(lone.control.front())));
+  }
   return folder.sign(without_server(folder.list(), server->id()), root.value(), change.now);
 }
 

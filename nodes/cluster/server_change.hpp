@@ -20,7 +20,8 @@ struct ServerChange {
 [[nodiscard]] Result<void> admit_server(ServerFolder& folder, const ServerEntry& server,
                                         const ServerChange& change);
 
-/// Takes the server at `address` out of the Raft groups, and strikes it from the list.
+/// Takes the server at `address` out of the Raft groups, and strikes it from the list. The address
+/// may also be that of a super-peer that belongs to no server.
 /// Errors: `not_found`, `value_invalid` (it is the folder's own), those of `change_members`.
 [[nodiscard]] Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
                                          const ServerChange& change);

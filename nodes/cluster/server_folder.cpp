@@ -56,10 +56,13 @@ bool ServerFolder::is_set_up(const fs::path& path) {
 }
 
 Result<void> ServerFolder::found(const fs::path& path, const ServerEntry& server, WallTime now) {
-  if (is_there(path / server_list_file) && !is_there(path / trust::root_files.front())) {
+  // Only a founding that was interrupted is repeated. A second one would strike the other servers.
+  const bool has_run = is_there(path / "directory" / "node_list_followed");
+  if (has_run ||
+      (is_there(path / server_list_file) && !is_there(path / trust::root_files.front()))) {
     return Error{ErrorCode::already_exists,
-                 fmt::format("{} has the node list of a cluster but no complete cluster.toml: "
-                             "restore that file, or give --join again",
+                 fmt::format("{} belongs to a cluster but has no complete cluster.toml: "
+                             "restore that file from a backup",
                              path.string())};
   }
   auto made = trust::make_trust_root(path, role, Cluster{}.groups);
@@ -82,6 +85,13 @@ Result<void> ServerFolder::found(const fs::path& path, const ServerEntry& server
 }
 
 Result<void> ServerFolder::join(const fs::path& path, const Invitation& invitation) {
+  // A command line that is used at every start may hold an invitation that was replaced here.
+  if (const auto known = is_set_up(path) ? open(path) : Error{ErrorCode::not_found, {}};
+      known && known.value().invitation()) {
+    auto kept = invitation;
+    kept.secret = known.value().invitation().value().secret;
+    return account::join_cluster(kept, path);
+  }
   const auto joined = account::join_cluster(invitation, path);
   auto folder = joined ? open(path) : joined.error();
   if (!folder) {
@@ -137,7 +147,13 @@ std::optional<ServerEntry> ServerFolder::find(const NodeId& directory) const {
 
 Result<fs::path> ServerFolder::root_file(const std::string& given) const {
   if (!given.empty()) {
-    return fs::path(given);
+    // A pipe can be read only once, which is left for the signing.
+    std::error_code ignored;
+    if (fs::is_fifo(given, ignored)) {
+      return fs::path(given);
+    }
+    const auto key = trust::load_root(given, cluster_);
+    return key ? Result(fs::path(given)) : key.error();
   }
   for (const auto name : trust::root_files) {
     if (is_there(path_ / name)) {

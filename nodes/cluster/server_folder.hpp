@@ -37,7 +37,7 @@ class ServerFolder {
   [[nodiscard]] const seal::NodeList& list() const { return nodes_.list; }
   [[nodiscard]] std::optional<ServerEntry> find(const NodeId& directory) const;
 
-  /// `given`, or else a root key that is still in the folder. Errors: `not_found`.
+  /// `given`, or else a root key that is still in the folder. Errors: those of `load_root`.
   [[nodiscard]] Result<std::filesystem::path> root_file(const std::string& given) const;
 
   /// Signs `nodes` as the next list with the root key in `root`.

@@ -145,6 +145,14 @@ class ServeTest(unittest.TestCase):
         wait_for("the same audit",
                  lambda: home.attempt("account", "audit", "--json").stdout.strip() == audit, 60, 1)
 
+    def test_a_server_that_has_run_is_never_founded_again(self):
+        self.server.stop()
+        listed = (self.server.data / "node_list").read_bytes()
+        (self.server.data / "cluster.toml").unlink()
+        self.assertIn("restore that file",
+                      self.server.operate("serve", "--public", "localhost:21000", code=CONFLICT))
+        self.assertEqual((self.server.data / "node_list").read_bytes(), listed)
+
     def test_mistakes_name_their_remedy(self):
         fingerprint = self.invitation.split("/")[3]
         for name, invitation, code, words in (
@@ -168,6 +176,9 @@ class ServeTest(unittest.TestCase):
         home, laptop = self.household()
         laptop.stop()
         second = self.add_server("second", "localhost:21100", self.server)
+        replaced = second.operate("invite", "--replace")
+        second.stop()
+        second.start("serve", "--join", self.invitation, until=replaced[-32:])
         root = shutil.move(self.server.data / "root-2.key", self.work)
         self.add_server("third", "127.0.0.1:21200", second, "--root", root)
         self.server.stop()

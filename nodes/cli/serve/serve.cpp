@@ -52,7 +52,11 @@ Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, Serve
   Result<void> done;
   if (flags.invitation) {
     const auto invitation = read_invitation(*flags.invitation);
-    done = invitation ? ServerFolder::join(data, invitation.value()) : invitation.error();
+    if (invitation) {
+      done = ServerFolder::join(data, invitation.value());
+    } else if (!ServerFolder::is_set_up(data)) {  // Afterwards its file may be deleted.
+      done = invitation.error();
+    }
   } else if (!ServerFolder::is_set_up(data)) {
     done = ServerFolder::found(data, self, SystemClock().now());
   }

@@ -4,6 +4,7 @@
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/cli/serve/serve.hpp"
 #include "nodes/cluster/server_change.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/process/system_clock.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
@@ -28,7 +29,7 @@ using ServerTask = Result<void> (*)(ServerFolder&, const ServerFlags&);
 
 /// This user's server, or else that of the systemd unit.
 std::string usual_server_folder() {
-  constexpr const char* of_unit = "/var/lib/hearth/server";
+  const std::string of_unit(system_server_folder);
   const auto own = default_data(ServerFolder::role);
   return !is_there(own) && is_there(of_unit) ? of_unit : own;
 }
