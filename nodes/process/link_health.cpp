@@ -63,6 +63,11 @@ HealthChecks LinkHealth::checks() const {
   if (auto warning = expiry_warning(*list_.load(), now)) {
     expiry.problems.push_back(std::move(*warning));
   }
+  if (is_struck_) {
+    expiry.problems.emplace_back(
+        "the newest node list omits this node: stop it, or have it admitted again");
+    expiry.gates_readiness = true;
+  }
   return {expiry, role_ == Role::directory ? check_super_peers() : check_directory()};
 }
 

@@ -20,6 +20,7 @@ class LinkHealth final : public HealthSource {
 
   /// Takes over a newer node list.
   void follow(const seal::NodeList& list);
+  void set_struck(bool is_struck) { is_struck_ = is_struck; }
 
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;
@@ -34,6 +35,7 @@ class LinkHealth final : public HealthSource {
   const link::LinkCounters& link_;
   const ComparedClock& clock_;
   std::atomic<std::shared_ptr<const seal::NodeList>> list_;
+  std::atomic<bool> is_struck_ = false;
   bool clock_is_off_ = false;  ///< As last logged.
 };
 

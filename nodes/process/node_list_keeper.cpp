@@ -45,7 +45,9 @@ Result<void> NodeListKeeper::check_server() {
     current_ =
         refresh_node_list(current_, cluster_, options_.cluster.parent_path(), Refresh::thorough);
   }
-  auto checked = check_current(options_.node_list, current_.list, clock_.now());
+  auto checked =
+      check_current("the newest of " + options_.node_list.string() + " and the lists received",
+                    current_.list, clock_.now());
   checked = checked ? check_listed(current_.list) : checked;
   checked = checked ? check_region(current_.list, self_.id, options_.region) : checked;
   if (checked && role_ == Role::directory && cluster_.founders.empty()) {

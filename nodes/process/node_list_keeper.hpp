@@ -33,6 +33,8 @@ class NodeListKeeper {
 
   [[nodiscard]] const Cluster& cluster() const { return cluster_; }
   [[nodiscard]] const SignedList& current() const { return current_; }
+  /// Whether a newer list than `current` was seen that omits this node.
+  [[nodiscard]] bool is_struck() const { return struck_by_ > current_.list.version(); }
 
  private:
   [[nodiscard]] Result<void> check_server();

@@ -189,6 +189,7 @@ LinkMaker NodeProcess::State::link_maker() {
 
 void NodeProcess::State::take_nodes() {
   const auto changed = lists->poll(*counters, std::chrono::steady_clock::now());
+  link_health->set_struck(lists->is_struck());
   if (!changed) {
     stop.fail(changed.error());
   } else if (changed.value()) {

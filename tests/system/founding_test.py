@@ -293,6 +293,9 @@ class FoundingTest(unittest.TestCase):
     def check_struck(self):
         """The stolen node, once it sees the newer list; then it does not start any more."""
         old_list = (self.stolen.place / "node_list").read_bytes()
+        wait_for("the struck one to say so", lambda: "omits this node" in subprocess.run(
+            [PROGRAM, "node", "status", "--data", self.stolen.data], env=self.site.environment,
+            capture_output=True, check=False, text=True).stdout, 30, 0.3)
         self.stolen.take_files()
         self.assertEqual(self.stolen.process.wait(timeout=20), AUTH)
         self.assertIn("it was struck", self.stolen.log())

@@ -76,6 +76,19 @@ Result<Scene> look(const RecoverFlags& flags) {
   auto nodes = cluster
                    ? load_current_node_list(options.value().node_list, cluster.value(), wall_now())
                    : cluster.error();
+  if (nodes) {
+    // The directory starts with the newest list that it has, so no older one may be planned with.
+    const auto newest = newest_node_list(nodes.value(), options.value().data, cluster.value());
+    if (newest.list.serial > nodes.value().list.serial) {
+      return Error{
+          ErrorCode::value_invalid,
+          fmt::format(
+              "the node list has the serial {}, and this directory has followed {} already: "
+              "sign a new one over a copy of node_list_newest in its data folder",
+              nodes.value().list.serial, newest.list.serial)};
+    }
+    nodes = newest;
+  }
   auto others = nodes ? beside(flags.beside, cluster.value()) : nodes.error();
   auto directory = others ? open_stopped(options.value().data) : others.error();
   auto survivor = directory ? survivor_of(*directory.value(), cluster.value())
