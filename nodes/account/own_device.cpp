@@ -116,8 +116,8 @@ Result<seal::NodeList> load_cluster_nodes(const Places& places) {
   if (places.cluster.empty() && !is_there(cluster_file)) {
     return Error{
         ErrorCode::not_found,
-        fmt::format("this user's commands have joined no server, and {} is not there: give "
-                    "an invitation with --join, or type this where the account was made",
+        fmt::format("this user manages no account on this machine, and {} is not there: type this "
+                    "where the account was made, or give an invitation with --join",
                     cluster_file.string())};
   }
   const auto trusted = load_cluster(cluster_file);

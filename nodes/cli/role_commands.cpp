@@ -4,6 +4,8 @@
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
+#include <cerrno>
+#include <cstring>
 #include <fmt/format.h>
 #include <map>
 #include <memory>
@@ -70,7 +72,17 @@ Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
     }
   }
   StopSignals stop;
-  return run_role(role, flags, settings.value(), stop);
+  auto ended = run_role(role, flags, settings.value(), stop);
+  if (ended || !ended.error().detail.ends_with(std::strerror(EADDRINUSE))) {
+    return ended;
+  }
+  const auto* choice = flags.isolated      ? ""
+                       : role == "gateway" ? " with --http or --admin"
+                       : role == "home"    ? " with --admin"
+                                           : " with --listen or --admin";
+  return Error{ended.error().code,
+               fmt::format("{}; stop the program that has the port, or choose another one{}",
+                           ended.error().detail, choice)};
 }
 
 std::string title_of(const std::string& role) {

@@ -10,7 +10,9 @@
 #include "nodes/support/exit_code.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/terminal.hpp"
 
+#include <algorithm>
 #include <cstdlib>
 #include <fmt/format.h>
 #include <unistd.h>
@@ -72,9 +74,27 @@ Result<std::string> remembered_flags(const Settings& settings, const JoiningNode
       const auto path = absolute_path(value);
       value = json_text(is_path && path ? path.value().string() : value);
     }
-    text += fmt::format("{} = {}\n", name, is_media ? json_array(values) : values.front());
+    text += fmt::format("{} = {}\n", name,
+                        is_media || values.size() != 1 ? json_array(values) : values.front());
   }
   return text;
+}
+
+/// A list replaces the remembered one, which surprises whoever meant to add a folder.
+void warn_of_dropped_media(const JoiningNode& node) {
+  const auto remembered =
+      load_settings(schema_of("home"), {{node.options.data / joined_file}, {}, {}, {}});
+  if (!remembered) {
+    return;
+  }
+  for (const auto& folder : remembered.value().list("home.media")) {
+    if (std::find(node.media.begin(), node.media.end(), fs::path(folder)) == node.media.end()) {
+      write_stderr(
+          fmt::format("warning: {} is no longer served. To add a folder, name every folder "
+                      "with --media; add --join to have them remembered.\n",
+                      printable(folder)));
+    }
+  }
 }
 
 Result<void> pair_by_code(const JoiningNode& node) {
@@ -190,17 +210,26 @@ Result<void> join_role(const std::string& role, const Settings& settings, const 
   }
   auto& node = found.value();
   node.device.page = flags.page;
+  if (role == "home") {
+    warn_of_dropped_media(node);
+  }
   if (flags.invitation) {
     return join_by_invitation(role, settings, flags, node);
   }
   const bool enters = flags.pair || !flags.account.empty();
-  const bool is_new = enters || !is_there(node.options.data);
-  if (is_new && !is_there(node.options.cluster)) {
+  const auto& data = node.options.data;
+  if (is_there(data / "invitation") && !is_there(data / joined_file) &&
+      settings.origin("node.cluster") == "default") {
     return Error{
         ErrorCode::not_found,
-        fmt::format("this {0} has joined no server, and {1} is not there: start it once as "
-                    "`hearth {0} --join INVITATION`",
-                    role, node.options.cluster.string())};
+        fmt::format("this {} was interrupted while it joined: repeat the command with --join {}",
+                    role, (data / "invitation").string())};
+  }
+  if (!is_there(enters ? node.options.cluster : data / "role")) {
+    return Error{ErrorCode::not_found,
+                 fmt::format("this {0} has joined no server ({1} is not set up): start it once as "
+                             "`hearth {0} --join INVITATION`",
+                             role, (enters ? node.options.cluster : data).string())};
   }
   if (!enters) {
     return {};

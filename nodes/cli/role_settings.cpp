@@ -341,7 +341,9 @@ Result<HomeOptions> home_options(const Settings& settings) {
     options.media.push_back(std::move(absolute.value()));
   }
   if (options.media.empty()) {
-    return refused(settings, "home.media", "at least one folder is needed");
+    return refused(settings, "home.media",
+                   "at least one folder is needed: a new home starts as `hearth home --join "
+                   "INVITATION --account NAME --media FOLDER`");
   }
   options.name = settings.text("home.name");
   if (options.name.empty() || options.name.size() > limits::name_bytes_max) {
