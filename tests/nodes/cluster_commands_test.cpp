@@ -157,6 +157,8 @@ TEST(ChangeMembers, GoesOnInTheGroupsThatAreLeft) {
   ASSERT_TRUE(left) << left.error().detail;
   EXPECT_EQ(left.value(), (std::vector{GroupId{1}, GroupId{3}}));
   EXPECT_EQ(groups_to_change({after, after}, goal).error().code, ErrorCode::already_exists);
+  const auto unlisted = SurveySample(3, three).survey();  // taken before the new node list came
+  EXPECT_FALSE(groups_to_change({unlisted, before}, goal));
 }
 
 TEST(ClusterText, IsTheSameForPeopleAndPrograms) {
