@@ -125,7 +125,12 @@ Verdict MachineSteps::cluster() const {
     if (!status) {
       return {Status::broken, status.error().detail, "check the data folder's owner and modes"};
     }
-    for (const auto& [check, message] : status.value().problems) {
+    auto problems = status.value().problems;
+    std::stable_partition(problems.begin(), problems.end(), [](const auto& problem) {
+      const auto& [name, text] = problem;
+      return name == "quorum";
+    });
+    for (const auto& [check, message] : problems) {
       if (check != "node_list") {
         return {check == "quorum" ? Status::broken : Status::warning, message,
                 "`hearth cluster check` lists every problem with its remedy"};
