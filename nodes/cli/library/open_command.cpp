@@ -6,16 +6,18 @@
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/runtime_socket.hpp"
 #include "nodes/support/terminal.hpp"
+#include "nodes/support/unique_fd.hpp"
 
 #include <array>
 #include <cstring>
 #include <fcntl.h>
 #include <filesystem>
 #include <fmt/format.h>
+#include <poll.h>
 #include <spawn.h>
 #include <string>
+#include <sys/syscall.h>
 #include <sys/wait.h>
-#include <thread>
 #include <unistd.h>
 
 namespace hearth::cli {
@@ -23,7 +25,6 @@ namespace {
 
 /// xdg-open may run as long as the browser. If it has not failed after this time, it has worked.
 constexpr Millis opener_patience{1000};
-constexpr Millis opener_pause{20};
 
 std::string page_forwarding_to(const std::string& link) {
   std::string escaped;
@@ -79,12 +80,11 @@ Result<void> open_in_browser(const std::string& link, const Environment& environ
   if (!child) {
     return child.error();
   }
+  const UniqueFd process(static_cast<int>(::syscall(SYS_pidfd_open, child.value(), 0)));
+  pollfd ended{process.get(), POLLIN, 0};
+  ::poll(&ended, 1, static_cast<int>(opener_patience.count()));
   int status = 0;
-  for (Millis waited{0};
-       waited < opener_patience && ::waitpid(child.value(), &status, WNOHANG) == 0;
-       waited += opener_pause) {
-    std::this_thread::sleep_for(opener_pause);
-  }
+  ::waitpid(child.value(), &status, WNOHANG);
   return status == 0 ? Result<void>() : Error{ErrorCode::not_found, "xdg-open failed"};
 }
 
