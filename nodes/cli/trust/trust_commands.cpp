@@ -196,10 +196,7 @@ Result<LocalNode> list_holder(const TrustFlags& flags) {
   const bool is_folder = fs::is_directory(flags.nodes, ignored);
   if (flags.nodes.empty() || is_folder) {
     const auto found = find_local_nodes(flags.nodes);
-    if (!found && is_folder) {
-      return found.error();
-    }
-    if (found && !found.value().empty()) {
+    if (found && !found.value().empty() && is_there(found.value().front().node_list)) {
       return found.value().front();
     }
   }
