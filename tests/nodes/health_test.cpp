@@ -21,7 +21,7 @@ using replication::testing::SurveySample;
 using replication::testing::voter;
 
 class DirectoryHealthTest : public ::testing::Test {
- protected:
+ public:
   DirectoryHealthTest() {
     monitor.add(replicas);
     leaderless.kill(1);
@@ -95,7 +95,7 @@ TEST(NodeListExpiry, WarnsFromAWeekBeforeTheEnd) {
 }
 
 class HomeReachability : public home_testing::HomeMachineTest {
- protected:
+ public:
   template <class Input>
   home::Reachability assess(const Input& input) {
     tracker.observe(input, bench.now);
