@@ -70,8 +70,9 @@ class Machine:
         """Starts the long-running process, and returns the match of `until` in its output."""
         with self.log.open("ab") as log:
             offset = log.tell()
+            # In our process group it would get SIGHUP if the shell ended while it is suspended.
             self.process = subprocess.Popen(self.command(*arguments), stdin=subprocess.DEVNULL,
-                                            stdout=log, stderr=log)
+                                            stdout=log, stderr=log, start_new_session=True)
 
         def printed():
             text = self.log.read_bytes()[offset:].decode(errors="replace")
@@ -112,5 +113,6 @@ class Machine:
         eventually(has_stopped)
         began = time.monotonic()
         yield
+        assert self.process.poll() is None, f"it ended with {self.process.returncode} while stopped"
         self.shift_clocks(monotonic=began - time.monotonic())
         self.process.send_signal(signal.SIGCONT)
