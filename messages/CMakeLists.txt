@@ -4,7 +4,8 @@ set(CAPNPC_OUTPUT_DIR "${CMAKE_BINARY_DIR}/generated")
 file(MAKE_DIRECTORY "${CAPNPC_OUTPUT_DIR}")
 capnp_generate_cpp(schema_sources schema_headers
   schema/client.capnp schema/directory.capnp schema/envelope.capnp schema/home.capnp
-  schema/account_page.capnp schema/relay.capnp schema/replication.capnp schema/usage.capnp)
+  schema/account_page.capnp schema/relay.capnp schema/replication.capnp schema/usage.capnp
+  schema/library.capnp schema/personal.capnp)
 
 # Generated code, apart: as a system header it does not meet our warnings.
 add_library(hearth_schema STATIC ${schema_sources} ${schema_headers})
@@ -38,6 +39,7 @@ hearth_layer(messages FOLDER messages
     link/list_download.cpp seal/sign_up.cpp
     base/outside_text.cpp base/user_folders.cpp
     base/names.cpp
+    home/library_codec.cpp home/library_question.cpp home/personal_codec.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -61,6 +63,8 @@ hearth_layer(messages FOLDER messages
     link/list_download.hpp seal/sign_up.hpp directory/return_event.hpp
     base/outside_text.hpp base/user_folders.hpp
     base/names.hpp
+    home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
+    home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     replication/member_codec.hpp
@@ -69,4 +73,4 @@ hearth_layer(messages FOLDER messages
     seal/node_list_codec.hpp seal/noise_nonce.hpp seal/noise_pattern.hpp seal/noise_symmetric.hpp
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
   PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC)
-hearth_alone(home/sealed_request.cpp)
+hearth_alone(home/sealed_request.cpp home/library_question.cpp)

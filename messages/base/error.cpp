@@ -40,6 +40,10 @@ std::string_view name_of(ErrorCode code) {
     case ErrorCode::quota_exceeded: return "quota_exceeded";
     case ErrorCode::pairing_refused: return "pairing_refused";
     case ErrorCode::duplicate_identity: return "duplicate_identity";
+    case ErrorCode::item_unavailable: return "item_unavailable";
+    case ErrorCode::home_outdated: return "home_outdated";
+    case ErrorCode::not_convertible: return "not_convertible";
+    case ErrorCode::converter_missing: return "converter_missing";
     case ErrorCode::timed_out: return "timed_out";
     case ErrorCode::unreachable: return "unreachable";
     case ErrorCode::overloaded: return "overloaded";
@@ -106,6 +110,14 @@ std::string_view explanation_of(ErrorCode code) {
     case ErrorCode::pairing_refused: return "a manager of the account said no";
     case ErrorCode::duplicate_identity:
       return "another device runs with the same keys: give one of them keys of its own";
+    case ErrorCode::item_unavailable:
+      return "the drive with this file is not available: connect or mount it at the home";
+    case ErrorCode::home_outdated:
+      return "the home runs an older version of Hearth: upgrade it to use this";
+    case ErrorCode::not_convertible:
+      return "the home cannot convert the file to this format: use the original";
+    case ErrorCode::converter_missing:
+      return "the home cannot run FFmpeg: install the package ffmpeg there";
     case ErrorCode::limit_reached: return "too much goes on at once: try again in a moment";
     case ErrorCode::overloaded: return "the other side is overloaded: try again in a moment";
     case ErrorCode::stopping: return "the other side is stopping: try again in a moment";

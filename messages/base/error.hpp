@@ -48,6 +48,10 @@ enum class ErrorCode : std::uint16_t {
   quota_exceeded = 132,      ///< The account has used up what it may this month.
   pairing_refused = 133,     ///< A manager said no.
   duplicate_identity = 134,  ///< Another device runs with the same keys.
+  item_unavailable = 135,    ///< Its drive is missing.
+  home_outdated = 136,       ///< The home runs a version without this feature.
+  not_convertible = 137,     ///< The item has no such rendition.
+  converter_missing = 138,   ///< The home cannot run FFmpeg.
 
   timed_out = 200,
   unreachable = 201,

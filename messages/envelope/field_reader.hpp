@@ -81,6 +81,12 @@ class FieldReader {
                         [&](auto element) { return id<Id>(element, field); });
   }
 
+  std::vector<std::string> paths(capnp::List<capnp::Data>::Reader from, std::size_t count_max,
+                                 std::string_view field) {
+    return elements<std::string>(from, count_max, field,
+                                 [&](auto element) { return path(element, field); });
+  }
+
  private:
   // Nothing is reserved: a list of empty structs costs its sender no bytes, whatever its count.
   template <class T, class List, class Read>

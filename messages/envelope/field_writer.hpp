@@ -51,4 +51,15 @@ void write_ids(capnp::List<capnp::Data>::Builder to, const std::vector<Id>& from
   }
 }
 
+/// An id, or no bytes if it is zero.
+template <class Id>
+capnp::Data::Reader data_or_none(const Id& id) {
+  return id.is_zero() ? capnp::Data::Reader() : data_of(id);
+}
+
+inline void write_paths(capnp::List<capnp::Data>::Builder to,
+                        const std::vector<std::string>& from) {
+  write_ids(to, from);
+}
+
 }  // namespace hearth

@@ -77,6 +77,7 @@ constexpr std::array names{
     Name{hand_events, "hand_events"},
     Name{find_folder, "find_folder"},
     Name{folder_found, "folder_found"},
+    Name{change_personal, "change_personal"},
     Name{replication_frame, "replication_frame"},
     Name{describe_replica, "describe_replica"},
     Name{replica_described, "replica_described"},

@@ -79,6 +79,7 @@ enum class MessageKind : std::uint16_t {
   hand_events = 312,
   find_folder = 313,
   folder_found = 314,
+  change_personal = 315,
 
   // replication
   replication_frame = 400,

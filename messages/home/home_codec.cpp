@@ -21,6 +21,19 @@ std::size_t blob_bytes(std::size_t size) {
   return (size / sizeof(capnp::word) + 1) * sizeof(capnp::word);
 }
 
+std::size_t details_bytes(const ItemDetails& details) {
+  auto bytes = struct_bytes<wire::ItemDetails>() + sizeof(capnp::word);
+  for (const auto* text : {&details.album_artist, &details.genre, &details.composer,
+                           &details.container, &details.audio_codec, &details.video_codec}) {
+    bytes += blob_bytes(text->size());
+  }
+  for (const auto& subtitle : details.subtitles) {
+    bytes += struct_bytes<wire::Subtitle>() + blob_bytes(subtitle.language.size()) +
+             blob_bytes(subtitle.title.size());
+  }
+  return bytes;
+}
+
 std::optional<std::int64_t> read_taken(wire::Item::Taken::Reader from) {
   return from.isAtS() ? std::optional(from.getAtS()) : std::nullopt;
 }
@@ -31,7 +44,9 @@ std::size_t home::encoded_bytes_max(const Item& item) {
   return struct_bytes<wire::Item>() + 3 * blob_bytes(ItemId::size) + blob_bytes(item.title.size()) +
          blob_bytes(item.artist.size()) + blob_bytes(item.album.size()) +
          blob_bytes(item.mime.size()) + blob_bytes(item.extension.size()) +
-         blob_bytes(item.art_extension.size());
+         blob_bytes(item.art_extension.size()) + details_bytes(item.details) +
+         struct_bytes<wire::ItemContext>() + struct_bytes<wire::PersonalMarks>() +
+         3 * blob_bytes(ItemId::size) + blob_bytes(item.context.file_name.size());
 }
 
 std::size_t home::encoded_bytes_max(const ScanProblem& problem) {
@@ -63,6 +78,11 @@ void Codec<Item>::write(Wire::Builder to, const Item& from) {
     to.setVersion(data_of(from.version));
   }
   to.setArtExtension(text_of(from.art_extension));
+  to.setCollection(static_cast<wire::Collection>(from.collection));
+  Codec<ItemDetails>::write(to.initDetails(), from.details);
+  if (from.context != ItemContext{}) {
+    Codec<ItemContext>::write(to.initContext(), from.context);
+  }
 }
 
 Item Codec<Item>::read(Wire::Reader from, FieldReader& in) {
@@ -84,6 +104,9 @@ Item Codec<Item>::read(Wire::Reader from, FieldReader& in) {
       .added_at_ms = from.getAddedAtMs(),
       .version = in.id_or_zero<ItemVersion>(from.getVersion(), "version"),
       .art_extension = in.text(from.getArtExtension(), limits::name_bytes_max, "art extension"),
+      .collection = in.enumeration(from.getCollection(), Collection::playlist, "collection"),
+      .details = Codec<ItemDetails>::read(from.getDetails(), in),
+      .context = Codec<ItemContext>::read(from.getContext(), in),
   };
 }
 
@@ -172,10 +195,14 @@ struct Codec<BrowseItems> {
     }
     to.setCursor(text_of(from.cursor));
     to.setLimit(from.limit);
+    Codec<ListOptions>::write(to.initOptions(), from.options);
+    write_ids(to.initWithin(count_of(from.within)), from.within);
   }
   static BrowseItems read(Wire::Reader from, FieldReader& in) {
     return {in.id_or_zero<ItemId>(from.getParent(), "parent"),
-            in.text(from.getCursor(), limits::cursor_bytes_max, "cursor"), from.getLimit()};
+            in.text(from.getCursor(), limits::cursor_bytes_max, "cursor"), from.getLimit(),
+            Codec<ListOptions>::read(from.getOptions(), in),
+            in.ids<ItemId>(from.getWithin(), within_max, "within")};
   }
 };
 
@@ -186,19 +213,30 @@ struct Codec<SearchItems> {
     to.setQuery(text_of(from.query));
     to.setCursor(text_of(from.cursor));
     to.setLimit(from.limit);
+    to.setParent(data_or_none(from.parent));
+    Codec<ListOptions>::write(to.initOptions(), from.options);
+    write_ids(to.initWithin(count_of(from.within)), from.within);
   }
   static SearchItems read(Wire::Reader from, FieldReader& in) {
     return {in.text(from.getQuery(), limits::query_bytes_max, "query"),
-            in.text(from.getCursor(), limits::cursor_bytes_max, "cursor"), from.getLimit()};
+            in.text(from.getCursor(), limits::cursor_bytes_max, "cursor"),
+            from.getLimit(),
+            in.id_or_zero<ItemId>(from.getParent(), "parent"),
+            Codec<ListOptions>::read(from.getOptions(), in),
+            in.ids<ItemId>(from.getWithin(), within_max, "within")};
   }
 };
 
 template <>
 struct Codec<ShowItem> {
   using Wire = wire::ShowItem;
-  static void write(Wire::Builder to, const ShowItem& from) { to.setItem(data_of(from.item)); }
+  static void write(Wire::Builder to, const ShowItem& from) {
+    to.setItem(data_of(from.item));
+    write_ids(to.initWithin(count_of(from.within)), from.within);
+  }
   static ShowItem read(Wire::Reader from, FieldReader& in) {
-    return {in.id<ItemId>(from.getItem(), "item")};
+    return {in.id<ItemId>(from.getItem(), "item"),
+            in.ids<ItemId>(from.getWithin(), within_max, "within")};
   }
 };
 
@@ -208,10 +246,13 @@ struct Codec<ItemsPage> {
   static void write(Wire::Builder to, const ItemsPage& from) {
     write_list(to.initItems(count_of(from.items)), from.items);
     to.setNext(text_of(from.next));
+    to.setTotal(from.total);
+    to.setRevision(from.revision);
   }
   static ItemsPage read(Wire::Reader from, FieldReader& in) {
     return {in.list<Item>(from.getItems(), limits::page_items_max, "items"),
-            in.text(from.getNext(), limits::cursor_bytes_max, "next")};
+            in.text(from.getNext(), limits::cursor_bytes_max, "next"), from.getTotal(),
+            from.getRevision()};
   }
 };
 
@@ -254,6 +295,8 @@ struct Codec<ScanShown> {
     to.setRemoved(from.removed);
     write_list(to.initProblems(count_of(from.problems)), from.problems);
     to.setProblemsLeftOut(from.problems_left_out);
+    write_list(to.initSkipped(count_of(from.skipped)), from.skipped);
+    write_list(to.initMissing(count_of(from.missing)), from.missing);
   }
   static ScanShown read(Wire::Reader from, FieldReader& in) {
     return {
@@ -265,6 +308,8 @@ struct Codec<ScanShown> {
         .removed = from.getRemoved(),
         .problems = in.list<ScanProblem>(from.getProblems(), scan_problems_max, "problems"),
         .problems_left_out = from.getProblemsLeftOut(),
+        .skipped = in.list<SkipCount>(from.getSkipped(), skip_reasons_max, "skipped"),
+        .missing = in.list<MissingFolder>(from.getMissing(), missing_folders_max, "missing"),
     };
   }
 };
@@ -288,6 +333,8 @@ struct Codec<StreamRequest> {
     to.setOffset(from.offset);
     to.setEnd(from.end);
     to.setCredit(from.credit);
+    Codec<Rendition>::write(to.initRendition(), from.rendition);
+    write_ids(to.initWithin(count_of(from.within)), from.within);
   }
   static StreamRequest read(Wire::Reader from, FieldReader& in) {
     return {
@@ -297,6 +344,8 @@ struct Codec<StreamRequest> {
         .offset = from.getOffset(),
         .end = from.getEnd(),
         .credit = from.getCredit(),
+        .rendition = Codec<Rendition>::read(from.getRendition(), in),
+        .within = in.ids<ItemId>(from.getWithin(), within_max, "within"),
     };
   }
 };
@@ -304,8 +353,11 @@ struct Codec<StreamRequest> {
 template <>
 struct Codec<StreamHeader> {
   using Wire = wire::StreamHeader;
+  static constexpr auto unavailable = static_cast<std::uint16_t>(ErrorCode::item_unavailable);
   static void write(Wire::Builder to, const StreamHeader& from) {
-    to.setError(from.error);
+    const bool is_unavailable = from.error == unavailable;
+    to.setError(is_unavailable ? static_cast<std::uint16_t>(ErrorCode::item_gone) : from.error);
+    to.setIsUnavailable(is_unavailable);
     if (!from.version.is_zero()) {
       to.setVersion(data_of(from.version));
     }
@@ -315,7 +367,7 @@ struct Codec<StreamHeader> {
   }
   static StreamHeader read(Wire::Reader from, FieldReader& in) {
     return {
-        .error = from.getError(),
+        .error = from.getIsUnavailable() ? unavailable : from.getError(),
         .version = in.id_or_zero<ItemVersion>(from.getVersion(), "version"),
         .size = from.getSize(),
         .offset = from.getOffset(),

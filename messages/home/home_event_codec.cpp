@@ -1,5 +1,6 @@
 #include "messages/directory/directory_codec.hpp"
 #include "messages/envelope/wire_codec.hpp"
+#include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_codec.hpp"
 
 namespace hearth {
@@ -24,6 +25,11 @@ struct Codec<CatalogueEntry> {
     to.setMtimeNs(from.mtime_ns);
     to.setInode(from.inode);
     to.setArtPath(data_of(from.art_path));
+    to.setKeywords(text_of(from.keywords));
+    write_paths(to.initSubtitlePaths(count_of(from.subtitle_paths)), from.subtitle_paths);
+    write_paths(to.initPlaylist(count_of(from.playlist)), from.playlist);
+    to.setProbeVersion(from.probe_version);
+    to.setFingerprint(from.fingerprint);
   }
   static CatalogueEntry read(Wire::Reader from, FieldReader& in) {
     return {
@@ -33,6 +39,11 @@ struct Codec<CatalogueEntry> {
         .mtime_ns = from.getMtimeNs(),
         .inode = from.getInode(),
         .art_path = in.path(from.getArtPath(), "art_path"),
+        .keywords = in.text(from.getKeywords(), limits::title_bytes_max, "keywords"),
+        .subtitle_paths = in.paths(from.getSubtitlePaths(), subtitles_max, "subtitle_paths"),
+        .playlist = in.paths(from.getPlaylist(), playlist_items_max, "playlist"),
+        .probe_version = from.getProbeVersion(),
+        .fingerprint = from.getFingerprint(),
     };
   }
 };

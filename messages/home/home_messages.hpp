@@ -5,6 +5,9 @@
 #include "messages/base/types.hpp"
 #include "messages/directory/directory_messages.hpp"
 #include "messages/envelope/message_kind.hpp"
+#include "messages/home/item_details.hpp"
+#include "messages/home/list_options.hpp"
+#include "messages/home/rendition.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -30,7 +33,7 @@ struct Item {
   std::uint64_t duration_ms = 0;
   std::uint32_t width = 0;
   std::uint32_t height = 0;
-  std::optional<std::int64_t> taken_at_s;  ///< EXIF local time read as UTC, Unix seconds.
+  std::optional<std::int64_t> taken_at_s;  ///< Unix seconds. A time without a zone counts as UTC.
   std::uint64_t size = 0;                  ///< Bytes.
   std::string mime;
   std::string extension;  ///< Of the file, lower case, without the dot: URLs end in it.
@@ -38,6 +41,9 @@ struct Item {
   ItemVersion version;
   std::string art_extension;  ///< Of its cover, likewise; empty: it has none.
 
+  Collection collection = Collection::folder;
+  ItemDetails details = {};
+  ItemContext context = {};
   friend bool operator==(const Item&, const Item&) = default;
 };
 
@@ -96,6 +102,9 @@ struct BrowseItems {
   ItemId parent;
   std::string cursor;  ///< Empty: from the start. Else the `next` of a page of the same parent.
   std::uint32_t limit = 0;
+  ListOptions options = {};
+  /// If not empty, the caller's scope is narrowed to these folders.
+  std::vector<ItemId> within = {};
   friend bool operator==(const BrowseItems&, const BrowseItems&) = default;
 };
 
@@ -106,6 +115,10 @@ struct SearchItems {
   std::string query;
   std::string cursor;
   std::uint32_t limit = 0;
+  /// Zero: files and folders. Else what this view, folder or other container holds.
+  ItemId parent = {};
+  ListOptions options = {};
+  std::vector<ItemId> within = {};  ///< As in `BrowseItems`.
   friend bool operator==(const SearchItems&, const SearchItems&) = default;
 };
 
@@ -113,6 +126,7 @@ struct SearchItems {
 struct ShowItem {
   static constexpr MessageKind kind = MessageKind::show_item;
   ItemId item;
+  std::vector<ItemId> within = {};  ///< As in `BrowseItems`.
   friend bool operator==(const ShowItem&, const ShowItem&) = default;
 };
 
@@ -122,6 +136,10 @@ struct ItemsPage {
   static constexpr MessageKind kind = MessageKind::items_page;
   std::vector<Item> items;
   std::string next;  ///< Empty: this is the last page.
+  /// Of the whole list, if `ListOptions::counts` was set.
+  std::uint32_t total = 0;
+  /// It differs after a change that could alter the caller's lists.
+  std::uint64_t revision = 0;
   friend bool operator==(const ItemsPage&, const ItemsPage&) = default;
 };
 
@@ -145,6 +163,24 @@ struct ScanProblem {
   friend bool operator==(const ScanProblem&, const ScanProblem&) = default;
 };
 
+inline constexpr std::size_t skip_reasons_max = 32;
+inline constexpr std::size_t missing_folders_max = 32;
+
+/// How many files or folders a scan passed over for one reason.
+struct SkipCount {
+  std::string reason = {};  ///< A stable word.
+  std::uint64_t count = 0;
+  friend bool operator==(const SkipCount&, const SkipCount&) = default;
+};
+
+/// A media folder, or a mount point in one, whose items are unavailable.
+struct MissingFolder {
+  std::string path = {};    ///< Absolute, as UTF-8.
+  std::string reason = {};  ///< A stable word.
+  std::uint64_t items = 0;
+  friend bool operator==(const MissingFolder&, const MissingFolder&) = default;
+};
+
 /// `added` to `problems` are those of the run `finished`, the last that ended. A run that was asked
 /// for during the one before counts the changes of both.
 struct ScanShown {
@@ -160,6 +196,8 @@ struct ScanShown {
   /// fit into `limits::list_bytes_max`.
   std::vector<ScanProblem> problems;
   std::uint64_t problems_left_out = 0;  ///< Past that bound.
+  std::vector<SkipCount> skipped = {};
+  std::vector<MissingFolder> missing = {};
   friend bool operator==(const ScanShown&, const ScanShown&) = default;
 };
 
@@ -189,6 +227,9 @@ struct StreamRequest {
   std::uint64_t offset = 0;
   std::uint64_t end = 0;     ///< First byte not wanted; 0: to the end of the file.
   std::uint64_t credit = 0;  ///< Plain bytes that the home may send before the next grant.
+  /// `offset` and `end` count the bytes of the rendition.
+  Rendition rendition = {};
+  std::vector<ItemId> within = {};  ///< As in `BrowseItems`.
   friend bool operator==(const StreamRequest&, const StreamRequest&) = default;
 };
 
@@ -204,58 +245,6 @@ struct StreamHeader {
 };
 
 // ---- events ----
-
-/// An item as the home remembers it: what clients see, and where the bytes are.
-struct CatalogueEntry {
-  Item item;
-  std::string folder;  ///< Absolute path of the media folder.
-  std::string path;    ///< Of the file or folder in it, no leading slash.
-  std::int64_t mtime_ns = 0;
-  std::uint64_t inode = 0;
-  std::string art_path;  ///< Of a folder cover in `folder`; empty: embedded, if the item has art.
-  friend bool operator==(const CatalogueEntry&, const CatalogueEntry&) = default;
-};
-
-struct ItemAdded {
-  CatalogueEntry entry;
-  friend bool operator==(const ItemAdded&, const ItemAdded&) = default;
-};
-struct ItemChanged {
-  CatalogueEntry entry;
-  friend bool operator==(const ItemChanged&, const ItemChanged&) = default;
-};
-struct ItemRemoved {
-  ItemId item;
-  friend bool operator==(const ItemRemoved&, const ItemRemoved&) = default;
-};
-/// A file that no prober can open, as it is: it is not tried again before it changes. It is no
-/// item; an item that it was before is removed first. `ItemRemoved` also ends this.
-struct FileRejected {
-  ItemId item;  ///< That it would be.
-  std::uint64_t size = 0;
-  std::int64_t mtime_ns = 0;
-  std::uint64_t inode = 0;
-  friend bool operator==(const FileRejected&, const FileRejected&) = default;
-};
-/// Stream "catalogue".
-using CatalogueEvent = std::variant<ItemAdded, ItemChanged, ItemRemoved, FileRejected>;
-
-/// An id once given whose file is not there. It keeps its first date for the day it comes back.
-struct GoneItem {
-  ItemId item;
-  std::int64_t added_at_ms = 0;
-  friend bool operator==(const GoneItem&, const GoneItem&) = default;
-};
-
-/// What the events of the stream "catalogue" add up to; each list sorted by id.
-struct CatalogueSnapshot {
-  /// Of `encode`'s result; `decode` refuses more. About half a million items.
-  static constexpr std::size_t encoded_bytes_max = std::size_t{256} << 20U;
-  std::vector<CatalogueEntry> entries;
-  std::vector<GoneItem> gone;
-  std::vector<FileRejected> rejected;
-  friend bool operator==(const CatalogueSnapshot&, const CatalogueSnapshot&) = default;
-};
 
 /// The directory certified this home.
 struct CertificateReceived {

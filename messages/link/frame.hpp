@@ -37,6 +37,7 @@ enum class FrameKind : std::uint8_t {
 // Bits in the correlation of an introduction. Each names frames that the sender understands.
 inline constexpr std::uint64_t feature_node_lists = 1;  ///< `list_version` and `node_list`.
 inline constexpr std::uint64_t feature_time = 2;        ///< `time_request` and `time`.
+inline constexpr std::uint64_t feature_views = 4;       ///< See `home::needs_views`.
 
 /// Consensus is never refused; commands have credit; bulk has at most half of it.
 enum class TrafficClass : std::uint8_t { consensus = 0, command = 1, bulk = 2 };

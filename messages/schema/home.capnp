@@ -3,6 +3,7 @@
 
 using Cxx = import "/capnp/c++.capnp";
 using Directory = import "directory.capnp";
+using Library = import "library.capnp";
 $Cxx.namespace("hearth::wire");
 
 enum ItemKind {
@@ -26,7 +27,7 @@ struct Item {
   height @9 :UInt32;     # Pixels.
   taken :union {
     unknown @10 :Void;
-    atS @11 :Int64;      # EXIF local time read as UTC, Unix seconds.
+    atS @11 :Int64;      # Unix seconds. A time without a zone counts as UTC.
   }
   size @12 :UInt64;      # Bytes.
   mime @13 :Text;
@@ -34,6 +35,9 @@ struct Item {
   addedAtMs @15 :Int64;  # Unix time, UTC, milliseconds.
   version @16 :Data;     # ItemVersion, 16 bytes. Absent: all zero, has no bytes of its own.
   artExtension @17 :Text;  # Of its cover's type, as `extension`; empty: it has none.
+  collection @18 :Library.Collection;
+  details @19 :Library.ItemDetails;
+  context @20 :Library.ItemContext;
 }
 
 enum ScanState {
@@ -78,21 +82,29 @@ struct BrowseItems {
   parent @0 :Data;   # ItemId, 16 bytes. Absent: the root.
   cursor @1 :Text;   # Empty: from the start.
   limit @2 :UInt32;  # Items of a page. Out of 1 to `page_items_max`: refused by the home.
+  options @3 :Library.ListOptions;
+  within @4 :List(Data);
 }
 
 struct SearchItems {
   query @0 :Text;    # UTF-8, at most `query_bytes_max` bytes.
   cursor @1 :Text;   # Empty: from the start.
   limit @2 :UInt32;  # As in BrowseItems.
+  parent @3 :Data;
+  options @4 :Library.ListOptions;
+  within @5 :List(Data);
 }
 
 struct ShowItem {
   item @0 :Data;  # ItemId, 16 bytes.
+  within @1 :List(Data);
 }
 
 struct ItemsPage {
   items @0 :List(Item);  # At most `page_items_max`.
   next @1 :Text;         # Cursor. Empty: this is the last page.
+  total @2 :UInt32;
+  revision @3 :UInt64;
 }
 
 struct StartRescan {
@@ -115,6 +127,8 @@ struct ScanShown {
   removed @5 :UInt64;          # Items.
   problems @6 :List(ScanProblem);  # In order of path, at most `scan_problems_max`.
   problemsLeftOut @7 :UInt64;
+  skipped @8 :List(Library.SkipCount);
+  missing @9 :List(Library.MissingFolder);
 }
 
 struct RenewTicket {
@@ -134,6 +148,8 @@ struct StreamRequest {
   offset @3 :UInt64;  # First byte wanted.
   end @4 :UInt64;     # First byte not wanted. 0: to the end of the file.
   credit @5 :UInt64;  # Plain bytes that the home may send before the next grant.
+  rendition @6 :Library.Rendition;
+  within @7 :List(Data);
 }
 
 struct StreamHeader {
@@ -142,6 +158,7 @@ struct StreamHeader {
   size @2 :UInt64;    # Bytes of the whole file.
   offset @3 :UInt64;  # Of the first byte that follows.
   mime @4 :Text;
+  isUnavailable @5 :Bool;  # Refines the error `item_gone`, which earlier gateways understand.
 }
 
 # ---- events of the streams "catalogue" and "trust" ----
@@ -153,6 +170,11 @@ struct CatalogueEntry {
   mtimeNs @3 :Int64; # Unix time, UTC, nanoseconds.
   inode @4 :UInt64;
   artPath @5 :Data;  # In `folder`. Empty: embedded in the file, if item.artExtension.
+  keywords @6 :Text;
+  subtitlePaths @7 :List(Data);
+  playlist @8 :List(Data);
+  probeVersion @9 :UInt32;
+  fingerprint @10 :UInt64;
 }
 
 struct ItemAdded {

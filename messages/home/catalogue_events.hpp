@@ -1,0 +1,71 @@
+#pragma once
+// What a home stores of its library.
+
+#include "messages/home/home_messages.hpp"
+
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace hearth::home {
+
+/// An item as the home remembers it: what clients see, and where the bytes are.
+struct CatalogueEntry {
+  Item item;
+  std::string folder;  ///< Absolute path of the media folder.
+  std::string path;    ///< Of the file or folder in it, no leading slash.
+  std::int64_t mtime_ns = 0;
+  std::uint64_t inode = 0;
+  std::string art_path;  ///< Of a folder cover in `folder`; empty: embedded, if the item has art.
+  std::string keywords = {};                     ///< The text of all other tags, for search.
+  std::vector<std::string> subtitle_paths = {};  ///< In `folder`, one for each external subtitle.
+  /// The locations in a playlist file, as it states them.
+  std::vector<std::string> playlist = {};
+  std::uint32_t probe_version = 0;  ///< Of the prober that read the file.
+  std::uint64_t fingerprint = 0;    ///< Of the content, to recognise a moved file.
+  friend bool operator==(const CatalogueEntry&, const CatalogueEntry&) = default;
+};
+
+struct ItemAdded {
+  CatalogueEntry entry;
+  friend bool operator==(const ItemAdded&, const ItemAdded&) = default;
+};
+struct ItemChanged {
+  CatalogueEntry entry;
+  friend bool operator==(const ItemChanged&, const ItemChanged&) = default;
+};
+struct ItemRemoved {
+  ItemId item;
+  friend bool operator==(const ItemRemoved&, const ItemRemoved&) = default;
+};
+/// A file that no prober can open, as it is: it is not tried again before it changes. It is no
+/// item; an item that it was before is removed first. `ItemRemoved` also ends this.
+struct FileRejected {
+  ItemId item;  ///< That it would be.
+  std::uint64_t size = 0;
+  std::int64_t mtime_ns = 0;
+  std::uint64_t inode = 0;
+  friend bool operator==(const FileRejected&, const FileRejected&) = default;
+};
+/// Stream "catalogue".
+using CatalogueEvent = std::variant<ItemAdded, ItemChanged, ItemRemoved, FileRejected>;
+
+/// An id once given whose file is not there. It keeps its first date for the day it comes back.
+struct GoneItem {
+  ItemId item;
+  std::int64_t added_at_ms = 0;
+  friend bool operator==(const GoneItem&, const GoneItem&) = default;
+};
+
+/// What the events of the stream "catalogue" add up to; each list sorted by id.
+struct CatalogueSnapshot {
+  /// Of `encode`'s result; `decode` refuses more. About half a million items.
+  static constexpr std::size_t encoded_bytes_max = std::size_t{256} << 20U;
+  std::vector<CatalogueEntry> entries;
+  std::vector<GoneItem> gone;
+  std::vector<FileRejected> rejected;
+  friend bool operator==(const CatalogueSnapshot&, const CatalogueSnapshot&) = default;
+};
+
+}  // namespace hearth::home

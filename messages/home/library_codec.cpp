@@ -1,0 +1,190 @@
+#include "messages/base/limits.hpp"
+#include "messages/envelope/field_writer.hpp"
+#include "messages/home/home_codec.hpp"
+
+namespace hearth {
+
+using namespace home;  // NOLINT(google-build-using-namespace): specialisations live here.
+
+void Codec<Subtitle>::write(Wire::Builder to, const Subtitle& from) {
+  to.setLanguage(text_of(from.language));
+  to.setTitle(text_of(from.title));
+  to.setIsExternal(from.is_external);
+  to.setStream(from.stream);
+}
+
+Subtitle Codec<Subtitle>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .language = in.text(from.getLanguage(), limits::name_bytes_max, "language"),
+      .title = in.text(from.getTitle(), limits::name_bytes_max, "title"),
+      .is_external = from.getIsExternal(),
+      .stream = from.getStream(),
+  };
+}
+
+void Codec<ItemDetails>::write(Wire::Builder to, const ItemDetails& from) {
+  to.setAlbumArtist(text_of(from.album_artist));
+  to.setGenre(text_of(from.genre));
+  to.setComposer(text_of(from.composer));
+  to.setDisc(from.disc);
+  to.setYear(from.year);
+  to.setIsCompilation(from.is_compilation);
+  to.setUtcOffsetMin(from.utc_offset_min);
+  to.setContainer(text_of(from.container));
+  to.setAudioCodec(text_of(from.audio_codec));
+  to.setVideoCodec(text_of(from.video_codec));
+  to.setVideoLevel(from.video_level);
+  to.setBitrateKbps(from.bitrate_kbps);
+  to.setSampleRateHz(from.sample_rate_hz);
+  to.setChannels(from.channels);
+  to.setBitDepth(from.bit_depth);
+  write_list(to.initSubtitles(count_of(from.subtitles)), from.subtitles);
+}
+
+ItemDetails Codec<ItemDetails>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .album_artist = in.text(from.getAlbumArtist(), limits::title_bytes_max, "album_artist"),
+      .genre = in.text(from.getGenre(), limits::title_bytes_max, "genre"),
+      .composer = in.text(from.getComposer(), limits::title_bytes_max, "composer"),
+      .disc = from.getDisc(),
+      .year = from.getYear(),
+      .is_compilation = from.getIsCompilation(),
+      .utc_offset_min = from.getUtcOffsetMin(),
+      .container = in.text(from.getContainer(), limits::name_bytes_max, "container"),
+      .audio_codec = in.text(from.getAudioCodec(), limits::name_bytes_max, "audio_codec"),
+      .video_codec = in.text(from.getVideoCodec(), limits::name_bytes_max, "video_codec"),
+      .video_level = from.getVideoLevel(),
+      .bitrate_kbps = from.getBitrateKbps(),
+      .sample_rate_hz = from.getSampleRateHz(),
+      .channels = from.getChannels(),
+      .bit_depth = from.getBitDepth(),
+      .subtitles = in.list<Subtitle>(from.getSubtitles(), subtitles_max, "subtitles"),
+  };
+}
+
+void Codec<PersonalMarks>::write(Wire::Builder to, const PersonalMarks& from) {
+  to.setFavouriteAtMs(from.favourite_at_ms);
+  to.setPlayCount(from.play_count);
+  to.setPlayedAtMs(from.played_at_ms);
+  to.setPositionMs(from.position_ms);
+}
+
+PersonalMarks Codec<PersonalMarks>::read(Wire::Reader from, FieldReader& /*in*/) {
+  return {
+      .favourite_at_ms = from.getFavouriteAtMs(),
+      .play_count = from.getPlayCount(),
+      .played_at_ms = from.getPlayedAtMs(),
+      .position_ms = from.getPositionMs(),
+  };
+}
+
+void Codec<ItemContext>::write(Wire::Builder to, const ItemContext& from) {
+  to.setIsUnavailable(from.is_unavailable);
+  to.setFileName(text_of(from.file_name));
+  to.setAlbum(data_or_none(from.album));
+  to.setArtist(data_or_none(from.artist));
+  to.setPicture(data_or_none(from.picture));
+  to.setChildCount(from.child_count);
+  to.setQueueIndex(from.queue_index);
+  Codec<PersonalMarks>::write(to.initMarks(), from.marks);
+}
+
+ItemContext Codec<ItemContext>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .is_unavailable = from.getIsUnavailable(),
+      .file_name = in.text(from.getFileName(), limits::title_bytes_max, "file_name"),
+      .album = in.id_or_zero<ItemId>(from.getAlbum(), "album"),
+      .artist = in.id_or_zero<ItemId>(from.getArtist(), "artist"),
+      .picture = in.id_or_zero<ItemId>(from.getPicture(), "picture"),
+      .child_count = from.getChildCount(),
+      .queue_index = from.getQueueIndex(),
+      .marks = Codec<PersonalMarks>::read(from.getMarks(), in),
+  };
+}
+
+void Codec<Rendition>::write(Wire::Builder to, const Rendition& from) {
+  to.setFormat(static_cast<wire::RenditionFormat>(from.format));
+  to.setWidthMax(from.width_max);
+  to.setHeightMax(from.height_max);
+  to.setSubtitle(from.subtitle);
+  to.setBitrateMaxKbps(from.bitrate_max_kbps);
+  to.setSampleRateHz(from.sample_rate_hz);
+  to.setChannels(from.channels);
+  to.setStartMs(from.start_ms);
+  to.setLengthMs(from.length_ms);
+  to.setCopiesVideo(from.copies_video);
+  to.setCopiesAudio(from.copies_audio);
+}
+
+Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .format = in.enumeration(from.getFormat(), RenditionFormat::hls_segment, "format"),
+      .width_max = from.getWidthMax(),
+      .height_max = from.getHeightMax(),
+      .subtitle = from.getSubtitle(),
+      .bitrate_max_kbps = from.getBitrateMaxKbps(),
+      .sample_rate_hz = from.getSampleRateHz(),
+      .channels = from.getChannels(),
+      .start_ms = from.getStartMs(),
+      .length_ms = from.getLengthMs(),
+      .copies_video = from.getCopiesVideo(),
+      .copies_audio = from.getCopiesAudio(),
+  };
+}
+
+template <>
+struct Codec<SortKey> {
+  using Wire = wire::SortKey;
+  static void write(Wire::Builder to, const SortKey& from) {
+    to.setField(static_cast<wire::SortField>(from.field));
+    to.setIsDescending(from.is_descending);
+  }
+  static SortKey read(Wire::Reader from, FieldReader& in) {
+    return {
+        .field = in.enumeration(from.getField(), SortField::kind, "field"),
+        .is_descending = from.getIsDescending(),
+    };
+  }
+};
+
+void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
+  to.setOffset(from.offset);
+  write_list(to.initSort(count_of(from.sort)), from.sort);
+  to.setCounts(from.counts);
+}
+
+ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .offset = from.getOffset(),
+      .sort = in.list<SortKey>(from.getSort(), sort_keys_max, "sort"),
+      .counts = from.getCounts(),
+  };
+}
+
+void Codec<SkipCount>::write(Wire::Builder to, const SkipCount& from) {
+  to.setReason(text_of(from.reason));
+  to.setCount(from.count);
+}
+
+SkipCount Codec<SkipCount>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .reason = in.text(from.getReason(), limits::name_bytes_max, "reason"),
+      .count = from.getCount(),
+  };
+}
+
+void Codec<MissingFolder>::write(Wire::Builder to, const MissingFolder& from) {
+  to.setPath(text_of(from.path));
+  to.setReason(text_of(from.reason));
+  to.setItems(from.items);
+}
+
+MissingFolder Codec<MissingFolder>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .path = in.text(from.getPath(), limits::path_bytes_max, "path"),
+      .reason = in.text(from.getReason(), limits::name_bytes_max, "reason"),
+      .items = from.getItems(),
+  };
+}
+
+}  // namespace hearth

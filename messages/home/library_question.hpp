@@ -1,0 +1,25 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/envelope/envelope.hpp"
+#include "messages/home/home_messages.hpp"
+#include "messages/home/personal_messages.hpp"
+
+#include <variant>
+
+namespace hearth::home {
+
+/// Everything that a library can be asked, over a session or inside the home's process.
+using LibraryQuestion = std::variant<BrowseItems, SearchItems, ShowItem, StartRescan, ShowScan,
+                                     FindFolder, ChangePersonal>;
+using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound>;
+
+/// Errors: `message_malformed`.
+[[nodiscard]] Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelope);
+
+/// Whether only a home that announces `link::feature_views` understands it. Another home would skip
+/// the fields that it does not know, and answer a different question.
+[[nodiscard]] bool needs_views(const LibraryQuestion& question);
+[[nodiscard]] bool needs_views(const StreamRequest& request);
+
+}  // namespace hearth::home

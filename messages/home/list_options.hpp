@@ -1,0 +1,40 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+namespace hearth::home {
+
+inline constexpr std::size_t sort_keys_max = 4;
+inline constexpr std::size_t within_max = 16;
+
+/// Numbers travel on the wire: append only.
+enum class SortField : std::uint8_t {
+  title = 0,
+  artist = 1,
+  album = 2,
+  genre = 3,
+  track = 4,  ///< Disc, then track.
+  date = 5,   ///< When it was taken, else its year.
+  added = 6,
+  duration = 7,
+  size = 8,
+  kind = 9,
+};
+
+struct SortKey {
+  SortField field = SortField::title;
+  bool is_descending = false;
+  friend bool operator==(const SortKey&, const SortKey&) = default;
+};
+
+/// Options of a listing or a search.
+struct ListOptions {
+  std::uint32_t offset = 0;        ///< Items to skip. Only without a cursor.
+  std::vector<SortKey> sort = {};  ///< Empty: the order of the list itself.
+  bool counts = false;             ///< Whether `ItemsPage::total` is wanted.
+  friend bool operator==(const ListOptions&, const ListOptions&) = default;
+};
+
+}  // namespace hearth::home

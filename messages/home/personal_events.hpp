@@ -1,0 +1,64 @@
+#pragma once
+
+#include "messages/home/personal_messages.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+inline constexpr std::size_t playlists_max = 1000;  ///< Of one account.
+/// Of one account: the entries of all its playlists, and likewise the items that it has marked.
+inline constexpr std::size_t personal_items_max = 250'000;
+/// So many of an account's latest changes are recognised when they come again.
+inline constexpr std::size_t recent_changes_max = 256;
+
+/// A record of the stream "personal".
+struct PersonalChanged {
+  AccountId account = {};  ///< Zero: the home's owner.
+  std::int64_t at_ms = 0;
+  ChangePersonal change = {};
+  friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
+};
+
+struct Playlist {
+  ItemId id = {};
+  std::string name = {};
+  std::vector<ItemId> items = {};
+  std::int64_t created_at_ms = 0;
+  friend bool operator==(const Playlist&, const Playlist&) = default;
+};
+
+struct PlayQueue {
+  std::vector<ItemId> items = {};
+  std::uint32_t index = 0;
+  std::uint64_t position_ms = 0;
+  std::int64_t changed_at_ms = 0;
+  friend bool operator==(const PlayQueue&, const PlayQueue&) = default;
+};
+
+struct MarkedItem {
+  ItemId item = {};
+  PersonalMarks marks = {};
+  friend bool operator==(const MarkedItem&, const MarkedItem&) = default;
+};
+
+struct PersonalAccount {
+  AccountId account = {};
+  std::vector<MarkedItem> marks = {};
+  std::vector<Playlist> playlists = {};
+  PlayQueue queue = {};
+  std::vector<ChangeId> recent_changes = {};
+  std::uint64_t revision = 0;
+  friend bool operator==(const PersonalAccount&, const PersonalAccount&) = default;
+};
+
+struct PersonalSnapshot {
+  static constexpr std::size_t encoded_bytes_max = std::size_t{256} << 20U;
+  std::vector<PersonalAccount> accounts = {};
+  friend bool operator==(const PersonalSnapshot&, const PersonalSnapshot&) = default;
+};
+
+}  // namespace hearth::home
