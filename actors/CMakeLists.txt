@@ -14,12 +14,9 @@ hearth_layer(machines FOLDER actors
     directory/group_accounts.cpp directory/group_claims.cpp directory/group_pairing.cpp
     directory/group_shares.cpp directory/pairing_book.cpp
     directory/presence_table.cpp directory/recent_accounts.cpp directory/share_book.cpp
-    library/catalogue_index.cpp library/catalogue_machine.cpp library/catalogue_order.cpp
-    library/item_id.cpp
-    home/client_sessions.cpp library/folder_ids.cpp home/home_admission.cpp home/home_guests.cpp
-    home/home_attachment.cpp home/home_machine.cpp library/library_answers.cpp
-    library/library_machine.cpp
-    library/library_scope.cpp library/library_view.cpp home/neighbourhood.cpp
+    home/client_sessions.cpp home/home_admission.cpp home/home_guests.cpp
+    home/home_attachment.cpp home/home_machine.cpp
+    home/neighbourhood.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_preface.cpp link/dial_plan.cpp
     link/inbound_table.cpp link/link_flow.cpp link/link_frames.cpp link/link_machine.cpp
@@ -49,6 +46,10 @@ hearth_layer(machines FOLDER actors
     replication/export_pieces.cpp replication/group_export.cpp replication/group_restore.cpp
     link/node_list_gossip.cpp link/time_sync.cpp
     home/reachability.cpp
+    library/catalogue_index.cpp library/catalogue_machine.cpp library/catalogue_order.cpp
+    library/item_id.cpp library/folder_ids.cpp library/library_answers.cpp
+    library/library_machine.cpp library/library_scope.cpp library/library_view.cpp
+    library/personal_data.cpp library/personal_log.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -94,6 +95,7 @@ hearth_layer(machines FOLDER actors
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
     link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
+    library/personal_data.hpp library/personal_log.hpp
   PUBLIC hearth::messages hearth::storage)
 target_precompile_headers(hearth_machines PRIVATE
   <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <set> <string> <variant>

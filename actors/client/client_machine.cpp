@@ -4,6 +4,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/link/frame.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -28,6 +29,12 @@ const NodeId& home_of(const Question& question) {
     return ask->home;
   }
   return std::get<PlanStream>(question).home;
+}
+
+bool needs_views(const Question& question) {
+  const auto* ask = std::get_if<AskHome>(&question);
+  return ask != nullptr ? home::needs_views(ask->question)
+                        : home::needs_views(std::get<PlanStream>(question).request);
 }
 
 Result<Answer> read_answer(const AskHome& question, const Envelope& envelope) {
@@ -332,6 +339,11 @@ void ClientMachine::try_question(Waiting& waiting, Instant now, ClientEffects& e
     return;
   }
   if (session == nullptr || !session->up()) {
+    return;
+  }
+  if ((session->features() & link::feature_views) == 0 && needs_views(waiting.question.question)) {
+    const auto code = ErrorCode::home_outdated;
+    answer(id, Error{code, std::string(explanation_of(code))}, effects);
     return;
   }
   if (const auto* plan = std::get_if<PlanStream>(&waiting.question.question)) {

@@ -6,6 +6,7 @@
 #include "messages/base/result.hpp"
 #include "messages/directory/share_messages.hpp"
 #include "messages/home/home_messages.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/stream_keys.hpp"
 
@@ -23,9 +24,7 @@ struct ShowHomes {};
 /// Any question of home_messages.hpp to one home.
 struct AskHome {
   NodeId home;
-  std::variant<home::BrowseItems, home::SearchItems, home::ShowItem, home::StartRescan,
-               home::ShowScan, home::FindFolder>
-      question;
+  home::LibraryQuestion question;
 };
 
 /// Leave and keys for one stream. After a break, ask again with the offset reached: every plan is

@@ -48,6 +48,8 @@ class HomeSession {
   void leave(const NodeId& super_peer) { leaving_.insert(super_peer); }
 
   [[nodiscard]] bool up() const { return peer_.has_value(); }
+  /// What the home announced. Zero while the session is down.
+  [[nodiscard]] std::uint64_t features() const { return peer_ ? peer_->features : 0; }
   /// Why it is not, as a directory or super-peer has said last; `none`: nobody has.
   [[nodiscard]] ErrorCode refusal() const { return refusal_; }
   /// False: the directory knows of no super-peer where the home could be met.

@@ -41,6 +41,7 @@ bool is_for_guests(MessageKind kind, const Envelope& request) {
     case MessageKind::renew_ticket:
     case MessageKind::browse_items:
     case MessageKind::search_items:
+    case MessageKind::change_personal:
     case MessageKind::show_item: return true;
     case MessageKind::find_folder: {
       const auto query = unpack<FindFolder>(request);
@@ -133,6 +134,14 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant /*now*/) {
   HomeEffects effects;
   if (const auto* batch = std::get_if<ScanBatch>(&input)) {
     library_.take(*batch, clock_.now(), effects);
+  } else if (const auto* local = std::get_if<LocalQuestion>(&input)) {
+    auto answered =
+        library_.answer(local->question, {LibraryScope::all(), {}, clock_.now()}, effects);
+    effects.commands.emplace_back(LocalAnswer{local->id, std::move(answered)});
+  } else if (const auto* locate = std::get_if<LocateStream>(&input)) {
+    auto found = library_.find(locate->request, LibraryScope::all());
+    effects.commands.emplace_back(
+        StreamLocated{locate->id, std::move(found.header), std::move(found.source)});
   } else {
     library_.take(std::get<ScanFinished>(input), effects);
   }
@@ -277,8 +286,15 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
     case MessageKind::renew_ticket: return new_ticket(asker, header, now);
     case MessageKind::describe_home: return describe(header, is_guest);
     case MessageKind::hand_events: return on_handed(header, request, now, effects);
-    default: return library_.answer(header, request, scope_of(asker.node, now), effects);
+    default: break;
   }
+  const auto guest = is_guest ? trust_.find_guest(asker.node) : std::nullopt;
+  if (is_guest && !guest) {
+    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
+  }
+  const LibraryCaller caller{scope_of(asker.node, now), guest ? guest->account : AccountId{},
+                             clock_.now()};
+  return library_.answer(header, request, caller, effects);
 }
 
 /// How large the library is, a guest must not see in its scan.

@@ -5,7 +5,9 @@
 #include "actors/library/library_scope.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
+#include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_messages.hpp"
+#include "messages/home/library_question.hpp"
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/stream_keys.hpp"
 
@@ -74,7 +76,21 @@ struct ScanFinished {
   std::uint64_t problems_left_out = 0;
 };
 
-using HomeExternal = std::variant<ScanBatch, ScanFinished>;
+// ---- the owner at the home itself ----
+
+/// The machine answers with one `LocalAnswer` of the same id.
+struct LocalQuestion {
+  std::uint64_t id = 0;
+  LibraryQuestion question;
+};
+
+/// The machine answers with one `StreamLocated` of the same id.
+struct LocateStream {
+  std::uint64_t id = 0;
+  StreamRequest request;
+};
+
+using HomeExternal = std::variant<ScanBatch, ScanFinished, LocalQuestion, LocateStream>;
 
 // ---- machine to node (commands) ----
 
@@ -106,8 +122,10 @@ struct StreamSource {
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
-  bool embedded_art = false;  ///< The cover inside the file, not the file.
-  bool art_file = false;      ///< `path` is a folder cover: size, mtime and inode are not checked.
+  bool embedded_art = false;   ///< The cover inside the file, not the file.
+  bool art_file = false;       ///< `path` is a folder cover: size, mtime and inode are not checked.
+  bool subtitle_file = false;  ///< `path` is an external subtitle, which is not checked either.
+  Item item = {};              ///< The item that was asked for.
 };
 
 /// Dial `data` with `data_key` and name `pair`; then send the stream.
@@ -136,7 +154,19 @@ struct RaiseAlarm {
   Error why;
 };
 
-using HomeCommand = std::variant<StartScan, ContinueScan, ServeStream, EndStreams, RaiseAlarm>;
+struct LocalAnswer {
+  std::uint64_t id = 0;
+  Result<LibraryAnswer> answer;
+};
+
+struct StreamLocated {
+  std::uint64_t id = 0;
+  StreamHeader header;  ///< `error` is set if the request cannot be served.
+  StreamSource source;
+};
+
+using HomeCommand = std::variant<StartScan, ContinueScan, ServeStream, EndStreams, RaiseAlarm,
+                                 LocalAnswer, StreamLocated>;
 
 /// A media folder as machine and scanner name it: without a slash at the end.
 [[nodiscard]] std::string media_folder_named(std::string folder);

@@ -21,45 +21,78 @@ StreamHeader refusal(ErrorCode code) {
   return header;
 }
 
-bool looks_for_items(MessageKind kind) {
-  return kind == MessageKind::browse_items || kind == MessageKind::search_items ||
-         kind == MessageKind::show_item || kind == MessageKind::find_folder;
+template <class Value>
+Result<LibraryAnswer> as_answer(Result<Value> value) {
+  return value ? Result<LibraryAnswer>(std::move(value.value())) : value.error();
 }
 
 }  // namespace
 
 Result<Envelope> LibraryMachine::answer(const Header& header, const Envelope& question,
-                                        const LibraryScope& scope, HomeEffects& effects) {
-  const auto with = [&]<class Message>(std::type_identity<Message>, auto handle) {
-    const auto query = unpack<Message>(question);
-    return query ? answer_envelope(header, handle(query.value())) : Result<Envelope>(query.error());
-  };
-  if (!scope.is_all() && !looks_for_items(header.kind)) {
+                                        const LibraryCaller& caller, HomeEffects& effects) {
+  const auto unpacked = unpack_question(header.kind, question);
+  const auto answered = unpacked ? answer(unpacked.value(), caller, effects) : unpacked.error();
+  if (!answered) {
+    return answered.error();
+  }
+  return std::visit([&](const auto& body) { return pack(answer_header(header), body); },
+                    answered.value());
+}
+
+Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
+                                             const LibraryCaller& caller, HomeEffects& effects) {
+  const LibraryView view(catalogue_, caller.scope);
+  if (const auto* query = std::get_if<BrowseItems>(&question)) {
+    return as_answer(index_.browse(*query, view));
+  }
+  if (const auto* query = std::get_if<SearchItems>(&question)) {
+    return as_answer(index_.search(
+        *query, HEARTH_MUTANT("search-past-the-share") ? LibraryView(catalogue_) : view));
+  }
+  if (const auto* query = std::get_if<ShowItem>(&question)) {
+    return as_answer(show(query->item, caller));
+  }
+  if (const auto* query = std::get_if<FindFolder>(&question)) {
+    return as_answer(find_folder(*query, view));
+  }
+  if (const auto* wanted = std::get_if<ChangePersonal>(&question)) {
+    return as_answer(change(*wanted, caller, effects));
+  }
+  if (!caller.scope.is_all()) {
     return Error{ErrorCode::not_allowed, "a guest may look for items, no more"};
   }
-  const LibraryView view(catalogue_, scope);
-  switch (header.kind) {
-    case MessageKind::browse_items:
-      return with(std::type_identity<BrowseItems>{},
-                  [&](const auto& query) { return index_.browse(query, view); });
-    case MessageKind::search_items:
-      return with(std::type_identity<SearchItems>{}, [&](const auto& query) {
-        return index_.search(
-            query, HEARTH_MUTANT("search-past-the-share") ? LibraryView(catalogue_) : view);
-      });
-    case MessageKind::show_item:
-      return with(std::type_identity<ShowItem>{}, [&](const auto& query) -> Result<ItemsPage> {
-        const auto entry = view.look_up(query.item);
-        return entry ? Result<ItemsPage>(ItemsPage{{view.shown(*entry.value())}, {}})
-                     : entry.error();
-      });
-    case MessageKind::find_folder:
-      return with(std::type_identity<FindFolder>{},
-                  [&](const auto& query) { return find_folder(query, view); });
-    case MessageKind::start_rescan: start_scan(effects); [[fallthrough]];
-    case MessageKind::show_scan: return pack(answer_header(header), shown());
-    default: return Error{ErrorCode::message_malformed, "not a question about the library"};
+  if (std::holds_alternative<StartRescan>(question)) {
+    start_scan(effects);
   }
+  return LibraryAnswer(shown());
+}
+
+Result<ItemsPage> LibraryMachine::show(const ItemId& item, const LibraryCaller& caller) const {
+  const LibraryView view(catalogue_, caller.scope);
+  const auto entry = view.look_up(item);
+  return entry ? Result<ItemsPage>(ItemsPage{{view.shown(*entry.value())}, {}}) : entry.error();
+}
+
+Result<ItemsPage> LibraryMachine::change(const ChangePersonal& wanted, const LibraryCaller& caller,
+                                         HomeEffects& effects) {
+  if (!personal_.of(caller.account).has_applied(wanted)) {
+    if (auto item = is_mark(wanted) ? show(wanted.item, caller) : ItemsPage{}; !item) {
+      return item;
+    }
+    const LibraryView view(catalogue_, caller.scope);
+    for (const auto& id : wanted.items) {
+      if (const auto entry = view.look_up(id); !entry) {
+        return entry.error();
+      }
+    }
+    auto append = personal_.record({caller.account, caller.now.time_since_epoch().count(), wanted});
+    if (!append) {
+      return append.error();
+    }
+    effects.appends.push_back(std::move(append.value()));
+  }
+  return wanted.action == PersonalAction::delete_playlist ? ItemsPage{}
+                                                          : show(subject_of(wanted), caller);
 }
 
 // ---- folders ----
@@ -134,6 +167,9 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
   if (!request.version.is_zero() && request.version != item.version) {
     return {refusal(ErrorCode::item_changed), {}};
   }
+  if (request.rendition.format != RenditionFormat::original) {
+    return find_rendition(entry, view.shown(entry), request);
+  }
   if (request.part == StreamPart::art) {
     return find_art(entry, view.shown(entry), request);
   }
@@ -141,9 +177,33 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
       (request.end != 0 && request.end < request.offset)) {
     return {refusal(ErrorCode::range_invalid), {}};
   }
-  return {
-      StreamHeader{0, item.version, item.size, request.offset, item.mime},
-      StreamSource{entry.folder, entry.path, item.size, entry.mtime_ns, entry.inode, false, false}};
+  return {StreamHeader{0, item.version, item.size, request.offset, item.mime},
+          StreamSource{entry.folder, entry.path, item.size, entry.mtime_ns, entry.inode, false,
+                       false, false, item}};
+}
+
+/// The size and type of a rendition are known only when it is made.
+LibraryMachine::Found LibraryMachine::find_rendition(const CatalogueEntry& entry, const Item& shown,
+                                                     const StreamRequest& request) {
+  const auto format = request.rendition.format;
+  Found found{{0, shown.version, 0, request.offset, {}},
+              {entry.folder, entry.path, shown.size, entry.mtime_ns, entry.inode}};
+  if (format == RenditionFormat::jpeg && !shown.art_extension.empty()) {
+    found = find_art(entry, shown, request);
+  } else if (format == RenditionFormat::webvtt || format == RenditionFormat::srt) {
+    const auto& tracks = shown.details.subtitles;
+    if (request.rendition.subtitle >= tracks.size()) {
+      return {refusal(ErrorCode::item_gone), {}};
+    }
+    const auto& paths = entry.subtitle_paths;
+    if (const auto from_end = tracks.size() - request.rendition.subtitle;
+        from_end <= paths.size()) {
+      found.source.path = paths[paths.size() - from_end];
+      found.source.subtitle_file = true;
+    }
+  }
+  found.source.item = shown;
+  return found;
 }
 
 LibraryMachine::Found LibraryMachine::find_art(const CatalogueEntry& entry, const Item& shown,

@@ -43,7 +43,7 @@ Result<void> LibraryMachine::recover(const storage::LogReader& log) {
   }
   index_.restore(catalogue_);
   folders_.restore(catalogue_);
-  return {};
+  return personal_.recover(log);
 }
 
 void LibraryMachine::start_scan(HomeEffects& effects) {

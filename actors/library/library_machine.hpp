@@ -7,6 +7,7 @@
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/folder_ids.hpp"
 #include "actors/library/library_view.hpp"
+#include "actors/library/personal_log.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/header.hpp"
 #include "messages/seal/identity.hpp"
@@ -26,6 +27,13 @@ struct LibraryLimits {
   /// A library whose snapshot would be larger gets none: its log grows, and a start replays all of
   /// it.
   std::size_t snapshot_bytes_max = CatalogueSnapshot::encoded_bytes_max;
+};
+
+/// Who asks the library, and when.
+struct LibraryCaller {
+  LibraryScope scope;
+  AccountId account = {};  ///< Zero: the home's owner.
+  WallTime now = {};
 };
 
 class LibraryMachine {
@@ -51,11 +59,13 @@ class LibraryMachine {
     return folders_.scope_of(folders);
   }
 
-  /// Answers a client's question about the library, of which it sees `scope`. Who does not see all
-  /// may look for items and nothing else.
-  /// Errors: those that home_messages.hpp names at each; `message_malformed`, `not_allowed`.
+  /// Answers a client's question about the library, of which it sees its scope. Who does not see
+  /// all may look for items and nothing else. Errors: those that home_messages.hpp names at each;
+  /// `message_malformed`, `not_allowed`.
   [[nodiscard]] Result<Envelope> answer(const Header& header, const Envelope& question,
-                                        const LibraryScope& scope, HomeEffects& effects);
+                                        const LibraryCaller& caller, HomeEffects& effects);
+  [[nodiscard]] Result<LibraryAnswer> answer(const LibraryQuestion& question,
+                                             const LibraryCaller& caller, HomeEffects& effects);
 
   struct Found {
     StreamHeader header;  ///< `error` set where the request cannot be served.
@@ -64,11 +74,16 @@ class LibraryMachine {
   [[nodiscard]] Found find(const StreamRequest& request, const LibraryScope& scope) const;
 
  private:
+  [[nodiscard]] Result<ItemsPage> show(const ItemId& item, const LibraryCaller& caller) const;
+  Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
+                           HomeEffects& effects);
   void begin_run(HomeEffects& effects);
   [[nodiscard]] ScanShown shown() const;
   void append(const std::vector<CatalogueEvent>& events, HomeEffects& effects);
   void take_problems(const ScanFinished& finished);
   void write_snapshot(HomeEffects& effects);
+  [[nodiscard]] static Found find_rendition(const CatalogueEntry& entry, const Item& shown,
+                                            const StreamRequest& request);
   [[nodiscard]] static Found find_art(const CatalogueEntry& entry, const Item& shown,
                                       const StreamRequest& request);
   [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
@@ -81,6 +96,7 @@ class LibraryMachine {
   CatalogueMachine catalogue_;
   CatalogueIndex index_;
   FolderIds folders_;
+  PersonalLog personal_;
   ScanShown scan_;      ///< The run that goes on, and the results of the last one that ended.
   ScanShown counts_;    ///< Since a run began that nobody had waited for.
   bool again_ = false;  ///< Another run is asked for.

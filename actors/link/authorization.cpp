@@ -54,6 +54,7 @@ constexpr std::array table{
     Permission{Role::client, home, MessageKind::show_item},
     Permission{Role::client, home, MessageKind::start_rescan},
     Permission{Role::client, home, MessageKind::show_scan},
+    Permission{Role::client, home, MessageKind::change_personal},
     Permission{Role::client, home, MessageKind::renew_ticket},
 };
 

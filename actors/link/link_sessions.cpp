@@ -139,6 +139,7 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   info.session = number;
   info.tunnelled = session.via.has_value();
   info.wall = proven.wall;
+  info.features = proven.features;
   info.handshake_hash = proven.handshake_hash;
   info.exported = proven.exported;
   info.source = session.source;

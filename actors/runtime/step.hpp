@@ -38,10 +38,11 @@ struct PeerInfo {
   bool tunnelled = false;
   WallTime wall;  ///< The peer's clock, as its introduction told it.
   seal::HandshakeHash handshake_hash{};
-  seal::SecretKey exported;  ///< Master for keys of this session.
-  std::string source = {};   ///< Address that it came from; empty where we dialled, or tunnelled.
-  Millis round_trip{0};      ///< To the peer and back, in the handshake.
-  std::uint16_t load = 0;    ///< Of a super-peer, when the session began: of `link::load_full`.
+  seal::SecretKey exported;    ///< Master for keys of this session.
+  std::string source = {};     ///< Address that it came from; empty where we dialled, or tunnelled.
+  Millis round_trip{0};        ///< To the peer and back, in the handshake.
+  std::uint16_t load = 0;      ///< Of a super-peer, when the session began: of `link::load_full`.
+  std::uint64_t features = 0;  ///< The `link::feature_*` bits that it announced.
 };
 
 // ---- inputs ----

@@ -17,15 +17,8 @@ class SessionSource final : public media::MediaSource {
       : loop_(loop), connector_(connector), library_(library) {}
 
   void homes(media::Reply<client::HomesView> reply) override;
-  void browse(const NodeId& home, const home::BrowseItems& query,
-              media::Reply<home::ItemsPage> reply) override;
-  void search(const NodeId& home, const home::SearchItems& query,
-              media::Reply<home::ItemsPage> reply) override;
-  void show(const NodeId& home, const ItemId& item, media::Reply<home::Item> reply) override;
-  void find_folder(const NodeId& home, const home::FindFolder& query,
-                   media::Reply<home::FolderFound> reply) override;
-  void start_scan(const NodeId& home, media::Reply<home::ScanShown> reply) override;
-  void show_scan(const NodeId& home, media::Reply<home::ScanShown> reply) override;
+  void ask(const NodeId& home, const home::LibraryQuestion& question,
+           media::Reply<home::LibraryAnswer> reply) override;
   std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
                                            media::StreamConsumer& consumer) override;
 

@@ -19,7 +19,7 @@ StreamFetcher::StreamFetcher(http::EventLoop& loop, Connector& connector, Librar
     : loop_(loop),
       connector_(connector),
       library_(library),
-      fetch_(fetch),
+      fetch_(std::move(fetch)),
       consumer_(&consumer),
       policy_(http::EventLoop::now()) {}
 
@@ -40,6 +40,8 @@ void StreamFetcher::plan() {
   request.version = fetch_.version;
   request.offset = fetch_.offset;
   request.end = fetch_.end;
+  request.rendition = fetch_.rendition;
+  request.within = fetch_.within;
   request.credit = client::credit_min;
   library_.ask(
       client::PlanStream{fetch_.home, request, policy_.attempt()},

@@ -40,6 +40,10 @@ unsigned status_of(ErrorCode error) {
     case ErrorCode::too_many_attempts:
     case ErrorCode::quota_exceeded:
     case ErrorCode::limit_reached: return 429;
+    case ErrorCode::not_convertible: return 422;
+    case ErrorCode::home_outdated:
+    case ErrorCode::converter_missing: return 501;
+    case ErrorCode::item_unavailable: return 503;
     case ErrorCode::chain_forked: return 502;
     case ErrorCode::timed_out: return 504;
     default: break;

@@ -1,7 +1,69 @@
 #include "nodes/media/media_source.hpp"
 
+#include "messages/seal/random.hpp"
+
+#include <utility>
+#include <variant>
+
 namespace hearth::media {
 
+namespace {
+
+template <class Value>
+Reply<home::LibraryAnswer> expecting(Reply<Value> reply) {
+  return [done = std::move(reply)](const Result<home::LibraryAnswer>& answer) {
+    if (!answer) {
+      done(answer.error());
+    } else if (const auto* value = std::get_if<Value>(&answer.value())) {
+      done(*value);
+    } else {
+      done(Error{ErrorCode::message_malformed, "the home answered something else"});
+    }
+  };
+}
+
+}  // namespace
+
 MediaSource::~MediaSource() = default;
+
+void MediaSource::browse(const NodeId& home, const home::BrowseItems& query,
+                         Reply<home::ItemsPage> reply) {
+  ask(home, query, expecting(std::move(reply)));
+}
+
+void MediaSource::search(const NodeId& home, const home::SearchItems& query,
+                         Reply<home::ItemsPage> reply) {
+  ask(home, query, expecting(std::move(reply)));
+}
+
+void MediaSource::find_folder(const NodeId& home, const home::FindFolder& query,
+                              Reply<home::FolderFound> reply) {
+  ask(home, query, expecting(std::move(reply)));
+}
+
+void MediaSource::start_scan(const NodeId& home, Reply<home::ScanShown> reply) {
+  ask(home, home::StartRescan{}, expecting(std::move(reply)));
+}
+
+void MediaSource::show_scan(const NodeId& home, Reply<home::ScanShown> reply) {
+  ask(home, home::ShowScan{}, expecting(std::move(reply)));
+}
+
+void MediaSource::show(const NodeId& home, const ItemId& item, Reply<home::Item> reply) {
+  const auto only_item = [done = std::move(reply)](const Result<home::ItemsPage>& page) {
+    if (page && page.value().items.size() == 1) {
+      done(page.value().items.front());
+    } else {
+      done(page ? Error{ErrorCode::item_unknown, "no item has this id"} : page.error());
+    }
+  };
+  ask(home, home::ShowItem{item}, expecting<home::ItemsPage>(only_item));
+}
+
+void MediaSource::record(const NodeId& home, home::ChangePersonal change,
+                         Reply<home::ItemsPage> reply) {
+  change.id = seal::random_id<home::ChangeId>();
+  ask(home, std::move(change), expecting(std::move(reply)));
+}
 
 }  // namespace hearth::media

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <vector>
 
 namespace hearth::media {
 
@@ -17,6 +18,8 @@ struct Fetch {
   ItemVersion version;  ///< Zero: whichever there is; then pinned for what follows.
   std::uint64_t offset = 0;
   std::uint64_t end = 0;  ///< First byte not wanted; 0: to the end.
+  home::Rendition rendition = {};
+  std::vector<ItemId> within = {};  ///< As in `home::BrowseItems`.
 };
 
 /// Called on the loop's thread, never from inside a call to the fetcher.
@@ -65,20 +68,24 @@ class MediaSource {
   virtual ~MediaSource();
 
   virtual void homes(Reply<client::HomesView> reply) = 0;
-  virtual void browse(const NodeId& home, const home::BrowseItems& query,
-                      Reply<home::ItemsPage> reply) = 0;
-  virtual void search(const NodeId& home, const home::SearchItems& query,
-                      Reply<home::ItemsPage> reply) = 0;
-  virtual void show(const NodeId& home, const ItemId& item, Reply<home::Item> reply) = 0;
-  virtual void find_folder(const NodeId& home, const home::FindFolder& query,
-                           Reply<home::FolderFound> reply) = 0;
-  /// Replies when the scan is scheduled. `show_scan` tells when that run has finished.
-  virtual void start_scan(const NodeId& home, Reply<home::ScanShown> reply) = 0;
-  virtual void show_scan(const NodeId& home, Reply<home::ScanShown> reply) = 0;
-
+  virtual void ask(const NodeId& home, const home::LibraryQuestion& question,
+                   Reply<home::LibraryAnswer> reply) = 0;
   /// Starts to deliver bytes. `consumer` must live until the stream ends or is cancelled.
   [[nodiscard]] virtual std::shared_ptr<MediaStream> open(const Fetch& fetch,
                                                           StreamConsumer& consumer) = 0;
+
+  // These call `ask`, and check the type of the answer.
+  void browse(const NodeId& home, const home::BrowseItems& query, Reply<home::ItemsPage> reply);
+  void search(const NodeId& home, const home::SearchItems& query, Reply<home::ItemsPage> reply);
+  void show(const NodeId& home, const ItemId& item, Reply<home::Item> reply);
+  void find_folder(const NodeId& home, const home::FindFolder& query,
+                   Reply<home::FolderFound> reply);
+  /// Replies when the scan is scheduled. `show_scan` tells when that run has finished.
+  void start_scan(const NodeId& home, Reply<home::ScanShown> reply);
+  void show_scan(const NodeId& home, Reply<home::ScanShown> reply);
+
+  /// Gives the change its id, and replies when it is durable.
+  void record(const NodeId& home, home::ChangePersonal change, Reply<home::ItemsPage> reply);
 };
 
 }  // namespace hearth::media

@@ -32,6 +32,8 @@ struct HomePort {
   void operator()(home::ContinueScan order) const { scanner.resume(order); }
   void operator()(home::ServeStream order) const { streams.serve(std::move(order)); }
   void operator()(home::EndStreams order) const { streams.end(order); }
+  void operator()(const home::LocalAnswer& /*answer*/) const {}
+  void operator()(const home::StreamLocated& /*answer*/) const {}
   void operator()(const home::RaiseAlarm& order) const {
     if (order.why.code == ErrorCode::account_closed) {
       logs::warning(

@@ -38,6 +38,7 @@ ExitCode exit_code_of(ErrorCode code) {
     case ErrorCode::timed_out:
     case ErrorCode::unreachable:
     case ErrorCode::home_offline: return ExitCode::unreachable;
+    case ErrorCode::item_unavailable:
     case ErrorCode::overloaded:
     case ErrorCode::outcome_unknown:
     case ErrorCode::no_quorum:

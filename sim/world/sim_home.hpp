@@ -30,6 +30,9 @@ class SimHome final {
 
  private:
   void on(home::StartScan order);
+  // Nobody asks a simulated home from inside its process.
+  static void on(const home::LocalAnswer& /*answer*/) {}
+  static void on(const home::StreamLocated& /*answer*/) {}
   void on(const home::ContinueScan& order);
   void on(home::ServeStream order);
   void on(const home::EndStreams& order);

@@ -100,7 +100,7 @@ ScanShown shown(LibraryMachine& library) {
   Header header;
   header.kind = MessageKind::show_scan;
   const auto question = pack(header, ShowScan{});
-  return unpack<ScanShown>(library.answer(header, question, LibraryScope::all(), effects).value())
+  return unpack<ScanShown>(library.answer(header, question, {LibraryScope::all()}, effects).value())
       .value();
 }
 

@@ -38,27 +38,16 @@ class MemorySource final : public media::MediaSource {
   void homes(media::Reply<client::HomesView> reply) override {
     later(reply, client::HomesView{{{NodeId{{1}}, "Memory", true, {}}}});
   }
-  void browse(const NodeId& /*home*/, const home::BrowseItems& /*query*/,
-              media::Reply<home::ItemsPage> reply) override {
-    later(reply, home::ItemsPage{{track_}, ""});
-  }
-  void search(const NodeId& /*home*/, const home::SearchItems& query,
-              media::Reply<home::ItemsPage> reply) override {
-    later(reply, query.query == track_.title ? home::ItemsPage{{track_}, ""} : home::ItemsPage{});
-  }
-  void show(const NodeId& /*home*/, const ItemId& /*item*/,
-            media::Reply<home::Item> reply) override {
-    later(reply, track_);
-  }
-  void find_folder(const NodeId& /*home*/, const home::FindFolder& /*query*/,
-                   media::Reply<home::FolderFound> reply) override {
-    later(reply, Error{ErrorCode::folder_unknown, ""});
-  }
-  void start_scan(const NodeId& /*home*/, media::Reply<home::ScanShown> reply) override {
-    later(reply, Error{ErrorCode::not_allowed, ""});
-  }
-  void show_scan(const NodeId& /*home*/, media::Reply<home::ScanShown> reply) override {
-    later(reply, home::ScanShown{});
+  void ask(const NodeId& /*home*/, const home::LibraryQuestion& question,
+           media::Reply<home::LibraryAnswer> reply) override {
+    const auto* query = std::get_if<home::SearchItems>(&question);
+    if (std::holds_alternative<home::StartRescan>(question)) {
+      later(reply, Error{ErrorCode::not_allowed, ""});
+    } else if (query != nullptr && query->query != track_.title) {
+      later(reply, home::LibraryAnswer(home::ItemsPage{}));
+    } else {
+      later(reply, home::LibraryAnswer(home::ItemsPage{{track_}, ""}));
+    }
   }
 
   std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,

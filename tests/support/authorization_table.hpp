@@ -114,6 +114,7 @@ struct Leave {
       {Role::client, "home", show_item, members},
       {Role::client, "home", start_rescan, members},
       {Role::client, "home", show_scan, members},
+      {Role::client, "home", change_personal, members},
       {Role::client, "home", renew_ticket, members},
   };
   return table;

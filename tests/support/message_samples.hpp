@@ -2,6 +2,7 @@
 // Values of every message: empty, with every field set, and as large as the limits allow.
 
 #include "messages/base/limits.hpp"
+#include "messages/home/catalogue_events.hpp"
 #include "tests/support/account_page_samples.hpp"
 #include "tests/support/filler.hpp"
 #include "tests/support/group_samples.hpp"

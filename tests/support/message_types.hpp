@@ -10,6 +10,7 @@
 #include "messages/directory/share_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/replication/member_messages.hpp"

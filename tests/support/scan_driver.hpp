@@ -78,7 +78,11 @@ class ScanDriver {
     ScanResult result;
     while (!result.complete && findings_.waits(60'000)) {
       const auto finding = findings_.take();
-      std::visit([&](const auto& body) { take(body, result); }, *finding);
+      if (const auto* batch = std::get_if<home::ScanBatch>(&*finding)) {
+        take(*batch, result);
+      } else {
+        take(std::get<home::ScanFinished>(*finding), result);
+      }
     }
     EXPECT_TRUE(result.complete) << "the scanner went silent";
     return result;

@@ -13,9 +13,11 @@ namespace {
 
 /// The rows of the table in nodes/README.md, counted from the bottom.
 const std::map<std::string, int> row_of_folder{
-    {"http", 0},    {"support", 1}, {"link", 2},    {"network", 2}, {"process", 3}, {"client", 3},
-    {"account", 4}, {"scan", 4},    {"media", 4},   {"api", 5},     {"home", 6},    {"gateway", 6},
-    {"relay", 6},   {"roles", 7},   {"cluster", 8}, {"drill", 8},   {"cli", 9}};
+    {"http", 0},    {"support", 1}, {"link", 2},      {"network", 2}, {"sandbox", 2},
+    {"process", 3}, {"client", 3},  {"account", 4},   {"scan", 4},    {"media", 4},
+    {"api", 5},     {"dlna", 5},    {"transcode", 5}, {"visit", 6},   {"renderer", 6},
+    {"home", 7},    {"gateway", 7}, {"relay", 7},     {"roles", 8},   {"cluster", 9},
+    {"drill", 9},   {"cli", 10},    {"embed", 10}};
 
 /// The folder whose name follows `prefix` in `text`. Empty if `text` starts otherwise.
 std::string folder_after(std::string_view prefix, std::string_view text) {

@@ -1,0 +1,156 @@
+#include "actors/library/personal_data.hpp"
+
+#include "messages/base/names.hpp"
+#include "messages/home/views.hpp"
+#include "messages/seal/digest.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+namespace hearth::home {
+
+ItemId subject_of(const ChangePersonal& change) {
+  if (change.action == PersonalAction::create_playlist) {
+    constexpr std::string_view purpose = "hearth playlist 1";
+    Bytes input(purpose.size() + ChangeId::size);
+    std::ranges::copy(change.id.bytes, std::ranges::copy(purpose, input.begin()).out);
+    return seal::digest_as<ItemId>(input);
+  }
+  return change.action == PersonalAction::set_queue ? view_id(View::queue) : change.item;
+}
+
+bool is_mark(const ChangePersonal& change) {
+  return change.action <= PersonalAction::set_position;
+}
+
+PersonalData::PersonalData(PersonalAccount stored)
+    : queue_(std::move(stored.queue)),
+      recent_changes_(std::move(stored.recent_changes)),
+      revision_(stored.revision) {
+  for (const auto& [item, marked] : stored.marks) {
+    marks_.emplace(item, marked);
+  }
+  for (auto& playlist : stored.playlists) {
+    const auto id = playlist.id;
+    playlists_.emplace(id, std::move(playlist));
+  }
+}
+
+PersonalAccount PersonalData::snapshot(const AccountId& account) const {
+  PersonalAccount stored{account, {}, {}, queue_, recent_changes_, revision_};
+  for (const auto& [item, marked] : marks_) {
+    stored.marks.push_back({item, marked});
+  }
+  for (const auto& [id, playlist] : playlists_) {
+    stored.playlists.push_back(playlist);
+  }
+  return stored;
+}
+
+bool PersonalData::has_applied(const ChangePersonal& change) const {
+  return std::ranges::find(recent_changes_, change.id) != recent_changes_.end();
+}
+
+Result<void> PersonalData::check(const ChangePersonal& change) const {
+  if (change.id.is_zero()) {
+    return Error{ErrorCode::value_invalid, "the change has no id"};
+  }
+  if (change.items.size() > playlist_items_max) {
+    return Error{ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
+  }
+  if (!change.name.empty() || change.action == PersonalAction::create_playlist ||
+      change.action == PersonalAction::rename_playlist) {
+    if (auto named = check_new_name(change.name); !named) {
+      return named;
+    }
+  }
+  if (is_mark(change)) {
+    if (marks_.size() >= personal_items_max && !marks_.contains(change.item)) {
+      return Error{ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
+    }
+    return {};
+  }
+  if (change.action != PersonalAction::set_queue) {
+    return check_playlist(change);
+  }
+  if (change.index != 0 && change.index >= change.items.size()) {
+    return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
+  }
+  return {};
+}
+
+Result<void> PersonalData::check_playlist(const ChangePersonal& change) const {
+  const auto subject = subject_of(change);
+  const bool creates = change.action == PersonalAction::create_playlist;
+  if (creates && playlists_.size() >= playlists_max) {
+    return Error{ErrorCode::value_invalid, "an account has at most 1000 playlists: delete one"};
+  }
+  if (!creates && !playlists_.contains(subject)) {
+    return Error{ErrorCode::item_unknown,
+                 "your account has no playlist with this id; playlist files are edited on disk"};
+  }
+  auto own = change.items.size();
+  std::size_t others = 0;
+  for (const auto& [id, playlist] : playlists_) {
+    if (id != subject) {
+      others += playlist.items.size();
+    } else if (change.action == PersonalAction::extend_playlist) {
+      own += playlist.items.size();
+    }
+  }
+  if (own > playlist_items_max || own + others > personal_items_max) {
+    return Error{ErrorCode::value_invalid,
+                 "a playlist holds at most 10000 items, and all together 250000: remove some"};
+  }
+  return {};
+}
+
+void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
+  if (recent_changes_.size() == recent_changes_max) {
+    recent_changes_.erase(recent_changes_.begin());
+  }
+  recent_changes_.push_back(change.id);
+  revision_ += change.action == PersonalAction::set_position ? 0 : 1;
+
+  const auto id = subject_of(change);
+  switch (change.action) {
+    case PersonalAction::create_playlist:
+      playlists_.try_emplace(id, Playlist{id, trimmed_name(change.name), change.items, at_ms});
+      break;
+    case PersonalAction::rename_playlist: playlists_[id].name = trimmed_name(change.name); break;
+    case PersonalAction::replace_playlist: playlists_[id].items = change.items; break;
+    case PersonalAction::extend_playlist: {
+      auto& items = playlists_[id].items;
+      items.insert(items.end(), change.items.begin(), change.items.end());
+      break;
+    }
+    case PersonalAction::delete_playlist:
+      playlists_.erase(id);
+      marks_.erase(id);
+      break;
+    case PersonalAction::set_queue:
+      queue_ = {change.items, change.index, change.position_ms, at_ms};
+      break;
+    default: mark(change, at_ms);
+  }
+}
+
+void PersonalData::mark(const ChangePersonal& change, std::int64_t at_ms) {
+  auto& marked = marks_[change.item];
+  if (change.action == PersonalAction::unfavourite) {
+    marked.favourite_at_ms = 0;
+  } else if (change.action != PersonalAction::favourite) {
+    const bool counts = change.action == PersonalAction::count_play;
+    marked.play_count += counts ? 1 : 0;
+    marked.position_ms = counts ? 0 : change.position_ms;
+    marked.played_at_ms = at_ms;
+  } else if (marked.favourite_at_ms == 0) {
+    marked.favourite_at_ms = std::max<std::int64_t>(at_ms, 1);
+  }
+  if (marked == PersonalMarks{}) {
+    marks_.erase(change.item);
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/home/personal_events.hpp"
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+namespace hearth::home {
+
+/// PersonalData holds one account's playlists, marks and queue. It stores ids and does not know
+/// which of them the account may see: that is decided when they are listed.
+class PersonalData {
+ public:
+  PersonalData() = default;
+  explicit PersonalData(PersonalAccount stored);
+
+  /// Whether `change` is one of the latest changes that were applied.
+  [[nodiscard]] bool has_applied(const ChangePersonal& change) const;
+  /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
+  [[nodiscard]] Result<void> check(const ChangePersonal& change) const;
+  /// Precondition: `check` has passed.
+  void apply(const ChangePersonal& change, std::int64_t at_ms);
+  [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
+
+  [[nodiscard]] const std::map<ItemId, PersonalMarks>& marks() const { return marks_; }
+  [[nodiscard]] const std::map<ItemId, Playlist>& playlists() const { return playlists_; }
+  [[nodiscard]] const PlayQueue& queue() const { return queue_; }
+  /// The number of changes so far, except positions, which change all the time during playback.
+  [[nodiscard]] std::uint64_t revision() const { return revision_; }
+
+ private:
+  [[nodiscard]] Result<void> check_playlist(const ChangePersonal& change) const;
+  void mark(const ChangePersonal& change, std::int64_t at_ms);
+
+  std::map<ItemId, PersonalMarks> marks_;
+  std::map<ItemId, Playlist> playlists_;
+  PlayQueue queue_;
+  std::vector<ChangeId> recent_changes_;
+  std::uint64_t revision_ = 0;
+};
+
+/// The item, playlist or queue that `change` is about. A new playlist's id is a hash, so that a
+/// caller cannot choose the id of something else.
+[[nodiscard]] ItemId subject_of(const ChangePersonal& change);
+/// Whether `change` alters the marks of an item, and not a playlist or the queue.
+[[nodiscard]] bool is_mark(const ChangePersonal& change);
+
+}  // namespace hearth::home
