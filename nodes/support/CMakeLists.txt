@@ -9,6 +9,7 @@ hearth_layer(node_support FOLDER nodes/support
     invitation.cpp journal.cpp
     output_target.cpp quantity.cpp text_file.cpp toml_file.cpp
     node_list_expiry.cpp
+    companion_program.cpp
   HEADERS
     account_line.hpp
     address.hpp cluster_file.hpp config.hpp data_folder.hpp descriptors.hpp endpoint_text.hpp
@@ -18,6 +19,7 @@ hearth_layer(node_support FOLDER nodes/support
     invitation.hpp journal.hpp
     output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
     health_check.hpp node_list_expiry.hpp
+    companion_program.hpp
   PUBLIC hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)
