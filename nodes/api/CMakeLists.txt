@@ -14,9 +14,11 @@ hearth_layer(node_api FOLDER nodes/api
     api_server.cpp capability.cpp item_json.cpp leaving_routes.cpp media_response.cpp
     media_routes.cpp page_arguments.cpp page_routes.cpp pairing_routes.cpp profile_routes.cpp
     share_routes.cpp
+    json_body.cpp library_arguments.cpp personal_routes.cpp
   HEADERS
     access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
     capability.hpp embedded_files.hpp item_json.hpp
+    json_body.hpp library_arguments.hpp personal_routes.hpp
   INTERNAL
     account_call.hpp account_json.hpp media_response.hpp media_routes.hpp page_arguments.hpp
     page_routes.hpp

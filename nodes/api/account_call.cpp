@@ -1,6 +1,9 @@
 #include "nodes/api/account_call.hpp"
 
+#include "nodes/api/json_body.hpp"
+
 #include <fmt/format.h>
+#include <vector>
 
 namespace hearth::gateway {
 
@@ -48,17 +51,14 @@ http::Response accepted(Result<client::AccountReply> reply) {
 
 Result<nlohmann::json> body_of(const http::Request& request,
                                std::initializer_list<std::string_view> members) {
-  auto body = nlohmann::json::parse(request.body, nullptr, false);
-  if (!body.is_object()) {
-    return Error{ErrorCode::value_invalid, "the body is no JSON object"};
+  if (request.body.empty()) {
+    return Error{ErrorCode::value_invalid, "the body is not a JSON object"};
   }
-  for (const auto& [name, value] : body.items()) {
-    if (std::find(members.begin(), members.end(), name) == members.end() || !value.is_string()) {
-      return Error{ErrorCode::value_invalid,
-                   fmt::format("\"{}\" in the body is not known here, or no text", name)};
-    }
+  std::vector<JsonMember> texts;
+  for (const auto name : members) {
+    texts.push_back({name});
   }
-  return body;
+  return json_body(request, texts);
 }
 
 std::string key_of(std::uint64_t number) {

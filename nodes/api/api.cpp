@@ -2,9 +2,12 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/home/views.hpp"
 #include "nodes/api/embedded_files.hpp"
 #include "nodes/api/item_json.hpp"
+#include "nodes/api/library_arguments.hpp"
 #include "nodes/api/page_arguments.hpp"
+#include "nodes/api/personal_routes.hpp"
 #include "nodes/http/problem.hpp"
 #include "nodes/http/uri.hpp"
 
@@ -30,54 +33,6 @@ media::Reply<Expected> answering(ExchangePtr exchange, Show<Expected> show) {
   };
 }
 
-Result<NodeId> home_of(const PathValues& values) {
-  if (const auto home = NodeId::parse(values.at("home"))) {
-    return *home;
-  }
-  return Error{ErrorCode::home_unknown, "no home has this id"};
-}
-
-Result<ItemId> item_of(const std::string& text) {
-  const auto item = ItemId::parse(text);
-  if (item && !item->is_zero()) {
-    return *item;
-  }
-  return Error{ErrorCode::item_unknown, "no item has this id"};
-}
-
-Result<home::BrowseItems> browse_question(const http::Request& request) {
-  auto arguments = page_arguments(request);
-  if (!arguments) {
-    return arguments.error();
-  }
-  auto& given = arguments.value();
-  ItemId parent;
-  if (const auto text = given.query.find("parent"); text && !text->empty()) {
-    const auto item = item_of(*text);
-    if (!item) {
-      return item.error();
-    }
-    parent = item.value();
-  }
-  return home::BrowseItems{parent, std::move(given.cursor), given.limit};
-}
-
-Result<home::SearchItems> search_question(const http::Request& request) {
-  auto arguments = page_arguments(request);
-  if (!arguments) {
-    return arguments.error();
-  }
-  auto& given = arguments.value();
-  auto words = given.query.find("q").value_or("");
-  if (words.find_first_not_of(" \t\r\n") == std::string::npos) {
-    return Error{ErrorCode::value_invalid, "q is missing or has no words"};
-  }
-  if (words.size() > limits::query_bytes_max || !is_utf8(words)) {
-    return Error{ErrorCode::value_invalid, "q is too long or not UTF-8"};
-  }
-  return home::SearchItems{std::move(words), std::move(given.cursor), given.limit};
-}
-
 MediaUrls urls_for(const ApiContext& context, const http::Request& request, const NodeId& home) {
   return {context.capabilities, request.host, home, context.now()};
 }
@@ -85,16 +40,23 @@ MediaUrls urls_for(const ApiContext& context, const http::Request& request, cons
 /// A route below /homes/{home} whose question is made of the request.
 template <class Question, class Operation>
 http::RouteHandler page_route(const ApiContext& context,
-                              Result<Question> (*make)(const http::Request&), Operation operation) {
+                              Result<Question> (*make)(const http::Request&, const PathValues&),
+                              Operation operation) {
   return [context, make, operation](const ExchangePtr& exchange, const PathValues& values) {
     const auto home = home_of(values);
-    const auto question = home ? make(exchange->request()) : home.error();
+    const auto question = home ? make(exchange->request(), values) : home.error();
     if (!question) {
       exchange->respond(http::problem_of(question.error()));
       return;
     }
-    const auto show = [urls = urls_for(context, exchange->request(), home.value())](
-                          const home::ItemsPage& page) { return ok(page_json(page, urls)); };
+    const auto show = [urls = urls_for(context, exchange->request(), home.value()),
+                       counts = question.value().options.counts](const home::ItemsPage& page) {
+      auto json = page_json(page, urls);
+      if (counts) {
+        json["total"] = page.total;
+      }
+      return ok(json);
+    };
     (context.library.*operation)(home.value(), question.value(),
                                  answering<home::ItemsPage>(exchange, show));
   };
@@ -183,6 +145,19 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
              });
   router.add({"GET", "/api/v1/homes/{home}/items"},
              page_route(context, browse_question, &media::MediaSource::browse));
+  router.add({"GET", "/api/v1/homes/{home}/views"},
+             [](const ExchangePtr& exchange, const PathValues& values) {
+               const auto home = home_of(values);
+               exchange->respond(home ? ok(views_json()) : http::problem_of(home.error()));
+             });
+  router.add({"GET", "/api/v1/homes/{home}/views/{view}"},
+             page_route(context, browse_question, &media::MediaSource::browse));
+  router.add({"GET", "/api/v1/homes/{home}/queue"},
+             [context](const ExchangePtr& exchange, PathValues values) {
+               values["item"] = to_text(home::view_id(home::View::queue));
+               show_item(context, exchange, values);
+             });
+  add_personal_routes(router, context);
   router.add({"GET", "/api/v1/homes/{home}/search"},
              page_route(context, search_question, &media::MediaSource::search));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"},

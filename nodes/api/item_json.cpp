@@ -1,8 +1,10 @@
 #include "nodes/api/item_json.hpp"
 
+#include "messages/home/views.hpp"
 #include "nodes/http/uri.hpp"
 #include "nodes/support/json_text.hpp"
 
+#include <array>
 #include <ctime>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -51,6 +53,80 @@ std::string url(const MediaUrls& urls, const MediaName& name, std::string_view e
                      extension.empty() ? "" : ".", http::percent_encoded(extension));
 }
 
+void add_details(Json& json, const home::ItemDetails& details) {
+  add_text(json, "albumArtist", details.album_artist);
+  add_text(json, "genre", details.genre);
+  add_text(json, "composer", details.composer);
+  add_text(json, "audioCodec", details.audio_codec);
+  add_text(json, "videoCodec", details.video_codec);
+  add_number(json, "disc", details.disc);
+  add_number(json, "year", details.year);
+  add_number(json, "bitrateKbps", details.bitrate_kbps);
+  add_number(json, "sampleRateHz", details.sample_rate_hz);
+  add_number(json, "channels", details.channels);
+  add_number(json, "bitDepth", details.bit_depth);
+  if (details.is_compilation) {
+    json["compilation"] = true;
+  }
+  if (details.utc_offset_min != 0) {
+    json["takenOffsetMinutes"] = details.utc_offset_min;
+  }
+}
+
+void add_context(Json& json, const home::Item& item) {
+  constexpr std::array collections{"folder", "view",  "artist",       "album",
+                                   "genre",  "month", "playlistFile", "playlist"};
+  const auto& context = item.context;
+  const auto add_id = [&json](const char* name, const ItemId& id) {
+    add_text(json, name, id.is_zero() ? "" : to_text(id));
+  };
+  const auto add_time = [&json](const char* name, std::int64_t unix_ms) {
+    add_text(json, name, unix_ms == 0 ? "" : time_text(unix_ms));
+  };
+  if (item.kind == home::ItemKind::container && item.collection != home::Collection::folder) {
+    json["collection"] = collections.at(static_cast<std::size_t>(item.collection));
+  }
+  if (context.is_unavailable) {
+    json["available"] = false;
+  }
+  if (item.id == home::view_id(home::View::queue)) {
+    json["index"] = context.queue_index;
+  }
+  add_text(json, "fileName", context.file_name);
+  add_id("albumId", context.album);
+  add_id("artistId", context.artist);
+  add_number(json, "childCount", context.child_count);
+  add_time("favouriteAt", context.marks.favourite_at_ms);
+  add_number(json, "playCount", context.marks.play_count);
+  add_time("playedAt", context.marks.played_at_ms);
+  add_number(json, "positionMs", context.marks.position_ms);
+}
+
+void add_renditions(Json& json, const home::Item& item, const MediaUrls& urls) {
+  if (!item.context.picture.is_zero()) {
+    json["thumbnailUrl"] =
+        url(urls, {urls.home, item.context.picture, home::StreamPart::art}, "") + "/thumbnail.jpg";
+  }
+  // A home that names no file is of a version that makes no renditions.
+  if (item.context.file_name.empty() ||
+      (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video)) {
+    return;
+  }
+  const auto base = url(urls, {urls.home, item.id, home::StreamPart::media}, "");
+  json["transcodeUrl"] = base + "/stream";
+  if (item.kind == home::ItemKind::video && item.duration_ms != 0) {
+    json["hlsUrl"] = base + "/index.m3u8";
+  }
+  for (const auto& subtitle : item.details.subtitles) {
+    auto& tracks = json["subtitles"];
+    Json track{{"url", fmt::format("{}/subtitle.vtt?track={}", base, tracks.size())},
+               {"external", subtitle.is_external}};
+    add_text(track, "language", subtitle.language);
+    add_text(track, "title", subtitle.title);
+    tracks.push_back(std::move(track));
+  }
+}
+
 }  // namespace
 
 std::string MediaUrls::media_url(const home::Item& item) const {
@@ -79,6 +155,15 @@ Json homes_json(const client::HomesView& view) {
   }
   own.insert(own.end(), shared.begin(), shared.end());  // own ones first
   return {{"homes", std::move(own)}};
+}
+
+Json views_json() {
+  Json views = Json::array();
+  for (const auto& each : home::view_names) {
+    views.push_back(
+        {{"name", each.name}, {"id", to_text(home::view_id(each.view))}, {"title", each.title}});
+  }
+  return {{"views", std::move(views)}};
 }
 
 Json item_json(const home::Item& item, const MediaUrls& urls) {
@@ -111,6 +196,9 @@ Json item_json(const home::Item& item, const MediaUrls& urls) {
   if (!item.art_extension.empty()) {
     json["artUrl"] = urls.art_url(item);
   }
+  add_details(json, item.details);
+  add_context(json, item);
+  add_renditions(json, item, urls);
   return json;
 }
 
@@ -136,6 +224,13 @@ Json scan_json(const home::ScanShown& shown) {
     json["problems"].push_back({{"path", path_text(problem.path)}, {"reason", problem.reason}});
   }
   json["problemsLeftOut"] = shown.problems_left_out;
+  for (const auto& skipped : shown.skipped) {
+    json["skipped"].push_back({{"reason", skipped.reason}, {"count", skipped.count}});
+  }
+  for (const auto& folder : shown.missing) {
+    json["missing"].push_back(
+        {{"path", folder.path}, {"reason", folder.reason}, {"items", folder.items}});
+  }
   return json;
 }
 

@@ -23,6 +23,7 @@ struct MediaUrls {
 };
 
 [[nodiscard]] nlohmann::ordered_json homes_json(const client::HomesView& view);
+[[nodiscard]] nlohmann::ordered_json views_json();
 [[nodiscard]] nlohmann::ordered_json item_json(const home::Item& item, const MediaUrls& urls);
 [[nodiscard]] nlohmann::ordered_json page_json(const home::ItemsPage& page, const MediaUrls& urls);
 [[nodiscard]] nlohmann::ordered_json scan_json(const home::ScanShown& shown);
