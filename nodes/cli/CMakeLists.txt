@@ -20,6 +20,7 @@ hearth_layer(cli FOLDER nodes/cli
     local_nodes.cpp
     doctor/doctor_command.cpp doctor/machine_steps.cpp
     doctor/media_steps.cpp doctor/network_steps.cpp
+    api_command.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -32,6 +33,7 @@ hearth_layer(cli FOLDER nodes/cli
     local_nodes.hpp
     doctor/doctor_command.hpp doctor/machine_steps.hpp
     doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
+    api_command.hpp
   PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json
@@ -49,7 +51,9 @@ set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY
 # The commands that need only the API of a running gateway.
 hearth_layer(cli_library FOLDER nodes/cli/library
   SOURCES get_command.cpp library_commands.cpp output_file.cpp open_command.cpp
+    personal_commands.cpp
   HEADERS get_command.hpp library_commands.hpp output_file.hpp open_command.hpp
+    personal_commands.hpp
   PUBLIC hearth::node_client
   PRIVATE hearth::node_support fmt::fmt)
 

@@ -1,8 +1,10 @@
+#include "messages/home/views.hpp"
+#include "nodes/cli/api_command.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/library/get_command.hpp"
 #include "nodes/cli/library/library_commands.hpp"
 #include "nodes/cli/library/open_command.hpp"
-#include "nodes/cli/library_access.hpp"
+#include "nodes/cli/library/personal_commands.hpp"
 #include "nodes/client/connection.hpp"
 
 #include <CLI/Config.hpp>
@@ -21,8 +23,7 @@ namespace {
 
 struct ClientFlags {
   ConnectionOptions connection;
-  account::Places places;
-  LibraryOptions library;
+  ListChoice list;
   GetOptions get;
   OpenOptions open;
   std::string container;
@@ -31,13 +32,6 @@ struct ClientFlags {
   bool recursive = false;
 };
 
-using Command = std::function<Result<void>(const ApiClient&)>;
-
-std::string environment(const char* name) {
-  const auto* value = std::getenv(name);
-  return value == nullptr ? "" : value;
-}
-
 /// Ctrl-C while a file is written.
 void leave_part(int /*signal*/) {
   constexpr std::string_view line = "hearth: interrupted; what came so far is kept in FILE.part\n";
@@ -45,112 +39,125 @@ void leave_part(int /*signal*/) {
   ::_exit(static_cast<int>(ExitCode::interrupted));
 }
 
-void run(Invocation& invocation, ClientFlags& flags, const Command& command) {
-  // A reader that has seen enough is no failure.
-  std::signal(SIGPIPE, [](int) { ::_exit(static_cast<int>(ExitCode::ok)); });
-  std::signal(SIGINT, [](int) { ::_exit(static_cast<int>(ExitCode::interrupted)); });
-  const auto access = open_library(flags.connection, flags.places, environment);
-  flags.library.with_urls = access && !access.value().own_gateway;
-  report(invocation,
-         access ? command(ApiClient{access.value().connection}) : Result<void>{access.error()});
-}
-
-void add_gateway_choice(CLI::App& command, ConnectionOptions& connection) {
-  command.add_option("--to", connection.to, "URL of the gateway (HEARTH_TO)");
-  command.add_option("--token-file", connection.token_file, "File with its token (HEARTH_TOKEN)");
-  command.add_option("--ready-file", connection.ready_file, "Of a running `hearth up`");
-  command.add_option("--context", connection.context, "One of the client file's");
-}
-
-void add_connection(CLI::App& command, ClientFlags& flags) {
-  add_gateway_choice(command, flags.connection);
-  command.add_option("--data", flags.places.data, "Use the device in this folder, not a gateway")
-      ->excludes("--to", "--token-file", "--ready-file", "--context");
-  command.add_option("--cluster", flags.places.cluster, "Cluster file of that device")
-      ->envname("HEARTH_CLUSTER");
-  command.add_option("--node-list", flags.places.node_list, "Node list of that device")
-      ->envname("HEARTH_NODE_LIST");
-}
-
-void add_home(CLI::App& command, ClientFlags& flags) {
-  command.add_option("--home", flags.library.home, "Id or name of a home, or NAME@ACCOUNT");
+void add_list_choice(CLI::App& command, ListChoice& list) {
+  std::string views;
+  for (const auto& each : home::view_names) {
+    views += (views.empty() ? "One of " : ", ") + std::string(each.name);
+  }
+  command.add_option("--view", list.view, views);
+  command.add_option("--sort", list.sort, "Such as title, or artist,-date");
+  command.add_option("--limit", list.limit, "Only the first so many")->check(CLI::Range(1, 500));
 }
 
 void add_library_commands(CLI::App& app, Invocation& invocation,
                           const std::shared_ptr<ClientFlags>& flags) {
   auto* group = app.add_subcommand("library", "Look at what a home holds");
   group->require_subcommand(1);
-  const auto add = [&](const char* name, const char* help, Command command) {
-    auto* added = group->add_subcommand(name, help);
-    add_connection(*added, *flags);
-    add_home(*added, *flags);
-    added->add_flag("--json", flags->library.json, "Print JSON");
-    added->callback(
-        [&invocation, flags, run_it = std::move(command)] { run(invocation, *flags, run_it); });
+  const auto add = [&](const char* name, const char* help, ApiAction action) {
+    return add_api_command(*group, invocation, {name, help}, std::move(action));
+  };
+
+  auto* list =
+      add("ls", "List the root, a folder or a view", [flags](const auto& api, const auto& options) {
+        return list_library(api, options, flags->container, flags->recursive, flags->list);
+      });
+  list->add_option("container", flags->container, "Id of a folder, album, artist or playlist");
+  list->add_flag("--recursive,-r", flags->recursive, "And all that is below it, with paths");
+  add_list_choice(*list, flags->list);
+
+  auto* search =
+      add("search", "Search tags and file names", [flags](const auto& api, const auto& options) {
+        std::string query;
+        for (const auto& word : flags->words) {
+          query += (query.empty() ? "" : " ") + word;
+        }
+        return search_library(api, options, query, flags->list);
+      });
+  search->add_option("query", flags->words, "Words, in any order")->required();
+  add_list_choice(*search, flags->list);
+
+  auto* show = add("show", "Show one item", [flags](const auto& api, const auto& options) {
+    return show_item(api, options, flags->item);
+  });
+  auto* mark = add("favourite", "Mark a favourite", [flags](const auto& api, const auto& options) {
+    return set_favourite(api, options, flags->item, true);
+  });
+  auto* unmark =
+      add("unfavourite", "Unmark a favourite", [flags](const auto& api, const auto& options) {
+        return set_favourite(api, options, flags->item, false);
+      });
+  for (auto* command : {show, mark, unmark}) {
+    command->add_option("item", flags->item, "Its id")->required();
+  }
+
+  add("status", "Show the scan, what it passed over, and missing drives", show_library_status);
+  add("rescan", "Look for new, changed and removed files, and wait", rescan_library);
+}
+
+void add_playlist_commands(CLI::App& app, Invocation& invocation) {
+  auto* group = app.add_subcommand("playlist", "Keep playlists at a home");
+  group->require_subcommand(1);
+  const auto given = std::make_shared<PlaylistArguments>();
+  const auto add = [&](const char* name, const char* help, PlaylistCommand command) {
+    auto* added = add_api_command(*group, invocation, {name, help},
+                                  [given, command](const auto& api, const auto& options) {
+                                    return run_playlist_command(api, options, command, *given);
+                                  });
+    added->add_option("playlist", given->playlist, "Its name or id")
+        ->required(command != PlaylistCommand::list);
     return added;
   };
-  auto* list = add("ls", "List a folder, or the root", [flags](const ApiClient& api) {
-    return list_library(api, flags->library, flags->container, flags->recursive);
-  });
-  list->add_option("container", flags->container, "Id of a folder");
-  list->add_flag("--recursive,-r", flags->recursive, "And all that is below it, with paths");
-  auto* search = add("search", "Find titles, artists and albums", [flags](const ApiClient& api) {
-    std::string query;
-    for (const auto& word : flags->words) {
-      query += (query.empty() ? "" : " ") + word;
-    }
-    return search_library(api, flags->library, query);
-  });
-  search->add_option("query", flags->words, "Words, in any order")->required();
-  auto* show = add("show", "Show one item", [flags](const ApiClient& api) {
-    return show_item(api, flags->library, flags->item);
-  });
-  show->add_option("item", flags->item, "Its id")->required();
-  add("rescan", "Look for new, changed and removed files, and wait",
-      [flags](const ApiClient& api) { return rescan_library(api, flags->library); });
+  const auto* ids = "Ids of files, albums or folders";
+  add("ls", "List the playlists, or the entries of one", PlaylistCommand::list);
+  add("create", "Create a playlist", PlaylistCommand::create)
+      ->add_option("items", given->items, ids);
+  add("add", "Append to a playlist", PlaylistCommand::add)
+      ->add_option("items", given->items, ids)
+      ->required();
+  add("remove", "Take entries out of a playlist", PlaylistCommand::remove)
+      ->add_option("items", given->items, "Ids of files")
+      ->required();
+  add("rename", "Rename a playlist", PlaylistCommand::rename)
+      ->add_option("name", given->new_name, "The new name")
+      ->required();
+  add("delete", "Delete a playlist", PlaylistCommand::erase);
 }
 
 }  // namespace
 
 void add_client_commands(CLI::App& app, Invocation& invocation) {
   const auto flags = std::make_shared<ClientFlags>();
-  auto* homes =
-      app.add_subcommand("homes", "List the homes of the household, and those shared with it");
-  add_connection(*homes, *flags);
-  homes->add_flag("--json", flags->library.json, "Print JSON");
-  homes->callback([&invocation, flags] {
-    run(invocation, *flags,
-        [flags](const ApiClient& api) { return list_homes(api, flags->library); });
-  });
 
+  add_api_command(app, invocation,
+                  {"homes", "List the homes of the household, and those shared with it", false},
+                  list_homes);
   add_library_commands(app, invocation, flags);
+  add_playlist_commands(app, invocation);
 
-  auto* open =
-      app.add_subcommand("open", "Print the gateway's login link and open it in a browser");
+  auto* open = app.add_subcommand("open", "Print the login link and open it in a browser");
   add_gateway_choice(*open, flags->connection);
   open->add_flag("--no-browser", flags->open.no_browser, "Only print the link");
   open->add_flag("--json", flags->open.json, "Print JSON");
   open->callback([&invocation, flags] {
     // The page needs a gateway that outlives this command, so a device's own keys do not help.
-    const auto found = find_connection(flags->connection, environment);
-    report(invocation, found ? open_page(found.value(), flags->open, environment) : found.error());
+    const auto found = find_connection(flags->connection, process_environment);
+    report(invocation,
+           found ? open_page(found.value(), flags->open, process_environment) : found.error());
   });
 
-  auto* get = app.add_subcommand("get", "Fetch the bytes of an item");
-  add_connection(*get, *flags);
+  const auto fetch = [flags](const ApiClient& api, const LibraryOptions& options) {
+    if (const auto& file = flags->get.output; !file.empty() && file != "-") {
+      std::signal(SIGINT, leave_part);
+    }
+    flags->get.home = options.home;
+    flags->get.json = options.json;
+    return get_item(api, flags->get);
+  };
+  auto* get = add_api_command(app, invocation, {"get", "Fetch the bytes of an item"}, fetch);
   get->add_option("item", flags->get.item, "Its id")->required();
-  get->add_option("--home", flags->get.home, "Id or name of a home, or NAME@ACCOUNT");
   get->add_option("-o,--output", flags->get.output, "File to write; - is standard output");
   get->add_option("--range", flags->get.range, "A-B, both included, in bytes");
-  get->add_flag("--json", flags->get.json, "With -o: print what was written");
-  get->callback([&invocation, flags] {
-    run(invocation, *flags, [flags](const ApiClient& api) {
-      if (const auto& file = flags->get.output; !file.empty() && file != "-") {
-        std::signal(SIGINT, leave_part);
-      }
-      return get_item(api, flags->get);
-    });
-  });
+  get->get_option("--json")->description("With -o: print what was written");
 }
 
 }  // namespace hearth::cli

@@ -84,13 +84,17 @@ Error error_of_problem(unsigned status, const std::string& body) {
           detail.empty() ? fmt::format("the gateway answered {}", status) : std::move(detail)};
 }
 
-Result<Json> ApiClient::ask(const char* method, const std::string& path) const {
+Result<Json> ApiClient::send(const char* method, const std::string& path,
+                             const Json& content) const {
   std::string body;
   TransferRequest request;
   request.method = method;
   request.url = connection_.gateway + "/api/v1" + path;
   request.token = connection_.token;
   request.budget = budget;
+  if (!content.is_null()) {
+    request.json_body = content.dump(-1, ' ', false, Json::error_handler_t::replace);
+  }
   request.on_body = [&body](BytesView bytes) {
     body.append(bytes.begin(), bytes.end());
     return body.size() <= answer_bytes_max;
@@ -102,7 +106,7 @@ Result<Json> ApiClient::ask(const char* method, const std::string& path) const {
   if (head.value().status / 100 != 2) {
     return error_of_problem(head.value().status, body);
   }
-  auto json = Json::parse(body, nullptr, false);
+  auto json = head.value().status == 204 ? Json::object() : Json::parse(body, nullptr, false);
   if (json.is_discarded()) {
     return Error{ErrorCode::message_malformed, "the gateway did not answer JSON"};
   }

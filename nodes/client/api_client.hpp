@@ -26,12 +26,13 @@ class ApiClient {
 
   /// `path` below /api/v1. Errors: what the gateway's problem says, `unreachable`, `timed_out`,
   /// `message_malformed` (no JSON).
-  [[nodiscard]] Result<Json> get(const std::string& path) const { return ask("GET", path); }
-  [[nodiscard]] Result<Json> post(const std::string& path) const { return ask("POST", path); }
+  [[nodiscard]] Result<Json> get(const std::string& path) const { return send("GET", path); }
+  [[nodiscard]] Result<Json> post(const std::string& path) const { return send("POST", path); }
+  /// A null `content` sends no body. The answer 204 gives an empty object.
+  [[nodiscard]] Result<Json> send(const char* method, const std::string& path,
+                                  const Json& content = {}) const;
 
  private:
-  [[nodiscard]] Result<Json> ask(const char* method, const std::string& path) const;
-
   Connection connection_;
 };
 

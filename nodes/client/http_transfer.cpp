@@ -108,6 +108,9 @@ List header_lines(const TransferRequest& request) {
   if (!request.token.empty()) {
     add("Authorization: Bearer " + request.token);
   }
+  if (!request.json_body.empty()) {
+    add("Content-Type: application/json");
+  }
   if (!request.if_range.empty()) {
     add("If-Range: " + request.if_range);
   }
@@ -149,9 +152,9 @@ Result<TransferHead> transfer(const TransferRequest& request) {
   if (!request.range.empty()) {
     set(CURLOPT_RANGE, request.range.c_str());
   }
-  if (request.method == "POST") {
-    set(CURLOPT_POST, 1L);
-    set(CURLOPT_POSTFIELDS, "");
+  if (request.method != "GET") {
+    set(CURLOPT_CUSTOMREQUEST, request.method.c_str());
+    set(CURLOPT_POSTFIELDS, request.json_body.c_str());
   }
   const auto code = curl_easy_perform(easy.get());
   if (code != CURLE_OK) {

@@ -29,6 +29,7 @@ struct TransferRequest {
   std::function<bool(BytesView bytes)> on_body;
   /// Asked about once a second while nothing comes; false ends the transfer.
   std::function<bool()> on_wait = {};
+  std::string json_body = {};  ///< Sent with any method but GET.
 };
 
 /// Redirects are not followed, proxies not used: a token goes to the gateway that was named.

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
-#include <map>
 #include <poll.h>
 #include <utility>
 #include <vector>
@@ -28,20 +27,28 @@ void print_json(const LibraryOptions& options, const Json& json) {
 }
 
 std::string line_of(const Json& item, const std::string& folder = {}) {
-  auto line = fmt::format("{}  {:<9}  {}", text_of(item, "id"), text_of(item, "kind"),
+  auto line = fmt::format("{}  {:<9}  {}", text_of(item, "id"),
+                          text_of(item, item.contains("collection") ? "collection" : "kind"),
                           folder + text_of(item, "title"));
   for (const auto* name : {"artist", "album"}) {
     if (const auto text = text_of(item, name); !text.empty()) {
       line += " · " + text;
     }
   }
-  return line;
+  return item.contains("available") && !flag_at(item, "available") ? line + " (unavailable)" : line;
 }
 
 void drop_dead_urls(const LibraryOptions& options, Json& item) {
   if (!options.with_urls && item.is_object()) {
-    item.erase("mediaUrl");
-    item.erase("artUrl");
+    for (const auto* name :
+         {"mediaUrl", "artUrl", "thumbnailUrl", "transcodeUrl", "hlsUrl", "url"}) {
+      item.erase(name);
+    }
+    if (item.contains("subtitles")) {
+      for (auto& track : item["subtitles"]) {
+        drop_dead_urls(options, track);
+      }
+    }
   }
 }
 
@@ -58,70 +65,63 @@ void print_items(const LibraryOptions& options, Json page) {
   }
 }
 
-/// Appends the children of `container` to `items`, each followed by its own. A container that went
-/// while its parent was listed has none.
-Result<void> collect(const ApiClient& api, const std::string& home, const std::string& container,
-                     Json& items) {
-  std::vector<Json> waiting;  // a stack: deep libraries are no deep calls
-  const auto open = [&](const std::string& id) -> Result<void> {
-    auto page = all_pages(api, "/homes/" + home + "/items", id.empty() ? "" : "parent=" + id);
-    if (!page) {
+Result<Json> chosen_items(const ApiClient& api, const std::string& path, std::string query,
+                          const ListChoice& choice) {
+  query += choice.view.empty() ? "" : "&view=" + url_encoded(choice.view);
+  query += choice.sort.empty() ? "" : "&sort=" + url_encoded(choice.sort);
+  return choice.limit == 0 ? all_pages(api, path, query)
+                           : api.get(fmt::format("{}?{}&limit={}", path, query, choice.limit));
+}
+
+/// An item and the titles of the containers above it, each followed by a slash.
+struct ListedItem {
+  Json item;
+  std::string path;
+};
+
+/// Lists the items of `top`, each followed by its contents. A container that went while its parent
+/// was listed has none.
+Result<std::vector<ListedItem>> collect(const ApiClient& api, const std::string& home, Json top) {
+  std::vector<ListedItem> items;
+  std::vector<ListedItem> waiting;  // a stack: deep libraries are no deep calls
+  const auto open = [&](Json& page, const std::string& path) {
+    auto& found = page["items"];
+    for (auto item = found.rbegin(); item != found.rend(); ++item) {
+      waiting.push_back({std::move(*item), path});
+    }
+  };
+  open(top, "");
+  while (!waiting.empty()) {
+    const auto& next = items.emplace_back(std::move(waiting.back()));
+    waiting.pop_back();
+    if (text_at(next.item, "kind") != "container") {
+      continue;
+    }
+    auto page = all_pages(api, "/homes/" + home + "/items", "parent=" + text_at(next.item, "id"));
+    if (page) {
+      open(page.value(), next.path + text_of(next.item, "title") + '/');
+    } else if (page.error().code != ErrorCode::item_gone) {
       return page.error();
     }
-    auto& found = page.value()["items"];
-    for (auto item = found.rbegin(); item != found.rend(); ++item) {
-      waiting.push_back(std::move(*item));
-    }
-    return {};
-  };
-  auto opened = open(container);
-  while (opened && !waiting.empty()) {
-    auto item = std::move(waiting.back());
-    waiting.pop_back();
-    const bool is_container = text_at(item, "kind") == "container";
-    const auto id = text_at(item, "id");
-    items.push_back(std::move(item));
-    if (is_container) {
-      opened = open(id);
-      opened = !opened && opened.error().code == ErrorCode::item_gone ? Result<void>{} : opened;
-    }
   }
-  return opened;
+  return items;
 }
 
-Result<Json> items_below(const ApiClient& api, const std::string& home,
-                         const std::string& container, bool recursive) {
-  if (!recursive) {
-    return all_pages(api, "/homes/" + home + "/items",
-                     container.empty() ? "" : "parent=" + url_encoded(container));
-  }
-  Json items = Json::array();
-  if (auto collected = collect(api, home, url_encoded(container), items); !collected) {
-    return collected.error();
-  }
-  return Json{{"items", std::move(items)}};
-}
-
-/// Prints each item with its path from the root. `page` has containers before their contents.
+/// Prints each item with its path from the root.
 Result<void> print_paths(const ApiClient& api, const LibraryOptions& options,
-                         const std::string& home, const Json& page) {
-  const auto items = list_at(page, "items");
-  const auto top = items.empty() ? std::string() : text_at(items.front(), "parent");
-  std::map<std::string, std::string> paths;  // By container id; each ends in a slash.
-  for (auto id = top; !id.empty() && paths[top].size() < limits::path_bytes_max;) {
+                         const std::string& home, const std::string& container,
+                         const std::vector<ListedItem>& items) {
+  std::string top;
+  for (auto id = container; !id.empty() && top.size() < limits::path_bytes_max;) {
     const auto above = api.get("/homes/" + home + "/items/" + url_encoded(id));
     if (!above) {
       return above.error();
     }
-    paths[top].insert(0, text_of(above.value(), "title") + '/');
+    top.insert(0, text_of(above.value(), "title") + '/');
     id = text_at(above.value(), "parent");
   }
-  for (const auto& item : items) {
-    const auto& folder = paths[text_at(item, "parent")];
-    fmt::print(options.out, "{}\n", line_of(item, folder));
-    if (text_at(item, "kind") == "container") {
-      paths[text_at(item, "id")] = folder + text_of(item, "title") + '/';
-    }
+  for (const auto& [item, path] : items) {
+    fmt::print(options.out, "{}\n", line_of(item, top + path));
   }
   return {};
 }
@@ -154,6 +154,11 @@ void print_scan(const LibraryOptions& options, const Json& scan) {
     result[name] = number_at(scan, name);
   }
   result["problems"] = list_at(scan, "problems");
+  for (const auto* name : {"skipped", "missing"}) {
+    if (scan.contains(name)) {
+      result[name] = list_at(scan, name);
+    }
+  }
   if (options.json) {
     print_json(options, result);
     return;
@@ -166,9 +171,26 @@ void print_scan(const LibraryOptions& options, const Json& scan) {
   if (const auto more = number_at(scan, "problemsLeftOut"); more != 0) {
     fmt::print(options.out, "and {} more\n", more);
   }
+  for (const auto& skipped : list_at(scan, "skipped")) {
+    fmt::print(options.out, "passed over {}: {}\n", number_at(skipped, "count"),
+               text_of(skipped, "reason"));
+  }
+  for (const auto& folder : list_at(scan, "missing")) {
+    fmt::print(options.out, "{} is unavailable ({}); items kept until it returns: {}\n",
+               text_of(folder, "path"), text_of(folder, "reason"), number_at(folder, "items"));
+  }
 }
 
 }  // namespace
+
+void print_item(const LibraryOptions& options, Json item) {
+  drop_dead_urls(options, item);
+  if (options.json) {
+    print_json(options, item);
+  } else {
+    fmt::print(options.out, "{}\n", line_of(item));
+  }
+}
 
 Result<void> list_homes(const ApiClient& api, const LibraryOptions& options) {
   const auto answer = api.get("/homes");
@@ -191,29 +213,37 @@ Result<void> list_homes(const ApiClient& api, const LibraryOptions& options) {
 }
 
 Result<void> list_library(const ApiClient& api, const LibraryOptions& options,
-                          const std::string& container, bool recursive) {
+                          const std::string& container, bool recursive, const ListChoice& choice) {
   const auto home = choose_home(api, options.home);
   if (!home) {
     return home.error();
   }
-  auto page = items_below(api, home.value(), container, recursive);
+  auto page = chosen_items(api, "/homes/" + home.value() + "/items",
+                           "parent=" + url_encoded(container), choice);
   if (!page) {
     return page.error();
   }
-  if (recursive && !options.json) {
-    return print_paths(api, options, home.value(), page.value());
+  if (recursive) {
+    auto all = collect(api, home.value(), std::exchange(page.value(), {{"items", Json::array()}}));
+    if (!all || !options.json) {
+      return all ? print_paths(api, options, home.value(), container, all.value()) : all.error();
+    }
+    for (auto& listed : all.value()) {
+      page.value()["items"].push_back(std::move(listed.item));
+    }
   }
   print_items(options, std::move(page.value()));
   return {};
 }
 
 Result<void> search_library(const ApiClient& api, const LibraryOptions& options,
-                            const std::string& words) {
+                            const std::string& words, const ListChoice& choice) {
   const auto home = choose_home(api, options.home);
   if (!home) {
     return home.error();
   }
-  auto page = all_pages(api, "/homes/" + home.value() + "/search", "q=" + url_encoded(words));
+  auto page =
+      chosen_items(api, "/homes/" + home.value() + "/search", "q=" + url_encoded(words), choice);
   if (!page) {
     return page.error();
   }
@@ -237,9 +267,25 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
     return {};
   }
   for (const auto& [name, value] : shown.value().items()) {
-    fmt::print(options.out, "{:<10}  {}\n", name,
-               value.is_string() ? printable(value.get<std::string>()) : value.dump());
+    fmt::print(options.out, "{:<12}  {}\n", name,
+               value.is_string() ? printable(value.get<std::string>()) : printable(value.dump()));
   }
+  return {};
+}
+
+Result<void> show_library_status(const ApiClient& api, const LibraryOptions& options) {
+  const auto home = choose_home(api, options.home);
+  const auto scan = home ? api.get("/homes/" + home.value() + "/scan") : home.error();
+  if (!scan) {
+    return scan.error();
+  }
+  if (options.json) {
+    print_json(options, scan.value());
+    return {};
+  }
+  fmt::print(options.out, "{}: {} of {} files checked\n", text_of(scan.value(), "state"),
+             number_at(scan.value(), "done"), number_at(scan.value(), "total"));
+  print_scan(options, scan.value());
   return {};
 }
 

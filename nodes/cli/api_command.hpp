@@ -1,0 +1,31 @@
+#pragma once
+
+#include "nodes/cli/command.hpp"
+#include "nodes/cli/library/library_commands.hpp"
+#include "nodes/client/connection.hpp"
+
+#include <functional>
+#include <string>
+
+namespace hearth::cli {
+
+struct ApiCommand {
+  const char* name;
+  const char* help;
+  bool takes_home = true;  ///< Whether it has the flag --home.
+};
+
+using ApiAction = std::function<Result<void>(const ApiClient&, const LibraryOptions&)>;
+
+/// Adds a command that works through the API of a gateway or home, with the flags that choose one,
+/// and --json. It returns the command, for further arguments.
+CLI::App* add_api_command(CLI::App& parent, Invocation& invocation, const ApiCommand& command,
+                          ApiAction action);
+
+/// Adds the flags that name a running gateway or home.
+void add_gateway_choice(CLI::App& command, ConnectionOptions& connection);
+
+/// The `Environment` of this process.
+[[nodiscard]] std::string process_environment(const char* name);
+
+}  // namespace hearth::cli

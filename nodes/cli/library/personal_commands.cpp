@@ -1,0 +1,120 @@
+#include "nodes/cli/library/personal_commands.hpp"
+
+#include "messages/base/names.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace hearth::cli {
+
+namespace {
+
+Result<void> print_changed(const LibraryOptions& options, const Result<Json>& item) {
+  if (!item) {
+    return item.error();
+  }
+  print_item(options, item.value());
+  return {};
+}
+
+Result<Json> find_playlist(const ApiClient& api, const std::string& base,
+                           const std::string& typed) {
+  const auto page = all_pages(api, base + "/views/playlists", "");
+  if (!page) {
+    return page.error();
+  }
+  const auto all = list_at(page.value(), "items").get<std::vector<Json>>();
+  for (const auto* field : {"id", "title"}) {
+    const auto found =
+        match_by_name(all, typed, [field](const Json& each) { return text_at(each, field); });
+    if (found.size() == 1) {
+      return found.front();
+    }
+    if (!found.empty()) {
+      return Error{
+          ErrorCode::value_invalid,
+          fmt::format("{} playlists are called \"{}\": give an id from `hearth playlist ls`",
+                      found.size(), typed)};
+    }
+  }
+  return Error{ErrorCode::item_unknown,
+               fmt::format("no playlist is called \"{}\": see `hearth playlist ls`", typed)};
+}
+
+Result<Json> remove_entries(const ApiClient& api, const std::string& base, const std::string& id,
+                            const std::vector<std::string>& unwanted) {
+  const auto page = all_pages(api, base + "/items", "parent=" + id);
+  if (!page) {
+    return page.error();
+  }
+  std::vector<std::string> entries;
+  for (const auto& entry : list_at(page.value(), "items")) {
+    entries.push_back(text_at(entry, "id"));
+  }
+  auto kept = entries;
+  for (const auto& item : unwanted) {
+    if (std::ranges::find(entries, item) == entries.end()) {
+      return Error{ErrorCode::item_unknown,
+                   fmt::format("{} is not in the playlist: see `hearth playlist ls {}`", item, id)};
+    }
+    std::erase(kept, item);
+  }
+  return api.send("PUT", base + "/playlists/" + id + "/items", {{"items", kept}});
+}
+
+Result<Json> edit_playlist(const ApiClient& api, const std::string& base, const Json& playlist,
+                           PlaylistCommand command, const PlaylistArguments& given) {
+  const auto id = text_at(playlist, "id");
+  if (text_at(playlist, "collection") != "playlist") {
+    return Error{ErrorCode::value_invalid,
+                 "this playlist is a file at the home: edit it there, or copy it with `hearth "
+                 "playlist create NAME " +
+                     id + "`"};
+  }
+  const auto path = base + "/playlists/" + id;
+  switch (command) {
+    case PlaylistCommand::add: return api.send("POST", path + "/items", {{"items", given.items}});
+    case PlaylistCommand::remove: return remove_entries(api, base, id, given.items);
+    case PlaylistCommand::rename: return api.send("PATCH", path, {{"name", given.new_name}});
+    default: break;
+  }
+  const auto deleted = api.send("DELETE", path);
+  return deleted ? Result<Json>(playlist) : deleted.error();
+}
+
+}  // namespace
+
+Result<void> run_playlist_command(const ApiClient& api, const LibraryOptions& options,
+                                  PlaylistCommand command, const PlaylistArguments& given) {
+  if (command == PlaylistCommand::list && given.playlist.empty()) {
+    return list_library(api, options, "", false, {"playlists", "", 0});
+  }
+  const auto home = choose_home(api, options.home);
+  if (!home) {
+    return home.error();
+  }
+  const auto base = "/homes/" + home.value();
+  if (command == PlaylistCommand::create) {
+    return print_changed(options, api.send("POST", base + "/playlists",
+                                           {{"name", given.playlist}, {"items", given.items}}));
+  }
+  const auto playlist = find_playlist(api, base, given.playlist);
+  if (!playlist) {
+    return playlist.error();
+  }
+  return command == PlaylistCommand::list
+             ? list_library(api, options, text_at(playlist.value(), "id"), false)
+             : print_changed(options, edit_playlist(api, base, playlist.value(), command, given));
+}
+
+Result<void> set_favourite(const ApiClient& api, const LibraryOptions& options,
+                           const std::string& item, bool is_favourite) {
+  const auto home = choose_home(api, options.home);
+  if (!home) {
+    return home.error();
+  }
+  const auto path = "/homes/" + home.value() + "/items/" + url_encoded(item) + "/favourite";
+  return print_changed(options, api.send(is_favourite ? "PUT" : "DELETE", path));
+}
+
+}  // namespace hearth::cli
