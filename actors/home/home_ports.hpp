@@ -11,6 +11,7 @@
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/stream_keys.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -76,6 +77,11 @@ struct ScanFinished {
   std::uint64_t problems_left_out = 0;
 };
 
+/// Replaces the list of media folders, which may be empty. The paths are absolute.
+struct SetMediaFolders {
+  std::vector<std::string> folders;
+};
+
 // ---- the owner at the home itself ----
 
 /// The machine answers with one `LocalAnswer` of the same id.
@@ -90,7 +96,8 @@ struct LocateStream {
   StreamRequest request;
 };
 
-using HomeExternal = std::variant<ScanBatch, ScanFinished, LocalQuestion, LocateStream>;
+using HomeExternal =
+    std::variant<ScanBatch, ScanFinished, SetMediaFolders, LocalQuestion, LocateStream>;
 
 // ---- machine to node (commands) ----
 
@@ -115,6 +122,21 @@ struct ContinueScan {
   std::uint64_t run = 0;
 };
 
+/// `folder` is no media folder any more: stop scanning and watching it.
+struct ForgetFolder {
+  std::string folder;
+};
+
+/// Something that the program around the home may want to know.
+struct LibraryNotice {
+  enum class Kind : std::uint8_t { scan_finished, changed, folder_missing, folder_back };
+  Kind kind = Kind::changed;
+  std::uint64_t added = 0;  ///< The numbers of files, for `scan_finished` and `changed`.
+  std::uint64_t changed = 0;
+  std::uint64_t removed = 0;
+  MissingFolder folder = {};  ///< For `folder_missing` and `folder_back`.
+};
+
 /// Where the bytes of a stream are, and that they must still be the same file.
 struct StreamSource {
   std::string folder;
@@ -126,6 +148,8 @@ struct StreamSource {
   bool art_file = false;       ///< `path` is a folder cover: size, mtime and inode are not checked.
   bool subtitle_file = false;  ///< `path` is an external subtitle, which is not checked either.
   Item item = {};              ///< The item that was asked for.
+  DiskState disk = {};
+  std::uint64_t fingerprint = 0;
 };
 
 /// Dial `data` with `data_key` and name `pair`; then send the stream.
@@ -146,6 +170,13 @@ struct ServeStream {
 struct EndStreams {
   NodeId client;
   LibraryScope still = {};
+  std::vector<ItemId> moved = {};  ///< Sorted. Their streams end wherever they were opened.
+
+  /// Whether the client's stream from `source` must end.
+  [[nodiscard]] bool ends(const StreamSource& source) const {
+    return !still.contains(source.folder, source.path) ||
+           std::binary_search(moved.begin(), moved.end(), source.item.id);
+  }
 };
 
 /// The directories, or a device, tell another history of the account than was verified, or one that

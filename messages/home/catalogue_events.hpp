@@ -10,6 +10,19 @@
 
 namespace hearth::home {
 
+/// What the file system says about a file or folder, beyond its size, mtime and inode.
+struct DiskState {
+  std::int64_t ctime_ns = 0;
+  /// Stays the same when the file is renamed. An odd key comes from the inode and its birth time,
+  /// and is unique. An even key is a substitute that copies may share. Zero: unknown.
+  std::uint64_t key = 0;
+  /// The length of the absolute path of the innermost mount point that holds the file, if that is
+  /// the media folder or lies in it. Otherwise zero.
+  std::uint16_t mount_bytes = 0;
+  bool is_linked = false;  ///< The path leads through a symlinked folder.
+  friend bool operator==(const DiskState&, const DiskState&) = default;
+};
+
 /// An item as the home remembers it: what clients see, and where the bytes are.
 struct CatalogueEntry {
   Item item;
@@ -24,6 +37,7 @@ struct CatalogueEntry {
   std::vector<std::string> playlist = {};
   std::uint32_t probe_version = 0;  ///< Of the prober that read the file.
   std::uint64_t fingerprint = 0;    ///< Of the content, to recognise a moved file.
+  DiskState disk = {};
   friend bool operator==(const CatalogueEntry&, const CatalogueEntry&) = default;
 };
 
@@ -46,15 +60,29 @@ struct FileRejected {
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
+  std::string folder = {};  ///< Empty in records of earlier versions.
+  std::string path = {};
+  std::int64_t ctime_ns = 0;
+  std::uint32_t probe_version = 0;
   friend bool operator==(const FileRejected&, const FileRejected&) = default;
 };
 /// Stream "catalogue".
 using CatalogueEvent = std::variant<ItemAdded, ItemChanged, ItemRemoved, FileRejected>;
 
+/// The hashes by which a file or folder is recognised when it appears again. Zero: unknown.
+struct ItemTrace {
+  std::uint64_t place = 0;
+  std::uint64_t name = 0;
+  std::uint64_t key = 0;      ///< `DiskState::key`.
+  std::uint64_t content = 0;  ///< Zero for a folder.
+  friend bool operator==(const ItemTrace&, const ItemTrace&) = default;
+};
+
 /// An id once given whose file is not there. It keeps its first date for the day it comes back.
 struct GoneItem {
   ItemId item;
   std::int64_t added_at_ms = 0;
+  ItemTrace trace = {};
   friend bool operator==(const GoneItem&, const GoneItem&) = default;
 };
 

@@ -30,6 +30,10 @@ struct Codec<CatalogueEntry> {
     write_paths(to.initPlaylist(count_of(from.playlist)), from.playlist);
     to.setProbeVersion(from.probe_version);
     to.setFingerprint(from.fingerprint);
+    to.setCtimeNs(from.disk.ctime_ns);
+    to.setDiskKey(from.disk.key);
+    to.setMountBytes(from.disk.mount_bytes);
+    to.setIsLinked(from.disk.is_linked);
   }
   static CatalogueEntry read(Wire::Reader from, FieldReader& in) {
     return {
@@ -44,6 +48,7 @@ struct Codec<CatalogueEntry> {
         .playlist = in.paths(from.getPlaylist(), playlist_items_max, "playlist"),
         .probe_version = from.getProbeVersion(),
         .fingerprint = from.getFingerprint(),
+        .disk = {from.getCtimeNs(), from.getDiskKey(), from.getMountBytes(), from.getIsLinked()},
     };
   }
 };
@@ -56,10 +61,20 @@ struct Codec<FileRejected> {
     to.setSize(from.size);
     to.setMtimeNs(from.mtime_ns);
     to.setInode(from.inode);
+    to.setFolder(data_of(from.folder));
+    to.setPath(data_of(from.path));
+    to.setCtimeNs(from.ctime_ns);
+    to.setProbeVersion(from.probe_version);
   }
   static FileRejected read(Wire::Reader from, FieldReader& in) {
-    return {in.id<ItemId>(from.getItem(), "item"), from.getSize(), from.getMtimeNs(),
-            from.getInode()};
+    return {in.id<ItemId>(from.getItem(), "item"),
+            from.getSize(),
+            from.getMtimeNs(),
+            from.getInode(),
+            in.path(from.getFolder(), "folder"),
+            in.path(from.getPath(), "path"),
+            from.getCtimeNs(),
+            from.getProbeVersion()};
   }
 };
 
@@ -98,9 +113,15 @@ struct Codec<GoneItem> {
   static void write(Wire::Builder to, const GoneItem& from) {
     to.setItem(data_of(from.item));
     to.setAddedAtMs(from.added_at_ms);
+    to.setPlaceHash(from.trace.place);
+    to.setNameHash(from.trace.name);
+    to.setDiskKey(from.trace.key);
+    to.setContentHash(from.trace.content);
   }
   static GoneItem read(Wire::Reader from, FieldReader& in) {
-    return {in.id<ItemId>(from.getItem(), "item"), from.getAddedAtMs()};
+    return {in.id<ItemId>(from.getItem(), "item"),
+            from.getAddedAtMs(),
+            {from.getPlaceHash(), from.getNameHash(), from.getDiskKey(), from.getContentHash()}};
   }
 };
 

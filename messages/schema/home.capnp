@@ -175,6 +175,10 @@ struct CatalogueEntry {
   playlist @8 :List(Data);
   probeVersion @9 :UInt32;
   fingerprint @10 :UInt64;
+  ctimeNs @11 :Int64;
+  diskKey @12 :UInt64;
+  mountBytes @13 :UInt16;
+  isLinked @14 :Bool;
 }
 
 struct ItemAdded {
@@ -195,6 +199,10 @@ struct FileRejected {
   size @1 :UInt64;
   mtimeNs @2 :Int64;
   inode @3 :UInt64;
+  folder @4 :Data;
+  path @5 :Data;
+  ctimeNs @6 :Int64;
+  probeVersion @7 :UInt32;
 }
 
 struct CatalogueEvent {
@@ -210,6 +218,10 @@ struct CatalogueEvent {
 struct GoneItem {
   item @0 :Data;  # ItemId, 16 bytes, once given and now without a file.
   addedAtMs @1 :Int64;
+  placeHash @2 :UInt64;
+  nameHash @3 :UInt64;
+  diskKey @4 :UInt64;
+  contentHash @5 :UInt64;
 }
 
 struct CatalogueSnapshot {

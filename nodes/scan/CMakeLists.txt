@@ -1,4 +1,5 @@
 # scan: finding media files and reading their tags.
+pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
 find_package(Threads REQUIRED)
 pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET taglib)
 pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET libavformat libavcodec libavutil)
@@ -13,7 +14,7 @@ hearth_layer(node_scan FOLDER nodes/scan
     scanner.hpp
   INTERNAL probe_lane.hpp scan_report.hpp scan_run.hpp
   PUBLIC hearth::machines hearth::node_support
-  PRIVATE fmt::fmt Threads::Threads)
+  PRIVATE fmt::fmt PkgConfig::XXHASH Threads::Threads)
 
 # What parses untrusted media, and the program around it: apart, so that a file that breaks a
 # parser breaks nothing else, and so that `hearth` links neither these parsers nor their licences.

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -19,7 +20,12 @@ struct ScannerOptions {
   std::vector<std::string> folders;  ///< Absolute, as the catalogue machine has them.
   ProbeOptions probe;
   std::size_t workers = 2;
-  bool progress_bar = false;  ///< On stderr, which must be a terminal; else two log lines a run.
+  bool progress_bar = false;     ///< On stderr, which must be a terminal; else two log lines a run.
+  bool follow_symlinks = false;  ///< Enter symlinked folders. Symlinked files are never followed.
+  bool watch = true;             ///< Notice changes without being asked to scan.
+  /// The pause between two sweeps of a media folder; zero turns them off. The default is an hour
+  /// where inotify reports every change, and otherwise 30 s or 20 times the duration of the walk.
+  std::optional<Millis> sweep_period = {};
 };
 
 /// A thread of its own. The machine numbers the runs and lets one go on at a time; a second
