@@ -1,6 +1,7 @@
 # nodes: where it runs. Each folder is a library of its own; cli is the program.
 foreach(folder IN ITEMS
-    http support link network process client account scan media api relay home gateway roles
+    http support link network sandbox process client account scan media api transcode
+    relay home gateway roles
     cluster drill cli)
   add_subdirectory(${folder})
 endforeach()

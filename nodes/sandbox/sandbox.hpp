@@ -1,0 +1,38 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace hearth::sandbox {
+
+/// The exit statuses of `hearth-sandbox` when it does not get to run its program.
+inline constexpr int exit_not_confined = 126;
+inline constexpr int exit_not_executed = 127;
+
+struct Policy {
+  /// Files and folders that stay readable besides the system's libraries. They need not exist.
+  std::vector<std::string> readable = {};
+  /// A program that the process may execute. Empty: `execve` is forbidden.
+  std::string program = {};
+  /// Of address space. It does not apply under a sanitizer, which maps terabytes.
+  std::uint64_t memory_bytes_max = std::uint64_t{1} << 30U;
+  std::uint64_t cpu_s_max = 0;  ///< Zero: unlimited.
+  std::uint64_t descriptors_max = 64;
+  int niceness = 10;
+};
+
+/// Confines the calling process for good. It can still compute, start threads, use the descriptors
+/// that it has or is sent, and read what `policy` allows. It cannot write or create files, open
+/// sockets, start processes, or signal or trace another process. No privilege is needed.
+///
+/// Call it before starting any thread, and leave with `std::_Exit`, because LeakSanitizer needs
+/// ptrace. After an error the process must not parse untrusted data.
+[[nodiscard]] Result<void> confine(const Policy& policy);
+
+/// Without Landlock, `confine` cannot restrict which files are read. Everything else still holds.
+[[nodiscard]] bool has_landlock();
+
+}  // namespace hearth::sandbox
