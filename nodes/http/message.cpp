@@ -7,7 +7,13 @@
 namespace hearth::http {
 
 void Fields::add(std::string_view name, std::string value) {
-  fields_.push_back({lower_case(name), std::move(value)});
+  fields_.push_back({lower_case(name), std::move(value), std::string(name)});
+}
+
+void Fields::set(std::string_view name, std::string value) {
+  std::erase_if(fields_,
+                [lower = lower_case(name)](const Field& field) { return field.name == lower; });
+  add(name, std::move(value));
 }
 
 std::optional<std::string> Fields::find(std::string_view name) const {
@@ -29,6 +35,7 @@ std::string_view reason_of(unsigned status) {
   switch (status) {
     case 100: return "Continue";
     case 200: return "OK";
+    case 201: return "Created";
     case 202: return "Accepted";
     case 204: return "No Content";
     case 206: return "Partial Content";
@@ -39,14 +46,17 @@ std::string_view reason_of(unsigned status) {
     case 403: return "Forbidden";
     case 404: return "Not Found";
     case 405: return "Method Not Allowed";
+    case 406: return "Not Acceptable";
     case 408: return "Request Timeout";
     case 409: return "Conflict";
     case 410: return "Gone";
     case 412: return "Precondition Failed";
     case 413: return "Content Too Large";
+    case 415: return "Unsupported Media Type";
     case 416: return "Range Not Satisfiable";
     case 417: return "Expectation Failed";
     case 421: return "Misdirected Request";
+    case 422: return "Unprocessable Content";
     case 428: return "Precondition Required";
     case 429: return "Too Many Requests";
     case 431: return "Request Header Fields Too Large";

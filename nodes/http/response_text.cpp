@@ -1,5 +1,7 @@
 #include "nodes/http/response_text.hpp"
 
+#include "nodes/http/text.hpp"
+
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
@@ -19,20 +21,43 @@ std::string clean(std::string value) {
   return value;
 }
 
+/// "content-type" becomes "Content-Type". A name that has capitals stays as it is.
+std::string capitalised(std::string_view name) {
+  std::string text(name);
+  if (text != lower_case(name)) {
+    return text;
+  }
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if ((i == 0 || text[i - 1] == '-') && text[i] >= 'a' && text[i] <= 'z') {
+      text[i] = static_cast<char>(text[i] - 'a' + 'A');
+    }
+  }
+  return name == "etag" ? "ETag" : text;
+}
+
 }  // namespace
 
 std::string head_text(const Response& response, const Framing& framing) {
   std::string text;
   auto out = std::back_inserter(text);
   fmt::format_to(out, "HTTP/1.1 {} {}\r\n", response.status, reason_of(response.status));
+  const auto add = [&](std::string_view name, std::string_view value) {
+    text += framing.capitalises_fields ? capitalised(name) : std::string(name);
+    text.append(": ").append(value).append("\r\n");
+  };
   for (const auto& field : response.fields.all()) {
-    fmt::format_to(out, "{}: {}\r\n", field.name, clean(field.value));
+    add(field.spelling, clean(field.value));
   }
-  fmt::format_to(out, "x-content-type-options: nosniff\r\ndate: {}\r\n", http_date(framing.now));
-  if (response.status != 204 && response.status != 304) {
-    fmt::format_to(out, "content-length: {}\r\n", framing.content_length);
+  add("x-content-type-options", "nosniff");
+  add("date", http_date(framing.now));
+  if (framing.is_chunked) {
+    add("transfer-encoding", "chunked");
+  } else if (response.status != 204 && response.status != 304 &&
+             framing.content_length != length_unknown) {
+    add("content-length", std::to_string(framing.content_length));
   }
-  fmt::format_to(out, "connection: {}\r\n\r\n", framing.keep_alive ? "keep-alive" : "close");
+  add("connection", framing.keep_alive ? "keep-alive" : "close");
+  text += "\r\n";
   return text;
 }
 

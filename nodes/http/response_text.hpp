@@ -12,6 +12,8 @@ struct Framing {
   std::uint64_t content_length = 0;  ///< Not told for 204 and 304.
   bool keep_alive = true;
   std::time_t now = 0;  ///< For Date.
+  bool is_chunked = false;
+  bool capitalises_fields = false;
 };
 
 /// Status line and header section, with Content-Length, Date and Connection. Field values are cut

@@ -73,7 +73,8 @@ class Server::Impl : public std::enable_shared_from_this<Server::Impl> {
     }
     context_ = std::make_shared<SessionContext>(
         SessionContext{loop_, options_.limits, options_.observer, options_.handler,
-                       HostCheck{options_.host, options_.port, options_.aliases}});
+                       HostCheck{options_.host, options_.port, options_.aliases},
+                       options_.host_optional, options_.capitalises_fields});
     return {};
   }
 

@@ -43,6 +43,10 @@ struct ServerOptions {
   ServerLimits limits;
   ServerObserver observer;
   HostAliases aliases;
+  /// Serves HTTP/1.0 requests without Host, and a Host that is the local address without a port.
+  bool host_optional = false;
+  /// Sends "Content-Length" instead of "content-length", for devices that compare names by case.
+  bool capitalises_fields = false;
 };
 
 /// Serves `host:port`, `localhost:port` and the aliases; requests for other hosts are answered 421,

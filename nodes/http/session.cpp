@@ -8,6 +8,7 @@
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/write.hpp>
 #include <ctime>
+#include <fmt/format.h>
 #include <utility>
 
 namespace hearth::http {
@@ -33,6 +34,9 @@ Session::Session(Socket socket, std::shared_ptr<const SessionContext> context,
       since_(EventLoop::now()) {}
 
 void Session::start() {
+  ErrorCodeOf ignored;
+  peer_ = socket_.remote_endpoint(ignored);
+  local_ = socket_.local_endpoint(ignored);
   enter(Phase::fresh);
   read_more();
 }
@@ -40,6 +44,9 @@ void Session::start() {
 void Session::close() {
   deadline_.reset();
   ErrorCodeOf ignored;
+  if (is_lent_) {
+    socket_.shutdown(Socket::shutdown_both, ignored);
+  }
   socket_.close(ignored);
   if (const auto gone = std::exchange(gone_, nullptr)) {
     gone();
@@ -150,6 +157,14 @@ void Session::answer_now(Request request, Response response) {
 }
 
 void Session::dispatch(Request request) {
+  request.peer = peer_.address().to_string();
+  request.local = local_.address().to_string();
+  if (context_->host_optional) {
+    const auto own = local_.address().is_v6() ? fmt::format("[{}]", request.local) : request.local;
+    if (request.host == own || (request.host.empty() && request.http_1_0)) {
+      request.host = fmt::format("{}:{}", own, local_.port());
+    }
+  }
   const auto verdict = context_->hosts.judge(request.host);
   if (verdict == HostVerdict::malformed) {
     refuse({400, "request_malformed", "Host is no host."});
@@ -181,8 +196,29 @@ void Session::send_head(std::string head, bool keep_alive) {
   keep_alive_ = keep_alive;
 }
 
-void Session::send_last(std::string head_and_body, bool keep_alive) {
-  send_head(std::move(head_and_body), keep_alive);
+void Session::frame_chunk(std::size_t bytes) {
+  head_ += fmt::format("{:x}\r\n", bytes);
+  tail_ = "\r\n";
+}
+
+void Session::lend_socket(std::function<void(int socket)> ready) {
+  write([self = shared_from_this(), borrow = std::move(ready)] {
+    if (self->socket_.is_open()) {
+      self->is_lent_ = true;
+      borrow(self->socket_.native_handle());
+    }
+  });
+}
+
+void Session::reset_on_close(bool on) {
+  if (std::exchange(resets_on_close_, on) != on) {
+    ErrorCodeOf ignored;
+    socket_.set_option(Socket::linger(on, 0), ignored);
+  }
+}
+
+void Session::send_last(std::string body) {
+  tail_ = std::move(body);
   write([self = shared_from_this()] { self->exchange_over(); });
 }
 
@@ -200,12 +236,18 @@ void Session::write(std::function<void()> done) {
   if (phase_ == Phase::answering) {
     enter(Phase::answering);  // a deadline of its own for every chunk
   }
-  const std::array<asio::const_buffer, 2> parts{asio::buffer(head_), asio::buffer(chunk_)};
+  const std::array<asio::const_buffer, 3> parts{asio::buffer(head_), asio::buffer(chunk_),
+                                                asio::buffer(tail_)};
+  // By default, Asio passes only 64 KiB to one system call.
+  const auto all_at_once = [](const ErrorCodeOf& error, std::size_t) -> std::size_t {
+    return error ? 0 : SIZE_MAX;
+  };
   asio::async_write(
-      socket_, parts,
+      socket_, parts, all_at_once,
       [self = shared_from_this(), then = std::move(done)](const ErrorCodeOf& error, std::size_t) {
         self->head_.clear();
         self->chunk_.clear();
+        std::string().swap(self->tail_);
         if (self->phase_ == Phase::answering) {
           self->deadline_.reset();
         }
@@ -218,6 +260,8 @@ void Session::write(std::function<void()> done) {
 }
 
 void Session::exchange_over() {
+  is_lent_ = false;
+  reset_on_close(false);
   gone_ = nullptr;
   if (!keep_alive_) {
     linger();
@@ -256,7 +300,9 @@ void Session::drain(std::size_t left) {
 
 void Session::watch(std::function<void()> gone) {
   gone_ = std::move(gone);
-  if (!std::exchange(watching_, true)) {
+  if (!socket_.is_open()) {
+    context_->loop.post([self = shared_from_this()] { self->close(); });
+  } else if (!std::exchange(watching_, true)) {
     watch_for_reset();
   }
 }

@@ -20,6 +20,8 @@ struct SessionContext {
   ServerObserver observer;
   Handler handler;
   HostCheck hosts;
+  bool host_optional = false;
+  bool capitalises_fields = false;
 };
 
 /// One connection: reads a request, waits for its answer, sends it, and again.
@@ -39,7 +41,14 @@ class Session final : public std::enable_shared_from_this<Session> {
 
   // For the exchange in progress.
   void send_head(std::string head, bool keep_alive);
-  void send_last(std::string head_and_body, bool keep_alive);
+  void send_last(std::string body);
+  /// The next `send_chunk`, of so many bytes, is sent in the chunked transfer coding.
+  void frame_chunk(std::size_t bytes);
+  void lend_socket(std::function<void(int socket)> ready);
+  /// While it is on, closing resets the connection, even if the process is killed. That is how a
+  /// client can tell a cut close-delimited body from a complete one.
+  void reset_on_close(bool on);
+  [[nodiscard]] const SessionContext& context() const { return *context_; }
   void send_chunk(Bytes chunk, bool last, std::function<void()> taken);
   void watch(std::function<void()> gone);
   void count(unsigned status) const;
@@ -68,6 +77,9 @@ class Session final : public std::enable_shared_from_this<Session> {
   std::string input_;
   std::string head_;  ///< Not yet sent.
   Bytes chunk_;       ///< Being sent after `head_`.
+  std::string tail_;  ///< Being sent after `chunk_`.
+  Socket::endpoint_type peer_;
+  Socket::endpoint_type local_;
   std::function<void()> gone_;
   std::shared_ptr<void> deadline_;
   Phase phase_ = Phase::fresh;
@@ -75,6 +87,8 @@ class Session final : public std::enable_shared_from_this<Session> {
   bool keep_alive_ = true;
   bool sending_interim_ = false;  ///< Nothing else may be sent meanwhile.
   bool watching_ = false;
+  bool is_lent_ = false;
+  bool resets_on_close_ = false;
 };
 
 }  // namespace hearth::http

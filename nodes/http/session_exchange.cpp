@@ -21,33 +21,38 @@ SessionExchange::~SessionExchange() {
 }
 
 void SessionExchange::respond(Response response) {
-  HEARTH_CHECK(!begun_);
-  begun_ = true;
-  session_->count(response.status);
-  auto text = head_of(response, response.body.size());
-  if (!bodiless(response.status)) {
-    text += response.body;
-  }
-  session_->send_last(std::move(text), request_.keep_alive);
+  queue_head(response, response.body.size());
+  session_->send_last(bodiless(response.status) ? std::string() : std::move(response.body));
 }
 
 void SessionExchange::begin(Response head, std::uint64_t length) {
-  HEARTH_CHECK(!begun_);
-  begun_ = true;
-  session_->count(head.status);
-  auto text = head_of(head, length);
+  queue_head(head, length);
   if (length == 0 || bodiless(head.status)) {
-    session_->send_last(std::move(text), request_.keep_alive);
+    session_->send_last({});
     return;
   }
   left_ = length;
-  session_->send_head(std::move(text), request_.keep_alive);
+  session_->reset_on_close(length == length_unknown && !is_chunked_);
 }
 
 void SessionExchange::write(Bytes chunk, std::function<void()> taken) {
   HEARTH_CHECK(begun_ && chunk.size() <= left_);
   left_ -= chunk.size();
+  if (is_chunked_ && !chunk.empty()) {
+    session_->frame_chunk(chunk.size());
+  }
   session_->send_chunk(std::move(chunk), left_ == 0, std::move(taken));
+}
+
+void SessionExchange::lend_socket(std::function<void(int socket)> ready) {
+  HEARTH_CHECK(left_ != 0 && !is_chunked_);
+  session_->lend_socket(std::move(ready));
+}
+
+void SessionExchange::end() {
+  if (std::exchange(left_, 0) != 0) {
+    session_->send_last(is_chunked_ ? "0\r\n\r\n" : "");
+  }
 }
 
 void SessionExchange::abort() {
@@ -60,8 +65,15 @@ void SessionExchange::on_client_gone(std::function<void()> gone) {
   session_->watch(std::move(gone));
 }
 
-std::string SessionExchange::head_of(const Response& response, std::uint64_t length) const {
-  return head_text(response, {length, request_.keep_alive, std::time(nullptr)});
+void SessionExchange::queue_head(const Response& response, std::uint64_t length) {
+  HEARTH_CHECK(!begun_);
+  begun_ = true;
+  session_->count(response.status);
+  const bool closes = response.closes || (length == length_unknown && request_.http_1_0);
+  is_chunked_ = length == length_unknown && !closes;
+  const Framing framing{length, request_.keep_alive && !closes, std::time(nullptr), is_chunked_,
+                        session_->context().capitalises_fields};
+  session_->send_head(head_text(response, framing), framing.keep_alive);
 }
 
 bool SessionExchange::bodiless(unsigned status) const {

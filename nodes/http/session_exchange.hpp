@@ -14,16 +14,19 @@ class SessionExchange final : public Exchange {
   void respond(Response response) override;
   void begin(Response head, std::uint64_t length) override;
   void write(Bytes chunk, std::function<void()> taken) override;
+  void lend_socket(std::function<void(int socket)> ready) override;
+  void end() override;
   void abort() override;
   void on_client_gone(std::function<void()> gone) override;
 
  private:
-  [[nodiscard]] std::string head_of(const Response& response, std::uint64_t length) const;
+  void queue_head(const Response& response, std::uint64_t length);
   [[nodiscard]] bool bodiless(unsigned status) const;
 
   std::shared_ptr<Session> session_;
   Request request_;
   bool begun_ = false;
+  bool is_chunked_ = false;
   std::uint64_t left_ = 0;
 };
 
