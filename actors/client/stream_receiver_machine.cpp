@@ -120,6 +120,10 @@ Result<void> StreamReceiverMachine::take_frame(BytesView frame, ReceiverEffects&
 
 Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
                                                 ReceiverEffects& effects) {
+  if (plain.empty() && !final) {
+    home_is_opening_ = true;
+    return {};
+  }
   auto decoded = decode<home::StreamHeader>(plain);
   if (!decoded) {
     return decoded.error();
@@ -140,6 +144,8 @@ Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
     HEARTH_PROBE(true, "client: the home has another version");
     return Error{ErrorCode::item_changed, "the home sends another version of the file"};
   }
+  has_size_ = header.size != home::size_unknown ||
+              request.rendition.format == home::RenditionFormat::original;
   total_ = end - request.offset;
   media_data_ = seal::stream_associated_data(plan_.context, header.version, request.offset);
   effects.header = header;
@@ -151,7 +157,7 @@ Result<void> StreamReceiverMachine::take_media(Bytes plain, bool final, Receiver
   if (received_ > total_ || received_ > granted_) {
     return Error{ErrorCode::message_malformed, "the stream brings more than was asked for"};
   }
-  if (final && received_ != total_) {
+  if (final && has_size_ && received_ != total_) {
     return Error{ErrorCode::message_malformed, "the stream ends early"};
   }
   if (!plain.empty()) {
@@ -197,10 +203,12 @@ void StreamReceiverMachine::grant(Instant now, ReceiverEffects& effects) {
 void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
                                  ReceiverEffects& effects) {
   const bool opening = media_data_.empty();
-  if (opening && now - opened_at_ >= stream_opening_max) {
+  const auto opening_max = home_is_opening_ ? stream_slow_opening_max : stream_opening_max;
+  if (opening && now - opened_at_ >= opening_max) {
     HEARTH_PROBE(true, "client: a stream does not begin in time");
     fail({ErrorCode::timed_out, "the stream did not begin in time"}, true, effects);
-  } else if (!opening && owed() && now - heard_at_ >= limits::stream_silence_max) {
+  } else if ((opening ? home_is_opening_ : owed()) &&
+             now - heard_at_ >= limits::stream_silence_max) {
     HEARTH_PROBE(true, "client: a stream falls silent");
     fail({ErrorCode::timed_out, "the stream fell silent"}, true, effects);
   }

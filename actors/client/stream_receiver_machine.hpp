@@ -41,6 +41,8 @@ using ReceiverInput =
 inline constexpr Millis receiver_tick{100};
 /// From the connection to the header: the home has to dial as well.
 inline constexpr Millis stream_opening_max{5000};
+/// The same for a home that sends heartbeats while it opens the content.
+inline constexpr Millis stream_slow_opening_max{150'000};
 /// Credit, and thus memory, for a consumer that takes nothing, and for one that takes all.
 inline constexpr std::uint64_t credit_min = 1U << 20U;
 inline constexpr std::uint64_t credit_max = 4U << 20U;
@@ -102,6 +104,8 @@ class StreamReceiverMachine {
   Instant heard_at_{};
   bool over_ = false;
   bool refused_ = false;
+  bool home_is_opening_ = false;  ///< A heartbeat came ahead of the header.
+  bool has_size_ = true;          ///< If not, the final frame may come before `total_`.
 };
 
 /// Whether a home's refusal may be otherwise on another try: transient ones, and those that mean a

@@ -40,9 +40,7 @@ StreamSenderMachine::StreamSenderMachine(StreamPlan plan)
     : plan_(std::move(plan)),
       sealer_(seal::media_key(plan_.context.master, plan_.context.number)),
       request_data_(seal::stream_associated_data(plan_.context, {}, 0)),
-      media_data_(
-          seal::stream_associated_data(plan_.context, plan_.header.version, plan_.request.offset)),
-      end_(plan_.request.end == 0 ? plan_.header.size : plan_.request.end),
+      media_data_(seal::stream_associated_data(plan_.context, {}, plan_.request.offset)),
       credit_(plan_.request.credit) {}
 
 StreamEffects StreamSenderMachine::step(const StreamInput& input, Instant now) {
@@ -56,16 +54,45 @@ StreamEffects StreamSenderMachine::step(const StreamInput& input, Instant now) {
 
 void StreamSenderMachine::take(const StreamConnected& /*input*/, StreamEffects& effects) {
   moved_at_ = now_;
+  asked_at_ = now_;
+  const auto first = sealer_.header();
+  effects.send.assign(first.begin(), first.end());
+  writing_ = true;
+  if (!plan_.is_opening) {
+    send_header(effects);
+  }
+}
+
+void StreamSenderMachine::take(const ContentOpened& input, StreamEffects& effects) {
+  HEARTH_CHECK(plan_.is_opening);
+  plan_.header = input.header;
+  send_header(effects);
+}
+
+void StreamSenderMachine::wait_for_content(StreamEffects& effects) {
+  if (now_ - asked_at_ >= content_wait_max) {
+    plan_.header.error = static_cast<std::uint16_t>(ErrorCode::timed_out);
+    send_header(effects);
+  } else if (now_ - asked_at_ >= opening_heartbeat_after && heartbeat_is_due()) {
+    send_frame({}, false, effects);
+  }
+}
+
+bool StreamSenderMachine::heartbeat_is_due() const {
+  return !writing_ && now_ - frame_sent_at_ + stream_tick >= limits::stream_heartbeat;
+}
+
+void StreamSenderMachine::send_header(StreamEffects& effects) {
+  plan_.is_opening = false;
+  end_ = plan_.request.end == 0 ? plan_.header.size : plan_.request.end;
   auto header = plan_.header;
   header.offset = plan_.request.offset;
   if (header.error == 0 && !range_fits()) {
     HEARTH_PROBE(true, "home: a range does not fit the file");
     header.error = static_cast<std::uint16_t>(ErrorCode::range_invalid);
   }
-  const auto first = sealer_.header();
-  effects.send.assign(first.begin(), first.end());
-  const auto data = seal::stream_associated_data(plan_.context, {}, plan_.request.offset);
-  sealer_.seal(effects.send, encode(header), data, header.error != 0);
+  sealer_.seal(effects.send, encode(header), media_data_, header.error != 0);
+  media_data_ = seal::stream_associated_data(plan_.context, header.version, header.offset);
   writing_ = true;
   frame_sent_at_ = now_;
   if (header.error != 0) {
@@ -116,12 +143,13 @@ Result<void> StreamSenderMachine::take_grants() {
 }
 
 void StreamSenderMachine::take(const ChunkRead& input, StreamEffects& effects) {
-  HEARTH_CHECK(reading_ && !input.bytes.empty() && input.bytes.size() <= left());
+  HEARTH_CHECK(reading_ && input.bytes.size() <= left());
+  HEARTH_CHECK(!input.bytes.empty() || plan_.header.size == size_unknown);
   reading_ = false;
   sent_ += HEARTH_MUTANT("take-a-short-read-for-a-full-one")
                ? std::min<std::uint64_t>(frame_steps[frame_step_], left())
                : input.bytes.size();
-  send_frame(input.bytes, left() == 0, effects);
+  send_frame(input.bytes, left() == 0 || input.bytes.empty(), effects);
 }
 
 void StreamSenderMachine::take(const StreamWritable& /*input*/, StreamEffects& effects) {
@@ -132,12 +160,16 @@ void StreamSenderMachine::take(const StreamWritable& /*input*/, StreamEffects& e
 }
 
 void StreamSenderMachine::take(const StreamTick& /*input*/, StreamEffects& effects) {
-  if (now_ - moved_at_ >= stream_idle_max) {
-    end(Error{ErrorCode::timed_out, "nothing moved for two minutes"}, effects);
+  if (plan_.is_opening) {
+    wait_for_content(effects);
     return;
   }
-  const bool due = now_ - frame_sent_at_ + stream_tick >= limits::stream_heartbeat;
-  if (due && !writing_ && credit_ > sent_) {
+  const auto idle_max = plan_.header.size == size_unknown ? transcode_idle_max : stream_idle_max;
+  if (now_ - moved_at_ >= idle_max || (reading_ && now_ - asked_at_ >= content_wait_max)) {
+    end(Error{ErrorCode::timed_out, "nothing moved for minutes"}, effects);
+    return;
+  }
+  if (heartbeat_is_due() && credit_ > sent_) {
     HEARTH_PROBE(true, "home: an empty frame keeps a stream alive");
     send_frame({}, false, effects);
   }
@@ -165,13 +197,14 @@ void StreamSenderMachine::fit_frame_to_rate() {
 void StreamSenderMachine::go_on(StreamEffects& effects) {
   const auto allowed = credit_ - std::min(credit_, sent_);
   HEARTH_PROBE(allowed == 0 && left() > 0, "home: a stream waits for grants");
-  if (reading_ || allowed == 0) {
+  if (plan_.is_opening || reading_ || allowed == 0) {
     return;
   }
   const auto bytes = std::min({std::uint64_t{frame_steps[frame_step_]}, left(), allowed});
   const auto begin = HEARTH_MUTANT("resume-at-the-start") ? 0 : plan_.request.offset;
   effects.read = StreamEffects::Read{begin + sent_, static_cast<std::size_t>(bytes)};
   reading_ = true;
+  asked_at_ = now_;
 }
 
 void StreamSenderMachine::end(Error why, StreamEffects& effects) {

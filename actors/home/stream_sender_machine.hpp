@@ -20,6 +20,7 @@ struct StreamPlan {
   seal::StreamOpener grants;  ///< Of the client's direction, past the request.
   StreamRequest request;
   StreamHeader header;
+  bool is_opening = false;  ///< The header is not known yet: `ContentOpened` will bring it.
 };
 
 // ---- inputs ----
@@ -30,7 +31,12 @@ struct StreamConnected {};
 struct StreamBytes {
   BytesView bytes;
 };
-/// The bytes that the last `read` asked for, exactly as many.
+/// The header of a stream that was planned with `is_opening`.
+struct ContentOpened {
+  StreamHeader header;
+};
+/// The bytes that the last `read` asked for, exactly as many. Content of `size_unknown` may give
+/// fewer, and gives none once it is complete.
 struct ChunkRead {
   BytesView bytes;
 };
@@ -39,11 +45,17 @@ struct StreamWritable {};
 /// At least every `stream_tick`.
 struct StreamTick {};
 
-using StreamInput =
-    std::variant<StreamConnected, StreamBytes, ChunkRead, StreamWritable, StreamTick>;
+using StreamInput = std::variant<StreamConnected, StreamBytes, ChunkRead, StreamWritable,
+                                 StreamTick, ContentOpened>;
 
 inline constexpr Millis stream_tick{100};
 inline constexpr std::chrono::minutes stream_idle_max{2};
+/// A transcode is costly to resume, so its listener may pause for longer.
+inline constexpr std::chrono::minutes transcode_idle_max{15};
+/// How long opening the content, or one read of it, may take.
+inline constexpr std::chrono::minutes content_wait_max{2};
+/// When heartbeats start ahead of a late header. Clients that do not know them retry the stream.
+inline constexpr Millis opening_heartbeat_after{2000};
 
 // ---- effects, in the order in which they are done ----
 
@@ -73,12 +85,16 @@ class StreamSenderMachine {
 
  private:
   void take(const StreamConnected& input, StreamEffects& effects);
+  void take(const ContentOpened& input, StreamEffects& effects);
   void take(const StreamBytes& input, StreamEffects& effects);
   void take(const ChunkRead& input, StreamEffects& effects);
   void take(const StreamWritable& input, StreamEffects& effects);
   void take(const StreamTick& input, StreamEffects& effects);
 
+  [[nodiscard]] bool heartbeat_is_due() const;
   [[nodiscard]] bool range_fits() const;
+  void send_header(StreamEffects& effects);
+  void wait_for_content(StreamEffects& effects);
   void send_frame(BytesView plain, bool final, StreamEffects& effects);
   Result<void> take_grants();
   void go_on(StreamEffects& effects);
@@ -89,7 +105,7 @@ class StreamSenderMachine {
   StreamPlan plan_;
   seal::StreamSealer sealer_;
   Bytes request_data_;  ///< Associated data of the client's frames.
-  Bytes media_data_;    ///< Of ours, past the header.
+  Bytes media_data_;    ///< Of ours. It has the version only past the header.
   Bytes received_;      ///< The beginning of a frame of the client.
   std::uint64_t end_ = 0;
   std::uint64_t sent_ = 0;
@@ -99,6 +115,7 @@ class StreamSenderMachine {
   bool writing_ = false;
   bool over_ = false;
   Instant now_{};
+  Instant asked_at_{};       ///< When the wait for the header or for the pending read began.
   Instant frame_sent_at_{};  ///< Any frame, empty ones included.
   Instant moved_at_{};       ///< When the client was heard or the socket took something.
 };
