@@ -11,7 +11,7 @@ add_custom_command(OUTPUT "${embedded_source}"
 hearth_layer(node_api FOLDER nodes/api
   SOURCES
     access.cpp account_call.cpp account_json.cpp account_routes.cpp account_thread.cpp api.cpp
-    api_server.cpp capability.cpp item_json.cpp leaving_routes.cpp media_response.cpp
+    api_server.cpp capability.cpp item_json.cpp leaving_routes.cpp
     media_routes.cpp page_arguments.cpp page_routes.cpp pairing_routes.cpp profile_routes.cpp
     share_routes.cpp
     json_body.cpp library_arguments.cpp personal_routes.cpp
@@ -20,7 +20,7 @@ hearth_layer(node_api FOLDER nodes/api
     capability.hpp embedded_files.hpp item_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
   INTERNAL
-    account_call.hpp account_json.hpp media_response.hpp media_routes.hpp page_arguments.hpp
+    account_call.hpp account_json.hpp media_routes.hpp page_arguments.hpp
     page_routes.hpp
   PUBLIC hearth::node_http hearth::node_media hearth::node_support
   PRIVATE hearth::account_text fmt::fmt nlohmann_json::nlohmann_json)

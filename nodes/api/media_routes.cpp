@@ -1,9 +1,8 @@
 #include "nodes/api/media_routes.hpp"
 
-#include "nodes/api/media_response.hpp"
 #include "nodes/http/problem.hpp"
+#include "nodes/media/serve_media.hpp"
 
-#include <memory>
 #include <optional>
 
 namespace hearth::gateway {
@@ -30,7 +29,7 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
               http::problem(403, "capability_invalid", "This URL is over or was never given."));
           return;
         }
-        std::make_shared<MediaResponse>(loop, context.library, *name, exchange)->start();
+        media::serve_media(loop, context.library, {name->home, name->item, part, {}}, exchange);
       });
 }
 

@@ -1,5 +1,7 @@
 #include "nodes/gateway/stream_fetcher.hpp"
 
+#include "nodes/media/encoding.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -11,6 +13,8 @@ constexpr Millis plan_budget{5000};
 /// A consumer that has so much untaken is in no hurry: resuming waits for it. Below the least
 /// that a stream at the end of its credit leaves.
 constexpr auto full_bytes = client::credit_min / 2;
+/// A transcode resumes at once, because its home keeps the job only for seconds after a break.
+constexpr auto transcode_full_bytes = 2 * client::credit_max;
 
 }  // namespace
 
@@ -34,14 +38,7 @@ void StreamFetcher::cancel() {
 }
 
 void StreamFetcher::plan() {
-  home::StreamRequest request;
-  request.item = fetch_.item;
-  request.part = fetch_.part;
-  request.version = fetch_.version;
-  request.offset = fetch_.offset;
-  request.end = fetch_.end;
-  request.rendition = fetch_.rendition;
-  request.within = fetch_.within;
+  auto request = media::request_of(fetch_);
   request.credit = client::credit_min;
   library_.ask(
       client::PlanStream{fetch_.home, request, policy_.attempt()},
@@ -96,6 +93,10 @@ void StreamFetcher::on_effects(client::ReceiverEffects effects) {
 }
 
 void StreamFetcher::on_header(const home::StreamHeader& header) {
+  if (!fetch_.version.is_zero() && fetch_.version != header.version) {
+    fail({ErrorCode::item_changed, ""});
+    return;
+  }
   fetch_.version = header.version;
   if (!std::exchange(header_told_, true)) {
     // A resume asks for the same bytes even if a cover has grown meanwhile.
@@ -107,9 +108,15 @@ void StreamFetcher::on_header(const home::StreamHeader& header) {
 void StreamFetcher::on_broken(const client::StreamBroken& broken) {
   connection_.reset();
   old_untaken_ += std::exchange(new_untaken_, 0);
-  resting_ = broken.resumable && old_untaken_ >= full_bytes;
+  const auto full =
+      media::is_transcoded(fetch_.rendition.format) ? transcode_full_bytes : full_bytes;
+  resting_ = broken.resumable && old_untaken_ >= full;
   if (resting_) {
     return;
+  }
+  if (media::is_transcoded(fetch_.rendition.format) &&
+      std::exchange(broken_at_, fetch_.offset) != fetch_.offset) {
+    policy_.progressed(http::EventLoop::now());  // A pause or a slow encoder is no failure.
   }
   const auto delay = policy_.after_break(broken, http::EventLoop::now());
   if (!delay) {

@@ -45,6 +45,7 @@ class StreamFetcher final : public media::MediaStream,
   std::shared_ptr<void> retry_;
   std::uint64_t old_untaken_ = 0;  ///< Given to the consumer by connections that are over.
   std::uint64_t new_untaken_ = 0;  ///< By the present one.
+  std::uint64_t broken_at_ = 0;    ///< The offset of the last break.
   bool header_told_ = false;
   bool resting_ = false;  ///< Broken while the consumer was full: resumes when it takes.
 };

@@ -1,6 +1,7 @@
 # media: the port through which protocols reach a library.
 hearth_layer(node_media FOLDER nodes/media
-  SOURCES media_source.cpp encoding.cpp hls_playlist.cpp playback_plan.cpp
-  HEADERS media_source.hpp encoding.hpp hls_playlist.hpp playback_plan.hpp
-  PUBLIC hearth::machines
+  SOURCES media_source.cpp media_response.cpp encoding.cpp hls_playlist.cpp playback_plan.cpp
+  HEADERS media_source.hpp serve_media.hpp encoding.hpp hls_playlist.hpp playback_plan.hpp
+  INTERNAL media_response.hpp
+  PUBLIC hearth::machines hearth::node_http
   PRIVATE fmt::fmt)

@@ -1,6 +1,7 @@
 #include "nodes/media/media_source.hpp"
 
 #include "messages/seal/random.hpp"
+#include "nodes/media/encoding.hpp"
 
 #include <utility>
 #include <variant>
@@ -23,6 +24,18 @@ Reply<home::LibraryAnswer> expecting(Reply<Value> reply) {
 }
 
 }  // namespace
+
+home::StreamRequest request_of(const Fetch& fetch) {
+  const auto format = fetch.rendition.format;
+  const bool has_item_version = format == home::RenditionFormat::original || is_transcoded(format);
+  return {.item = fetch.item,
+          .part = fetch.part,
+          .version = has_item_version ? fetch.version : ItemVersion{},
+          .offset = fetch.offset,
+          .end = fetch.end,
+          .rendition = fetch.rendition,
+          .within = fetch.within};
+}
 
 MediaSource::~MediaSource() = default;
 

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <string_view>
 #include <vector>
 
 namespace hearth::media {
@@ -16,11 +17,22 @@ struct Fetch {
   ItemId item;
   home::StreamPart part = home::StreamPart::media;
   ItemVersion version;  ///< Zero: whichever there is; then pinned for what follows.
+  /// A transcode has `home::size_unknown`. At that offset it gives its header and starts no job.
   std::uint64_t offset = 0;
   std::uint64_t end = 0;  ///< First byte not wanted; 0: to the end.
   home::Rendition rendition = {};
   std::vector<ItemId> within = {};  ///< As in `home::BrowseItems`.
 };
+
+inline constexpr std::string_view webvtt_mime = "text/vtt; charset=utf-8";
+inline constexpr std::string_view srt_mime = "application/x-subrip; charset=utf-8";
+
+/// What a home is asked for `fetch`, without credit. The version of a thumbnail or subtitle is a
+/// digest that the catalogue does not know. It is left out, and the caller checks it in the header.
+[[nodiscard]] home::StreamRequest request_of(const Fetch& fetch);
+
+/// Starts to write all bytes of a fetch to a duplicate of `socket`, which must be non-blocking.
+using FileSender = std::function<void(int socket)>;
 
 /// Called on the loop's thread, never from inside a call to the fetcher.
 class StreamConsumer {
@@ -34,6 +46,11 @@ class StreamConsumer {
   virtual void on_media(Bytes bytes) = 0;                        ///< Not empty; see `taken`.
   virtual void on_end() = 0;                                     ///< Everything is there.
   virtual void on_failed(const Error& error) = 0;                ///< It will never be.
+
+  /// Asked after `on_header`. If true, a source with a local file may call `on_file` once instead
+  /// of `on_media`. `on_end` or `on_failed` follows, and cancelling shuts the socket down.
+  [[nodiscard]] virtual bool takes_files() const { return false; }
+  virtual void on_file(const FileSender& /*send*/) {}
 };
 
 /// MediaStream is the consumer's handle on a `Fetch` in progress. It delivers a bounded number of

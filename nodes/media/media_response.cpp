@@ -1,15 +1,16 @@
-#include "nodes/api/media_response.hpp"
+#include "nodes/media/media_response.hpp"
 
 #include "messages/seal/digest.hpp"
 #include "nodes/http/conditions.hpp"
 #include "nodes/http/problem.hpp"
+#include "nodes/media/encoding.hpp"
 
 #include <algorithm>
 #include <array>
 #include <string_view>
 #include <utility>
 
-namespace hearth::gateway {
+namespace hearth::media {
 
 namespace {
 
@@ -20,6 +21,8 @@ constexpr std::size_t cover_bytes_max = 1U << 20U;
 /// How long a request for a file that has changed waits for the home to look at it anew.
 constexpr Millis rescan_patience{3000};
 constexpr Millis scan_pause{100};
+/// Between the tries of a caller who may not start a scan, and waits for the home's own.
+constexpr Millis retry_pause{300};
 
 std::string quoted(const ItemVersion& version) {
   return "\"" + to_text(version) + "\"";
@@ -27,6 +30,9 @@ std::string quoted(const ItemVersion& version) {
 
 /// What a browser may show from our origin: nothing that could run as a page of ours.
 bool is_passive(std::string_view mime) {
+  if (mime == webvtt_mime || mime == srt_mime) {
+    return true;
+  }
   const bool is_plain = std::all_of(mime.begin(), mime.end(), [](char c) {
     return c > 0x20 && c < 0x7F && c != '"' && c != '<' && c != '>';
   });
@@ -48,11 +54,32 @@ http::Response media_head(const home::StreamHeader& file, const std::string& eta
   return head;
 }
 
+/// Whether the catalogue says that `item` has what `fetch` asks for.
+bool is_listed(const home::Item& item, const Fetch& fetch) {
+  const auto format = fetch.rendition.format;
+  if (format == home::RenditionFormat::webvtt || format == home::RenditionFormat::srt) {
+    return fetch.rendition.subtitle < item.details.subtitles.size();
+  }
+  return fetch.part == home::StreamPart::media || !item.art_extension.empty();
+}
+
 }  // namespace
 
-MediaResponse::MediaResponse(http::EventLoop& loop, media::MediaSource& library, MediaName name,
-                             http::ExchangePtr exchange)
-    : loop_(loop), library_(library), name_(name), exchange_(std::move(exchange)) {}
+std::weak_ptr<ServedMedia> serve_media(http::EventLoop& loop, MediaSource& source, Fetch fetch,
+                                       http::ExchangePtr exchange, ServeOptions options) {
+  const auto response = std::make_shared<MediaResponse>(loop, source, std::move(fetch),
+                                                        std::move(exchange), std::move(options));
+  response->start();
+  return response;
+}
+
+MediaResponse::MediaResponse(http::EventLoop& loop, MediaSource& library, Fetch name,
+                             http::ExchangePtr exchange, ServeOptions options)
+    : loop_(loop),
+      library_(library),
+      name_(std::move(name)),
+      options_(std::move(options)),
+      exchange_(std::move(exchange)) {}
 
 MediaResponse::~MediaResponse() {
   if (fetcher_) {
@@ -62,26 +89,49 @@ MediaResponse::~MediaResponse() {
 
 void MediaResponse::start() {
   // The exchange keeps this alive, and lets go when it is over or the client has gone.
-  exchange_->on_client_gone([self = shared_from_this()] {
-    self->queue_.clear();
-    if (self->fetcher_) {
-      self->fetcher_->cancel();
-    }
-  });
-  if (name_.part == home::StreamPart::media) {
+  exchange_->on_client_gone([self = shared_from_this()] { self->finish(); });
+  if (is_transcoded(name_.rendition.format) && exchange_->request().method == "HEAD") {
+    fetch(home::size_unknown, home::size_unknown);
+  } else if (name_.part == home::StreamPart::media &&
+             name_.rendition.format == home::RenditionFormat::original) {
     look_up();
   } else {
     fetch(0, 0);  // only the stream's header tells how large a cover is
   }
 }
 
+void MediaResponse::abort() {
+  if (!done_) {
+    exchange_->abort();  // The exchange calls `finish`.
+  }
+}
+
+void MediaResponse::refuse(const Error& why) {
+  exchange_->respond(http::problem_of(why));
+  finish();
+}
+
+void MediaResponse::finish() {
+  if (std::exchange(done_, true)) {
+    return;
+  }
+  queue_.clear();
+  pause_.reset();
+  if (const auto stream = std::exchange(fetcher_, nullptr)) {
+    stream->cancel();
+  }
+  if (const auto on_done = std::exchange(options_.on_done, nullptr)) {
+    on_done();
+  }
+}
+
 void MediaResponse::look_up() {
+  if (const auto item = std::exchange(options_.item, std::nullopt)) {
+    on_item(*item);
+    return;
+  }
   library_.show(name_.home, name_.item,
-                [weak = weak_from_this()](const Result<home::Item>& answer) {
-                  if (const auto self = weak.lock()) {
-                    self->on_item(answer);
-                  }
-                });
+                guarded([this](const Result<home::Item>& answer) { on_item(answer); }));
 }
 
 void MediaResponse::on_item(const Result<home::Item>& answer) {
@@ -134,12 +184,27 @@ bool MediaResponse::decide(const home::StreamHeader& file, const std::string& et
   return head_.status != 304 && range_.length != 0 && exchange_->request().method != "HEAD";
 }
 
+void MediaResponse::decide_streamed(const home::StreamHeader& header) {
+  decided_ = true;
+  head_ = media_head(header, "");
+  head_.fields.set("accept-ranges", "none");
+  head_.closes = options_.avoids_chunks;
+  range_ = {0, http::length_unknown};
+  bytes_follow_ = exchange_->request().method != "HEAD";
+}
+
 void MediaResponse::tell_head() {
   begun_ = true;
   if (refusal_) {
     exchange_->respond(std::move(*refusal_));
   } else {
+    for (const auto& field : options_.fields.all()) {
+      head_.fields.set(field.spelling, field.value);
+    }
     exchange_->begin(std::move(head_), range_.length);
+  }
+  if (!bytes_follow_) {
+    finish();
   }
 }
 
@@ -157,20 +222,25 @@ void MediaResponse::fetch(std::uint64_t offset, std::uint64_t end) {
   if (fetcher_) {
     fetcher_->cancel();
   }
-  fetcher_ = library_.open({name_.home, name_.item, name_.part, version_, offset, end}, *this);
+  name_.version = version_;
+  name_.offset = offset;
+  name_.end = end;
+  fetcher_ = library_.open(name_, *this);
 }
 
 void MediaResponse::on_header(const home::StreamHeader& header) {
   const auto self = shared_from_this();
-  if (!decided_) {
+  if (!decided_ && header.size == home::size_unknown) {
+    decide_streamed(header);
+  } else if (!decided_) {
     if (header.size <= cover_bytes_max) {
       cover_header_ = header;
       gathering_ = true;
       return;
     }
-    bytes_follow_ = decide(header, "");
+    bytes_follow_ =
+        decide(header, name_.part == home::StreamPart::art ? "" : quoted(header.version));
     if (!bytes_follow_) {
-      fetcher_->cancel();
       tell_head();
       return;
     }
@@ -192,8 +262,19 @@ void MediaResponse::on_media(Bytes bytes) {
   pump();
 }
 
+void MediaResponse::on_file(const FileSender& send) {
+  exchange_->lend_socket(send);
+}
+
 void MediaResponse::pump() {
-  if (writing_ || queue_.empty()) {
+  if (writing_ || done_) {
+    return;
+  }
+  if (queue_.empty()) {
+    if (all_received_ || written_ == range_.length) {
+      exchange_->end();
+      finish();
+    }
     return;
   }
   writing_ = true;
@@ -202,16 +283,21 @@ void MediaResponse::pump() {
   const auto size = chunk.size();
   exchange_->write(std::move(chunk), [self = shared_from_this(), size] {
     self->writing_ = false;
-    self->fetcher_->taken(size);
+    self->written_ += size;
+    if (!self->done_ && !self->all_received_) {
+      self->fetcher_->taken(size);
+    }
     self->pump();
   });
 }
 
 void MediaResponse::on_end() {
+  const auto self = shared_from_this();
+  all_received_ = true;
   if (gathering_) {
     on_cover();
   }
-  // Otherwise the last byte that is written ends the exchange.
+  pump();
 }
 
 void MediaResponse::on_cover() {
@@ -219,22 +305,19 @@ void MediaResponse::on_cover() {
   tell_head();
   if (bytes_follow_) {
     const auto part = BytesView{cover_}.subspan(range_.first, range_.length);
-    exchange_->write(Bytes{part.begin(), part.end()}, [] {});
+    queue_.emplace_back(part.begin(), part.end());
   }
 }
 
 void MediaResponse::on_failed(const Error& error) {
   const auto self = shared_from_this();
-  if (begun_) {
-    queue_.clear();  // a write under way would go on with it, into an exchange that is over
-    if (bytes_follow_) {
-      exchange_->abort();
-    }
-  } else if (error.code != ErrorCode::item_changed && error.code != ErrorCode::range_invalid) {
-    if (error.code == ErrorCode::item_gone && fetcher_) {
-      tell_home_of_loss();
-    }
-    exchange_->respond(http::problem_of(error));
+  if (begun_ || done_) {
+    abort();
+  } else if (error.code == ErrorCode::item_gone && fetcher_ && !rescanned_) {
+    look_for_lost_file(error);
+  } else if (error.code != ErrorCode::item_changed &&
+             (error.code != ErrorCode::range_invalid || !decided_)) {
+    refuse(error);
   } else if (!std::exchange(looked_again_, true)) {
     // A rescan may have found the new version between the two questions.
     again();
@@ -254,15 +337,15 @@ void MediaResponse::again() {
 
 // ---- files that are not as their catalogue says ----
 
-/// Has the home look at its files if it still lists what it could not open.
-void MediaResponse::tell_home_of_loss() {
-  library_.show(name_.home, name_.item,
-                [&library = library_, name = name_](const Result<home::Item>& answer) {
-                  if (answer && (name.part == home::StreamPart::media ||
-                                 !answer.value().art_extension.empty())) {
-                    library.start_scan(name.home, [](const auto& /*run*/) {});
+/// A file that the home lists and cannot find may just have been renamed, which keeps its id.
+void MediaResponse::look_for_lost_file(const Error& why) {
+  library_.show(name_.home, name_.item, guarded([this, why](const Result<home::Item>& answer) {
+                  if (answer && is_listed(answer.value(), name_)) {
+                    rescan(why);
+                  } else {
+                    refuse(why);
                   }
-                });
+                }));
 }
 
 /// Has the home look at its files, and tries again with what it finds. `why` is told when that
@@ -271,19 +354,16 @@ void MediaResponse::rescan(const Error& why) {
   const auto now = http::EventLoop::now();
   rescan_until_ = rescan_until_.value_or(now + rescan_patience);
   if (now >= *rescan_until_) {
-    exchange_->respond(http::problem_of(why));
+    refuse(why);
     return;
   }
-  ask_scan(true, why, 0);
+  ask_scan(true, 0);
 }
 
 /// `run`: the one that is waited for; 0 while it is not known.
-void MediaResponse::ask_scan(bool start, const Error& why, std::uint64_t run) {
-  const auto reply = [weak = weak_from_this(), why, run](const Result<home::ScanShown>& answer) {
-    if (const auto self = weak.lock()) {
-      self->on_scan(answer, why, run);
-    }
-  };
+void MediaResponse::ask_scan(bool start, std::uint64_t run) {
+  const auto reply =
+      guarded([this, run](const Result<home::ScanShown>& answer) { on_scan(answer, run); });
   if (start) {
     library_.start_scan(name_.home, reply);
   } else {
@@ -291,22 +371,18 @@ void MediaResponse::ask_scan(bool start, const Error& why, std::uint64_t run) {
   }
 }
 
-void MediaResponse::on_scan(const Result<home::ScanShown>& answer, const Error& why,
-                            std::uint64_t run) {
+void MediaResponse::on_scan(const Result<home::ScanShown>& answer, std::uint64_t run) {
   const auto* shown = answer ? &answer.value() : nullptr;
-  if (shown == nullptr || http::EventLoop::now() >= *rescan_until_) {
-    exchange_->respond(http::problem_of(why));
-  } else if (run != 0 && shown->finished >= run) {
+  if (shown == nullptr) {
+    pause_ = loop_.after(retry_pause, guarded([this] { again(); }));
+  } else if ((run != 0 && shown->finished >= run) || http::EventLoop::now() >= *rescan_until_) {
+    rescanned_ = true;
     again();
   } else {
     // A home that was restarted counts anew.
     const auto wanted = run == 0 ? shown->run : std::min(run, shown->run);
-    pause_ = loop_.after(scan_pause, [weak = weak_from_this(), why, wanted] {
-      if (const auto self = weak.lock()) {
-        self->ask_scan(false, why, wanted);
-      }
-    });
+    pause_ = loop_.after(scan_pause, guarded([this, wanted] { ask_scan(false, wanted); }));
   }
 }
 
-}  // namespace hearth::gateway
+}  // namespace hearth::media
