@@ -1,7 +1,13 @@
-# home: sending the bytes of media files to super-peers.
+# home: the bytes of media files and their renditions, for super-peers and for the home's own server.
 hearth_layer(node_home FOLDER nodes/home
-  SOURCES served_stream.cpp stream_content.cpp stream_server.cpp
-  HEADERS stream_server.hpp
-  INTERNAL served_stream.hpp stream_content.hpp
-  PUBLIC hearth::node_scan
-  PRIVATE hearth::node_http hearth::node_socket fmt::fmt)
+  SOURCES
+    served_stream.cpp stream_server.cpp blocking_pool.cpp disks.cpp local_source.cpp
+    rendition_cache.cpp content_opener.cpp extractor.cpp file_content.cpp local_stream.cpp
+    transcode_content.cpp
+  HEADERS
+    content_opener.hpp local_source.hpp rendition_cache.hpp stream_content.hpp stream_server.hpp
+  INTERNAL
+    blocking_pool.hpp disks.hpp extractor.hpp file_content.hpp local_stream.hpp mailbox.hpp
+    served_stream.hpp transcode_content.hpp
+  PUBLIC hearth::node_media hearth::node_scan hearth::node_transcode
+  PRIVATE hearth::node_socket fmt::fmt)

@@ -46,22 +46,16 @@ ServedStream::ServedStream(const Shop& shop, ServeStream order, OnEnd on_end)
       timer_(socket_.get_executor()),
       order_(std::move(order)),
       on_end_(std::move(on_end)),
+      mailbox_([strand = socket_.get_executor()](Mailbox::Task task) {
+        boost::asio::post(strand, std::move(task));
+      }),
       dials_left_(dials_again_max) {}
 
 Instant ServedStream::now() {
   return std::chrono::steady_clock::now();
 }
 
-void ServedStream::start(Result<StreamContent> content) {
-  if (content) {
-    content_ = std::move(content.value());
-    if (order_.request.part == StreamPart::art) {
-      order_.header.size = content_->size();
-      order_.header.mime = content_->mime();
-    }
-  } else if (order_.header.error == 0) {
-    order_.header.error = static_cast<std::uint16_t>(content.error().code);
-  }
+void ServedStream::start() {
   boost::asio::post(socket_.get_executor(), [self = shared_from_this()] {
     if (self->over_) {
       return;
@@ -72,6 +66,11 @@ void ServedStream::start(Result<StreamContent> content) {
         self->end(false);
       }
     });
+    if (const auto& order = self->order_; order.header.error == 0) {
+      self->opening_ = self->shop_.content.open(
+          {order.request, order.header, order.source, order.client,
+           self->mailbox_.to(self->weak_from_this(), &ServedStream::take_content)});
+    }
     self->dial();
   });
 }
@@ -153,8 +152,8 @@ void ServedStream::dial_again() {
 void ServedStream::begin() {
   writing_.clear();
   preface_.reset();
-  machine_.emplace(
-      StreamPlan{order_.context, std::move(order_.grants), order_.request, order_.header});
+  machine_.emplace(StreamPlan{order_.context, std::move(order_.grants), order_.request,
+                              order_.header, opening_ != nullptr});
   perform(machine_->step(StreamConnected{}, now()));
   if (!over_) {
     listen();
@@ -204,22 +203,31 @@ void ServedStream::perform(StreamEffects effects) {
     return;
   }
   if (effects.read) {
-    read(*effects.read);
+    content_->read(effects.read->offset, effects.read->bytes,
+                   mailbox_.to(weak_from_this(), &ServedStream::take_chunk));
   }
   if (!over_) {
     flush();
   }
 }
 
-void ServedStream::read(const StreamEffects::Read& order) {
-  chunk_.resize(order.bytes);
-  boost::asio::post(shop_.disk, [self = shared_from_this(), offset = order.offset] {
-    const auto done = self->content_->read(offset, self->chunk_);
-    boost::asio::post(self->socket_.get_executor(), [self, done] { self->take_chunk(done); });
-  });
+void ServedStream::take_content(const Result<OpenedContent>& opened) {
+  opening_.reset();
+  if (over_ || closing_) {
+    return;
+  }
+  if (opened) {
+    order_.header = opened.value().header;
+    content_ = opened.value().content;
+  } else {
+    order_.header.error = static_cast<std::uint16_t>(opened.error().code);
+  }
+  if (machine_) {
+    perform(machine_->step(ContentOpened{order_.header}, now()));
+  }
 }
 
-void ServedStream::take_chunk(const Result<void>& read) {
+void ServedStream::take_chunk(const Result<Bytes>& read) {
   if (over_) {
     return;
   }
@@ -228,7 +236,7 @@ void ServedStream::take_chunk(const Result<void>& read) {
     end(false);
     return;
   }
-  perform(machine_->step(ChunkRead{chunk_}, now()));
+  perform(machine_->step(ChunkRead{read.value()}, now()));
 }
 
 void ServedStream::flush() {
@@ -274,7 +282,11 @@ void ServedStream::end(bool complete) {
   socket_.close(ignored);
   shop_.connector.forget(dial_);
   timer_.cancel();
-  on_end_({complete, order_.header.error != 0, machine_ ? machine_->media_bytes_sent() : 0});
+  mailbox_.close();
+  const bool was_opening = std::exchange(opening_, nullptr) != nullptr;
+  content_.reset();
+  on_end_({complete && !was_opening, order_.header.error != 0,
+           machine_ ? machine_->media_bytes_sent() : 0});
 }
 
 }  // namespace hearth::home

@@ -4,7 +4,8 @@
 #include "actors/home/home_ports.hpp"
 #include "actors/home/stream_sender_machine.hpp"
 #include "actors/link/data_preface.hpp"
-#include "nodes/home/stream_content.hpp"
+#include "nodes/home/content_opener.hpp"
+#include "nodes/home/mailbox.hpp"
 #include "nodes/link/connector.hpp"
 
 #include <array>
@@ -12,7 +13,6 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/strand.hpp>
-#include <boost/asio/thread_pool.hpp>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -30,12 +30,11 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
     std::uint64_t media_bytes = 0;
   };
   using OnEnd = std::function<void(const Ended&)>;
-  using OpenContent = std::function<Result<StreamContent>(const StreamSource&)>;
 
   /// What all streams of a server share; outlives them.
   struct Shop {
     boost::asio::io_context& io;
-    boost::asio::thread_pool& disk;  ///< Reads files: none of the streams' threads waits for one.
+    ContentOpener& content;
     Connector& connector;
     Millis dial_timeout;
   };
@@ -45,8 +44,8 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
   [[nodiscard]] const NodeId& client() const { return order_.client; }
   [[nodiscard]] const StreamSource& source() const { return order_.source; }
 
-  /// Goes on with what `open` gave for the source of the order. From any thread, once.
-  void start(Result<StreamContent> content);
+  /// Opens the content and dials at the same time. From any thread, once.
+  void start();
   /// Ends the stream without its final mark. From any thread.
   void cut();
 
@@ -63,8 +62,8 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
   void listen();
   void tick();
   void perform(StreamEffects effects);
-  void read(const StreamEffects::Read& order);
-  void take_chunk(const Result<void>& read);
+  void take_content(const Result<OpenedContent>& opened);
+  void take_chunk(const Result<Bytes>& read);
   void flush();
   void finish();
   void linger();
@@ -77,12 +76,13 @@ class ServedStream final : public std::enable_shared_from_this<ServedStream> {
   boost::asio::steady_timer timer_;
   ServeStream order_;
   OnEnd on_end_;
-  std::optional<StreamContent> content_;
+  Mailbox mailbox_;
+  std::shared_ptr<const void> opening_;
+  std::shared_ptr<StreamContent> content_;
   std::optional<link::DataInitiator> preface_;
   std::optional<StreamSenderMachine> machine_;
   std::size_t dials_left_;
   std::array<std::uint8_t, 4096> incoming_{};
-  Bytes chunk_;     ///< Of the disk's thread while a read is under way.
   Bytes outgoing_;  ///< Not yet handed to the socket.
   Bytes writing_;   ///< With the socket.
   std::optional<Error> closing_;

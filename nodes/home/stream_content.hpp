@@ -1,42 +1,49 @@
 #pragma once
-// The bytes of one stream: of a file that must stay as it was, or of a cover.
 
 #include "actors/home/home_ports.hpp"
 #include "messages/base/result.hpp"
-#include "messages/base/types.hpp"
-#include "nodes/scan/media_file.hpp"
 
 #include <cstdint>
 #include <functional>
-#include <span>
-#include <string>
+#include <memory>
 
 namespace hearth::home {
 
+/// StreamContent is the bytes of one stream: a file, a picture or subtitle in memory, or the output
+/// of a transcode. No call blocks, and neither does the destructor.
 class StreamContent {
  public:
-  /// Takes the cover out of an open file with this extension.
-  using TakeArt = std::function<Result<Bytes>(int file, std::string_view extension)>;
+  /// Called once on any thread, possibly from inside `read`.
+  using OnRead = std::function<void(Result<Bytes>)>;
 
-  /// Errors: `item_gone` (not there, or no regular file any more), `item_changed`, `not_readable`.
-  [[nodiscard]] static Result<StreamContent> open(const StreamSource& source,
-                                                  const TakeArt& take_art);
+  StreamContent() = default;
+  StreamContent(const StreamContent&) = delete;
+  StreamContent& operator=(const StreamContent&) = delete;
+  virtual ~StreamContent() = default;
 
-  [[nodiscard]] std::uint64_t size() const { return size_; }
-  /// Of a cover, by its first bytes; empty for a media file.
-  [[nodiscard]] const std::string& mime() const { return mime_; }
-
-  /// Fills `to` with the bytes from `offset` on, which are there. All are of the version that was
-  /// opened: a file that was unlinked goes on, one whose size or mtime changed does not.
-  /// Errors: `item_changed`, `not_readable`.
-  [[nodiscard]] Result<void> read(std::uint64_t offset, std::span<std::uint8_t> to) const;
-
- private:
-  UniqueFd file_;
-  FileIdentity identity_;
-  Bytes art_;  ///< Takes the place of the file.
-  std::uint64_t size_ = 0;
-  std::string mime_;
+  /// Reads exactly `bytes` from `offset` on, which must exist. Content of `size_unknown` is read in
+  /// order, may give fewer, and gives none once it is complete. One read at a time.
+  virtual void read(std::uint64_t offset, std::size_t bytes, OnRead done) = 0;
 };
+
+struct OpenedContent {
+  StreamHeader header;
+  std::shared_ptr<StreamContent> content;  ///< May be null if no bytes were asked for.
+};
+
+/// A request for content, as the home machine has located it.
+struct ContentOrder {
+  StreamRequest request;
+  StreamHeader header;
+  StreamSource source;
+  /// The device that fetches through a relay, and may resume after a break. Zero: the home itself.
+  NodeId client;
+  /// Called at most once on any thread, possibly after the order was dropped: use a `Mailbox`.
+  std::function<void(Result<OpenedContent>)> done;
+  mutable std::shared_ptr<void> job = {};  ///< Work in progress that is to end with the order.
+};
+
+/// Whoever works on an order holds it weakly, and gives up when its owner has dropped it.
+using PendingOrder = std::weak_ptr<const ContentOrder>;
 
 }  // namespace hearth::home

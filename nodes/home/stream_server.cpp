@@ -2,11 +2,8 @@
 
 #include "nodes/home/served_stream.hpp"
 
-#include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
-#include <boost/asio/thread_pool.hpp>
 #include <map>
 #include <mutex>
 #include <thread>
@@ -17,8 +14,6 @@ namespace hearth::home {
 
 namespace {
 
-constexpr Millis art_timeout_max{4'000};  ///< A stop waits for it.
-constexpr std::size_t disk_threads = 4;
 /// Streams too many that are told so at a time; more are dropped.
 constexpr std::size_t refusals_max = 64;
 
@@ -28,7 +23,7 @@ class StreamServer::Engine final {
  public:
   explicit Engine(StreamServerOptions options)
       : options_(std::move(options)),
-        art_worker_({options_.probe.command, std::min(options_.probe.timeout, art_timeout_max)}),
+        content_(options_.probe, options_.content),
         work_(io_.get_executor()) {
     for (std::size_t i = 0; i < options_.threads; ++i) {
       threads_.emplace_back([this] { io_.run(); });
@@ -37,11 +32,7 @@ class StreamServer::Engine final {
   Engine(const Engine&) = delete;
   Engine& operator=(const Engine&) = delete;
   ~Engine() {
-    files_.stop();
-    files_.join();
     cut_if([](const ServedStream& /*stream*/) { return true; });
-    disk_.stop();
-    disk_.join();
     work_.reset();
     for (auto& thread : threads_) {
       thread.join();
@@ -60,23 +51,20 @@ class StreamServer::Engine final {
       order.header.error = static_cast<std::uint16_t>(ErrorCode::limit_reached);
     }
     const auto number = ++last_number_;
-    const auto source = order.source;
-    const bool has_source = order.header.error == 0;
     auto stream = std::make_shared<ServedStream>(
-        ServedStream::Shop{io_, disk_, connector_, options_.dial_timeout}, std::move(order),
+        ServedStream::Shop{io_, content_, connector_, options_.dial_timeout}, std::move(order),
         [this, number, refused](const ServedStream::Ended& ended) {
           forget(number, ended, refused);
         });
     streams_.emplace(number, stream);
-    boost::asio::post(files_, [this, stream, source, has_source] {
-      stream->start(has_source ? open(source) : Error{});
-    });
+    stream->start();
   }
+
+  ContentOpener& content() { return content_; }
 
   void end(const EndStreams& order) {
     cut_if([&](const ServedStream& stream) {
-      const auto& source = stream.source();
-      return stream.client() == order.client && !order.still.contains(source.folder, source.path);
+      return stream.client() == order.client && order.ends(stream.source());
     });
   }
 
@@ -88,17 +76,6 @@ class StreamServer::Engine final {
   }
 
  private:
-  Result<StreamContent> open(const StreamSource& source) {
-    return StreamContent::open(source, [this](int file, std::string_view extension) {
-      const std::lock_guard lock(art_mutex_);
-      auto art = art_worker_.ask(ProbeTask::art, file, extension);
-      if (art && art.value().empty()) {
-        return Result<Bytes>(Error{ErrorCode::item_gone, "there is no cover in the file"});
-      }
-      return art;
-    });
-  }
-
   template <class Predicate>
   void cut_if(const Predicate& predicate) {
     const std::lock_guard lock(mutex_);
@@ -128,13 +105,10 @@ class StreamServer::Engine final {
   std::size_t refusals_ = 0;  ///< Of `streams_`.
   std::uint64_t last_number_ = 0;
   StreamServerStats stats_;
-  std::mutex art_mutex_;
-  ProbeWorker art_worker_;
+  ContentOpener content_;
 
   boost::asio::io_context io_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work_;
-  boost::asio::thread_pool files_{1};  ///< Opens files, which may take long on a sleeping disk.
-  boost::asio::thread_pool disk_{disk_threads};
   Connector connector_;
   std::vector<std::thread> threads_;
 };
@@ -150,6 +124,10 @@ void StreamServer::serve(ServeStream order) {
 
 void StreamServer::end(EndStreams order) {
   engine_->end(order);
+}
+
+ContentOpener& StreamServer::content() {
+  return engine_->content();
 }
 
 StreamServerStats StreamServer::stats() const {

@@ -4,7 +4,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/scan/probe_worker.hpp"
+#include "nodes/home/content_opener.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -12,10 +12,11 @@
 namespace hearth::home {
 
 struct StreamServerOptions {
-  ProbeOptions probe;  ///< For covers inside files.
+  ProbeOptions probe;  ///< For covers inside files, thumbnails and subtitles.
   std::size_t threads = 2;
   std::size_t streams_max = 256;  ///< More are told `limit_reached`, and counted.
   Millis dial_timeout{5'000};     ///< Connection and handshake together.
+  ContentOptions content = {};
 };
 
 struct StreamServerStats {
@@ -41,6 +42,8 @@ class StreamServer final {
   void end(EndStreams order);
 
   [[nodiscard]] StreamServerStats stats() const;
+  /// For the home's `LocalSource`, which shares its threads, cache and limits.
+  [[nodiscard]] ContentOpener& content();
 
  private:
   class Engine;
