@@ -50,6 +50,8 @@ hearth_layer(machines FOLDER actors
     library/item_id.cpp library/folder_ids.cpp library/library_answers.cpp
     library/library_machine.cpp library/library_scope.cpp library/library_view.cpp
     library/personal_data.cpp library/personal_log.cpp
+    library/slot_index.cpp library/text_pool.cpp
+    library/catalogue_store.cpp library/catalogue_log.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -96,6 +98,8 @@ hearth_layer(machines FOLDER actors
     link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
     library/personal_data.hpp library/personal_log.hpp
+    library/slot_index.hpp library/text_pool.hpp
+    library/catalogue_store.hpp library/catalogue_log.hpp
   PUBLIC hearth::messages hearth::storage)
 target_precompile_headers(hearth_machines PRIVATE
   <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <set> <string> <variant>

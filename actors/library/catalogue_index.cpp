@@ -65,8 +65,8 @@ Result<ItemsPage> page_of(const List& list, std::string_view scope, std::string_
     if (!wanted(**at)) {
       continue;
     }
-    const auto* entry = view.find((*at)->item);
-    if (entry == nullptr) {
+    const auto entry = view.find((*at)->item);
+    if (!entry) {
       continue;
     }
     auto item = view.shown(*entry);
@@ -114,23 +114,22 @@ std::string search_scope(std::vector<std::string> words) {
 
 }  // namespace
 
-void CatalogueIndex::apply(const CatalogueEvent& event) {
-  if (const auto* added = std::get_if<ItemAdded>(&event)) {
-    put(added->entry);
-  } else if (const auto* changed = std::get_if<ItemChanged>(&event)) {
-    put(changed->entry);
-  } else if (const auto* removed = std::get_if<ItemRemoved>(&event)) {
-    remove(removed->item);
+void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>& changed) {
+  ids_by_slot_.resize(store.slot_count());
+  for (const auto slot : changed) {
+    remove(ids_by_slot_[slot]);
+  }
+  for (const auto slot : changed) {
+    ids_by_slot_[slot] = store.at(slot).id;
+    if (store.is_used(slot)) {
+      put(store.entry(slot));
+    }
   }
 }
 
 void CatalogueIndex::restore(const CatalogueMachine& machine) {
-  library_.clear();
-  siblings_by_parent_.clear();
-  positions_.clear();
-  for (const auto& [id, entry] : machine.entries()) {
-    put(entry);
-  }
+  *this = {};
+  update(machine.store(), machine.store().slots());
 }
 
 void CatalogueIndex::put(const CatalogueEntry& entry) {
@@ -165,7 +164,7 @@ Result<ItemsPage> CatalogueIndex::browse(const BrowseItems& query, const Library
     if (!parent) {
       return parent.error();
     }
-    if (parent.value()->item.kind != ItemKind::container) {
+    if (parent.value().item.kind != ItemKind::container) {
       return Error{ErrorCode::value_invalid, "the parent is no container"};
     }
   }
@@ -175,18 +174,18 @@ Result<ItemsPage> CatalogueIndex::browse(const BrowseItems& query, const Library
         [](const CataloguePosition&) { return true; });
   };
   if (query.parent.is_zero() && !view.scope().is_all()) {
-    return page_in(roots_of(view.scope()));
+    return page_in(roots_of(view));
   }
   static const Siblings none;
   const auto found = siblings_by_parent_.find(query.parent);
   return page_in(found == siblings_by_parent_.end() ? none : found->second);
 }
 
-CatalogueIndex::Siblings CatalogueIndex::roots_of(const LibraryScope& scope) const {
+CatalogueIndex::Siblings CatalogueIndex::roots_of(const LibraryView& view) const {
   Siblings roots;
-  for (const auto& [folder, path] : scope.places()) {
-    if (const auto found = positions_.find(item_id_of(folder, path)); found != positions_.end()) {
-      roots.insert(found->second.get());
+  for (const auto& place : view.scope().places()) {
+    if (const auto entry = view.find(place)) {
+      roots.insert(positions_.at(entry->item.id).get());
     }
   }
   return roots;
@@ -215,7 +214,7 @@ Result<ItemsPage> CatalogueIndex::search_shared(const std::vector<std::string>& 
                                                 const LibraryView& view) const {
   Siblings found;
   for (const auto* position : library_) {
-    if (has_words(*position, words) && view.find(position->item) != nullptr) {
+    if (has_words(*position, words) && view.find(position->item)) {
       found.insert(position);
     }
   }
@@ -232,8 +231,8 @@ std::vector<CatalogueIndex::Child> CatalogueIndex::containers_in(
     return containers;
   }
   for (const auto* position : found->second) {
-    const auto* entry = machine.find(position->item);
-    if (entry != nullptr && entry->item.kind == ItemKind::container) {
+    const auto entry = machine.find(position->item);
+    if (entry && entry->item.kind == ItemKind::container) {
       containers.push_back({position->item, entry->item.title});
     }
   }

@@ -33,7 +33,7 @@ struct CataloguePosition {
 /// who asks. To who sees only some folders these stand at the root.
 class CatalogueIndex {
  public:
-  void apply(const CatalogueEvent& event);
+  void update(const CatalogueStore& store, const std::vector<Slot>& changed);
   /// Takes the place of all that was applied before.
   void restore(const CatalogueMachine& machine);
 
@@ -64,7 +64,7 @@ class CatalogueIndex {
   using Siblings = std::set<const CataloguePosition*, Before<&CataloguePosition::among_siblings>>;
   using Library = std::set<const CataloguePosition*, Before<&CataloguePosition::in_library>>;
 
-  [[nodiscard]] Siblings roots_of(const LibraryScope& scope) const;
+  [[nodiscard]] Siblings roots_of(const LibraryView& view) const;
   [[nodiscard]] Result<ItemsPage> search_shared(const std::vector<std::string>& words,
                                                 const SearchItems& query,
                                                 const LibraryView& view) const;
@@ -75,6 +75,7 @@ class CatalogueIndex {
   std::map<ItemId, std::unique_ptr<const CataloguePosition>> positions_;
   std::map<ItemId, Siblings> siblings_by_parent_;
   Library library_;
+  std::vector<ItemId> ids_by_slot_;
 };
 
 }  // namespace hearth::home

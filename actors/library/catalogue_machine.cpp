@@ -69,7 +69,9 @@ ScanOutcome CatalogueMachine::decide(const ScanFinished& finished) const {
   };
   const std::set<std::string_view> unreadable(finished.unreadable.begin(),
                                               finished.unreadable.end());
-  for (const auto& [id, entry] : entries_) {
+  for (const auto slot : store_.slots()) {
+    const auto entry = store_.entry(slot);
+    const auto& id = entry.item.id;
     const bool ours = is_ours(entry.folder) && !(entry.path.empty() && media_folders_.size() == 1);
     if (!ours || (!is_there(id) && !is_below_any(unreadable, entry.folder, entry.path))) {
       outcome.events.push_back(ItemRemoved{id});
@@ -81,7 +83,7 @@ ScanOutcome CatalogueMachine::decide(const ScanFinished& finished) const {
       outcome.events.push_back(ItemChanged{std::move(moved)});
     }
   }
-  for (const auto& [id, rejected] : rejected_) {
+  for (const auto& [id, rejected] : store_.rejected()) {
     if (unreadable.empty() && !is_there(id)) {  // where it lay is not known
       outcome.events.push_back(ItemRemoved{id});
     }
@@ -97,11 +99,11 @@ void CatalogueMachine::decide_on(const FileProbed& probed, WallTime now,
   const auto id = item_id_of(probed.file.folder, probed.file.path);
   auto entry = entry_of(probed, id, now);
   const std::uint64_t one = probed.file.is_folder ? 0 : 1;
-  const auto found = entries_.find(id);
-  if (found == entries_.end()) {
+  const auto found = find(id);
+  if (!found) {
     outcome.events.push_back(ItemAdded{std::move(entry)});
     outcome.added += one;
-  } else if (found->second != entry) {
+  } else if (*found != entry) {
     outcome.events.push_back(ItemChanged{std::move(entry)});
     outcome.changed += one;
   }
@@ -112,21 +114,21 @@ void CatalogueMachine::decide_on(const FileBroken& broken, ScanOutcome& outcome)
     return;
   }
   const auto id = item_id_of(broken.file.folder, broken.file.path);
-  if (entries_.contains(id)) {
+  if (store_.find(id) != no_slot) {
     outcome.events.push_back(ItemRemoved{id});
     ++outcome.removed;
   }
-  const auto known = rejected_.find(id);
-  if (known == rejected_.end() || !same_file(broken.file, known->second)) {
+  const auto known = store_.rejected().find(id);
+  if (known == store_.rejected().end() || !same_file(broken.file, known->second)) {
     outcome.events.push_back(
         FileRejected{id, broken.file.size, broken.file.mtime_ns, broken.file.inode});
   }
 }
 
 void CatalogueMachine::decide_on(const CoverSeen& cover, ScanOutcome& outcome) const {
-  const auto* known = find(cover.item);
-  const bool embedded = known != nullptr && has_embedded_art(*known);
-  if (known == nullptr || embedded || known->art_path == cover.art_path) {
+  const auto known = find(cover.item);
+  const bool embedded = known && has_embedded_art(*known);
+  if (!known || embedded || known->art_path == cover.art_path) {
     return;
   }
   auto entry = *known;
@@ -152,11 +154,11 @@ CatalogueEntry CatalogueMachine::entry_of(const FileProbed& probed, const ItemId
     entry.inode = file.inode;
     entry.item.version = item_version_of(id, file.size, file.mtime_ns, file.inode);
   }
-  const auto alive = entries_.find(id);
-  const auto gone = added_at_by_gone_.find(id);
-  entry.item.added_at_ms = alive != entries_.end()           ? alive->second.item.added_at_ms
-                           : gone != added_at_by_gone_.end() ? gone->second
-                                                             : now.time_since_epoch().count();
+  const auto alive = find(id);
+  const auto gone = store_.gone().find(id);
+  entry.item.added_at_ms = alive                         ? alive->item.added_at_ms
+                           : gone != store_.gone().end() ? gone->second.added_at_ms
+                                                         : now.time_since_epoch().count();
   return entry;
 }
 
@@ -183,9 +185,9 @@ void CatalogueMachine::apply(const CatalogueEvent& event) {
 }
 
 void CatalogueMachine::apply_one(const ItemAdded& event) {
-  entries_[event.entry.item.id] = event.entry;
+  store_.put(event.entry);
   forget_gone(event.entry.item.id);
-  rejected_.erase(event.entry.item.id);
+  store_.erase_rejected(event.entry.item.id);
 }
 
 void CatalogueMachine::apply_one(const ItemChanged& event) {
@@ -193,20 +195,20 @@ void CatalogueMachine::apply_one(const ItemChanged& event) {
 }
 
 void CatalogueMachine::apply_one(const ItemRemoved& event) {
-  if (const auto found = entries_.find(event.item); found != entries_.end()) {
-    remember_gone(event.item, found->second.item.added_at_ms);
-    entries_.erase(found);
+  if (const auto slot = store_.find(event.item); slot != no_slot) {
+    remember_gone(event.item, store_.at(slot).added_at_ms);
+    store_.erase(event.item);
   }
-  rejected_.erase(event.item);
+  store_.erase_rejected(event.item);
 }
 
 void CatalogueMachine::apply_one(const FileRejected& event) {
-  rejected_[event.item] = event;
+  store_.put_rejected(event);
 }
 
 void CatalogueMachine::remember_gone(const ItemId& item, std::int64_t added_at_ms) {
   forget_gone(item);
-  added_at_by_gone_.emplace(item, added_at_ms);
+  store_.put_gone({item, added_at_ms});
   gone_by_date_.emplace(added_at_ms, item);
   if (gone_by_date_.size() > gone_max) {
     forget_gone(gone_by_date_.begin()->second);
@@ -214,8 +216,9 @@ void CatalogueMachine::remember_gone(const ItemId& item, std::int64_t added_at_m
 }
 
 void CatalogueMachine::forget_gone(const ItemId& item) {
-  if (const auto gone = added_at_by_gone_.extract(item)) {
-    gone_by_date_.erase({gone.mapped(), gone.key()});
+  if (const auto gone = store_.gone().find(item); gone != store_.gone().end()) {
+    gone_by_date_.erase({gone->second.added_at_ms, gone->first});
+    store_.erase_gone(gone->first);
   }
 }
 
@@ -223,44 +226,41 @@ void CatalogueMachine::forget_gone(const ItemId& item) {
 
 CatalogueSnapshot CatalogueMachine::snapshot() const {
   CatalogueSnapshot snapshot;
-  for (const auto& [id, entry] : entries_) {
-    snapshot.entries.push_back(entry);
+  for (const auto slot : store_.slots()) {
+    snapshot.entries.push_back(store_.entry(slot));
   }
-  for (const auto& [id, added_at_ms] : added_at_by_gone_) {
-    snapshot.gone.push_back({id, added_at_ms});
+  std::ranges::sort(snapshot.entries, {}, [](const auto& entry) { return entry.item.id; });
+  for (const auto& [id, gone] : store_.gone()) {
+    snapshot.gone.push_back(gone);
   }
-  for (const auto& [id, rejected] : rejected_) {
+  for (const auto& [id, rejected] : store_.rejected()) {
     snapshot.rejected.push_back(rejected);
   }
   return snapshot;
 }
 
 void CatalogueMachine::restore(const CatalogueSnapshot& snapshot) {
-  entries_.clear();
-  added_at_by_gone_.clear();
-  gone_by_date_.clear();
-  rejected_.clear();
   for (const auto& entry : snapshot.entries) {
-    entries_[entry.item.id] = entry;
+    store_.put(entry);
   }
   for (const auto& gone : snapshot.gone) {
     remember_gone(gone.item, gone.added_at_ms);
   }
   for (const auto& rejected : snapshot.rejected) {
-    rejected_[rejected.item] = rejected;
+    store_.put_rejected(rejected);
   }
 }
 
-const CatalogueEntry* CatalogueMachine::find(const ItemId& id) const {
-  const auto found = entries_.find(id);
-  return found == entries_.end() ? nullptr : &found->second;
+std::optional<CatalogueEntry> CatalogueMachine::find(const ItemId& id) const {
+  const auto slot = store_.find(id);
+  return slot == no_slot ? std::nullopt : std::optional(store_.entry(slot));
 }
 
-Result<const CatalogueEntry*> CatalogueMachine::look_up(const ItemId& id) const {
-  if (const auto* entry = find(id)) {
-    return entry;
+Result<CatalogueEntry> CatalogueMachine::look_up(const ItemId& id) const {
+  if (auto entry = find(id)) {
+    return std::move(*entry);
   }
-  if (added_at_by_gone_.contains(id)) {
+  if (store_.gone().contains(id)) {
     return Error{ErrorCode::item_gone, "the file of item " + to_text(id) + " is not there"};
   }
   return Error{ErrorCode::item_unknown, "no item " + to_text(id)};
@@ -268,12 +268,14 @@ Result<const CatalogueEntry*> CatalogueMachine::look_up(const ItemId& id) const 
 
 std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known() const {
   std::vector<std::pair<ItemId, KnownFile>> known;
-  known.reserve(entries_.size() + rejected_.size());
-  for (const auto& [id, entry] : entries_) {
+  known.reserve(store_.size() + store_.rejected().size());
+  for (const auto slot : store_.slots()) {
+    const auto entry = store_.entry(slot);
+    const auto& id = entry.item.id;
     known.push_back({id, KnownFile{entry.item.size, entry.mtime_ns, entry.inode, entry.art_path,
                                    has_embedded_art(entry), false}});
   }
-  for (const auto& [id, rejected] : rejected_) {
+  for (const auto& [id, rejected] : store_.rejected()) {
     known.push_back(
         {id, KnownFile{rejected.size, rejected.mtime_ns, rejected.inode, {}, false, true}});
   }

@@ -3,12 +3,13 @@
 // drawn from what the scanner finds. The aggregate of the stream "catalogue".
 
 #include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue_store.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/home_messages.hpp"
 
 #include <cstdint>
-#include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -45,17 +46,17 @@ class CatalogueMachine {
   void apply(const CatalogueEvent& event);
 
   [[nodiscard]] CatalogueSnapshot snapshot() const;
-  /// Takes the place of all that was applied before.
+  /// Adds what `snapshot` holds, which may be a part of the catalogue.
   void restore(const CatalogueSnapshot& snapshot);
 
   /// Nothing for ids that were never given and for those that are gone.
-  [[nodiscard]] const CatalogueEntry* find(const ItemId& id) const;
+  [[nodiscard]] std::optional<CatalogueEntry> find(const ItemId& id) const;
   /// The entry, or `item_gone` for an id once given, or `item_unknown`.
-  [[nodiscard]] Result<const CatalogueEntry*> look_up(const ItemId& id) const;
+  [[nodiscard]] Result<CatalogueEntry> look_up(const ItemId& id) const;
   /// Sorted by id; for `StartScan`.
   [[nodiscard]] std::vector<std::pair<ItemId, KnownFile>> known() const;
-  /// In order of id.
-  [[nodiscard]] const std::map<ItemId, CatalogueEntry>& entries() const { return entries_; }
+  [[nodiscard]] const CatalogueStore& store() const { return store_; }
+  [[nodiscard]] StoreChanges take_changes() { return store_.take_changes(); }
 
  private:
   [[nodiscard]] bool is_ours(const std::string& folder) const;
@@ -75,10 +76,8 @@ class CatalogueMachine {
   void forget_gone(const ItemId& item);
 
   std::vector<std::string> media_folders_;
-  std::map<ItemId, CatalogueEntry> entries_;
-  std::map<ItemId, std::int64_t> added_at_by_gone_;
+  CatalogueStore store_;
   std::set<std::pair<std::int64_t, ItemId>> gone_by_date_;
-  std::map<ItemId, FileRejected> rejected_;
 };
 
 }  // namespace hearth::home

@@ -28,8 +28,11 @@ void FolderIds::apply(const CatalogueEvent& event) {
 
 void FolderIds::restore(const CatalogueMachine& machine) {
   places_.clear();
-  for (const auto& [id, entry] : machine.entries()) {
-    put(entry);
+  const auto& store = machine.store();
+  for (const auto slot : store.slots()) {
+    if (store.at(slot).is_folder()) {
+      put(store.entry(slot));
+    }
   }
 }
 

@@ -70,7 +70,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
 Result<ItemsPage> LibraryMachine::show(const ItemId& item, const LibraryCaller& caller) const {
   const LibraryView view(catalogue_, caller.scope);
   const auto entry = view.look_up(item);
-  return entry ? Result<ItemsPage>(ItemsPage{{view.shown(*entry.value())}, {}}) : entry.error();
+  return entry ? Result<ItemsPage>(ItemsPage{{view.shown(entry.value())}, {}}) : entry.error();
 }
 
 Result<ItemsPage> LibraryMachine::change(const ChangePersonal& wanted, const LibraryCaller& caller,
@@ -106,14 +106,13 @@ Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query,
                            : Error{ErrorCode::not_allowed, "a guest may not look up paths"};
     const auto entry = found ? view.look_up(found.value()) : found.error();
     return entry ? Result<FolderFound>(
-                       FolderFound{folders_.id_of(found.value()), path_of(*entry.value(), view)})
+                       FolderFound{folders_.id_of(found.value()), path_of(entry.value(), view)})
                  : entry.error();
   }
   const auto* place = folders_.find(query.folder);
-  const auto* entry =
-      place == nullptr ? nullptr : view.find(item_id_of(place->folder, place->path));
-  return entry == nullptr ? Error{ErrorCode::folder_unknown, "no such folder is there now"}
-                          : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
+  const auto entry = place == nullptr ? std::nullopt : view.find(*place);
+  return !entry ? Error{ErrorCode::folder_unknown, "no such folder is there now"}
+                : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
 }
 
 /// By titles, as people see them.
@@ -141,8 +140,7 @@ Result<ItemId> LibraryMachine::walk(std::string_view path) const {
 
 std::string LibraryMachine::path_of(const CatalogueEntry& entry, const LibraryView& view) {
   auto path = entry.item.title;
-  for (const auto* above = view.find(entry.item.parent); above != nullptr;
-       above = view.find(above->item.parent)) {
+  for (auto above = view.find(entry.item.parent); above; above = view.find(above->item.parent)) {
     path = above->item.title + '/' + path;
   }
   return path.size() <= limits::path_bytes_max ? path : entry.item.title;
@@ -159,7 +157,7 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
     HEARTH_PROBE(!scope.is_all(), "home: a guest asks for what is not shared");
     return {refusal(looked_up.error().code), {}};
   }
-  const auto& entry = *looked_up.value();
+  const auto& entry = looked_up.value();
   const auto& item = entry.item;
   if (item.kind == ItemKind::container) {
     return {refusal(ErrorCode::item_unknown), {}};

@@ -1,8 +1,6 @@
 #include "actors/library/library_machine.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
-#include "messages/envelope/codec.hpp"
 
 #include <utility>
 
@@ -11,35 +9,13 @@ namespace hearth::home {
 LibraryMachine::LibraryMachine(std::string home_name, std::vector<std::string> media_folders,
                                const seal::SecretKey& folder_key, LibraryLimits limits)
     : home_name_(std::move(home_name)),
-      limits_(limits),
+      log_(limits.snapshot_after),
       catalogue_(std::move(media_folders)),
       folders_(folder_key) {}
 
 Result<void> LibraryMachine::recover(const storage::LogReader& log) {
-  auto snapshot = log.snapshot(stream);
-  if (!snapshot) {
-    return snapshot.error();
-  }
-  if (snapshot.value()) {
-    auto state = decode<CatalogueSnapshot>(snapshot.value()->state);
-    if (!state) {
-      return state.error();
-    }
-    catalogue_.restore(state.value());
-    sequence_ = snapshot_at_ = snapshot_tried_at_ = snapshot.value()->sequence;
-  }
-  const auto visit = [this](storage::Sequence number, BytesView record) -> Result<void> {
-    auto event = decode<CatalogueEvent>(record);
-    if (!event) {
-      return event.error();
-    }
-    catalogue_.apply(event.value());
-    sequence_ = number;
-    return {};
-  };
-  const auto from = sequence_ + (HEARTH_MUTANT("skip-a-record") ? 1 : 0);
-  if (auto replayed = log.replay(stream, from, visit); !replayed) {
-    return replayed;
+  if (auto recovered = log_.recover(log, catalogue_); !recovered) {
+    return recovered;
   }
   index_.restore(catalogue_);
   folders_.restore(catalogue_);
@@ -71,15 +47,13 @@ void LibraryMachine::append(const std::vector<CatalogueEvent>& events, HomeEffec
   if (events.empty()) {
     return;
   }
-  storage::Append append{stream, 0, {}, {}, {}, 0};
   for (const auto& event : events) {
     catalogue_.apply(event);
-    index_.apply(event);
     folders_.apply(event);
-    append.records.push_back(encode(event));
   }
-  sequence_ += events.size();
-  effects.appends.push_back(std::move(append));
+  const auto changes = catalogue_.take_changes();
+  index_.update(catalogue_.store(), changes.slots);
+  effects.appends.push_back(log_.record(events, catalogue_.store(), changes));
 }
 
 void LibraryMachine::take(const ScanBatch& batch, WallTime now, HomeEffects& effects) {
@@ -107,9 +81,6 @@ void LibraryMachine::take(const ScanFinished& finished, HomeEffects& effects) {
   scan_.changed = counts_.changed += outcome.changed;
   scan_.removed = counts_.removed += outcome.removed;
   take_problems(finished);
-  if (sequence_ - snapshot_tried_at_ >= limits_.snapshot_after) {
-    write_snapshot(effects);
-  }
   if (std::exchange(again_, false)) {
     begin_run(effects);
   }
@@ -128,17 +99,6 @@ void LibraryMachine::take_problems(const ScanFinished& finished) {
   }
   scan_.problems_left_out =
       finished.problems_left_out + finished.problems.size() - scan_.problems.size();
-}
-
-void LibraryMachine::write_snapshot(HomeEffects& effects) {
-  snapshot_tried_at_ = sequence_;
-  auto state = encode(catalogue_.snapshot());
-  if (state.size() > limits_.snapshot_bytes_max) {
-    return;  // it could not be read back: the log goes on from the one before
-  }
-  // The log keeps what lies above the snapshot before: two snapshots must fail to lose anything.
-  effects.appends.push_back({stream, 0, {}, {}, std::move(state), snapshot_at_ + 1});
-  snapshot_at_ = sequence_;
 }
 
 HomeDescribed LibraryMachine::describe() const {

@@ -4,6 +4,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "actors/library/catalogue_index.hpp"
+#include "actors/library/catalogue_log.hpp"
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/folder_ids.hpp"
 #include "actors/library/library_view.hpp"
@@ -22,11 +23,8 @@ namespace hearth::home {
 using HomeEffects = Effects<HomeCommand>;
 
 struct LibraryLimits {
-  /// So many events after the last snapshot, a finished run writes a new one and trims the log.
+  /// The log is trimmed after so many events.
   std::uint64_t snapshot_after = 20'000;
-  /// A library whose snapshot would be larger gets none: its log grows, and a start replays all of
-  /// it.
-  std::size_t snapshot_bytes_max = CatalogueSnapshot::encoded_bytes_max;
 };
 
 /// Who asks the library, and when.
@@ -38,7 +36,7 @@ struct LibraryCaller {
 
 class LibraryMachine {
  public:
-  static constexpr storage::StreamId stream{1};
+  static constexpr storage::StreamId stream = CatalogueLog::stream;
 
   LibraryMachine(std::string home_name, std::vector<std::string> media_folders,
                  const seal::SecretKey& folder_key, LibraryLimits limits = {});
@@ -81,7 +79,6 @@ class LibraryMachine {
   [[nodiscard]] ScanShown shown() const;
   void append(const std::vector<CatalogueEvent>& events, HomeEffects& effects);
   void take_problems(const ScanFinished& finished);
-  void write_snapshot(HomeEffects& effects);
   [[nodiscard]] static Found find_rendition(const CatalogueEntry& entry, const Item& shown,
                                             const StreamRequest& request);
   [[nodiscard]] static Found find_art(const CatalogueEntry& entry, const Item& shown,
@@ -92,7 +89,7 @@ class LibraryMachine {
   [[nodiscard]] static std::string path_of(const CatalogueEntry& entry, const LibraryView& view);
 
   std::string home_name_;
-  LibraryLimits limits_;
+  CatalogueLog log_;
   CatalogueMachine catalogue_;
   CatalogueIndex index_;
   FolderIds folders_;
@@ -100,9 +97,6 @@ class LibraryMachine {
   ScanShown scan_;      ///< The run that goes on, and the results of the last one that ended.
   ScanShown counts_;    ///< Since a run began that nobody had waited for.
   bool again_ = false;  ///< Another run is asked for.
-  std::uint64_t sequence_ = 0;
-  std::uint64_t snapshot_at_ = 0;
-  std::uint64_t snapshot_tried_at_ = 0;  ///< That one may have been too large.
 };
 
 }  // namespace hearth::home

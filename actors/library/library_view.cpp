@@ -11,19 +11,24 @@ bool LibraryView::has(const CatalogueEntry& entry) const {
   return scope_.contains(entry.folder, entry.path);
 }
 
-const CatalogueEntry* LibraryView::find(const ItemId& id) const {
-  const auto* entry = machine_.find(id);
-  return entry != nullptr && has(*entry) ? entry : nullptr;
+std::optional<CatalogueEntry> LibraryView::find(const ItemId& id) const {
+  const auto entry = machine_.find(id);
+  return entry && has(*entry) ? entry : std::nullopt;
 }
 
-Result<const CatalogueEntry*> LibraryView::look_up(const ItemId& id) const {
+std::optional<CatalogueEntry> LibraryView::find(const LibraryPlace& place) const {
+  const auto slot = machine_.store().find(place.folder, place.path);
+  return slot == no_slot ? std::nullopt : find(machine_.store().at(slot).id);
+}
+
+Result<CatalogueEntry> LibraryView::look_up(const ItemId& id) const {
   if (scope_.is_all()) {
     return machine_.look_up(id);
   }
   // Where a file was that is gone, nothing says any more.
-  const auto* entry = find(id);
-  return entry != nullptr ? Result<const CatalogueEntry*>(entry)
-                          : Error{ErrorCode::item_unknown, "no item " + to_text(id)};
+  const auto entry = find(id);
+  return entry ? Result<CatalogueEntry>(*entry)
+               : Error{ErrorCode::item_unknown, "no item " + to_text(id)};
 }
 
 Item LibraryView::shown(const CatalogueEntry& entry) const {
@@ -31,7 +36,7 @@ Item LibraryView::shown(const CatalogueEntry& entry) const {
   if (scope_.is_all()) {
     return item;
   }
-  if (find(item.parent) == nullptr) {
+  if (find(item.parent) == std::nullopt) {
     item.parent = {};
   }
   if (!entry.art_path.empty() && !scope_.contains(entry.folder, entry.art_path)) {

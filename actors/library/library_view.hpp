@@ -14,9 +14,10 @@ class LibraryView {
 
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
   /// Null: not there.
-  [[nodiscard]] const CatalogueEntry* find(const ItemId& id) const;
+  [[nodiscard]] std::optional<CatalogueEntry> find(const ItemId& id) const;
+  [[nodiscard]] std::optional<CatalogueEntry> find(const LibraryPlace& place) const;
   /// Errors: `item_unknown`, and for who sees all `item_gone`.
-  [[nodiscard]] Result<const CatalogueEntry*> look_up(const ItemId& id) const;
+  [[nodiscard]] Result<CatalogueEntry> look_up(const ItemId& id) const;
   /// Of what was found. One whose parent is not in the scope stands at the root.
   [[nodiscard]] Item shown(const CatalogueEntry& entry) const;
 

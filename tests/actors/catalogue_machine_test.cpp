@@ -67,7 +67,7 @@ TEST(CatalogueMachine, AChangedFileKeepsIdAndFirstDateAndGetsANewVersion) {
   changed.file.mtime_ns = 78;
   EXPECT_EQ(home.scan({changed}, noon + 1h).changed, 1U);
 
-  const auto& after = home.machine.find(id_of("a.mp3"))->item;
+  const auto after = home.machine.find(id_of("a.mp3"))->item;
   EXPECT_EQ(after.added_at_ms, before.added_at_ms);
   EXPECT_NE(after.version, before.version);
 }
@@ -113,7 +113,7 @@ TEST(CatalogueMachine, TheContentOfTheOnlyMediaFolderStandsAtTheRoot) {
   Catalogue home;
   home.scan({folder_seen(""), folder_seen("album"), song_seen("album/a.mp3"), song_seen("b.mp3")});
 
-  EXPECT_EQ(home.machine.find(id_of("")), nullptr);
+  EXPECT_EQ(home.machine.find(id_of("")), std::nullopt);
   EXPECT_TRUE(home.machine.find(id_of("album"))->item.parent.is_zero());
   EXPECT_TRUE(home.machine.find(id_of("b.mp3"))->item.parent.is_zero());
   EXPECT_EQ(home.machine.find(id_of("album/a.mp3"))->item.parent, id_of("album"));
@@ -170,8 +170,8 @@ TEST(CatalogueMachine, AMediaFolderThatCannotBeReadKeepsItsItems) {
   home.scan({folder_seen(""), song_seen("a.mp3"), folder_seen("", films),
              song_seen("f.mp4", "film", films)});
   EXPECT_EQ(home.finish({}, {films}).removed, 1U);
-  EXPECT_NE(home.machine.find(id_of("f.mp4", films)), nullptr);
-  EXPECT_EQ(home.machine.find(id_of("a.mp3")), nullptr);
+  EXPECT_NE(home.machine.find(id_of("f.mp4", films)), std::nullopt);
+  EXPECT_EQ(home.machine.find(id_of("a.mp3")), std::nullopt);
 }
 
 TEST(CatalogueMachine, AFolderThatCannotBeReadKeepsItselfAndWhatIsBelow) {

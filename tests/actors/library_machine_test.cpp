@@ -69,31 +69,6 @@ TEST_F(LibraryMachineTest, StartsFromASnapshot) {
   EXPECT_EQ(items(again), LibraryLimits{}.snapshot_after);
 }
 
-TEST_F(LibraryMachineTest, TooLargeForASnapshotItStartsFromItsLog) {
-  LibraryMachine library("attic", {music}, key, {.snapshot_bytes_max = 100'000});
-  scan(library);
-  EXPECT_FALSE(has_snapshot());
-
-  LibraryMachine again("attic", {music}, key, {.snapshot_bytes_max = 100'000});
-  ASSERT_TRUE(again.recover(disk.log).ok());
-  EXPECT_EQ(items(again), LibraryLimits{}.snapshot_after);
-}
-
-TEST_F(LibraryMachineTest, GrownTooLargeItStartsFromItsLastSnapshotAndWhatFollowed) {
-  LibraryMachine library("attic", {music}, key);
-  scan(library);
-  const auto before = disk.log.snapshot(LibraryMachine::stream).value()->sequence;
-
-  LibraryMachine grown("attic", {music}, key, {.snapshot_bytes_max = 100'000});
-  ASSERT_TRUE(grown.recover(disk.log).ok());
-  scan(grown);
-  EXPECT_EQ(disk.log.snapshot(LibraryMachine::stream).value()->sequence, before);
-
-  LibraryMachine again("attic", {music}, key, {.snapshot_bytes_max = 100'000});
-  ASSERT_TRUE(again.recover(disk.log).ok());
-  EXPECT_EQ(items(again), LibraryLimits{}.snapshot_after);
-}
-
 /// What a client hears that asks how the scan goes.
 ScanShown shown(LibraryMachine& library) {
   HomeEffects effects;

@@ -55,8 +55,8 @@ TEST_F(ScannerTest, FindsMediaAndIgnoresTheRest) {
   const auto result = home.scan();
   EXPECT_EQ(result.added, 1U);
   EXPECT_THAT(result.problems, IsEmpty());
-  EXPECT_EQ(home.machine.entries().size(), 2U) << "the folder and the song";
-  ASSERT_NE(home.item(root(), "a/Dawn.MP3"), nullptr);
+  EXPECT_EQ(home.machine.store().slots().size(), 2U) << "the folder and the song";
+  ASSERT_NE(home.item(root(), "a/Dawn.MP3"), std::nullopt);
   EXPECT_EQ(home.item(root(), "a/Dawn.MP3")->extension, "mp3");
   EXPECT_EQ(home.item(root(), "a")->title, "a");
 }
@@ -118,7 +118,7 @@ TEST_F(ScannerTest, ReportsWhatNobodyCanOpen) {
     EXPECT_EQ(reason, fs::path(path).stem() == "nothing" ? "empty" : "broken") << path;
   }
   EXPECT_EQ(result.problems.size(), 15U);
-  EXPECT_THAT(home.machine.entries(), IsEmpty());
+  EXPECT_THAT(home.machine.store().slots(), IsEmpty());
 }
 
 TEST_F(ScannerTest, ReportsNamesThatAreNotUtf8ByTheirBytes) {
@@ -156,7 +156,7 @@ TEST_F(ScannerTest, AMediaFolderThatIsNotThereKeepsItsItems) {
   const auto away = home.scan();
   EXPECT_EQ(away.removed, 0U);
   EXPECT_THAT(away.problems, UnorderedElementsAre(Pair(library, "unreadable")));
-  EXPECT_NE(home.item(library, "a.mp3"), nullptr);
+  EXPECT_NE(home.item(library, "a.mp3"), std::nullopt);
 
   fs::rename(at("unplugged"), at("library"));
   EXPECT_EQ(home.scan().added, 0U);
@@ -173,9 +173,9 @@ TEST_F(ScannerTest, AFolderThatMayNotBeReadKeepsItsItems) {
   fs::remove(at("a.mp3"));
   EXPECT_EQ(home.scan().removed, 1U);
   fs::permissions(at("folder"), fs::perms::owner_all);
-  EXPECT_NE(home.item(root(), "folder/below/b.mp3"), nullptr);
-  EXPECT_NE(home.item(root(), "folder/below"), nullptr);
-  EXPECT_EQ(home.item(root(), "a.mp3"), nullptr);
+  EXPECT_NE(home.item(root(), "folder/below/b.mp3"), std::nullopt);
+  EXPECT_NE(home.item(root(), "folder/below"), std::nullopt);
+  EXPECT_EQ(home.item(root(), "a.mp3"), std::nullopt);
 
   fs::remove_all(at("folder"));
   EXPECT_EQ(home.scan().removed, 1U);
@@ -291,7 +291,7 @@ TEST_F(ScannerTest, ASlashAtTheEndOfAMediaFolderMakesNoOtherLibrary) {
   copy_sample(dawn_mp3, at("a.mp3"));
   ScanDriver home({root() + "/"});
   EXPECT_EQ(home.scan().added, 1U);
-  EXPECT_NE(home.item(root(), "a.mp3"), nullptr);
+  EXPECT_NE(home.item(root(), "a.mp3"), std::nullopt);
 }
 
 TEST_F(ScannerTest, SeveralMediaFoldersAreContainers) {
@@ -300,7 +300,7 @@ TEST_F(ScannerTest, SeveralMediaFoldersAreContainers) {
   ScanDriver home({at("one").string(), at("two").string()});
   EXPECT_EQ(home.scan().added, 2U);
   EXPECT_EQ(home.item(at("two").string(), "")->title, "two");
-  EXPECT_EQ(home.machine.entries().size(), 4U);
+  EXPECT_EQ(home.machine.store().slots().size(), 4U);
 }
 
 // ---- probe workers that fail ----

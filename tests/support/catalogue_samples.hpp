@@ -63,8 +63,8 @@ struct Catalogue {
   home::ScanOutcome take(home::ScanOutcome outcome) {
     for (const auto& event : outcome.events) {
       machine.apply(event);
-      index.apply(event);
     }
+    index.update(machine.store(), machine.take_changes().slots);
     return outcome;
   }
 

@@ -101,10 +101,11 @@ class ScanDriver {
     return std::get<home::ScanBatch>(*findings_.take());
   }
 
-  /// The item at `path` of the first media folder, null for none.
-  [[nodiscard]] const home::Item* item(const std::string& folder, const std::string& path) const {
-    const auto* entry = machine.find(home::item_id_of(folder, path));
-    return entry == nullptr ? nullptr : &entry->item;
+  /// The item at `path` of the first media folder.
+  [[nodiscard]] std::optional<home::Item> item(const std::string& folder,
+                                               const std::string& path) const {
+    const auto entry = machine.find(home::item_id_of(folder, path));
+    return entry ? std::optional(entry->item) : std::nullopt;
   }
 
   home::CatalogueMachine machine;

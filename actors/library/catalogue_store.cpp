@@ -1,0 +1,276 @@
+#include "actors/library/catalogue_store.hpp"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <limits>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::array pooled_texts{
+    &StoredEntry::folder,      &StoredEntry::directory,    &StoredEntry::artist,
+    &StoredEntry::album,       &StoredEntry::album_artist, &StoredEntry::genre,
+    &StoredEntry::composer,    &StoredEntry::art_path,     &StoredEntry::art_extension,
+    &StoredEntry::mime,        &StoredEntry::extension,    &StoredEntry::container,
+    &StoredEntry::audio_codec, &StoredEntry::video_codec};
+
+/// Pairs each member of `StoredEntry` with the field of `item` that it stores.
+template <class AnyItem, class Visit>
+void visit_item_fields(AnyItem& item, const Visit& visit) {
+  visit(&StoredEntry::id, item.id);
+  visit(&StoredEntry::parent, item.parent);
+  visit(&StoredEntry::kind, item.kind);
+  visit(&StoredEntry::collection, item.collection);
+  visit(&StoredEntry::artist, item.artist);
+  visit(&StoredEntry::album, item.album);
+  visit(&StoredEntry::art_extension, item.art_extension);
+  visit(&StoredEntry::mime, item.mime);
+  visit(&StoredEntry::extension, item.extension);
+  visit(&StoredEntry::track, item.track);
+  visit(&StoredEntry::width, item.width);
+  visit(&StoredEntry::height, item.height);
+  visit(&StoredEntry::version, item.version);
+  visit(&StoredEntry::added_at_ms, item.added_at_ms);
+  visit(&StoredEntry::duration_ms, item.duration_ms);
+  visit(&StoredEntry::size, item.size);
+  visit(&StoredEntry::album_artist, item.details.album_artist);
+  visit(&StoredEntry::genre, item.details.genre);
+  visit(&StoredEntry::composer, item.details.composer);
+  visit(&StoredEntry::container, item.details.container);
+  visit(&StoredEntry::audio_codec, item.details.audio_codec);
+  visit(&StoredEntry::video_codec, item.details.video_codec);
+  visit(&StoredEntry::disc, item.details.disc);
+  visit(&StoredEntry::year, item.details.year);
+  visit(&StoredEntry::utc_offset_min, item.details.utc_offset_min);
+  visit(&StoredEntry::video_level, item.details.video_level);
+  visit(&StoredEntry::bitrate_kbps, item.details.bitrate_kbps);
+  visit(&StoredEntry::sample_rate_hz, item.details.sample_rate_hz);
+  visit(&StoredEntry::channels, item.details.channels);
+  visit(&StoredEntry::bit_depth, item.details.bit_depth);
+  visit(&StoredEntry::is_compilation, item.details.is_compilation);
+}
+
+template <class AnyEntry, class Visit>
+void visit_entry_fields(AnyEntry& entry, const Visit& visit) {
+  visit(&StoredEntry::folder, entry.folder);
+  visit(&StoredEntry::art_path, entry.art_path);
+  visit(&StoredEntry::mtime_ns, entry.mtime_ns);
+  visit(&StoredEntry::inode, entry.inode);
+  visit(&StoredEntry::probe_version, entry.probe_version);
+  visit(&StoredEntry::fingerprint, entry.fingerprint);
+}
+
+struct FieldPacker {
+  StoredEntry& to;
+  const StoredEntry& similar;
+  TextPool& texts;
+
+  void operator()(TextId StoredEntry::*member, std::string_view text) const {
+    to.*member = texts.hold(text, similar.*member);
+  }
+  template <class Value>
+  void operator()(Value StoredEntry::*member, const Value& value) const {
+    to.*member = value;
+  }
+};
+
+struct FieldUnpacker {
+  const StoredEntry& from;
+  const TextPool& texts;
+
+  void operator()(TextId StoredEntry::*member, std::string& text) const {
+    text = texts[from.*member];
+  }
+  template <class Value>
+  void operator()(Value StoredEntry::*member, Value& value) const {
+    value = from.*member;
+  }
+};
+
+std::size_t place_hash(std::string_view folder, std::string_view path) {
+  const std::hash<std::string_view> hash;
+  return hash(folder) * 31 + hash(path);
+}
+
+/// The codec's limits on names and tags are far lower than this one.
+std::uint16_t own_text_bytes(std::string_view text) {
+  return static_cast<std::uint16_t>(
+      std::min<std::size_t>(text.size(), std::numeric_limits<std::uint16_t>::max()));
+}
+
+}  // namespace
+
+std::size_t id_hash(BytesView id) {
+  return std::hash<std::string_view>{}({reinterpret_cast<const char*>(id.data()), id.size()});
+}
+
+std::pair<std::string_view, std::string_view> split_path(std::string_view path) {
+  const auto slash = path.rfind('/');
+  return {path.substr(0, slash == std::string_view::npos ? 0 : slash), path.substr(slash + 1)};
+}
+
+StoredEntry CatalogueStore::compact(const CatalogueEntry& entry) {
+  const auto& item = entry.item;
+  const auto [directory, name] = split_path(entry.path);
+  StoredEntry stored;
+  const FieldPacker packer{stored, last_put_ == no_slot ? stored : entries_[last_put_], texts_};
+  visit_item_fields(item, packer);
+  visit_entry_fields(entry, packer);
+  packer(&StoredEntry::directory, directory);
+  stored.has_taken_at = item.taken_at_s.has_value();
+  stored.taken_at_s = item.taken_at_s.value_or(0);
+
+  stored.name_bytes = own_text_bytes(name);
+  stored.title_bytes = own_text_bytes(item.title);
+  stored.keywords_bytes = own_text_bytes(entry.keywords);
+  stored.own_texts =
+      std::make_unique<char[]>(name.size() + item.title.size() + entry.keywords.size());
+  auto* end = std::copy_n(name.data(), stored.name_bytes, stored.own_texts.get());
+  end = std::copy_n(item.title.data(), stored.title_bytes, end);
+  std::copy_n(entry.keywords.data(), stored.keywords_bytes, end);
+
+  if (!item.details.subtitles.empty() || !entry.subtitle_paths.empty() || !entry.playlist.empty()) {
+    stored.lists = std::make_unique<StoredLists>(
+        StoredLists{item.details.subtitles, entry.subtitle_paths, entry.playlist});
+  }
+  return stored;
+}
+
+Slot CatalogueStore::put(const CatalogueEntry& entry) {
+  auto stored = compact(entry);
+  auto slot = find(stored.id);
+  if (slot == no_slot) {
+    slot = take_slot(entries_, free_);
+  } else {
+    if (entries_[slot].parent != stored.parent) {
+      changes_.vacated.emplace_back(entries_[slot].parent, stored.id);
+    }
+    unlink(slot);
+  }
+  by_id_.insert(id_hash(stored.id.view()), slot);
+  by_parent_.insert(id_hash(stored.parent.view()), slot);
+  by_place_.insert(place_hash(entry.folder, entry.path), slot);
+  entries_[slot] = std::move(stored);
+  changes_.slots.push_back(slot);
+  last_put_ = slot;
+  return slot;
+}
+
+void CatalogueStore::erase(const ItemId& id) {
+  const auto slot = find(id);
+  if (slot == no_slot) {
+    return;
+  }
+  changes_.slots.push_back(slot);
+  changes_.vacated.emplace_back(entries_[slot].parent, id);
+  unlink(slot);
+  entries_[slot] = {};
+  free_.push_back(slot);
+}
+
+void CatalogueStore::unlink(Slot slot) {
+  by_id_.erase(slot);
+  by_parent_.erase(slot);
+  by_place_.erase(slot);
+  for (const auto member : pooled_texts) {
+    texts_.release(entries_[slot].*member);
+  }
+}
+
+void CatalogueStore::put_gone(const GoneItem& gone) {
+  gone_.insert_or_assign(gone.item, gone);
+  changes_.gone.push_back(gone.item);
+}
+
+void CatalogueStore::erase_gone(const ItemId& id) {
+  if (const auto erased = gone_.extract(id)) {
+    changes_.gone.push_back(erased.key());
+  }
+}
+
+void CatalogueStore::put_rejected(const FileRejected& rejected) {
+  rejected_.insert_or_assign(rejected.item, rejected);
+  changes_.rejected.push_back(rejected.item);
+}
+
+void CatalogueStore::erase_rejected(const ItemId& id) {
+  if (const auto erased = rejected_.extract(id)) {
+    changes_.rejected.push_back(erased.key());
+  }
+}
+
+Slot CatalogueStore::find(const ItemId& id) const {
+  return by_id_.find(id_hash(id.view()), [&](Slot slot) { return entries_[slot].id == id; });
+}
+
+Slot CatalogueStore::find(std::string_view folder, std::string_view path) const {
+  const auto parts = split_path(path);
+  return by_place_.find(place_hash(folder, path), [&](Slot slot) {
+    const auto& stored = entries_[slot];
+    return stored.name() == parts.second && text(stored.directory) == parts.first &&
+           text(stored.folder) == folder;
+  });
+}
+
+std::vector<Slot> CatalogueStore::children(const ItemId& parent) const {
+  return by_parent_.find_all(id_hash(parent.view()),
+                             [&](Slot slot) { return entries_[slot].parent == parent; });
+}
+
+std::vector<Slot> CatalogueStore::slots() const {
+  std::vector<Slot> used;
+  used.reserve(size());
+  for (Slot slot = 0; slot < slot_count(); ++slot) {
+    if (is_used(slot)) {
+      used.push_back(slot);
+    }
+  }
+  return used;
+}
+
+std::string CatalogueStore::path(Slot slot) const {
+  auto joined = text(entries_[slot].directory);
+  joined.append(joined.empty() ? "" : "/").append(entries_[slot].name());
+  return joined;
+}
+
+Item CatalogueStore::item(Slot slot) const {
+  const auto& stored = entries_[slot];
+  Item whole;
+  visit_item_fields(whole, FieldUnpacker{stored, texts_});
+  whole.title = stored.title();
+  if (stored.has_taken_at) {
+    whole.taken_at_s = stored.taken_at_s;
+  }
+  if (stored.lists) {
+    whole.details.subtitles = stored.lists->subtitles;
+  }
+  return whole;
+}
+
+CatalogueEntry CatalogueStore::entry(Slot slot) const {
+  const auto& stored = entries_[slot];
+  CatalogueEntry whole;
+  visit_entry_fields(whole, FieldUnpacker{stored, texts_});
+  whole.item = item(slot);
+  whole.path = path(slot);
+  whole.keywords = stored.keywords();
+  if (stored.lists) {
+    whole.subtitle_paths = stored.lists->subtitle_paths;
+    whole.playlist = stored.lists->playlist;
+  }
+  return whole;
+}
+
+bool CatalogueStore::is_in(const LibraryScope& scope, Slot slot) const {
+  if (scope.places().empty()) {
+    return scope.is_all();
+  }
+  const auto& stored = entries_[slot];
+  return scope.contains(text(stored.folder), text(stored.directory)) ||
+         (stored.is_folder() && scope.contains(text(stored.folder), path(slot)));
+}
+
+}  // namespace hearth::home

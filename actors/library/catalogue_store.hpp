@@ -1,0 +1,162 @@
+#pragma once
+
+#include "actors/library/library_scope.hpp"
+#include "actors/library/slot_index.hpp"
+#include "actors/library/text_pool.hpp"
+#include "messages/home/catalogue_events.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// The lists that only films and playlist files have.
+struct StoredLists {
+  std::vector<Subtitle> subtitles;
+  std::vector<std::string> subtitle_paths;
+  std::vector<std::string> playlist;
+};
+
+/// A `CatalogueEntry` as it is kept in memory. `CatalogueStore::text` resolves its text ids.
+struct StoredEntry {
+  ItemId id;
+  ItemId parent;
+  std::unique_ptr<char[]> own_texts;  ///< Name, title and keywords. Null: the slot is free.
+  std::uint16_t name_bytes = 0;
+  std::uint16_t title_bytes = 0;
+  std::uint16_t keywords_bytes = 0;
+  ItemKind kind = ItemKind::container;
+  Collection collection = Collection::folder;
+
+  TextId folder = {};
+  TextId directory = {};  ///< The path in `folder` without its last component.
+  TextId artist = {};
+  TextId album = {};
+  TextId album_artist = {};
+  TextId genre = {};
+  TextId composer = {};
+  TextId art_path = {};
+  TextId art_extension = {};
+  TextId mime = {};
+  TextId extension = {};
+  TextId container = {};
+  TextId audio_codec = {};
+  TextId video_codec = {};
+
+  std::uint32_t track = 0;
+  std::uint32_t disc = 0;
+  std::uint32_t year = 0;
+  std::uint32_t width = 0;
+  std::uint32_t height = 0;
+  std::int32_t utc_offset_min = 0;
+  std::uint32_t video_level = 0;
+  std::uint32_t bitrate_kbps = 0;
+  std::uint32_t sample_rate_hz = 0;
+  std::uint32_t channels = 0;
+  std::uint32_t bit_depth = 0;
+  std::uint32_t probe_version = 0;
+  bool is_compilation = false;
+  bool has_taken_at = false;
+
+  ItemVersion version;
+  std::int64_t taken_at_s = 0;
+  std::int64_t added_at_ms = 0;
+  std::uint64_t duration_ms = 0;
+  std::uint64_t size = 0;
+  std::int64_t mtime_ns = 0;
+  std::uint64_t inode = 0;
+  std::uint64_t fingerprint = 0;
+  std::unique_ptr<StoredLists> lists;  ///< Null if all are empty.
+
+  /// The last component of the path. It is empty for a media folder.
+  [[nodiscard]] std::string_view name() const { return {own_texts.get(), name_bytes}; }
+  [[nodiscard]] std::string_view title() const {
+    return {own_texts.get() + name_bytes, title_bytes};
+  }
+  [[nodiscard]] std::string_view keywords() const {
+    return {own_texts.get() + name_bytes + title_bytes, keywords_bytes};
+  }
+  [[nodiscard]] bool is_playlist() const { return collection == Collection::playlist_file; }
+  [[nodiscard]] bool is_folder() const { return kind == ItemKind::container && !is_playlist(); }
+  [[nodiscard]] bool is_media() const { return kind != ItemKind::container && !is_playlist(); }
+};
+
+/// What was written to a store or erased from it, with repeats.
+struct StoreChanges {
+  std::vector<Slot> slots;
+  /// The parent and id that entries had before they were erased or given another parent.
+  std::vector<std::pair<ItemId, ItemId>> vacated;
+  std::vector<ItemId> gone;
+  std::vector<ItemId> rejected;
+};
+
+/// CatalogueStore holds the state of the catalogue compactly and decides nothing. Its writer calls
+/// `take_changes` after each step and hands the result to `CatalogueLog` and `CatalogueIndex`.
+class CatalogueStore {
+ public:
+  /// Adds the entry, or replaces the one with its id, which keeps its slot. Two entries may have
+  /// the same place for a while.
+  Slot put(const CatalogueEntry& entry);
+  void erase(const ItemId& id);
+  void put_gone(const GoneItem& gone);
+  void erase_gone(const ItemId& id);
+  void put_rejected(const FileRejected& rejected);
+  void erase_rejected(const ItemId& id);
+  [[nodiscard]] StoreChanges take_changes() { return std::exchange(changes_, {}); }
+
+  /// Lookups return `no_slot` if there is no such entry.
+  [[nodiscard]] Slot find(const ItemId& id) const;
+  [[nodiscard]] Slot find(std::string_view folder, std::string_view path) const;
+  /// In no particular order. A zero `parent` is the root.
+  [[nodiscard]] std::vector<Slot> children(const ItemId& parent) const;
+  /// All slots that are in use, ascending.
+  [[nodiscard]] std::vector<Slot> slots() const;
+  [[nodiscard]] Slot slot_count() const { return static_cast<Slot>(entries_.size()); }
+  [[nodiscard]] bool is_used(Slot slot) const { return entries_[slot].own_texts != nullptr; }
+  [[nodiscard]] std::size_t size() const { return entries_.size() - free_.size(); }
+
+  [[nodiscard]] const StoredEntry& at(Slot slot) const { return entries_[slot]; }
+  [[nodiscard]] const std::string& text(TextId id) const { return texts_[id]; }
+  [[nodiscard]] std::uint32_t hash_of(TextId id) const { return texts_.hash_of(id); }
+  [[nodiscard]] std::string path(Slot slot) const;
+  [[nodiscard]] Item item(Slot slot) const;
+  [[nodiscard]] CatalogueEntry entry(Slot slot) const;
+  [[nodiscard]] bool is_in(const LibraryScope& scope, Slot slot) const;
+
+  [[nodiscard]] const std::map<ItemId, GoneItem>& gone() const { return gone_; }
+  [[nodiscard]] const std::map<ItemId, FileRejected>& rejected() const { return rejected_; }
+
+  /// The places whose drive is missing. They are not stored.
+  void set_unavailable(LibraryScope places) { unavailable_ = std::move(places); }
+  [[nodiscard]] const LibraryScope& unavailable() const { return unavailable_; }
+
+ private:
+  [[nodiscard]] StoredEntry compact(const CatalogueEntry& entry);
+  void unlink(Slot slot);
+
+  std::deque<StoredEntry> entries_;
+  std::vector<Slot> free_;
+  Slot last_put_ = no_slot;  ///< The next entry usually shares most of its texts.
+  TextPool texts_;
+  SlotIndex by_id_;
+  SlotIndex by_place_;
+  SlotIndex by_parent_;
+  std::map<ItemId, GoneItem> gone_;
+  std::map<ItemId, FileRejected> rejected_;
+  LibraryScope unavailable_;
+  StoreChanges changes_;
+};
+
+[[nodiscard]] std::size_t id_hash(BytesView id);
+
+/// The directory and the last component of a path. The directory of a bare name is empty.
+[[nodiscard]] std::pair<std::string_view, std::string_view> split_path(std::string_view path);
+
+}  // namespace hearth::home

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "actors/library/slot_index.hpp"
+
+#include <cstdint>
+#include <deque>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+/// Names a text in a `TextPool`. Equal texts have equal ids while they are held.
+enum class TextId : std::uint32_t { empty = 0 };
+
+/// TextPool stores each distinct text once. Every `hold` is paired with one `release`, and the
+/// last release frees the text and its id.
+class TextPool {
+ public:
+  TextPool();
+
+  /// `guess` is any id that the pool has returned. A right guess saves the lookup.
+  [[nodiscard]] TextId hold(std::string_view text, TextId guess = TextId::empty);
+  void release(TextId id);
+
+  [[nodiscard]] const std::string& operator[](TextId id) const {
+    return texts_[static_cast<Slot>(id)].text;
+  }
+  [[nodiscard]] std::uint32_t hash_of(TextId id) const {
+    return index_.hash_of(static_cast<Slot>(id));
+  }
+
+ private:
+  struct Held {
+    std::string text;
+    std::uint32_t holders = 0;
+  };
+
+  std::deque<Held> texts_;
+  std::vector<Slot> free_;
+  SlotIndex index_;
+};
+
+}  // namespace hearth::home
