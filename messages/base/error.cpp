@@ -73,7 +73,10 @@ std::string_view name_of(ErrorCode code) {
   return {};
 }
 
-std::string_view explanation_of(ErrorCode code) {
+namespace {
+
+/// Empty for a code that is not about a library.
+std::string_view library_explanation_of(ErrorCode code) {
   switch (code) {
     case ErrorCode::item_unknown:
       return "no item has this id: list the library for those there are";
@@ -82,6 +85,25 @@ std::string_view explanation_of(ErrorCode code) {
     case ErrorCode::item_changed: return "the file has changed: ask for it again from the start";
     case ErrorCode::range_invalid: return "the range is not within the file: ask for its size";
     case ErrorCode::cursor_invalid: return "the cursor was never given: begin with the first page";
+    case ErrorCode::item_unavailable:
+      return "the drive with this file is not available: connect or mount it at the home";
+    case ErrorCode::home_outdated:
+      return "the home runs an older version of Hearth: upgrade it to use this";
+    case ErrorCode::not_convertible:
+      return "the home cannot convert the file to this format: use the original";
+    case ErrorCode::converter_missing:
+      return "the home cannot run FFmpeg: install the package ffmpeg there";
+    default: return {};
+  }
+}
+
+}  // namespace
+
+std::string_view explanation_of(ErrorCode code) {
+  if (const auto text = library_explanation_of(code); !text.empty()) {
+    return text;
+  }
+  switch (code) {
     case ErrorCode::value_invalid: return "a value is out of its bounds";
     case ErrorCode::not_allowed: return "this device may not do this: have the owner admit it";
     case ErrorCode::home_unknown: return "no such home is in this household: list the homes";
@@ -110,14 +132,6 @@ std::string_view explanation_of(ErrorCode code) {
     case ErrorCode::pairing_refused: return "a manager of the account said no";
     case ErrorCode::duplicate_identity:
       return "another device runs with the same keys: give one of them keys of its own";
-    case ErrorCode::item_unavailable:
-      return "the drive with this file is not available: connect or mount it at the home";
-    case ErrorCode::home_outdated:
-      return "the home runs an older version of Hearth: upgrade it to use this";
-    case ErrorCode::not_convertible:
-      return "the home cannot convert the file to this format: use the original";
-    case ErrorCode::converter_missing:
-      return "the home cannot run FFmpeg: install the package ffmpeg there";
     case ErrorCode::limit_reached: return "too much goes on at once: try again in a moment";
     case ErrorCode::overloaded: return "the other side is overloaded: try again in a moment";
     case ErrorCode::stopping: return "the other side is stopping: try again in a moment";
