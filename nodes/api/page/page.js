@@ -36,6 +36,9 @@ function about(item) {
   if (item.kind === "image" && item.width) {
     facts.push(`${item.width} × ${item.height}`);
   }
+  if (item.available === false) {
+    facts.unshift("drive not connected");
+  }
   return facts.filter(Boolean).join(" · ");
 }
 
@@ -57,7 +60,8 @@ function art_box(...children) {
 function art(item) {
   const box = art_box();
   const drawn = () => sign(kinds.includes(item.kind) ? item.kind : "container");
-  const url = item.artUrl || (item.kind === "image" ? item.mediaUrl : undefined);
+  const url =
+    item.thumbnailUrl || item.artUrl || (item.kind === "image" ? item.mediaUrl : undefined);
   if (url) {
     const image = make("img", { src: url, alt: "", loading: "lazy" });
     image.addEventListener("error", () => image.replaceWith(drawn()));
@@ -110,6 +114,7 @@ function begin(heading) {
   shown = [];
   at("items").replaceChildren();
   at("crumbs").replaceChildren();
+  at("views").replaceChildren();
   at("more").hidden = true;
   at("account").hidden = true;
   at("heading").textContent = heading;
@@ -146,6 +151,15 @@ async function show_crumbs(home, folder, mine) {
   }
 }
 
+async function show_views(home, mine) {
+  const { views } = await ask(`/homes/${home}/views`);
+  const offered = ["albums", "artists", "genres", "recent", "photos", "films", "playlists"];
+  const link = (view) => make("a", { href: `#/${home}/${view.id}`, textContent: view.title });
+  if (mine === visit) {
+    at("views").replaceChildren(...views.filter((view) => offered.includes(view.name)).map(link));
+  }
+}
+
 async function show_page(home, query, cursor, mine) {
   const more = cursor ? `&cursor=${encodeURIComponent(cursor)}` : "";
   const { items, next } = await ask(`/homes/${home}/${query}limit=${page_size}${more}`);
@@ -169,6 +183,7 @@ async function show_folder({ home, folder, words }) {
   }
   await Promise.all([
     show_page(home, query, undefined, mine),
+    show_views(home, mine),
     words ? undefined : show_crumbs(home, folder, mine),
   ]);
 }
@@ -217,6 +232,7 @@ function stop() {
   for (const media of [at("audio"), at("video")]) {
     media.pause();
     media.removeAttribute("src");
+    media.replaceChildren();
     media.load();
     media.hidden = true;
   }
@@ -226,7 +242,8 @@ function stop() {
 
 function open_item(item) {
   if (item.kind === "image") {
-    at("picture").src = item.mediaUrl;
+    const native = /^image\/(jpeg|png|gif|webp)$/.test(item.mime) || !item.thumbnailUrl;
+    at("picture").src = native ? item.mediaUrl : `${item.thumbnailUrl}?size=2048`;
     at("picture").alt = item.title;
     at("viewer").showModal();
     return;
@@ -243,7 +260,31 @@ function open_item(item) {
   at("player").hidden = false;
   media.hidden = false;
   media.src = item.mediaUrl;
+  for (const { url, language, title } of item.subtitles ?? []) {
+    media.append(make("track", { src: url, label: title || language || "Subtitles" }));
+  }
   media.play().catch(() => media.focus());
+}
+
+// Sound that the browser cannot decode is transcoded. Any other failure is explained.
+async function on_media_error({ target: media }) {
+  const item = current;
+  if (!item) {
+    return;
+  }
+  if (item.kind === "audio" && item.transcodeUrl && media.src === item.mediaUrl) {
+    media.src = item.transcodeUrl;
+    media.play().catch(() => media.focus());
+    return;
+  }
+  const response = await fetch(item.mediaUrl, { headers: { Range: "bytes=0-0" } });
+  const link = make("a", { href: item.mediaUrl, textContent: "Open its link in another player." });
+  const words = response.ok
+    ? ["This browser cannot play the file. ", link]
+    : [(await response.json()).detail];
+  if (item === current) {
+    at("artist").replaceChildren(...words);
+  }
 }
 
 function play_next() {
@@ -257,6 +298,11 @@ function play_next() {
 at("search").addEventListener("submit", (event) => guarded(() => search(event)));
 at("stop").addEventListener("click", stop);
 at("audio").addEventListener("ended", play_next);
+for (const media of [at("audio"), at("video")]) {
+  media.addEventListener("error", (event) => guarded(() => on_media_error(event)));
+}
+// A home has no account routes.
+ask("/account").catch((error) => (at("account-link").hidden = error.status === 404));
 at("viewer").addEventListener("close", () => at("picture").removeAttribute("src"));
 addEventListener("hashchange", show_place);
 show_place();

@@ -14,7 +14,7 @@ export async function call(path, { method = "GET", body, headers } = {}) {
   }
   const answer = response.status === 204 ? {} : await response.json();
   if (!response.ok) {
-    throw new Error(answer.detail || answer.title);
+    throw Object.assign(new Error(answer.detail || answer.title), { status: response.status });
   }
   return { answer, etag: response.headers.get("etag") };
 }
