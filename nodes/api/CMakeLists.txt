@@ -15,10 +15,12 @@ hearth_layer(node_api FOLDER nodes/api
     media_routes.cpp page_arguments.cpp page_routes.cpp pairing_routes.cpp profile_routes.cpp
     share_routes.cpp
     json_body.cpp library_arguments.cpp personal_routes.cpp
+    rendition_query.cpp
   HEADERS
     access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
     capability.hpp embedded_files.hpp item_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
+    rendition_query.hpp
   INTERNAL
     account_call.hpp account_json.hpp media_routes.hpp page_arguments.hpp
     page_routes.hpp

@@ -1,9 +1,13 @@
 #include "nodes/api/media_routes.hpp"
 
+#include "nodes/api/rendition_query.hpp"
 #include "nodes/http/problem.hpp"
+#include "nodes/media/hls_playlist.hpp"
 #include "nodes/media/serve_media.hpp"
 
+#include <fmt/format.h>
 #include <optional>
+#include <utility>
 
 namespace hearth::gateway {
 
@@ -17,20 +21,71 @@ std::optional<MediaName> name_of(const http::PathValues& values, home::StreamPar
   return home && item ? std::optional{MediaName{*home, *item, part}} : std::nullopt;
 }
 
+http::Response hls_response(const home::Item& item, const home::Rendition& rendition) {
+  const auto limit = [](const char* name, std::uint32_t value) {
+    return value == 0 ? std::string() : fmt::format("&{}={}", name, value);
+  };
+  const auto bounds = limit("maxBitrateKbps", rendition.bitrate_max_kbps) +
+                      limit("maxHeight", rendition.height_max);
+  auto playlist = media::hls_playlist(item.duration_ms, [&](auto start_ms, auto length_ms) {
+    return fmt::format("segment.ts?startMs={}&lengthMs={}{}", start_ms, length_ms, bounds);
+  });
+  if (!playlist) {
+    return http::problem_of(playlist.error());
+  }
+  http::Response response;
+  response.fields.add("content-type", std::string(media::hls_playlist_mime));
+  response.fields.add("cache-control", "no-store");
+  response.body = std::move(playlist.value());
+  return response;
+}
+
+void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const MediaName& name,
+                     const std::string& file, const http::ExchangePtr& exchange) {
+  const auto query = http::Query::parse(exchange->request().query);
+  if (!query) {
+    exchange->respond(
+        http::problem_of({ErrorCode::value_invalid, "the query is not percent-encoded properly"}));
+    return;
+  }
+  const auto serve = [&loop, &library, name, file, query,
+                      exchange](const Result<home::Item>& item) {
+    const auto rendition = item ? rendition_named(file, *query, item.value()) : item.error();
+    if (!rendition) {
+      exchange->respond(http::problem_of(rendition.error()));
+    } else if (file == "index.m3u8") {
+      exchange->respond(hls_response(item.value(), rendition.value()));
+    } else {
+      media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
+      fetch.rendition = rendition.value();
+      media::serve_media(loop, library, std::move(fetch), exchange, {.item = item.value()});
+    }
+  };
+  library.show(name.home, name.item, serve);
+}
+
+/// The capability of a cover also opens the item's thumbnail, and no other rendition.
 void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& context,
                home::StreamPart part) {
-  const std::string folder = part == home::StreamPart::art ? "/art" : "/media";
-  router.add(
-      {"GET", folder + "/{capability}/{home}/{file}"},
-      [&loop, context, part](const http::ExchangePtr& exchange, const http::PathValues& values) {
-        const auto name = name_of(values, part);
-        if (!name || !context.capabilities.opens(values.at("capability"), *name, context.now())) {
-          exchange->respond(
-              http::problem(403, "capability_invalid", "This URL is over or was never given."));
-          return;
-        }
-        media::serve_media(loop, context.library, {name->home, name->item, part, {}}, exchange);
-      });
+  const bool is_art = part == home::StreamPart::art;
+  const auto handle = [&loop, context, part, is_art](const http::ExchangePtr& exchange,
+                                                     const http::PathValues& values) {
+    const auto name = name_of(values, part);
+    const auto rendition = values.find("rendition");
+    const bool is_original = rendition == values.end();
+    if (!name || !context.capabilities.opens(values.at("capability"), *name, context.now()) ||
+        (is_art && !is_original && rendition->second != "thumbnail.jpg")) {
+      exchange->respond(
+          http::problem(403, "capability_invalid", "This URL is over or was never given."));
+    } else if (is_original) {
+      media::serve_media(loop, context.library, {name->home, name->item, part, {}}, exchange);
+    } else {
+      serve_rendition(loop, context.library, *name, rendition->second, exchange);
+    }
+  };
+  const auto path = std::string(is_art ? "/art" : "/media") + "/{capability}/{home}/{file}";
+  router.add({"GET", path}, handle);
+  router.add({"GET", path + "/{rendition}"}, handle);
 }
 
 }  // namespace

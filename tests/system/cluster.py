@@ -162,7 +162,7 @@ class Cluster:
     def request(self, path, headers=None, method="GET", timeout=30, body=None):
         """Status, header fields and body of one request. `path` may be a URL of the gateway."""
         if path.startswith("http://"):
-            path = urllib.parse.urlsplit(path).path
+            path = urllib.parse.urlsplit(path)._replace(scheme="", netloc="").geturl()
             headers = headers or {}
         elif headers is None:
             headers = {"Authorization": f"Bearer {self.token}"}
