@@ -12,12 +12,12 @@ hearth_layer(storage_rocks FOLDER storage
   SOURCES
     rocks_acked_mark.cpp rocks_batch.cpp rocks_event_log.cpp rocks_frozen_rows.cpp
     rocks_staged.cpp rocks_start.cpp rocks_status.cpp rocks_store.cpp
-    rocks_checkpoint.cpp
+    rocks_checkpoint.cpp rocks_threads.cpp
   HEADERS rocks_event_log.hpp
   INTERNAL
     rocks_acked_mark.hpp rocks_batch.hpp rocks_checkpoint.hpp rocks_frozen_rows.hpp
     rocks_staged.hpp rocks_start.hpp
-    rocks_status.hpp rocks_store.hpp
+    rocks_status.hpp rocks_store.hpp rocks_threads.hpp
   PUBLIC hearth::storage
   PRIVATE RocksDB::rocksdb-shared)
 hearth_alone(rocks_acked_mark.cpp)

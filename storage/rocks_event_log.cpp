@@ -56,7 +56,8 @@ Error gap(StreamId stream, Sequence sequence) {
 class RocksEventLog::Core final {
  public:
   explicit Core(OpenedLog opened)
-      : env_(std::move(opened.env)),
+      : threads_(std::move(opened.threads)),
+        env_(std::move(opened.env)),
         db_(std::move(opened.db)),
         mark_(std::move(opened.mark)),
         last_batch_(opened.last_batch),
@@ -134,6 +135,7 @@ class RocksEventLog::Core final {
     return error;
   }
 
+  std::shared_ptr<rocksdb::Env> threads_;
   std::unique_ptr<rocksdb::Env> env_;  // of db_
   std::unique_ptr<rocksdb::DB> db_;
   std::unique_ptr<AckedMark> mark_;

@@ -25,6 +25,10 @@ struct RocksOptions {
   /// 0: nothing is cached.
   std::size_t write_buffer_bytes = std::size_t{20} << 20U;
   std::size_t cache_bytes = std::size_t{16} << 20U;
+
+  /// Flushes and compactions run on threads that end with the log. Otherwise they run on RocksDB's
+  /// global pool, which lives as long as the process. Only without `env`.
+  bool has_own_threads = false;
 };
 
 /// Threads: as EventLog. Engines may hold on to steps: the folder is free for another `open` when

@@ -5,6 +5,7 @@
 #include "storage/rocks_staged.hpp"
 #include "storage/rocks_status.hpp"
 #include "storage/rocks_store.hpp"
+#include "storage/rocks_threads.hpp"
 #include "storage/value_codec.hpp"
 
 #include <rocksdb/env.h>
@@ -194,7 +195,9 @@ Result<void> check_before_create(const rocksdb::Options& rocks, const std::strin
 }  // namespace
 
 Result<void> create_log(const RocksOptions& options) {
+  const auto threads = options.has_own_threads ? env_with_own_threads() : nullptr;
   auto rocks = rocks_options(options);
+  rocks.env = threads ? threads.get() : rocks.env;
   if (auto allowed = check_before_create(rocks, options.folder); !allowed) {
     return allowed;
   }
@@ -211,7 +214,9 @@ Result<void> create_log(const RocksOptions& options) {
 }
 
 Result<OpenedLog> open_log(const RocksOptions& options) {
+  const auto threads = options.has_own_threads ? env_with_own_threads() : nullptr;
   auto rocks = rocks_options(options);
+  rocks.env = threads ? threads.get() : rocks.env;
   if (auto fit = check_before_open(rocks, options.folder); !fit) {
     return fit.error();
   }
@@ -239,7 +244,8 @@ Result<OpenedLog> open_log(const RocksOptions& options) {
       return raised.error();
     }
   }
-  return OpenedLog{std::move(env), std::move(db.value()), std::move(mark.value()), last.value()};
+  return OpenedLog{threads, std::move(env), std::move(db.value()), std::move(mark.value()),
+                   last.value()};
 }
 
 }  // namespace hearth::storage

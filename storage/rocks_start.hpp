@@ -11,7 +11,8 @@ namespace hearth::storage {
 
 /// A log whose database and mark agree.
 struct OpenedLog {
-  std::unique_ptr<rocksdb::Env> env;  ///< Of `db`, which it outlives.
+  std::shared_ptr<rocksdb::Env> threads;  ///< Below `env`, if the log has threads of its own.
+  std::unique_ptr<rocksdb::Env> env;      ///< Of `db`, which it outlives.
   std::unique_ptr<rocksdb::DB> db;
   std::unique_ptr<AckedMark> mark;
   BatchNumber last_batch = 0;
