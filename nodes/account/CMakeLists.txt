@@ -5,11 +5,13 @@ hearth_layer(node_account FOLDER nodes/account
     login_file.cpp own_device.cpp page_signer.cpp questions.cpp revocation.cpp
     joined_cluster.cpp
     device_name.cpp
+    account_entry.cpp
   HEADERS
     chain_memory.hpp closing.hpp directory_session.hpp enrolment.hpp homes_session.hpp
     login_file.hpp own_device.hpp page_signer.hpp questions.hpp revocation.hpp
     joined_cluster.hpp
     device_name.hpp
+    account_entry.hpp
   PUBLIC hearth::account_text hearth::node_support
   PRIVATE hearth::node_process fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_node_account REUSE_FROM hearth_actors)

@@ -28,13 +28,16 @@ std::optional<chain::ChainPin> read_pin(const std::string& text) {
 
 }  // namespace
 
+Result<void> save_chain_pin(const std::filesystem::path& folder, const chain::ChainPin& pin) {
+  const auto line = fmt::format("{} {} {}\n", to_text(pin.account), pin.length, to_text(pin.head));
+  return write_file(folder / "chain", line, 0600);
+}
+
 Result<ChainMemory> chain_memory_in(const std::filesystem::path& folder) {
   const auto path = folder / "chain";
   ChainMemory memory;
-  memory.keep = [path](const chain::ChainPin& pin) {
-    const auto line =
-        fmt::format("{} {} {}\n", to_text(pin.account), pin.length, to_text(pin.head));
-    if (const auto written = write_file(path, line, 0600); !written) {
+  memory.keep = [folder](const chain::ChainPin& pin) {
+    if (const auto written = save_chain_pin(folder, pin); !written) {
       write_stderr(fmt::format("hearth: what was verified of the account is not kept: {}\n",
                                written.error().detail));
     }

@@ -13,4 +13,8 @@ namespace hearth::cli {
 /// What the folder keeps, and how it keeps what comes. Errors: `not_readable`, `message_malformed`.
 [[nodiscard]] Result<ChainMemory> chain_memory_in(const std::filesystem::path& folder);
 
+/// What `keep` of that memory does, without its message on stderr. Errors: those of writing.
+[[nodiscard]] Result<void> save_chain_pin(const std::filesystem::path& folder,
+                                          const chain::ChainPin& pin);
+
 }  // namespace hearth::cli

@@ -22,7 +22,8 @@ constexpr Millis grace{1000};
 
 struct DirectorySession::State {
   std::mutex mutex;
-  std::condition_variable came;
+  std::condition_variable_any came;
+  std::stop_token stop;
   std::uint64_t asked = 0;
   std::optional<client::AccountAnswer> answer;  ///< To the command `asked`.
   ChainMemory memory;
@@ -43,10 +44,12 @@ DirectorySession::DirectorySession(ChainMemory memory) : state_(std::make_unique
 }
 
 DirectorySession::DirectorySession(const seal::Identity& self, Role role,
-                                   const seal::NodeList& nodes, ChainMemory memory)
+                                   const seal::NodeList& nodes, ChainMemory memory,
+                                   const std::stop_token& stop)
     : DirectorySession(std::move(memory)) {
-  state_->node.emplace(self, role, nodes,
-                       std::vector{actor({self, nodes, nearest_region(nodes, self.id), {}})});
+  state_->stop = stop;
+  const auto region = nearest_region(nodes, self.id, Millis{1000}, stop);
+  state_->node.emplace(self, role, nodes, std::vector{actor({self, nodes, region, {}})});
 }
 
 DirectorySession::~DirectorySession() = default;
@@ -68,8 +71,8 @@ Result<client::AccountReply> DirectorySession::answer_to(const client::AccountRe
   std::unique_lock lock(state_->mutex);
   state_->answer.reset();
   state_->input.post({++state_->asked, request, budget});
-  const bool in_time =
-      state_->came.wait_for(lock, budget + grace, [this] { return state_->answer.has_value(); });
+  const bool in_time = state_->came.wait_for(lock, state_->stop, budget + grace,
+                                             [this] { return state_->answer.has_value(); });
   if (!in_time) {
     return Error{ErrorCode::unreachable, "no directory answered in time"};
   }

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <stop_token>
 
 namespace hearth {
 struct Membership;
@@ -26,9 +27,9 @@ struct ChainMemory {
 /// One device's session. One thread. Precondition of all: the list has a directory.
 class DirectorySession final {
  public:
-  /// `role` is home or client, as the device is.
+  /// `role` is home or client, as the device is. At `stop`, questions end as `unreachable`.
   DirectorySession(const seal::Identity& self, Role role, const seal::NodeList& nodes,
-                   ChainMemory memory = {});
+                   ChainMemory memory = {}, const std::stop_token& stop = {});
   /// Without a node of its own: `actor` has to be one of a node that runs and ends before this.
   explicit DirectorySession(ChainMemory memory);
   DirectorySession(const DirectorySession&) = delete;

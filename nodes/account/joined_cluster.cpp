@@ -20,13 +20,14 @@ Result<void> check_same_cluster(const Invitation& invitation,
                            folder.string(), known.value().name)};
 }
 
-Result<void> join_cluster(const Invitation& invitation, const std::filesystem::path& folder) {
+Result<void> join_cluster(const Invitation& invitation, const std::filesystem::path& folder,
+                          const std::stop_token& stop) {
   const auto cluster_file = folder / "cluster.toml";
   if (is_there(cluster_file)) {
     const auto same = check_same_cluster(invitation, cluster_file, folder);
     return same ? save_invitation(folder, invitation) : same;
   }
-  const auto fetched = fetch_cluster(invitation);
+  const auto fetched = fetch_cluster(invitation, stop);
   if (!fetched) {
     return fetched.error();
   }
@@ -35,6 +36,14 @@ Result<void> join_cluster(const Invitation& invitation, const std::filesystem::p
   done = done ? write_file(folder / "node_list", nodes.bytes, 0644) : done;
   done = done ? save_invitation(folder, invitation) : done;
   return done ? save_cluster(cluster_file, cluster) : done;  // Last: it says that all is there.
+}
+
+void forget_cluster(const std::filesystem::path& folder) {
+  for (const auto* file :
+       {"cluster.toml", "invitation", "node_list", "node_list_followed", "node_list_newest"}) {
+    std::error_code ignored;
+    std::filesystem::remove(folder / file, ignored);
+  }
 }
 
 Result<Signature> sign_up_proof(const seal::NodeList& nodes, const std::filesystem::path& folder,

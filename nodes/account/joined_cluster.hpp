@@ -3,6 +3,7 @@
 #include "nodes/support/invitation.hpp"
 
 #include <filesystem>
+#include <stop_token>
 
 namespace hearth::cli::account {
 
@@ -11,7 +12,11 @@ namespace hearth::cli::account {
 /// needs no network. Errors: `wrong_role` (the folder belongs to another cluster), those of
 /// `fetch_cluster` and of writing.
 [[nodiscard]] Result<void> join_cluster(const Invitation& invitation,
-                                        const std::filesystem::path& folder);
+                                        const std::filesystem::path& folder,
+                                        const std::stop_token& stop = {});
+
+/// Undoes `join_cluster` in a folder whose device has not come into an account there.
+void forget_cluster(const std::filesystem::path& folder);
 
 /// Errors: `wrong_role` if `cluster_file`, which `folder` goes by, has other roots than
 /// `invitation`.

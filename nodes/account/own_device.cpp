@@ -30,8 +30,8 @@ fs::path user_data() {
   return user_folder(UserFolder::data);
 }
 
-Result<void> accept_invitation(const std::string& argument, const fs::path& data) {
-  const auto invitation = read_invitation(argument);
+Result<void> accept_invitation(const Places& places, const fs::path& data) {
+  const auto invitation = read_invitation(places.invitation);
   const auto folder = invitation ? DataFolder::open(data, role) : invitation.error();
   if (!folder) {
     return folder.error();
@@ -42,7 +42,7 @@ Result<void> accept_invitation(const std::string& argument, const fs::path& data
       is_there(data / "chain") && !is_there(data / "cluster.toml") && is_there(usual);
   const auto same =
       goes_by_usual ? check_same_cluster(invitation.value(), usual, data) : Result<void>();
-  return same ? join_cluster(invitation.value(), data) : same;
+  return same ? join_cluster(invitation.value(), data, places.stop) : same;
 }
 
 Result<OwnDevice> open(const Places& places, bool make) {
@@ -50,11 +50,11 @@ Result<OwnDevice> open(const Places& places, bool make) {
   if (!path) {
     return path.error();
   }
-  const auto joined = places.invitation.empty()
-                          ? Result<void>()
-                          : accept_invitation(places.invitation, path.value());
-  auto nodes = joined ? load_cluster_nodes({path.value(), places.cluster, places.node_list})
-                      : joined.error();
+  const auto joined =
+      places.invitation.empty() ? Result<void>() : accept_invitation(places, path.value());
+  auto nodes =
+      joined ? load_cluster_nodes({path.value(), places.cluster, places.node_list, {}, places.stop})
+             : joined.error();
   if (!nodes) {
     return nodes.error();
   }
@@ -135,7 +135,8 @@ Result<seal::NodeList> load_cluster_nodes(const Places& places) {
       newest = newest_node_list(std::move(newest), folder, trusted.value());
     }
   }
-  loaded = refresh_node_list(std::move(newest), trusted.value(), cluster_file.parent_path());
+  loaded = refresh_node_list(std::move(newest), trusted.value(), cluster_file.parent_path(),
+                             Refresh::quick, places.stop);
   if (loaded.value().bytes != known.bytes && is_there(data)) {
     static_cast<void>(store_node_list(data, loaded.value()));  // Else it is fetched again.
   }

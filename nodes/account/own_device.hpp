@@ -10,6 +10,7 @@
 
 #include <filesystem>
 #include <memory>
+#include <stop_token>
 #include <string>
 
 namespace hearth::cli::account {
@@ -20,6 +21,7 @@ struct Places {
   std::string cluster;          ///< Else the one that `data` has joined, or as `place_of` says.
   std::string node_list;        ///< Likewise, beside it.
   std::string invitation = {};  ///< To join first; see `read_invitation`.
+  std::stop_token stop = {};    ///< Cuts downloads of the node list short.
 };
 
 /// Holds the folder, so that two commands do not take each other's connection.

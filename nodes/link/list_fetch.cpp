@@ -124,7 +124,7 @@ std::string cluster_name_of(const RootFingerprint& roots) {
   return "hearth-" + to_text(roots).substr(0, 8);
 }
 
-Result<FetchedCluster> fetch_cluster(const Invitation& invitation) {
+Result<FetchedCluster> fetch_cluster(const Invitation& invitation, const std::stop_token& stop) {
   const auto place = to_text(invitation.addresses.front());
   Error failure{ErrorCode::unreachable,
                 "no Hearth server answered at " + place +
@@ -132,7 +132,7 @@ Result<FetchedCluster> fetch_cluster(const Invitation& invitation) {
                     "firewall lets the ports in"};
   const auto deadline = std::chrono::steady_clock::now() + join_patience;
   Downloads downloads(invitation.addresses);
-  while (auto answer = downloads.next(deadline, {})) {
+  while (auto answer = downloads.next(deadline, stop)) {
     failure = {ErrorCode::identity_unknown,
                "the server at " + place +
                    " is not the one that made this invitation: check that "

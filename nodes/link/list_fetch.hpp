@@ -23,7 +23,8 @@ struct FetchedCluster {
 
 /// Asks the addresses of `invitation`. Blocks for at most 10 s.
 /// Errors: `unreachable`, `identity_unknown` (another cluster answers there).
-[[nodiscard]] Result<FetchedCluster> fetch_cluster(const Invitation& invitation);
+[[nodiscard]] Result<FetchedCluster> fetch_cluster(const Invitation& invitation,
+                                                   const std::stop_token& stop = {});
 
 enum class Refresh : std::uint8_t {
   quick,     ///< Goes by the first answers, for a person who waits.

@@ -27,7 +27,7 @@ struct Place {
 /// Places whose names are being looked up: the last answers may come when nobody waits any more.
 struct Found {
   std::mutex mutex;
-  std::condition_variable came;
+  std::condition_variable_any came;
   std::vector<Place> places;
   std::size_t answers = 0;
 };
@@ -52,7 +52,7 @@ std::vector<const seal::ListedNode*> one_of_each(const seal::NodeList& nodes, co
 }
 
 std::vector<Place> look_up_all(const std::vector<const seal::ListedNode*>& nodes,
-                               Clock::time_point deadline) {
+                               Clock::time_point deadline, const std::stop_token& stop) {
   const auto found = std::make_shared<Found>();
   Resolver resolver;
   std::size_t asked = 0;
@@ -72,22 +72,23 @@ std::vector<Place> look_up_all(const std::vector<const seal::ListedNode*>& nodes
   }
   std::unique_lock lock(found->mutex);
   // A name that takes long must leave the others time to connect.
-  found->came.wait_for(lock, (deadline - Clock::now()) / 2,
+  found->came.wait_for(lock, stop, (deadline - Clock::now()) / 2,
                        [&] { return found->answers == asked; });
-  found->came.wait_until(lock, deadline,
+  found->came.wait_until(lock, stop, deadline,
                          [&] { return found->answers == asked || !found->places.empty(); });
   return found->places;
 }
 
 }  // namespace
 
-std::string nearest_region(const seal::NodeList& nodes, const NodeId& self, Millis patience) {
+std::string nearest_region(const seal::NodeList& nodes, const NodeId& self, Millis patience,
+                           const std::stop_token& stop) {
   const auto regions = regions_of(nodes);
   if (regions.size() == 1) {
     return *regions.begin();
   }
   const auto deadline = Clock::now() + patience;
-  const auto places = look_up_all(one_of_each(nodes, self, regions.size()), deadline);
+  const auto places = look_up_all(one_of_each(nodes, self, regions.size()), deadline, stop);
   Found reached;
   Connector connector;
   // Each address is a job of its own: a staggered start would count as distance.
@@ -102,8 +103,9 @@ std::string nearest_region(const seal::NodeList& nodes, const NodeId& self, Mill
     });
   }
   std::unique_lock lock(reached.mutex);
-  reached.came.wait_until(
-      lock, deadline, [&] { return !reached.places.empty() || reached.answers == places.size(); });
+  reached.came.wait_until(lock, stop, deadline, [&] {
+    return !reached.places.empty() || reached.answers == places.size();
+  });
   return reached.places.empty() ? std::string() : reached.places.front().region;
 }
 

@@ -3,6 +3,7 @@
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
 
+#include <stop_token>
 #include <string>
 
 namespace hearth {
@@ -14,6 +15,7 @@ namespace hearth {
 ///
 /// Blocks for at most `patience`. Empty where nobody answers by then.
 [[nodiscard]] std::string nearest_region(const seal::NodeList& nodes, const NodeId& self,
-                                         Millis patience = Millis{1000});
+                                         Millis patience = Millis{1000},
+                                         const std::stop_token& stop = {});
 
 }  // namespace hearth

@@ -3,10 +3,10 @@
 #include "messages/base/names.hpp"
 #include "messages/seal/key_words.hpp"
 #include "messages/seal/random.hpp"
+#include "nodes/account/account_entry.hpp"
 #include "nodes/account/closing.hpp"
 #include "nodes/account/device_name.hpp"
 #include "nodes/account/device_text.hpp"
-#include "nodes/account/joined_cluster.hpp"
 #include "nodes/account/login_file.hpp"
 #include "nodes/account/questions.hpp"
 #include "nodes/account/usage_text.hpp"
@@ -27,42 +27,6 @@ namespace {
 
 directory::Device own_manager(const AccountFlags& flags, const seal::Identity& identity) {
   return {identity.keys, directory::DeviceKind::manager, first_device_name(flags.device_name)};
-}
-
-/// Whether the account was perhaps made is not known then.
-bool may_have_happened(const Error& error) {
-  return kind_of(error.code) == ErrorKind::transient;
-}
-
-/// The key is in the person's hands before the account is: none is ever without.
-Result<directory::EventAppended> create(DirectorySession& session, const AccountFlags& flags,
-                                        const directory::Device& device, const OwnDevice& own) {
-  const auto listed = session.ask<client::DevicesListed>(client::ListDevices{}, patience);
-  if (listed || listed.error().code != ErrorCode::device_unknown) {
-    return listed ? session.ask<directory::EventAppended>(
-                        client::CreateAccount{flags.name, {}, device}, patience)
-                  : Result<directory::EventAppended>(explained(listed.error(), "own account"));
-  }
-  for (const auto& name : {trimmed_name(flags.name), device.name}) {
-    if (auto checked = check_new_name(name); !checked) {
-      return checked.error();
-    }
-  }
-  const auto proof = sign_up_proof(own.nodes, own.folder->path(), own.identity.id);
-  if (!proof) {
-    return proof.error();
-  }
-  const auto key = seal::random_secret();
-  if (auto handed = hand_out(key, flags.recovery_key_file); !handed) {
-    return handed.error();
-  }
-  auto made = session.ask<directory::EventAppended>(
-      client::CreateAccount{flags.name, seal::signing_key_of(key), device, proof.value()},
-      patience);
-  if (!made && !may_have_happened(made.error())) {
-    take_back(flags.recovery_key_file);
-  }
-  return made;
 }
 
 Result<directory::AccountShown> look_at(DirectorySession& session, const Login& login) {
@@ -105,12 +69,16 @@ Result<void> create_account(const AccountFlags& flags) {
   const auto& identity = own.value().identity;
   auto session = session_of(own.value());
   const auto device = own_manager(flags, identity);
-  const auto made = create(session, flags, device, own.value());
-  if (!made && !made.error().detail.empty() && made.error().code != ErrorCode::unreachable) {
-    return made.error();
-  }
+  const auto new_key = [&flags] {
+    const auto key = seal::random_secret();
+    const auto handed = hand_out(key, flags.recovery_key_file);
+    return handed ? Result<seal::SecretKey>(key) : handed.error();
+  };
+  const auto made = open_new_account(session, own.value(), {flags.name, device, new_key, [&flags] {
+                                                              take_back(flags.recovery_key_file);
+                                                            }});
   if (!made) {
-    return explained(made.error(), fmt::format("account \"{}\"", printable(flags.name)));
+    return made.error();
   }
   const auto account = made.value().account;
   if (flags.json) {

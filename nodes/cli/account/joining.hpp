@@ -6,28 +6,11 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/account/directory_session.hpp"
+#include "nodes/account/account_entry.hpp"
 
 #include <string>
 
 namespace hearth::cli::account {
-
-/// Where the page of a gateway usually is, for whoever sits at the same PC.
-inline constexpr const char* usual_page = "http://127.0.0.1:24371";
-
-struct Joiner {
-  seal::Identity identity;
-  Role role = Role::client;  ///< Or home.
-  directory::DeviceKind kind = directory::DeviceKind::player;
-  std::string name;
-  std::string page = usual_page;  ///< Of a manager's gateway: the link leads there.
-  ChainMemory memory = {};
-};
-
-struct Joined {
-  client::DevicesListed account;
-  bool was_in = false;  ///< Already: nothing was offered.
-};
 
 /// Shows code, words and link on stderr, which is in the journal of a service, on a terminal also a
 /// QR code of the link; and blocks until the device is in an account. Errors: `pairing_refused`,
