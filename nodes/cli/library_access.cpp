@@ -3,25 +3,33 @@
 #include "nodes/support/files.hpp"
 
 #include <filesystem>
+#include <optional>
 #include <utility>
 
 namespace hearth::cli {
 
 Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Places places,
                                    const Environment& environment) {
+  std::optional<Connection> local_home;
   if (places.data.empty()) {
     auto found = find_connection(options, environment);
-    if (found) {
-      return LibraryAccess{std::move(found.value()), nullptr};
-    }
     places.data = environment("HEARTH_CLIENT_DATA");
     const auto folder =
         places.data.empty() ? account::usual_folder() : std::filesystem::path(places.data);
-    if (found.error().code != ErrorCode::unreachable || !is_there(folder / "identity")) {
+    const bool has_device = is_there(folder / "identity");
+    if (found && !(found.value().is_joined_home && has_device)) {
+      return LibraryAccess{std::move(found.value()), nullptr};
+    }
+    if (found) {
+      local_home = std::move(found.value());
+    } else if (found.error().code != ErrorCode::unreachable || !has_device) {
       return found.error();
     }
   }
   auto started = DeviceGateway::start(places);
+  if (!started && local_home && kind_of(started.error().code) == ErrorKind::transient) {
+    return LibraryAccess{std::move(*local_home), nullptr};
+  }
   if (!started) {
     return started.error();
   }

@@ -15,8 +15,9 @@ struct LibraryAccess {
 };
 
 /// Uses the device in `places.data` if that is given. Otherwise it uses the gateway that
-/// `find_connection` finds, and if none is named or running, the user's own device.
-/// Errors: those of `find_connection` and `DeviceGateway::start`.
+/// `find_connection` finds, and if none is named or running, the user's own device. The device
+/// sees all homes of the account, so a joined home is used only if the device is missing or
+/// offline. Errors: those of `find_connection` and `DeviceGateway::start`.
 [[nodiscard]] Result<LibraryAccess> open_library(const ConnectionOptions& options,
                                                  account::Places places,
                                                  const Environment& environment);

@@ -3,6 +3,7 @@
 #include "nodes/account/own_device.hpp"
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/process/running_nodes.hpp"
+#include "nodes/roles/home_folder.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"
 
@@ -30,9 +31,13 @@ std::vector<RunningNode> announced(const std::string& role) {
 LocalNode local_node(const std::string& role, const fs::path& data) {
   for (const auto& node : announced(role)) {
     std::error_code ignored;
-    if (!node.cluster_file.empty() && fs::equivalent(node.data, data, ignored)) {
+    if ((!node.cluster_file.empty() || !node.url.empty()) &&
+        fs::equivalent(node.data, data, ignored)) {
       return {role, data, node.cluster_file, node.node_list, node.url};
     }
+  }
+  if (is_standalone_home(data)) {
+    return {role, data, {}, {}};
   }
   const auto above = (data / "..").lexically_normal();
   const auto folder = holds_nodes(role_of_folder(above)) ? above : data;

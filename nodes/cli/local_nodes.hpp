@@ -13,9 +13,9 @@ namespace hearth::cli {
 struct LocalNode {
   std::string role;  ///< One of `role_names()`, or "client" for the keys of commands.
   std::filesystem::path data;
-  std::filesystem::path cluster_file;
+  std::filesystem::path cluster_file;  ///< Empty for a standalone home.
   std::filesystem::path node_list;
-  std::string url = {};  ///< Of a running gateway of this user.
+  std::string url = {};  ///< Of a running gateway or home of this user.
 };
 
 /// The nodes in `data`: the folder of one node, of `hearth serve` or of `hearth up`. If `data` is

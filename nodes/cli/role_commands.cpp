@@ -44,6 +44,19 @@ Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
   return load_role_settings(role, sources);
 }
 
+Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& settings) {
+  auto options = home_options(settings);
+  if (options) {
+    auto& node = options.value().node;
+    node.is_standalone = node.is_standalone || flags.join.standalone;
+    node.admin_may_move = node.is_standalone && settings.origin("node.admin") == "default";
+    if (flags.isolated && options.value().http_may_move) {
+      options.value().http.port = 0;  // `hearth up` leaves the usual port to a real home.
+    }
+  }
+  return options;
+}
+
 Result<void> run_role(const std::string& role, const RoleFlags& flags, const Settings& settings,
                       StopSignals& stop) {
   if (auto started = logs::start(log_options(role, settings)); !started) {
@@ -56,7 +69,7 @@ Result<void> run_role(const std::string& role, const RoleFlags& flags, const Set
     return run_with(super_peer_options(settings), flags.ready_fd, stop, run_super_peer);
   }
   if (role == "home") {
-    return run_with(home_options(settings), flags.ready_fd, stop, run_home);
+    return run_with(home_options_with(flags, settings), flags.ready_fd, stop, run_home);
   }
   return run_with(gateway_options(settings), flags.ready_fd, stop, run_gateway);
 }
@@ -78,7 +91,7 @@ Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
   }
   const auto* choice = flags.isolated      ? ""
                        : role == "gateway" ? " with --http or --admin"
-                       : role == "home"    ? " with --admin"
+                       : role == "home"    ? " with --admin or --http"
                                            : " with --listen or --admin";
   return Error{ended.error().code,
                fmt::format("{}; stop the program that has the port, or choose another one{}",
@@ -98,6 +111,10 @@ void add_role_command(CLI::App& app, Invocation& invocation, const std::string& 
   auto* command = app.add_subcommand(role, title_of(role));
   auto flags = std::make_shared<RoleFlags>();
   for (const auto& setting : schema_of(role)) {
+    if (setting.fallback == std::vector<std::string>{"false"}) {
+      command->add_flag("--" + setting.flag, flags->values[setting.name()], setting.help);
+      continue;
+    }
     auto help = setting.help;
     if (!setting.fallback.empty() && !setting.fallback.front().empty()) {
       help += fmt::format(" [{}]", setting.fallback.front());
@@ -127,6 +144,12 @@ void add_role_command(CLI::App& app, Invocation& invocation, const std::string& 
                       "First come into an account: show a code, which a manager types at `hearth "
                       "pair`, and wait. Makes folder and keys where they are missing");
     add_page_option(*command, flags->join.page);
+  }
+  if (role == "home") {
+    command
+        ->add_flag("--standalone", flags->join.standalone,
+                   "Run without a server or an account. A later --join keeps the library")
+        ->excludes("--join", "--account", "--pair");
   }
   command->callback([role, flags, &invocation] { report(invocation, begin_role(role, *flags)); });
 }

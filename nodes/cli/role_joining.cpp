@@ -7,6 +7,7 @@
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/joining.hpp"
 #include "nodes/cli/role_settings.hpp"
+#include "nodes/roles/home_folder.hpp"
 #include "nodes/support/exit_code.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
@@ -63,7 +64,7 @@ Result<std::string> remembered_flags(const Settings& settings, const JoiningNode
       continue;
     }
     const bool is_media = name == "home.media";
-    const bool is_path = name == "gateway.manager" || name == "gateway.token_file";
+    const bool is_path = name == "gateway.manager" || name.ends_with(".token_file");
     auto values =
         is_media ? std::vector<std::string>(node.media.begin(), node.media.end()) : setting.values;
     for (auto& value : values) {
@@ -88,7 +89,8 @@ void warn_of_dropped_media(const JoiningNode& node) {
     return;
   }
   for (const auto& folder : remembered.value().list("home.media")) {
-    if (std::find(node.media.begin(), node.media.end(), fs::path(folder)) == node.media.end()) {
+    const auto is_same = [&](const fs::path& each) { return each / "" == fs::path(folder) / ""; };
+    if (std::none_of(node.media.begin(), node.media.end(), is_same)) {
       write_stderr(
           fmt::format("warning: {} is no longer served. To add a folder, name every folder "
                       "with --media; add --join to have them remembered.\n",
@@ -152,20 +154,18 @@ Result<void> enrol_directly(const JoiningNode& node, const JoinFlags& flags,
   if (!own) {
     return own.error();
   }
-  // For `load_cluster_nodes`, which only loses a source of lists if the link cannot be made.
-  const auto link = fs::path(manager.data) / (node.device.role == Role::home ? "home" : "gateway");
-  std::error_code ignored;
-  fs::create_directory_symlink(node.options.data, link, ignored);
-  const directory::Device device{node.device.identity.keys, node.device.kind, node.device.name};
-  const auto enrolled =
-      account::session_of(own.value())
-          .ask<directory::EventAppended>(client::EnrolDevice{device}, account::patience);
-  return enrolled ? Result<void>() : account::explained(enrolled.error(), "adding this machine");
+  auto session = account::session_of(own.value());
+  return account::enrol_local_node(session, own.value(), node.device, node.options.data);
 }
 
 Result<void> enter_account(const JoiningNode& node, const JoinFlags& flags,
                            const std::optional<Invitation>& invitation) {
-  return flags.account.empty() ? pair_by_code(node) : enrol_directly(node, flags, invitation);
+  auto entered =
+      flags.account.empty() ? pair_by_code(node) : enrol_directly(node, flags, invitation);
+  if (entered) {
+    end_standalone(node.options.data);
+  }
+  return entered;
 }
 
 Result<void> make_keys(const std::string& role, JoiningNode& node) {
@@ -192,6 +192,9 @@ Result<void> join_by_invitation(const std::string& role, const Settings& setting
   const auto invitation = read_invitation(*flags.invitation);
   const auto remembered = invitation ? remembered_flags(settings, node) : invitation.error();
   auto done = remembered ? make_keys(role, node) : remembered.error();
+  if (done && node.options.is_standalone) {
+    account::forget_cluster(data);  // An earlier attempt may have been at another server.
+  }
   done = done ? account::join_cluster(invitation.value(), data) : done;
   if (done && !is_there(data / joined_file)) {
     node.options.cluster = data / "cluster.toml";
@@ -217,6 +220,9 @@ Result<void> join_role(const std::string& role, const Settings& settings, const 
     return join_by_invitation(role, settings, flags, node);
   }
   const bool enters = flags.pair || !flags.account.empty();
+  if (!enters && (flags.standalone || node.options.is_standalone)) {
+    return {};
+  }
   const auto& data = node.options.data;
   if (is_there(data / "invitation") && !is_there(data / joined_file) &&
       settings.origin("node.cluster") == "default") {
@@ -228,8 +234,9 @@ Result<void> join_role(const std::string& role, const Settings& settings, const 
   if (!is_there(enters ? node.options.cluster : data / "role")) {
     return Error{ErrorCode::not_found,
                  fmt::format("this {0} has joined no server ({1} is not set up): start it once as "
-                             "`hearth {0} --join INVITATION`",
-                             role, (enters ? node.options.cluster : data).string())};
+                             "`hearth {0} --join INVITATION`{2}",
+                             role, (enters ? node.options.cluster : data).string(),
+                             role == "home" ? ", or with --standalone for no server" : "")};
   }
   if (!enters) {
     return {};

@@ -14,7 +14,8 @@ struct JoinFlags {
   std::string account;            ///< Created if need be. Empty: show a pairing code.
   std::string recovery_key_file;  ///< Of a new account.
   bool pair = false;
-  std::string page;  ///< Where the link beside the code leads.
+  bool standalone = false;  ///< A home runs without a cluster.
+  std::string page;         ///< Where the link beside the code leads.
 };
 
 /// Does what `flags` ask for, which may be nothing. A folder that has joined needs no network, so

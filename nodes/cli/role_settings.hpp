@@ -2,6 +2,8 @@
 // The keys of each role and what their values mean. docs/configuration.md shows them to people.
 
 #include "messages/base/result.hpp"
+#include "nodes/roles/home_settings.hpp"
+#include "nodes/roles/node_settings.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/config.hpp"
 #include "nodes/support/logging.hpp"
@@ -20,21 +22,14 @@ namespace hearth::cli {
 /// The files of this machine and its environment, as `role` sees them.
 [[nodiscard]] ConfigSources sources_of(const std::string& role);
 
-/// In the data folder of a home or gateway: the flags that were given with `--join`.
-inline constexpr const char* joined_file = "joined.toml";
-
 /// The settings of `sources`, with those of `joined_file` just above the defaults.
 [[nodiscard]] Result<Settings> load_role_settings(const std::string& role,
                                                   const ConfigSources& sources);
-
-/// The data folder of `role` where none is given.
-[[nodiscard]] std::string default_data(const std::string& role);
 
 /// The options that `settings`, of the schema of that role, stand for.
 /// Errors: `value_invalid`; the detail names the value and where it comes from.
 [[nodiscard]] Result<DirectoryOptions> directory_options(const Settings& settings);
 [[nodiscard]] Result<SuperPeerOptions> super_peer_options(const Settings& settings);
-[[nodiscard]] Result<HomeOptions> home_options(const Settings& settings);
 [[nodiscard]] Result<GatewayOptions> gateway_options(const Settings& settings);
 [[nodiscard]] logs::Options log_options(const std::string& role, const Settings& settings);
 

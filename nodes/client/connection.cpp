@@ -80,43 +80,53 @@ Result<std::optional<Connection>> from_context(const std::string& wanted,
   return std::optional(std::move(connection));
 }
 
-/// The gateways of this user that run on this machine.
-Result<std::vector<Connection>> running_gateways(const Environment& environment) {
-  const auto told = ask_runtime_sockets(runtime_folder(environment("XDG_RUNTIME_DIR")));
+/// The APIs of this user's gateways or homes that run on this machine.
+Result<std::vector<Connection>> running_apis(const std::string& role,
+                                             const Environment& environment) {
+  const auto folder = runtime_folder(environment("XDG_RUNTIME_DIR"));
+  const auto told = ask_runtime_sockets(role == "home" ? folder / "household" : folder);
   if (!told) {
     return told.error();
   }
   std::vector<Connection> found;
   for (const auto& text : told.value()) {
     const auto json = Json::parse(text, nullptr, false);
-    if (text_at(json, "role") == "gateway") {
-      found.push_back({text_at(json, "url"), text_at(json, "token")});
+    if (text_at(json, "role") == role && !text_at(json, "url").empty()) {
+      found.push_back({text_at(json, "url"), text_at(json, "token"),
+                       role == "home" && !text_at(json, "cluster").empty()});
     }
   }
   return found;
 }
 
 Result<Connection> the_running_one(const Environment& environment) {
-  const auto found = running_gateways(environment);
+  auto found = running_apis("gateway", environment);
+  const bool has_no_gateway = found && found.value().empty();
+  if (has_no_gateway) {
+    found = running_apis("home", environment);
+  }
   if (!found) {
     return found.error();
   }
-  const auto& gateways = found.value();
-  if (gateways.empty()) {
-    return Error{
-        ErrorCode::unreachable,
-        "no gateway of yours runs here, and none is named: start `hearth gateway` or `hearth up`, "
-        "give --to or --ready-file, or set HEARTH_TO"};
+  const auto& apis = found.value();
+  if (apis.empty()) {
+    return Error{ErrorCode::unreachable,
+                 "no gateway of yours runs here, and none is named: start `hearth gateway`, "
+                 "`hearth home` or `hearth up`, give --to or --ready-file, or set HEARTH_TO"};
   }
-  if (gateways.size() > 1) {
+  if (apis.size() > 1) {
     std::string urls;
-    for (const auto& gateway : gateways) {
-      urls += (urls.empty() ? "" : ", ") + gateway.gateway;
+    for (const auto& api : apis) {
+      urls += (urls.empty() ? "" : ", ") + api.gateway;
     }
-    return Error{ErrorCode::value_invalid,
-                 "several gateways run here, name one with --to: " + urls};
+    return has_no_gateway
+               ? Error{ErrorCode::unreachable,
+                       "no gateway of yours runs here, but several homes do; name one with --to: " +
+                           urls}
+               : Error{ErrorCode::value_invalid,
+                       "several gateways run here, name one with --to: " + urls};
   }
-  return gateways.front();
+  return apis.front();
 }
 
 Result<Connection> find_gateway(const ConnectionOptions& options, const Environment& environment) {
@@ -145,11 +155,11 @@ Result<std::string> find_token(const std::string& gateway, const ConnectionOptio
   if (auto token = environment("HEARTH_TOKEN"); !token.empty()) {
     return token;
   }
-  const auto running = running_gateways(environment);
-  if (running) {
-    for (const auto& [url, token] : running.value()) {
-      if (url == gateway) {
-        return token;
+  for (const auto* role : {"gateway", "home"}) {
+    const auto running = running_apis(role, environment);
+    for (const auto& api : running ? running.value() : std::vector<Connection>()) {
+      if (api.gateway == gateway) {
+        return api.token;
       }
     }
   }

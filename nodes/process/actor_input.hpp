@@ -19,6 +19,9 @@ class ActorInput {
   [[nodiscard]] std::function<void(caf::actor)> spawned() {
     return [this](caf::actor actor) {
       const std::lock_guard lock(mutex_);
+      if (is_closed_) {
+        return;
+      }
       actor_ = std::move(actor);
       for (auto& input : std::exchange(waiting_, {})) {
         caf::anon_send(actor_, ExternalInput<typename M::External>{std::move(input)});
@@ -30,14 +33,22 @@ class ActorInput {
     const std::lock_guard lock(mutex_);
     if (actor_) {
       caf::anon_send(actor_, ExternalInput<typename M::External>{std::move(input)});
-    } else {
+    } else if (!is_closed_) {
       waiting_.push_back(std::move(input));
     }
+  }
+
+  /// Drops all further inputs. Call it before the actor system ends if other threads still post.
+  void close() {
+    const std::lock_guard lock(mutex_);
+    is_closed_ = true;
+    actor_ = nullptr;
   }
 
  private:
   std::mutex mutex_;
   caf::actor actor_;
+  bool is_closed_ = false;
   std::vector<typename M::External> waiting_;
 };
 

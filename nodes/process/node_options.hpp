@@ -22,6 +22,9 @@ struct NodeOptions {
   int ready_fd = -1;                ///< For `announce_ready`.
   /// Further names of `admin`.
   std::vector<std::string> admin_hosts;
+  bool admin_may_move = false;  ///< If the admin port is taken, any free one will do.
+  bool is_standalone = false;   ///< It runs without a cluster, and reads neither of its files.
+  bool is_embedded = false;     ///< The process belongs to another program.
 };
 
 /// Makes what a data folder of a role begins with: an empty event log, and then the keys, which

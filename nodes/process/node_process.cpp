@@ -33,8 +33,15 @@ namespace hearth::cli {
 
 namespace {
 
-storage::RocksOptions log_options(const std::filesystem::path& data) {
-  return {(data / "log").string(), nullptr};
+storage::RocksOptions log_options(const std::filesystem::path& data, std::string_view role) {
+  storage::RocksOptions options{(data / "log").string(), nullptr};
+  if (role == "home") {
+    // It keeps its catalogue in memory, and may live in the process of another program.
+    options.write_buffer_bytes = std::size_t{4} << 20U;
+    options.cache_bytes = std::size_t{1} << 20U;
+    options.has_own_threads = true;
+  }
+  return options;
 }
 
 /// How often the node list is looked at.
@@ -51,7 +58,7 @@ Result<seal::Identity> init_node_folder(const std::filesystem::path& data, std::
       known || known.error().code != ErrorCode::not_found) {
     return known;
   }
-  const auto created = storage::RocksEventLog::create(log_options(data));
+  const auto created = storage::RocksEventLog::create(log_options(data, role));
   if (!created && created.error().code != ErrorCode::already_exists) {
     return created.error();
   }
@@ -64,16 +71,17 @@ Result<seal::Identity> begin_home_anew(const std::filesystem::path& data) {
     return folder.error();
   }
   auto known = folder.value()->identity();
-  const auto created = known ? storage::RocksEventLog::create(log_options(data)) : known.error();
+  const auto created =
+      known ? storage::RocksEventLog::create(log_options(data, "home")) : known.error();
   return created ? known : created.error();
 }
 
 struct NodeProcess::State {
-  State(const NodeOptions& node_options, StopSignals& stop_signals)
+  State(const NodeOptions& node_options, StopSource& stop_signals)
       : options(node_options), stop(stop_signals) {}
 
   NodeOptions options;
-  StopSignals& stop;
+  StopSource& stop;
   Role role = Role::none;
   std::string role_name;
   std::string region;
@@ -81,8 +89,8 @@ struct NodeProcess::State {
   Metrics metrics;
   std::unique_ptr<DataFolder> folder;
   seal::Identity identity;
-  std::optional<NodeListKeeper> lists;
-  bool was_connected = false;  ///< To any server, at the last look.
+  std::optional<NodeListKeeper> lists;  ///< Empty in a standalone node.
+  bool was_connected = false;           ///< To any server, at the last look.
   std::vector<UniqueFd> listeners;
   std::vector<seal::Endpoint> bound;
   std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
@@ -121,14 +129,18 @@ Result<void> NodeProcess::State::load() {
   }
   identity = own.value();
   logs::name_node(to_text(identity.id));
+  if (options.is_standalone) {
+    return {};
+  }
   lists.emplace(options, identity, role, clock);
   if (auto loaded = lists->load(); !loaded) {
     return loaded;
   }
   const auto& nodes = lists->current().list;
-  region = link::is_listed(role)     ? nodes.find(identity.id)->region
-           : !options.region.empty() ? options.region
-                                     : nearest_region(nodes, identity.id);
+  region = link::is_listed(role) ? nodes.find(identity.id)->region
+           : !options.region.empty()
+               ? options.region
+               : nearest_region(nodes, identity.id, list_period, stop.token());
   return {};
 }
 
@@ -150,7 +162,7 @@ Result<void> NodeProcess::State::bind(const std::vector<seal::Endpoint>& listen)
 
 Result<void> NodeProcess::State::open_log() {
   commits.emplace();
-  auto opened = storage::RocksEventLog::open(log_options(options.data), *commits);
+  auto opened = storage::RocksEventLog::open(log_options(options.data, role_name), *commits);
   if (!opened) {
     return opened.error();
   }
@@ -177,9 +189,11 @@ LinkMaker NodeProcess::State::link_maker() {
     tcp.link.self.run = seal::random_u64();
     tcp.link.self.started = std::chrono::steady_clock::now();
   }
-  tcp.link.nodes = lists->current().list;
-  tcp.link.signed_list = lists->current().bytes;
-  tcp.link.roots = lists->cluster().roots;
+  if (lists) {
+    tcp.link.nodes = lists->current().list;
+    tcp.link.signed_list = lists->current().bytes;
+    tcp.link.roots = lists->cluster().roots;
+  }
   tcp.link.seed = seal::random_u64();
   tcp.listeners = std::move(listeners);
   tcp.wall = &clock;
@@ -204,7 +218,7 @@ void NodeProcess::State::find_region() {
   if (std::exchange(was_connected, is_connected) || !is_connected || !region.empty()) {
     return;
   }
-  region = nearest_region(lists->current().list, identity.id);
+  region = nearest_region(lists->current().list, identity.id, list_period, stop.token());
   if (!region.empty()) {
     logs::info("region.found", "the nearest region is preferred from now on",
                {{"nearest", region}});
@@ -222,8 +236,10 @@ NodeProcess::~NodeProcess() {
 Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& options, Role role,
                                                        std::string_view role_name,
                                                        const std::vector<seal::Endpoint>& listen,
-                                                       StopSignals& stop) {
-  raise_descriptor_limit();
+                                                       StopSource& stop) {
+  if (!options.is_embedded) {
+    raise_descriptor_limit();
+  }
   auto state = std::make_unique<State>(options, stop);
   state->role = role;
   state->role_name = role_name;
@@ -239,9 +255,11 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
       return done.error();
     }
   }
-  state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
-                                                    state->lists->current().list);
-  state->health.add(state->link_health);
+  if (state->lists) {
+    state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
+                                                      state->lists->current().list);
+    state->health.add(state->link_health);
+  }
   state->metrics.observe([&health = state->health](Metrics& metrics) { health.publish(metrics); });
   return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(state)));
 }
@@ -250,6 +268,9 @@ const seal::Identity& NodeProcess::identity() const {
   return state_->identity;
 }
 Membership NodeProcess::membership() const {
+  if (!state_->lists) {
+    return {state_->identity, {}, {}, {}};
+  }
   const auto& cluster = state_->lists->cluster();
   return {state_->identity, state_->lists->current().list,
           state_->region,   cluster.founders,
@@ -271,7 +292,7 @@ void NodeProcess::watch(std::shared_ptr<HealthSource> source) {
   state_->health.add(std::move(source));
 }
 HealthChecks NodeProcess::link_checks() const {
-  return state_->link_health->checks();
+  return state_->link_health ? state_->link_health->checks() : HealthChecks();
 }
 const std::filesystem::path& NodeProcess::data() const {
   return state_->options.data;
@@ -298,7 +319,11 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
     checks.insert(checks.begin(), std::move(node));
     return checks;
   };
-  auto started = AdminServer::start(std::move(admin), state.metrics);
+  auto started = AdminServer::start(admin, state.metrics);
+  if (!started && state.options.admin_may_move) {
+    admin.listen.port = 0;
+    started = AdminServer::start(std::move(admin), state.metrics);
+  }
   if (!started) {
     return started.error();
   }
@@ -318,24 +343,35 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   return {};
 }
 
-Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more) {
+Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const ServeHooks& hooks) {
   auto& state = *state_;
   Ready ready{state.bound, state.admin->bound()};
   ready.listen.insert(ready.listen.end(), more.begin(), more.end());
   const auto url =
-      state.role == Role::client && !more.empty() ? "http://" + to_text(more.front()) : "";
-  const RuntimeDoor door(
-      state.role_name, state.identity.id,
-      {to_text(root_key()), data(), state.options.cluster, state.options.node_list, url});
+      state.role == Role::client && !more.empty() ? "http://" + to_text(more.front()) : hooks.url;
+  const RuntimeDoor door(state.role_name, state.identity.id,
+                         state.lists
+                             ? RunningNode{to_text(root_key()), data(), state.options.cluster,
+                                           state.options.node_list, url}
+                             : RunningNode{{}, data(), {}, {}, url},
+                         hooks.token);
   state.serving = true;
+  if (hooks.announced) {
+    hooks.announced();
+  }
   logs::info("node.ready", "serving", {{"id", to_text(state.identity.id)}});
   announce_ready(state.options.ready_fd, ready);
   auto ended = state.stop.wait(list_period);
   for (; !ended; ended = state.stop.wait(list_period)) {
-    state.take_nodes();
-    state.find_region();
+    if (state.lists) {
+      state.take_nodes();
+      state.find_region();
+    }
     for (const auto& changed : state.health.poll(std::chrono::steady_clock::now())) {
       log_health(changed);
+      if (hooks.health_changed) {
+        hooks.health_changed(changed);
+      }
     }
   }
   state.serving = false;

@@ -14,12 +14,23 @@
 #include "nodes/support/metrics.hpp"
 #include "nodes/support/stop_signals.hpp"
 
+#include <functional>
 #include <memory>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 namespace hearth::cli {
+
+/// What a role adds to `NodeProcess::serve`. The functions are called on its thread, and may be
+/// empty.
+struct ServeHooks {
+  std::string url = {};  ///< Of an API that the user's commands may open with `token`.
+  std::string token = {};
+  std::function<void()> announced = {};  ///< Commands can find the node now.
+  std::function<void(const HealthCheck&)> health_changed = {};
+};
 
 class NodeProcess final {
  public:
@@ -27,7 +38,7 @@ class NodeProcess final {
   /// `listen` is empty for roles that only dial.
   [[nodiscard]] static Result<std::unique_ptr<NodeProcess>> open(
       const NodeOptions& options, Role role, std::string_view role_name,
-      const std::vector<seal::Endpoint>& listen, StopSignals& stop);
+      const std::vector<seal::Endpoint>& listen, StopSource& stop);
   NodeProcess(const NodeProcess&) = delete;
   NodeProcess& operator=(const NodeProcess&) = delete;
   ~NodeProcess();
@@ -37,7 +48,7 @@ class NodeProcess final {
   [[nodiscard]] const WallClock& clock() const;
   /// Of those of the cluster's other nodes, see `PeerClocks::ahead`. Any thread.
   [[nodiscard]] Millis clock_ahead() const;
-  /// One key of the cluster's trust root, which tells clusters apart.
+  /// One key of the cluster's trust root, which tells clusters apart. Not if standalone.
   [[nodiscard]] const SigningKey& root_key() const;
   [[nodiscard]] Metrics& metrics();
   /// Adds the checks and metrics of a role to those of the link. Call it before `start`.
@@ -53,7 +64,8 @@ class NodeProcess final {
 
   /// Announces readiness with the link's addresses and `more`, and waits for the end. Meanwhile a
   /// newer node list takes the place of the one in force.
-  [[nodiscard]] Result<void> serve(const std::vector<seal::Endpoint>& more);
+  [[nodiscard]] Result<void> serve(const std::vector<seal::Endpoint>& more,
+                                   const ServeHooks& hooks = {});
 
   /// Ends the actors and waits for them; their ports may go afterwards. Done by the destructor
   /// too.

@@ -15,7 +15,7 @@ struct RunningNode {
   std::filesystem::path data;
   std::filesystem::path cluster_file = {};  ///< Empty if the node does not announce it.
   std::filesystem::path node_list = {};     ///< Likewise.
-  std::string url = {};                     ///< Of a gateway's API.
+  std::string url = {};                     ///< Of the API of a gateway or home.
 };
 
 /// The data folder of the systemd unit of `hearth serve`.

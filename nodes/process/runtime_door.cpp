@@ -9,7 +9,8 @@
 
 namespace hearth::cli {
 
-RuntimeDoor::RuntimeDoor(std::string role, const NodeId& id, const RunningNode& node)
+RuntimeDoor::RuntimeDoor(std::string role, const NodeId& id, const RunningNode& node,
+                         const std::string& token)
     : role_(std::move(role)) {
   const auto path_json = [](const std::filesystem::path& path) {
     std::error_code ignored;
@@ -22,7 +23,8 @@ RuntimeDoor::RuntimeDoor(std::string role, const NodeId& id, const RunningNode& 
        {"data", path_json(node.data)},
        {"clusterFile", path_json(node.cluster_file)},
        {"nodeList", path_json(node.node_list)},
-       {"url", json_text_or_null(node.url)}});
+       {"url", json_text_or_null(node.url)},
+       {"token", json_text_or_null(token)}});
   auto door = text.size() > RuntimeSocket::text_bytes_max
                   ? Error{ErrorCode::value_invalid, "its folder's name is too long"}
                   : RuntimeSocket::serve(announcement_folder(role_),

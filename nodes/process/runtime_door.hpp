@@ -13,7 +13,8 @@ namespace hearth::cli {
 /// `running_nodes` finds it. Where that is not possible, it logs a warning.
 class RuntimeDoor {
  public:
-  RuntimeDoor(std::string role, const NodeId& id, const RunningNode& node);
+  RuntimeDoor(std::string role, const NodeId& id, const RunningNode& node,
+              const std::string& token);
   RuntimeDoor(const RuntimeDoor&) = delete;
   RuntimeDoor& operator=(const RuntimeDoor&) = delete;
   ~RuntimeDoor();

@@ -3,9 +3,12 @@ hearth_layer(node_roles FOLDER nodes/roles
   SOURCES directory_role.cpp gateway_role.cpp home_role.cpp super_peer_role.cpp
     device_gateway.cpp
     home_health.cpp replica_health.cpp
+    api_login.cpp home_folder.cpp home_settings.cpp node_settings.cpp home_node.cpp
   HEADERS roles.hpp
     device_gateway.hpp home_health.hpp replica_health.hpp
+    api_login.hpp home_folder.hpp home_settings.hpp node_settings.hpp home_node.hpp
   PUBLIC hearth::node_account hearth::node_process
   PRIVATE
+    hearth::node_api
     hearth::node_gateway hearth::node_home hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_node_roles REUSE_FROM hearth_actors)

@@ -1,12 +1,11 @@
 #include "actors/roles/roles.hpp"
-#include "messages/seal/digest.hpp"
 #include "nodes/account/chain_memory.hpp"
 #include "nodes/account/directory_session.hpp"
 #include "nodes/gateway/gateway.hpp"
 #include "nodes/process/node_process.hpp"
+#include "nodes/roles/api_login.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/journal.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/logging.hpp"
 #include "nodes/support/runtime_socket.hpp"
@@ -15,19 +14,11 @@
 #include <cstdlib>
 #include <memory>
 #include <string_view>
-#include <unistd.h>
 #include <utility>
 
 namespace hearth::cli {
 
 namespace {
-
-/// URLs outlive restarts, so their secret is drawn from the keys.
-seal::SecretKey capability_secret(const seal::Identity& identity) {
-  constexpr std::string_view purpose = "hearth media capability 1";
-  const auto* bytes = reinterpret_cast<const std::uint8_t*>(purpose.data());
-  return seal::SecretKey(seal::mac(identity.signing_seed, BytesView(bytes, purpose.size())).bytes);
-}
 
 /// A directory that elects a leader meanwhile is waited for.
 constexpr Millis account_patience{10'000};
@@ -56,16 +47,6 @@ std::unique_ptr<RuntimeSocket> open_door(const std::string& url, const std::stri
     return nullptr;
   }
   return std::move(door.value());
-}
-
-/// The link contains the token, so it goes to stdout and never through the log or into the journal.
-void print_login_link(const std::string& link) {
-  const auto line = is_journal(STDOUT_FILENO)
-                        ? "Run `hearth open` for the login link of this gateway.\n"
-                        : "The gateway is up. Open " + link +
-                              "\n`hearth open` prints and opens this link again.\n";
-  // Not through stdio: a stdout that nobody reads must not change the exit code.
-  [[maybe_unused]] const auto written = ::write(STDOUT_FILENO, line.data(), line.size());
 }
 
 /// Logs the first of a run of answers that report this device's revocation.
@@ -129,7 +110,7 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
     const auto door = open_door("http://" + to_text({options.http.host, gateway.port()}),
                                 token.value().text, process.identity().id);
     if (options.node.ready_fd < 0) {  // A supervisor would copy stdout into its log.
-      print_login_link(gateway.login_url());
+      print_login_link("gateway", gateway.login_url());
     }
     started = process.serve({{options.http.host, gateway.port()}});
   }

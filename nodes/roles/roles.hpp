@@ -13,6 +13,7 @@
 #include "messages/seal/node_list.hpp"
 #include "nodes/account/page_signer.hpp"
 #include "nodes/process/node_options.hpp"
+#include "nodes/roles/home_settings.hpp"
 #include "nodes/support/stop_signals.hpp"
 
 #include <filesystem>
@@ -32,13 +33,6 @@ struct SuperPeerOptions {
   NodeOptions node;
   std::vector<seal::Endpoint> listen;
   std::vector<seal::Endpoint> data_listen;
-};
-
-struct HomeOptions {
-  NodeOptions node;
-  std::vector<std::filesystem::path> media;  ///< Absolute.
-  std::string name;                          ///< As its household sees it.
-  Millis offline_grace{};  ///< How long it serves whom it knows without hearing a directory.
 };
 
 struct GatewayOptions {

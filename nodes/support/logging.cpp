@@ -18,6 +18,7 @@ constexpr std::size_t node_digits = 8;  ///< Enough to tell the nodes of a clust
 
 /// What `start` was given; written before other threads exist, only read afterwards.
 struct Lines {
+  bool is_started = false;  ///< Never in a library, where spdlog belongs to the host program.
   bool json = true;
   std::vector<Field> constant;
 };
@@ -107,16 +108,19 @@ Result<void> start(const Options& options) {
   logger->set_level(level_of(options));
   logger->flush_on(spdlog::level::debug);
   spdlog::set_default_logger(std::move(logger));
+  lines().is_started = true;
   return {};
 }
 
 void name_node(std::string_view id) {
-  lines().constant.push_back({"node", std::string(id.substr(0, node_digits))});
+  if (lines().is_started) {
+    lines().constant.push_back({"node", std::string(id.substr(0, node_digits))});
+  }
 }
 
 void write(Level level, std::string_view event, std::string_view message,
            std::initializer_list<Field> fields) {
-  auto* logger = spdlog::default_logger_raw();
+  auto* logger = lines().is_started ? spdlog::default_logger_raw() : nullptr;
   if (logger == nullptr || !logger->should_log(spdlog_level(level))) {
     return;
   }

@@ -6,7 +6,8 @@ set(environment
   "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system" PYTHONDONTWRITEBYTECODE=1)
 add_custom_target(journeys_tests DEPENDS hearth hearth-drill)
 
-foreach(file IN ITEMS household_test.py prefix_test.py)
+# home_api.py is their client for the API of a home.
+foreach(file IN ITEMS household_test.py prefix_test.py standalone_test.py)
   cmake_path(GET file STEM stem)
   add_test(NAME journey_${stem} COMMAND "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh"
     $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}")

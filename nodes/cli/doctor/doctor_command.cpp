@@ -65,20 +65,23 @@ ExitCode run_doctor(const DoctorFlags& flags) {
   doctor::MachineSteps machine;
   doctor::NetworkSteps network;
   doctor::MediaSteps media(machine);
-  return walk_steps({{"joined", [&] { return machine.joined(flags.data); }},
-                     {"node-list", [&] { return machine.node_list(); }},
-                     {"server", [&] { return machine.server(); }},
-                     {"dns", [&] { return network.dns(machine.list()); }},
-                     {"ports", [&] { return network.ports(); }},
-                     {"clock", [&] { return network.clock(machine.list()); }},
-                     {"directory", [&] { return network.directory(); }},
-                     {"cluster", [&] { return machine.cluster(); }},
-                     {"device", [&] { return media.device(); }},
-                     {"gateway", [&] { return media.gateway(); }},
-                     {"home", [&] { return media.home(flags.home); }},
-                     {"listing", [&] { return media.listing(); }},
-                     {"first-byte", [&] { return media.first_byte(); }}},
-                    flags.json);
+  const auto joined = machine.joined(flags.data);
+  std::vector<DoctorStep> steps{{"joined", [&] { return doctor::Verdict(joined); }}};
+  if (!machine.is_standalone()) {
+    steps.insert(steps.end(), {{"node-list", [&] { return machine.node_list(); }},
+                               {"server", [&] { return machine.server(); }},
+                               {"dns", [&] { return network.dns(machine.list()); }},
+                               {"ports", [&] { return network.ports(); }},
+                               {"clock", [&] { return network.clock(machine.list()); }},
+                               {"directory", [&] { return network.directory(); }},
+                               {"cluster", [&] { return machine.cluster(); }},
+                               {"device", [&] { return media.device(); }},
+                               {"gateway", [&] { return media.gateway(); }}});
+  }
+  steps.insert(steps.end(), {{"home", [&] { return media.home(flags.home); }},
+                             {"listing", [&] { return media.listing(); }},
+                             {"first-byte", [&] { return media.first_byte(); }}});
+  return walk_steps(steps, flags.json);
 }
 
 }  // namespace

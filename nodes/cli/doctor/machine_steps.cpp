@@ -37,6 +37,22 @@ Result<std::vector<LocalNode>> nodes_to_examine(const std::filesystem::path& dat
   return found;
 }
 
+/// A standalone home is examined if it is all that there is, or if nothing of a cluster runs and it
+/// does.
+const LocalNode* standalone_among(const std::vector<LocalNode>& nodes, bool is_named) {
+  const LocalNode* home = nullptr;
+  for (const auto& node : nodes) {
+    const bool runs = is_in_use(node.data);
+    if (!node.cluster_file.empty() && runs) {
+      return nullptr;
+    }
+    if (home == nullptr && node.cluster_file.empty() && (runs || is_named || nodes.size() == 1)) {
+      home = &node;
+    }
+  }
+  return home;
+}
+
 }  // namespace
 
 Verdict not_running(const LocalNode& node) {
@@ -60,6 +76,10 @@ Verdict MachineSteps::joined(const std::filesystem::path& data) {
   if (!found) {
     return {Status::broken, found.error().detail,
             "run this as the user who owns the data folder, and check --data"};
+  }
+  if (const auto* home = standalone_among(found.value(), !data.empty())) {
+    nodes_.push_back(*home);
+    return {Status::skipped, "the home in " + home->data.string() + " is standalone"};
   }
   Result<Cluster> chosen = Error{ErrorCode::not_found, "this machine has joined no server"};
   std::set<std::string> roles;

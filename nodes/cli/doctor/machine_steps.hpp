@@ -21,6 +21,10 @@ class MachineSteps {
   /// What those report about their cluster.
   [[nodiscard]] Verdict cluster() const;
 
+  /// Whether `joined` has chosen a standalone home. No step about a cluster applies then.
+  [[nodiscard]] bool is_standalone() const {
+    return !nodes_.empty() && nodes_.front().cluster_file.empty();
+  }
   /// The first node of `role`, or null.
   [[nodiscard]] const LocalNode* find(std::string_view role) const;
   /// Valid after `node_list`.

@@ -155,7 +155,7 @@ Verdict MediaSteps::gateway() {
 }
 
 Verdict MediaSteps::home(std::string wanted) {
-  const auto* local = wanted.empty() ? machine_.find("home") : nullptr;
+  const auto* local = wanted.empty() || machine_.is_standalone() ? machine_.find("home") : nullptr;
   if (local != nullptr) {
     const auto status = node_status(local->data);
     if (!status || !status.value().running) {
@@ -166,10 +166,18 @@ Verdict MediaSteps::home(std::string wanted) {
         return *failure;
       }
     }
-    wanted = status.value().id;
+    wanted = wanted.empty() ? status.value().id : wanted;
+    if (!access_ && !local->url.empty()) {
+      if (const auto own = connection_to(*local)) {
+        access_ = LibraryAccess{own.value(), nullptr};
+      }
+    }
   }
   if (!access_) {
-    return local != nullptr ? Verdict{Status::ok, "attached to a super-peer"} : no_player();
+    return local != nullptr
+               ? Verdict{Status::ok,
+                         machine_.is_standalone() ? "it runs" : "attached to a super-peer"}
+               : no_player();
   }
   const auto answer = ApiClient(access_->connection).get("/homes");
   if (!answer) {

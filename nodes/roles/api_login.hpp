@@ -1,0 +1,17 @@
+#pragma once
+// What homes and gateways share to let their user into the API.
+
+#include "messages/seal/identity.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace hearth::cli {
+
+/// Media URLs outlive restarts, so their secret is derived from the node's keys.
+[[nodiscard]] seal::SecretKey capability_secret(const seal::Identity& identity);
+
+/// The link contains the token, so it goes to stdout and never through the log or into the journal.
+void print_login_link(std::string_view role, const std::string& link);
+
+}  // namespace hearth::cli

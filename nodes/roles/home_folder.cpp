@@ -1,0 +1,71 @@
+#include "nodes/roles/home_folder.hpp"
+
+#include "actors/home/home_ports.hpp"
+#include "nodes/process/node_options.hpp"
+#include "nodes/roles/node_settings.hpp"
+#include "nodes/support/files.hpp"
+
+#include <algorithm>
+#include <sstream>
+#include <string>
+
+namespace hearth::cli {
+
+namespace fs = std::filesystem;
+
+Result<void> init_standalone_home(const fs::path& data) {
+  if (const auto identity = init_node_folder(data, "home"); !identity) {
+    return identity.error();
+  }
+  // An invitation without `joined_file` is what an unfinished join leaves behind.
+  const bool is_member = is_there(data / joined_file) ||
+                         (is_there(data / "node_list_followed") && !is_there(data / "invitation"));
+  return is_member || is_standalone_home(data)
+             ? Result<void>()
+             : write_file(data / "standalone", std::string_view(""), 0600);
+}
+
+bool is_standalone_home(const fs::path& data) {
+  return is_there(data / "standalone") && !is_there(data / joined_file);
+}
+
+void end_standalone(const fs::path& data) {
+  std::error_code ignored;
+  fs::remove(data / "standalone", ignored);
+}
+
+std::vector<fs::path> served_folders(const fs::path& data) {
+  constexpr std::size_t file_bytes_max = 1U << 20U;
+  std::vector<fs::path> folders;
+  if (const auto bytes = read_file(data / "media_folders", file_bytes_max)) {
+    std::istringstream text(std::string(bytes.value().begin(), bytes.value().end()));
+    for (std::string folder; std::getline(text, folder, '\0') && folder.starts_with('/');) {
+      folders.emplace_back(folder);
+    }
+  }
+  return folders;
+}
+
+Result<void> save_served_folders(const fs::path& data, const std::vector<fs::path>& media) {
+  std::string text;
+  for (const auto& folder : media) {
+    text += folder.string() + '\0';
+  }
+  return served_folders(data) == media ? Result<void>()
+                                       : write_file(data / "media_folders", text, 0600);
+}
+
+Result<fs::path> checked_media_folder(const fs::path& folder, const fs::path& data) {
+  if (const auto absolute = absolute_path(folder)) {
+    fs::path named = home::media_folder_named(absolute.value().string());
+    const auto known = served_folders(data);
+    std::error_code ignored;
+    if (std::find(known.begin(), known.end(), named) != known.end() ||
+        fs::is_directory(folder, ignored)) {
+      return named;
+    }
+  }
+  return Error{ErrorCode::not_found, "no such folder: " + folder.string()};
+}
+
+}  // namespace hearth::cli

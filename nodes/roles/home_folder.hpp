@@ -1,0 +1,30 @@
+#pragma once
+// What a home remembers in its data folder, beside its log and keys:
+//   standalone     an empty file, until the home joins a cluster
+//   media_folders  the media folders of the last start, each followed by a NUL byte
+
+#include "messages/base/result.hpp"
+
+#include <filesystem>
+#include <vector>
+
+namespace hearth::cli {
+
+/// Creates the log and the keys where they are missing. A home that has never been in a cluster
+/// is standalone from now on. Errors: those of `init_node_folder`.
+[[nodiscard]] Result<void> init_standalone_home(const std::filesystem::path& data);
+[[nodiscard]] bool is_standalone_home(const std::filesystem::path& data);
+/// Call it when the home has come into an account.
+void end_standalone(const std::filesystem::path& data);
+
+/// The media folders of the last start. Empty if they are not known.
+[[nodiscard]] std::vector<std::filesystem::path> served_folders(const std::filesystem::path& data);
+[[nodiscard]] Result<void> save_served_folders(const std::filesystem::path& data,
+                                               const std::vector<std::filesystem::path>& media);
+
+/// `folder` as an absolute path without a trailing slash. A folder that the home already serves is
+/// not looked at, because its drive may be unplugged or hang. Errors: `not_found`.
+[[nodiscard]] Result<std::filesystem::path> checked_media_folder(
+    const std::filesystem::path& folder, const std::filesystem::path& data);
+
+}  // namespace hearth::cli
