@@ -12,6 +12,7 @@ add_library(hearth_schema STATIC ${schema_sources} ${schema_headers})
 target_include_directories(hearth_schema SYSTEM PUBLIC "${CAPNPC_OUTPUT_DIR}")
 target_link_libraries(hearth_schema PUBLIC CapnProto::capnp)
 
+pkg_check_modules(ICU_UC REQUIRED IMPORTED_TARGET icu-uc)
 hearth_layer(messages FOLDER messages
   SOURCES
     base/check.cpp base/error.cpp base/fixed_bytes.cpp base/nearest_key.cpp base/probe.cpp
@@ -40,6 +41,7 @@ hearth_layer(messages FOLDER messages
     base/outside_text.cpp base/user_folders.cpp
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp home/personal_codec.cpp
+    base/legacy_text.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -65,6 +67,7 @@ hearth_layer(messages FOLDER messages
     base/names.hpp
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
+    base/legacy_text.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     replication/member_codec.hpp
@@ -72,5 +75,5 @@ hearth_layer(messages FOLDER messages
     envelope/wire_codec.hpp
     seal/node_list_codec.hpp seal/noise_nonce.hpp seal/noise_pattern.hpp seal/noise_symmetric.hpp
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
-  PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC)
-hearth_alone(home/sealed_request.cpp home/library_question.cpp)
+  PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC)
+hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp)
