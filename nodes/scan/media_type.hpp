@@ -8,13 +8,20 @@
 
 namespace hearth::home {
 
-enum class Prober : std::uint8_t { tags, streams, picture };
+enum class Prober : std::uint8_t {
+  tags,
+  streams,
+  picture,
+  playlist,  ///< Its answer has only `readable`, `title` and `playlist`.
+  subtitle,  ///< It belongs to a film and is no item. Its answer has only `readable`.
+};
 
 struct MediaType {
   std::string_view extension;  ///< Lower case, without the dot.
   Prober prober;
   std::string_view mime;        ///< Of what such files usually hold.
   std::string_view audio_mime;  ///< Of one that holds only sound.
+  bool is_camera_raw = false;
 };
 
 /// The type of a file called `name`, nothing for one that is no media. Lives for ever.

@@ -8,8 +8,14 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
+#include "nodes/scan/media_type.hpp"
 
 namespace hearth::home {
+
+/// Raise it when the prober reads more or reads better: files that an older version described or
+/// rejected are then probed again.
+inline constexpr std::uint32_t probe_version = 1;
 
 struct ProbeAnswer {
   bool readable = false;  ///< False: no prober can open the file; all else is empty.
@@ -23,12 +29,23 @@ struct ProbeAnswer {
   std::uint32_t height = 0;
   std::optional<std::int64_t> taken_at_s;
   std::string art_extension;  ///< Of the cover inside, as `picture_type_of`; empty: none.
+  ItemDetails details = {};  ///< Its subtitles are the embedded ones.
+  std::string keywords = {};  ///< The text of all other tags, for search.
+  /// The entries of a playlist file, as `parse_playlist` returns them.
+  std::vector<std::string> playlist = {};
+  /// The extension that the content should have, if the file has that of another format.
+  std::string true_extension = {};
 
   friend bool operator==(const ProbeAnswer&, const ProbeAnswer&) = default;
 };
 
-inline constexpr std::size_t probe_answer_bytes_max = 8192;
+inline constexpr std::size_t keywords_bytes_max = 1024;
+inline constexpr std::size_t playlist_bytes_max = std::size_t{2} << 20U;  ///< All entries together.
+inline constexpr std::size_t probe_answer_bytes_max = playlist_bytes_max + (128U << 10U);
 inline constexpr std::size_t art_bytes_max = std::size_t{16} << 20U;
+
+/// The MIME type of a probed file. The content decides where it contradicts the extension.
+[[nodiscard]] std::string_view mime_of(const MediaType& type, const ProbeAnswer& answer);
 
 [[nodiscard]] Bytes encode_probe_answer(const ProbeAnswer& answer);
 

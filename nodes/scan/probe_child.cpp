@@ -1,77 +1,42 @@
 // The child's side of a probe worker.
 //
-//   task:   number 1 | extension length 1 | extension 14, zero padded; with one descriptor
-//   answer: length 4, little-endian | a ProbeAnswer, or the bytes of a cover
+//   task:   number 1 | extension length 1 | extension 14, zero padded | parameters 12; with one
+//   descriptor answer: length 4, little-endian | a ProbeAnswer, or the bytes that the task made
 
 #include "nodes/scan/probe_child.hpp"
 
+#include "messages/base/little_endian.hpp"
+#include "nodes/sandbox/sandbox.hpp"
+#include "nodes/scan/decode/pixels.hpp"
+#include "nodes/scan/decode/subtitle_converter.hpp"
 #include "nodes/scan/probe_socket.hpp"
 #include "nodes/scan/probe_worker.hpp"
 #include "nodes/scan/prober.hpp"
 #include "nodes/support/unique_fd.hpp"
 
 #include <csignal>
+#include <cstdlib>
 #include <cstring>
 #include <ctime>
-#include <linux/landlock.h>
+#include <malloc.h>
 #include <optional>
 #include <sys/prctl.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
-#include <sys/syscall.h>
 #include <unistd.h>
-
-#if defined(__SANITIZE_ADDRESS__)
-#define HEARTH_ADDRESS_SANITIZER 1
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define HEARTH_ADDRESS_SANITIZER 1
-#endif
-#endif
 
 namespace hearth::home {
 
 namespace {
 
-constexpr rlim_t cpu_s_max = 600;
+constexpr std::uint64_t cpu_s_max = 600;
 constexpr std::clock_t cpu_s_enough = 300;  ///< Then the worker ends by itself, between files.
-constexpr rlim_t memory_bytes_max = rlim_t{1} << 30U;
-constexpr rlim_t files_max = 16;
-
-void limit(decltype(RLIMIT_CPU) what, rlim_t to) {
-  const rlimit both{to, to};
-  static_cast<void>(::setrlimit(what, &both));
-}
-
-/// Closes the file system. Kernels without Landlock do without: the limits stand anyway.
-void give_up_files() {
-  landlock_ruleset_attr rules{};
-  rules.handled_access_fs = (LANDLOCK_ACCESS_FS_MAKE_SYM << 1U) - 1;  // All rights of version 1.
-  const UniqueFd set(
-      static_cast<int>(::syscall(SYS_landlock_create_ruleset, &rules, sizeof rules, 0)));
-  if (set) {
-    static_cast<void>(::syscall(SYS_landlock_restrict_self, set.get(), 0));
-  }
-}
-
-void give_up_rights() {
-  static_cast<void>(::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0));
-  static_cast<void>(::setpriority(PRIO_PROCESS, 0, 10));
-  limit(RLIMIT_CPU, cpu_s_max);
-  limit(RLIMIT_FSIZE, 0);
-  limit(RLIMIT_CORE, 0);
-  limit(RLIMIT_NOFILE, files_max);
-  limit(RLIMIT_NPROC, 0);
-#ifndef HEARTH_ADDRESS_SANITIZER  // Which maps terabytes.
-  limit(RLIMIT_AS, memory_bytes_max);
-#endif
-  give_up_files();
-}
+constexpr std::uint64_t memory_bytes_max = std::uint64_t{2} << 30U;
 
 struct Order {
   ProbeTask task = ProbeTask::describe;
   std::string extension;
   UniqueFd file;
+  ProbeParameters parameters;
 };
 
 UniqueFd descriptor_in(msghdr& message) {
@@ -99,7 +64,8 @@ std::optional<Order> next_order(int socket) {
     return std::nullopt;
   }
   return Order{static_cast<ProbeTask>(request.task),
-               std::string(request.extension, request.extension_bytes), descriptor_in(message)};
+               std::string(request.extension, request.extension_bytes), descriptor_in(message),
+               request.parameters};
 }
 
 bool send_all(int socket, BytesView bytes) {
@@ -113,29 +79,57 @@ bool send_all(int socket, BytesView bytes) {
   return true;
 }
 
-bool send_answer(int socket, const Bytes& answer) {
-  std::uint8_t length[4];
-  for (unsigned i = 0; i < sizeof length; ++i) {
-    length[i] = static_cast<std::uint8_t>(answer.size() >> (8 * i));
+bool send_framed(int socket, std::uint32_t length, Bytes answer) {
+  answer.insert(answer.begin(), sizeof length, 0);
+  put_le(answer.data(), length);
+  return send_all(socket, answer);
+}
+
+Bytes carry_out(const Order& order) {
+  const auto* type = media_type_of_extension(order.extension);
+  const MediaType unknown{{}, Prober::streams, {}, {}};
+  const auto& known = type != nullptr ? *type : unknown;
+  const ByteSource file(order.file.get());
+  const auto stream = order.parameters.stream;
+  switch (order.task) {
+    case ProbeTask::describe: return encode_probe_answer(probe(file, known));
+    case ProbeTask::art: return embedded_art(file, known);
+    case ProbeTask::jpeg:
+      return make_jpeg(file, known, {order.parameters.width_max, order.parameters.height_max});
+    case ProbeTask::webvtt: return convert_subtitles(file, known, stream, CueFormat::webvtt);
+    case ProbeTask::srt: return convert_subtitles(file, known, stream, CueFormat::srt);
   }
-  return send_all(socket, length) && send_all(socket, answer);
+  return {};
 }
 
 }  // namespace
 
 bool serve_probe_task(int socket) {
   const auto order = next_order(socket);
-  return order &&
-         send_answer(socket, order->task == ProbeTask::art
-                                 ? embedded_art(order->file.get(), order->extension)
-                                 : encode_probe_answer(probe(order->file.get(), order->extension)));
+  if (!order) {
+    return false;
+  }
+  auto answer = carry_out(*order);
+  if (answer.size() > art_bytes_max) {
+    answer.clear();
+  }
+  const auto length = static_cast<std::uint32_t>(answer.size());
+  return send_framed(socket, length, std::move(answer));
 }
 
 int run_probe_worker(int socket) {
-  give_up_rights();
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+  ::mallopt(M_ARENA_MAX, 1);  // Each arena would take 64 MiB of the address space.
+  ::setenv("TZ", "UTC0", 1);  // LibRaw reads a camera's clock as local time.
+  if (!sandbox::confine({.readable = {vips_module_folder()},
+                         .memory_bytes_max = memory_bytes_max,
+                         .cpu_s_max = cpu_s_max})) {
+    return sandbox::exit_not_confined;
+  }
   while (std::clock() < cpu_s_enough * CLOCKS_PER_SEC && serve_probe_task(socket)) {
   }
-  return 0;
+  send_framed(socket, probe_farewell, {});
+  std::_Exit(EXIT_SUCCESS);
 }
 
 }  // namespace hearth::home

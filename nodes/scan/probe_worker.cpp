@@ -1,38 +1,21 @@
 #include "nodes/scan/probe_worker.hpp"
 
 #include "nodes/scan/probe_socket.hpp"
+#include "nodes/support/companion_program.hpp"
+#include "nodes/support/unique_fd.hpp"
 
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
-#include <csignal>
 #include <cstring>
 #include <fcntl.h>
-#include <filesystem>
 #include <poll.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/wait.h>
 #include <unistd.h>
 
 namespace hearth::home {
 
 namespace {
-
-/// After fork: only calls that are safe there. Never returns.
-[[noreturn]] void become_worker(int socket, char* const* command) {
-  const int nowhere = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
-  ::dup2(socket, STDIN_FILENO);
-  ::dup2(nowhere, STDOUT_FILENO);
-  ::close_range(STDERR_FILENO + 1, ~0U, 0);
-  ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  sigset_t none;
-  ::sigemptyset(&none);
-  ::sigprocmask(SIG_SETMASK, &none, nullptr);
-  char* const no_environment[] = {nullptr};
-  ::execve(command[0], command, no_environment);
-  ::_exit(127);
-}
 
 bool send_request(int socket, const ProbeRequest& request, int file) {
   iovec part{const_cast<ProbeRequest*>(&request), sizeof request};
@@ -61,15 +44,13 @@ std::size_t length_in(const Bytes& received) {
 }
 
 std::size_t answer_bytes_max(ProbeTask task) {
-  return task == ProbeTask::art ? art_bytes_max : probe_answer_bytes_max;
+  return task == ProbeTask::describe ? probe_answer_bytes_max : art_bytes_max;
 }
 
 }  // namespace
 
 std::string prober_program() {
-  std::error_code unknown;
-  const auto self = std::filesystem::read_symlink("/proc/self/exe", unknown);
-  return (self.parent_path() / "hearth-prober").string();
+  return companion_program("hearth-prober");
 }
 
 ProbeWorker::ProbeWorker(ProbeOptions options) : options_(std::move(options)) {}
@@ -83,28 +64,22 @@ Result<void> ProbeWorker::start() {
   if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0) {
     return Error{ErrorCode::overloaded, "no socket pair for a probe worker"};
   }
-  std::vector<char*> command;
-  for (auto& word : options_.command) {
-    command.push_back(word.data());
-  }
-  command.push_back(nullptr);
-  const auto pid = ::fork();
-  if (pid == 0) {
-    become_worker(ends[1], command.data());
-  }
+  auto child = sandbox::ChildProcess::spawn(options_.command, {ends[1], -1}, {});
   ::close(ends[1]);
-  if (pid < 0) {
+  if (!child) {
     ::close(ends[0]);
-    return Error{ErrorCode::overloaded, "no process for a probe worker"};
+    return Error{ErrorCode::overloaded, child.error().detail};
   }
   ::fcntl(ends[0], F_SETFL, O_NONBLOCK);
   socket_ = ends[0];
-  pid_ = pid;
+  child_ = std::move(child.value());
   return {};
 }
 
-Result<void> ProbeWorker::send(ProbeTask task, int file, std::string_view extension) {
+Result<void> ProbeWorker::send(ProbeTask task, int file, std::string_view extension,
+                               const ProbeParameters& parameters) {
   ProbeRequest request{};
+  request.parameters = parameters;
   request.task = static_cast<std::uint8_t>(task);
   request.extension_bytes =
       static_cast<std::uint8_t>(std::min(extension.size(), sizeof request.extension));
@@ -119,7 +94,7 @@ Result<void> ProbeWorker::send(ProbeTask task, int file, std::string_view extens
     const bool full = errno == EAGAIN;
     if (!full && !fresh && out_.empty()) {  // It died while it had nothing to do.
       kill();
-      return send(task, file, extension);
+      return send(task, file, extension, parameters);
     }
     return Error{ErrorCode::overloaded, "the probe worker takes no more"};
   }
@@ -131,6 +106,10 @@ Result<std::optional<Bytes>> ProbeWorker::receive() {
   while (!out_.empty()) {
     if (received_.size() >= length_bytes) {
       const auto length = length_in(received_);
+      if (length == probe_farewell) {
+        kill();
+        return Error{ErrorCode::stopping, "the probe worker retired"};
+      }
       if (length > answer_bytes_max(out_.front())) {
         kill();
         return Error{ErrorCode::message_malformed, "an answer beyond its bound"};
@@ -165,17 +144,36 @@ Result<bool> ProbeWorker::receive_more() {
   if (got < 0 && (errno == EAGAIN || errno == EINTR)) {
     return false;
   }
-  const bool by_itself = kill();
-  return Error{by_itself ? ErrorCode::stopping : ErrorCode::unreachable, "the probe worker ended"};
+  kill();
+  return Error{ErrorCode::unreachable, "the probe worker ended"};
 }
 
-Result<Bytes> ProbeWorker::ask(ProbeTask task, int file, std::string_view extension) {
-  if (auto sent = send(task, file, extension); !sent) {
-    return sent.error();
+Result<Bytes> ProbeWorker::ask(ProbeTask task, int file, std::string_view extension,
+                               const ProbeParameters& parameters, const std::stop_token& stop) {
+  for (bool is_retry = false;; is_retry = true) {
+    if (auto sent = send(task, file, extension, parameters); !sent) {
+      return sent.error();
+    }
+    auto answer = await_answer(stop);
+    const bool retired =
+        !answer && answer.error().code == ErrorCode::stopping && !stop.stop_requested();
+    if (!retired || is_retry) {
+      return answer;
+    }
   }
+}
+
+Result<Bytes> ProbeWorker::await_answer(const std::stop_token& stop) {
+  const std::stop_callback wake(stop, [socket = UniqueFd(::fcntl(socket_, F_DUPFD_CLOEXEC, 0))] {
+    ::shutdown(socket.get(), SHUT_RDWR);
+  });
   const auto until = std::chrono::steady_clock::now() + options_.timeout;
   for (;;) {
     auto answer = receive();
+    if (stop.stop_requested()) {
+      kill();
+      return Error{ErrorCode::stopping, "the task was cancelled"};
+    }
     if (!answer) {
       return answer.error();
     }
@@ -192,19 +190,15 @@ Result<Bytes> ProbeWorker::ask(ProbeTask task, int file, std::string_view extens
   }
 }
 
-bool ProbeWorker::kill() {
-  if (pid_ < 0) {
-    return false;
+void ProbeWorker::kill() {
+  if (!child_) {
+    return;
   }
   ::close(socket_);
-  int status = 0;
-  ::kill(pid_, SIGKILL);  // Without effect on one that has ended: its own status stays.
-  ::waitpid(pid_, &status, 0);
-  pid_ = -1;
+  child_.reset();
   socket_ = -1;
   received_.clear();
   out_.clear();
-  return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
 }  // namespace hearth::home

@@ -3,22 +3,38 @@
 // around. Never call these in the home's process. `file` is read from its start and stays open.
 
 #include "messages/base/types.hpp"
+#include "nodes/scan/decode/byte_source.hpp"
+#include "nodes/scan/decode/media_tags.hpp"
+#include "nodes/scan/decode/pixels.hpp"
+#include "nodes/scan/media_type.hpp"
 #include "nodes/scan/probe_answer.hpp"
 
-#include <string_view>
+#include <string>
 
 namespace hearth::home {
 
-/// The prober for `extension`, and where it does not know the content another one that does.
-[[nodiscard]] ProbeAnswer probe(int file, std::string_view extension);
-/// The cover inside the file, unchanged; empty for none and beyond `art_bytes_max`.
-[[nodiscard]] Bytes embedded_art(int file, std::string_view extension);
+/// The prober for `type`, and where it does not know the content another one that does.
+[[nodiscard]] ProbeAnswer probe(const ByteSource& file, const MediaType& type);
+/// The cover inside the file, unchanged; empty for none.
+[[nodiscard]] Bytes embedded_art(const ByteSource& file, const MediaType& type);
+/// See `ProbeTask::jpeg`.
+[[nodiscard]] Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
 
-// By library: TagLib for sound, libavformat for films, libexif and our own headers for pictures.
-[[nodiscard]] ProbeAnswer probe_tags(int file);
-[[nodiscard]] Bytes art_in_tags(int file);
-[[nodiscard]] ProbeAnswer probe_streams(int file);
-[[nodiscard]] Bytes art_in_streams(int file);
-[[nodiscard]] ProbeAnswer probe_picture(int file);
+/// What one library found in an audio file or a film.
+struct Findings {
+  ProbeAnswer answer;  ///< Without the fields that come from `tags` and `art`.
+  MediaTags tags;
+  std::string art;
+};
+
+/// TagLib. It names the codec only where its answer needs no second opinion from FFmpeg.
+[[nodiscard]] Findings probe_tags(const ByteSource& file);
+/// MPEG audio or ADTS that starts after other data.
+[[nodiscard]] Findings probe_untidy_mpeg(const ByteSource& file);
+/// libavformat.
+[[nodiscard]] Findings probe_streams(const ByteSource& file);
+/// libvips, LibRaw or libavcodec.
+[[nodiscard]] ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type);
+[[nodiscard]] Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
 
 }  // namespace hearth::home

@@ -1,215 +1,214 @@
 // libavformat on a descriptor: it may read that and open nothing else.
 
-#include "nodes/scan/media_type.hpp"
+#include "nodes/scan/decode/ascii.hpp"
+#include "nodes/scan/decode/av_input.hpp"
+#include "nodes/scan/decode/capture_time.hpp"
 #include "nodes/scan/prober.hpp"
 
-extern "C" {
-#include <libavcodec/avcodec.h>
-#include <libavformat/avformat.h>
-#include <libavutil/dict.h>
-#include <libavutil/display.h>
-}
-
-#include <cmath>
-#include <cstdlib>
-#include <memory>
+#include <algorithm>
+#include <chrono>
+#include <span>
 #include <string>
-#include <unistd.h>
 #include <utility>
+
+extern "C" {
+#include <libavutil/pixdesc.h>
+}
 
 namespace hearth::home {
 
 namespace {
 
-constexpr int buffer_bytes = 64 << 10;
-constexpr std::int64_t probe_bytes = 5'000'000;
-
-/// Only containers that people keep: none that names other files, such as playlists.
-constexpr const char* containers =
-    "mov,mp4,m4a,3gp,3g2,mj2,matroska,webm,avi,mpeg,mpegts,mpegvideo,asf,flv,ogg,wav,aiff,aac,mp3,"
-    "flac,ac3,eac3,ape,wv,mpc,mpc8,caf,amr";
-
-struct Position {
-  int file = -1;
-  std::int64_t at = 0;
-  std::int64_t size = 0;
-};
-
-int read_at(void* opaque, std::uint8_t* to, int bytes) {
-  auto* position = static_cast<Position*>(opaque);
-  const auto taken = ::pread(position->file, to, static_cast<std::size_t>(bytes), position->at);
-  if (taken <= 0) {
-    return taken == 0 ? AVERROR_EOF : AVERROR(EIO);
-  }
-  position->at += taken;
-  return static_cast<int>(taken);
+std::uint32_t known(int value) {
+  return static_cast<std::uint32_t>(std::max(0, value));
 }
 
-std::int64_t seek_to(void* opaque, std::int64_t offset, int whence) {
-  auto* position = static_cast<Position*>(opaque);
-  if (whence == AVSEEK_SIZE) {
-    return position->size;
-  }
-  const auto origin = whence == SEEK_CUR ? position->at : whence == SEEK_END ? position->size : 0;
-  if (offset < -origin) {
-    return AVERROR(EINVAL);
-  }
-  return position->at = origin + offset;
+std::string tag_of(const AVDictionary* tags, const char* key) {
+  const auto* entry = av_dict_get(tags, key, nullptr, 0);
+  return entry != nullptr ? entry->value : "";
 }
 
-int refuse_to_open(AVFormatContext* /*context*/, AVIOContext** /*io*/, const char* /*url*/,
-                   int /*flags*/, AVDictionary** /*options*/) {
-  return AVERROR(EPERM);
-}
-
-struct FreeIo {
-  void operator()(AVIOContext* io) const {
-    av_freep(&io->buffer);
-    avio_context_free(&io);
-  }
-};
-
-/// An open container, or none.
-class Container {
- public:
-  explicit Container(int file) : position_{file, 0, ::lseek(file, 0, SEEK_END)} {
-    av_log_set_level(AV_LOG_QUIET);
-    auto* buffer = static_cast<std::uint8_t*>(av_malloc(buffer_bytes));
-    io_.reset(avio_alloc_context(buffer, buffer_bytes, 0, &position_, &read_at, nullptr, &seek_to));
-    context_ = avformat_alloc_context();
-    context_->pb = io_.get();
-    context_->io_open = &refuse_to_open;
-    context_->probesize = probe_bytes;
-    context_->format_whitelist = av_strdup(containers);
-    if (avformat_open_input(&context_, nullptr, nullptr, nullptr) < 0) {
-      context_ = nullptr;  // Freed by the call.
+MediaTags tags_in(const AVDictionary* dictionary, bool with_title) {
+  MediaTags tags;
+  const AVDictionaryEntry* entry = nullptr;
+  while ((entry = av_dict_get(dictionary, "", entry, AV_DICT_IGNORE_SUFFIX)) != nullptr) {
+    if (with_title || ascii_lower(entry->key) != "title") {
+      tags.add(entry->key, entry->value);
     }
   }
-  Container(const Container&) = delete;
-  Container& operator=(const Container&) = delete;
-  ~Container() { avformat_close_input(&context_); }
-
-  [[nodiscard]] AVFormatContext* get() const { return context_; }
-
- private:
-  Position position_;
-  std::unique_ptr<AVIOContext, FreeIo> io_;
-  AVFormatContext* context_ = nullptr;
-};
-
-bool is_cover(const AVStream& stream) {
-  return (stream.disposition & AV_DISPOSITION_ATTACHED_PIC) != 0;
+  return tags;
 }
 
-const AVStream* first_stream(const AVFormatContext& context, AVMediaType type) {
-  for (unsigned i = 0; i < context.nb_streams; ++i) {
-    const auto* stream = context.streams[i];
-    if (stream->codecpar->codec_type == type && !is_cover(*stream)) {
-      return stream;
+std::string cover_in(const AVFormatContext& context) {
+  std::string cover;
+  for (const auto* stream : std::span(context.streams, context.nb_streams)) {
+    const auto& picture = stream->attached_pic;
+    const bool is_front = tag_of(stream->metadata, "comment") == "Cover (front)" ||
+                          ascii_lower(tag_of(stream->metadata, "filename")).starts_with("cover.");
+    if (picture.size > 0 && (is_front || cover.empty())) {
+      cover.assign(reinterpret_cast<const char*>(picture.data), known(picture.size));
+      if (is_front) {
+        break;
+      }
     }
   }
-  return nullptr;
+  return cover;
 }
 
-const AVStream* cover_stream(const AVFormatContext& context) {
-  for (unsigned i = 0; i < context.nb_streams; ++i) {
-    const auto* stream = context.streams[i];
-    if (is_cover(*stream) && stream->attached_pic.size > 0) {
-      return stream;
-    }
+/// One demuxer serves several formats. This is the name of the muxer.
+std::string container_of(const AVFormatContext& context, const ByteSource& file) {
+  std::string_view names = context.iformat->name;
+  const auto name = take_field(names, ",");
+  if (name == "mov") {
+    const auto brand = tag_of(context.metadata, "major_brand");
+    return brand.empty() || brand.starts_with("qt") ? "mov"
+                                                    : (brand.starts_with("3g") ? "3gp" : "mp4");
   }
-  return nullptr;
-}
-
-BytesView picture_of(const AVStream& cover) {
-  return {cover.attached_pic.data, static_cast<std::size_t>(cover.attached_pic.size)};
-}
-
-/// Most containers say all that is wanted in their head; the others must be read into.
-bool is_described(const AVFormatContext& context) {
-  const auto* video = first_stream(context, AVMEDIA_TYPE_VIDEO);
-  const auto* audio = first_stream(context, AVMEDIA_TYPE_AUDIO);
-  const bool has_size = video == nullptr || video->codecpar->width > 0;
-  return (video != nullptr || audio != nullptr) && has_size && context.duration > 0 &&
-         context.ctx_flags == 0;
-}
-
-std::string tag_of(const AVFormatContext& context, const AVStream& stream, const char* key) {
-  for (const auto* dictionary : {context.metadata, stream.metadata}) {
-    if (const auto* entry = av_dict_get(dictionary, key, nullptr, 0)) {
-      return entry->value;
-    }
+  if (name == "matroska" && file.read(0, 64).find("webm") != std::string::npos) {
+    return "webm";
   }
-  return {};
+  return std::string(name == "aac" ? "adts" : name);
 }
 
-bool is_on_its_side(const AVStream& stream) {
-  const auto* matrix = av_stream_get_side_data(&stream, AV_PKT_DATA_DISPLAYMATRIX, nullptr);
-  if (matrix == nullptr) {
+/// Takes the level and bit depth from an avcC or hvcC record, which saves decoding a frame.
+bool read_decoder_record(AVCodecParameters& codec) {
+  const std::span record(codec.extradata, known(codec.extradata_size));
+  if (record.size() < 23 || record[0] != 1) {
     return false;
   }
-  const auto angle = av_display_rotation_get(reinterpret_cast<const std::int32_t*>(matrix));
-  return std::abs(std::remainder(angle, 180.0)) > 45.0;
-}
-
-void take_size(const AVStream& video, ProbeAnswer& answer) {
-  answer.width = static_cast<std::uint32_t>(std::max(0, video.codecpar->width));
-  answer.height = static_cast<std::uint32_t>(std::max(0, video.codecpar->height));
-  if (is_on_its_side(video)) {
-    std::swap(answer.width, answer.height);
+  if (codec.codec_id == AV_CODEC_ID_H264 && record[1] <= FF_PROFILE_H264_HIGH) {
+    codec.level = record[3];
+    codec.bits_per_raw_sample = 8;
+    return true;
   }
+  if (codec.codec_id == AV_CODEC_ID_HEVC) {
+    codec.level = record[12];
+    codec.bits_per_raw_sample = 8 + (record[17] & 7);
+    return true;
+  }
+  return false;
 }
 
 /// A lone elementary stream is believed only when its decoder parameters could be read.
-bool is_believable(const AVStream& stream) {
-  const auto& codec = *stream.codecpar;
-  return codec.codec_id != AV_CODEC_ID_NONE &&
-         (codec.codec_type == AVMEDIA_TYPE_AUDIO ? codec.sample_rate > 0 : codec.width > 0);
+bool is_believable(const AVStream* stream) {
+  return stream != nullptr &&
+         (stream->codecpar->width > 0 ||
+          (stream->codecpar->codec_id != AV_CODEC_ID_NONE && stream->codecpar->sample_rate > 0));
+}
+
+/// Most films say all that is wanted in their head; the others must be read into.
+bool is_described(const AvInput& input) {
+  const auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
+  return is_believable(video) && input.get()->duration > 0 && input.get()->ctx_flags == 0 &&
+         read_decoder_record(*video->codecpar);
+}
+
+/// Reads all packets of `stream`. Zero if that takes too long.
+std::int64_t measured_ms(AvInput& input, const AVStream& stream) {
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+  input.select(stream);
+  const auto start = std::max<std::int64_t>(stream.start_time, 0);
+  auto end = start;
+  while (const auto* packet = input.next_packet(stream)) {
+    end = std::max(
+        end, av_sat_add64(packet->pts == AV_NOPTS_VALUE ? end : packet->pts, packet->duration));
+    if (std::chrono::steady_clock::now() > deadline) {
+      return 0;
+    }
+  }
+  return av_rescale_q(end - start, stream.time_base, {1, 1000});
+}
+
+std::uint64_t duration_ms_of(AvInput& input, const AVStream& stream, std::uint64_t file_bytes) {
+  constexpr std::uint64_t measured_bytes_max = 256U << 20U;
+  auto ms = input.get()->duration / (AV_TIME_BASE / 1000);
+  const bool is_guess = input.get()->duration_estimation_method == AVFMT_DURATION_FROM_BITRATE &&
+                        av_get_exact_bits_per_sample(stream.codecpar->codec_id) == 0;
+  if ((ms <= 0 || is_guess) && file_bytes <= measured_bytes_max) {
+    const auto measured = measured_ms(input, stream);
+    ms = measured > 0 ? measured : ms;
+  }
+  return static_cast<std::uint64_t>(std::max<std::int64_t>(ms, 0));
+}
+
+void describe_audio(const AVCodecParameters& codec, ItemDetails& details) {
+  details.audio_codec = avcodec_get_name(codec.codec_id);
+  details.sample_rate_hz = known(codec.sample_rate);
+  details.channels = known(codec.ch_layout.nb_channels);
+  details.bit_depth =
+      known(codec.bits_per_raw_sample > 0 ? codec.bits_per_raw_sample
+                                          : av_get_exact_bits_per_sample(codec.codec_id));
+}
+
+void describe_video(const AVStream& video, ProbeAnswer& answer) {
+  const auto& codec = *video.codecpar;
+  const auto size =
+      PictureSize{known(codec.width), known(codec.height)}.oriented(orientation_of(video));
+  const auto* pixel = av_pix_fmt_desc_get(static_cast<AVPixelFormat>(codec.format));
+  answer.kind = ItemKind::video;
+  answer.width = size.width;
+  answer.height = size.height;
+  answer.details.video_codec = avcodec_get_name(codec.codec_id);
+  answer.details.video_level = known(codec.level);
+  answer.details.bit_depth =
+      known(pixel != nullptr ? pixel->comp[0].depth : codec.bits_per_raw_sample);
+}
+
+/// Phones state the local time in a tag of their own, which also survives an export.
+void take_recording_time(const AVDictionary* tags, ProbeAnswer& answer) {
+  offer_capture_time(tag_of(tags, "com.apple.quicktime.creationdate"), answer);
+  if (const auto date = tag_of(tags, "date"); date.find(':') != std::string::npos) {
+    offer_capture_time(date, answer);
+  }
+  for (const auto* key : {"date_recorded", "creation_time", "date"}) {
+    offer_capture_time(tag_of(tags, key), answer);
+  }
+}
+
+std::vector<Subtitle> subtitles_in(const AVFormatContext& context) {
+  std::vector<Subtitle> subtitles;
+  for (const auto* stream : std::span(context.streams, context.nb_streams)) {
+    if (is_text_subtitle(*stream) && subtitles.size() < subtitles_max) {
+      const auto language = tag_of(stream->metadata, "language");
+      subtitles.push_back({.language = language == "und" ? "" : language,
+                           .title = tag_of(stream->metadata, "title"),
+                           .stream = known(stream->index)});
+    }
+  }
+  return subtitles;
 }
 
 }  // namespace
 
-ProbeAnswer probe_streams(int file) {
-  const Container container(file);
-  auto* context = container.get();
-  if (context == nullptr) {
+Findings probe_streams(const ByteSource& file) {
+  AvInput input(file);
+  auto* context = input.get();
+  if (context == nullptr ||
+      (!is_described(input) && avformat_find_stream_info(context, nullptr) < 0)) {
     return {};
   }
-  if (!is_described(*context) && avformat_find_stream_info(context, nullptr) < 0) {
+  const auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
+  const auto* audio = input.first_stream(AVMEDIA_TYPE_AUDIO);
+  if (!is_believable(video) && !is_believable(audio)) {
     return {};
   }
-  const auto* video = first_stream(*context, AVMEDIA_TYPE_VIDEO);
-  const auto* stream = video != nullptr ? video : first_stream(*context, AVMEDIA_TYPE_AUDIO);
-  if (stream == nullptr || !is_believable(*stream) || context->duration <= 0) {
-    return {};
-  }
-  ProbeAnswer answer;
+  Findings found{{}, tags_in(context->metadata, true), cover_in(*context)};
+  auto& answer = found.answer;
   answer.readable = true;
-  answer.kind = video != nullptr ? ItemKind::video : ItemKind::audio;
-  answer.duration_ms = static_cast<std::uint64_t>(context->duration / (AV_TIME_BASE / 1000));
-  answer.title = tag_of(*context, *stream, "title");
-  answer.artist = tag_of(*context, *stream, "artist");
-  answer.album = tag_of(*context, *stream, "album");
-  answer.track = static_cast<std::uint32_t>(
-      std::strtoul(tag_of(*context, *stream, "track").c_str(), nullptr, 10));
-  const auto* cover = cover_stream(*context);
-  if (cover != nullptr && picture_of(*cover).size() <= art_bytes_max) {
-    answer.art_extension = picture_type_of(picture_of(*cover)).extension;
+  answer.details.container = container_of(*context, file);
+  if (audio != nullptr) {
+    describe_audio(*audio->codecpar, answer.details);
   }
   if (video != nullptr) {
-    take_size(*video, answer);
+    describe_video(*video, answer);
+    take_recording_time(context->metadata, answer);
+    answer.details.subtitles = subtitles_in(*context);
   }
-  return answer;
-}
-
-Bytes art_in_streams(int file) {
-  const Container container(file);
-  const auto* cover = container.get() == nullptr ? nullptr : cover_stream(*container.get());
-  if (cover == nullptr) {
-    return {};
-  }
-  const auto picture = picture_of(*cover);
-  return {picture.begin(), picture.end()};
+  // Only Ogg keeps the file's title in a stream. Elsewhere a stream's title names the track.
+  const auto& stream = is_believable(video) ? *video : *audio;
+  found.tags.fall_back_on(tags_in(stream.metadata, answer.details.container == "ogg"));
+  answer.duration_ms = duration_ms_of(input, stream, file.size());
+  return found;
 }
 
 }  // namespace hearth::home

@@ -1,0 +1,172 @@
+#include "nodes/scan/decode/media_tags.hpp"
+
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/scan/decode/ascii.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::size_t tag_values_max = 64;
+constexpr std::size_t tag_names_max = 256;
+
+constexpr std::pair<std::string_view, std::string_view> tag_synonyms[] = {
+    {"tracknumber", "track"},
+    {"partnumber", "track"},
+    {"discnumber", "disc"},
+    {"disk", "disc"},
+    {"year", "date"},
+    {"wmyear", "date"},
+    {"datereleased", "date"},
+    {"daterecorded", "date"},
+    {"tcmp", "compilation"},
+    {"wmiscompilation", "compilation"},
+    {"itunescompilation", "compilation"},
+    {"unsyncedlyrics", "lyrics"},
+    {"comapplequicktimetitle", "title"}};
+
+/// Prefixes of the tags that would only add noise to a search.
+constexpr std::string_view technical_tags[] = {"encod",
+                                               "replaygain",
+                                               "r128",
+                                               "mp3gain",
+                                               "musicbrainz",
+                                               "musicip",
+                                               "acoustid",
+                                               "accurate",
+                                               "itun",
+                                               "majorbrand",
+                                               "minorversion",
+                                               "compatiblebrands",
+                                               "handlername",
+                                               "vendorid",
+                                               "creationtime",
+                                               "duration",
+                                               "length",
+                                               "bps",
+                                               "numberof",
+                                               "statistics",
+                                               "tracktotal",
+                                               "totaltracks",
+                                               "disctotal",
+                                               "totaldiscs",
+                                               "id3v2priv",
+                                               "coverart",
+                                               "metadatablockpicture",
+                                               "language",
+                                               "timecode",
+                                               "location",
+                                               "comandroid",
+                                               "comapplequicktimelocation",
+                                               "comapplequicktimecreation",
+                                               "wmfsdk",
+                                               "isvbr",
+                                               "deviceconformance",
+                                               "gapless"};
+
+/// Empty for a technical tag.
+std::string common_tag_name(std::string_view name) {
+  auto common = ascii_lower(name);
+  std::erase_if(common,
+                [](char c) { return c == ' ' || c == '_' || c == '-' || c == '.' || c == '/'; });
+  for (const auto& [synonym, meaning] : tag_synonyms) {
+    if (common == synonym) {
+      return std::string(meaning);
+    }
+  }
+  const auto starts_it = [&common](std::string_view prefix) { return common.starts_with(prefix); };
+  return starts_it("comment:itun") || std::ranges::any_of(technical_tags, starts_it) ? "" : common;
+}
+
+/// Finds the year in "1999", "1999-05-17", "19990517" and "17/05/1999".
+std::uint32_t year_in(std::string_view date) {
+  while (!date.empty()) {
+    if (const auto year = leading_number(take_field(date, " -./").substr(0, 4)); year >= 1000) {
+      return year;
+    }
+  }
+  return 0;
+}
+
+}  // namespace
+
+void MediaTags::add(std::string_view name, std::string_view value) {
+  value = ascii_trim(value.substr(0, value.find('\0')));
+  auto common = common_tag_name(name);
+  if (value.empty() || common.empty() || values_.size() >= tag_names_max) {
+    return;
+  }
+  auto& values = values_[std::move(common)];
+  if (values.size() < tag_values_max && std::ranges::find(values, value) == values.end()) {
+    values.emplace_back(value);
+  }
+}
+
+void MediaTags::convert_code_page() {
+  std::vector<std::string*> legacy;
+  std::string pooled;
+  for (auto& tag : values_) {
+    for (auto& value : tag.second) {
+      if (!is_utf8(value)) {
+        legacy.push_back(&value);
+        pooled.append(value).push_back('\n');
+      }
+    }
+  }
+  const auto* encoding = guess_encoding(pooled);
+  for (auto* value : legacy) {
+    *value = convert_to_utf8(*value, encoding);
+    // ID3v1 cuts a text after 30 bytes, also inside a character.
+    if (constexpr std::string_view cut = "\uFFFD"; value->ends_with(cut)) {
+      value->resize(value->size() - cut.size());
+    }
+  }
+}
+
+std::string MediaTags::take(const std::string& name) {
+  std::string joined;
+  if (const auto tag = values_.extract(name)) {
+    for (const auto& value : tag.mapped()) {
+      joined.append(joined.empty() ? "" : "; ").append(value);
+    }
+  }
+  return joined;
+}
+
+void MediaTags::fill(ProbeAnswer& answer) && {
+  convert_code_page();
+  auto& details = answer.details;
+  answer.title = take("title");
+  answer.artist = take("artist");
+  for (const auto* name : {"artists", "author"}) {
+    if (answer.artist.empty()) {
+      answer.artist = take(name);
+    }
+  }
+  answer.album = take("album");
+  answer.track = leading_number(take("track"));
+  details.album_artist = take("albumartist");
+  details.genre = take("genre");
+  details.composer = take("composer");
+  details.disc = leading_number(take("disc"));
+  details.year = year_in(take(values_.contains("date") ? "date" : "originaldate"));
+  details.is_compilation = is_one_of(ascii_lower(take("compilation")), "1 true yes");
+
+  // Short values come first, so that lyrics cannot push a conductor out.
+  std::vector<std::string_view> others;
+  for (const auto& tag : values_) {
+    others.insert(others.end(), tag.second.begin(), tag.second.end());
+  }
+  std::ranges::stable_sort(others, {}, [](std::string_view value) { return value.size(); });
+  for (const auto value : others) {
+    if (answer.keywords.size() < keywords_bytes_max && !answer.keywords.ends_with(value)) {
+      answer.keywords.append(answer.keywords.empty() ? "" : " ").append(value);
+    }
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+enum class CueFormat : std::uint8_t { webvtt, srt };
+
+struct Cue {
+  std::int64_t start_ms = 0;
+  std::int64_t end_ms = 0;
+  std::string event;  ///< An ASS event, which is what all of FFmpeg's text decoders produce.
+};
+
+/// Writes a subtitle file in time order. Only italic, bold and underline are kept as markup.
+/// Unlike FFmpeg's WebVTT encoder, it escapes the text and leaves drawings out.
+[[nodiscard]] std::string write_cues(std::vector<Cue> cues, CueFormat format);
+
+}  // namespace hearth::home

@@ -1,0 +1,283 @@
+"""What the real, confined prober reads from generated files, and what it makes of them."""
+
+import datetime
+import pathlib
+import struct
+import subprocess
+import tempfile
+import unittest
+import zlib
+
+from prober_client import ART, JPEG, SRT, WEBVTT, Prober
+
+AUDIO, VIDEO, IMAGE = 1, 2, 3
+TONE = "sine=440:d=2:r=48000"
+CLIP = "testsrc=s=176x144:r=25:d=2,format=yuv420p"
+# Blue, with a red quarter at the top left.
+FLAG = "color=blue:s=96x64:r=1:d=1,drawbox=0:0:48:32:red:fill"
+CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
+
+
+def instant(text):
+    return datetime.datetime.fromisoformat(text).timestamp()
+
+
+def id3v2(*frames):
+    def size(data):
+        return bytes(len(data) >> shift & 127 for shift in (21, 14, 7, 0))
+    body = b"".join(name + size(data) + b"\0\0" + data for name, data in frames)
+    return b"ID3\4\0\0" + size(body) + body
+
+
+def tiff(fields, data=b""):
+    """`data` at offset 8, then one directory. Numbers are shorts and bytes are texts."""
+    entries = b""
+    for tag, value in sorted(fields.items()):
+        if isinstance(value, int):
+            entries += struct.pack("<HHII", tag, 3, 1, value)
+        elif len(value) <= 4:
+            entries += struct.pack("<HHI4s", tag, *((3, 2) if tag == 33421 else (1, 4)), value)
+        else:
+            entries += struct.pack("<HHII", tag, 2, len(value) + 1, 8 + len(data))
+            data += value + b"\0"
+    head = b"II*\0" + struct.pack("<I", 8 + len(data))
+    return head + data + struct.pack("<H", len(fields)) + entries + bytes(4)
+
+
+def with_app1(jpeg, data):
+    return jpeg[:2] + b"\xff\xe1" + struct.pack(">H", len(data) + 2) + data + jpeg[2:]
+
+
+def png_chunk(kind, data):
+    return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
+
+
+class ProberTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.prober = Prober()
+        cls.addClassCleanup(cls.prober.close)
+
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def ffmpeg(self, words, data=b""):
+        return subprocess.run(["ffmpeg", "-v", "error", "-y", *words.split()], input=data,
+                              cwd=self.folder, check=True, stdout=subprocess.PIPE).stdout
+
+    def make(self, source, *outputs):
+        """Each output is options and a file name. Returns the names."""
+        self.ffmpeg(f"-f lavfi -i {source} " + " ".join(outputs))
+        return [output.split()[-1] for output in outputs]
+
+    def get(self, name):
+        return (self.folder / name).read_bytes()
+
+    def put(self, name, data):
+        (self.folder / name).write_bytes(data)
+        return name
+
+    def ask(self, task, name, **parameters):
+        return self.prober.ask(task, self.folder / name, **parameters)
+
+    def expect(self, name, ms=None, readable=True, **fields):
+        with self.subTest(name):
+            answer = self.prober.describe(self.folder / name)
+            self.assertEqual(answer["readable"], readable)
+            self.assertEqual({key: answer[key] for key in fields}, fields)
+            if ms:
+                self.assertAlmostEqual(answer["ms"], ms, delta=120)
+
+    def thumbnail(self, name, width, height):
+        jpeg = self.ask(JPEG, name, box=(48, 48))
+        self.assertNotIn(b"Exif", jpeg)
+        self.expect(self.put(name + ".jpg", jpeg), width=width, height=height, true_extension="")
+        return jpeg
+
+    def quarters(self, jpegs):
+        """For each picture, a letter for the colour of each quarter."""
+        rgb = self.ffmpeg("-f mjpeg -i - -vf format=rgb24,scale=2:2:flags=neighbor "
+                          "-fps_mode passthrough -f rawvideo -", b"".join(jpegs))
+        letters = "".join("kbgcrmyw"[r // 128 * 4 + g // 128 * 2 + b // 128]
+                          for r, g, b in struct.iter_unpack("3B", rgb))
+        return [letters[at:at + 4] for at in range(0, len(letters), 4)]
+
+    def test_runs_under_a_system_call_filter(self):
+        self.expect(self.put("a.m3u", b"x.mp3"), playlist=["x.mp3"])
+        status = pathlib.Path(f"/proc/{self.prober.process.pid}/status").read_text()
+        self.assertIn("Seccomp:\t2", status)
+
+    def test_reads_all_tags_in_each_format(self):
+        tags = "".join(f"-metadata {tag} " for tag in (
+            "title=Été", "artist=AC/DC", "album=Берег", "album_artist=All", "genre=Folk",
+            "track=3/12", "disc=2/2", "date=1999-05-17", "composer=Bach", "compilation=1",
+            "comment=encore"))
+        common = {"title": "Été", "artist": "AC/DC", "album": "Берег", "genre": "Folk", "track": 3,
+                  "year": 1999, "keywords": "encore", "ms": 2000, "true_extension": ""}
+        outputs = ["a.mp3", "a.flac", "a.m4a", "-c:a alac b.m4a", "a.ogg", "a.opus", "a.wv",
+                   "a.tta", "a.wma", "a.mka", "-write_id3v2 1 a.aiff", "-write_id3v2 1 a.aac",
+                   "a.spx", "a.oga", "-write_apetag 1 b.aac"]
+        for name in self.make(TONE, *(tags + output for output in outputs)):
+            self.expect(name, **common, album_artist="All", disc=2, composer="Bach",
+                        compilation=True, channels=1)
+        for name in self.make(TONE, tags + "a.wav", tags + "-rf64 always b.wav"):
+            self.expect(name, **common, audio="pcm_s16le", depth=16, rate=48000)
+
+    def test_lists_rarer_audio(self):
+        names = self.make(TONE, "a.caf", "a.ac3", "a.eac3", "a.mp2", "a.w64", "a.au", "a.voc",
+                          "a.aifc", "a.ra", "-strict -2 a.dts", "-ar 8000 a.gsm", "a.webm")
+        names.append(self.put("a.amr", b"#!AMR\n" + (b"\x3c" + bytes(31)) * 100))
+        for name in names:
+            self.expect(name, kind=AUDIO, ms=2000, true_extension="")
+        data, tag = b"\x69" * 4096 * 173, id3v2((b"TIT2", b"\0" + "Тишина".encode("cp1251")))
+        dsf = struct.pack("<4s3Q4sQ6IQII4sQ", b"DSD ", 28, 92 + len(data + tag), 92 + len(data),
+                          b"fmt ", 52, 1, 0, 1, 1, 2822400, 1, 5644800, 4096, 0,
+                          b"data", 12 + len(data))
+        self.expect(self.put("a.dsf", dsf + data + tag), title="Тишина", ms=2000)
+        module = b"Tune".ljust(950, b"\0") + b"\1" + bytes(129) + b"M.K." + bytes(1024)
+        self.expect(self.put("a.mod", module), kind=AUDIO, title="Tune", ms=7680)
+
+    def test_reads_old_tags(self):
+        self.make(TONE, "-id3v2_version 0 a.mp3", "-metadata title=123456789 a.wav")
+        mp3 = self.get("a.mp3")
+        for title, code in (("Тихий вечер", "cp1251"), ("Θάλασσα", "cp1253"), ("さくら", "cp932"),
+                            ("月亮代表我的心", "gbk"), ("Björk", "utf-8"), ("Björk", "latin-1")):
+            text = title.encode(code)
+            self.expect(self.put("2.mp3", id3v2((b"TIT2", b"\0" + text)) + mp3), title=title)
+            self.expect(self.put("1.mp3", mp3 + b"TAG" + text.ljust(125, b"\0")), title=title)
+        wav = self.get("a.wav").replace(b"123456789", "Над рекой".encode("cp1251"))
+        self.expect(self.put("b.wav", wav), title="Над рекой")
+        new = id3v2((b"TPE1", b"\3Red\0Blue"), (b"TCON", b"\0(17)"),
+                    (b"TCOM", "\3Òèõèé".encode()), (b"TIT2", b"\0\xdf"))
+        old = struct.pack("3s30s30s65s", b"TAG", b"x", b"y", "Над рекой".encode("cp1251"))
+        self.expect(self.put("b.mp3", new + mp3 + old), artist="Red; Blue", genre="Rock",
+                    composer="Òèõèé", title="Я", album="Над рекой")
+
+    def test_finds_lengths_that_no_header_states(self):
+        swell = r"anoisesrc=d=6:r=44100:seed=1,volume=0:enable=lt(t\,2)"
+        for name in self.make(swell, "-q:a 2 -write_xing 0 a.mp3", "-q:a 2 xing.mp3", "a.aac",
+                              "-b:a 128k -write_xing 0 cbr.mp3", "-frag_duration 1M a.m4a"):
+            self.expect(name, ms=6000)
+        self.expect(self.put("twice.mp3", self.get("xing.mp3") * 2), ms=12050)
+        self.expect(self.put("junk.mp3", b"junk" * 999 + self.get("a.mp3")), ms=6000)
+        for name in self.make(TONE, *(f"-seekable 0 p.{e}" for e in ("flac", "wav", "mka"))):
+            self.expect(name, ms=2000)
+        for name in self.make(CLIP, "-c:v libvpx -live 1 a.webm", "-seekable 0 a.mkv"):
+            self.expect(name, ms=2000, width=176)
+            self.thumbnail(name, 48, 39)
+
+    def test_lists_and_pictures_films(self):
+        for name in self.make(CLIP, "a.mts", "a.vob", "a.mxf", "a.rm", "-f vob a.mod", "a.avi",
+                              "a.wmv", "a.flv", "a.ogv", "a.m2v", "a.h264", "-c:v h264 a.3gp",
+                              "-metadata:s:v title=x264 a.mkv"):
+            self.expect(name, kind=VIDEO, width=176, ms=2000, title="", true_extension="")
+            self.thumbnail(name, 48, 39)
+        self.expect("a.mkv", container="matroska", video="h264", level=11, depth=8)
+        self.make(CLIP, "-t 0.2 -s 720x576 -aspect 16:9 a.dv")
+        self.thumbnail("a.dv", 48, 27)
+
+    def test_turns_and_dates_a_phone_film_and_skips_its_black_start(self):
+        self.make(FLAG + ",tpad=start=3", "-metadata creation_time=2020-01-02T03:04:05Z a.mp4")
+        self.expect("a.mp4", taken=instant("2020-01-02T03:04:05Z"), offset=0)
+        self.ffmpeg("-i a.mp4 -c copy -movflags use_metadata_tags -metadata "
+                    "com.apple.quicktime.creationdate=2021-07-04T08:30:00-0330 b.mov")
+        film = bytearray(self.get("b.mov"))
+        struct.pack_into(">5i", film, film.index(b"tkhd") + 44, 0, 1 << 16, 0, -1 << 16, 0)
+        self.expect(self.put("b.mov", film), width=64, height=96, offset=-210,
+                    taken=instant("2021-07-04T12:00:00Z"))
+        self.assertEqual(self.quarters([self.thumbnail("b.mov", 32, 48)]), ["brbb"])
+
+    def test_lists_and_shrinks_pictures(self):
+        plain = ("jpg", "png", "gif", "webp", "bmp", "jxl", "jp2", "tga", "pcx", "ppm", "exr",
+                 "qoi", "sgi", "avif", "tif")
+        names = self.make(FLAG, *(f"a.{e}" for e in plain), "-pix_fmt rgb48le b.tiff")
+        stray = self.get("a.jpg").replace(b"\xff\xdb", b"\0\0\xff\xdb", 1)
+        names.append(self.put("stray.jpg", stray))
+        for name in names:
+            self.expect(name, kind=IMAGE, width=96, height=64, true_extension="")
+        seen = self.quarters([self.thumbnail(name, 48, 32) for name in names])
+        self.assertEqual(dict(zip(names, seen, strict=True)), dict.fromkeys(names, "rbbb"))
+        clear = self.make("color=black@0:s=16x16:r=1:d=1,format=rgba", "c.png", "c.tga",
+                          "-pix_fmt ya16be d.png")
+        self.assertEqual(self.quarters([self.thumbnail(n, 16, 16) for n in clear]), ["wwww"] * 3)
+
+    def test_applies_every_orientation(self):
+        self.make(FLAG, "a.jpg")
+        jpegs = []
+        for turn in range(1, 9):
+            self.put("b.jpg", with_app1(self.get("a.jpg"), b"Exif\0\0" + tiff({274: turn})))
+            jpegs.append(self.thumbnail("b.jpg", *((48, 32) if turn < 5 else (32, 48))))
+        self.assertEqual(self.quarters(jpegs), ["rbbb", "brbb", "bbbr", "bbrb"] * 2)
+
+    def test_reads_exif_in_each_format(self):
+        jpeg, png = map(self.get, self.make(FLAG, "a.jpg", "a.png"))
+        exif = {274: 6, 271: b"Pinhole", 0x9003: b"2021:07:04 08:30:00", 0x9011: b"+09:00"}
+        grey = {**exif, 256: 96, 257: 64, 258: 16, 259: 1, 262: 1, 273: 8, 277: 1, 279: 12288}
+        raw = {**grey, 262: 32803, 33421: b"\2\0\2\0", 33422: b"\0\1\1\2", 50706: b"\1\4\0\0"}
+        files = {"b.jpg": with_app1(jpeg, b"Exif\0\0" + tiff(exif)),
+                 "b.png": png[:33] + png_chunk(b"eXIf", tiff(exif)) + png[33:],
+                 "b.tif": tiff(grey, b"\x40" * 12288), "b.dng": tiff(raw, b"\x40" * 12288)}
+        when = {"taken": instant("2021-07-03T23:30:00Z"), "offset": 540}
+        for name, data in files.items():
+            self.expect(self.put(name, data), width=64, height=96, keywords="Pinhole", **when)
+            self.thumbnail(name, 32, 48)
+        xmp = (b'http://ns.adobe.com/xap/1.0/\0<a xmp:CreateDate="2021-07-04T08:30:00+09:00">'
+               b"<dc:subject><rdf:Bag><rdf:li>lake</rdf:li></rdf:Bag></dc:subject></a>")
+        self.expect(self.put("c.jpg", with_app1(jpeg, xmp)), keywords="lake", **when)
+
+    def test_prefers_the_front_cover(self):
+        back, front = map(self.get, self.make(FLAG, "-s 8x8 a.jpg", "a.png"))
+        self.make(TONE, "-id3v2_version 0 a.mp3")
+        tag = id3v2((b"APIC", b"\0image/jpeg\0\4\0" + back), (b"APIC", b"\0image/png\0\3\0" + front))
+        self.expect(self.put("b.mp3", tag + self.get("a.mp3")), art="png")
+        self.assertEqual(self.ask(ART, "b.mp3"), front)
+        self.thumbnail("b.mp3", 48, 32)
+        self.assertEqual(self.ask(JPEG, "a.mp3"), b"")
+
+    def test_believes_the_content_over_the_name(self):
+        self.make(FLAG, "-c:v png a.jpg", "-f matroska a.avi", "-c:v theora a.ogg", "-f mp4 a.gif")
+        self.make(TONE, "-f mp4 a.mp3", "-f mp3 a.wav")
+        for name, true, kind in (("a.jpg", "png", IMAGE), ("a.avi", "mkv", VIDEO),
+                                 ("a.ogg", "ogv", VIDEO), ("a.gif", "mp4", VIDEO),
+                                 ("a.mp3", "mp4", AUDIO), ("a.wav", "mp3", AUDIO)):
+            self.expect(name, true_extension=true, kind=kind)
+
+    def test_refuses_active_content_and_huge_pictures(self):
+        self.put("a.png", b'<svg xmlns="http://www.w3.org/2000/svg" width="9" height="9"/>')
+        self.expect("a.png", readable=False)
+        self.assertEqual(self.ask(JPEG, "a.png"), b"")
+        header = png_chunk(b"IHDR", struct.pack(">IIB4x", 20000, 20000, 1))
+        rows = png_chunk(b"IDAT", zlib.compress(bytes(2501 * 20000), 1))
+        self.put("b.png", b"\x89PNG\r\n\x1a\n" + header + rows + png_chunk(b"IEND", b""))
+        self.expect("b.png", width=20000)
+        self.assertEqual(self.ask(JPEG, "b.png"), b"")
+
+    def test_converts_subtitle_files(self):
+        words = "Добрый вечер"
+        files = {"a.srt": CUE.format(words).replace("\n", "\r\n"),
+                 "a.vtt": f"WEBVTT\n\n00:00.500 --> 00:01.500\n{words}",
+                 "a.sub": "{1}{1}10.000\n{5}{15}" + words,
+                 "a.smi": f"<sami><body><sync start=500><p>{words}<sync start=1500><p>&nbsp;",
+                 "a.ass": "[Script Info]\n[Events]\n"
+                          r"Dialogue: 0,0:00:00.50,0:00:01.50,D,,0,0,0,,{\pos(1,2)}" + words}
+        for name, text in files.items():
+            for code in ("utf-8-sig", "utf-16", "utf-16-be", "cp1251", "koi8-r"):
+                with self.subTest(name=name, code=code):
+                    self.put(name, text.encode(code))
+                    self.assertEqual(self.ask(SRT, name).decode(), CUE.format(words))
+        self.expect(self.put("vob.sub", b"\0\0\1\xba" + bytes(2044)), readable=False)
+
+    def test_extracts_embedded_subtitles(self):
+        self.put("a.srt", CUE.format("<i>Grüße</i> & 1 < 2").encode())
+        german = "-metadata:s:s language=deu"
+        for name in self.make(CLIP + " -i a.srt", f"{german} a.mkv", f"{german} -c:s srt b.mkv",
+                              f"{german} -c:s mov_text a.mp4"):
+            self.expect(name, subtitles=[("deu", "", 1)])
+            self.assertEqual(self.ask(WEBVTT, name, stream=1).decode(), "WEBVTT\n\n"
+                             "00:00:00.500 --> 00:00:01.500\n<i>Grüße</i> &amp; 1 &lt; 2\n\n")
+            for stream in (0, 7):
+                self.assertEqual(self.ask(WEBVTT, name, stream=stream), b"")
+
+
+if __name__ == "__main__":
+    unittest.main()
