@@ -1,6 +1,6 @@
 # nodes: where it runs. Each folder is a library of its own; cli is the program.
 foreach(folder IN ITEMS
-    http support link network sandbox process client account scan media api transcode
+    http support link network sandbox process client account scan media api dlna transcode
     relay home gateway roles
     cluster drill cli)
   add_subdirectory(${folder})

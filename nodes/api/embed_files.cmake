@@ -1,4 +1,9 @@
 # cmake -DOUT=<file.cpp> -DFILES=<a;b;...> -P embed_files.cmake: C++ that holds the files' bytes.
+# -DFOLDER=<below nodes> -DNAMESPACE=<below hearth> say where embedded_files.hpp declares them.
+if(NOT DEFINED FOLDER)
+  set(FOLDER api)
+  set(NAMESPACE gateway)
+endif()
 set(arrays "")
 set(cases "")
 set(number 0)
@@ -14,9 +19,9 @@ foreach(file IN LISTS FILES)
 endforeach()
 file(WRITE "${OUT}" "// Written by embed_files.cmake.
 #include \"messages/base/check.hpp\"
-#include \"nodes/api/embedded_files.hpp\"
+#include \"nodes/${FOLDER}/embedded_files.hpp\"
 
-namespace hearth::gateway {
+namespace hearth::${NAMESPACE} {
 
 namespace {
 ${arrays}}  // namespace
@@ -26,5 +31,5 @@ ${cases}  HEARTH_CHECK(false);
   return {};
 }
 
-}  // namespace hearth::gateway
+}  // namespace hearth::${NAMESPACE}
 ")

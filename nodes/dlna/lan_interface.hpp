@@ -1,0 +1,32 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::dlna {
+
+/// One IPv4 address of a network interface that is up.
+struct LanInterface {
+  std::string name = {};
+  std::string address = {};
+  unsigned prefix = 0;  ///< The length of the subnet mask, in bits.
+  unsigned index = 0;
+
+  /// Whether `peer` is an IPv4 address in the same subnet.
+  [[nodiscard]] bool contains(const std::string& peer) const;
+  friend bool operator==(const LanInterface&, const LanInterface&) = default;
+};
+
+/// The addresses that `choice` stands for now. `choice` is the name of an interface, one of its
+/// addresses, or "auto": every private address of a multicast interface, except loopback and
+/// point-to-point tunnels.
+[[nodiscard]] std::vector<LanInterface> lan_interfaces(std::string_view choice);
+
+/// Accepts "auto" and any interface that exists, even one that is down.
+/// Errors: `not_found`, with the names that exist.
+[[nodiscard]] Result<void> check_interface(std::string_view choice);
+
+}  // namespace hearth::dlna
