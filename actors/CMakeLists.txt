@@ -1,4 +1,5 @@
 # actors: who decides. Pure machines are one layer, their CAF shells another.
+pkg_check_modules(ICU_I18N REQUIRED IMPORTED_TARGET icu-i18n icu-uc)
 hearth_layer(machines FOLDER actors
   SOURCES
     chain/account_chain.cpp chain/chain_follower.cpp
@@ -52,6 +53,13 @@ hearth_layer(machines FOLDER actors
     library/personal_data.cpp library/personal_log.cpp
     library/slot_index.cpp library/text_pool.cpp
     library/catalogue_store.cpp library/catalogue_log.cpp
+    library/text_folding.cpp library/search_index.cpp
+    library/list_key.cpp library/sorted_list.cpp
+    library/tag_values.cpp library/album_credits.cpp
+    library/library_groups.cpp library/playlist_files.cpp
+    library/folder_facts.cpp library/scope_index.cpp
+    library/library_items.cpp library/library_lists.cpp
+    library/item_context.cpp library/container_files.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -100,7 +108,15 @@ hearth_layer(machines FOLDER actors
     library/personal_data.hpp library/personal_log.hpp
     library/slot_index.hpp library/text_pool.hpp
     library/catalogue_store.hpp library/catalogue_log.hpp
-  PUBLIC hearth::messages hearth::storage)
+    library/text_folding.hpp library/search_index.hpp
+    library/list_key.hpp library/sorted_list.hpp
+    library/tag_values.hpp library/album_credits.hpp
+    library/library_groups.hpp library/playlist_files.hpp
+    library/folder_facts.hpp library/scope_index.hpp
+    library/library_items.hpp library/library_lists.hpp
+    library/item_context.hpp library/container_files.hpp library/slot_sets.hpp
+  PUBLIC hearth::messages hearth::storage
+  PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE
   <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <set> <string> <variant>
   <vector>)

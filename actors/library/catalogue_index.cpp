@@ -1,242 +1,297 @@
 #include "actors/library/catalogue_index.hpp"
 
 #include "actors/library/catalogue_order.hpp"
+#include "actors/library/container_files.hpp"
+#include "actors/library/item_context.hpp"
+#include "actors/library/library_lists.hpp"
+#include "actors/library/scope_index.hpp"
+#include "actors/library/search_index.hpp"
+#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
+#include <array>
+#include <charconv>
+#include <list>
+#include <optional>
+#include <string>
+#include <utility>
 
 namespace hearth::home {
 
 namespace {
 
-constexpr std::size_t sibling_key_bytes_max = 320;
-constexpr std::size_t library_key_bytes_max = 640;
+/// The indexes of guests are dropped, least recently used first, beyond so many scopes or entries.
+constexpr std::size_t guest_scopes_max = 64;
+constexpr std::size_t guest_entries_max = 500'000;
+/// So few matches are sorted by themselves, instead of the list that they are in.
+constexpr std::size_t few_matches = 2000;
 
-std::string_view name_in(const CatalogueEntry& entry) {
-  const std::string_view place = entry.path.empty() ? entry.folder : entry.path;
-  return place.substr(place.rfind('/') + 1);
-}
+/// EntryTexts makes search texts. It folds the tags that neighbouring files share only once.
+class EntryTexts {
+ public:
+  SearchText of(const CatalogueStore& store, const StoredEntry& entry) {
+    const std::array tags{entry.artist, entry.album, entry.album_artist, entry.genre,
+                          entry.composer};
+    if (std::exchange(tags_, tags) != tags) {
+      shared_ = {};
+      for (const auto tag : tags) {
+        shared_.add(store.text(tag));
+      }
+    }
+    SearchText text;
+    if (!entry.is_folder()) {
+      // Folding normalises by itself, so only names in a legacy code page are converted.
+      const auto name = entry.name();
+      text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
+    }
+    text.add(entry.title());
+    text.add(shared_);
+    text.add(entry.keywords());
+    text.add_year(entry.year);
+    return text;
+  }
 
-std::string with_id(std::string key, const ItemId& id) {
-  key.push_back('\0');
-  key.append(id.bytes.begin(), id.bytes.end());
-  return key;
-}
+ private:
+  std::array<TextId, 5> tags_ = {};
+  SearchText shared_;
+};
 
-/// Folders sort before what they hold, and before names that go on after theirs.
-std::string library_key(const CatalogueEntry& entry) {
-  std::string place = entry.folder.substr(entry.folder.rfind('/') + 1) + '/' + entry.path;
-  std::ranges::replace(place, '/', '\x01');
-  return natural_key(place, library_key_bytes_max);
-}
+/// A validated request for a page.
+struct PageRequest {
+  ListChoice choice;
+  std::string cursor_scope;
+  std::optional<std::string> after;  ///< A key, or for a sequence a count of items in decimal.
+  std::uint32_t offset = 0;
+  std::uint32_t limit = 0;
+  bool counts = false;
+};
 
-CataloguePosition position_of(const CatalogueEntry& entry) {
-  const auto& item = entry.item;
-  const std::string rank(1, item.kind == ItemKind::container ? '0' : '1');
-  const auto words = item.title + '\n' + item.artist + '\n' + item.album;
-  return {item.id, item.parent,
-          with_id(rank + natural_key(name_in(entry), sibling_key_bytes_max), item.id),
-          with_id(library_key(entry), item.id), fold_case(words).value_or(words)};
-}
-
-Result<void> check_limit(std::uint32_t limit) {
-  if (limit < 1 || limit > limits::page_items_max) {
+template <class Query>
+Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
+                                 const std::string& words) {
+  const auto& options = query.options;
+  if (query.limit < 1 || query.limit > limits::page_items_max) {
     return Error{ErrorCode::value_invalid, "limit must be 1 to 500"};
   }
-  return {};
-}
-
-/// Positions of `list` after `cursor` of which `wanted` says yes and that `view` has, as a page.
-template <std::string CataloguePosition::*Key, class List, class Wanted>
-Result<ItemsPage> page_of(const List& list, std::string_view scope, std::string_view cursor,
-                          std::uint32_t limit, const LibraryView& view, const Wanted& wanted) {
-  auto at = list.begin();
-  if (!cursor.empty()) {
-    auto position = read_cursor(scope, cursor);
+  if (options.sort.size() > sort_keys_max) {
+    return Error{ErrorCode::value_invalid, "a list is sorted by at most 4 fields"};
+  }
+  const auto parent =
+      query.parent.is_zero() ? Result<Ref>(Ref::root()) : items.look_up(query.parent);
+  if (!parent) {
+    return parent.error();
+  }
+  if (items.is_media(parent.value())) {
+    return Error{ErrorCode::value_invalid, "the parent is no container"};
+  }
+  PageRequest request{{parent.value(), options.sort, !words.empty()},
+                      to_text(query.parent).append(sort_name(options.sort)).append(words),
+                      {},
+                      options.offset,
+                      query.limit,
+                      options.counts};
+  if (!query.cursor.empty()) {
+    const auto position = read_cursor(request.cursor_scope, query.cursor);
     if (!position) {
       return position.error();
     }
-    at = list.upper_bound(position.value());
+    request.choice.by_track = position.value().front() == 't';
+    request.after = position.value().substr(1);
   }
+  return request;
+}
+
+std::size_t page_start(const PageRequest& request, const OpenList& list, const Refs& refs) {
+  std::size_t start = request.offset;
+  if (const auto& after = request.after; after && list.is_sequence) {
+    std::from_chars(after->data(), after->data() + after->size(), start);
+  } else if (after) {
+    const auto is_given = [&](Ref ref) { return list.source.key(ref) <= *after; };
+    start = static_cast<std::size_t>(std::partition_point(refs.begin(), refs.end(), is_given) -
+                                     refs.begin());
+  }
+  return std::min(start, refs.size());
+}
+
+ItemsPage empty_page(const LibraryItems& items) {
   ItemsPage page;
-  const CataloguePosition* last = nullptr;
-  for (std::size_t bytes = 0; at != list.end(); ++at) {
-    if (!wanted(**at)) {
-      continue;
-    }
-    const auto entry = view.find((*at)->item);
-    if (!entry) {
-      continue;
-    }
-    auto item = view.shown(*entry);
+  page.revision = items.index().revision() + items.view().personal().revision();
+  return page;
+}
+
+ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const OpenList& list,
+                  const Refs& refs) {
+  auto page = empty_page(items);
+  page.total = request.counts ? static_cast<std::uint32_t>(refs.size()) : 0;
+  auto at = page_start(request, list, refs);
+  const auto end = std::min(at + request.limit, refs.size());
+  page.items.reserve(end - at);
+  ItemDescriber describer(items);
+  for (std::size_t bytes = 0; at < end; ++at) {
+    auto item = describer.describe(refs[at]);
     bytes += encoded_bytes_max(item);
-    if (page.items.size() == limit || bytes > limits::list_bytes_max) {
-      page.next = make_cursor(scope, last->*Key);
+    if (bytes > limits::list_bytes_max) {
       break;
     }
     page.items.push_back(std::move(item));
-    last = *at;
+  }
+  if (at < refs.size()) {
+    std::string position(1, list.by_track ? 't' : 'n');
+    position += list.is_sequence ? std::to_string(at) : list.source.key(refs[at - 1]);
+    page.next = make_cursor(request.cursor_scope, position);
   }
   return page;
 }
 
-Result<std::vector<std::string>> wanted_words(const std::string& query) {
-  if (query.size() > limits::query_bytes_max) {
-    return Error{ErrorCode::value_invalid, "the query is longer than 1024 bytes"};
+/// The matching members of `list`, in its order. The texts are read in the order of their slots,
+/// which is much faster.
+Refs matches_in(const LibraryItems& items, const OpenList& list, const SearchIndex& entry_texts,
+                const SearchQuery& query) {
+  const auto& members = list.members();
+  const auto& group_texts = items.index().group_texts();
+  std::vector<std::uint8_t> entries(entry_texts.slot_count());
+  std::vector<std::uint8_t> groups(group_texts.slot_count());
+  for (const auto ref : members) {
+    if (ref.is_entry() || ref.is_group()) {
+      (ref.is_entry() ? entries : groups)[ref.slot()] = 1;
+    }
   }
-  const auto folded = fold_case(query);
-  if (!folded) {
-    return Error{ErrorCode::value_invalid, "the query is not UTF-8"};
+  entry_texts.narrow(query, entries);
+  group_texts.narrow(query, groups);
+  const auto playlist_matches = [&](Ref ref) {
+    SearchText text;
+    text.add(items.playlist(ref).name);
+    return query.matches(text);
+  };
+  const auto filtered = [&](Refs refs) {
+    std::erase_if(refs, [&](Ref ref) {
+      return ref.table() == Ref::Table::playlists
+                 ? !playlist_matches(ref)
+                 : (ref.is_entry() ? entries : groups)[ref.slot()] == 0;
+    });
+    return refs;
+  };
+  auto found = filtered(members);
+  if (list.cached->is_sorted()) {
+    return found;
   }
-  auto words = words_of(*folded);
-  if (words.empty()) {
-    return Error{ErrorCode::value_invalid, "the query has no word"};
+  if (found.size() > few_matches) {
+    return filtered(list.sorted());
   }
-  return words;
-}
-
-bool has_words(const CataloguePosition& position, const std::vector<std::string>& words) {
-  return std::ranges::all_of(words, [&](const std::string& word) {
-    return position.words.find(word) != std::string::npos;
-  });
-}
-
-/// Of one query, whatever the spaces and the order of its words.
-std::string search_scope(std::vector<std::string> words) {
-  std::ranges::sort(words);
-  std::string scope = "search";
-  for (const auto& word : words) {
-    scope += '\n' + word;
-  }
-  return scope;
+  sort_refs(found, list.source);
+  return found;
 }
 
 }  // namespace
 
+struct CatalogueIndex::State {
+  SearchIndex texts;
+  ScopeIndex whole{LibraryScope::all()};
+  std::list<ScopeIndex> guests;  ///< The most recently used comes first.
+};
+
+CatalogueIndex::CatalogueIndex() : state_(std::make_unique<State>()) {}
+CatalogueIndex::CatalogueIndex(CatalogueIndex&& other) noexcept = default;
+CatalogueIndex& CatalogueIndex::operator=(CatalogueIndex&& other) noexcept = default;
+CatalogueIndex::~CatalogueIndex() = default;
+
 void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>& changed) {
-  ids_by_slot_.resize(store.slot_count());
-  for (const auto slot : changed) {
-    remove(ids_by_slot_[slot]);
+  state_->whole.update(store, changed);
+  for (auto& guest : state_->guests) {
+    guest.update(store, changed);
   }
+  EntryTexts texts;
   for (const auto slot : changed) {
-    ids_by_slot_[slot] = store.at(slot).id;
     if (store.is_used(slot)) {
-      put(store.entry(slot));
+      state_->texts.put(slot, texts.of(store, store.at(slot)));
+    } else {
+      state_->texts.erase(slot);
     }
   }
 }
 
 void CatalogueIndex::restore(const CatalogueMachine& machine) {
-  *this = {};
+  state_ = std::make_unique<State>();
   update(machine.store(), machine.store().slots());
 }
 
-void CatalogueIndex::put(const CatalogueEntry& entry) {
-  remove(entry.item.id);
-  auto position = std::make_unique<const CataloguePosition>(position_of(entry));
-  siblings_by_parent_[position->parent].insert(position.get());
-  library_.insert(position.get());
-  positions_.emplace(entry.item.id, std::move(position));
+void CatalogueIndex::forget_personal(const AccountId& account) {
+  const auto forget = [prefix = to_text(account)](ScopeIndex& index) {
+    index.lists().containers.forget(prefix);
+    index.lists().searches.forget(prefix);
+  };
+  forget(state_->whole);
+  std::ranges::for_each(state_->guests, forget);
 }
 
-void CatalogueIndex::remove(const ItemId& id) {
-  const auto found = positions_.find(id);
-  if (found == positions_.end()) {
-    return;
+ScopeIndex& CatalogueIndex::index_of(const LibraryView& view) const {
+  if (view.scope().is_all()) {
+    return state_->whole;
   }
-  const auto* position = found->second.get();
-  const auto siblings = siblings_by_parent_.find(position->parent);
-  siblings->second.erase(position);
-  if (siblings->second.empty()) {
-    siblings_by_parent_.erase(siblings);
+  auto& guests = state_->guests;
+  if (const auto found = std::ranges::find(guests, view.scope(), &ScopeIndex::scope);
+      found != guests.end()) {
+    guests.splice(guests.begin(), guests, found);
+    return guests.front();
   }
-  library_.erase(position);
-  positions_.erase(found);
+  guests.emplace_front(view.scope()).update(view.store(), view.store().slots());
+  std::size_t entries = 0;
+  for (const auto& guest : guests) {
+    entries += guest.size();
+  }
+  while (guests.size() > guest_scopes_max || (guests.size() > 2 && entries > guest_entries_max)) {
+    entries -= guests.back().size();
+    guests.pop_back();
+  }
+  return guests.front();
 }
 
 Result<ItemsPage> CatalogueIndex::browse(const BrowseItems& query, const LibraryView& view) const {
-  if (auto checked = check_limit(query.limit); !checked) {
-    return checked.error();
+  const auto narrowed = view.within(query.within);
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const auto request = read_request(items, query, {});
+  if (!request) {
+    return request.error();
   }
-  if (!query.parent.is_zero()) {
-    const auto parent = view.look_up(query.parent);
-    if (!parent) {
-      return parent.error();
-    }
-    if (parent.value().item.kind != ItemKind::container) {
-      return Error{ErrorCode::value_invalid, "the parent is no container"};
-    }
-  }
-  const auto page_in = [&](const Siblings& siblings) {
-    return page_of<&CataloguePosition::among_siblings>(
-        siblings, "browse\n" + to_text(query.parent), query.cursor, query.limit, view,
-        [](const CataloguePosition&) { return true; });
-  };
-  if (query.parent.is_zero() && !view.scope().is_all()) {
-    return page_in(roots_of(view));
-  }
-  static const Siblings none;
-  const auto found = siblings_by_parent_.find(query.parent);
-  return page_in(found == siblings_by_parent_.end() ? none : found->second);
-}
-
-CatalogueIndex::Siblings CatalogueIndex::roots_of(const LibraryView& view) const {
-  Siblings roots;
-  for (const auto& place : view.scope().places()) {
-    if (const auto entry = view.find(place)) {
-      roots.insert(positions_.at(entry->item.id).get());
-    }
-  }
-  return roots;
+  const auto list = open_list(items, request.value().choice);
+  return page_of(items, request.value(), list, list.sorted());
 }
 
 Result<ItemsPage> CatalogueIndex::search(const SearchItems& query, const LibraryView& view) const {
-  if (auto checked = check_limit(query.limit); !checked) {
-    return checked.error();
-  }
-  const auto words = wanted_words(query.query);
+  const auto words = SearchQuery::parse(query.query);
   if (!words) {
     return words.error();
   }
-  if (!view.scope().is_all()) {
-    return search_shared(words.value(), query, view);
+  const auto narrowed = view.within(query.within);
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const auto request = read_request(items, query, words.value().canonical());
+  if (!request) {
+    return request.error();
   }
-  return page_of<&CataloguePosition::in_library>(
-      library_, search_scope(words.value()), query.cursor, query.limit, view,
-      [&](const CataloguePosition& position) { return has_words(position, words.value()); });
+  const auto list = open_list(items, request.value().choice);
+  const auto cached = items.index().lists().searches.get(list.name + words.value().canonical());
+  const ListSource matches{
+      [&] { return matches_in(items, list, state_->texts, words.value()); }, {}, {}};
+  return page_of(items, request.value(), list, cached->members(matches));
 }
 
-/// In order of their names: that of their paths would tell, in a cursor, where the folders are that
-/// were shared.
-Result<ItemsPage> CatalogueIndex::search_shared(const std::vector<std::string>& words,
-                                                const SearchItems& query,
-                                                const LibraryView& view) const {
-  Siblings found;
-  for (const auto* position : library_) {
-    if (has_words(*position, words) && view.find(position->item)) {
-      found.insert(position);
-    }
+Result<ItemsPage> CatalogueIndex::show(const ShowItem& query, const LibraryView& view) const {
+  const auto narrowed = view.within(query.within);
+  const LibraryItems items(narrowed, index_of(narrowed));
+  const auto ref = items.look_up(query.item);
+  if (!ref) {
+    return ref.error();
   }
-  return page_of<&CataloguePosition::among_siblings>(found, search_scope(words), query.cursor,
-                                                     query.limit, view,
-                                                     [](const CataloguePosition&) { return true; });
+  auto page = empty_page(items);
+  page.items.push_back(ItemDescriber(items).describe(ref.value()));
+  return page;
 }
 
-std::vector<CatalogueIndex::Child> CatalogueIndex::containers_in(
-    const ItemId& parent, const CatalogueMachine& machine) const {
-  std::vector<Child> containers;
-  const auto found = siblings_by_parent_.find(parent);
-  if (found == siblings_by_parent_.end()) {
-    return containers;
-  }
-  for (const auto* position : found->second) {
-    const auto entry = machine.find(position->item);
-    if (entry && entry->item.kind == ItemKind::container) {
-      containers.push_back({position->item, entry->item.title});
-    }
-  }
-  return containers;
+Result<std::vector<ItemId>> CatalogueIndex::files_of(const std::vector<ItemId>& ids,
+                                                     const LibraryView& view) const {
+  return expand_containers(LibraryItems(view, index_of(view)), ids);
 }
 
 }  // namespace hearth::home

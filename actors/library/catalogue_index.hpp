@@ -1,81 +1,52 @@
 #pragma once
-// Pages over the catalogue: children of a container, and search.
-//
-// A page goes on after a position, and the position of an item never changes while the item is
-// there: it is drawn from its path and id alone, as the id is, not from tags, which a rescan may
-// change. So whatever comes, goes or changes between two pages, an item that is present
-// throughout is given exactly once.
 
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/library_view.hpp"
-#include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/home_messages.hpp"
 
-#include <map>
 #include <memory>
-#include <set>
-#include <string>
 #include <vector>
 
 namespace hearth::home {
 
-/// The place of one item in both orders. Keys end in the id, so no two are equal.
-struct CataloguePosition {
-  ItemId item;
-  ItemId parent;
-  std::string among_siblings;  ///< Containers first; then by name, numbers by value, folded.
-  std::string in_library;      ///< By path, numbers by value, folded.
-  std::string words;           ///< Title, artist, album, folded: what a search looks at.
-};
+class ScopeIndex;
 
-/// Pure projection of the catalogue's events. Holds no entries: pages take them from the view of
-/// who asks. To who sees only some folders these stand at the root.
+/// CatalogueIndex answers browse, search and show. It follows the store through `update`. Questions
+/// fill its caches, but no answer depends on what is cached.
+///
+/// A cursor holds the sort key of the last item. So whatever changes between two pages, an item
+/// that is present throughout and keeps its key is given exactly once.
 class CatalogueIndex {
  public:
+  CatalogueIndex();
+  CatalogueIndex(CatalogueIndex&& other) noexcept;
+  CatalogueIndex& operator=(CatalogueIndex&& other) noexcept;
+  ~CatalogueIndex();
+
   void update(const CatalogueStore& store, const std::vector<Slot>& changed);
   /// Takes the place of all that was applied before.
   void restore(const CatalogueMachine& machine);
+  /// Must be called after each change to the account's `PersonalData`.
+  void forget_personal(const AccountId& account);
 
   /// Errors: `item_unknown`, `item_gone`, `cursor_invalid`, `value_invalid` (`limit`, or a parent
   /// that is no container). A page may be shorter than `limit` so that it fits an envelope.
   [[nodiscard]] Result<ItemsPage> browse(const BrowseItems& query, const LibraryView& view) const;
-  /// Errors: `cursor_invalid`, `value_invalid` (`limit`; a query that is too long, not UTF-8, or
-  /// without a word).
+  /// Errors: those of `browse` and of `SearchQuery::parse`.
   [[nodiscard]] Result<ItemsPage> search(const SearchItems& query, const LibraryView& view) const;
-
-  struct Child {
-    ItemId item;
-    std::string title;
-  };
-  /// The containers in `parent` (zero: the root), for who sees all.
-  [[nodiscard]] std::vector<Child> containers_in(const ItemId& parent,
-                                                 const CatalogueMachine& machine) const;
+  /// Errors: `item_unknown`, `item_gone`.
+  [[nodiscard]] Result<ItemsPage> show(const ShowItem& query, const LibraryView& view) const;
+  /// See `expand_containers`.
+  [[nodiscard]] Result<std::vector<ItemId>> files_of(const std::vector<ItemId>& ids,
+                                                     const LibraryView& view) const;
 
  private:
-  template <std::string CataloguePosition::*Key>
-  struct Before {
-    using is_transparent = void;
-    using Pointer = const CataloguePosition*;
-    bool operator()(Pointer a, Pointer b) const { return a->*Key < b->*Key; }
-    bool operator()(Pointer a, const std::string& b) const { return a->*Key < b; }
-    bool operator()(const std::string& a, Pointer b) const { return a < b->*Key; }
-  };
-  using Siblings = std::set<const CataloguePosition*, Before<&CataloguePosition::among_siblings>>;
-  using Library = std::set<const CataloguePosition*, Before<&CataloguePosition::in_library>>;
+  struct State;
 
-  [[nodiscard]] Siblings roots_of(const LibraryView& view) const;
-  [[nodiscard]] Result<ItemsPage> search_shared(const std::vector<std::string>& words,
-                                                const SearchItems& query,
-                                                const LibraryView& view) const;
+  [[nodiscard]] ScopeIndex& index_of(const LibraryView& view) const;
 
-  void put(const CatalogueEntry& entry);
-  void remove(const ItemId& id);
-
-  std::map<ItemId, std::unique_ptr<const CataloguePosition>> positions_;
-  std::map<ItemId, Siblings> siblings_by_parent_;
-  Library library_;
-  std::vector<ItemId> ids_by_slot_;
+  std::unique_ptr<State> state_;
 };
 
 }  // namespace hearth::home

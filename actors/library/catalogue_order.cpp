@@ -1,11 +1,12 @@
 #include "actors/library/catalogue_order.hpp"
 
+#include "actors/library/text_folding.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 namespace hearth::home {
 
@@ -58,11 +59,13 @@ std::size_t space_at(std::string_view text, std::size_t at) {
 }  // namespace
 
 std::string natural_key(std::string_view text, std::size_t bytes_max) {
-  const auto folded = fold_case(text).value_or(std::string(text));
+  const auto folded = fold_letters(text);
   std::string key;
+  key.reserve(folded.size() + 8);
   for (std::size_t at = 0; at < folded.size() && key.size() < bytes_max;) {
     if (!is_digit(folded[at])) {
-      key.push_back(folded[at++]);
+      key.push_back(folded[at] == '/' ? '\x01' : folded[at]);
+      ++at;
       continue;
     }
     const auto number = take_number(folded, at);

@@ -12,7 +12,7 @@ namespace hearth::home {
 
 /// Bytes that sort as people expect: case-folded, runs of digits by their value ("2" before
 /// "10"). At most `bytes_max` long: what is beyond does not count. `text` that is not UTF-8 sorts
-/// by its bytes.
+/// by its bytes. '/' sorts first, so the content of a folder follows it directly.
 [[nodiscard]] std::string natural_key(std::string_view text, std::size_t bytes_max);
 
 /// An opaque token for "after `position`" in the list that `scope` names. Printable.

@@ -136,6 +136,7 @@ class CatalogueStore {
   /// The places whose drive is missing. They are not stored.
   void set_unavailable(LibraryScope places) { unavailable_ = std::move(places); }
   [[nodiscard]] const LibraryScope& unavailable() const { return unavailable_; }
+  [[nodiscard]] bool is_unavailable(Slot slot) const { return is_in(unavailable_, slot); }
 
  private:
   [[nodiscard]] StoredEntry compact(const CatalogueEntry& entry);

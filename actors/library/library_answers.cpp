@@ -7,6 +7,7 @@
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/views.hpp"
 
 #include <type_traits>
 #include <utility>
@@ -26,6 +27,21 @@ Result<LibraryAnswer> as_answer(Result<Value> value) {
   return value ? Result<LibraryAnswer>(std::move(value.value())) : value.error();
 }
 
+LibraryView view_for(const LibraryCaller& caller, const CatalogueMachine& catalogue,
+                     const PersonalLog& personal) {
+  LibraryView view(catalogue, caller.scope);
+  view.set_account(caller.account, personal.of(caller.account));
+  return view;
+}
+
+StreamSource file_source(const CatalogueEntry& entry, const Item& shown) {
+  StreamSource source{entry.folder, entry.path, shown.size, entry.mtime_ns, entry.inode};
+  source.item = shown;
+  source.disk = entry.disk;
+  source.fingerprint = entry.fingerprint;
+  return source;
+}
+
 }  // namespace
 
 Result<Envelope> LibraryMachine::answer(const Header& header, const Envelope& question,
@@ -41,7 +57,7 @@ Result<Envelope> LibraryMachine::answer(const Header& header, const Envelope& qu
 
 Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects) {
-  const LibraryView view(catalogue_, caller.scope);
+  const auto view = view_for(caller, catalogue_, personal_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
     return as_answer(index_.browse(*query, view));
   }
@@ -50,7 +66,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
         *query, HEARTH_MUTANT("search-past-the-share") ? LibraryView(catalogue_) : view));
   }
   if (const auto* query = std::get_if<ShowItem>(&question)) {
-    return as_answer(show(query->item, caller));
+    return as_answer(index_.show(*query, view));
   }
   if (const auto* query = std::get_if<FindFolder>(&question)) {
     return as_answer(find_folder(*query, view));
@@ -68,27 +84,29 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
 }
 
 Result<ItemsPage> LibraryMachine::show(const ItemId& item, const LibraryCaller& caller) const {
-  const LibraryView view(catalogue_, caller.scope);
-  const auto entry = view.look_up(item);
-  return entry ? Result<ItemsPage>(ItemsPage{{view.shown(entry.value())}, {}}) : entry.error();
+  return index_.show({item}, view_for(caller, catalogue_, personal_));
 }
 
 Result<ItemsPage> LibraryMachine::change(const ChangePersonal& wanted, const LibraryCaller& caller,
                                          HomeEffects& effects) {
   if (!personal_.of(caller.account).has_applied(wanted)) {
+    if (is_mark(wanted) && view_with_id(wanted.item)) {
+      return Error{ErrorCode::value_invalid, "a view cannot be marked: give one of its items"};
+    }
     if (auto item = is_mark(wanted) ? show(wanted.item, caller) : ItemsPage{}; !item) {
       return item;
     }
-    const LibraryView view(catalogue_, caller.scope);
-    for (const auto& id : wanted.items) {
-      if (const auto entry = view.look_up(id); !entry) {
-        return entry.error();
-      }
+    auto files = index_.files_of(wanted.items, view_for(caller, catalogue_, personal_));
+    if (!files) {
+      return files.error();
     }
-    auto append = personal_.record({caller.account, caller.now.time_since_epoch().count(), wanted});
+    PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
+    event.change.items = std::move(files.value());
+    auto append = personal_.record(event);
     if (!append) {
       return append.error();
     }
+    index_.forget_personal(caller.account);
     effects.appends.push_back(std::move(append.value()));
   }
   return wanted.action == PersonalAction::delete_playlist ? ItemsPage{}
@@ -125,15 +143,18 @@ Result<ItemId> LibraryMachine::walk(std::string_view path) const {
     if (title.empty()) {
       continue;
     }
-    const auto named = match_by_name(index_.containers_in(at, catalogue_), title,
-                                     [](const auto& child) { return child.title; });
+    const auto& store = catalogue_.store();
+    auto folders = store.children(at);
+    std::erase_if(folders, [&](Slot slot) { return !store.at(slot).is_folder(); });
+    const auto named =
+        match_by_name(folders, title, [&](Slot slot) { return store.at(slot).title(); });
     if (named.size() > 1) {
       return Error{ErrorCode::value_invalid, "several folders have this path"};
     }
     if (named.empty()) {
       return Error{ErrorCode::folder_unknown, "no folder has this path"};
     }
-    at = named.front().item;
+    at = store.at(named.front()).id;
   }
   return at.is_zero() ? Error{ErrorCode::folder_unknown, "the path is empty"} : Result<ItemId>(at);
 }
@@ -150,42 +171,44 @@ std::string LibraryMachine::path_of(const CatalogueEntry& entry, const LibraryVi
 
 LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
                                            const LibraryScope& scope) const {
-  const LibraryView view(catalogue_,
-                         HEARTH_MUTANT("stream-past-the-share") ? LibraryScope::all() : scope);
+  const auto view =
+      LibraryView(catalogue_, HEARTH_MUTANT("stream-past-the-share") ? LibraryScope::all() : scope)
+          .within(request.within);
   const auto looked_up = view.look_up(request.item);
   if (!looked_up) {
     HEARTH_PROBE(!scope.is_all(), "home: a guest asks for what is not shared");
     return {refusal(looked_up.error().code), {}};
   }
   const auto& entry = looked_up.value();
-  const auto& item = entry.item;
+  const auto item = view.shown(entry);
   if (item.kind == ItemKind::container) {
     return {refusal(ErrorCode::item_unknown), {}};
+  }
+  if (item.context.is_unavailable) {
+    return {refusal(ErrorCode::item_unavailable), {}};
   }
   if (!request.version.is_zero() && request.version != item.version) {
     return {refusal(ErrorCode::item_changed), {}};
   }
   if (request.rendition.format != RenditionFormat::original) {
-    return find_rendition(entry, view.shown(entry), request);
+    return find_rendition(entry, item, request);
   }
   if (request.part == StreamPart::art) {
-    return find_art(entry, view.shown(entry), request);
+    return find_art(entry, item, request);
   }
   if (request.offset > item.size || request.end > item.size ||
       (request.end != 0 && request.end < request.offset)) {
     return {refusal(ErrorCode::range_invalid), {}};
   }
   return {StreamHeader{0, item.version, item.size, request.offset, item.mime},
-          StreamSource{entry.folder, entry.path, item.size, entry.mtime_ns, entry.inode, false,
-                       false, false, item}};
+          file_source(entry, item)};
 }
 
 /// The size and type of a rendition are known only when it is made.
 LibraryMachine::Found LibraryMachine::find_rendition(const CatalogueEntry& entry, const Item& shown,
                                                      const StreamRequest& request) {
   const auto format = request.rendition.format;
-  Found found{{0, shown.version, 0, request.offset, {}},
-              {entry.folder, entry.path, shown.size, entry.mtime_ns, entry.inode}};
+  Found found{{0, shown.version, 0, request.offset, {}}, file_source(entry, shown)};
   if (format == RenditionFormat::jpeg && !shown.art_extension.empty()) {
     found = find_art(entry, shown, request);
   } else if (format == RenditionFormat::webvtt || format == RenditionFormat::srt) {
@@ -200,7 +223,6 @@ LibraryMachine::Found LibraryMachine::find_rendition(const CatalogueEntry& entry
       found.source.subtitle_file = true;
     }
   }
-  found.source.item = shown;
   return found;
 }
 
@@ -212,11 +234,13 @@ LibraryMachine::Found LibraryMachine::find_art(const CatalogueEntry& entry, cons
   }
   // Size and type are read from the cover itself when it is opened.
   const StreamHeader header{0, entry.item.version, 0, request.offset, {}};
-  if (!entry.art_path.empty()) {
-    return {header, StreamSource{entry.folder, entry.art_path, 0, 0, 0, false, true}};
+  auto source = file_source(entry, shown);
+  source.embedded_art = entry.art_path.empty();
+  source.art_file = !source.embedded_art;
+  if (source.art_file) {
+    source.path = entry.art_path;
   }
-  return {header, StreamSource{entry.folder, entry.path, entry.item.size, entry.mtime_ns,
-                               entry.inode, true, false}};
+  return {header, source};
 }
 
 }  // namespace hearth::home

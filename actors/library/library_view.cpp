@@ -1,5 +1,6 @@
 #include "actors/library/library_view.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::home {
@@ -32,17 +33,57 @@ Result<CatalogueEntry> LibraryView::look_up(const ItemId& id) const {
 }
 
 Item LibraryView::shown(const CatalogueEntry& entry) const {
-  auto item = entry.item;
-  if (scope_.is_all()) {
-    return item;
-  }
-  if (find(item.parent) == std::nullopt) {
+  return shown(store().find(entry.item.id));
+}
+
+Item LibraryView::shown(Slot slot) const {
+  auto item = store().item(slot);
+  const auto& entry = store().at(slot);
+  if (!scope_.contains(store().text(entry.folder), store().text(entry.directory))) {
     item.parent = {};
   }
-  if (!entry.art_path.empty() && !scope_.contains(entry.folder, entry.art_path)) {
+  if (!has_cover(store(), scope_, entry)) {
     item.art_extension.clear();
   }
+  item.context.is_unavailable = store().is_unavailable(slot);
   return item;
+}
+
+void LibraryView::set_account(const AccountId& account, const PersonalData& personal) {
+  account_ = account;
+  personal_ = &personal;
+}
+
+const PersonalData& LibraryView::personal() const {
+  static const PersonalData nothing;
+  return personal_ == nullptr ? nothing : *personal_;
+}
+
+LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
+  auto narrowed = *this;
+  if (folders.empty() || std::ranges::any_of(folders, &ItemId::is_zero)) {
+    return narrowed;
+  }
+  std::vector<LibraryPlace> places;
+  for (const auto& id : folders) {
+    const auto slot = store().find(id);
+    if (slot != no_slot && store().at(slot).is_folder() && store().is_in(scope_, slot)) {
+      places.push_back({store().text(store().at(slot).folder), store().path(slot)});
+    }
+  }
+  narrowed.scope_ = LibraryScope(std::move(places));
+  narrowed.is_narrowed_ = true;
+  return narrowed;
+}
+
+bool has_cover(const CatalogueStore& store, const LibraryScope& scope, const StoredEntry& entry) {
+  return entry.art_extension != TextId::empty &&
+         (entry.art_path == TextId::empty ||
+          scope.contains(store.text(entry.folder), store.text(entry.art_path)));
+}
+
+bool has_picture(const CatalogueStore& store, const LibraryScope& scope, const StoredEntry& entry) {
+  return entry.is_media() && (entry.kind != ItemKind::audio || has_cover(store, scope, entry));
 }
 
 }  // namespace hearth::home

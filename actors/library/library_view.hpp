@@ -4,6 +4,10 @@
 
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/library_scope.hpp"
+#include "actors/library/personal_data.hpp"
+
+#include <optional>
+#include <vector>
 
 namespace hearth::home {
 
@@ -12,20 +16,41 @@ class LibraryView {
  public:
   explicit LibraryView(const CatalogueMachine& machine, LibraryScope scope = LibraryScope::all());
 
+  /// Adds the caller's playlists, marks and queue. `personal` outlives the view.
+  void set_account(const AccountId& account, const PersonalData& personal);
+  /// The view of only those of `folders` that are in this one. No folders, or the root among them,
+  /// leave it as it is.
+  [[nodiscard]] LibraryView within(const std::vector<ItemId>& folders) const;
+
   [[nodiscard]] const LibraryScope& scope() const { return scope_; }
-  /// Null: not there.
+  [[nodiscard]] const CatalogueStore& store() const { return machine_.store(); }
+  [[nodiscard]] const AccountId& account() const { return account_; }
+  [[nodiscard]] const PersonalData& personal() const;
+  [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
+
   [[nodiscard]] std::optional<CatalogueEntry> find(const ItemId& id) const;
   [[nodiscard]] std::optional<CatalogueEntry> find(const LibraryPlace& place) const;
   /// Errors: `item_unknown`, and for who sees all `item_gone`.
   [[nodiscard]] Result<CatalogueEntry> look_up(const ItemId& id) const;
   /// Of what was found. One whose parent is not in the scope stands at the root.
   [[nodiscard]] Item shown(const CatalogueEntry& entry) const;
+  [[nodiscard]] Item shown(Slot slot) const;
 
  private:
   [[nodiscard]] bool has(const CatalogueEntry& entry) const;
 
   const CatalogueMachine& machine_;
   LibraryScope scope_;
+  AccountId account_;
+  const PersonalData* personal_ = nullptr;
+  bool is_narrowed_ = false;
 };
+
+/// Whether the file has an embedded cover, or a cover file in `scope`.
+[[nodiscard]] bool has_cover(const CatalogueStore& store, const LibraryScope& scope,
+                             const StoredEntry& entry);
+/// Whether a thumbnail can be made of it from what is in `scope`.
+[[nodiscard]] bool has_picture(const CatalogueStore& store, const LibraryScope& scope,
+                               const StoredEntry& entry);
 
 }  // namespace hearth::home

@@ -1,0 +1,81 @@
+#include "actors/library/container_files.hpp"
+
+#include "actors/library/library_lists.hpp"
+#include "actors/library/tag_values.hpp"
+#include "actors/library/text_folding.hpp"
+
+#include <algorithm>
+#include <string_view>
+
+namespace hearth::home {
+
+namespace {
+
+/// Bounds the work on containers that yield few files.
+constexpr std::size_t expansion_steps_max = 10 * playlist_items_max;
+
+struct PendingRef {
+  Ref ref;
+  const LibraryGroup* holder;  ///< The artist or genre through which it was reached, or null.
+};
+
+bool tag_names(const LibraryGroup& holder, std::string_view artist_tag,
+               std::string_view genre_tag) {
+  const auto names =
+      holder.collection == Collection::artist ? artists_in(artist_tag) : genres_in(genre_tag);
+  return std::ranges::any_of(names,
+                             [&](auto name) { return caseless(name) == caseless(holder.title); });
+}
+
+const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingRef& container) {
+  if (!container.ref.is_group()) {
+    return nullptr;
+  }
+  const auto& group = items.groups().at(container.ref.slot());
+  if (!group.albums.empty()) {
+    return &group;
+  }
+  const bool owns_album =
+      container.holder != nullptr && tag_names(*container.holder, group.artist, {});
+  return owns_album ? nullptr : container.holder;
+}
+
+}  // namespace
+
+Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
+                                              const std::vector<ItemId>& ids) {
+  std::vector<PendingRef> stack;
+  for (const auto& id : ids) {
+    const auto ref = items.look_up(id);
+    if (!ref) {
+      return ref.error();
+    }
+    stack.push_back({ref.value(), nullptr});
+  }
+  std::ranges::reverse(stack);
+  const auto& store = items.store();
+  std::vector<ItemId> files;
+  for (std::size_t steps = 0; !stack.empty(); ++steps) {
+    const auto next = stack.back();
+    stack.pop_back();
+    if (!items.is_media(next.ref)) {
+      const auto* holder = holder_for_members(items, next);
+      const auto list = open_list(items, {next.ref});
+      const auto& members = list.sorted();
+      std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
+        stack.push_back({ref, holder});
+      });
+    } else if (const auto& entry = store.at(next.ref.slot());
+               next.holder == nullptr ||
+               tag_names(*next.holder, store.text(entry.artist), store.text(entry.genre))) {
+      files.push_back(entry.id);
+    }
+    if (files.size() > playlist_items_max || steps > expansion_steps_max) {
+      return Error{ErrorCode::value_invalid,
+                   "a list holds at most 10000 items: give fewer items or smaller folders"};
+    }
+  }
+  return files;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,81 @@
+#include "actors/library/folder_facts.hpp"
+
+#include "actors/library/library_view.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::size_t picture_subfolders_max = 3;
+
+bool are_numbered_albums(const CatalogueStore& store, const std::vector<Slot>& children) {
+  std::vector<std::tuple<TextId, std::uint32_t, std::uint32_t>> tracks;
+  for (const auto slot : children) {
+    if (const auto& entry = store.at(slot); entry.kind == ItemKind::audio && entry.track != 0) {
+      tracks.emplace_back(entry.album, std::max(entry.disc, 1U), entry.track);
+    }
+  }
+  std::sort(tracks.begin(), tracks.end());
+  std::size_t albums = 1;
+  for (std::size_t i = 1; i < tracks.size(); ++i) {
+    if (tracks[i] == tracks[i - 1]) {
+      return false;
+    }
+    albums += std::get<TextId>(tracks[i]) == std::get<TextId>(tracks[i - 1]) ? 0U : 1U;
+  }
+  return tracks.size() >= 2 * albums;
+}
+
+}  // namespace
+
+FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibraryScope& scope,
+                                    const ItemId& folder) {
+  const auto [cached, is_new] = facts_.try_emplace(folder);
+  auto& facts = cached->second;
+  if (!is_new) {
+    return facts;
+  }
+  // By kind, an album's cover comes before the scans of its booklet.
+  const auto rank = [&store](Slot slot) {
+    return std::tuple(store.at(slot).kind, store.at(slot).name());
+  };
+  auto& subfolders = facts.first_subfolders;
+  for (const auto slot : store.children(folder)) {
+    const auto& entry = store.at(slot);
+    facts.child_count += entry.is_playlist() ? 0U : 1U;
+    if (entry.is_folder()) {
+      subfolders.insert(std::ranges::upper_bound(subfolders, rank(slot), {}, rank), slot);
+      subfolders.resize(std::min(subfolders.size(), picture_subfolders_max));
+    } else if (has_picture(store, scope, entry) &&
+               (facts.picture == no_slot || rank(slot) < rank(facts.picture))) {
+      facts.picture = slot;
+    }
+  }
+  return facts;
+}
+
+Slot FolderFacts::picture(const CatalogueStore& store, const LibraryScope& scope,
+                          const ItemId& folder, unsigned depth) {
+  const auto& facts = of(store, scope, folder);
+  auto found = facts.picture;
+  for (const auto subfolder : facts.first_subfolders) {
+    if (found == no_slot && depth > 0) {
+      found = picture(store, scope, store.at(subfolder).id, depth - 1);
+    }
+  }
+  return found;
+}
+
+bool FolderFacts::has_track_order(const CatalogueStore& store, const LibraryScope& scope,
+                                  const ItemId& folder) {
+  auto& known = of(store, scope, folder).has_track_order;
+  if (!known) {
+    known = are_numbered_albums(store, store.children(folder));
+  }
+  return *known;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,113 @@
+#include "actors/library/item_context.hpp"
+
+#include "actors/library/library_lists.hpp"
+#include "actors/library/tag_values.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/home/views.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <vector>
+
+namespace hearth::home {
+
+namespace {
+
+/// If the playing entry is hidden, the next visible one takes its place, from its start.
+void describe_queue(const LibraryItems& items, ItemContext& context) {
+  const auto& queue = items.view().personal().queue();
+  context.marks.played_at_ms = queue.changed_at_ms;
+  if (context.child_count == 0) {
+    return;
+  }
+  const std::vector<ItemId> played(queue.items.begin(), queue.items.begin() + queue.index);
+  context.queue_index = std::min(static_cast<std::uint32_t>(items.files_among(played).size()),
+                                 context.child_count - 1);
+  context.marks.position_ms = items.find(queue.items[queue.index]) ? queue.position_ms : 0;
+}
+
+}  // namespace
+
+Item ItemDescriber::describe(Ref ref) {
+  auto item = items_.item(ref);
+  item.context.marks = items_.marks(ref);
+  if (items_.is_media(ref)) {
+    describe_file(ref.slot(), item);
+  } else if (items_.is_folder(ref)) {
+    auto& folders = items_.index().folders();
+    const auto& scope = items_.view().scope();
+    item.context.child_count = folders.child_count(items_.store(), scope, item.id);
+    item.context.picture = id_or_zero(folders.picture(items_.store(), scope, item.id));
+  } else if (ref.is_group()) {
+    describe_group(ref.slot(), item);
+  } else {
+    describe_list(ref, item);
+  }
+  if (ref.is_entry() && !items_.is_folder(ref)) {
+    item.context.file_name = display_name(items_.store().at(ref.slot()).name());
+  }
+  return item;
+}
+
+void ItemDescriber::describe_file(Slot slot, Item& item) {
+  if (has_picture(items_.store(), items_.view().scope(), items_.store().at(slot))) {
+    item.context.picture = item.id;
+  }
+  if (item.kind == ItemKind::audio) {
+    item.context.album = items_.index().album_of(slot);
+    item.context.artist = artist_id(item.artist.empty() ? item.details.album_artist : item.artist);
+  }
+}
+
+void ItemDescriber::describe_group(Slot slot, Item& item) {
+  const auto& group = items_.groups().at(slot);
+  item.context.child_count =
+      static_cast<std::uint32_t>(items_.groups().files(slot).size() + group.albums.size());
+  item.context.picture = id_or_zero(group.picture);
+  item.context.artist = artist_id(group.artist);
+  item.context.is_unavailable = is_unavailable(slot);
+}
+
+void ItemDescriber::describe_list(Ref ref, Item& item) const {
+  const auto list = open_list(items_, {ref});
+  const auto& members = list.members();
+  item.context.child_count = static_cast<std::uint32_t>(members.size());
+  if (!list.is_sequence) {
+    return;
+  }
+  item.duration_ms = 0;
+  for (const auto member : members) {
+    const auto& entry = items_.store().at(member.slot());
+    item.duration_ms += entry.duration_ms;
+    if (item.context.picture.is_zero() &&
+        has_picture(items_.store(), items_.view().scope(), entry)) {
+      item.context.picture = entry.id;
+    }
+  }
+  if (item.id == view_id(View::queue)) {
+    describe_queue(items_, item.context);
+  }
+}
+
+/// A group is unavailable if all its files are.
+bool ItemDescriber::is_unavailable(Slot group) const {
+  const auto& store = items_.store();
+  return std::ranges::all_of(items_.groups().files(group),
+                             [&](Slot file) { return store.is_unavailable(file); }) &&
+         std::ranges::all_of(items_.groups().at(group).albums,
+                             [this](const auto& album) { return is_unavailable(album.first); });
+}
+
+ItemId ItemDescriber::id_or_zero(Slot file) const {
+  return file == no_slot ? ItemId{} : items_.store().at(file).id;
+}
+
+ItemId ItemDescriber::artist_id(const std::string& tag) {
+  const auto [known, is_new] = artist_ids_.try_emplace(tag);
+  if (const auto name = is_new ? main_artist(tag) : std::string_view(); !name.empty()) {
+    known->second = group_id(Collection::artist, name);
+  }
+  return known->second;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,119 @@
+#include "actors/library/library_items.hpp"
+
+#include "messages/home/views.hpp"
+
+#include <iterator>
+
+namespace hearth::home {
+
+namespace {
+
+View view_that_lists(Collection collection) {
+  switch (collection) {
+    case Collection::artist: return View::artists;
+    case Collection::album: return View::albums;
+    case Collection::genre: return View::genres;
+    case Collection::month: return View::months;
+    default: return View::playlists;
+  }
+}
+
+Item group_item(const CatalogueStore& store, const LibraryGroup& group) {
+  Item item;
+  item.collection = group.collection;
+  item.title = group.title.empty() ? "Unknown album" : group.title;
+  item.added_at_ms = group.added_at_ms;
+  if (group.collection == Collection::album) {
+    item.artist = group.artist;
+    item.album = group.title;
+    item.duration_ms = group.duration_ms;
+    item.details.album_artist = group.artist;
+    item.details.genre = store.text(group.genre);
+    item.details.year = group.year;
+    item.details.is_compilation = group.is_compilation;
+  }
+  return item;
+}
+
+}  // namespace
+
+std::optional<Ref> LibraryItems::find(const ItemId& id) const {
+  if (const auto slot = store().find(id);
+      slot != no_slot && index_.has({Ref::Table::entries, slot})) {
+    return Ref(Ref::Table::entries, slot);
+  }
+  if (const auto named = view_with_id(id)) {
+    return Ref(Ref::Table::views, static_cast<Slot>(named->view));
+  }
+  const auto& playlists = view_.personal().playlists();
+  if (const auto found = playlists.find(id); found != playlists.end()) {
+    // A narrowed view is shown to other people, who should not see unrelated playlists.
+    if (view_.is_narrowed() && files_among(found->second.items).empty()) {
+      return std::nullopt;
+    }
+    return Ref(Ref::Table::playlists, static_cast<Slot>(std::distance(playlists.begin(), found)));
+  }
+  const auto group = groups().find(id);
+  return group == no_slot ? std::nullopt : std::optional(Ref(Ref::Table::groups, group));
+}
+
+Result<Ref> LibraryItems::look_up(const ItemId& id) const {
+  const auto ref = find(id);
+  if (ref) {
+    return *ref;
+  }
+  const auto entry = view_.look_up(id);
+  return entry ? Error{ErrorCode::item_unknown, "no item " + to_text(id)} : entry.error();
+}
+
+Refs LibraryItems::files_among(const std::vector<ItemId>& ids) const {
+  Refs files;
+  for (const auto& each : ids) {
+    const auto slot = store().find(each);
+    if (slot != no_slot && index_.has({Ref::Table::entries, slot}) && store().at(slot).is_media()) {
+      files.emplace_back(Ref::Table::entries, slot);
+    }
+  }
+  return files;
+}
+
+const Playlist& LibraryItems::playlist(Ref ref) const {
+  return std::next(view_.personal().playlists().begin(), ref.slot())->second;
+}
+
+ItemId LibraryItems::id(Ref ref) const {
+  switch (ref.table()) {
+    case Ref::Table::entries: return store().at(ref.slot()).id;
+    case Ref::Table::groups: return groups().at(ref.slot()).id;
+    case Ref::Table::playlists: return playlist(ref).id;
+    case Ref::Table::views: break;
+  }
+  return view_id(static_cast<View>(ref.slot()));
+}
+
+Item LibraryItems::item(Ref ref) const {
+  auto shown = ref.is_entry() ? view_.shown(ref.slot()) : Item();
+  if (ref.is_group()) {
+    shown = group_item(store(), groups().at(ref.slot()));
+  } else if (ref.table() == Ref::Table::playlists) {
+    shown.collection = Collection::playlist;
+    shown.title = playlist(ref).name;
+    shown.added_at_ms = playlist(ref).created_at_ms;
+  } else if (ref.table() == Ref::Table::views) {
+    shown.collection = Collection::view;
+    shown.title = view_with_id(id(ref)).value_or(ViewName{}).title;
+  }
+  shown.id = id(ref);
+  if (shown.collection != Collection::folder && shown.collection != Collection::view) {
+    shown.parent = view_id(view_that_lists(shown.collection));
+  }
+  return shown;
+}
+
+PersonalMarks LibraryItems::marks(Ref ref) const {
+  const auto& all = view_.personal().marks();
+  const auto found = all.find(id(ref));
+  return found == all.end() ? PersonalMarks{} : found->second;
+}
+
+}  // namespace hearth::home

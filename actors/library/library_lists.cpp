@@ -1,0 +1,316 @@
+#include "actors/library/library_lists.hpp"
+
+#include "actors/library/list_key.hpp"
+#include "actors/library/tag_values.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/home/views.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+std::string sibling_key(const CatalogueStore& store, const StoredEntry& entry, bool by_track) {
+  ListKey key;
+  if (entry.is_folder()) {
+    const auto name =
+        entry.name().empty() ? split_path(store.text(entry.folder)).second : entry.name();
+    return key.number(0).text(display_name(name)).then(entry.id);
+  }
+  if (by_track && entry.kind == ItemKind::audio && entry.track != 0) {
+    key.number(1)
+        .text(store.text(entry.album))
+        .number(std::max(entry.disc, 1U))
+        .number(entry.track);
+  } else {
+    key.number(2).file_name(entry.name());
+  }
+  return key.then(entry.id);
+}
+
+ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool by_track) {
+  const auto& store = items.store();
+  auto source = items.index().entries(store, [&store, folder](Slot slot) {
+    return store.at(slot).parent == folder && !store.at(slot).is_playlist();
+  });
+  source.candidates = [&store, folder] {
+    return refs_to(Ref::Table::entries, store.children(folder));
+  };
+  source.key = [&store, by_track](Ref ref) {
+    return sibling_key(store, store.at(ref.slot()), by_track);
+  };
+  return source;
+}
+
+/// The root of a guest holds the shared folders.
+ListSource shared_folders_source(const LibraryItems& items) {
+  const auto candidates = [&items] {
+    Refs roots;
+    for (const auto& place : items.view().scope().places()) {
+      const auto slot = items.store().find(place.folder, place.path);
+      if (slot != no_slot && items.store().at(slot).is_folder()) {
+        roots.emplace_back(Ref::Table::entries, slot);
+      }
+    }
+    return roots;
+  };
+  return {candidates, {}, folder_source(items, {}, false).key};
+}
+
+ListSource subtree_source(const LibraryItems& items, Slot folder) {
+  const auto& store = items.store();
+  const LibraryScope below({{store.text(store.at(folder).folder), store.path(folder)}});
+  return items.index().entries(store, [&store, below, folder](Slot slot) {
+    return slot != folder && !store.at(slot).is_playlist() && store.is_in(below, slot);
+  });
+}
+
+ListSource kind_source(const LibraryItems& items, ItemKind kind) {
+  const auto& store = items.store();
+  auto source = items.index().entries(
+      store, [&store, kind](Slot slot) { return store.at(slot).kind == kind; });
+  source.key = [&store](Ref ref) {
+    const auto& entry = store.at(ref.slot());
+    return entry.kind == ItemKind::audio
+               ? ListKey().text(entry.title()).then(entry.id)
+               : ListKey().time(date_of(entry)).descending().file_name(entry.name()).then(entry.id);
+  };
+  return source;
+}
+
+ListSource recent_source(const LibraryItems& items) {
+  const auto& store = items.store();
+  auto source =
+      items.index().entries(store, [&store](Slot slot) { return store.at(slot).is_media(); });
+  source.key = [&store, by_path = source.key](Ref ref) {
+    return ListKey().time(store.at(ref.slot()).added_at_ms).descending().then(by_path(ref));
+  };
+  return source;
+}
+
+ListSource groups_source(const LibraryItems& items, Collection collection, bool by_added = false) {
+  const auto& groups = items.groups();
+  const auto contains = [&groups, collection](Ref ref) {
+    return ref.is_group() && groups.at(ref.slot()).collection == collection &&
+           !groups.at(ref.slot()).title.empty();
+  };
+  const auto key_of = [&groups, by_added](Ref ref) {
+    const auto& group = groups.at(ref.slot());
+    ListKey key;
+    key.time(by_added ? group.added_at_ms : 0).descending().text(group.title).text(group.artist);
+    return (group.collection == Collection::month ? key.descending() : key).then(group.id);
+  };
+  return {[&groups] { return refs_below(Ref::Table::groups, groups.slot_count()); }, contains,
+          key_of};
+}
+
+/// An artist's albums are in order of their years, and a genre's in order of their titles.
+ListSource albums_source(const LibraryGroups& groups, const LibraryGroup& holder) {
+  const auto candidates = [&holder] {
+    Refs albums;
+    for (const auto& [slot, spelling] : holder.albums) {
+      albums.emplace_back(Ref::Table::groups, slot);
+    }
+    return albums;
+  };
+  const auto key_of = [&groups, &holder](Ref ref) {
+    const auto& album = groups.at(ref.slot());
+    return ListKey()
+        .number(album.title.empty() ? 1 : 0)
+        .ordinal(holder.collection == Collection::artist ? album.year : 0)
+        .text(album.title)
+        .text(album.artist)
+        .then(album.id);
+  };
+  return {candidates,
+          [&holder](Ref ref) { return ref.is_group() && holder.albums.contains(ref.slot()); },
+          key_of};
+}
+
+ListSource group_source(const LibraryItems& items, Slot group) {
+  const auto& groups = items.groups();
+  const auto& store = items.store();
+  if (groups.files(group).empty()) {
+    return albums_source(groups, groups.at(group));
+  }
+  const auto key_of = [&store](Ref ref) {
+    const auto& entry = store.at(ref.slot());
+    ListKey key;
+    if (entry.kind == ItemKind::audio) {
+      key.number(disc_of(store, entry)).ordinal(entry.track);
+    } else {
+      key.time(date_of(entry));
+    }
+    return key.file_name(entry.name()).then(entry.id);
+  };
+  return {
+      [&groups, group] { return refs_to(Ref::Table::entries, groups.files(group)); },
+      [&groups, group](Ref ref) { return ref.is_entry() && groups.group_of(ref.slot()) == group; },
+      key_of};
+}
+
+ListSource playlists_source(const LibraryItems& items) {
+  const auto candidates = [&items] {
+    const auto& store = items.store();
+    const auto files =
+        items.index().entries(store, [&store](Slot slot) { return store.at(slot).is_playlist(); });
+    auto refs = items.index().lists().views.get("playlist files")->members(files);
+    for (const auto& [id, playlist] : items.view().personal().playlists()) {
+      if (const auto ref = items.find(id)) {
+        refs.push_back(*ref);
+      }
+    }
+    return refs;
+  };
+  return {candidates, {}, [&items](Ref ref) {
+            return ListKey().text(items.item(ref).title).then(items.id(ref));
+          }};
+}
+
+/// The highest rank comes first. Zero: the item is not in the view.
+std::int64_t mark_rank(View view, const PersonalMarks& marks) {
+  switch (view) {
+    case View::favourites: return marks.favourite_at_ms;
+    case View::most_played: return marks.play_count;
+    case View::resume: return marks.position_ms == 0 ? 0 : marks.played_at_ms;
+    default: return marks.played_at_ms;
+  }
+}
+
+ListSource marks_source(const LibraryItems& items, View view) {
+  const auto candidates = [&items, view] {
+    Refs refs;
+    for (const auto& [id, marks] : items.view().personal().marks()) {
+      const auto ref = mark_rank(view, marks) == 0 ? std::nullopt : items.find(id);
+      if (ref && ref->table() != Ref::Table::views) {
+        refs.push_back(*ref);
+      }
+    }
+    return refs;
+  };
+  const auto key_of = [&items, view](Ref ref) {
+    return ListKey().time(mark_rank(view, items.marks(ref))).descending().then(items.id(ref));
+  };
+  return {candidates, {}, key_of};
+}
+
+ListSource sequence_source(const LibraryItems& items, const std::vector<ItemId>& ids) {
+  return {[&items, &ids] { return items.files_among(ids); }, {}, {}};
+}
+
+ListSource playlist_file_source(const LibraryItems& items, Slot playlist) {
+  const auto candidates = [&items, playlist] {
+    auto& files = items.index().playlist_files();
+    return refs_to(Ref::Table::entries,
+                   files.resolve(items.store(), items.view().scope(), playlist));
+  };
+  return {candidates, {}, {}};
+}
+
+ListSource view_source(const LibraryItems& items, View view) {
+  switch (view) {
+    case View::artists: return groups_source(items, Collection::artist);
+    case View::albums: return groups_source(items, Collection::album);
+    case View::genres: return groups_source(items, Collection::genre);
+    case View::tracks: return kind_source(items, ItemKind::audio);
+    case View::recent: return recent_source(items);
+    case View::recent_albums: return groups_source(items, Collection::album, true);
+    case View::photos: return kind_source(items, ItemKind::image);
+    case View::films: return kind_source(items, ItemKind::video);
+    case View::months: return groups_source(items, Collection::month);
+    case View::playlists: return playlists_source(items);
+    case View::queue: return sequence_source(items, items.view().personal().queue().items);
+    case View::favourites:
+    case View::history:
+    case View::most_played:
+    case View::resume: break;
+  }
+  return marks_source(items, view);
+}
+
+/// Precondition: `container` is neither a folder nor the root.
+ListSource collection_source(const LibraryItems& items, Ref container) {
+  switch (container.table()) {
+    case Ref::Table::entries: return playlist_file_source(items, container.slot());
+    case Ref::Table::groups: return group_source(items, container.slot());
+    case Ref::Table::playlists: return sequence_source(items, items.playlist(container).items);
+    case Ref::Table::views: break;
+  }
+  return view_source(items, static_cast<View>(container.slot()));
+}
+
+/// The list's own order breaks ties.
+void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSource& source) {
+  source.key = [&items, sort, own = source.key](Ref ref) {
+    auto item = items.item(ref);
+    if (item.kind == ItemKind::audio) {
+      item.details.disc = disc_of(items.store(), items.store().at(ref.slot()));
+    } else if (items.is_media(ref) && item.details.year == 0) {
+      item.taken_at_s = date_of(items.store().at(ref.slot()));
+    }
+    ListKey key;
+    for (const auto& each : sort) {
+      key.field(item, each);
+    }
+    return key.then(own ? own(ref) : std::string());
+  };
+}
+
+bool is_personal(Ref container) {
+  return container.table() == Ref::Table::playlists ||
+         (container.table() == Ref::Table::views &&
+          container.slot() >= static_cast<Slot>(View::playlists));
+}
+
+}  // namespace
+
+std::string sort_name(const std::vector<SortKey>& sort) {
+  std::string name;
+  for (const auto& each : sort) {
+    name.append(each.is_descending ? "-" : "+")
+        .append(std::to_string(static_cast<int>(each.field)));
+  }
+  return name;
+}
+
+OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
+  const auto container = choice.container;
+  const auto& view = items.view();
+  const auto id = items.id(container);
+  const bool is_root = container == Ref::root();
+  auto& lists = items.index().lists();
+  OpenList list;
+  if (!is_root && !items.is_folder(container)) {
+    list.source = collection_source(items, container);
+    list.name = is_personal(container)
+                    ? to_text(view.account()) + (view.is_narrowed() ? " narrowed " : " ")
+                    : "";
+  } else if (choice.is_recursive) {
+    list.source =
+        is_root ? items.index().tree(items.store()) : subtree_source(items, container.slot());
+    list.name = "below ";
+  } else if (is_root && !view.scope().is_all()) {
+    list.source = shared_folders_source(items);
+  } else {
+    list.by_track = choice.by_track
+                        ? *choice.by_track
+                        : items.index().folders().has_track_order(items.store(), view.scope(), id);
+    list.source = folder_source(items, id, list.by_track);
+    list.name = list.by_track ? "by track " : "by name ";
+  }
+  list.name.append(to_text(id)).append(sort_name(choice.sort));
+  list.is_sequence = !list.source.key;
+  if (!choice.sort.empty()) {
+    sort_by(items, choice.sort, list.source);
+  }
+  const bool is_large = container.table() == Ref::Table::views && !is_personal(container);
+  list.cached = is_root && choice.is_recursive && choice.sort.empty()
+                    ? lists.tree
+                    : (is_large ? lists.views : lists.containers).get(list.name);
+  return list;
+}
+
+}  // namespace hearth::home

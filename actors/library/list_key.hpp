@@ -1,0 +1,39 @@
+#pragma once
+
+#include "messages/home/home_messages.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace hearth::home {
+
+/// ListKey builds a byte string that sorts like the sequence of values added to it. No value's
+/// bytes are a prefix of another value's.
+class ListKey {
+ public:
+  /// By ICU's root collation, without regard to case, and with numbers by value. About the first
+  /// 250 letters count.
+  ListKey& text(std::string_view value);
+  /// As `text`, but the extension only breaks ties.
+  ListKey& file_name(std::string_view name);
+  ListKey& number(std::uint64_t value);
+  ListKey& time(std::int64_t value);
+  /// Ascending, but zero, which means unknown, comes last.
+  ListKey& ordinal(std::uint32_t value) { return number(value - 1U); }
+  ListKey& field(const Item& item, const SortKey& sort);
+  /// Reverses the order of all values so far.
+  ListKey& descending();
+
+  [[nodiscard]] std::string then(std::string_view rest) { return std::move(bytes_.append(rest)); }
+  /// Ends the key with an id, which makes it unique.
+  [[nodiscard]] std::string then(const ItemId& id) {
+    return then(std::string_view(reinterpret_cast<const char*>(id.bytes.data()), ItemId::size));
+  }
+
+ private:
+  std::string bytes_;
+};
+
+}  // namespace hearth::home

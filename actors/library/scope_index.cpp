@@ -1,0 +1,155 @@
+#include "actors/library/scope_index.hpp"
+
+#include "actors/library/catalogue_order.hpp"
+#include "actors/library/library_view.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <string_view>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::size_t path_key_bytes_max = 640;
+/// The owner's tree is kept nearly sorted, so that no search has to wait for it.
+constexpr std::size_t tree_backlog_max = 128;
+
+std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope, Slot slot) {
+  const auto& entry = store.at(slot);
+  const std::hash<std::string_view> hash;
+  std::uint64_t stamp = id_hash(entry.id.view());
+  const auto mix = [&stamp](auto... values) {
+    ((stamp = (stamp ^ (stamp >> 29U) ^ static_cast<std::uint64_t>(values)) * 0x9E3779B97F4A7C15U),
+     ...);
+  };
+  // The version and the prober's version stand for everything that was read from the file.
+  mix(id_hash(entry.version.view()), entry.probe_version, entry.added_at_ms, hash(entry.name()),
+      hash(entry.title()), store.is_unavailable(slot));
+  if (scope.contains(store.text(entry.folder), store.text(entry.directory))) {
+    mix(id_hash(entry.parent.view()));
+  }
+  if (has_cover(store, scope, entry)) {
+    mix(hash(split_path(store.text(entry.art_path)).second));
+  }
+  if (entry.lists) {
+    for (const auto& path : entry.lists->subtitle_paths) {
+      mix(hash(split_path(path).second));
+    }
+  }
+  return std::max(static_cast<std::uint32_t>(stamp >> 32U), 1U);
+}
+
+/// PathKeys makes keys with `natural_key`, which is fast enough to sort a library at start-up.
+class PathKeys {
+ public:
+  PathKeys(const CatalogueStore& store, const LibraryScope& scope) : store_(store), scope_(scope) {}
+
+  std::string operator()(Ref ref) {
+    const auto& entry = store_.at(ref.slot());
+    if (const std::pair place(entry.folder, entry.directory); place != place_) {
+      place_ = place;
+      prefix_ = natural_key(visible_directory(entry), path_key_bytes_max);
+    }
+    const auto name = natural_key(entry.name(), path_key_bytes_max - prefix_.size());
+    std::string key;
+    key.reserve(prefix_.size() + name.size() + 1 + ItemId::size);
+    key.append(prefix_).append(name).append(1, '\0').append(
+        reinterpret_cast<const char*>(entry.id.bytes.data()), ItemId::size);
+    return key;
+  }
+
+ private:
+  [[nodiscard]] std::string visible_directory(const StoredEntry& entry) const {
+    const auto& folder = store_.text(entry.folder);
+    const auto& directory = store_.text(entry.directory);
+    const auto whole = directory.empty() ? directory : directory + '/';
+    if (scope_.contains(folder, "")) {
+      return std::string(split_path(folder).second).append("/").append(whole);
+    }
+    for (const auto& place : scope_.places()) {
+      if (place.folder == folder && whole.starts_with(place.path + '/')) {
+        return whole.substr(place.path.rfind('/') + 1);
+      }
+    }
+    return {};
+  }
+
+  const CatalogueStore& store_;
+  const LibraryScope& scope_;
+  std::pair<TextId, TextId> place_;
+  std::string prefix_;
+};
+
+}  // namespace
+
+void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& changed) {
+  std::vector<Slot> present;
+  std::vector<Slot> absent;
+  for (const auto slot : changed) {
+    const auto old = stamps_.get(slot);
+    const bool is_present = store.is_used(slot) && store.is_in(scope_, slot);
+    if (old == 0 && !is_present) {
+      continue;
+    }
+    const auto stamp = is_present ? entry_stamp(store, scope_, slot) : 0U;
+    stamps_[slot] = stamp;
+    stamp_sum_ = stamp_sum_ + stamp - old;
+    size_ = size_ + (is_present ? 1U : 0U) - (old != 0 ? 1U : 0U);
+    (is_present ? present : absent).push_back(slot);
+    lists_.tree->touch({Ref::Table::entries, slot});
+    touch_lists({Ref::Table::entries, slot});
+    playlist_files_.touch(store, scope_, slot);
+    folders_.clear();
+  }
+  for (const auto slot : groups_.update(store, present, absent)) {
+    touch_lists({Ref::Table::entries, slot});
+  }
+  if (groups_.backlog() > size_) {
+    groups(store);  // This frees the groups that have become empty.
+  }
+  if (scope_.is_all() && (!lists_.tree->is_sorted() || lists_.tree->backlog() > tree_backlog_max)) {
+    lists_.tree->sorted(tree(store));
+  }
+}
+
+void ScopeIndex::touch_lists(Ref ref) {
+  lists_.views.touch(ref);
+  lists_.containers.touch(ref);
+  lists_.searches.touch(ref);
+}
+
+ListSource ScopeIndex::entries(const CatalogueStore& store,
+                               std::function<bool(Slot)> accepts) const {
+  return {[&store] { return refs_below(Ref::Table::entries, store.slot_count()); },
+          [this, accepts = std::move(accepts)](Ref ref) { return has(ref) && accepts(ref.slot()); },
+          PathKeys(store, scope_)};
+}
+
+ListSource ScopeIndex::tree(const CatalogueStore& store) const {
+  return entries(store, [&store](Slot slot) { return !store.at(slot).is_playlist(); });
+}
+
+const LibraryGroups& ScopeIndex::groups(const CatalogueStore& store) {
+  if (groups_.backlog() == 0) {
+    return groups_;
+  }
+  for (const auto slot : groups_.summarise(store, scope_)) {
+    const auto& group = groups_.at(slot);
+    SearchText text;
+    text.add(group.title);
+    text.add(group.artist);
+    text.add(store.text(group.genre));
+    text.add_year(group.year);
+    group_texts_.put(slot, text);
+    touch_lists({Ref::Table::groups, slot});
+  }
+  return groups_;
+}
+
+ItemId ScopeIndex::album_of(Slot track) const {
+  const auto group = groups_.group_of(track);
+  return group == no_slot ? ItemId{} : groups_.at(group).id;
+}
+
+}  // namespace hearth::home

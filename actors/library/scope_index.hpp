@@ -1,0 +1,73 @@
+#pragma once
+
+#include "actors/library/catalogue_store.hpp"
+#include "actors/library/folder_facts.hpp"
+#include "actors/library/library_groups.hpp"
+#include "actors/library/playlist_files.hpp"
+#include "actors/library/search_index.hpp"
+#include "actors/library/slot_sets.hpp"
+#include "actors/library/sorted_list.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// The cached lists of a scope. Lists that are cheap to build cannot evict the others.
+struct ScopeLists {
+  std::shared_ptr<SortedList> tree = std::make_shared<SortedList>();  ///< All files and folders.
+  ListCache views{20};
+  ListCache containers{32};
+  ListCache searches{4};
+};
+
+/// ScopeIndex holds everything that is derived from the entries of one scope. It never takes in
+/// another entry, so no album, count, picture or revision can tell of one.
+class ScopeIndex {
+ public:
+  explicit ScopeIndex(LibraryScope scope) : scope_(std::move(scope)) {}
+
+  /// `changed` may hold any slots of the store.
+  void update(const CatalogueStore& store, const std::vector<Slot>& changed);
+
+  [[nodiscard]] const LibraryScope& scope() const { return scope_; }
+  [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] bool has(Ref ref) const { return ref.is_entry() && stamps_.get(ref.slot()) != 0; }
+  /// A hash of the entries and their availability. It is the same after a restart.
+  [[nodiscard]] std::uint64_t revision() const { return stamp_sum_; }
+
+  /// The entries that `accepts` takes, in the order of their paths. A key starts at the shared
+  /// folder, because cursors carry it.
+  [[nodiscard]] ListSource entries(const CatalogueStore& store,
+                                   std::function<bool(Slot)> accepts) const;
+  /// The source of `ScopeLists::tree`.
+  [[nodiscard]] ListSource tree(const CatalogueStore& store) const;
+
+  /// The groups, with their summaries and `group_texts` brought up to date.
+  const LibraryGroups& groups(const CatalogueStore& store);
+  [[nodiscard]] const SearchIndex& group_texts() const { return group_texts_; }
+  /// Zero if the track is on no album.
+  [[nodiscard]] ItemId album_of(Slot track) const;
+  [[nodiscard]] ScopeLists& lists() { return lists_; }
+  [[nodiscard]] FolderFacts& folders() { return folders_; }
+  [[nodiscard]] PlaylistFiles& playlist_files() { return playlist_files_; }
+
+ private:
+  void touch_lists(Ref ref);
+
+  LibraryScope scope_;
+  SparseSlots<std::uint32_t> stamps_;  ///< A hash of each entry. Zero: it is not in the scope.
+  std::uint64_t stamp_sum_ = 0;
+  std::size_t size_ = 0;
+  LibraryGroups groups_;
+  SearchIndex group_texts_;
+  FolderFacts folders_;
+  PlaylistFiles playlist_files_;
+  ScopeLists lists_;
+};
+
+}  // namespace hearth::home

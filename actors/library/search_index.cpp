@@ -1,0 +1,195 @@
+#include "actors/library/search_index.hpp"
+
+#include "actors/library/catalogue_order.hpp"
+#include "actors/library/text_folding.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+
+#include <algorithm>
+#include <cstring>
+#include <set>
+
+namespace hearth::home {
+
+namespace {
+
+/// Of a folded text. '&' counts as the word "and".
+bool is_punctuation(char c) {
+  return static_cast<std::uint8_t>(c) < 0x80 && (c < 'a' || c > 'z') && (c < '0' || c > '9') &&
+         c != ' ' && c != '&';
+}
+
+void separate_punctuation(std::string_view folded, std::string& letters, std::string& punctuation) {
+  for (std::size_t at = 0; at < folded.size();) {
+    const auto begin = at;
+    while (at < folded.size() && folded[at] != '&' && !is_punctuation(folded[at])) {
+      ++at;
+    }
+    letters += folded.substr(begin, at - begin);
+    if (at == folded.size()) {
+      return;
+    }
+    if (folded[at] == '&') {
+      letters += "and";
+    } else {
+      punctuation.append(at > begin ? " " : "").push_back(folded[at]);
+    }
+    ++at;
+  }
+}
+
+std::string without_punctuation(std::string_view folded) {
+  std::string letters;
+  std::string punctuation;
+  separate_punctuation(folded, letters, punctuation);
+  return letters;
+}
+
+/// "jay-z" becomes "jay z".
+std::string with_spaces(std::string_view word) {
+  std::string spaced;
+  for (const char c : word) {
+    if (c != '&' && !is_punctuation(c)) {
+      spaced += c;
+      continue;
+    }
+    spaced += spaced.empty() || spaced.back() == ' ' ? "" : " ";
+    spaced += c == '&' ? "and " : "";
+  }
+  spaced.erase(spaced.find_last_not_of(' ') + 1);
+  return spaced;
+}
+
+/// Spells a word in capitals and control characters, which no folded text has, between two marks.
+std::string as_whole_word(std::string_view word) {
+  std::string spelled(1, '\x02');
+  for (const char c : without_punctuation(word)) {
+    spelled += c >= '0' && c <= 'z' ? static_cast<char>(c - 0x20) : c;
+  }
+  return spelled + '\x03';
+}
+
+bool has_letters(const std::string& word) {
+  return !std::ranges::all_of(word, is_punctuation);
+}
+
+std::set<std::string> spellings_of(const std::string& word) {
+  if (!has_letters(word)) {
+    return {word};
+  }
+  const auto stem = word.find('.') == std::string::npos ? std::string_view() : name_stem(word);
+  return {without_punctuation(word), with_spaces(word),
+          without_punctuation(stem) + as_whole_word(word.substr(stem.size()))};
+}
+
+PairFilter filter_of(std::string_view text) {
+  PairFilter filter{};
+  for (std::size_t at = 1; at < text.size(); ++at) {
+    const auto pair =
+        static_cast<std::uint8_t>(text[at - 1]) * 256U + static_cast<std::uint8_t>(text[at]);
+    const auto bit = (pair * 0x9E3779B1U) >> 24U;  // Fibonacci hashing.
+    filter[bit / 64] |= std::uint64_t{1} << (bit % 64);
+  }
+  return filter;
+}
+
+}  // namespace
+
+void SearchText::add(std::string_view field) {
+  if (field.empty()) {
+    return;
+  }
+  const auto begin = letters_.size();
+  separate_punctuation(fold_letters(field), letters_, punctuation_);
+  // A title is usually a part of the file name, and the album artist is usually the artist.
+  const std::string_view all = letters_;
+  if (all.substr(0, begin).find(all.substr(begin)) != std::string_view::npos) {
+    letters_.resize(begin);
+  } else {
+    letters_ += '\n';
+  }
+}
+
+void SearchText::add_file_name(std::string_view name) {
+  const auto folded = fold_letters(name);
+  const auto stem = name_stem(folded);
+  separate_punctuation(stem, letters_, punctuation_);
+  letters_ += as_whole_word(std::string_view(folded).substr(stem.size()));
+}
+
+void SearchText::add_year(std::uint32_t year) {
+  if (year != 0) {
+    letters_ += as_whole_word(std::to_string(year));
+  }
+}
+
+void SearchText::add(const SearchText& other) {
+  letters_ += other.letters_;
+  punctuation_ += other.punctuation_;
+}
+
+Result<SearchQuery> SearchQuery::parse(std::string_view query) {
+  if (query.size() > limits::query_bytes_max) {
+    return Error{ErrorCode::value_invalid, "the query is longer than 1024 bytes"};
+  }
+  if (!is_utf8(query)) {
+    return Error{ErrorCode::value_invalid, "the query is not UTF-8"};
+  }
+  auto words = words_of(fold_letters(query));
+  if (words.empty()) {
+    return Error{ErrorCode::value_invalid, "the query has no word"};
+  }
+  // The dash in "artist - title" is not looked for.
+  if (std::ranges::any_of(words, has_letters)) {
+    std::erase_if(words, [](const auto& word) { return !has_letters(word); });
+  }
+  SearchQuery parsed;
+  for (const auto& word : std::set(words.begin(), words.end())) {
+    parsed.canonical_.append(" ").append(word);
+    auto& spellings = parsed.words_.emplace_back();
+    for (const auto& text : spellings_of(word)) {
+      spellings.push_back({filter_of(text), text});
+    }
+  }
+  return parsed;
+}
+
+bool SearchQuery::matches(const SearchText& text) const {
+  const auto joined = text.joined();
+  return matches(filter_of(joined), joined.c_str());
+}
+
+bool SearchQuery::matches(const PairFilter& filter, const char* text) const {
+  const auto occurs = [&](const Spelling& spelling) {
+    const auto& needed = spelling.filter;
+    const auto missing = (needed[0] & ~filter[0]) | (needed[1] & ~filter[1]) |
+                         (needed[2] & ~filter[2]) | (needed[3] & ~filter[3]);
+    return missing == 0 && std::strstr(text, spelling.text.c_str()) != nullptr;
+  };
+  return std::ranges::all_of(words_,
+                             [&](const auto& word) { return std::ranges::any_of(word, occurs); });
+}
+
+void SearchIndex::put(Slot slot, const SearchText& text) {
+  records_.resize(std::max(records_.size(), std::size_t{slot} + 1));
+  const auto joined = text.joined();
+  records_[slot] = {filter_of(joined), std::make_unique<char[]>(joined.size() + 1)};
+  std::ranges::copy(joined, records_[slot].text.get());
+}
+
+void SearchIndex::erase(Slot slot) {
+  if (slot < records_.size()) {
+    records_[slot] = {};
+  }
+}
+
+void SearchIndex::narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const {
+  flags.resize(records_.size());
+  auto flag = flags.begin();
+  for (const auto& record : records_) {
+    *flag = *flag != 0 && record.text && query.matches(record.filter, record.text.get()) ? 1 : 0;
+    ++flag;
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,76 @@
+#pragma once
+
+#include "actors/library/slot_index.hpp"
+#include "messages/base/result.hpp"
+
+#include <array>
+#include <cstdint>
+#include <deque>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+/// A Bloom filter of the byte pairs in a text.
+using PairFilter = std::array<std::uint64_t, 4>;
+
+/// SearchText collects what one item is found by. No word matches across two fields.
+class SearchText {
+ public:
+  void add(std::string_view field);
+  /// The extension matches only as a whole, so that "3" does not find every MP3 file.
+  void add_file_name(std::string_view name);
+  /// It matches only as a whole. Zero adds nothing.
+  void add_year(std::uint32_t year);
+  void add(const SearchText& other);
+
+  [[nodiscard]] std::string joined() const { return letters_ + punctuation_; }
+
+ private:
+  std::string letters_;
+  std::string punctuation_;  ///< For names such as "!!!".
+};
+
+/// SearchQuery matches a text that contains each of its words in one of the word's spellings.
+class SearchQuery {
+ public:
+  /// Errors: `value_invalid` for a query that is too long, is not UTF-8 or has no word.
+  [[nodiscard]] static Result<SearchQuery> parse(std::string_view query);
+
+  /// The same for queries that differ only in folding, spacing and the order of words.
+  [[nodiscard]] const std::string& canonical() const { return canonical_; }
+  [[nodiscard]] bool matches(const SearchText& text) const;
+  [[nodiscard]] bool matches(const PairFilter& filter, const char* text) const;
+
+ private:
+  struct Spelling {
+    PairFilter filter;
+    std::string text;
+  };
+
+  std::vector<std::vector<Spelling>> words_;
+  std::string canonical_;
+};
+
+/// SearchIndex keeps the `SearchText` of each slot. A search is a linear scan in which the filter
+/// rules out most texts without reading them.
+class SearchIndex {
+ public:
+  void put(Slot slot, const SearchText& text);
+  void erase(Slot slot);
+  /// Clears the flag of each slot that does not match.
+  void narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
+  [[nodiscard]] std::size_t slot_count() const { return records_.size(); }
+
+ private:
+  struct Record {
+    PairFilter filter = {};
+    std::unique_ptr<char[]> text;  ///< Terminated by NUL, which folding removes from texts.
+  };
+
+  std::deque<Record> records_;
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,152 @@
+#include "actors/library/sorted_list.hpp"
+
+#include <algorithm>
+#include <bitset>
+#include <deque>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::size_t key_block_bytes = std::size_t{64} << 10U;
+
+struct KeyedRef {
+  const char* bytes;
+  std::uint32_t size;
+  Ref ref;
+
+  [[nodiscard]] std::string_view key() const { return {bytes, size}; }
+};
+
+}  // namespace
+
+Refs refs_to(Ref::Table table, const std::vector<Slot>& slots) {
+  Refs refs;
+  refs.reserve(slots.size());
+  for (const auto slot : slots) {
+    refs.emplace_back(table, slot);
+  }
+  return refs;
+}
+
+Refs refs_below(Ref::Table table, std::size_t count) {
+  Refs refs;
+  refs.reserve(count);
+  for (Slot slot = 0; slot < count; ++slot) {
+    refs.emplace_back(table, slot);
+  }
+  return refs;
+}
+
+void sort_refs(Refs& refs, const ListSource& source) {
+  if (!source.key) {
+    return;
+  }
+  // Keys are packed into blocks that never grow, which halves the memory of a large sort.
+  std::deque<std::string> blocks;
+  std::vector<KeyedRef> keyed;
+  keyed.reserve(refs.size());
+  for (const auto ref : refs) {
+    const auto key = source.key(ref);
+    if (blocks.empty() || blocks.back().size() + key.size() > blocks.back().capacity()) {
+      blocks.emplace_back().reserve(std::max(key_block_bytes - 1, key.size()));
+    }
+    auto& block = blocks.back().append(key);
+    keyed.push_back(
+        {block.data() + block.size() - key.size(), static_cast<std::uint32_t>(key.size()), ref});
+  }
+  std::stable_sort(keyed.begin(), keyed.end(),
+                   [](const auto& a, const auto& b) { return a.key() < b.key(); });
+  std::ranges::transform(keyed, refs.begin(), &KeyedRef::ref);
+}
+
+void SortedList::touch(Ref ref) {
+  // Beyond this backlog, sorting again is cheaper than a binary search for each.
+  is_built_ = is_built_ && touched_.size() < 1024 + refs_.size() / 8;
+  if (is_built_) {
+    touched_.push_back(ref);
+  }
+}
+
+const Refs& SortedList::members(const ListSource& source) {
+  if (!is_built_ || (!touched_.empty() && !source.contains)) {
+    refs_ = source.candidates();
+    if (source.contains) {
+      std::erase_if(refs_, [&](Ref ref) { return !source.contains(ref); });
+    }
+    refs_.shrink_to_fit();
+    touched_ = Refs();
+    is_built_ = true;
+    is_sorted_ = false;
+  } else if (!touched_.empty()) {
+    patch(source);
+  }
+  return refs_;
+}
+
+const Refs& SortedList::sorted(const ListSource& source) {
+  members(source);
+  if (!std::exchange(is_sorted_, true)) {
+    sort_refs(refs_, source);
+  }
+  return refs_;
+}
+
+void SortedList::patch(const ListSource& source) {
+  auto touched = std::exchange(touched_, {});
+  std::sort(touched.begin(), touched.end());
+  touched.erase(std::unique(touched.begin(), touched.end()), touched.end());
+  std::bitset<1U << 16U> suspects;
+  for (const auto ref : touched) {
+    suspects[ref.slot() % suspects.size()] = true;
+  }
+  std::erase_if(refs_, [&](Ref ref) {
+    return suspects[ref.slot() % suspects.size()] &&
+           std::binary_search(touched.begin(), touched.end(), ref);
+  });
+  std::erase_if(touched, [&](Ref ref) { return !source.contains(ref); });
+  if (!is_sorted_) {
+    refs_.insert(refs_.end(), touched.begin(), touched.end());
+    return;
+  }
+  sort_refs(touched, source);
+  Refs merged;
+  merged.reserve(refs_.size() + touched.size());
+  auto rest = refs_.begin();
+  for (const auto ref : touched) {
+    const auto key = source.key(ref);
+    const auto is_before = [&](Ref other) { return source.key(other) < key; };
+    // Files that change together are often neighbours, and then need no search.
+    if (rest != refs_.end() && is_before(*rest)) {
+      const auto place = std::partition_point(rest, refs_.end(), is_before);
+      merged.insert(merged.end(), std::exchange(rest, place), place);
+    }
+    merged.push_back(ref);
+  }
+  merged.insert(merged.end(), rest, refs_.end());
+  refs_ = std::move(merged);
+}
+
+std::shared_ptr<SortedList> ListCache::get(const std::string& name) {
+  const auto found =
+      std::ranges::find_if(lists_, [&](const auto& each) { return each.first == name; });
+  if (found != lists_.end()) {
+    lists_.splice(lists_.begin(), lists_, found);
+  } else {
+    lists_.emplace_front(name, std::make_shared<SortedList>());
+    lists_.resize(std::min(lists_.size(), lists_max_));
+  }
+  return lists_.front().second;
+}
+
+void ListCache::touch(Ref ref) {
+  for (const auto& [name, list] : lists_) {
+    list->touch(ref);
+  }
+}
+
+void ListCache::forget(std::string_view name_prefix) {
+  std::erase_if(lists_, [&](const auto& each) { return each.first.starts_with(name_prefix); });
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,122 @@
+#include "actors/library/tag_values.hpp"
+
+#include "actors/library/text_folding.hpp"
+#include "messages/seal/digest.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <initializer_list>
+
+namespace hearth::home {
+
+namespace {
+
+std::string_view trim_end(std::string_view text, std::string_view unwanted) {
+  return text.substr(0, text.find_last_not_of(unwanted) + 1);
+}
+
+std::vector<std::string_view> split_tag(std::string_view tag,
+                                        std::initializer_list<std::string_view> separators) {
+  const auto lower = ascii_lower(tag);
+  std::vector<std::string_view> values;
+  for (std::size_t at = 0; at < tag.size();) {
+    auto end = tag.size();
+    auto next = end;
+    for (const auto separator : separators) {
+      if (const auto found = lower.find(separator, at); found < end) {
+        end = found;
+        next = found + separator.size();
+      }
+    }
+    auto value = tag.substr(at, end - at);
+    // "A (feat. B)" leaves a closing parenthesis after B.
+    const bool is_bracketed = tag.find('(') < at && value.find('(') == std::string_view::npos;
+    value = trim_end(value, is_bracketed ? " )" : " ");
+    if (!value.empty()) {
+      values.push_back(value.substr(value.find_first_not_of(' ')));
+    }
+    at = next;
+  }
+  return values;
+}
+
+/// The number from 1 to 99 at the start of `text`, or zero.
+std::uint32_t leading_disc_number(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" ._-#"), text.size()));
+  std::uint32_t number = 0;
+  const auto* end = text.data() + text.size();
+  const auto* after = std::from_chars(text.data(), end, number).ptr;
+  return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
+}
+
+}  // namespace
+
+std::vector<std::string_view> artists_in(std::string_view tag) {
+  return split_tag(tag, {";", " / ", " feat. ", " ft. ", " featuring ", "(feat. ", "(ft. "});
+}
+
+std::string_view main_artist(std::string_view tag) {
+  const auto artists = artists_in(tag);
+  return artists.empty() ? std::string_view() : artists.front();
+}
+
+std::vector<std::string_view> genres_in(std::string_view tag) {
+  return split_tag(tag, {";", "/", ","});
+}
+
+DiscName split_disc(std::string_view name) {
+  constexpr std::string_view openers = " ([-_.,:";
+  const auto lower = ascii_lower(name);
+  for (const std::string_view word : {"cd", "disc", "disk", "disque"}) {
+    for (auto at = lower.find(word); at != std::string::npos; at = lower.find(word, at + 1)) {
+      const auto disc = leading_disc_number(std::string_view(lower).substr(at + word.size()));
+      if (disc != 0 && (at == 0 || openers.find(name[at - 1]) != std::string_view::npos)) {
+        return {trim_end(name.substr(0, at), openers), disc};
+      }
+    }
+  }
+  return {name, 0};
+}
+
+std::string_view album_title(std::string_view tag) {
+  const auto title = split_disc(tag).rest;
+  return title.empty() ? tag : title;
+}
+
+std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track) {
+  // Discs that were ripped one by one are often all tagged as disc 1.
+  if (track.disc > 1) {
+    return track.disc;
+  }
+  return std::max({1U, split_disc(store.text(track.album)).disc,
+                   split_disc(split_path(store.text(track.directory)).second).disc});
+}
+
+std::int64_t date_of(const StoredEntry& entry) {
+  return entry.has_taken_at ? entry.taken_at_s : entry.mtime_ns / 1'000'000'000;
+}
+
+std::string month_of(const StoredEntry& entry) {
+  // These bounds keep the year at four digits.
+  const auto seconds = std::clamp<std::int64_t>(date_of(entry), -30'000'000'000, 250'000'000'000);
+  const auto local = std::chrono::sys_seconds(std::chrono::seconds(seconds)) +
+                     std::chrono::minutes(std::clamp(entry.utc_offset_min, -1440, 1440));
+  const std::chrono::year_month_day day(std::chrono::floor<std::chrono::days>(local));
+  const auto month = static_cast<unsigned>(day.month());
+  return std::to_string(static_cast<int>(day.year()))
+      .append(month < 10 ? "-0" : "-")
+      .append(std::to_string(month));
+}
+
+ItemId group_id(Collection collection, std::string_view name, std::string_view artist) {
+  std::string input = "hearth group 1";
+  input.append(1, static_cast<char>(collection))
+      .append(caseless(name))
+      .append(1, '\n')
+      .append(caseless(artist));
+  return seal::digest_as<ItemId>(
+      {reinterpret_cast<const std::uint8_t*>(input.data()), input.size()});
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,22 @@
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace hearth::home {
+
+/// Removes the differences that people do not type: case, accents, width, ligatures, and katakana
+/// against hiragana. White space becomes ' ' and all punctuation becomes ASCII. Each code point is
+/// folded by itself, so a substring stays a substring. Bytes that are not UTF-8 are kept.
+[[nodiscard]] std::string fold_letters(std::string_view text);
+
+/// `name_key` with a fast path for ASCII. Accents and punctuation stay significant.
+[[nodiscard]] std::string caseless(std::string_view text);
+
+/// `text` with its ASCII letters in lower case. Offsets into it apply to `text` too.
+[[nodiscard]] std::string ascii_lower(std::string_view text);
+
+/// A file name without its extension.
+[[nodiscard]] std::string_view name_stem(std::string_view name);
+
+}  // namespace hearth::home
