@@ -1,7 +1,7 @@
 hearth_test(actors
   SOURCES
     actors/account_chain_test.cpp
-    actors/catalogue_index_test.cpp actors/catalogue_machine_test.cpp
+    actors/catalogue_machine_test.cpp
     actors/stream_receiver_machine_test.cpp actors/stream_sender_machine_test.cpp
     actors/link_authorization_test.cpp actors/link_channel_test.cpp actors/link_credit_test.cpp
     actors/link_dial_test.cpp actors/link_hostile_test.cpp actors/link_machine_test.cpp
@@ -30,3 +30,10 @@ hearth_test(actors
     actors/hedged_reads_test.cpp actors/link_rest_test.cpp actors/neighbourhood_test.cpp
     actors/relay_load_test.cpp actors/link_gossip_test.cpp actors/directory_sign_up_test.cpp
   LINKS hearth::actors)
+
+hearth_test(library
+  SOURCES
+    actors/catalogue_index_test.cpp actors/catalogue_log_test.cpp
+    actors/library_properties_test.cpp actors/library_views_test.cpp
+    actors/personal_views_test.cpp
+  LINKS hearth::machines)

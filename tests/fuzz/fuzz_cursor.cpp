@@ -1,6 +1,9 @@
 // Any bytes as a cursor, as a query and as a file name.
 
 #include "actors/library/catalogue_order.hpp"
+#include "actors/library/list_key.hpp"
+#include "actors/library/search_index.hpp"
+#include "actors/library/tag_values.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
 
@@ -23,5 +26,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   for (const auto& word : words_of(hearth::fold_case(text).value_or(""))) {
     HEARTH_CHECK(!word.empty() && word.find(' ') == std::string::npos);
   }
+  SearchText searched;
+  searched.add_file_name(text);
+  searched.add(text);
+  const auto query = SearchQuery::parse(text);
+  HEARTH_CHECK(!query || query.value().matches(searched));
+  for (const auto artist : artists_in(text)) {
+    HEARTH_CHECK(!artist.empty());
+  }
+  HEARTH_CHECK(split_disc(text).disc < 100);
+  HEARTH_CHECK(ListKey().text(text).then("").size() <= 256);
   return 0;
 }

@@ -1,0 +1,114 @@
+#include "actors/library/tag_values.hpp"
+#include "tests/support/stored_library.hpp"
+
+#include <gtest/gtest.h>
+
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+namespace {
+
+using testing::id_at;
+using testing::media_root;
+using testing::titles_in;
+using testing::track_at;
+
+class PersonalViews : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    stored.put({track_at("open/b.mp3", {"X", "Mix", 1}), track_at("open/a.mp3", {"Y", "Mix", 2}),
+                track_at("closed/c.mp3", {"X", "Solo", 1})});
+    ASSERT_TRUE(library.recover(stored.disk.log));
+  }
+
+  Result<ItemsPage> ask(const LibraryQuestion& question) {
+    HomeEffects effects;
+    caller.now += Millis(1);
+    const auto answer = library.answer(question, caller, effects);
+    return answer ? Result<ItemsPage>(std::get<ItemsPage>(answer.value())) : answer.error();
+  }
+  Result<ItemsPage> try_change(ChangePersonal wanted) {
+    wanted.id.bytes[0] = ++changes;
+    return ask(wanted);
+  }
+  Item change(const ChangePersonal& wanted) { return try_change(wanted).value().items.at(0); }
+  std::string list(View view) { return titles_in(ask(BrowseItems{view_id(view), "", 500})); }
+
+  testing::StoredLibrary stored;
+  LibraryMachine library{"attic", {media_root}, seal::SecretKey()};
+  LibraryCaller caller{LibraryScope::all()};
+  std::uint8_t changes = 0;
+  const ItemId a = id_at("open/a.mp3");
+  const ItemId b = id_at("open/b.mp3");
+  const ItemId c = id_at("closed/c.mp3");
+};
+
+TEST_F(PersonalViews, APlaylistExpandsContainersAndPagesThroughRepeats) {
+  const auto made = change({PersonalAction::create_playlist,
+                            {},
+                            "Mine",
+                            {b, id_at("open"), group_id(Collection::artist, "X")}});
+  EXPECT_EQ(made.context.child_count, 5U);
+  const auto first = ask(BrowseItems{made.id, "", 1});
+  EXPECT_EQ(titles_in(ask(BrowseItems{made.id, first.value().next, 9})), "b|a|b|c");
+  EXPECT_EQ(titles_in(ask(SearchItems{"mine", "", 9, view_id(View::playlists)})), "Mine");
+  EXPECT_EQ(
+      try_change({PersonalAction::set_queue, {}, "", std::vector(2001, made.id)}).error().code,
+      ErrorCode::value_invalid);
+  caller.account.bytes[0] = 1;
+  EXPECT_EQ(list(View::playlists), "");
+  EXPECT_EQ(ask(ShowItem{made.id}).error().code, ErrorCode::item_unknown);
+}
+
+TEST_F(PersonalViews, MarksOrderTheirViews) {
+  for (const auto& id :
+       {a, group_id(Collection::album, "Solo", "X"), group_id(Collection::artist, "Y")}) {
+    change({PersonalAction::favourite, id});
+  }
+  for (const auto& id : {a, a, b}) {
+    change({PersonalAction::count_play, id});
+  }
+  EXPECT_EQ(list(View::resume), "");
+  EXPECT_EQ(change({PersonalAction::set_position, c, "", {}, 0, 70}).context.marks.position_ms,
+            70U);
+  EXPECT_EQ(list(View::resume), "c");
+  EXPECT_EQ(list(View::favourites), "Y|Solo|a");
+  EXPECT_EQ(list(View::history), "c|b|a");
+  EXPECT_EQ(list(View::most_played), "a|b");
+  caller.scope = LibraryScope({{media_root, "open"}});
+  EXPECT_EQ(list(View::favourites), "Y|a");
+  EXPECT_EQ(try_change({PersonalAction::set_queue, {}, "", {id_at("closed")}}).error().code,
+            ErrorCode::item_unknown);
+}
+
+TEST_F(PersonalViews, TheQueueIndexCountsOnlyVisibleEntries) {
+  const auto queue = change({PersonalAction::set_queue, {}, "", {c, a, c, b}, 3, 500});
+  EXPECT_EQ(queue.context.queue_index, 3U);
+  EXPECT_EQ(queue.context.marks.played_at_ms, 1);
+  const auto open = ask(ShowItem{queue.id, {id_at("open")}}).value().items.at(0).context;
+  EXPECT_EQ(open.queue_index, 1U);
+  EXPECT_EQ(open.marks.position_ms, 500U);
+  const auto closed = ask(ShowItem{queue.id, {id_at("closed")}}).value().items.at(0).context;
+  EXPECT_EQ(closed.queue_index, 1U);
+  EXPECT_EQ(closed.marks.position_ms, 0U);
+}
+
+TEST_F(PersonalViews, WithinNarrowsListsAndStreamsAndNeverWidens) {
+  change({PersonalAction::create_playlist, {}, "Private", {c}});
+  EXPECT_EQ(titles_in(ask(BrowseItems{view_id(View::playlists), "", 9, {}, {id_at("open")}})), "");
+  const auto streams = [this](const ItemId& item, const ItemId& folder) {
+    StreamRequest request;
+    request.item = item;
+    request.within = {folder};
+    return library.find(request, caller.scope).header.error == 0;
+  };
+  EXPECT_TRUE(streams(c, id_at("closed")));
+  EXPECT_FALSE(streams(c, id_at("open")));
+  EXPECT_FALSE(streams(c, id_at("nowhere")));
+  caller.scope = LibraryScope({{media_root, "open"}});
+  EXPECT_FALSE(streams(c, id_at("closed")));
+}
+
+}  // namespace
+}  // namespace hearth::home
