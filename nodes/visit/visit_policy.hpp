@@ -1,0 +1,84 @@
+#pragma once
+
+#include "actors/client/client_ports.hpp"
+#include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::visit {
+
+inline constexpr std::size_t devices_max = 64;
+
+/// Two clocks that both advance during suspend. Only `wall` can be set.
+struct Moment {
+  Millis since_boot = {};
+  WallTime wall = {};
+};
+
+/// What tells one LAN from another. An empty text is unknown.
+struct Network {
+  std::string subnet = {};  ///< "192.168.1.0/24". Empty while the interface has no address.
+  std::string router_mac = {};
+};
+
+struct Device {
+  std::string address = {};
+  std::string mac = {};   ///< Empty until it is known.
+  std::string name = {};  ///< As the device states it.
+  bool is_allowed = false;
+};
+
+enum class EndReason : std::uint8_t { command, expired, revoked, network_changed };
+
+/// VisitPolicy decides which devices one visit serves, and when the visit is over. It is pure: the
+/// caller reports the time, the network and the homes with the `observe` functions.
+///
+/// An allowance is bound to the device's IP and MAC address. It therefore does not pass to the next
+/// holder of a DHCP lease, or to a device with the same address in another LAN.
+class VisitPolicy {
+ public:
+  /// `homes` are those that the visit shows, as they are at its start.
+  VisitPolicy(Moment now, Millis length, Network network,
+              const std::vector<client::HomeView>& homes);
+
+  /// Call it about once a second. A longer gap counts as a suspend.
+  void observe_time(Moment now);
+  void observe_network(const Network& network);
+  void observe_homes(const Result<client::HomesView>& view);
+
+  /// Whether the device is served. If not, it is listed as waiting.
+  [[nodiscard]] bool admit(const Device& seen);
+  /// The device need not have made a request yet. Error: `limit_reached`.
+  [[nodiscard]] Result<void> allow(const std::string& address);
+  /// Replaces the name that a listed device gave in its requests.
+  void rename(const std::string& address, const std::string& name);
+  /// The address of the listed device with this name, or with this part of a name.
+  /// Errors: `not_found`; `value_invalid` if several match.
+  [[nodiscard]] Result<std::string> address_of(std::string_view name) const;
+
+  [[nodiscard]] std::optional<EndReason> ended() const { return ended_; }
+  [[nodiscard]] WallTime ends_at() const { return deadline_.wall; }
+  [[nodiscard]] const std::vector<Device>& devices() const { return devices_; }
+
+ private:
+  void end(EndReason reason) { ended_ = ended_.value_or(reason); }
+  void drop_unbound_allowances();
+  /// Adds the address if it is new. Null if all places are taken by allowed devices.
+  Device* entry_for(const std::string& address);
+
+  Moment deadline_;
+  Millis observed_at_;
+  Network network_;
+  bool is_connected_ = true;
+  std::map<NodeId, std::vector<directory::Share>> homes_;
+  std::vector<Device> devices_;
+  std::optional<EndReason> ended_;
+};
+
+}  // namespace hearth::visit
