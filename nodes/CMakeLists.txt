@@ -1,7 +1,7 @@
 # nodes: where it runs. Each folder is a library of its own; cli is the program.
 foreach(folder IN ITEMS
     http support link network sandbox process client account scan media api dlna transcode
-    relay home gateway roles
+    visit renderer relay home gateway roles
     cluster drill cli)
   add_subdirectory(${folder})
 endforeach()

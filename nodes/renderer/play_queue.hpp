@@ -1,0 +1,111 @@
+#pragma once
+
+#include "messages/base/types.hpp"
+#include "messages/home/home_messages.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::renderer {
+
+enum class PlayState : std::uint8_t {
+  idle,
+  starting,
+  playing,
+  paused,
+  stopped,
+  finished,
+  taken_over,
+  failed
+};
+
+enum class Transport : std::uint8_t { stopped, transitioning, playing, paused };
+
+/// What a renderer answers to one poll. Zero or empty means that it did not say.
+struct Observation {
+  Transport transport = Transport::stopped;
+  std::string uri = {};
+  Millis position = {};
+  Millis duration = {};
+  bool has_error = false;
+};
+
+/// What an observation means for the current track.
+enum class Verdict : std::uint8_t {
+  continues,
+  seek_due,  ///< The renderer is now ready to seek to `position`.
+  ended,
+  unplayable,  ///< It never started, or the renderer reported an error.
+  stalled,
+  stopped,  ///< Somebody stopped it at the device.
+  taken_over,
+};
+
+/// PlayQueue holds the tracks for one renderer, and infers from polls what became of the current
+/// one. AVTransport reports STOPPED before a track starts, at its end, and when somebody stops it.
+/// Only the position and the time tell these apart. The type is pure.
+///
+/// For each track, call `select`, then `loaded` when the renderer has accepted it, and then
+/// `observe` for as long as `is_loaded`.
+class PlayQueue {
+ public:
+  void append(const std::vector<home::Item>& more);
+  /// Precondition: `index` is less than the number of tracks.
+  void select(std::size_t index, Millis start);
+  /// A transcode begins at the selected start. A file begins at zero and needs a seek.
+  void loaded(const std::string& url, bool is_transcoded, Instant now);
+  [[nodiscard]] Verdict observe(const Observation& seen, Instant now);
+
+  /// The renderer has accepted Pause, or Play after it.
+  void set_paused(bool is_paused, Instant now);
+  /// The renderer has accepted Seek.
+  void sought(Millis target, Instant now);
+  /// Keeps a seek for later if the renderer is paused or still opens the track. True if so.
+  [[nodiscard]] bool defer_seek(Millis target, Instant now);
+  /// The renderer no longer holds the track. The position is kept.
+  void unload(PlayState state);
+
+  /// Polls are frequent only around the start and the end of a track.
+  [[nodiscard]] Millis poll_delay() const;
+  [[nodiscard]] Millis position() const { return track_.deferred_seek.value_or(track_.position); }
+  /// Of the current track. Zero if it is unknown.
+  [[nodiscard]] Millis duration() const { return track_.duration; }
+  [[nodiscard]] PlayState state() const { return state_; }
+  [[nodiscard]] bool is_loaded() const { return !track_.path.empty(); }
+  [[nodiscard]] bool is_transcoded() const { return track_.is_transcoded; }
+  [[nodiscard]] bool has_next() const { return index_ + 1 < tracks_.size(); }
+  [[nodiscard]] std::size_t index() const { return index_; }
+  [[nodiscard]] const home::Item& current() const { return tracks_.at(index_); }
+  [[nodiscard]] const std::vector<home::Item>& tracks() const { return tracks_; }
+
+ private:
+  struct Progress {
+    Millis position = {};
+    Millis duration = {};
+    Millis offset = {};    ///< Where in the track the stream begins.
+    Millis reported = {};  ///< The renderer's last position other than zero.
+    std::optional<Millis> deferred_seek = {};
+    std::string path = {};  ///< Of the URL.
+    bool is_transcoded = false;
+    bool was_uri_seen = false;
+    Instant loaded_at = {};
+    Instant observed_at = {};
+    Instant moved_at = {};
+    Instant settles_at = {};  ///< Until then, reported positions may predate a seek.
+  };
+
+  void update_position(const Observation& seen, Instant now);
+  [[nodiscard]] Verdict judge_stop(const Observation& seen, Instant now) const;
+  [[nodiscard]] Verdict judge_progress(Instant now) const;
+  [[nodiscard]] bool is_near_end() const;
+  [[nodiscard]] bool can_seek(Instant now) const;
+
+  std::vector<home::Item> tracks_;
+  std::size_t index_ = 0;
+  PlayState state_ = PlayState::idle;
+  Progress track_;
+};
+
+}  // namespace hearth::renderer
