@@ -22,6 +22,9 @@ namespace hearth::gateway {
 
 namespace {
 
+/// The ids of the longest playlist fit into one request.
+constexpr std::size_t api_body_bytes_max = 512U << 10U;
+
 WallTime wall_now() {
   return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
 }
@@ -53,7 +56,7 @@ class ApiServer::Impl {
         loop_, {options_.host,
                 options_.port,
                 [this](const http::ExchangePtr& exchange) { handle(exchange); },
-                {},
+                {.body_bytes_max = api_body_bytes_max},
                 options_.observer,
                 options_.aliases});
     if (!server) {
@@ -69,7 +72,7 @@ class ApiServer::Impl {
     add_media_routes(router_, loop_, context);
     add_page_routes(router_, *access_);
     add_health_routes();
-    return {};
+    return options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
   }
 
   void serve() {

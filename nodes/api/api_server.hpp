@@ -2,6 +2,7 @@
 
 #include "messages/seal/identity.hpp"
 #include "nodes/api/account_port.hpp"
+#include "nodes/http/router.hpp"
 #include "nodes/http/server.hpp"
 #include "nodes/media/media_source.hpp"
 
@@ -14,6 +15,10 @@
 
 namespace hearth::gateway {
 
+/// Starts further services on the loop and adds their routes, which need the token.
+using ApiExtension =
+    std::function<Result<void>(http::EventLoop&, media::MediaSource&, http::Router&)>;
+
 struct ApiOptions {
   std::string host = "127.0.0.1";
   std::uint16_t port = 24371;
@@ -23,6 +28,7 @@ struct ApiOptions {
   std::function<bool()> ready;         ///< For /readyz. Called on the loop's thread.
   http::ServerObserver observer;
   http::HostAliases aliases;
+  ApiExtension extend = {};  ///< Is called last by `listen`, which fails with its error.
 };
 
 /// ApiServer serves the JSON API, media URLs and the page of one `MediaSource` over HTTP.

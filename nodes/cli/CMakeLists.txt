@@ -21,6 +21,7 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/doctor_command.cpp doctor/machine_steps.cpp
     doctor/media_steps.cpp doctor/network_steps.cpp
     api_command.cpp
+    lan/item_lookup.cpp lan/lan_command.cpp lan/play_commands.cpp lan/visit_commands.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -34,6 +35,7 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/doctor_command.hpp doctor/machine_steps.hpp
     doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
     api_command.hpp
+    lan/commands.hpp lan/item_lookup.hpp lan/lan_command.hpp
   PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json

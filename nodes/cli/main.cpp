@@ -2,6 +2,7 @@
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/doctor/doctor_command.hpp"
+#include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/version.hpp"
 
 #include <CLI/Config.hpp>
@@ -42,6 +43,8 @@ int run(int argc, char** argv) {
   cli::add_serve_commands(app, invocation);
   cli::add_role_commands(app, invocation);
   cli::add_client_commands(app, invocation);
+  cli::add_play_commands(app, invocation);
+  cli::add_visit_commands(app, invocation);
   cli::add_account_commands(app, invocation);
   cli::add_doctor_command(app, invocation);
   cli::add_node_commands(app, invocation);

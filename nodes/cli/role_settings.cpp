@@ -101,6 +101,7 @@ Schema schema_of(const std::string& role) {
                     "Folder of the device that signs what its page changes; default: that of this "
                     "user's commands, and none where the page is served to a network",
                     /*is_path=*/true});
+  add_lan_settings(schema, role);
   return schema;
 }
 
@@ -172,6 +173,11 @@ Result<GatewayOptions> gateway_options(const Settings& settings) {
     return hosts.error();
   }
   options.http_hosts = std::move(hosts.value());
+  const auto lan = lan_options(settings, "gateway");
+  if (!lan) {
+    return lan.error();
+  }
+  options.lan = lan.value();
   const auto token_file = settings.text("gateway.token_file");
   options.token_file = token_file.empty() ? options.node.data / "token" : fs::path(token_file);
   const bool is_local =

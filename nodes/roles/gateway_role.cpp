@@ -4,6 +4,7 @@
 #include "nodes/gateway/gateway.hpp"
 #include "nodes/process/node_process.hpp"
 #include "nodes/roles/api_login.hpp"
+#include "nodes/roles/lan_services.hpp"
 #include "nodes/roles/roles.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/json_text.hpp"
@@ -91,6 +92,8 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
   http.observer.refused = [&metrics = process.metrics()](std::string_view reason) {
     metrics.count("hearth_http_refused_total", {{"reason", std::string(reason)}});
   };
+  std::unique_ptr<LanServices> lan;
+  http.extend = LanServices::extension(lan, options.lan, process.identity(), "Hearth");
   auto listening = gateway::Gateway::listen(std::move(http));
   if (!listening) {
     return listening.error();
@@ -115,6 +118,7 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
     started = process.serve({{options.http.host, gateway.port()}});
   }
   gateway.stop();
+  lan.reset();
   process.stop();
   return started;
 }

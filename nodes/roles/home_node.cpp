@@ -9,6 +9,7 @@
 #include "nodes/roles/api_login.hpp"
 #include "nodes/roles/home_folder.hpp"
 #include "nodes/roles/home_health.hpp"
+#include "nodes/roles/lan_services.hpp"
 #include "nodes/scan/scanner.hpp"
 #include "nodes/support/companion_program.hpp"
 #include "nodes/support/endpoint_text.hpp"
@@ -101,6 +102,7 @@ class HomeNode::Impl {
       api_->stop();
     }
     loop_.stop();
+    lan_.reset();
     input_.close();
     if (process_) {
       process_->stop();
@@ -190,6 +192,8 @@ class HomeNode::Impl {
     api.observer.refused = [this](std::string_view reason) {
       process_->metrics().count("hearth_http_refused_total", {{"reason", std::string(reason)}});
     };
+    api.extend = LanServices::extension(lan_, options_.lan, process_->identity(),
+                                        "Hearth: " + options_.name);
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -281,6 +285,7 @@ class HomeNode::Impl {
   http::EventLoop loop_;
   std::optional<home::LocalSource> source_;
   std::optional<home::Scanner> scanner_;
+  std::unique_ptr<LanServices> lan_;
   std::unique_ptr<gateway::ApiServer> api_;
 };
 

@@ -148,6 +148,7 @@ Schema home_schema() {
   add("transcode_jobs", "transcode-jobs", "4", "How many conversions may run at once; 0: none");
   add("ffmpeg", "ffmpeg", "ffmpeg", "Program that converts media: a path, or a name in PATH")
       .is_path = true;
+  add_lan_settings(schema, "home");
   return schema;
 }
 
@@ -165,6 +166,11 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
       return done.error();
     }
   }
+  const auto lan = lan_options(settings, "home");
+  if (!lan) {
+    return lan.error();
+  }
+  options.lan = lan.value();
   return options;
 }
 

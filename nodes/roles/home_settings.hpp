@@ -2,6 +2,7 @@
 // The settings of a home, which are the same for `hearth home` and for the C library.
 
 #include "nodes/process/node_options.hpp"
+#include "nodes/roles/lan_options.hpp"
 #include "nodes/support/config.hpp"
 
 #include <cstdint>
@@ -28,6 +29,7 @@ struct HomeOptions {
   std::uint64_t cache_bytes = 0;
   std::size_t transcode_jobs = 0;  ///< 0: nothing is converted.
   std::string ffmpeg;
+  LanOptions lan;
 };
 
 [[nodiscard]] Schema home_schema();

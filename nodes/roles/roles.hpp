@@ -14,6 +14,7 @@
 #include "nodes/account/page_signer.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/roles/home_settings.hpp"
+#include "nodes/roles/lan_options.hpp"
 #include "nodes/support/stop_signals.hpp"
 
 #include <filesystem>
@@ -41,6 +42,7 @@ struct GatewayOptions {
   std::vector<std::string> http_hosts;  ///< Further names of `http`.
   std::filesystem::path token_file;     ///< Holds the token, mode 0600.
   PageSigner signer;
+  LanOptions lan;
 };
 
 [[nodiscard]] Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop);

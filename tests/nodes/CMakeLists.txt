@@ -11,7 +11,8 @@ hearth_test(nodes_web
     nodes/output_file_test.cpp
     nodes/request_reader_test.cpp nodes/fake_home.cpp
   ALONE nodes/http_server_test.cpp nodes/api_server_test.cpp
-  LINKS hearth::cli_library hearth::node_gateway hearth::node_support)
+  LINKS hearth::cli_library hearth::node_gateway hearth::node_support
+    hearth::node_renderer hearth::node_visit)
 target_include_directories(nodes_web_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_http_internal")
 
@@ -58,6 +59,10 @@ hearth_test(nodes_cli
 hearth_test(nodes_storage
   SOURCES nodes/commit_thread_test.cpp nodes/daily_purge_test.cpp nodes/log_copy_test.cpp
   LINKS hearth::node_process hearth::node_storage)
+
+hearth_test(nodes_visit
+  SOURCES nodes/play_queue_test.cpp nodes/visit_policy_test.cpp
+  LINKS hearth::node_renderer hearth::node_visit)
 
 hearth_test(nodes_health
   SOURCES nodes/health_test.cpp

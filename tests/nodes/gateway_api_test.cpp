@@ -6,6 +6,8 @@
 #include "nodes/api/item_json.hpp"
 #include "nodes/gateway/session_source.hpp"
 #include "nodes/http/text.hpp"
+#include "nodes/renderer/renderer_routes.hpp"
+#include "nodes/visit/visit_routes.hpp"
 #include "tests/nodes/gateway_fixture.hpp"
 #include "tests/support/json_schema.hpp"
 
@@ -313,6 +315,11 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   AccountThread thread{loop};
   const AccountPort port{};
   add_account_routes(router, {thread, port, now});
+  dlna::GlibThread glib;
+  visit::VisitService visits{loop, glib, source, {}};
+  visit::add_visit_routes(router, visits);
+  renderer::RendererService renderers{{loop, glib, source, {}}};
+  renderer::add_renderer_routes(router, renderers);
   std::set<std::string> served{"get /healthz", "get /readyz"};
   for (const auto& route : router.routes()) {
     served.insert(http::lower_case(route.method) + " " + route.path);

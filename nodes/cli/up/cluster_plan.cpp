@@ -155,6 +155,12 @@ Result<void> Planner::add_home() {
   }
   auto& arguments = started.value().plan.arguments;
   arguments.insert(arguments.end(), {"--name", std::string(home_name)});
+  if (options_.follow_symlinks) {
+    arguments.emplace_back("--follow-symlinks");
+  }
+  if (!options_.sweep_period.empty()) {
+    arguments.insert(arguments.end(), {"--sweep-period", options_.sweep_period});
+  }
   for (const auto& folder : options_.media) {
     arguments.insert(arguments.end(), {"--media", folder.string()});
   }
@@ -181,6 +187,12 @@ Result<void> Planner::add_gateway() {
   auto& arguments = started.value().plan.arguments;
   arguments.insert(arguments.end(), {"--http", to_text(plan_.http), "--token-file",
                                      (folder_.path() / "token").string()});
+  if (!options_.lan.dlna.empty()) {
+    arguments.insert(arguments.end(), {"--dlna", options_.lan.dlna});
+  }
+  if (!options_.lan.dlna_profiles.empty()) {
+    arguments.insert(arguments.end(), {"--dlna-profiles", options_.lan.dlna_profiles.string()});
+  }
   // In a network the token travels in the clear: it must not open the account there.
   if (options_.subnet || is_loopback(plan_.http)) {
     arguments.insert(arguments.end(), {"--manager", (folder_.path() / "owner").string()});

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/seal/node_list.hpp"
+#include "nodes/roles/lan_options.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -24,6 +25,9 @@ struct Options {
   bool drills = false;  ///< Takes orders that break it.
   /// Of the emulated network between its processes. Nothing: they use the loopback interface.
   std::optional<std::uint8_t> subnet;
+  bool follow_symlinks = false;
+  std::string sweep_period = {};  ///< As typed. The home checks it.
+  LanOptions lan = {};            ///< Of the gateway.
 };
 
 }  // namespace hearth::cli::up

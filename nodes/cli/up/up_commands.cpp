@@ -10,6 +10,7 @@
 #include "nodes/cli/up/succession.hpp"
 #include "nodes/cli/up/supervisor.hpp"
 #include "nodes/network/emulated_network.hpp"
+#include "nodes/roles/home_folder.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/text_file.hpp"
@@ -49,6 +50,10 @@ struct UpFlags {
   bool json = false;
   bool drills = false;
   bool netns = false;
+  std::string dlna;
+  std::string dlna_profiles;
+  bool follow_symlinks = false;
+  std::string sweep_period;
 };
 
 WallTime wall_now() {
@@ -88,10 +93,9 @@ Result<up::Options> checked(const UpFlags& flags) {
     return refused("--data is not UTF-8: the ready file, which is JSON, could not name it");
   }
   for (const auto& folder : flags.media) {
-    std::error_code error;
-    auto absolute = absolute_path(folder);
-    if (!absolute || !fs::is_directory(folder, error)) {
-      return refused(fmt::format("no such media folder: {}", folder));
+    auto absolute = checked_media_folder(folder, options.data / "home");
+    if (!absolute) {
+      return refused(absolute.error().detail);
     }
     options.media.push_back(std::move(absolute.value()));
   }
@@ -128,6 +132,12 @@ Result<up::Options> checked(const UpFlags& flags) {
   options.log_level = flags.log_level.value_or(options.is_quiet ? "error" : "info");
   options.json = flags.json;
   options.drills = flags.drills;
+  options.lan = {flags.dlna == "off" ? "" : flags.dlna, flags.dlna_profiles};
+  options.follow_symlinks = flags.follow_symlinks;
+  options.sweep_period = flags.sweep_period;
+  if (auto usable = check_lan_options(options.lan); !usable) {
+    return usable.error();
+  }
   if (flags.netns && !flags.drills) {
     return refused("--netns is for drills: give --drills too");
   }
@@ -153,6 +163,10 @@ std::string up_summary(const up::Options& options, const std::string& token,
       fmt::format("\n  running  a home, a gateway and {} server processes\n", running.size() - 2);
   for (const auto& folder : options.media) {
     text += fmt::format("  media    {}\n", folder.string());
+  }
+  if (!options.lan.dlna.empty()) {
+    text += fmt::format("  DLNA     every device on the interface {} sees the media\n",
+                        options.lan.dlna);
   }
   return text +
          fmt::format(
@@ -322,6 +336,10 @@ void add_up_command(CLI::App& app, Invocation& invocation) {
                    "Directories in each region, 1 to 4 [as many as there have been, at first 1]")
       ->check(CLI::Range(1U, up::directories_max));
   command->add_option("--http", flags->http, "HOST:PORT of the gateway")->capture_default_str();
+  command->add_option("--dlna", flags->dlna, "Serve every TV and radio on INTERFACE, or auto");
+  command->add_option("--dlna-profiles", flags->dlna_profiles, "File with further device profiles");
+  command->add_flag("--follow-symlinks", flags->follow_symlinks, "Also serve symlinked folders");
+  command->add_option("--sweep-period", flags->sweep_period, "As for `hearth home`, like 10m");
   command->add_option("--ready-file", flags->ready_file, "Written once everything serves");
   command
       ->add_option("--log-level", flags->log_level,

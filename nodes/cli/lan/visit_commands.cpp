@@ -1,0 +1,138 @@
+#include "messages/base/outside_text.hpp"
+#include "nodes/cli/lan/commands.hpp"
+#include "nodes/cli/lan/item_lookup.hpp"
+#include "nodes/cli/lan/lan_command.hpp"
+#include "nodes/support/quantity.hpp"
+
+#include <CLI/Config.hpp>
+#include <CLI/Formatter.hpp>
+#include <algorithm>
+#include <cstdint>
+#include <fmt/format.h>
+#include <limits>
+#include <map>
+#include <memory>
+
+namespace hearth::cli {
+
+namespace {
+
+struct VisitFlags {
+  std::vector<std::string> folders;
+  std::string length = "12h";
+  std::string interface = "auto";
+  std::string name;
+  std::vector<std::string> devices;
+};
+
+LanLines visit_lines(const Json& visit) {
+  if (!flag_at(visit, "active")) {
+    std::map<std::string, std::string> endings{
+        {"command", " The last one was ended by command."},
+        {"expired", " The time of the last one ran out."},
+        {"revoked", " The last one ended because this device, a home or a share was revoked."},
+        {"network_changed", " The last one ended because this computer joined another network."}};
+    return {"No visit is running." + endings[text_at(visit, "ended")]};
+  }
+  LanLines lines{fmt::format("Devices on {} ({}) see \"{}\" until {}.", text_at(visit, "interface"),
+                             visit.value("address", "disconnected"), text_at(visit, "name"),
+                             text_at(visit, "endsAt"))};
+  for (const auto& folder : list_at(visit, "folders")) {
+    lines.push_back(fmt::format("  shows    {}{}", text_at(folder, "path"),
+                                folder.contains("id") ? "" : " (everything)"));
+  }
+  bool somebody_waits = false;
+  for (const auto& device : list_at(visit, "devices")) {
+    const bool is_allowed = flag_at(device, "allowed");
+    somebody_waits = somebody_waits || !is_allowed;
+    lines.push_back(fmt::format("  {}  {:<15}  {}", is_allowed ? "allowed" : "waiting",
+                                text_at(device, "address"), text_at(device, "name")));
+  }
+  if (somebody_waits) {
+    lines.emplace_back("Let a device in with `hearth visit allow ADDRESS`.");
+  } else if (list_at(visit, "devices").empty()) {
+    lines.emplace_back("Open it on the TV or radio, then run `hearth visit status`.");
+  }
+  return lines;
+}
+
+Result<std::uint64_t> visit_seconds(const std::string& typed) {
+  constexpr std::uint64_t number_max = std::numeric_limits<std::uint32_t>::max() / 60;
+  if (const auto minutes = parse_minutes(typed); minutes > 0U) {
+    return std::min(*minutes, number_max) * 60;
+  }
+  if (typed.ends_with('s')) {
+    if (const auto seconds = parse_minutes(typed.substr(0, typed.size() - 1) + 'm')) {
+      return std::min(*seconds, number_max);
+    }
+  }
+  return Error{ErrorCode::value_invalid,
+               fmt::format("--for \"{}\" is no duration: write it like 90m, 12h or 3d", typed)};
+}
+
+Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
+  const auto seconds = visit_seconds(normalize_typed(flags.length));
+  if (!seconds) {
+    return seconds.error();
+  }
+  auto homes = flags.folders.empty() ? Json::object() : api.get("/homes");
+  if (!homes) {
+    return homes;
+  }
+  auto folders = Json::array();
+  for (const auto& typed : flags.folders) {
+    const auto found = locate_folder(api, list_at(homes.value(), "homes"), typed);
+    if (!found) {
+      return found.error();
+    }
+    const auto& [home, item] = found.value();
+    folders.push_back(item.empty() ? home : fmt::format("{}:{}", home, item));
+  }
+  return api.send("POST", "/visit",
+                  {{"folders", folders},
+                   {"seconds", seconds.value()},
+                   {"interface", flags.interface},
+                   {"name", flags.name},
+                   {"allow", flags.devices}});
+}
+
+Result<Json> allow_devices(const ApiClient& api, const VisitFlags& flags) {
+  Result<Json> answer = Json::object();
+  for (auto device = flags.devices.begin(); answer && device != flags.devices.end(); ++device) {
+    answer = api.send("POST", "/visit/allow", {{"device", *device}});
+  }
+  return answer;
+}
+
+}  // namespace
+
+void add_visit_commands(CLI::App& app, Invocation& invocation) {
+  auto* group = app.add_subcommand("visit", "Show chosen folders to the TV at a friend's place");
+  group->require_subcommand(1);
+  const auto flags = std::make_shared<VisitFlags>();
+  const auto add = [&](const char* name, const char* help,
+                       Result<Json> (*request)(const ApiClient&, const VisitFlags&)) {
+    const auto ask = [flags, request](const ApiClient& api, const LibraryOptions& /*options*/) {
+      return request(api, *flags);
+    };
+    return add_lan_command(*group, invocation, {name, help, false}, ask, visit_lines);
+  };
+  auto* start = add("start", "Appear as a DLNA server in this network", start_visit);
+  start->add_option("folders", flags->folders, "HOME:FOLDER, HOME or FOLDER [all of your homes]");
+  start->add_option("--for", flags->length, "How long, up to 30d")->capture_default_str();
+  start->add_option("--interface", flags->interface, "Network interface")->capture_default_str();
+  start->add_option("--name", flags->name, "The name that devices show");
+  start->add_option("--allow", flags->devices, "Address of a device to allow; may be given again")
+      ->allow_extra_args(false);
+  add("status", "Show the visit and the devices that wait",
+      [](const ApiClient& api, const VisitFlags& /*flags*/) { return api.get("/visit"); });
+  add("allow", "Let devices browse and play until the visit ends", allow_devices)
+      ->add_option("devices", flags->devices, "Their addresses or names")
+      ->required();
+  add("end", "End the visit and everything that plays",
+      [](const ApiClient& api, const VisitFlags& /*flags*/) {
+        return api.send("DELETE", "/visit");
+      });
+}
+
+}  // namespace hearth::cli
