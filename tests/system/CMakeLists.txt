@@ -1,6 +1,7 @@
 # system: real processes, seen from outside; cluster.py starts them, people.py types what persons
 # do. Each other file is one test of the label `system`, except compat_site.py, which the
 # compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
+# friends_lan.py lays out the network for the tests of visits and renderers.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(media "${CMAKE_BINARY_DIR}/demo-media")
 set(environment
@@ -19,6 +20,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py serve_test.py
     drill_network_test.py drill_test.py export_test.py input_test.py tour_test.py
     health_test.py
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
+    renderer_test.py visit_test.py
     addresses_test.py login_link_test.py
     prober_test.py
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)

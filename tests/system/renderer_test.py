@@ -1,0 +1,134 @@
+"""`hearth play` and `hearth renderer` against gmediarender, which plays in real time."""
+
+import os
+import signal
+import subprocess
+import unittest
+
+import upnp
+from cluster import Cluster, wait_for
+from friends_lan import PHONE, TV, LanTest, end
+from people import NOT_FOUND, UNREACHABLE, USAGE
+
+TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.mp3", 1),
+          ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100)]
+PROFILE = """[[profile]]
+name = "kitchen"
+match = ["Radio"]
+audio = [{ mime = ["audio/mpeg", "audio/flac"] }]
+"""
+
+
+class RendererTest(LanTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        command = ["ffmpeg", "-v", "error", "-f", "lavfi", "-i", "sine=r=16000"]
+        for number, (album, name, seconds) in enumerate(TRACKS, 1):
+            path = cls.work / "media" / album / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            command += ["-t", str(seconds), "-b:a", "32k", "-metadata", f"album={album}",
+                        "-metadata", f"track={number}", path]
+        subprocess.run(command, check=True)
+        profiles = cls.work / "profiles.toml"
+        profiles.write_text(PROFILE)
+        cls.cluster = Cluster([cls.work / "media"], regions="eu",
+                              options=["--dlna-profiles", profiles])
+        cls.addClassCleanup(cls.cluster.close)
+        cls.environment = cls.cluster.start().scanned(len(TRACKS)).environment
+
+    def setUp(self):
+        """Each test has a new process, which Hearth knows as the same renderer."""
+        self.enterContext(self.as_device())
+        self.log = self.work / "renderer.log"
+        with self.log.open("w") as out:
+            self.process = subprocess.Popen(
+                ["gmediarender", "-I", "eth0", "-f", "Küche \u202eRadio", "--logfile", "stdout",
+                 "--gstout-audiopipe", "fakesink sync=true"], stdout=out, stderr=out,
+                env={"PATH": os.environ["PATH"], "HOME": str(self.work), "LC_ALL": "C.UTF-8"})
+        self.addCleanup(end, self.process)
+        wait_for("the renderer", lambda: "Ready for rendering" in self.log.read_text(), 60)
+        with upnp.Ssdp(TV) as ssdp:
+            ssdp.search("urn:schemas-upnp-org:device:MediaRenderer:1")
+            self.device = upnp.Server(ssdp.receive()["location"])
+
+    def transport(self, action, **arguments):
+        return self.device.call(action, "AVTransport", InstanceID=0, **arguments)
+
+    def reaches(self, state, position_ms=0):
+        def status():
+            now = self.hearth("renderer", "status")
+            return now["state"] == state and now["positionMs"] >= position_ms and now
+        return wait_for(state, status, 30, 0.2)
+
+    def device_reaches(self, clock):
+        wait_for(clock, lambda: self.transport("GetPositionInfo")["RelTime"] >= clock, 20, 0.2)
+
+    def test_an_album_of_short_tracks_plays_through_and_is_counted(self):
+        self.assertRegex(self.run_hearth("renderer", "ls").stdout, rf"^Küche \?Radio +{TV}")
+        self.assertEqual(self.hearth("play", "short", "--on", "KÜCHE")["length"], 3)
+        self.assertNotIn("error", self.reaches("finished"))
+        played = self.hearth("library", "ls", "--view", "most-played")["items"]
+        played.sort(key=lambda item: item["playedAt"])
+        self.assertEqual([(item["title"], item["playCount"]) for item in played],
+                         [("One", 1), ("Two", 1), ("Intro", 1)])
+
+    def test_the_controls_reach_the_device_and_the_home_keeps_the_position(self):
+        self.assertFalse(self.hearth("play", "Long", "--on", TV)["transcoded"])
+        self.hearth("renderer", "seek", "0:40")
+        self.device_reaches("0:00:41")
+        for command, state in (("pause", "PAUSED_PLAYBACK"), ("resume", "PLAYING"),
+                               ("stop", "STOPPED")):
+            self.hearth("renderer", command)
+            self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"], state)
+        self.assertGreaterEqual(self.hearth("play", "--resume")["positionMs"], 40_000)
+        self.device_reaches("0:00:42")
+        self.assertEqual(self.hearth("renderer", "volume", "40%"), {"volume": 40})
+        self.assertEqual(self.hearth("renderer", "volume", "-5"), {"volume": 35})
+
+        self.assertTrue(self.hearth("renderer", "next")["transcoded"])
+        whole = upnp.request(self.transport("GetPositionInfo")["TrackURI"]).body
+        self.hearth("renderer", "seek", "1:00")
+        rest = upnp.request(self.transport("GetPositionInfo")["TrackURI"]).body
+        self.assertAlmostEqual(len(rest) / len(whole), 0.4, delta=0.02)
+        self.device_reaches("0:00:01")
+        self.reaches("playing", 61_000)
+        self.fails(NOT_FOUND, "last track", "renderer", "next")
+        self.fails(USAGE, "past the end", "renderer", "seek", "+5:00")
+        self.assertEqual(self.hearth("renderer", "previous")["index"], 0)
+
+    def test_the_queue_halts_when_somebody_else_uses_the_device(self):
+        self.hearth("play", "Long/", "--on", TV)
+        self.reaches("playing")
+        url = self.transport("GetPositionInfo")["TrackURI"]
+        self.assertEqual(upnp.request(url, source=PHONE).status, 403)
+        self.transport("Stop")
+        self.assertEqual(self.reaches("stopped")["index"], 0)
+        self.assertRaises(ConnectionRefusedError, upnp.request, url)
+        self.hearth("renderer", "resume")
+        self.reaches("playing")
+        self.transport("Stop")
+        self.transport("SetAVTransportURI", CurrentURIMetaData="",
+                       CurrentURI=(self.work / "media/Long/Intro.mp3").as_uri())
+        self.transport("Play", Speed=1)
+        self.assertIn(self.hearth("renderer", "stop")["state"], ("taken_over", "stopped"))
+        self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"], "PLAYING")
+
+    def test_mistakes_and_absences_are_explained(self):
+        self.fails(USAGE, "several items.*\n.*Intro\n.*Intro", "play", "intro", "--on", TV)
+        self.fails(NOT_FOUND, "found Küche", "play", "Long", "--on", "Bath")
+        self.fails(USAGE, "like 90", "renderer", "seek", "1:75")
+        self.fails(USAGE, "0 to 100", "renderer", "volume", "101")
+        self.hearth("play", "long/intro.mp3", "--on", TV)
+        home = self.cluster.one("home")["pid"]
+        os.kill(home, signal.SIGSTOP)
+        try:
+            self.fails(UNREACHABLE, "is offline", "play", "Long")
+        finally:
+            os.kill(home, signal.SIGCONT)
+        self.process.send_signal(signal.SIGSTOP)
+        self.fails(UNREACHABLE, "Radio .* does not answer", "renderer", "stop")
+
+
+if __name__ == "__main__":
+    unittest.main()
