@@ -1,4 +1,4 @@
-# home: the bytes of media files and their renditions, for super-peers and for the home's own server.
+# home: the bytes of files and renditions, for super-peers and for the home's own server.
 hearth_layer(node_home FOLDER nodes/home
   SOURCES
     served_stream.cpp stream_server.cpp blocking_pool.cpp disks.cpp local_source.cpp

@@ -67,6 +67,7 @@ struct Extractor::Job {
   std::shared_ptr<FileContent> file;
   std::string extension;
   ProbeTask task = ProbeTask::art;
+  ProbeParameters parameters = {};
   bool reads_whole_film = false;
   RenditionCache::Key key = {};
 };
@@ -79,10 +80,25 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
   const auto& source = order.source;
   const auto& rendition = order.request.rendition;
   Job job{file, std::string(media_extension_of(source.path))};
-  if (rendition.format != RenditionFormat::original) {
-    return Error{ErrorCode::not_convertible, ""};
+  if (rendition.format == RenditionFormat::jpeg) {
+    job.task = ProbeTask::jpeg;
+    job.parameters.width_max = rendition.width_max;
+    job.parameters.height_max = rendition.height_max;
+  } else if (rendition.format != RenditionFormat::original) {
+    const auto& tracks = source.item.details.subtitles;
+    if (rendition.subtitle >= tracks.size()) {
+      return Error{ErrorCode::item_gone, "the item has no such subtitle"};
+    }
+    job.task = rendition.format == RenditionFormat::srt ? ProbeTask::srt : ProbeTask::webvtt;
+    job.parameters.stream = tracks[rendition.subtitle].stream;
+    job.reads_whole_film = !source.subtitle_file;
   }
-  const auto name = fmt::format("{} {}/{}", file->ctime_ns(), source.folder, source.path);
+  // The ctime shows an edit by a tool that keeps the size and restores the mtime.
+  const auto name =
+      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", probe_version, static_cast<int>(job.task),
+                  job.parameters.width_max, job.parameters.height_max, job.parameters.stream,
+                  file->identity().size, file->identity().mtime_ns, file->ctime_ns(), source.folder,
+                  source.path);
   job.key = seal::digest_as<RenditionCache::Key>(Bytes(name.begin(), name.end()));
   return job;
 }
@@ -139,8 +155,8 @@ Result<Bytes> Extractor::extract(const Job& job, std::any& worker) {
     worker = std::make_shared<ProbeWorker>(std::move(options));
   }
   const auto ask = [&] {
-    return std::any_cast<std::shared_ptr<ProbeWorker>&>(worker)->ask(job.task, job.file->fd(),
-                                                                     job.extension);
+    return std::any_cast<std::shared_ptr<ProbeWorker>&>(worker)->ask(
+        job.task, job.file->fd(), job.extension, job.parameters, stop_.get_token());
   };
   auto bytes = ask();
   if (!bytes && bytes.error().code == ErrorCode::stopping && !stop_.stop_requested()) {
