@@ -34,8 +34,12 @@ struct LanguageModel {
   unsigned everyday_trail_min = 0;
 };
 
-constexpr std::u16string_view russian_letters = u"оеаинтсрвлкмдпуяыьгзбчйхжшюцщэфёъ";
-constexpr std::u16string_view greek_letters = u"αοιετνρσηκπμυλςίόάέγωδήχθύφώβξζψϊϋΐ";
+constexpr std::u16string_view russian_letters =
+    u"оеаинтсрвлкмдпуя"
+    u"ыьгзбчйхжшюцщэфёъ";
+constexpr std::u16string_view greek_letters =
+    u"αοιετνρσηκπμυλςίό"
+    u"άέγωδήχθύφώβξζψϊϋΐ";
 constexpr std::u16string_view polish_letters = u"łęążóśćńź";
 constexpr std::u16string_view czech_letters = u"íáěéřýžčšůúňťďó";
 constexpr std::u16string_view simplified_hanzi =
@@ -65,6 +69,14 @@ constexpr std::u16string_view frequent_kanji =
     u"外下来気小山話女北名川水男西語木花雨夜空海風雪春夏秋"
     u"冬愛恋歌曲夢心君僕私星光世界音楽田美";
 
+constexpr std::u16string_view common_symbols =
+    u"\u00A0‘’“”„«»–—…¡¿°²³½ºª©®™´·•€£№،؟"
+    u"\u3000、。，！？：（）「」・～";
+constexpr std::u16string_view word_joiners = u"\u00A0‘’´–—…·";
+constexpr std::u16string_view word_openers = u"“„«»¡¿©";
+constexpr std::u16string_view letter_like_symbols = u"ºªµˆˇƒ";
+constexpr std::u16string_view rare_before_vowels = u"èÈêìù";
+
 constexpr std::array language_models{
     LanguageModel{"windows-1252", Writing::latin, 0, u"éèàêçôîâùûïëœ"},
     LanguageModel{"windows-1252", Writing::latin, 0, u"äüößåé"},
@@ -72,7 +84,7 @@ constexpr std::array language_models{
     LanguageModel{"windows-1252", Writing::latin, 0, u"ãçéáíóêõúâàô"},
     LanguageModel{"windows-1252", Writing::latin, 0, u"èàòùìéóíçï"},
     LanguageModel{"windows-1252", Writing::latin, 0, u"øåæé"},
-    LanguageModel{"windows-1252", Writing::latin, 1, u"ðáíóþæöúéý"},
+    LanguageModel{"windows-1252", Writing::latin, 0, u"ðáíóþæöúéý"},
     LanguageModel{"windows-1252", Writing::latin, 1, u"äõüöšž"},
     LanguageModel{"windows-1250", Writing::latin, 5, polish_letters},
     LanguageModel{"windows-1250", Writing::latin, 5, czech_letters},
@@ -82,19 +94,26 @@ constexpr std::array language_models{
     LanguageModel{"windows-1250", Writing::latin, 5, u"ăşţîâ"},
     LanguageModel{"ISO-8859-2", Writing::latin, 8, polish_letters},
     LanguageModel{"ISO-8859-2", Writing::latin, 8, czech_letters},
-    LanguageModel{"windows-1254", Writing::latin, 3, u"ıüşçğöiâ"},
+    LanguageModel{"windows-1254", Writing::latin, 3.5, u"ıüşçğöiâ"},
     LanguageModel{"windows-1257", Writing::latin, 9, u"ėšųžąįūčę"},
     LanguageModel{"windows-1257", Writing::latin, 9, u"āīēšūņļžķģč"},
     LanguageModel{"windows-1251", Writing::alphabet, 3, russian_letters},
-    LanguageModel{"windows-1251", Writing::alphabet, 5, u"оаніивертсклудмпязьбгчхйцжюшїєщфыўэґ"},
-    LanguageModel{"windows-1251", Writing::alphabet, 6, u"аоиентрсвдклпмујзъгбячцшжщњхфћљйђюџќѓ"},
+    LanguageModel{"windows-1251", Writing::alphabet, 5,
+                  u"оаніивертсклудмпяз"
+                  u"ьбгчхйцжюшїєщфыўэґ"},
+    LanguageModel{"windows-1251", Writing::alphabet, 6,
+                  u"аоиентрсвдклпмујзъ"
+                  u"гбячцшжщњхфћљйђюџќѓ"},
     LanguageModel{"KOI8-R", Writing::alphabet, 8, russian_letters},
     LanguageModel{"cp866", Writing::alphabet, 8, russian_letters},
     LanguageModel{"windows-1253", Writing::alphabet, 6, greek_letters},
     LanguageModel{"ISO-8859-7", Writing::alphabet, 8, greek_letters},
-    LanguageModel{"windows-1255", Writing::alphabet, 7, u"יוהלרתמאבשנעדםקחפכסןגטצזךףץ"},
+    LanguageModel{"windows-1255", Writing::alphabet, 7,
+                  u"יוהלרתמאבשנעד"
+                  u"םקחפכסןגטצזךףץ"},
     LanguageModel{"windows-1256", Writing::alphabet, 7,
-                  u"اليمونرتبةعدهفسكقأحجشطصىخإزضذثغئءظآؤکپگچژ"},
+                  u"اليمونرتبةعدهفسكقأحج"
+                  u"شطصىخإزضذثغئءظآؤکپگچژ"},
     LanguageModel{"windows-874", Writing::alphabet, 9,
                   u"านรอก่เง้มัยวีลดทิตส"
                   u"หบะคปแไจพขใ์ืชูุ็ำโึ"
@@ -141,8 +160,8 @@ std::vector<DecodedCharacter> decode_characters(std::string_view bytes, const ch
     if (next.is_ascii() && next.encoded >= 0x80) {
       next.code = 0xFFFD;  // Some converters substitute U+001A.
     }
-    next.is_letter =
-        (U_GET_GC_MASK(next.code) & (U_GC_L_MASK | U_GC_M_MASK)) != 0 && !next.is_in(u"ºªµˆˇƒ");
+    next.is_letter = (U_GET_GC_MASK(next.code) & (U_GC_L_MASK | U_GC_M_MASK)) != 0 &&
+                     !next.is_in(letter_like_symbols);
   }
   return text;
 }
@@ -173,11 +192,7 @@ double character_bits(const LanguageModel& model, const DecodedCharacter& c) {
     return 6;
   }
   if (!c.is_letter) {
-    return c.is_in(
-               u"\u00A0‘’“”„«»–—…¡¿°²³½ºª©®™´·•€£№،؟"
-               u"\u3000、。，！？：（）「」・～")
-               ? 7
-               : 10;
+    return c.is_in(common_symbols) ? 7 : 10;
   }
   if (model.writing == Writing::double_byte) {
     return ideograph_bits(model, c);
@@ -198,8 +213,8 @@ double context_bits(const LanguageModel& model, const DecodedCharacter& a,
     return 0;
   }
   if (!b.is_letter) {
-    const bool is_symbol = !b.is_ascii() && b.encoded <= 0xFF && !b.is_in(u"\u00A0‘’´–—…·");
-    const bool splits_word = is_symbol && c.is_letter && (a.is_letter || !b.is_in(u"“„«»¡¿©"));
+    const bool is_symbol = !b.is_ascii() && b.encoded <= 0xFF && !b.is_in(word_joiners);
+    const bool splits_word = is_symbol && c.is_letter && (a.is_letter || !b.is_in(word_openers));
     if (is_symbol && !c.is_letter && !c.is_ascii() && a.is_letter) {
       return 4;
     }
@@ -210,6 +225,11 @@ double context_bits(const LanguageModel& model, const DecodedCharacter& a,
     return stands_alone || b.is_in(u"σכמנ") ? 4 : 0;
   }
   double bits = b.is_in(u"ςךםןףץة") ? 10 : 0;  // These letters only end words.
+  // Western words rarely have these pairs, but Central European words read as Western do.
+  const bool is_misread = (b.is_in(rare_before_vowels) && c.is_in(u"aeiouk")) ||
+                          (b.is_in(u"aeo") && c.is_in(u"æø")) ||  // As in "noć".
+                          (b.code == 'a' && c.is_in(u"è"));
+  bits += is_misread ? 5.5 : 0;
   if (u_isupper(c.code)) {
     bits += u_islower(b.code) ? 9 : (u_isupper(a.code) ? 0.3 : 3);
   } else if (u_isupper(a.code) && u_isupper(b.code)) {
@@ -222,7 +242,7 @@ double context_bits(const LanguageModel& model, const DecodedCharacter& a,
     // Accented letters seldom follow each other, least of all those of different languages.
     const bool are_native = b.rank_in(model) != no_rank && c.rank_in(model) != no_rank;
     bits += are_native ? 1 : 6;
-    const bool has_few_letters = model.letters.size() < 10;  // Then a run is no accident.
+    const bool has_few_letters = model.letters.size() <= 10;  // Then a run is no accident.
     bits += a.is_letter && !a.is_ascii() && !(are_native && has_few_letters) ? 7 : 0;
   }
   return bits;
@@ -238,7 +258,7 @@ std::string non_ascii_words(std::string_view bytes) {
   while (!bytes.empty() && sample.size() < sample_bytes) {
     const std::string_view word(bytes.begin(), std::ranges::find_if(bytes, separates));
     if (std::ranges::any_of(word, is_high)) {
-      const auto spaced = ' ' + std::string(word.substr(0, sample_bytes)) + ' ';
+      const auto spaced = std::string(1, ' ').append(word.substr(0, sample_bytes)) + ' ';
       if (sample.find(spaced) == std::string::npos) {
         sample.append(spaced, 1);
       }
