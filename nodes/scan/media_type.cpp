@@ -11,7 +11,8 @@ constexpr MediaType sound_type(std::string_view extension, std::string_view mime
   return {extension, Prober::tags, mime, mime};
 }
 
-constexpr MediaType film_type(std::string_view extension, std::string_view mime, std::string_view audio_mime = {}) {
+constexpr MediaType film_type(std::string_view extension, std::string_view mime,
+                              std::string_view audio_mime = {}) {
   return {extension, Prober::streams, mime, audio_mime};
 }
 

@@ -205,9 +205,12 @@ Findings probe_streams(const ByteSource& file) {
     answer.details.subtitles = subtitles_in(*context);
   }
   // Only Ogg keeps the file's title in a stream. Elsewhere a stream's title names the track.
-  const auto& stream = is_believable(video) ? *video : *audio;
-  found.tags.fall_back_on(tags_in(stream.metadata, answer.details.container == "ogg"));
-  answer.duration_ms = duration_ms_of(input, stream, file.size());
+  for (const auto* stream : {video, audio}) {
+    if (stream != nullptr) {
+      found.tags.fall_back_on(tags_in(stream->metadata, answer.details.container == "ogg"));
+    }
+  }
+  answer.duration_ms = duration_ms_of(input, is_believable(video) ? *video : *audio, file.size());
   return found;
 }
 

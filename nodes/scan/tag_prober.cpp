@@ -189,8 +189,10 @@ class TagReader {
       read<TagLib::ASF::File>("asf");
     } else if (head.starts_with("MAC ")) {
       read<TagLib::APE::File>("ape", "ape");
+      read_id3v2_at(0);
     } else if (head.starts_with("MP+") || head.starts_with("MPCK")) {
       read<TagLib::MPC::File>("mpc", head[2] == '+' ? "musepack7" : "musepack8");
+      read_id3v2_at(0);
     } else if (head.starts_with("wvpk")) {
       read<TagLib::WavPack::File>("wv");
     } else if (head.starts_with("TTA1")) {
@@ -207,6 +209,7 @@ class TagReader {
     if (found_.answer.readable) {
       TagLib::MPEG::File file(&stream_, TagLib::ID3v2::FrameFactory::instance(), false);
       take_tags(file);
+      read_id3v2_at(id3v2_bytes(file_, 0));  // Some taggers put a new tag before the old one.
     }
   }
 
@@ -255,8 +258,8 @@ class TagReader {
   }
 
   void read_id3v2_at(std::uint64_t offset) {
-    if (file_.read(offset, 3) == "ID3") {
-      const auto tag = file_.read(offset, 2 * art_bytes_max);
+    if (const auto bytes = id3v2_bytes(file_, offset)) {
+      const auto tag = file_.read(offset, bytes);
       TagLib::ByteVectorStream stream({tag.data(), static_cast<unsigned>(tag.size())});
       TagLib::MPEG::File file(&stream, TagLib::ID3v2::FrameFactory::instance(), false);
       take_tag(file.ID3v2Tag());

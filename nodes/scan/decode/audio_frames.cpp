@@ -176,15 +176,20 @@ double counted_seconds(AudioFrameReader& reader, const AudioFrame& first) {
 
 }  // namespace
 
+std::uint64_t id3v2_bytes(const ByteSource& file, std::uint64_t offset) {
+  const auto head = file.read(offset, 10);
+  std::uint64_t bytes = 0;
+  for (std::size_t i = 6; i < 10; ++i) {
+    bytes = bytes << 7U | (number_at(head, i, 1) & 0x7FU);
+  }
+  const bool has_footer = (number_at(head, 5, 1) & 0x10U) != 0;
+  return head.starts_with("ID3") ? bytes + (has_footer ? 20 : 10) : 0;
+}
+
 std::uint64_t skip_id3v2(const ByteSource& file) {
   std::uint64_t at = 0;
-  for (auto head = file.read(0, 10); head.starts_with("ID3"); head = file.read(at, 10)) {
-    std::uint64_t bytes = 0;
-    for (std::size_t i = 6; i < 10; ++i) {
-      bytes = bytes << 7U | (number_at(head, i, 1) & 0x7FU);
-    }
-    const bool has_footer = (number_at(head, 5, 1) & 0x10U) != 0;
-    at += bytes + (has_footer ? 20 : 10);
+  while (const auto bytes = id3v2_bytes(file, at)) {
+    at += bytes;
   }
   return at;
 }

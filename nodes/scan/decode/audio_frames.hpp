@@ -7,6 +7,9 @@
 
 namespace hearth::home {
 
+/// The size of the ID3v2 tag at `offset`, or zero if there is none.
+[[nodiscard]] std::uint64_t id3v2_bytes(const ByteSource& file, std::uint64_t offset);
+
 /// The offset after the ID3v2 tags at the start of a file.
 [[nodiscard]] std::uint64_t skip_id3v2(const ByteSource& file);
 

@@ -1,6 +1,7 @@
 #include "nodes/scan/decode/pixels.hpp"
 
 #include <cstdlib>
+#include <fmt/format.h>
 #include <gmodule.h>
 #include <memory>
 #include <unistd.h>
@@ -117,13 +118,18 @@ Bytes thumbnail_jpeg(Thumbnail thumbnail, Input* input, int orientation, Picture
 }  // namespace
 
 std::string vips_module_folder() {
-  return HEARTH_VIPS_LIBDIR "/vips-modules-" + std::to_string(vips_version(0)) + '.' +
-         std::to_string(vips_version(1));
+  return fmt::format("{}/vips-modules-{}.{}", HEARTH_VIPS_LIBDIR, vips_version(0), vips_version(1));
 }
 
 std::optional<PictureHeader> read_picture_header(const ByteSource& picture) {
   const auto source = open_vips_source(picture);
-  const ImagePtr image(source ? vips_image_new_from_source(source.get(), "", nullptr) : nullptr);
+  VipsImage* loaded = nullptr;
+  if (source && picture.read(0, 2) == "\xFF\xD8") {
+    vips_jpegload_source(source.get(), &loaded, nullptr);  // Saves asking every loader.
+  } else if (source) {
+    loaded = vips_image_new_from_source(source.get(), "", nullptr);
+  }
+  const ImagePtr image(loaded);
   if (!image) {
     return std::nullopt;
   }
