@@ -29,6 +29,11 @@ target_compile_definitions(nodes_home_tests PRIVATE
   "HEARTH_TEST_MEDIA=\"${CMAKE_BINARY_DIR}/test_media\"")
 add_dependencies(nodes_home_tests probe_worker_helper)
 
+hearth_test(nodes_prober SOURCES nodes/prober_parts_test.cpp LINKS hearth::node_prober)
+target_compile_definitions(nodes_prober_tests PRIVATE
+  "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
+add_dependencies(nodes_prober_tests probe_worker_helper)
+
 hearth_test(nodes_link
   SOURCES
     nodes/link_tcp_test.cpp nodes/nearest_region_test.cpp

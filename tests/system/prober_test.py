@@ -52,6 +52,29 @@ def png_chunk(kind, data):
     return struct.pack(">I", len(data)) + kind + data + struct.pack(">I", zlib.crc32(kind + data))
 
 
+def heic_from(mp4):
+    """Moves one HEVC frame of 96 x 64 into a HEIF container, turned a quarter clockwise."""
+    def box(kind, *parts):
+        return struct.pack(">I4s", sum(map(len, parts)) + 8, kind) + b"".join(parts)
+
+    def copy(kind):
+        at = mp4.index(kind) - 4
+        return mp4[at:at + int.from_bytes(mp4[at:at + 4], "big")]
+
+    def head(frame_at):
+        place = struct.pack(">I5H2I", 0, 0x4400, 1, 1, 0, 1, frame_at, len(copy(b"mdat")) - 8)
+        item = box(b"infe", struct.pack(">IHH", 2 << 24, 1, 0), b"hvc1\0")
+        size = box(b"ispe", struct.pack(">III", 0, 96, 64))
+        return box(b"ftyp", b"heic", bytes(4), b"mif1heic") + box(
+            b"meta", bytes(4), box(b"hdlr", bytes(8), b"pict", bytes(13)),
+            box(b"pitm", struct.pack(">IH", 0, 1)), box(b"iloc", place),
+            box(b"iinf", struct.pack(">IH", 0, 1), item),
+            box(b"iprp", box(b"ipco", copy(b"hvcC"), size, box(b"irot", b"\3")),
+                box(b"ipma", struct.pack(">IIH4B", 0, 1, 1, 3, 0x81, 2, 0x83))))
+
+    return head(len(head(0)) + 8) + copy(b"mdat")
+
+
 class ProberTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -152,6 +175,8 @@ class ProberTest(unittest.TestCase):
         old = struct.pack("3s30s30s65s", b"TAG", b"x", b"y", "Над рекой".encode("cp1251"))
         self.expect(self.put("b.mp3", new + mp3 + old), artist="Red; Blue", genre="Rock",
                     composer="Òèõèé", title="Я", album="Над рекой")
+        both = id3v2((b"TIT2", b"\0New")) + new + mp3
+        self.expect(self.put("c.mp3", both), title="New", genre="Rock")
 
     def test_finds_lengths_that_no_header_states(self):
         swell = r"anoisesrc=d=6:r=44100:seed=1,volume=0:enable=lt(t\,2)"
@@ -201,6 +226,14 @@ class ProberTest(unittest.TestCase):
                           "-pix_fmt ya16be d.png")
         self.assertEqual(self.quarters([self.thumbnail(n, 16, 16) for n in clear]), ["wwww"] * 3)
 
+    def test_reads_hevc_as_a_photo_and_as_a_film(self):
+        hevc = "-c:v libx265 -x265-params log-level=none:info=0:pools=none -tag:v hvc1"
+        self.make(FLAG, f"{hevc} a.mp4", f"{hevc} -pix_fmt yuv420p10le a.mkv")
+        self.expect("a.mkv", video="hevc", depth=10, level=30)
+        self.put("a.HEIC", heic_from(self.get("a.mp4")))
+        self.expect("a.HEIC", kind=IMAGE, width=64, height=96, true_extension="")
+        self.assertEqual(self.quarters([self.thumbnail("a.HEIC", 32, 48)]), ["brbb"])
+
     def test_applies_every_orientation(self):
         self.make(FLAG, "a.jpg")
         jpegs = []
@@ -228,7 +261,8 @@ class ProberTest(unittest.TestCase):
     def test_prefers_the_front_cover(self):
         back, front = map(self.get, self.make(FLAG, "-s 8x8 a.jpg", "a.png"))
         self.make(TONE, "-id3v2_version 0 a.mp3")
-        tag = id3v2((b"APIC", b"\0image/jpeg\0\4\0" + back), (b"APIC", b"\0image/png\0\3\0" + front))
+        tag = id3v2((b"APIC", b"\0image/jpeg\0\4\0" + back),
+                    (b"APIC", b"\0image/png\0\3\0" + front))
         self.expect(self.put("b.mp3", tag + self.get("a.mp3")), art="png")
         self.assertEqual(self.ask(ART, "b.mp3"), front)
         self.thumbnail("b.mp3", 48, 32)

@@ -1,0 +1,34 @@
+// Any bytes as the input of the parsers that the prober does not take from a library.
+
+#include "messages/base/check.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/scan/decode/audio_frames.hpp"
+#include "nodes/scan/decode/capture_time.hpp"
+#include "nodes/scan/decode/photo_metadata.hpp"
+#include "nodes/scan/decode/playlist_text.hpp"
+#include "nodes/scan/decode/subtitle_cues.hpp"
+
+#include <cstddef>
+#include <cstdint>
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  namespace home = hearth::home;
+  const std::string_view text(reinterpret_cast<const char*>(data), size);
+  const home::ByteSource file(text);
+  HEARTH_CHECK(hearth::is_utf8(hearth::display_name(text)));
+  for (const auto& entry : home::parse_playlist(text).playlist) {
+    HEARTH_CHECK(!entry.empty() && hearth::is_utf8(entry));
+  }
+
+  auto answer = home::probe_audio_frames(file, home::skip_id3v2(file), size);
+  HEARTH_CHECK(!answer.readable || answer.duration_ms > 0);
+  home::offer_capture_time(text, answer);
+  const auto orientation = home::read_photo_metadata(file, text, answer);
+  HEARTH_CHECK(orientation >= 1 && orientation <= 8 && hearth::is_utf8(answer.keywords));
+
+  // No text can start a second cue.
+  const auto cues = home::write_cues({{0, 1, std::string(text)}}, home::CueFormat::webvtt);
+  HEARTH_CHECK(cues.find("-->") == cues.rfind("-->"));
+  return 0;
+}
