@@ -60,6 +60,8 @@ hearth_layer(machines FOLDER actors
     library/folder_facts.cpp library/scope_index.cpp
     library/library_items.cpp library/library_lists.cpp
     library/item_context.cpp library/container_files.cpp
+    library/item_trace.cpp library/library_scan.cpp library/missing_places.cpp
+    library/move_tracker.cpp library/scan_scope.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -115,6 +117,8 @@ hearth_layer(machines FOLDER actors
     library/folder_facts.hpp library/scope_index.hpp
     library/library_items.hpp library/library_lists.hpp
     library/item_context.hpp library/container_files.hpp library/slot_sets.hpp
+    library/item_trace.hpp library/library_scan.hpp library/missing_places.hpp
+    library/move_tracker.hpp library/scan_scope.hpp library/change_tally.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE

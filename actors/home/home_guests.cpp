@@ -56,6 +56,19 @@ void HomeMachine::cut_guests(const AccountId& grantee, Instant now, HomeEffects&
   }
 }
 
+/// Ends the guests' streams of items that have left what is shared with them.
+void HomeMachine::cut_moved(const std::vector<ItemId>& moved, Instant now,
+                            HomeEffects& effects) const {
+  for (const auto& [grantee, followed] : followed_) {
+    for (const auto& device : trust_.devices_of(grantee)) {
+      const auto id = seal::node_id_of(device.keys.signing);
+      if (auto lost = library_.moved_out_of(scope_of(id, now), moved); !lost.empty()) {
+        effects.commands.emplace_back(EndStreams{id, LibraryScope::all(), std::move(lost)});
+      }
+    }
+  }
+}
+
 /// What is shared with the account of `client`, if that is a guest's device.
 std::vector<FolderId> HomeMachine::folders_for(const NodeId& client, Instant now) const {
   std::vector<FolderId> folders;

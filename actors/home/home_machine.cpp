@@ -130,11 +130,9 @@ HomeEffects HomeMachine::step(const NodesListed& input, Instant now) {
   return effects;
 }
 
-HomeEffects HomeMachine::step(const HomeExternal& input, Instant /*now*/) {
+HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
   HomeEffects effects;
-  if (const auto* batch = std::get_if<ScanBatch>(&input)) {
-    library_.take(*batch, clock_.now(), effects);
-  } else if (const auto* local = std::get_if<LocalQuestion>(&input)) {
+  if (const auto* local = std::get_if<LocalQuestion>(&input)) {
     auto answered =
         library_.answer(local->question, {LibraryScope::all(), {}, clock_.now()}, effects);
     effects.commands.emplace_back(LocalAnswer{local->id, std::move(answered)});
@@ -142,8 +140,8 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant /*now*/) {
     auto found = library_.find(locate->request, LibraryScope::all());
     effects.commands.emplace_back(
         StreamLocated{locate->id, std::move(found.header), std::move(found.source)});
-  } else {
-    library_.take(std::get<ScanFinished>(input), effects);
+  } else if (const auto moved = library_.take(input, clock_.now(), effects); !moved.empty()) {
+    cut_moved(moved, now, effects);
   }
   return effects;
 }
@@ -188,7 +186,7 @@ void HomeMachine::rest(Instant now, HomeEffects& effects) {
 
 /// Nothing is missing that a later tick could bring.
 bool HomeMachine::is_settled() const {
-  return trust_.chain().is_closed() ||
+  return config_.nodes.nodes.empty() || trust_.chain().is_closed() ||
          (!directories_up_.empty() && !trust_.certificate().empty() && choice_.is_settled() &&
           attached_.size() == super_peers_up_.size());
 }

@@ -137,6 +137,7 @@ class HomeMachine {
 
   void review_guests(Instant now, HomeEffects& effects);
   void cut_guests(const AccountId& grantee, Instant now, HomeEffects& effects);
+  void cut_moved(const std::vector<ItemId>& moved, Instant now, HomeEffects& effects) const;
   [[nodiscard]] std::vector<FolderId> folders_for(const NodeId& client, Instant now) const;
   [[nodiscard]] LibraryScope scope_of(const NodeId& client, Instant now) const;
   void ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects);

@@ -3,6 +3,7 @@
 // scan and to serve streams go out.
 
 #include "actors/library/library_scope.hpp"
+#include "actors/library/scan_scope.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/catalogue_events.hpp"
@@ -27,11 +28,14 @@ namespace hearth::home {
 /// One folder or file as the scanner saw it. Folders come before what they hold.
 struct FileSeen {
   std::string folder;  ///< Absolute path of the media folder.
-  std::string path;    ///< In `folder`; empty for the media folder itself. UTF-8.
+  std::string path;    ///< In `folder`; empty for the media folder itself. Any bytes.
   bool is_folder = false;
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
+  DiskState disk = {};
+  std::uint64_t fingerprint = 0;
+  bool was_written = false;  ///< It was written in place, perhaps where no fingerprint looks.
 };
 
 /// A file that is new or changed, with what the prober read from it.
@@ -39,11 +43,16 @@ struct FileProbed {
   FileSeen file;
   Item item;  ///< Title, tags, kind, mime, its and its cover's extension; no ids, version, times.
   std::string art_path;  ///< As in `CatalogueEntry`.
+  std::string keywords = {};
+  std::vector<std::string> subtitle_paths = {};
+  std::vector<std::string> playlist = {};
+  std::uint32_t probe_version = 0;
 };
 
 /// A file with a media extension that no prober can open.
 struct FileBroken {
   FileSeen file;
+  std::uint32_t probe_version = 0;
 };
 
 /// A file that did not change itself, beside which a folder cover came, went or changed its name.
@@ -51,6 +60,32 @@ struct CoverSeen {
   ItemId item;
   std::string art_path;       ///< As in `CatalogueEntry`.
   std::string art_extension;  ///< As in `Item`.
+};
+
+/// Something may have changed in `scope`. The machine answers with a `StartScan`.
+struct FolderChanged {
+  ScanScope scope;
+};
+
+/// The disk of a media folder has stopped answering, or answers again.
+struct FolderStalled {
+  std::string folder;
+  bool is_stalled = false;
+};
+
+/// A run has listed its folders and opened no file yet. It comes before the run's batches, so that
+/// the machine can tell a moved file from a new one.
+struct ScanWalked {
+  std::uint64_t run = 0;
+  std::vector<ItemId> absent;    ///< The known items that were not found.
+  std::vector<ItemId> replaced;  ///< The known items whose place has another `DiskState::key` now.
+  std::vector<std::uint64_t> arrived;  ///< The keys that are new at their place, sorted.
+  /// If nothing was known: `stable_hash(path, size)` of every file, sorted.
+  std::vector<std::uint64_t> layout;
+  std::vector<std::string> mounts;  ///< Paths in the media folder, as are the next two.
+  std::vector<std::string> unreadable;
+  std::vector<std::string> ignored;  ///< The folders that the owner has excluded.
+  bool is_emptied = false;  ///< The media folder has no media, and no deletion explains that.
 };
 
 /// Some findings of a run. The machine answers each with `ContinueScan`, once durable, so that at
@@ -63,9 +98,9 @@ struct ScanBatch {
   ScanProgress progress;
 };
 
-/// The run saw everything. `seen` holds the ids of all that is there, unchanged and broken files
-/// included: items that are not among them are gone, unless they are in a folder that could not be
-/// read.
+/// The run saw all of its scope. `seen` holds `item_id_of` the place of all that is there,
+/// unchanged and broken files included: other items are gone, unless they are unavailable or in a
+/// folder that could not be read. The problems and counts are those of the whole media folder.
 struct ScanFinished {
   std::uint64_t run = 0;
   ScanProgress progress;     ///< Idle; all files of the run.
@@ -75,6 +110,7 @@ struct ScanFinished {
   std::vector<std::string> unreadable;
   std::vector<ScanProblem> problems;
   std::uint64_t problems_left_out = 0;
+  std::vector<SkipCount> skipped = {};
 };
 
 /// Replaces the list of media folders, which may be empty. The paths are absolute.
@@ -96,8 +132,8 @@ struct LocateStream {
   StreamRequest request;
 };
 
-using HomeExternal =
-    std::variant<ScanBatch, ScanFinished, SetMediaFolders, LocalQuestion, LocateStream>;
+using HomeExternal = std::variant<ScanBatch, ScanFinished, ScanWalked, FolderChanged, FolderStalled,
+                                  SetMediaFolders, LocalQuestion, LocateStream>;
 
 // ---- machine to node (commands) ----
 
@@ -106,15 +142,23 @@ struct KnownFile {
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
-  std::string art_path;       ///< As in `CatalogueEntry`.
+  DiskState disk = {};
+  ItemId id = {};
+  std::uint32_t art_hash = 0;  ///< `paths_hash` of its cover file.
+  std::uint32_t subtitles_hash = 0;
+  std::uint32_t probe_version = 0;
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
   bool rejected = false;      ///< No prober could open it; all else is as for an item.
 };
 
+/// Starts a run in one media folder, and ends the one that is under way there.
 struct StartScan {
   std::uint64_t run = 0;
   /// By `item_id_of(folder, path)`, sorted by id.
   std::vector<std::pair<ItemId, KnownFile>> known;
+  ScanScope scope = {};
+  bool is_requested = true;  ///< Somebody waits for it, so it does not wait for files to settle.
+  bool lists_root = false;   ///< The media folder is an item itself.
 };
 
 /// The findings of this run so far are durable: send the next batch.
@@ -197,12 +241,12 @@ struct StreamLocated {
 };
 
 using HomeCommand = std::variant<StartScan, ContinueScan, ServeStream, EndStreams, RaiseAlarm,
-                                 LocalAnswer, StreamLocated>;
+                                 LocalAnswer, StreamLocated, ForgetFolder, LibraryNotice>;
 
 /// A media folder as machine and scanner name it: without a slash at the end.
 [[nodiscard]] std::string media_folder_named(std::string folder);
 
-/// Ids survive restarts and rescans, because they are drawn from the place alone.
+/// The id of a new item at this place, unless it is taken. An item keeps its id when it moves.
 [[nodiscard]] ItemId item_id_of(std::string_view folder, std::string_view path);
 [[nodiscard]] ItemVersion item_version_of(const ItemId& id, std::uint64_t size,
                                           std::int64_t mtime_ns, std::uint64_t inode);

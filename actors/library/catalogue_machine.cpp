@@ -1,49 +1,84 @@
 #include "actors/library/catalogue_machine.hpp"
 
+#include "actors/library/item_trace.hpp"
+
 #include <algorithm>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace hearth::home {
 
 namespace {
 
-std::string_view parent_path(std::string_view path) {
-  const auto slash = path.rfind('/');
-  return slash == std::string_view::npos ? std::string_view{} : path.substr(0, slash);
-}
-
-/// Whether `path` in `folder` or something above it is one of `places`, which are absolute.
-bool is_below_any(const std::set<std::string_view>& places, const std::string& folder,
-                  const std::string& path) {
-  if (places.empty()) {
-    return false;
-  }
-  const auto whole = path.empty() ? folder : folder + '/' + path;
-  for (std::string_view place = whole; !place.empty() && place.size() >= folder.size();
-       place = parent_path(place)) {
-    if (places.contains(place)) {
-      return true;
-    }
-  }
-  return false;
-}
-
 bool has_embedded_art(const CatalogueEntry& entry) {
   return !entry.item.art_extension.empty() && entry.art_path.empty();
 }
 
-bool same_file(const FileSeen& file, const FileRejected& rejected) {
-  return file.size == rejected.size && file.mtime_ns == rejected.mtime_ns &&
-         file.inode == rejected.inode;
+/// It differs from the id of the place, which an item that has moved away may still have.
+ItemId rejection_id(std::string_view folder, const std::string& path) {
+  return item_id_of(folder, path + '/');
+}
+
+bool is_rejected_in(const ScanScope& scope, const FileRejected& file) {
+  return (scope.folder.empty() || scope.folder == file.folder) && scope.contains(file.path);
+}
+
+/// Whether two entries describe the same bytes, as far as a scan can tell.
+bool has_same_bytes(const CatalogueEntry& before, const CatalogueEntry& after) {
+  if (before.item.size != after.item.size || before.mtime_ns != after.mtime_ns) {
+    return false;
+  }
+  const auto tags = [](const CatalogueEntry& entry) {
+    const auto& item = entry.item;
+    return std::tie(item.artist, item.album, item.track, item.taken_at_s, item.details.album_artist,
+                    item.details.genre, item.details.composer, item.details.disc, item.details.year,
+                    entry.keywords);
+  };
+  const bool has_same_tags = tags(before) == tags(after) &&
+                             (before.path != after.path || before.item.title == after.item.title);
+  return before.fingerprint == 0 ||
+         (before.fingerprint == after.fingerprint &&
+          (has_same_tags || before.probe_version != after.probe_version));
+}
+
+ItemVersion next_version(const std::optional<CatalogueEntry>& before, const CatalogueEntry& after,
+                         bool was_written) {
+  auto content = after.fingerprint != 0 ? after.fingerprint : after.inode;
+  if (before && after.fingerprint != 0) {
+    if (has_same_bytes(*before, after) && !(was_written && before->disk.key == after.disk.key)) {
+      return before->item.version;
+    }
+    if (before->mtime_ns == after.mtime_ns) {
+      content ^= static_cast<std::uint64_t>(after.disk.ctime_ns);
+    }
+  }
+  return item_version_of(after.item.id, after.item.size, after.mtime_ns, content);
 }
 
 }  // namespace
 
-CatalogueMachine::CatalogueMachine(std::vector<std::string> media_folders)
-    : media_folders_(std::move(media_folders)) {
-  std::ranges::transform(media_folders_, media_folders_.begin(), media_folder_named);
+void sort_children_first(std::vector<Slot>& slots, const CatalogueStore& store) {
+  const auto folders = std::stable_partition(
+      slots.begin(), slots.end(), [&](Slot slot) { return !store.at(slot).is_folder(); });
+  const auto length = [&](Slot slot) {
+    return store.text(store.at(slot).directory).size() + store.at(slot).name_bytes;
+  };
+  std::stable_sort(folders, slots.end(), [&](Slot a, Slot b) { return length(a) > length(b); });
+}
+
+CatalogueMachine::CatalogueMachine(std::vector<std::string> media_folders) {
+  set_media_folders(std::move(media_folders));
+}
+
+void CatalogueMachine::set_media_folders(std::vector<std::string> folders) {
+  media_folders_.clear();
+  for (auto& folder : folders) {
+    if (auto name = media_folder_named(std::move(folder)); !is_ours(name)) {
+      media_folders_.push_back(std::move(name));
+    }
+  }
 }
 
 // ---- decide ----
@@ -62,29 +97,47 @@ ScanOutcome CatalogueMachine::decide(const ScanBatch& batch, WallTime now) const
   return outcome;
 }
 
-ScanOutcome CatalogueMachine::decide(const ScanFinished& finished) const {
+ScanOutcome CatalogueMachine::decide(const ScanFinished& finished, const ScanScope& scope) const {
   ScanOutcome outcome;
-  const auto is_there = [&](const ItemId& id) {
-    return std::binary_search(finished.seen.begin(), finished.seen.end(), id);
+  const PathSet unreadable(finished.unreadable.begin(), finished.unreadable.end());
+  const auto may_be_there = [&](const std::string& folder, const std::string& path) {
+    return std::ranges::binary_search(finished.seen, item_id_of(folder, path)) ||
+           find_enclosing(unreadable, join_path(folder, path)) != nullptr;
   };
-  const std::set<std::string_view> unreadable(finished.unreadable.begin(),
-                                              finished.unreadable.end());
-  for (const auto slot : store_.slots()) {
-    const auto entry = store_.entry(slot);
-    const auto& id = entry.item.id;
-    const bool ours = is_ours(entry.folder) && !(entry.path.empty() && media_folders_.size() == 1);
-    if (!ours || (!is_there(id) && !is_below_any(unreadable, entry.folder, entry.path))) {
-      outcome.events.push_back(ItemRemoved{id});
-      outcome.removed += entry.item.kind == ItemKind::container ? 0U : 1U;
-    } else if (const auto parent = parent_of(entry.folder, entry.path);
-               parent != entry.item.parent) {  // One media folder became several, or the reverse.
-      auto moved = entry;
+  const auto holds_unscanned = [&](const ItemId& folder) {
+    return !scope.is_whole() && std::ranges::any_of(store_.children(folder), [&](Slot child) {
+      return !store_.at(child).is_playlist() && !scope.reaches(store_.path(child));
+    });
+  };
+  std::set<ItemId> needed;  // The folders that hold an item that stays.
+  auto slots = slots_in(scope);
+  sort_children_first(slots, store_);
+  for (const auto slot : slots) {
+    const auto& entry = store_.at(slot);
+    const auto& folder = store_.text(entry.folder);
+    const auto path = store_.path(slot);
+    const bool is_needed = entry.is_folder()
+                               ? needed.contains(entry.id) || holds_unscanned(entry.id)
+                               : store_.is_unavailable(slot);
+    if (!is_ours(folder) || (path.empty() && media_folders_.size() == 1) ||
+        !(is_needed || may_be_there(folder, path))) {
+      outcome.events.push_back(ItemRemoved{entry.id});
+      outcome.removed += entry.is_media() ? 1U : 0U;
+      continue;
+    }
+    const auto parent = parent_of(folder, path);
+    if (!entry.is_playlist()) {
+      needed.insert(parent);
+    }
+    if (parent != entry.parent) {  // One media folder became several, or the reverse.
+      auto moved = store_.entry(slot);
       moved.item.parent = parent;
       outcome.events.push_back(ItemChanged{std::move(moved)});
     }
   }
-  for (const auto& [id, rejected] : store_.rejected()) {
-    if (unreadable.empty() && !is_there(id)) {  // where it lay is not known
+  for (const auto& [id, file] : store_.rejected()) {
+    if (!is_ours(file.folder) ||
+        (is_rejected_in(scope, file) && !may_be_there(file.folder, file.path))) {
       outcome.events.push_back(ItemRemoved{id});
     }
   }
@@ -96,7 +149,8 @@ void CatalogueMachine::decide_on(const FileProbed& probed, WallTime now,
   if (!is_ours(probed.file.folder) || is_hidden(probed.file)) {
     return;
   }
-  const auto id = item_id_of(probed.file.folder, probed.file.path);
+  const auto id =
+      probed.item.id.is_zero() ? id_at(probed.file.folder, probed.file.path) : probed.item.id;
   auto entry = entry_of(probed, id, now);
   const std::uint64_t one = probed.file.is_folder ? 0 : 1;
   const auto found = find(id);
@@ -113,15 +167,22 @@ void CatalogueMachine::decide_on(const FileBroken& broken, ScanOutcome& outcome)
   if (!is_ours(broken.file.folder)) {
     return;
   }
-  const auto id = item_id_of(broken.file.folder, broken.file.path);
-  if (store_.find(id) != no_slot) {
-    outcome.events.push_back(ItemRemoved{id});
+  const auto& file = broken.file;
+  if (const auto slot = store_.find(file.folder, file.path); slot != no_slot) {
+    outcome.events.push_back(ItemRemoved{store_.at(slot).id});
     ++outcome.removed;
   }
-  const auto known = store_.rejected().find(id);
-  if (known == store_.rejected().end() || !same_file(broken.file, known->second)) {
-    outcome.events.push_back(
-        FileRejected{id, broken.file.size, broken.file.mtime_ns, broken.file.inode});
+  FileRejected rejected{rejection_id(file.folder, file.path),
+                        file.size,
+                        file.mtime_ns,
+                        file.inode,
+                        file.folder,
+                        file.path,
+                        file.disk.ctime_ns,
+                        broken.probe_version};
+  const auto known = store_.rejected().find(rejected.item);
+  if (known == store_.rejected().end() || known->second != rejected) {
+    outcome.events.push_back(std::move(rejected));
   }
 }
 
@@ -141,7 +202,19 @@ void CatalogueMachine::decide_on(const CoverSeen& cover, ScanOutcome& outcome) c
 CatalogueEntry CatalogueMachine::entry_of(const FileProbed& probed, const ItemId& id,
                                           WallTime now) const {
   const auto& file = probed.file;
-  CatalogueEntry entry{probed.item, file.folder, file.path, 0, 0, probed.art_path};
+  CatalogueEntry entry{probed.item,
+                       file.folder,
+                       file.path,
+                       0,
+                       0,
+                       probed.art_path,
+                       probed.keywords,
+                       probed.subtitle_paths,
+                       probed.playlist,
+                       probed.probe_version,
+                       file.fingerprint,
+                       file.disk};
+  const auto alive = find(id);
   entry.item.id = id;
   entry.item.parent = parent_of(file.folder, file.path);
   if (file.is_folder) {  // Its size and mtime follow its content, which has entries of its own.
@@ -152,9 +225,8 @@ CatalogueEntry CatalogueMachine::entry_of(const FileProbed& probed, const ItemId
     entry.item.size = file.size;
     entry.mtime_ns = file.mtime_ns;
     entry.inode = file.inode;
-    entry.item.version = item_version_of(id, file.size, file.mtime_ns, file.inode);
+    entry.item.version = next_version(alive, entry, file.was_written);
   }
-  const auto alive = find(id);
   const auto gone = store_.gone().find(id);
   entry.item.added_at_ms = alive                         ? alive->item.added_at_ms
                            : gone != store_.gone().end() ? gone->second.added_at_ms
@@ -171,11 +243,16 @@ bool CatalogueMachine::is_hidden(const FileSeen& file) const {
 }
 
 ItemId CatalogueMachine::parent_of(const std::string& folder, const std::string& path) const {
-  const auto above = parent_path(path);
+  const auto above = split_path(path).first;
   if (path.empty() || (above.empty() && media_folders_.size() == 1)) {
     return {};
   }
-  return item_id_of(folder, above);
+  return id_at(folder, above);
+}
+
+ItemId CatalogueMachine::id_at(std::string_view folder, std::string_view path) const {
+  const auto slot = store_.find(folder, path);
+  return slot == no_slot ? item_id_of(folder, path) : store_.at(slot).id;
 }
 
 // ---- apply ----
@@ -187,7 +264,10 @@ void CatalogueMachine::apply(const CatalogueEvent& event) {
 void CatalogueMachine::apply_one(const ItemAdded& event) {
   store_.put(event.entry);
   forget_gone(event.entry.item.id);
-  store_.erase_rejected(event.entry.item.id);
+  if (!store_.rejected().empty()) {
+    store_.erase_rejected(event.entry.item.id);  // As earlier versions named it.
+    store_.erase_rejected(rejection_id(event.entry.folder, event.entry.path));
+  }
 }
 
 void CatalogueMachine::apply_one(const ItemChanged& event) {
@@ -196,7 +276,7 @@ void CatalogueMachine::apply_one(const ItemChanged& event) {
 
 void CatalogueMachine::apply_one(const ItemRemoved& event) {
   if (const auto slot = store_.find(event.item); slot != no_slot) {
-    remember_gone(event.item, store_.at(slot).added_at_ms);
+    remember_gone({event.item, store_.at(slot).added_at_ms, trace_of(store_, slot)});
     store_.erase(event.item);
   }
   store_.erase_rejected(event.item);
@@ -206,10 +286,10 @@ void CatalogueMachine::apply_one(const FileRejected& event) {
   store_.put_rejected(event);
 }
 
-void CatalogueMachine::remember_gone(const ItemId& item, std::int64_t added_at_ms) {
-  forget_gone(item);
-  store_.put_gone({item, added_at_ms});
-  gone_by_date_.emplace(added_at_ms, item);
+void CatalogueMachine::remember_gone(const GoneItem& gone) {
+  forget_gone(gone.item);
+  store_.put_gone(gone);
+  gone_by_date_.emplace(gone.added_at_ms, gone.item);
   if (gone_by_date_.size() > gone_max) {
     forget_gone(gone_by_date_.begin()->second);
   }
@@ -244,7 +324,7 @@ void CatalogueMachine::restore(const CatalogueSnapshot& snapshot) {
     store_.put(entry);
   }
   for (const auto& gone : snapshot.gone) {
-    remember_gone(gone.item, gone.added_at_ms);
+    remember_gone(gone);
   }
   for (const auto& rejected : snapshot.rejected) {
     store_.put_rejected(rejected);
@@ -266,18 +346,51 @@ Result<CatalogueEntry> CatalogueMachine::look_up(const ItemId& id) const {
   return Error{ErrorCode::item_unknown, "no item " + to_text(id)};
 }
 
-std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known() const {
-  std::vector<std::pair<ItemId, KnownFile>> known;
-  known.reserve(store_.size() + store_.rejected().size());
+std::vector<Slot> CatalogueMachine::slots_in(const ScanScope& scope) const {
+  std::vector<Slot> slots;
+  const StoredEntry* previous = nullptr;  // Neighbours mostly share their directory.
+  bool is_inside = false;
+  bool is_on_the_way = false;
   for (const auto slot : store_.slots()) {
-    const auto entry = store_.entry(slot);
-    const auto& id = entry.item.id;
-    known.push_back({id, KnownFile{entry.item.size, entry.mtime_ns, entry.inode, entry.art_path,
-                                   has_embedded_art(entry), false}});
+    const auto& entry = store_.at(slot);
+    if (previous == nullptr || previous->folder != entry.folder ||
+        previous->directory != entry.directory) {
+      const auto& directory = store_.text(entry.directory);
+      is_on_the_way = (scope.folder.empty() || scope.folder == store_.text(entry.folder)) &&
+                      scope.reaches(directory);
+      is_inside = is_on_the_way && scope.contains(directory);
+      previous = &entry;
+    }
+    if (is_inside || (is_on_the_way && scope.reaches(store_.path(slot)))) {
+      slots.push_back(slot);
+    }
   }
-  for (const auto& [id, rejected] : store_.rejected()) {
-    known.push_back(
-        {id, KnownFile{rejected.size, rejected.mtime_ns, rejected.inode, {}, false, true}});
+  return slots;
+}
+
+std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScope& scope) const {
+  const auto slots = slots_in(scope);
+  std::vector<std::pair<ItemId, KnownFile>> known;
+  known.reserve(slots.size() + store_.rejected().size());
+  for (const auto slot : slots) {
+    const auto& entry = store_.at(slot);
+    known.emplace_back(
+        item_id_of(store_.text(entry.folder), store_.path(slot)),
+        KnownFile{entry.size, entry.mtime_ns, entry.inode, entry.disk, entry.id,
+                  paths_hash({&store_.text(entry.art_path), 1}),
+                  entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0, entry.probe_version,
+                  entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false});
+  }
+  for (const auto& [id, file] : store_.rejected()) {
+    if (is_rejected_in(scope, file)) {
+      known.emplace_back(item_id_of(file.folder, file.path),
+                         KnownFile{.size = file.size,
+                                   .mtime_ns = file.mtime_ns,
+                                   .inode = file.inode,
+                                   .disk = {file.ctime_ns},
+                                   .probe_version = file.probe_version,
+                                   .rejected = true});
+    }
   }
   std::ranges::sort(known, {}, &std::pair<ItemId, KnownFile>::first);
   return known;

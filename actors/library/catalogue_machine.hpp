@@ -35,13 +35,20 @@ class CatalogueMachine {
   /// So many ids whose files are gone stay known; then those with the oldest date are forgotten.
   static constexpr std::size_t gone_max = 200'000;
 
-  /// `media_folders`: absolute paths, as the scanner names them. Entries of other folders go
-  /// with the next run.
+  /// `media_folders`: absolute paths, as the scanner names them.
   explicit CatalogueMachine(std::vector<std::string> media_folders);
 
-  /// Findings under folders that are not ours are left out.
+  void set_media_folders(std::vector<std::string> folders);
+  [[nodiscard]] const std::vector<std::string>& media_folders() const { return media_folders_; }
+  [[nodiscard]] bool is_ours(const std::string& folder) const;
+  void set_unavailable(Slot slot, bool is_unavailable) {
+    store_.set_unavailable(slot, is_unavailable);
+  }
+
+  /// Findings under folders that are not ours are left out. One without an id gets that of its
+  /// place.
   [[nodiscard]] ScanOutcome decide(const ScanBatch& batch, WallTime now) const;
-  [[nodiscard]] ScanOutcome decide(const ScanFinished& finished) const;
+  [[nodiscard]] ScanOutcome decide(const ScanFinished& finished, const ScanScope& scope = {}) const;
 
   void apply(const CatalogueEvent& event);
 
@@ -53,13 +60,15 @@ class CatalogueMachine {
   [[nodiscard]] std::optional<CatalogueEntry> find(const ItemId& id) const;
   /// The entry, or `item_gone` for an id once given, or `item_unknown`.
   [[nodiscard]] Result<CatalogueEntry> look_up(const ItemId& id) const;
-  /// Sorted by id; for `StartScan`.
-  [[nodiscard]] std::vector<std::pair<ItemId, KnownFile>> known() const;
+  /// Sorted by `item_id_of` their place; for `StartScan`.
+  [[nodiscard]] std::vector<std::pair<ItemId, KnownFile>> known(const ScanScope& scope = {}) const;
+  /// The entries in `scope`, and the folders above them.
+  [[nodiscard]] std::vector<Slot> slots_in(const ScanScope& scope) const;
   [[nodiscard]] const CatalogueStore& store() const { return store_; }
   [[nodiscard]] StoreChanges take_changes() { return store_.take_changes(); }
 
  private:
-  [[nodiscard]] bool is_ours(const std::string& folder) const;
+  [[nodiscard]] ItemId id_at(std::string_view folder, std::string_view path) const;
   [[nodiscard]] bool is_hidden(const FileSeen& file) const;
   [[nodiscard]] ItemId parent_of(const std::string& folder, const std::string& path) const;
   [[nodiscard]] CatalogueEntry entry_of(const FileProbed& probed, const ItemId& id,
@@ -72,12 +81,15 @@ class CatalogueMachine {
   void apply_one(const ItemChanged& event);
   void apply_one(const ItemRemoved& event);
   void apply_one(const FileRejected& event);
-  void remember_gone(const ItemId& item, std::int64_t added_at_ms);
+  void remember_gone(const GoneItem& gone);
   void forget_gone(const ItemId& item);
 
   std::vector<std::string> media_folders_;
   CatalogueStore store_;
   std::set<std::pair<std::int64_t, ItemId>> gone_by_date_;
 };
+
+/// Orders `slots` so that every folder comes after all that is in it.
+void sort_children_first(std::vector<Slot>& slots, const CatalogueStore& store);
 
 }  // namespace hearth::home

@@ -60,6 +60,7 @@ void visit_entry_fields(AnyEntry& entry, const Visit& visit) {
   visit(&StoredEntry::inode, entry.inode);
   visit(&StoredEntry::probe_version, entry.probe_version);
   visit(&StoredEntry::fingerprint, entry.fingerprint);
+  visit(&StoredEntry::disk, entry.disk);
 }
 
 struct FieldPacker {
@@ -147,6 +148,7 @@ Slot CatalogueStore::put(const CatalogueEntry& entry) {
     if (entries_[slot].parent != stored.parent) {
       changes_.vacated.emplace_back(entries_[slot].parent, stored.id);
     }
+    stored.is_unavailable = is_unavailable(slot) && find(entry.folder, entry.path) == slot;
     unlink(slot);
   }
   by_id_.insert(id_hash(stored.id.view()), slot);

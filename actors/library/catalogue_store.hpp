@@ -64,6 +64,7 @@ struct StoredEntry {
   std::uint32_t probe_version = 0;
   bool is_compilation = false;
   bool has_taken_at = false;
+  bool is_unavailable = false;
 
   ItemVersion version;
   std::int64_t taken_at_s = 0;
@@ -73,6 +74,7 @@ struct StoredEntry {
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;
   std::uint64_t fingerprint = 0;
+  DiskState disk;
   std::unique_ptr<StoredLists> lists;  ///< Null if all are empty.
 
   /// The last component of the path. It is empty for a media folder.
@@ -95,6 +97,7 @@ struct StoreChanges {
   std::vector<std::pair<ItemId, ItemId>> vacated;
   std::vector<ItemId> gone;
   std::vector<ItemId> rejected;
+  std::vector<Slot> availability;  ///< These became unavailable or available.
 };
 
 /// CatalogueStore holds the state of the catalogue compactly and decides nothing. Its writer calls
@@ -133,10 +136,13 @@ class CatalogueStore {
   [[nodiscard]] const std::map<ItemId, GoneItem>& gone() const { return gone_; }
   [[nodiscard]] const std::map<ItemId, FileRejected>& rejected() const { return rejected_; }
 
-  /// The places whose drive is missing. They are not stored.
-  void set_unavailable(LibraryScope places) { unavailable_ = std::move(places); }
-  [[nodiscard]] const LibraryScope& unavailable() const { return unavailable_; }
-  [[nodiscard]] bool is_unavailable(Slot slot) const { return is_in(unavailable_, slot); }
+  /// Marks an entry whose drive is missing. The mark is not stored, and ends when the entry moves.
+  void set_unavailable(Slot slot, bool is_unavailable) {
+    if (std::exchange(entries_[slot].is_unavailable, is_unavailable) != is_unavailable) {
+      changes_.availability.push_back(slot);
+    }
+  }
+  [[nodiscard]] bool is_unavailable(Slot slot) const { return entries_[slot].is_unavailable; }
 
  private:
   [[nodiscard]] StoredEntry compact(const CatalogueEntry& entry);
@@ -151,7 +157,6 @@ class CatalogueStore {
   SlotIndex by_parent_;
   std::map<ItemId, GoneItem> gone_;
   std::map<ItemId, FileRejected> rejected_;
-  LibraryScope unavailable_;
   StoreChanges changes_;
 };
 

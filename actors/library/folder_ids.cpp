@@ -11,7 +11,7 @@ FolderId FolderIds::id_of(const ItemId& folder) const {
 }
 
 void FolderIds::put(const CatalogueEntry& entry) {
-  if (entry.item.kind == ItemKind::container) {
+  if (entry.item.kind == ItemKind::container && entry.item.collection == Collection::folder) {
     places_.insert_or_assign(id_of(entry.item.id), LibraryPlace{entry.folder, entry.path});
   }
 }

@@ -1,7 +1,7 @@
 #pragma once
-// The folders of a library under the names that shares have for them. Ids are drawn from the place
-// of a folder, as those of items are, so that nothing of it has to be kept, and a share never comes
-// to mean another folder than was chosen. Pure projection of the catalogue's events.
+// The folders of a library under the names that shares have for them. A name is derived from
+// the folder's item id, so a share follows the folder when it moves. Pure projection of the
+// catalogue's events.
 
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/library_scope.hpp"

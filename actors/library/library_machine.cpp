@@ -1,7 +1,6 @@
 #include "actors/library/library_machine.hpp"
 
-#include "messages/base/limits.hpp"
-
+#include <algorithm>
 #include <utility>
 
 namespace hearth::home {
@@ -23,86 +22,66 @@ Result<void> LibraryMachine::recover(const storage::LogReader& log) {
 }
 
 void LibraryMachine::start_scan(HomeEffects& effects) {
-  if (scan_.progress.state == ScanState::scanning) {
-    again_ = true;
-    return;
-  }
-  counts_ = {};
-  begin_run(effects);
+  step_scan({}, effects, [this](ScanStep& step) { scan_.request(step); });
 }
 
-void LibraryMachine::begin_run(HomeEffects& effects) {
-  scan_.progress = {ScanState::scanning, 0, 0};
-  ++scan_.run;
-  effects.commands.emplace_back(StartScan{scan_.run, catalogue_.known()});
+std::vector<ItemId> LibraryMachine::take(const HomeExternal& input, WallTime now,
+                                         HomeEffects& effects) {
+  step_scan(now, effects, [&](ScanStep& step) { scan_.take(input, step); });
+  return scan_.take_moved();
 }
 
-ScanShown LibraryMachine::shown() const {
-  auto shown = scan_;
-  shown.run += again_ ? 1 : 0;
-  return shown;
-}
-
-void LibraryMachine::append(const std::vector<CatalogueEvent>& events, HomeEffects& effects) {
-  if (events.empty()) {
-    return;
-  }
-  for (const auto& event : events) {
+void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
+                               const std::function<void(ScanStep&)>& work) {
+  constexpr std::size_t events_per_append = 2048;  // An event is far larger than its record.
+  std::vector<CatalogueEvent> events;
+  std::vector<Slot> touched;
+  const auto flush = [&] {
+    const auto changes = catalogue_.take_changes();
+    touched.insert(touched.end(), changes.slots.begin(), changes.slots.end());
+    touched.insert(touched.end(), changes.availability.begin(), changes.availability.end());
+    if (!events.empty()) {
+      effects.appends.push_back(log_.record(events, catalogue_.store(), changes));
+      events.clear();
+    }
+  };
+  const auto write = [&](const CatalogueEvent& event) {
     catalogue_.apply(event);
     folders_.apply(event);
-  }
-  const auto changes = catalogue_.take_changes();
-  index_.update(catalogue_.store(), changes.slots);
-  effects.appends.push_back(log_.record(events, catalogue_.store(), changes));
-}
-
-void LibraryMachine::take(const ScanBatch& batch, WallTime now, HomeEffects& effects) {
-  if (batch.run != scan_.run) {
-    return;
-  }
-  const auto outcome = catalogue_.decide(batch, now);
-  append(outcome.events, effects);
-  counts_.added += outcome.added;
-  counts_.changed += outcome.changed;
-  counts_.removed += outcome.removed;
-  scan_.progress = batch.progress;
-  effects.commands.emplace_back(ContinueScan{batch.run});
-}
-
-void LibraryMachine::take(const ScanFinished& finished, HomeEffects& effects) {
-  if (finished.run != scan_.run) {
-    return;
-  }
-  const auto outcome = catalogue_.decide(finished);
-  append(outcome.events, effects);
-  scan_.progress = finished.progress;
-  scan_.finished = finished.run;
-  scan_.added = counts_.added += outcome.added;
-  scan_.changed = counts_.changed += outcome.changed;
-  scan_.removed = counts_.removed += outcome.removed;
-  take_problems(finished);
-  if (std::exchange(again_, false)) {
-    begin_run(effects);
-  }
-}
-
-/// As many as an answer has room for; the others are counted.
-void LibraryMachine::take_problems(const ScanFinished& finished) {
-  scan_.problems.clear();
-  std::size_t bytes = 0;
-  for (const auto& problem : finished.problems) {
-    bytes += encoded_bytes_max(problem);
-    if (bytes > limits::list_bytes_max || scan_.problems.size() == scan_problems_max) {
-      break;
+    events.push_back(event);
+    if (events.size() == events_per_append) {
+      flush();
     }
-    scan_.problems.push_back(problem);
+  };
+  ScanStep step{catalogue_, write, effects.commands, now};
+  work(step);
+  flush();
+  if (!touched.empty()) {
+    index_.update(catalogue_.store(), touched);
   }
-  scan_.problems_left_out =
-      finished.problems_left_out + finished.problems.size() - scan_.problems.size();
+}
+
+LibraryScope LibraryMachine::scope_of(const std::vector<FolderId>& folders) const {
+  auto settled = folders;
+  for (const auto& folder : scan_.unsettled_folders()) {
+    std::erase(settled, folders_.id_of(folder));
+  }
+  return folders_.scope_of(settled);
+}
+
+std::vector<ItemId> LibraryMachine::moved_out_of(const LibraryScope& scope,
+                                                 std::vector<ItemId> moved) const {
+  // A stream is bound to the share that it was opened in, so a move between two shares ends it too.
+  std::erase_if(moved, [&](const ItemId& id) {
+    const auto slot = catalogue_.store().find(id);
+    return slot != no_slot && scope.places().size() <= 1 && catalogue_.store().is_in(scope, slot);
+  });
+  std::sort(moved.begin(), moved.end());
+  return moved;
 }
 
 HomeDescribed LibraryMachine::describe() const {
-  return {home_name_, scan_.progress, 0, {}};
+  return {home_name_, scan_.progress(), 0, {}};
 }
 
 }  // namespace hearth::home

@@ -7,6 +7,7 @@
 #include "actors/library/catalogue_log.hpp"
 #include "actors/library/catalogue_machine.hpp"
 #include "actors/library/folder_ids.hpp"
+#include "actors/library/library_scan.hpp"
 #include "actors/library/library_view.hpp"
 #include "actors/library/personal_log.hpp"
 #include "actors/runtime/step.hpp"
@@ -14,6 +15,7 @@
 #include "messages/seal/identity.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -46,16 +48,17 @@ class LibraryMachine {
 
   /// Starts a run, or another one after that which goes on: it may be past what changed since.
   void start_scan(HomeEffects& effects);
-  void take(const ScanBatch& batch, WallTime now, HomeEffects& effects);
-  void take(const ScanFinished& finished, HomeEffects& effects);
+  /// Takes what the scanner says, or `SetMediaFolders`. Returns the items that moved or went.
+  std::vector<ItemId> take(const HomeExternal& input, WallTime now, HomeEffects& effects);
+  /// Those of the `moved` items whose streams a caller with `scope` has to open anew, sorted.
+  [[nodiscard]] std::vector<ItemId> moved_out_of(const LibraryScope& scope,
+                                                 std::vector<ItemId> moved) const;
 
   /// What the library knows of it: the account is another's.
   [[nodiscard]] HomeDescribed describe() const;
 
   /// What shares of these folders show now.
-  [[nodiscard]] LibraryScope scope_of(const std::vector<FolderId>& folders) const {
-    return folders_.scope_of(folders);
-  }
+  [[nodiscard]] LibraryScope scope_of(const std::vector<FolderId>& folders) const;
 
   /// Answers a client's question about the library, of which it sees its scope. Who does not see
   /// all may look for items and nothing else. Errors: those that home_messages.hpp names at each;
@@ -75,10 +78,8 @@ class LibraryMachine {
   [[nodiscard]] Result<ItemsPage> show(const ItemId& item, const LibraryCaller& caller) const;
   Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
                            HomeEffects& effects);
-  void begin_run(HomeEffects& effects);
-  [[nodiscard]] ScanShown shown() const;
-  void append(const std::vector<CatalogueEvent>& events, HomeEffects& effects);
-  void take_problems(const ScanFinished& finished);
+  [[nodiscard]] ScanShown shown() const { return scan_.shown(); }
+  void step_scan(WallTime now, HomeEffects& effects, const std::function<void(ScanStep&)>& work);
   [[nodiscard]] static Found find_rendition(const CatalogueEntry& entry, const Item& shown,
                                             const StreamRequest& request);
   [[nodiscard]] static Found find_art(const CatalogueEntry& entry, const Item& shown,
@@ -94,9 +95,7 @@ class LibraryMachine {
   CatalogueIndex index_;
   FolderIds folders_;
   PersonalLog personal_;
-  ScanShown scan_;      ///< The run that goes on, and the results of the last one that ended.
-  ScanShown counts_;    ///< Since a run began that nobody had waited for.
-  bool again_ = false;  ///< Another run is asked for.
+  LibraryScan scan_;
 };
 
 }  // namespace hearth::home

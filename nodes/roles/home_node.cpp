@@ -46,7 +46,6 @@ HomeSettings settings_of(const HomeOptions& options) {
 
 home::ScannerOptions scanner_options(const HomeOptions& options) {
   home::ScannerOptions scan;
-  scan.folders.assign(options.media.begin(), options.media.end());
   scan.progress_bar = !options.node.is_embedded && ::isatty(STDERR_FILENO) != 0;
   scan.follow_symlinks = options.follow_symlinks;
   scan.sweep_period = options.sweep_period;
@@ -261,6 +260,7 @@ class HomeNode::Impl {
   // The machine's commands. None of them waits.
   void carry_out(home::StartScan order) { scanner_->start(std::move(order)); }
   void carry_out(const home::ContinueScan& order) { scanner_->resume(order); }
+  void carry_out(const home::ForgetFolder& order) { scanner_->forget(order); }
   void carry_out(home::ServeStream order) { streams_->serve(std::move(order)); }
   void carry_out(home::EndStreams order) { streams_->end(std::move(order)); }
   void carry_out(home::LocalAnswer answer) { source_->take(std::move(answer)); }

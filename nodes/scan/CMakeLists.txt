@@ -10,11 +10,14 @@ pkg_check_modules(LIBRAW REQUIRED libraw)
 hearth_layer(node_scan FOLDER nodes/scan
   SOURCES
     folder_walk.cpp media_file.cpp media_type.cpp probe_answer.cpp probe_lane.cpp probe_worker.cpp
-    scan_report.cpp scan_run.cpp scanner.cpp
+    scan_report.cpp scan_run.cpp scanner.cpp drive_watcher.cpp folder_scanner.cpp folder_watcher.cpp
+    scan_ledger.cpp sidecars.cpp skip_rules.cpp
   HEADERS
-    folder_walk.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp probe_worker.hpp
-    scanner.hpp
-  INTERNAL probe_lane.hpp scan_report.hpp scan_run.hpp
+    decode/ascii.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp
+    probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp
+  INTERNAL
+    drive_watcher.hpp folder_scanner.hpp folder_walk.hpp folder_watcher.hpp probe_lane.hpp
+    scan_ledger.hpp scan_report.hpp scan_run.hpp
   PUBLIC hearth::machines hearth::node_sandbox hearth::node_support
   PRIVATE fmt::fmt PkgConfig::XXHASH Threads::Threads)
 
@@ -32,7 +35,7 @@ hearth_layer(node_prober FOLDER nodes/scan
     decode/photo_metadata.hpp decode/pixels.hpp decode/playlist_text.hpp decode/subtitle_cues.hpp
     probe_child.hpp prober.hpp
   INTERNAL
-    decode/ascii.hpp decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
+    decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
     decode/subtitle_converter.hpp
   PUBLIC hearth::node_scan
   PRIVATE

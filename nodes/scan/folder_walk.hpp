@@ -1,57 +1,71 @@
 #pragma once
-// Lists the media files under one folder, without opening any and without following anything.
+// Lists the media files under one folder, without opening any.
 
-#include "messages/home/home_messages.hpp"
+#include "actors/home/home_ports.hpp"
+#include "nodes/scan/folder_watcher.hpp"
 #include "nodes/scan/media_file.hpp"
 #include "nodes/scan/media_type.hpp"
+#include "nodes/scan/scan_ledger.hpp"
+#include "nodes/scan/sidecars.hpp"
 
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 namespace hearth::home {
 
 struct FoundFolder {
-  const std::string* media_folder = nullptr;
-  std::string path;                     ///< In the media folder; empty: itself.
-  const FoundFolder* parent = nullptr;  ///< None for the media folder.
-  std::string cover;                    ///< Name of its best cover, empty for none.
+  std::string path;               ///< In the media folder; empty: itself.
+  FoundFolder* parent = nullptr;  ///< None for the media folder.
+  std::string cover;              ///< Path of its best cover, empty for none.
+  DiskState disk;
+  std::uint64_t device = 0;
+  bool has_stable_inodes = false;
+  bool is_known = false;
+  bool is_unchanged = false;
+  bool has_known_media = false;  ///< It holds an item that needs no probing.
+  bool is_shown = false;         ///< The run has reported it.
 };
 
+/// A file that has to be probed.
 struct FoundFile {
-  const FoundFolder* folder = nullptr;
+  FoundFolder* folder = nullptr;
   std::string name;
   const MediaType* type = nullptr;
-  FileIdentity identity;
+  const KnownFile* known = nullptr;
+  std::unique_ptr<FilmSidecars> sidecars;
 
-  [[nodiscard]] std::string path() const;  ///< In the media folder.
-};
-
-/// Problems of a run, the first `scan_problems_max` of them.
-class ScanProblems {
- public:
-  void add(const std::string& folder, std::string_view path, std::string_view reason);
-  /// In order of path.
-  [[nodiscard]] std::vector<ScanProblem> take();
-  [[nodiscard]] std::uint64_t left_out() const { return left_out_; }
-
- private:
-  std::vector<ScanProblem> problems_;
-  std::uint64_t left_out_ = 0;
+  [[nodiscard]] std::string path() const { return join_path(folder->path, name); }
+  /// The path of its poster or cover. Pictures and playlists have none.
+  [[nodiscard]] std::string cover() const;
 };
 
 struct Findings {
   std::deque<FoundFolder> folders;  ///< Addresses stay.
-  std::vector<FoundFile> files;     ///< Of one folder together, in order of name.
+  std::deque<FoundFile> files;      ///< Of one folder together, in order of name.
+  std::deque<CoverSeen> covers;
+  std::vector<ItemId> seen;  ///< The places of the files that need no probing.
+  ScanWalked walked;
+  PathSet empty_mounts;    ///< Inside the media folder.
+  bool is_remote = false;  ///< Some folder can change without inotify reporting it.
 };
 
-/// Adds what is under `media_folder`, which must outlive `findings`. Stops early when `stopped`
-/// says so, which it is asked for every folder. Gives the absolute paths that could not be read, or
-/// not to the end; what was below them is not known to be gone.
-[[nodiscard]] std::vector<std::string> walk(const std::string& media_folder,
-                                            const std::function<bool()>& stopped,
-                                            Findings& findings, ScanProblems& problems);
+/// What the runs in one media folder share.
+struct WalkContext {
+  ScanLedger& ledger;
+  FolderWatcher& watcher;
+  bool follow_symlinks = false;
+  std::function<bool()> stopped;  ///< Asked for every name.
+};
+
+/// Compares the scope of `order`, which must outlive the result, with what is known of it.
+[[nodiscard]] Findings walk(const StartScan& order, const WalkContext& context);
+
+/// The state of the open file `fd`, which lies in `folder`.
+[[nodiscard]] DiskState disk_state_of(int fd, const FoundFolder& folder);
+[[nodiscard]] std::string extension_of_cover(std::string_view path);
 
 }  // namespace hearth::home

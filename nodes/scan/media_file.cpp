@@ -59,12 +59,6 @@ UniqueFd open_root(const std::string& folder) {
   return UniqueFd(::open(folder.c_str(), O_PATH | O_DIRECTORY | O_CLOEXEC));
 }
 
-std::int64_t nanoseconds_of(const timespec& time) {
-  // Unsigned, because a time beyond the year 2262 must wrap around.
-  return static_cast<std::int64_t>(static_cast<std::uint64_t>(time.tv_sec) * 1'000'000'000U +
-                                   static_cast<std::uint64_t>(time.tv_nsec));
-}
-
 bool is_empty_or_unreadable(const std::filesystem::path& folder) {
   std::error_code error;
   return std::filesystem::directory_iterator(folder, error) ==
@@ -103,6 +97,12 @@ bool is_scanned_version(const MediaFile& file, const StreamSource& source) {
 }
 
 }  // namespace
+
+std::int64_t nanoseconds_of(const timespec& time) {
+  // Unsigned, because a time beyond the year 2262 must wrap around.
+  return static_cast<std::int64_t>(static_cast<std::uint64_t>(time.tv_sec) * 1'000'000'000U +
+                                   static_cast<std::uint64_t>(time.tv_nsec));
+}
 
 FileIdentity identity_of(const struct stat& status) {
   return {static_cast<std::uint64_t>(status.st_size), nanoseconds_of(status.st_mtim),

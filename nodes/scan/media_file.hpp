@@ -21,6 +21,7 @@ struct FileIdentity {
   friend bool operator==(const FileIdentity&, const FileIdentity&) = default;
 };
 
+[[nodiscard]] std::int64_t nanoseconds_of(const timespec& time);
 [[nodiscard]] FileIdentity identity_of(const struct stat& status);
 
 enum class OpenFailure : std::uint8_t {

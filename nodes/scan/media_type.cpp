@@ -292,14 +292,6 @@ std::string_view mime_of(const MediaType& type, ItemKind kind) {
   return kind == ItemKind::audio && !type.audio_mime.empty() ? type.audio_mime : type.mime;
 }
 
-int cover_rank(std::string_view name) {
-  constexpr std::array<std::string_view, 9> names{"cover.jpg",  "cover.jpeg",  "cover.png",
-                                                  "folder.jpg", "folder.jpeg", "folder.png",
-                                                  "front.jpg",  "front.jpeg",  "front.png"};
-  const auto found = std::ranges::find(names, lower_case(name));
-  return found == names.end() ? 0 : static_cast<int>(found - names.begin()) + 1;
-}
-
 const PictureType& picture_type_of(BytesView bytes) {
   const auto text = text_of(bytes);
   const auto after_size = text.substr(std::min<std::size_t>(8, text.size()));
@@ -313,13 +305,6 @@ bool is_picture_extension(std::string_view extension) {
   return std::ranges::any_of(picture_magics, [extension](const PictureMagic& magic) {
     return magic.type.extension == extension;
   });
-}
-
-bool is_system_name(std::string_view name) {
-  constexpr std::array<std::string_view, 6> folders{".AppleDouble", ".Trashes",     ".thumbnails",
-                                                    "@eaDir",       "$RECYCLE.BIN", "lost+found"};
-  return name.starts_with("._") || name.starts_with(".Trash-") ||
-         std::ranges::find(folders, name) != folders.end();
 }
 
 }  // namespace hearth::home

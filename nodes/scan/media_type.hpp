@@ -30,10 +30,6 @@ struct MediaType {
 
 [[nodiscard]] std::string_view mime_of(const MediaType& type, ItemKind kind);
 
-/// How good a cover for the media beside it a picture called `name` is: 0 for none, else the
-/// lowest is best. cover.jpg, cover.png, folder.jpg ... front.png, in any case.
-[[nodiscard]] int cover_rank(std::string_view name);
-
 struct PictureType {
   std::string_view extension;  ///< Lower case, without the dot.
   std::string_view mime;
@@ -45,9 +41,6 @@ struct PictureType {
 
 /// True for the extensions that `picture_type_of` gives.
 [[nodiscard]] bool is_picture_extension(std::string_view extension);
-
-/// Left out without a word: what systems keep beside media for themselves, as "._x" of a Mac.
-[[nodiscard]] bool is_system_name(std::string_view name);
 
 /// `name` without its last extension.
 [[nodiscard]] std::string_view stem_of(std::string_view name);

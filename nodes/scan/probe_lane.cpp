@@ -57,9 +57,4 @@ void ProbeLane::blame_oldest(Outcome& outcome, bool blame) {
   out_.clear();
 }
 
-void ProbeLane::end() {
-  worker_->kill();
-  out_.clear();
-}
-
 }  // namespace hearth::home

@@ -43,7 +43,6 @@ class ProbeLane final {
   /// False, and the task stays the caller's: no worker takes it.
   bool send(Task& task, Instant now);
   [[nodiscard]] Outcome collect(Instant now);
-  void end();
 
  private:
   void blame_oldest(Outcome& outcome, bool blame);

@@ -1,31 +1,17 @@
 #pragma once
-// What people see of a run: a bar on a terminal, else a line of the log at its start and its end,
-// and a line for every file that was left out.
+// What people see of a run: a bar on a terminal, and a log line for every file that was left out.
 
-#include "messages/base/types.hpp"
-#include "messages/home/home_messages.hpp"
+#include "actors/home/home_ports.hpp"
 
 #include <cstdint>
-#include <vector>
 
 namespace hearth::home {
 
-class ScanReport {
- public:
-  ScanReport(std::uint64_t run, bool bar) : run_(run), bar_(bar) {}
+/// Draws the bar and returns the cursor to the start of the line, so that a log line, which is
+/// always longer, replaces the bar. The last bar of a run gets a line of its own.
+void draw_scan_bar(std::uint64_t done, std::uint64_t total, bool is_last);
 
-  void begin() const;
-  /// Draws the bar, not more often than is of use.
-  void show(const ScanProgress& progress, Instant now);
-  void end(const ScanProgress& progress, const std::vector<ScanProblem>& problems,
-           std::uint64_t problems_left_out) const;
-
- private:
-  void draw(const ScanProgress& progress) const;
-
-  std::uint64_t run_;
-  bool bar_;
-  Instant drawn_at_{};
-};
+/// Logs the problems that are not in `logged`, which then holds those of `finished`.
+void log_scan_problems(const ScanFinished& finished, PathSet& logged);
 
 }  // namespace hearth::home

@@ -1,5 +1,7 @@
 #include "nodes/scan/scan_run.hpp"
 
+#include "actors/library/catalogue_store.hpp"
+#include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 
 #include <algorithm>
@@ -17,44 +19,32 @@ using namespace std::chrono_literals;
 constexpr std::size_t batch_files = 64;        ///< Given at once when no other batch is out.
 constexpr std::size_t batch_files_max = 1024;  ///< Gathered while one is; then probing waits.
 constexpr auto batch_delay = 200ms;            ///< After which a smaller one is given too.
-constexpr std::size_t unchanged_at_once = 4096;
+constexpr std::size_t steps_at_once = 4096;
+/// Of a playlist's entries with their encoding overhead. A log record holds at most 1 MiB.
+constexpr std::size_t stored_playlist_bytes_max = std::size_t{960} << 10U;
 
 Instant clock_now() {
   return std::chrono::steady_clock::now();
 }
 
-std::string_view last_name(std::string_view path) {
-  return path.substr(path.rfind('/') + 1);
+std::string title_of_name(std::string_view name) {
+  return clean_text(display_name(name), limits::title_bytes_max);
 }
 
-FileSeen seen_of(const FoundFile& file, const FileIdentity& identity) {
-  return {*file.folder->media_folder, file.path(),   false, identity.size,
-          identity.mtime_ns,          identity.inode};
-}
-
-bool is_same(const KnownFile& known, const FileIdentity& identity) {
-  return FileIdentity{known.size, known.mtime_ns, known.inode} == identity;
-}
-
-/// Path of the cover beside `file`; none for pictures, which are their own.
-std::string cover_beside(const FoundFile& file) {
-  const auto& folder = *file.folder;
-  if (folder.cover.empty() || file.type->prober == Prober::picture) {
-    return {};
-  }
-  return folder.path.empty() ? folder.cover : folder.path + '/' + folder.cover;
-}
-
-std::string extension_of_cover(std::string_view path) {
-  const auto* type = media_type_of(path);
-  return type == nullptr ? std::string{} : std::string{type->extension};
+std::vector<std::string> storable_playlist(std::vector<std::string> entries) {
+  constexpr std::size_t overhead_bytes = 16;
+  std::size_t bytes = 0;
+  std::erase_if(entries, [&](const std::string& entry) {
+    bytes += entry.size() + overhead_bytes;
+    return bytes > stored_playlist_bytes_max;
+  });
+  return entries;
 }
 
 Item item_of(const FoundFile& file, const ProbeAnswer& answer) {
   Item item;
   item.kind = answer.kind;
-  item.title =
-      answer.title.empty() ? clean_text(stem_of(file.name), limits::title_bytes_max) : answer.title;
+  item.title = answer.title.empty() ? title_of_name(stem_of(file.name)) : answer.title;
   item.artist = answer.artist;
   item.album = answer.album;
   item.track = answer.track;
@@ -62,9 +52,20 @@ Item item_of(const FoundFile& file, const ProbeAnswer& answer) {
   item.width = answer.width;
   item.height = answer.height;
   item.taken_at_s = answer.taken_at_s;
-  item.mime = mime_of(*file.type, answer.kind);
+  item.mime = mime_of(*file.type, answer);
   item.extension = file.type->extension;
   item.art_extension = answer.art_extension;
+  item.details = answer.details;
+  if (file.type->prober == Prober::playlist) {
+    item.kind = ItemKind::container;
+    item.collection = Collection::playlist_file;
+  }
+  if (file.sidecars) {
+    auto& subtitles = item.details.subtitles;
+    const auto& external = file.sidecars->subtitles;
+    subtitles.resize(std::min(subtitles.size(), subtitles_max - external.size()));
+    subtitles.insert(subtitles.end(), external.begin(), external.end());
+  }
   return item;
 }
 
@@ -75,67 +76,61 @@ bool disk_fails(const ProbeLane::Task& task) {
   return ::pread(task.fd.get(), &byte, 1, 0) < 0 || ::pread(task.fd.get(), &byte, 1, last) < 0;
 }
 
-FileProbed folder_item(const FoundFolder& folder) {
-  FileProbed probed;
-  probed.file = {*folder.media_folder, folder.path, true, 0, 0, 0};
-  const auto& place = folder.path.empty() ? *folder.media_folder : folder.path;
-  probed.item.kind = ItemKind::container;
-  probed.item.title = clean_text(last_name(place), limits::title_bytes_max);
-  return probed;
-}
-
 }  // namespace
 
-ScanRun::ScanRun(const ScannerOptions& options, StartScan order, std::vector<ProbeLane>& lanes,
-                 const Scanner::Output& output, std::function<bool()> stopped)
-    : options_(options),
-      order_(std::move(order)),
-      lanes_(lanes),
-      output_(output),
-      stopped_(std::move(stopped)),
-      report_(order_.run, options.progress_bar) {
-  batch_.run = order_.run;
-  batch_.progress.state = ScanState::scanning;
-}
-
-void ScanRun::walk() {
-  report_.begin();
-  for (const auto& folder : options_.folders) {
-    std::ranges::move(home::walk(folder, stopped_, findings_, problems_),
-                      std::back_inserter(unreadable_));
+ScanRun::ScanRun(const ScannerOptions& options, const StartScan& order, const WalkContext& context,
+                 Findings findings, Scanner::Output output)
+    : order_(order), context_(context), output_(std::move(output)), findings_(std::move(findings)) {
+  for (std::size_t i = 0; i < options.workers; ++i) {
+    lanes_.emplace_back(options.probe);
   }
-  batch_.progress.total = findings_.files.size();
+  batch_.run = order_.run;
+  batch_.progress = {ScanState::scanning, findings_.seen.size(),
+                     findings_.seen.size() + findings_.files.size()};
 }
 
 bool ScanRun::advance() {
   collect();
-  for (std::size_t i = 0; i < unchanged_at_once && may_probe(); ++i) {
-    if (!again_.empty()) {
-      auto task = std::move(again_.front());
-      again_.pop_front();
-      auto& lane = *std::ranges::find_if(lanes_, &ProbeLane::has_room);
-      send(lane, std::move(task));
-    } else {
-      look_at(std::move(findings_.files[next_file_++]));
-    }
+  for (std::size_t i = 0; i < steps_at_once && may_probe(); ++i) {
+    take_next();
   }
-  report_.show(batch_.progress, clock_now());
   give_batch();
-  if (!is_idle() || batch_out_ || batched() > 0) {
-    return false;
+  return is_idle() && !batch_out_ && batched() == 0;
+}
+
+void ScanRun::take_next() {
+  if (next_folder_ < findings_.folders.size()) {
+    // A folder on the way to the scope is reported too, because its key may have changed.
+    auto& folder = findings_.folders[next_folder_++];
+    if (folder.has_known_media) {
+      show_folders(&folder);
+    } else if (folder.is_known && !order_.scope.contains(folder.path)) {
+      report_folder(folder);
+    }
+  } else if (!findings_.covers.empty()) {
+    batch_.covers.push_back(std::move(findings_.covers.front()));
+    findings_.covers.pop_front();
+  } else if (!again_.empty()) {
+    send(std::move(again_.front()));
+    again_.pop_front();
+  } else {
+    begin_probe(std::move(findings_.files.front()));
+    findings_.files.pop_front();
   }
-  finish();
-  return true;
+}
+
+bool ScanRun::has_work() const {
+  return next_folder_ < findings_.folders.size() || !findings_.covers.empty() ||
+         !findings_.files.empty() || !again_.empty();
 }
 
 bool ScanRun::may_probe() const {
-  return (next_file_ < findings_.files.size() || !again_.empty()) && !stopped_() &&
-         batched() < batch_files_max && std::ranges::any_of(lanes_, &ProbeLane::has_room);
+  return has_work() && !context_.stopped() && batched() < batch_files_max &&
+         std::ranges::any_of(lanes_, &ProbeLane::has_room);
 }
 
 bool ScanRun::is_idle() const {
-  return next_file_ == findings_.files.size() && again_.empty() &&
-         std::ranges::all_of(lanes_, &ProbeLane::is_idle);
+  return !has_work() && std::ranges::all_of(lanes_, &ProbeLane::is_idle);
 }
 
 Instant ScanRun::wake_at() const {
@@ -153,78 +148,53 @@ Instant ScanRun::wake_at() const {
   return at;
 }
 
-std::vector<int> ScanRun::sockets() const {
-  std::vector<int> sockets;
-  std::ranges::transform(lanes_, std::back_inserter(sockets), &ProbeLane::socket);
-  return sockets;
-}
-
 // ---- one file ----
 
-const KnownFile* ScanRun::known(const ItemId& id) const {
-  const auto at =
-      std::ranges::lower_bound(order_.known, id, {}, &std::pair<ItemId, KnownFile>::first);
-  return at == order_.known.end() || at->first != id ? nullptr : &at->second;
-}
-
-void ScanRun::look_at(FoundFile file) {
-  const auto id = item_id_of(*file.folder->media_folder, file.path());
-  const auto* before = known(id);
-  if (before != nullptr && is_same(*before, file.identity)) {
-    look_at_unchanged(file, id, *before);
-  } else {
-    begin_probe(std::move(file), id);
-  }
-}
-
-void ScanRun::look_at_unchanged(const FoundFile& file, const ItemId& id, const KnownFile& known) {
-  ++batch_.progress.done;
-  seen_.push_back(id);
-  if (known.rejected) {
-    problems_.add(*file.folder->media_folder, file.path(), "broken");
-    return;
-  }
-  show_folders(file.folder);
-  if (auto cover = cover_beside(file); !known.embedded_art && cover != known.art_path) {
-    auto extension = extension_of_cover(cover);
-    batch_.covers.push_back({id, std::move(cover), std::move(extension)});
-  }
-}
-
-void ScanRun::begin_probe(FoundFile file, const ItemId& id) {
-  auto opened = open_media_file(*file.folder->media_folder, file.path());
+void ScanRun::begin_probe(FoundFile file) {
+  const auto& root = order_.scope.folder;
+  const auto path = file.path();
+  auto opened = open_media_file(root, path, file.folder->disk.is_linked);
   if (const auto* failure = std::get_if<OpenFailure>(&opened)) {
-    ++batch_.progress.done;
-    if (*failure != OpenFailure::vanished) {
-      problems_.add(*file.folder->media_folder, file.path(),
-                    *failure == OpenFailure::symlink   ? "symlink"
-                    : *failure == OpenFailure::special ? "special"
-                                                       : "unreadable");
+    // It has changed since the walk, or is leased. A later run decides.
+    keep(file, *failure == OpenFailure::vanished ? "" : "unreadable");
+    if (*failure == OpenFailure::busy) {
+      context_.watcher.mark_changed(path, clock_now());
     }
     return;
   }
   auto& media = std::get<MediaFile>(opened);
-  auto seen = seen_of(file, media.identity);
-  ProbeLane::Task task{std::move(file), std::move(seen), id, std::move(media.fd)};
-  auto& lane = *std::ranges::find_if(lanes_, &ProbeLane::has_room);
-  send(lane, std::move(task));
+  const auto [size, mtime_ns, inode] = media.identity;
+  FileSeen seen{root,
+                path,
+                false,
+                size,
+                mtime_ns,
+                inode,
+                disk_state_of(media.fd.get(), *file.folder),
+                fingerprint_of(media)};
+  if (seen.fingerprint == 0) {
+    keep(file, "unreadable");
+    return;
+  }
+  seen.was_written = context_.watcher.take_written(path) && size > fingerprint_bytes &&
+                     file.known != nullptr && file.known->disk.ctime_ns != seen.disk.ctime_ns;
+  send({std::move(file), std::move(seen), item_id_of(root, path), std::move(media.fd)});
 }
 
-void ScanRun::send(ProbeLane& lane, ProbeLane::Task task) {
+void ScanRun::send(ProbeLane::Task task) {
+  auto& lane = *std::ranges::find_if(lanes_, &ProbeLane::has_room);
   if (!lane.send(task, clock_now())) {  // Our own trouble.
-    ++batch_.progress.done;
-    keep(task);
+    keep(task.file, "unreadable");
   }
 }
 
 /// An item that there is stays, and so do the folders above it.
-void ScanRun::keep(const ProbeLane::Task& task) {
-  const auto* before = known(task.id);
-  if (before != nullptr && !before->rejected) {
-    show_folders(task.file.folder);
+void ScanRun::keep(const FoundFile& file, std::string_view problem) {
+  ++batch_.progress.done;
+  findings_.seen.push_back(item_id_of(order_.scope.folder, file.path()));
+  if (!problem.empty()) {
+    context_.ledger.problems[file.path()] = problem;
   }
-  seen_.push_back(task.id);
-  problems_.add(task.seen.folder, task.seen.path, "unreadable");
 }
 
 void ScanRun::collect() {
@@ -233,54 +203,60 @@ void ScanRun::collect() {
     for (auto& [task, answer] : outcome.answered) {
       finish_probe(std::move(task), std::move(answer));
     }
-    if (outcome.culprit) {
-      fail_probe(*outcome.culprit);
+    if (const auto& task = outcome.culprit) {
+      // The prober crashed or hung. That may be the machine's bad day, so nothing is stored.
+      keep(task->file, "broken");
+      context_.ledger.fatal[task->seen.path] = task->seen.disk.ctime_ns;
     }
     std::ranges::move(outcome.again, std::back_inserter(again_));
   }
 }
 
 void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
-  ++batch_.progress.done;
   if (!answer.readable && disk_fails(task)) {
-    keep(task);
+    keep(task.file, "unreadable");
     return;
   }
-  seen_.push_back(task.id);
-  if (!answer.readable) {
-    problems_.add(task.seen.folder, task.seen.path, "broken");
-    batch_.broken.push_back({std::move(task.seen)});
-    return;
-  }
-  show_folders(task.file.folder);
-  auto item = item_of(task.file, answer);
-  std::string cover;
-  if (item.art_extension.empty()) {
-    cover = cover_beside(task.file);
-    item.art_extension = extension_of_cover(cover);
-  }
-  batch_.probed.push_back({std::move(task.seen), std::move(item), std::move(cover)});
-}
-
-/// The prober crashed or hung: that may be the machine's bad day, so it is tried again next time.
-void ScanRun::fail_probe(const ProbeLane::Task& task) {
   ++batch_.progress.done;
-  problems_.add(task.seen.folder, task.seen.path, "broken");
+  findings_.seen.push_back(task.id);
+  if (!answer.readable) {
+    context_.ledger.problems[task.seen.path] = "broken";
+    batch_.broken.push_back({std::move(task.seen), probe_version});
+    return;
+  }
+  if (task.file.type->prober != Prober::playlist) {
+    show_folders(task.file.folder);
+  }
+  FileProbed probed{std::move(task.seen), item_of(task.file, answer), {}};
+  if (probed.item.art_extension.empty()) {
+    probed.art_path = task.file.cover();
+    probed.item.art_extension = extension_of_cover(probed.art_path);
+  }
+  if (task.file.sidecars) {
+    probed.subtitle_paths = std::move(task.file.sidecars->subtitle_paths);
+  }
+  probed.keywords = std::move(answer.keywords);
+  probed.playlist = storable_playlist(std::move(answer.playlist));
+  probed.probe_version = probe_version;
+  batch_.probed.push_back(std::move(probed));
 }
 
-void ScanRun::show_folders(const FoundFolder* folder) {
-  if (folder == nullptr || !shown_.insert(folder).second) {
+void ScanRun::show_folders(FoundFolder* folder) {
+  if (folder == nullptr || std::exchange(folder->is_shown, true)) {
     return;
   }
   show_folders(folder->parent);
-  const auto id = item_id_of(*folder->media_folder, folder->path);
-  seen_.push_back(id);
-  const auto* before = known(id);
-  const bool new_here = before == nullptr || before->rejected || before->size != 0;
-  const bool is_item = !folder->path.empty() || options_.folders.size() > 1;
-  if (new_here && is_item) {
-    batch_.probed.push_back(folder_item(*folder));
+  findings_.seen.push_back(item_id_of(order_.scope.folder, folder->path));
+  report_folder(*folder);
+}
+
+void ScanRun::report_folder(FoundFolder& folder) {
+  if (std::exchange(folder.is_unchanged, true) || (folder.path.empty() && !order_.lists_root)) {
+    return;
   }
+  auto& probed = batch_.probed.emplace_back();
+  probed.file = {order_.scope.folder, folder.path, true, 0, 0, 0, folder.disk};
+  probed.item.title = title_of_name(split_path(join_path(order_.scope.folder, folder.path)).second);
 }
 
 // ---- batches ----
@@ -292,7 +268,7 @@ std::size_t ScanRun::batched() const {
 void ScanRun::give_batch() {
   const auto now = clock_now();
   const bool due = batched() >= batch_files || now >= batch_given_at_ + batch_delay || is_idle();
-  if (batch_out_ || batched() == 0 || !due || stopped_()) {
+  if (batch_out_ || batched() == 0 || !due || context_.stopped()) {
     return;
   }
   auto next = ScanBatch{};
@@ -303,24 +279,12 @@ void ScanRun::give_batch() {
   output_(std::exchange(batch_, std::move(next)));
 }
 
-void ScanRun::resume(const ContinueScan& order) {
-  if (order.run == order_.run) {
-    batch_out_ = false;
-  }
-}
-
-void ScanRun::finish() {
-  if (stopped_()) {
-    return;
-  }
-  std::ranges::sort(seen_);
-  auto progress = batch_.progress;
-  progress.state = ScanState::idle;
-  ScanFinished finished{order_.run,       progress,
-                        std::move(seen_), std::move(unreadable_),
-                        problems_.take(), problems_.left_out()};
-  report_.end(batch_.progress, finished.problems, finished.problems_left_out);
-  output_(std::move(finished));
+ScanFinished ScanRun::finish() {
+  std::sort(findings_.seen.begin(), findings_.seen.end());
+  ScanFinished finished{order_.run, batch_.progress, std::move(findings_.seen), {}, {}};
+  finished.progress.state = ScanState::idle;
+  context_.ledger.report(order_.scope.folder, finished);
+  return finished;
 }
 
 }  // namespace hearth::home

@@ -1,150 +1,177 @@
 #include "nodes/scan/scanner.hpp"
 
-#include "nodes/scan/scan_run.hpp"
+#include "nodes/scan/folder_scanner.hpp"
+#include "nodes/scan/scan_report.hpp"
 
-#include <atomic>
-#include <chrono>
-#include <mutex>
-#include <optional>
-#include <poll.h>
+#include <algorithm>
+#include <iterator>
 #include <sys/eventfd.h>
 #include <thread>
 #include <utility>
-#include <variant>
 
 namespace hearth::home {
 
-class Scanner::Thread final {
+namespace {
+
+constexpr Millis thread_end_patience{200};
+constexpr Millis bar_period{100};
+constexpr Millis monitor_period{1000};
+/// A disk that is silent for so long no longer holds up the scan of other media folders.
+constexpr Millis stalled_after{5000};
+/// The only media folder gets the time that a sleeping disk needs.
+constexpr Millis stalled_alone_after{20'000};
+
+void wake_folder(const FolderMailbox& mailbox) {
+  static_cast<void>(::eventfd_write(mailbox.wake.get(), 1));
+}
+
+}  // namespace
+
+class Scanner::Threads final {
  public:
-  Thread(ScannerOptions options, Output output)
-      : options_(std::move(options)),
-        output_(std::move(output)),
-        wake_(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {
-    std::ranges::transform(options_.folders, options_.folders.begin(), media_folder_named);
-    for (std::size_t i = 0; i < options_.workers; ++i) {
-      lanes_.emplace_back(options_.probe);
-      pids_.push_back(-1);
-    }
-    thread_ = std::thread([this] { work(); });
+  Threads(ScannerOptions options, Output output) {
+    hub_->options = std::move(options);
+    hub_->output = std::move(output);
+    monitor_ = std::thread([this] { monitor(); });
   }
-  Thread(const Thread&) = delete;
-  Thread& operator=(const Thread&) = delete;
-  ~Thread() {
-    stop_ = true;
-    wake();
-    thread_.join();
+  Threads(const Threads&) = delete;
+  Threads& operator=(const Threads&) = delete;
+
+  ~Threads() {
+    std::unique_lock lock(hub_->mutex);
+    is_stopping_ = true;
+    hub_->output = nullptr;
+    for (const auto& follower : followers_) {
+      follower.mailbox->is_stopped = true;
+      wake_folder(*follower.mailbox);
+    }
+    hub_->changed.notify_all();
+    hub_->changed.wait_for(lock, thread_end_patience, [this] {
+      join_ended();
+      return followers_.empty();
+    });
+    for (auto& follower : followers_) {
+      follower.thread.detach();
+    }
+    lock.unlock();
+    monitor_.join();
   }
 
   void start(StartScan order) {
-    const std::lock_guard lock(mutex_);
-    next_ = std::move(order);
-    superseded_ = true;
-    wake();
+    const std::lock_guard lock(hub_->mutex);
+    auto& mailbox = hub_->folders[order.scope.folder];
+    if (!mailbox) {
+      mailbox = std::make_shared<FolderMailbox>();
+      mailbox->wake = UniqueFd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
+      std::thread thread([hub = hub_, own = mailbox, folder = order.scope.folder] {
+        follow_folder(folder, *hub, *own);
+        const std::lock_guard ending(hub->mutex);
+        own->has_ended = true;
+        hub->changed.notify_all();
+      });
+      followers_.push_back({mailbox, std::move(thread)});
+    }
+    mailbox->run = order.run;
+    mailbox->order = std::move(order);
+    mailbox->has_order = true;
+    mailbox->phase = ScanPhase::walking;
+    wake_folder(*mailbox);
   }
 
   void resume(ContinueScan order) {
-    const std::lock_guard lock(mutex_);
-    resumed_ = order;
-    wake();
+    const std::lock_guard lock(hub_->mutex);
+    for (const auto& [folder, mailbox] : hub_->folders) {
+      if (mailbox->run == order.run) {
+        mailbox->resumed_run = order.run;
+        wake_folder(*mailbox);
+      }
+    }
+  }
+
+  void forget(const std::string& folder) {
+    const std::lock_guard lock(hub_->mutex);
+    if (const auto removed = hub_->folders.extract(folder)) {
+      removed.mapped()->is_stopped = true;
+      wake_folder(*removed.mapped());
+    }
   }
 
   [[nodiscard]] std::vector<int> worker_pids() const {
-    const std::lock_guard lock(mutex_);
+    const std::lock_guard lock(hub_->mutex);
     std::vector<int> alive;
-    std::ranges::copy_if(pids_, std::back_inserter(alive), [](int pid) { return pid > 0; });
+    for (const auto& [folder, mailbox] : hub_->folders) {
+      std::ranges::copy_if(mailbox->worker_pids, std::back_inserter(alive),
+                           [](int pid) { return pid > 0; });
+    }
     return alive;
   }
 
  private:
-  void wake() const { static_cast<void>(::eventfd_write(wake_.get(), 1)); }
+  struct Follower {
+    std::shared_ptr<FolderMailbox> mailbox;
+    std::thread thread;
+  };
 
-  void work() {
-    while (!stop_) {
-      if (auto order = take_order()) {
-        run(std::move(*order));
-      } else {
-        wait({}, std::nullopt);
+  void join_ended() {
+    for (auto& follower : followers_) {
+      if (follower.mailbox->has_ended) {
+        follower.thread.join();
+      }
+    }
+    std::erase_if(followers_, [](const Follower& follower) { return !follower.thread.joinable(); });
+  }
+
+  /// Counts its own ticks rather than time, so that a suspend does not look like a hung disk.
+  void monitor() {
+    const auto period = hub_->options.progress_bar ? bar_period : monitor_period;
+    std::unique_lock lock(hub_->mutex);
+    while (!hub_->changed.wait_for(lock, period, [this] { return is_stopping_; })) {
+      join_ended();
+      const auto patience = hub_->folders.size() > 1 ? stalled_after : stalled_alone_after;
+      ScanProgress sum;
+      for (const auto& [folder, mailbox] : hub_->folders) {
+        mailbox->silence =
+            mailbox->is_alive.exchange(false) ? Millis{0} : mailbox->silence + period;
+        const bool is_stalled = mailbox->silence >= patience;
+        if (std::exchange(mailbox->is_stalled, is_stalled) != is_stalled) {
+          hub_->output(FolderStalled{folder, is_stalled});
+        }
+        sum.done += mailbox->progress.done;
+        sum.total += mailbox->progress.total;
+      }
+      if (hub_->options.progress_bar && sum.done < sum.total) {
+        lock.unlock();  // A paused terminal must not block the home.
+        draw_scan_bar(sum.done, sum.total, false);
+        lock.lock();
       }
     }
   }
 
-  void run(StartScan order) {
-    ScanRun run(options_, std::move(order), lanes_, output_,
-                [this] { return stop_ || superseded_; });
-    run.walk();
-    while (!stop_ && !superseded_ && !run.advance()) {
-      note_pids();
-      wait(run.sockets(), run.wake_at());
-      if (const auto resumed = take_resumed()) {
-        run.resume(*resumed);
-      }
-    }
-    for (auto& lane : lanes_) {  // An idle home keeps no children.
-      lane.end();
-    }
-    note_pids();
-  }
-
-  std::optional<StartScan> take_order() {
-    const std::lock_guard lock(mutex_);
-    superseded_ = false;
-    return std::exchange(next_, std::nullopt);
-  }
-
-  std::optional<ContinueScan> take_resumed() {
-    const std::lock_guard lock(mutex_);
-    return std::exchange(resumed_, std::nullopt);
-  }
-
-  void note_pids() {
-    const std::lock_guard lock(mutex_);
-    std::ranges::transform(lanes_, pids_.begin(), &ProbeLane::pid);
-  }
-
-  void wait(const std::vector<int>& sockets, std::optional<Instant> until) const {
-    std::vector<pollfd> ready{{wake_.get(), POLLIN, 0}};
-    for (const int socket : sockets) {
-      ready.push_back({socket, POLLIN, 0});
-    }
-    int timeout_ms = -1;
-    if (until) {
-      const auto left = *until - std::chrono::steady_clock::now();
-      timeout_ms =
-          static_cast<int>(std::max<Millis::rep>(0, std::chrono::ceil<Millis>(left).count()));
-    }
-    static_cast<void>(::poll(ready.data(), ready.size(), timeout_ms));
-    eventfd_t count = 0;
-    static_cast<void>(::eventfd_read(wake_.get(), &count));
-  }
-
-  ScannerOptions options_;
-  const Output output_;
-  const UniqueFd wake_;
-  std::vector<ProbeLane> lanes_;  ///< The thread's own.
-  std::atomic<bool> stop_ = false;
-  std::atomic<bool> superseded_ = false;
-  mutable std::mutex mutex_;
-  std::optional<StartScan> next_;
-  std::optional<ContinueScan> resumed_;
-  std::vector<int> pids_;
-  std::thread thread_;
+  const std::shared_ptr<ScanHub> hub_ = std::make_shared<ScanHub>();
+  std::vector<Follower> followers_;
+  bool is_stopping_ = false;
+  std::thread monitor_;
 };
 
 Scanner::Scanner(ScannerOptions options, Output output)
-    : thread_(std::make_unique<Thread>(std::move(options), std::move(output))) {}
+    : threads_(std::make_unique<Threads>(std::move(options), std::move(output))) {}
 
 Scanner::~Scanner() = default;
 
 void Scanner::start(StartScan order) {
-  thread_->start(std::move(order));
+  threads_->start(std::move(order));
 }
 
 void Scanner::resume(ContinueScan order) {
-  thread_->resume(order);
+  threads_->resume(order);
+}
+
+void Scanner::forget(const ForgetFolder& order) {
+  threads_->forget(order.folder);
 }
 
 std::vector<int> Scanner::worker_pids() const {
-  return thread_->worker_pids();
+  return threads_->worker_pids();
 }
 
 }  // namespace hearth::home

@@ -33,6 +33,8 @@ class SimHome final {
   // Nobody asks a simulated home from inside its process.
   static void on(const home::LocalAnswer& /*answer*/) {}
   static void on(const home::StreamLocated& /*answer*/) {}
+  static void on(const home::ForgetFolder& /*order*/) {}
+  static void on(const home::LibraryNotice& /*notice*/) {}
   void on(const home::ContinueScan& order);
   void on(home::ServeStream order);
   void on(const home::EndStreams& order);

@@ -39,7 +39,7 @@ class LibraryMachineTest : public ::testing::Test {
     }
     std::ranges::sort(finished.seen);
     library.take(batch, testing::noon, effects);
-    library.take(finished, effects);
+    library.take(finished, testing::noon, effects);
     for (auto& append : effects.appends) {
       disk.write(std::move(append));
     }
@@ -107,14 +107,14 @@ TEST_F(LibraryMachineTest, AScanAskedForDuringARunFollowsIt) {
   finished.seen.push_back(testing::id_of("a.mp3"));
   HomeEffects second;
   library.take(batch, testing::noon, second);
-  library.take(finished, second);
+  library.take(finished, testing::noon, second);
   EXPECT_EQ(started(second), std::vector<std::uint64_t>{2});
   EXPECT_EQ(shown(library).run, 2U);
   EXPECT_EQ(shown(library).finished, 1U);
 
   finished.run = 2;
   HomeEffects third;
-  library.take(finished, third);
+  library.take(finished, testing::noon, third);
   EXPECT_TRUE(started(third).empty());
   EXPECT_EQ(shown(library).finished, 2U);
   EXPECT_EQ(shown(library).added, 1U) << "what the run before it found, too";

@@ -153,11 +153,5 @@ TEST(MediaType, GoesByTheExtensionInAnyCase) {
   EXPECT_EQ(mime_of(*media_type_of("a.mp4"), ItemKind::audio), "audio/mp4");
 }
 
-TEST(MediaType, TheBestCoverIsTheOneNamedCover) {
-  EXPECT_LT(cover_rank("Cover.JPG"), cover_rank("folder.jpg"));
-  EXPECT_LT(cover_rank("cover.jpg"), cover_rank("cover.png"));
-  EXPECT_EQ(cover_rank("back.jpg"), 0);
-}
-
 }  // namespace
 }  // namespace hearth::home

@@ -121,14 +121,40 @@ TEST_F(ScannerTest, ReportsWhatNobodyCanOpen) {
   EXPECT_THAT(home.machine.store().slots(), IsEmpty());
 }
 
-TEST_F(ScannerTest, ReportsNamesThatAreNotUtf8ByTheirBytes) {
+TEST_F(ScannerTest, ListsNamesThatAreNotUtf8AndReportsThemByTheirBytes) {
   const std::string name = "caf\xE9";
   write_file(at(name + ".mp3"), "x");
-  write_file(at(name + ".txt"), "x");
-  write_file(at(name) / "a.mp3", "x");
-  const auto result = ScanDriver({root()}).scan();
-  EXPECT_THAT(result.problems, UnorderedElementsAre(Pair(root() + "/" + name + ".mp3", "not_utf8"),
-                                                    Pair(root() + "/" + name, "not_utf8")));
+  copy_sample(hearth::testing::first_photo, at(name) / (name + ".jpg"));
+  ScanDriver home({root()});
+  EXPECT_THAT(home.scan().problems,
+              UnorderedElementsAre(Pair(root() + "/" + name + ".mp3", "broken")));
+  EXPECT_EQ(home.item(root(), name).value().title, "café");
+  EXPECT_EQ(home.item(root(), name + "/" + name + ".jpg").value().title, "café");
+}
+
+TEST_F(ScannerTest, ProbesAgainWhatAnOlderProberRead) {
+  copy_sample(dawn_mp3, at("a.mp3"));
+  copy_sample(summer_flac, at("b.flac"));
+  ScanDriver home({root()});
+  home.scan();
+  auto entry = home.machine.find(item_id_of(root(), "a.mp3")).value();
+  entry.item.version = ItemVersion{{7}};
+  entry.item.added_at_ms = 7;
+  const auto expected = entry.item;
+  entry.item.details = {};
+  entry.probe_version = 0;
+  home.machine.apply(ItemChanged{entry});
+  const auto flac = home.machine.find(item_id_of(root(), "b.flac")).value();
+  ScanBatch batch;
+  batch.broken.push_back(
+      {{root(), "b.flac", false, flac.item.size, flac.mtime_ns, flac.inode, flac.disk}, 0});
+  for (const auto& event : home.machine.decide(batch, {}).events) {
+    home.machine.apply(event);
+  }
+
+  EXPECT_EQ(home.scan().added, 1U);
+  EXPECT_EQ(home.item(root(), "a.mp3"), expected);
+  EXPECT_THAT(home.machine.store().rejected(), IsEmpty());
 }
 
 TEST_F(ScannerTest, ReportsWhatMayNotBeReadAndServesTheRest) {

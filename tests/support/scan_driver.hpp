@@ -1,7 +1,7 @@
 #pragma once
 // A home around a scanner: takes its findings into a catalogue, as the home machine does.
 
-#include "actors/library/catalogue_machine.hpp"
+#include "actors/library/library_scan.hpp"
 #include "nodes/scan/scanner.hpp"
 
 #include <gtest/gtest.h>
@@ -66,25 +66,38 @@ inline home::ProbeOptions probe_helper(const std::string& mood = "well",
 class ScanDriver {
  public:
   explicit ScanDriver(std::vector<std::string> folders, home::ProbeOptions probe = probe_helper())
-      : machine(folders),
+      : machine(std::move(folders)),
         scanner_(std::make_unique<home::Scanner>(
-            home::ScannerOptions{folders, std::move(probe), 2, false},
-            [this](home::HomeExternal finding) { findings_.give(std::move(finding)); })) {}
+            home::ScannerOptions{std::move(probe)}, [this](home::HomeExternal finding) {
+              if (!std::holds_alternative<home::FolderChanged>(finding)) {  // Only `start` scans.
+                findings_.give(std::move(finding));
+              }
+            })) {}
 
-  void start() { scanner_->start({++run_, machine.known()}); }
+  /// Starts a scan, and ends the one that is under way.
+  void start() { take(home::SetMediaFolders{machine.media_folders()}); }
 
-  /// Waits for the end of the run that goes on.
+  /// Waits for the end of the scan that goes on.
   ScanResult finish() {
     ScanResult result;
     while (!result.complete && findings_.waits(60'000)) {
       const auto finding = findings_.take();
-      if (const auto* batch = std::get_if<home::ScanBatch>(&*finding)) {
-        take(*batch, result);
-      } else {
-        take(std::get<home::ScanFinished>(*finding), result);
+      if (std::holds_alternative<home::ScanBatch>(*finding)) {
+        ++result.batches;
+        EXPECT_FALSE(machine.media_folders().size() == 1 && findings_.waits(0))
+            << "a second batch before the first was durable";
       }
+      take(*finding);
+      result.complete = scan_.progress().state == home::ScanState::idle;
     }
     EXPECT_TRUE(result.complete) << "the scanner went silent";
+    const auto shown = scan_.shown();
+    result.added = shown.added;
+    result.changed = shown.changed;
+    result.removed = shown.removed;
+    for (const auto& problem : shown.problems) {
+      result.problems[std::string(problem.path.begin(), problem.path.end())] = problem.reason;
+    }
     return result;
   }
 
@@ -97,6 +110,8 @@ class ScanDriver {
   void stop() { scanner_.reset(); }
   [[nodiscard]] bool is_silent(int for_ms) const { return !findings_.waits(for_ms); }
   home::ScanBatch take_batch() {
+    EXPECT_TRUE(findings_.waits(60'000));
+    take(std::get<home::ScanWalked>(*findings_.take()));
     EXPECT_TRUE(findings_.waits(60'000));
     return std::get<home::ScanBatch>(*findings_.take());
   }
@@ -111,32 +126,22 @@ class ScanDriver {
   home::CatalogueMachine machine;
 
  private:
-  void take(const home::ScanBatch& batch, ScanResult& result) {
-    EXPECT_EQ(batch.run, run_);
-    EXPECT_FALSE(findings_.waits(0)) << "a second batch before the first was durable";
-    add(machine.decide(batch, WallTime{Millis{1}}), result);
-    ++result.batches;
-    scanner_->resume({batch.run});
-  }
-  void take(const home::ScanFinished& finished, ScanResult& result) {
-    EXPECT_EQ(finished.run, run_);
-    add(machine.decide(finished), result);
-    for (const auto& problem : finished.problems) {
-      result.problems[std::string(problem.path.begin(), problem.path.end())] = problem.reason;
+  void take(const home::HomeExternal& input) {
+    std::vector<home::HomeCommand> commands;
+    home::ScanStep step{machine, [this](const auto& event) { machine.apply(event); }, commands,
+                        WallTime{Millis{1}}};
+    scan_.take(input, step);
+    for (auto& command : commands) {
+      if (auto* order = std::get_if<home::StartScan>(&command)) {
+        scanner_->start(std::move(*order));
+      } else if (const auto* resumed = std::get_if<home::ContinueScan>(&command)) {
+        scanner_->resume(*resumed);
+      }
     }
-    result.complete = true;
-  }
-  void add(const home::ScanOutcome& outcome, ScanResult& result) {
-    for (const auto& event : outcome.events) {
-      machine.apply(event);
-    }
-    result.added += outcome.added;
-    result.changed += outcome.changed;
-    result.removed += outcome.removed;
   }
 
   FindingsPipe findings_;
-  std::uint64_t run_ = 0;
+  home::LibraryScan scan_;
   std::unique_ptr<home::Scanner> scanner_;
 };
 

@@ -1,0 +1,329 @@
+#include "actors/library/move_tracker.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace hearth::home {
+
+namespace {
+
+/// A copy takes over from an original that is deleted within this time.
+constexpr Millis copy_window = std::chrono::hours(1);
+constexpr std::size_t new_items_max = 50'000;
+
+GoneItem traced_item(const CatalogueStore& store, Slot slot) {
+  return {store.at(slot).id, store.at(slot).added_at_ms, trace_of(store, slot)};
+}
+
+/// Whether the item has not moved since it was traced. It may have been removed to make room.
+bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
+  const auto slot = store.find(item.item);
+  return slot == no_slot || trace_of(store, slot) == item.trace;
+}
+
+ItemId unused_id(const FileSeen& file, const CatalogueStore& store) {
+  for (auto id = item_id_of(file.folder, file.path);; id = item_id_of(to_text(id), file.path)) {
+    // An item that went without a trace is from before items could move, so it was at this place.
+    const auto gone = store.gone().find(id);
+    if (store.find(id) == no_slot &&
+        (gone == store.gone().end() || gone->second.trace.place == 0)) {
+      return id;
+    }
+  }
+}
+
+void replace_copy(Slot original, Slot copy, const CatalogueStore& store, const WriteEvent& write) {
+  const auto& before = store.at(original);
+  const auto id = before.id;
+  auto entry = store.entry(copy);
+  const auto copy_id = std::exchange(entry.item.id, id);
+  entry.item.added_at_ms = before.added_at_ms;
+  if (entry.fingerprint == before.fingerprint && entry.mtime_ns == before.mtime_ns) {
+    entry.item.version = before.version;
+  }
+  write(ItemRemoved{copy_id});
+  write(ItemChanged{std::move(entry)});
+  for (const auto slot : store.children(copy_id)) {
+    auto child = store.entry(slot);
+    child.item.parent = id;
+    write(ItemChanged{std::move(child)});
+  }
+}
+
+}  // namespace
+
+/// The best candidate so far. The first of equally good ones wins.
+struct MoveTracker::Match {
+  ItemId id;
+  Likeness likeness;
+  bool is_tied = false;
+
+  [[nodiscard]] bool would_take(Likeness other) const {
+    return other > likeness || (other == likeness && !is_tied);
+  }
+  void take(const ItemId& candidate, Likeness other) {
+    if (other > likeness) {
+      *this = {candidate, other, false};
+    } else if (candidate != id) {
+      is_tied = true;
+    }
+  }
+};
+
+void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
+  auto& own = runs_[walked.run] = {{}, {}, walked.arrived, {}};
+  for (const auto& id : walked.replaced) {
+    if (const auto slot = store.find(id); slot != no_slot) {
+      own.replaced.emplace_back(id, store.at(slot).disk.key);
+    }
+  }
+  std::vector<GoneItem> absent;
+  for (const auto& id : walked.absent) {
+    absent.push_back(traced_item(store, store.find(id)));
+  }
+  own.departed.emplace_back(std::move(absent));
+
+  // A replaced or unavailable item has moved only if its key turns up elsewhere.
+  for (auto& [number, run] : runs_) {
+    if (number != walked.run) {
+      run.take_arrived(own.replaced, store);
+    }
+    own.take_arrived(run.replaced, store);
+  }
+  Suspects unavailable;
+  for (const auto slot : store.slots()) {
+    if (store.is_unavailable(slot)) {
+      unavailable.emplace_back(store.at(slot).id, store.at(slot).disk.key);
+    }
+  }
+  for (auto& [number, run] : runs_) {
+    run.take_arrived(unavailable, store);
+  }
+}
+
+void MoveTracker::Run::take_arrived(const Suspects& suspects, const CatalogueStore& store) {
+  std::vector<GoneItem> moved;
+  for (const auto& [id, key] : suspects) {
+    const auto slot = std::ranges::binary_search(arrived, key) ? store.find(id) : no_slot;
+    if (slot != no_slot && store.at(slot).disk.key == key) {
+      moved.push_back(traced_item(store, slot));
+    }
+  }
+  if (!moved.empty()) {
+    departed.emplace_back(std::move(moved));
+  }
+}
+
+void MoveTracker::end(std::uint64_t run) {
+  runs_.erase(run);
+  refresh_gone();
+}
+
+bool MoveTracker::has_arrived(std::uint64_t key) const {
+  return std::ranges::any_of(runs_, [key](const auto& run) {
+    return std::ranges::binary_search(run.second.arrived, key);
+  });
+}
+
+bool MoveTracker::has_departed(const ItemTrace& place) const {
+  bool found = false;
+  for (const auto& [number, run] : runs_) {
+    for (const auto& index : run.departed) {
+      index.visit_similar(place,
+                          [&](const GoneItem&, Likeness like) { found = found || like.place; });
+    }
+  }
+  return found;
+}
+
+bool MoveTracker::is_newer(const StoredEntry& copy, const StoredEntry& original) const {
+  const auto later = run_by_new_item_.find(copy.id);
+  const auto earlier = run_by_new_item_.find(original.id);
+  return later != run_by_new_item_.end() && original.added_at_ms <= copy.added_at_ms &&
+         (earlier == run_by_new_item_.end() || earlier->second < later->second);
+}
+
+void MoveTracker::match_departed(const ItemTrace& trace, const CatalogueStore& store,
+                                 Match& best) const {
+  const TraceIndex::Visit consider = [&](const GoneItem& item, Likeness like) {
+    // A copy must not take the id of a file that has itself been found elsewhere.
+    if (best.would_take(like) && (like.key || (like.content && !has_arrived(item.trace.key))) &&
+        is_unclaimed(item, store)) {
+      best.take(item.item, like);
+    }
+  };
+  for (const auto& [number, run] : runs_) {
+    for (const auto& index : run.departed) {
+      index.visit_similar(trace, consider);
+    }
+  }
+}
+
+void MoveTracker::match_gone(const ItemTrace& trace, const CatalogueStore& store, Match& best) {
+  if (!gone_) {
+    std::vector<GoneItem> items;
+    items.reserve(store.gone().size());
+    for (const auto& [id, item] : store.gone()) {
+      items.push_back(item);
+    }
+    std::ranges::stable_sort(items, {}, &GoneItem::added_at_ms);
+    gone_.emplace(std::move(items));
+  }
+  gone_->visit_similar(trace, [&](const GoneItem& item, Likeness like) {
+    const bool is_back = like.place || (like.content && like.name);
+    if (best.would_take(like) && (like.key || (is_back && !has_arrived(item.trace.key))) &&
+        store.gone().contains(item.item)) {
+      best.take(item.item, like);
+    }
+  });
+}
+
+ItemId MoveTracker::identify(std::uint64_t run, const FileSeen& file, const CatalogueStore& store,
+                             const WriteEvent& write) {
+  const auto occupant = store.find(file.folder, file.path);
+  const bool is_alike = occupant != no_slot && store.at(occupant).is_folder() == file.is_folder;
+  if (is_alike && store.at(occupant).disk.key == file.disk.key) {
+    return store.at(occupant).id;
+  }
+  // Entries of earlier versions have no fingerprint, and are known by size and mtime.
+  std::vector traces{trace_at(file.folder, file.path, file.disk.key,
+                              file.is_folder ? 0 : stable_hash(file.size, file.mtime_ns))};
+  if (file.fingerprint != 0) {
+    traces.push_back(trace_at(file.folder, file.path, file.disk.key, file.fingerprint));
+  }
+  Match best;
+  for (const auto& trace : traces) {
+    match_departed(trace, store, best);
+  }
+  const bool is_vacated = (is_alike || file.is_folder) && has_departed(traces.front());
+  if (is_alike && !is_vacated) {
+    // Editors save by renaming a temporary file over the original.
+    const auto moved = best.likeness.key ? store.find(best.id) : no_slot;
+    if (!best.likeness.key ||
+        (moved != no_slot && !file.is_folder && is_newer(store.at(moved), store.at(occupant)))) {
+      return store.at(occupant).id;
+    }
+  }
+  if (best.id.is_zero()) {
+    for (const auto& trace : traces) {
+      match_gone(trace, store, best);
+    }
+  }
+  // A share must never follow a guess.
+  const bool is_guess =
+      file.is_folder && best.is_tied && !best.likeness.place && file.disk.key % 2 == 0;
+  const auto id = best.id.is_zero() || is_guess ? unused_id(file, store) : best.id;
+  if (occupant != no_slot && store.at(occupant).id != id) {
+    write(ItemRemoved{store.at(occupant).id});
+  }
+  if (file.is_folder && (is_vacated || occupant != no_slot)) {
+    runs_[run].unsettled.push_back(id);
+  }
+  const auto parent = store.find(file.folder, split_path(file.path).first);
+  if (const auto moved = store.find(id); moved != no_slot && parent != no_slot) {
+    note_move(store.at(moved), file.disk.key, store.at(parent).id);
+  }
+  return id;
+}
+
+void MoveTracker::note_new(const ItemId& id, std::uint64_t run) {
+  if (run_by_new_item_.size() < new_items_max) {
+    run_by_new_item_.emplace(id, run);
+  }
+}
+
+void MoveTracker::note_move(const StoredEntry& entry, std::uint64_t new_key,
+                            const ItemId& new_parent) {
+  if (entry.disk.key != 0 && entry.disk.key != new_key && run_by_new_item_.contains(new_parent)) {
+    ++copied_children_[{entry.parent, new_parent}];
+  }
+}
+
+std::vector<Slot> MoveTracker::unclaimed(std::uint64_t run, const CatalogueStore& store) const {
+  std::vector<Slot> slots;
+  if (const auto found = runs_.find(run); found != runs_.end() && !found->second.departed.empty()) {
+    for (const auto& item : found->second.departed.front().items()) {
+      if (const auto slot = store.find(item.item); slot != no_slot && is_unclaimed(item, store)) {
+        slots.push_back(slot);
+      }
+    }
+  }
+  return slots;
+}
+
+Slot MoveTracker::find_copy(Slot original, const TraceIndex& copies,
+                            const CatalogueStore& store) const {
+  const auto& entry = store.at(original);
+  const auto trace = trace_of(store, original);
+  const bool has_moved = has_arrived(trace.key);  // Another run is about to claim it.
+  Match best;
+  copies.visit_similar(trace, [&](const GoneItem& item, Likeness like) {
+    const auto copy = best.would_take(like) ? store.find(item.item) : no_slot;
+    if (copy == no_slot || !is_newer(store.at(copy), entry)) {
+      return;
+    }
+    if ((like.key && trace.key % 2 == 1) ||
+        (like.content && !has_moved && (like.name || store.at(copy).mtime_ns == entry.mtime_ns))) {
+      best.take(item.item, like);
+    }
+  });
+  if (!best.id.is_zero()) {
+    return store.find(best.id);
+  }
+  // A folder that moved to another disk has the same name there, and holds nothing else.
+  for (auto at = copied_children_.lower_bound({entry.id, {}});
+       at != copied_children_.end() && at->first.first == entry.id; ++at) {
+    const auto copy = store.find(at->first.second);
+    if (copy != no_slot && likeness_of(trace, trace_of(store, copy)).name &&
+        store.children(at->first.second).size() == at->second) {
+      return copy;
+    }
+  }
+  return no_slot;
+}
+
+std::vector<Slot> MoveTracker::hand_over(std::vector<Slot> deleted, WallTime now,
+                                         const CatalogueStore& store, const WriteEvent& write) {
+  const auto oldest_ms = (now - copy_window).time_since_epoch().count();
+  std::erase_if(run_by_new_item_, [&](const auto& item) {
+    const auto slot = store.find(item.first);
+    return slot == no_slot || store.at(slot).added_at_ms < oldest_ms;
+  });
+  std::sort(deleted.begin(), deleted.end());
+  const auto may_take_over = [&](const ItemId& id) {
+    return run_by_new_item_.contains(id) && !std::ranges::binary_search(deleted, store.find(id));
+  };
+  std::erase_if(copied_children_,
+                [&](const auto& pair) { return !may_take_over(pair.first.second); });
+  if (deleted.empty() || run_by_new_item_.empty()) {
+    return deleted;
+  }
+  std::vector<GoneItem> recent;
+  for (const auto& [id, run] : run_by_new_item_) {
+    if (may_take_over(id)) {
+      recent.push_back(traced_item(store, store.find(id)));
+    }
+  }
+  const TraceIndex copies(std::move(recent));
+  sort_children_first(deleted, store);
+  std::vector<Slot> left;
+  for (const auto original : deleted) {
+    if (const auto copy = find_copy(original, copies, store); copy == no_slot) {
+      left.push_back(original);
+    } else {
+      note_move(store.at(original), store.at(copy).disk.key, store.at(copy).parent);
+      replace_copy(original, copy, store, write);
+    }
+  }
+  return left;
+}
+
+std::vector<ItemId> MoveTracker::unsettled_folders() const {
+  std::vector<ItemId> folders;
+  for (const auto& [number, run] : runs_) {
+    folders.insert(folders.end(), run.unsettled.begin(), run.unsettled.end());
+  }
+  return folders;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,72 @@
+#pragma once
+
+#include "actors/library/catalogue_machine.hpp"
+#include "actors/library/item_trace.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// Applies an event to the catalogue at once, and has it logged.
+using WriteEvent = std::function<void(const CatalogueEvent&)>;
+
+/// MoveTracker decides which item a file or folder is, by the rules in docs/formats/catalogue.md.
+/// For each run call `begin`, then `identify` for each finding, then `hand_over` for what is still
+/// `unclaimed`, then `end`. Runs in several media folders may overlap. Its state is not stored.
+class MoveTracker {
+ public:
+  /// `walked.absent` must hold only items that really went, not those of a missing drive.
+  void begin(const ScanWalked& walked, const CatalogueStore& store);
+  /// Returns the id for `file`, and removes the item that has to make room for it.
+  [[nodiscard]] ItemId identify(std::uint64_t run, const FileSeen& file,
+                                const CatalogueStore& store, const WriteEvent& write);
+  /// Remembers a new item, which may be a copy whose original is about to be deleted.
+  void note_new(const ItemId& id, std::uint64_t run);
+  /// The absent items of `run` that were found nowhere else.
+  [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
+  /// Gives the ids of `deleted` items to their recent copies. Returns those that had none.
+  [[nodiscard]] std::vector<Slot> hand_over(std::vector<Slot> deleted, WallTime now,
+                                            const CatalogueStore& store, const WriteEvent& write);
+  void end(std::uint64_t run);
+  /// Must be called when items were removed outside of a run.
+  void refresh_gone() { gone_.reset(); }
+
+  /// The folders that have taken the place of another whose content may still be listed there.
+  /// Their shares must show nothing until the run ends.
+  [[nodiscard]] std::vector<ItemId> unsettled_folders() const;
+
+ private:
+  /// Items that may have moved, each with its `DiskState::key`.
+  using Suspects = std::vector<std::pair<ItemId, std::uint64_t>>;
+  struct Run {
+    std::vector<TraceIndex> departed;  ///< The absent items, then those whose key arrived here.
+    Suspects replaced;
+    std::vector<std::uint64_t> arrived;
+    std::vector<ItemId> unsettled;
+
+    void take_arrived(const Suspects& suspects, const CatalogueStore& store);
+  };
+  struct Match;
+
+  [[nodiscard]] bool has_arrived(std::uint64_t key) const;
+  [[nodiscard]] bool has_departed(const ItemTrace& place) const;
+  [[nodiscard]] bool is_newer(const StoredEntry& copy, const StoredEntry& original) const;
+  void match_departed(const ItemTrace& trace, const CatalogueStore& store, Match& best) const;
+  void match_gone(const ItemTrace& trace, const CatalogueStore& store, Match& best);
+  [[nodiscard]] Slot find_copy(Slot original, const TraceIndex& copies,
+                               const CatalogueStore& store) const;
+  void note_move(const StoredEntry& entry, std::uint64_t new_key, const ItemId& new_parent);
+
+  std::map<std::uint64_t, Run> runs_;
+  std::optional<TraceIndex> gone_;  ///< Built when it is first needed.
+  std::map<ItemId, std::uint64_t> run_by_new_item_;
+  /// How many children of a folder were copied into a new folder and then deleted.
+  std::map<std::pair<ItemId, ItemId>, std::size_t> copied_children_;
+};
+
+}  // namespace hearth::home

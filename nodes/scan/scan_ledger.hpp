@@ -1,0 +1,36 @@
+#pragma once
+
+#include "actors/home/home_ports.hpp"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <string_view>
+
+namespace hearth::home {
+
+/// How many names in one folder were passed over without being a problem.
+struct PassedOver {
+  std::uint32_t not_media = 0;
+  std::uint32_t system = 0;
+  std::uint32_t ignored = 0;
+  std::uint32_t subtitle = 0;
+  friend bool operator==(const PassedOver&, const PassedOver&) = default;
+};
+
+/// ScanLedger is what the scanner remembers of one media folder between runs, so that a run over
+/// a part can report on the whole. Its keys are paths in the media folder.
+struct ScanLedger {
+  std::map<std::string, PassedOver> passed_over;
+  std::map<std::string, std::string_view> problems;  ///< The reasons are string literals.
+  std::map<std::string, std::string> link_targets;   ///< Of the symlinks that are followed.
+  /// The ctime of each file that crashed or hung a prober. Only a requested scan tries it again.
+  std::map<std::string, std::int64_t> fatal;
+  PathSet logged;  ///< The absolute paths of the problems that the log has named.
+
+  /// Forgets what the run is about to find out again.
+  void forget(const StartScan& order);
+  void report(const std::string& folder, ScanFinished& finished) const;
+};
+
+}  // namespace hearth::home
