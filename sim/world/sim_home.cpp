@@ -54,7 +54,7 @@ SimHome::SimHome(Network& network, Timers& timers, HostId host, const Media& med
 SimHome::~SimHome() = default;
 
 void SimHome::order(home::HomeCommand command) {
-  std::visit([this](auto& each) { on(std::move(each)); }, command);
+  std::visit([this](auto& each) { this->on(std::move(each)); }, command);
 }
 
 // ---- scans ----
