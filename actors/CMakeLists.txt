@@ -134,7 +134,8 @@ hearth_layer(actors FOLDER actors
     link/wire.hpp replication/replicas.hpp roles/roles.hpp roles/watched_home.hpp
     runtime/caf_protocol.hpp runtime/log_writer.hpp runtime/machine_actor.hpp runtime/wiring.hpp
   PUBLIC hearth::machines CAF::core
-    $<$<CONFIG:Release>:PkgConfig::JEMALLOC>)  # sanitizers bring their own
+    # Sanitizers bring their own allocator, and a shared library must leave its host's alone.
+    $<$<AND:$<CONFIG:Release>,$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>>:PkgConfig::JEMALLOC>)
 # What shells include of CAF, parsed once. Not CAF's io module: nothing here may need it.
 target_precompile_headers(hearth_actors PRIVATE
   <caf/actor.hpp> <caf/actor_cast.hpp> <caf/actor_system.hpp> <caf/actor_system_config.hpp>

@@ -2,6 +2,6 @@
 foreach(folder IN ITEMS
     http support link network sandbox process client account scan media api dlna transcode
     visit renderer relay home gateway roles
-    cluster drill cli)
+    cluster drill cli embed)
   add_subdirectory(${folder})
 endforeach()
