@@ -1,11 +1,26 @@
 # Install rules. Each component is a Debian package. The folders below the prefix are fixed,
 # because the programs find each other and the drills relative to their own path.
 
-install(TARGETS hearth hearth-prober hearth-drill DESTINATION bin COMPONENT hearth)
+install(TARGETS hearth hearth-prober hearth-sandbox hearth-drill DESTINATION bin COMPONENT hearth)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/sim/drills" DESTINATION share/hearth COMPONENT hearth
   FILES_MATCHING PATTERN "*.toml")
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION share/doc/hearth COMPONENT hearth)
 install(FILES "${PROJECT_SOURCE_DIR}/README.md" DESTINATION share/doc/hearth COMPONENT hearth)
+
+install(TARGETS hearth-home LIBRARY DESTINATION lib
+  COMPONENT libhearth-home1 NAMELINK_COMPONENT libhearth-home-dev)
+include(CMakePackageConfigHelpers)
+write_basic_package_version_file(hearth-home-config-version.cmake COMPATIBILITY AnyNewerVersion)
+configure_file(library/hearth-home.pc.in hearth-home.pc @ONLY)
+install(FILES "${CMAKE_CURRENT_BINARY_DIR}/hearth-home.pc" DESTINATION lib/pkgconfig
+  COMPONENT libhearth-home-dev)
+install(FILES library/hearth-home-config.cmake
+  "${CMAKE_CURRENT_BINARY_DIR}/hearth-home-config-version.cmake"
+  DESTINATION lib/cmake/hearth-home COMPONENT libhearth-home-dev)
+install(FILES "${PROJECT_SOURCE_DIR}/nodes/embed/hearth/home.h" DESTINATION include/hearth
+  COMPONENT libhearth-home-dev)
+install(FILES "${PROJECT_SOURCE_DIR}/nodes/embed/examples/embed.c"
+  DESTINATION share/doc/hearth/examples COMPONENT libhearth-home-dev)
 
 install(FILES systemd/sysctl.conf DESTINATION lib/sysctl.d RENAME 30-hearth.conf
   COMPONENT hearth-server)

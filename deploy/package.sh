@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Makes the Debian packages from a build of the targets hearth and hearth-drill. Needs dpkg-dev,
-# but not root. DEBFULLNAME and DEBEMAIL name the maintainer.
+# Makes the Debian packages from a build of the targets hearth, hearth-drill and hearth-home. Needs
+# dpkg-dev, but not root. DEBFULLNAME and DEBEMAIL name the maintainer.
 #
 #   deploy/package.sh BUILD_DIR OUT_DIR      replaces older packages of Hearth in OUT_DIR
 set -euo pipefail
@@ -12,7 +12,8 @@ die() {
 }
 
 [[ $# -eq 2 ]] || die "usage: package.sh BUILD_DIR OUT_DIR"
-[[ -x $1/hearth && -x $1/hearth-drill ]] || die "build hearth and hearth-drill in $1 first"
+[[ -x $1/hearth && -x $1/hearth-drill && -e $1/libhearth-home.so ]] ||
+  die "build hearth, hearth-drill and hearth-home in $1 first"
 command -v dpkg-shlibdeps >/dev/null || die "install the Debian package dpkg-dev first"
 deploy="$(dirname "$(realpath "${BASH_SOURCE[0]}")")"
 build="$(realpath "$1")"
@@ -72,8 +73,31 @@ for script in postinst prerm postrm; do
 done
 pack hearth-server
 
+# Debian keeps libraries one folder deeper, where programs find them without a run path.
+triplet="$(dpkg-architecture -qDEB_HOST_MULTIARCH)"
+for package in libhearth-home1 libhearth-home-dev; do
+  stage "$package"
+  mv "debian/$package/usr/lib" "$triplet"
+  mkdir "debian/$package/usr/lib"
+  mv "$triplet" "debian/$package/usr/lib"
+done
+
+library="$(realpath "debian/libhearth-home1/usr/lib/$triplet/libhearth-home.so.1")"
+strip --strip-unneeded --remove-section=.comment --remove-section=.note "$library"
+chmod 0644 "$library"
+echo "libhearth-home 1 libhearth-home1 (>= $version)" >debian/libhearth-home1/DEBIAN/shlibs
+echo "activate-noawait ldconfig" >debian/libhearth-home1/DEBIAN/triggers
+dpkg-shlibdeps -Tdebian/libhearth-home1.substvars "$library"
+pack libhearth-home1
+
+lib="debian/libhearth-home-dev/usr/lib/$triplet"
+sed -i "s|^prefix=.*|prefix=/usr|; s|^libdir=.*|&/$triplet|; s| -Wl,-rpath,[^ ]*||" \
+  "$lib/pkgconfig/hearth-home.pc"
+sed -i 's|/\.\./include|/..&|' "$lib/cmake/hearth-home/hearth-home-config.cmake"
+pack libhearth-home-dev
+
 mkdir -p "$out"
-rm -f "$out"/hearth_*.deb "$out"/hearth-server_*.deb
+rm -f "$out"/hearth_*.deb "$out"/hearth-server_*.deb "$out"/libhearth-home*_*.deb
 for package in *.deb; do
   mv "$package" "$out"
   echo "$out/$package"

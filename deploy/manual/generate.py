@@ -83,7 +83,7 @@ def generate(program: str, share: Path) -> None:
         lines = "\n".join(line for command in commands for line in lines_of(command))
         (share / target).parent.mkdir(parents=True, exist_ok=True)
         (share / target).write_text(text.replace("@COMMANDS@", lines), "utf-8")
-    for helper in ("hearth-drill", "hearth-prober"):
+    for helper in ("hearth-drill", "hearth-prober", "hearth-sandbox"):
         (share / f"man/man1/{helper}.1").write_text(".so man1/hearth.1\n")
 
 
