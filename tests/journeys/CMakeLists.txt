@@ -4,10 +4,15 @@ find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"
   "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system" PYTHONDONTWRITEBYTECODE=1)
-add_custom_target(journeys_tests DEPENDS hearth hearth-drill)
+add_custom_target(journeys_tests DEPENDS hearth hearth-drill hearth-home)
+
+# embed.py and embed_test.py build this against an installation, through host_program.py. It is
+# compiled here for the warnings and the linter.
+add_library(embed_host OBJECT embed_host.c)
+target_link_libraries(embed_host PRIVATE hearth-home hearth_warnings)
 
 # home_api.py is their client for the API of a home.
-foreach(file IN ITEMS household_test.py prefix_test.py standalone_test.py)
+foreach(file IN ITEMS household_test.py prefix_test.py standalone_test.py embed_test.py)
   cmake_path(GET file STEM stem)
   add_test(NAME journey_${stem} COMMAND "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh"
     $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}")

@@ -29,6 +29,7 @@ def from_packages(root):
     with step("lintian finds no error"):
         run("lintian", "--allow-root", "--fail-on", "error", *packages)
     with step("apt installs the packages, and no compiler"):
+        packages = [package for package in packages if "-dev_" not in package.name]
         for package in packages:
             shutil.copy(package, root.path / "tmp")
         root.install(*(f"/tmp/{package.name}" for package in packages))
