@@ -71,7 +71,7 @@ void PlayQueue::update_position(const Observation& seen, Instant now) {
   const auto elapsed = now - std::exchange(track_.observed_at, now);
   if (state_ == PlayState::playing && seen.transport != Transport::transitioning) {
     track_.position += std::chrono::round<Millis>(elapsed);
-    if (track_.reported == Millis(0)) {
+    if (track_.reported == Millis(0) && (!reports_file_positions_ || track_.is_transcoded)) {
       track_.moved_at = now;  // Without reports, a stall cannot be seen.
     }
   }
@@ -80,6 +80,7 @@ void PlayQueue::update_position(const Observation& seen, Instant now) {
       (!runs && state_ != PlayState::playing)) {
     return;
   }
+  reports_file_positions_ = reports_file_positions_ || !track_.is_transcoded;
   const auto stated = track_.offset + seen.position;
   track_.position = runs ? stated : std::max(stated, track_.position);
   if (std::exchange(track_.reported, seen.position) != seen.position) {
@@ -160,6 +161,11 @@ bool PlayQueue::defer_seek(Millis target, Instant now) {
 void PlayQueue::unload(PlayState state) {
   state_ = state;
   track_.path.clear();
+}
+
+Millis PlayQueue::position() const {
+  const auto reached = track_.deferred_seek.value_or(track_.position);
+  return duration() > Millis(0) ? std::min(reached, duration()) : reached;
 }
 
 Millis PlayQueue::poll_delay() const {

@@ -69,7 +69,7 @@ class PlayQueue {
 
   /// Polls are frequent only around the start and the end of a track.
   [[nodiscard]] Millis poll_delay() const;
-  [[nodiscard]] Millis position() const { return track_.deferred_seek.value_or(track_.position); }
+  [[nodiscard]] Millis position() const;
   /// Of the current track. Zero if it is unknown.
   [[nodiscard]] Millis duration() const { return track_.duration; }
   [[nodiscard]] PlayState state() const { return state_; }
@@ -106,6 +106,7 @@ class PlayQueue {
   std::size_t index_ = 0;
   PlayState state_ = PlayState::idle;
   Progress track_;
+  bool reports_file_positions_ = false;  ///< The renderer did so for a track of this queue.
 };
 
 }  // namespace hearth::renderer

@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::size_t commands_max = 32;
 constexpr unsigned skips_max = 5;
-/// The queue survives a wifi dropout of this length.
+/// The queue survives a silence of the renderer or the home of this length.
 constexpr Millis silence_patience{30'000};
 
 Instant loop_now() {
@@ -22,6 +22,10 @@ Instant loop_now() {
 /// A reply that goes on with `next` after a success, and passes an error to `done`.
 Done on_success(const Done& done, std::function<void()> next) {
   return [done, go_on = std::move(next)](const Result<void>& step) { step ? go_on() : done(step); };
+}
+
+bool is_outage(const Result<void>& answer) {
+  return !answer && kind_of(answer.error().code) == ErrorKind::transient;
 }
 
 std::string reason_in(const Error& error) {
@@ -176,8 +180,10 @@ void Player::run_next() {
   if (!commands_.empty()) {
     remote_.poll([this](const Result<Observation>& seen) { on_poll(seen); });
   } else if (queue_.is_loaded()) {
-    poll_timer_ = context_.loop.after(queue_.poll_delay(),
-                                      [this] { refresh([](const Result<void>& /*polled*/) {}); });
+    poll_timer_ = context_.loop.after(queue_.poll_delay(), [this] {
+      refresh([](const Result<void>& /*polled*/) {});
+      commands_.back().is_poll = true;
+    });
   }
 }
 
@@ -220,14 +226,7 @@ void Player::react(Verdict verdict, const Done& done) {
         done({});
       });
       return;
-    case Verdict::ended:
-      if (!queue_.has_next() && is_collecting()) {
-        break;
-      }
-      skipped_in_a_row_ = 0;
-      recorder_.count_play();
-      queue_.has_next() ? load(queue_.index() + 1, {}, done) : stop_as(PlayState::finished, done);
-      return;
+    case Verdict::ended: advance(done); return;
     case Verdict::unplayable:
     case Verdict::stalled:
       ask_home(queue_.index(), [this, done](const Result<void>& online) {
@@ -240,6 +239,38 @@ void Player::react(Verdict verdict, const Done& done) {
     case Verdict::taken_over: release(PlayState::taken_over); break;
   }
   done({});
+}
+
+/// If the next track is not available yet, it does nothing, and the next poll leads here again.
+void Player::advance(const Done& done) {
+  skipped_in_a_row_ = 0;
+  const bool delays_somebody = outage_since_ && !commands_.front().is_poll;
+  if (delays_somebody || (!queue_.has_next() && is_collecting())) {
+    done({});
+    return;
+  }
+  if (!queue_.has_next()) {
+    recorder_.count_play();
+    stop_as(PlayState::finished, done);
+    return;
+  }
+  const auto index = queue_.index() + 1;
+  // Some renderers report PLAYING for a URL that they cannot fetch, so the home is asked first.
+  ask_home(index, [this, index, done](const Result<void>& present) {
+    if (is_outage(present)) {
+      outage_since_ = outage_since_.value_or(loop_now());
+      problem_ = reason_in(present.error());
+      if (loop_now() - *outage_since_ < silence_patience) {
+        done({});
+        return;
+      }
+    } else if (outage_since_) {
+      problem_.clear();
+    }
+    recorder_.count_play();
+    queue_.select(index, {});
+    present ? load(index, {}, done) : skip(present.error(), done);
+  });
 }
 
 void Player::replace_queue(const NodeId& home, const TrackBatch& batch, const Done& done) {
@@ -304,7 +335,7 @@ void Player::ask_home(std::size_t index, const Done& done) {
 /// Loads a track for a person, who should hear of an offline home now.
 void Player::jump(std::size_t index, Millis start, const Done& done) {
   ask_home(index, [this, index, start, done](const Result<void>& present) {
-    if (!present && kind_of(present.error().code) == ErrorKind::transient) {
+    if (is_outage(present)) {
       done(present);
       return;
     }
@@ -320,6 +351,7 @@ void Player::jump(std::size_t index, Millis start, const Done& done) {
 
 void Player::load(std::size_t index, Millis start, const Done& done) {
   queue_.select(index, start);
+  outage_since_.reset();
   const auto offer = offer_current();
   if (!offer) {
     skip(offer.error(), done);
@@ -376,7 +408,10 @@ void Player::skip(const Error& why, const Done& done) {
   }
   problem_ = named.detail;
   recorder_.reset();
-  load(queue_.index() + 1, {}, done);
+  queue_.select(queue_.index() + 1, {});
+  ask_home(queue_.index(), [this, done](const Result<void>& present) {
+    present ? load(queue_.index(), {}, done) : skip(present.error(), done);
+  });
 }
 
 void Player::stop_as(PlayState state, const Done& done) {

@@ -62,6 +62,7 @@ class Player final {
   struct Command {
     Work work;
     Done done;
+    bool is_poll = false;  ///< Nobody waits for it.
   };
 
   void submit(const Done& done, Work work);
@@ -69,6 +70,7 @@ class Player final {
   void run_next();
   void on_poll(const Result<Observation>& seen);
   void react(Verdict verdict, const Done& done);
+  void advance(const Done& done);
 
   void replace_queue(const NodeId& home, const TrackBatch& batch, const Done& done);
   void collect_more();
@@ -93,7 +95,8 @@ class Player final {
   std::string problem_;
   unsigned skipped_in_a_row_ = 0;
   Instant answered_at_;
-  std::deque<Command> commands_;  ///< The first one is running.
+  std::optional<Instant> outage_since_;  ///< Set while the next track waits for the home.
+  std::deque<Command> commands_;         ///< The first one is running.
   std::shared_ptr<void> poll_timer_;
 };
 

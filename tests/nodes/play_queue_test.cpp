@@ -90,6 +90,15 @@ TEST_F(Queue, AStandstillIsAStallOrAtTheEndAnEnd) {
   EXPECT_EQ(poll(66s, Transport::playing, 60s), Verdict::ended);
 }
 
+TEST_F(Queue, PlayingAtZeroIsAStallIfTheRendererReportsPositions) {
+  load(600s);
+  EXPECT_EQ(poll(5s, Transport::playing, 5s), Verdict::continues);
+  queue.select(1, {});
+  queue.loaded(track_url, false, Instant(10s));
+  EXPECT_EQ(poll(11s, Transport::playing), Verdict::continues);
+  EXPECT_EQ(poll(56s, Transport::playing), Verdict::stalled);
+}
+
 TEST_F(Queue, ATranscodeCountsFromItsStart) {
   load(60s, 50s, true);
   EXPECT_EQ(poll(9s, Transport::playing, 9s), Verdict::continues);

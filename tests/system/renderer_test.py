@@ -43,11 +43,13 @@ class RendererTest(LanTest):
         self.log = self.work / "renderer.log"
         with self.log.open("w") as out:
             self.process = subprocess.Popen(
-                ["gmediarender", "-I", "eth0", "-f", "Küche \u202eRadio", "--logfile", "stdout",
+                ["gmediarender", "-I", "eth0", "-f", "Kitchen\nRadio", "--logfile", "stdout",
                  "--gstout-audiopipe", "fakesink sync=true"], stdout=out, stderr=out,
-                env={"PATH": os.environ["PATH"], "HOME": str(self.work), "LC_ALL": "C.UTF-8"})
+                env={"PATH": os.environ["PATH"], "HOME": str(self.work)})
         self.addCleanup(end, self.process)
-        wait_for("the renderer", lambda: "Ready for rendering" in self.log.read_text(), 60)
+        wait_for("the renderer", lambda: "Ready for rendering" in self.log.read_text()
+                 or self.process.poll() is not None, 30)
+        self.assertIsNone(self.process.poll(), self.log.read_text())
         with upnp.Ssdp(TV) as ssdp:
             ssdp.search("urn:schemas-upnp-org:device:MediaRenderer:1")
             self.device = upnp.Server(ssdp.receive()["location"])
@@ -65,11 +67,12 @@ class RendererTest(LanTest):
         wait_for(clock, lambda: self.transport("GetPositionInfo")["RelTime"] >= clock, 20, 0.2)
 
     def test_an_album_of_short_tracks_plays_through_and_is_counted(self):
-        self.assertRegex(self.run_hearth("renderer", "ls").stdout, rf"^Küche \?Radio +{TV}")
-        self.assertEqual(self.hearth("play", "short", "--on", "KÜCHE")["length"], 3)
+        self.assertRegex(self.run_hearth("renderer", "ls").stdout, rf"^Kitchen\?Radio +{TV}")
+        self.assertEqual(self.hearth("play", "short", "--on", "KITCHEN")["length"], 3)
         self.assertNotIn("error", self.reaches("finished"))
         played = self.hearth("library", "ls", "--view", "most-played")["items"]
-        played.sort(key=lambda item: item["playedAt"])
+        played = sorted((item for item in played if item["album"] == "Short"),
+                        key=lambda item: item["playedAt"])
         self.assertEqual([(item["title"], item["playCount"]) for item in played],
                          [("One", 1), ("Two", 1), ("Intro", 1)])
 
@@ -114,18 +117,27 @@ class RendererTest(LanTest):
         self.assertIn(self.hearth("renderer", "stop")["state"], ("taken_over", "stopped"))
         self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"], "PLAYING")
 
-    def test_mistakes_and_absences_are_explained(self):
-        self.fails(USAGE, "several items.*\n.*Intro\n.*Intro", "play", "intro", "--on", TV)
-        self.fails(NOT_FOUND, "found Küche", "play", "Long", "--on", "Bath")
-        self.fails(USAGE, "like 90", "renderer", "seek", "1:75")
-        self.fails(USAGE, "0 to 100", "renderer", "volume", "101")
-        self.hearth("play", "long/intro.mp3", "--on", TV)
+    def test_the_queue_waits_for_a_home_that_is_offline(self):
+        self.hearth("play", "Long", "--on", TV)
+        self.hearth("renderer", "seek", "1:35")
+        self.device_reaches("0:01:36")
         home = self.cluster.one("home")["pid"]
         os.kill(home, signal.SIGSTOP)
         try:
-            self.fails(UNREACHABLE, "is offline", "play", "Long")
+            self.fails(UNREACHABLE, "is offline", "play", "Short")
+            wait_for("the error", lambda: "home does not answer"
+                     in self.run_hearth("renderer", "status").stdout, 30, 0.3)
         finally:
             os.kill(home, signal.SIGCONT)
+        wait_for("the next track", lambda: self.hearth("renderer", "status")["index"] == 1, 30, 0.3)
+        self.reaches("playing")
+
+    def test_mistakes_and_absences_are_explained(self):
+        self.fails(USAGE, "several items.*\n.*Intro\n.*Intro", "play", "intro", "--on", TV)
+        self.fails(NOT_FOUND, "found Kitchen", "play", "Long", "--on", "Bath")
+        self.fails(USAGE, "like 90", "renderer", "seek", "1:75")
+        self.fails(USAGE, "0 to 100", "renderer", "volume", "101")
+        self.hearth("play", "long/intro.mp3", "--on", TV)
         self.process.send_signal(signal.SIGSTOP)
         self.fails(UNREACHABLE, "Radio .* does not answer", "renderer", "stop")
 

@@ -10,7 +10,7 @@ from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
 from friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from people import CONFLICT, NOT_FOUND, USAGE, Person, Waiting
 
-ALBUM = ["Dawn", "Sunrise & Dew", "Noon"]
+ALBUM = ["Dawn", "Sunrise & Dew", "Noon <live>"]
 
 
 def titles(objects):
@@ -116,6 +116,15 @@ class VisitTest(LanTest):
             ip("addr flush dev wlan0", "addr add 10.88.0.2/24 dev wlan0")
             self.hearth("visit", "status")
             ip("addr flush dev wlan0", f"addr add {LAPTOP}/24 dev wlan0")
+        self.expect_end("network_changed", tv)
+
+    def test_another_router_means_another_network(self):
+        with self.namespace(self.laptop):
+            ip("route add default via 10.77.0.1",
+               "neigh replace 10.77.0.1 lladdr 02:00:00:00:00:01 dev wlan0")
+        tv = self.start()
+        with self.namespace(self.laptop):
+            ip("neigh replace 10.77.0.1 lladdr 02:00:00:00:00:02 dev wlan0")
         self.expect_end("network_changed", tv)
 
     def test_it_ends_with_its_share_or_its_gateway(self):
