@@ -15,6 +15,7 @@ import wave
 from pathlib import Path
 
 import host_program as c
+import upnp
 from home_api import OPENER, download
 from household import MEDIA, TRACK, digest, fetch
 from machine import Machine, eventually, run
@@ -134,6 +135,25 @@ class EmbedTest(unittest.TestCase):
         self.other.call("stop")
         eventually(lambda: self.assertEqual(resources(self.home), held))
 
+    def test_dlna_changes_no_signal_and_leaves_no_thread(self):
+        def serve_once():
+            self.home.start()
+            self.assertIn(b"MediaServer", download(upnp.discover()))
+            self.assertEqual(process_state(self.home), before)
+            self.assert_stops_within_a_second(self.home)
+
+        def is_released():
+            left = resources(self.home)
+            # GLib keeps the eventfd of its default main context for the life of the process.
+            self.assertLessEqual(len(left["descriptors"]), len(held["descriptors"]) + 1)
+            self.assertEqual(left["threads"], held["threads"])
+
+        before, held = process_state(self.home), resources(self.home)
+        self.home.call("set", "home.dlna", "lo")
+        for _ in range(2):
+            serve_once()
+            eventually(is_released)
+
     def test_folders_change_while_it_runs_and_are_remembered(self):
         api = self.home.start()
         self.home.call("add", f"{FILMS}/")
@@ -231,7 +251,7 @@ class EmbedTest(unittest.TestCase):
 
     def test_a_running_home_creates_an_account_and_a_stopped_one_pairs(self):
         invitation = self.machine("server").start(
-            "serve", "--public", "127.0.0.1", until=r"(hearth://\S+)\n")[1]
+            "serve", "--data", "data", "--public", "127.0.0.1", until=r"(hearth://\S+)\n")[1]
         manager = ("--data", "data/manager")
         self.other.create("other", FILMS)
         before, held = process_state(self.home), resources(self.home)

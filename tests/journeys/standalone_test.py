@@ -25,7 +25,10 @@ class StandaloneTest(unittest.TestCase):
         self.track = eventually(lambda: self.api.find("dawn"))
 
     def machine(self, name):
-        machine = Machine(self.work / name, path=Path(os.environ["HEARTH_PROGRAM"]).parent)
+        # Root's data folders are in /var/lib, so root appears to the program as an ordinary user.
+        enter = ["unshare", "--map-user=1000", "--map-group=1000"] if os.geteuid() == 0 else []
+        machine = Machine(self.work / name, enter=enter,
+                          path=Path(os.environ["HEARTH_PROGRAM"]).parent)
         self.addCleanup(machine.close)
         return machine
 

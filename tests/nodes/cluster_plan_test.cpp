@@ -275,6 +275,7 @@ TEST(RoleSettings, EveryDefaultIsRight) {
 
 TEST(RoleSettings, AHomeNeedsAFolder) {
   ConfigSources sources;
+  sources.flags["node.data"] = {"/nonexistent"};  // A home that has run remembers its folders.
   const auto empty = load_settings(schema_of("home"), sources);
   EXPECT_FALSE(check_settings("home", empty.value()));
   sources.flags["home.media"] = {"/nonexistent"};
