@@ -72,6 +72,9 @@ Job::~Job() {
 }
 
 bool Job::can_resume(const Request& other) const {
+  if (other.offset == 0 && status_.value_or(0) != 0) {
+    return false;  // A listener who starts again gets a new try, not the old failure.
+  }
   return child_ && !failure_ && other.listener == request_.listener &&
          other.item.id == request_.item.id && other.item.version == request_.item.version &&
          other.rendition == request_.rendition && other.offset >= tail_start_ &&
