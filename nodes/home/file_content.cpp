@@ -52,6 +52,14 @@ void set_socket_option(int socket, int level, int option, int value) {
   static_cast<void>(::setsockopt(socket, level, option, &value, sizeof value));
 }
 
+/// In bulk mode a send blocks for up to a second and emits only full segments, which saves CPU.
+void set_bulk_mode(int socket, bool on) {
+  const timeval timeout{on ? 1 : 0, 0};
+  static_cast<void>(::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout));
+  static_cast<void>(::fcntl(socket, F_SETFL, on ? 0 : O_NONBLOCK));
+  set_socket_option(socket, IPPROTO_TCP, TCP_CORK, on ? 1 : 0);
+}
+
 Result<void> wait_until_sent(int socket) {
   set_socket_option(socket, IPPROTO_TCP, TCP_NOTSENT_LOWAT, 1);
   auto sent = wait_until_writable(socket);
@@ -133,7 +141,9 @@ Result<void> FileContent::check_unchanged() const {
 Result<void> FileContent::send_now(int socket, std::uint64_t offset, std::uint64_t end) const {
   // The send buffer only refers to the page cache, so the kernel may size it freely.
   set_socket_option(socket, SOL_SOCKET, SO_BUF_LOCK, 0);
+  set_bulk_mode(socket, true);
   auto sent = send_range(socket, offset, end - 1);
+  set_bulk_mode(socket, false);
   if (sent) {
     sent = wait_until_sent(socket);  // A write to the file would still alter the queued bytes.
   }
