@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <optional>
 #include <string>
+#include <utility>
 
 namespace hearth::client {
 namespace {
@@ -92,10 +93,13 @@ class Stream {
   }
   Bytes header() { return header(good_header(), false); }
   Bytes header(const home::StreamHeader& header, bool final) {
+    return early_frame(encode(header), final);
+  }
+  /// The header, or a heartbeat ahead of it.
+  Bytes early_frame(BytesView plain = {}, bool final = false) {
     const auto first = sealer_.header();
-    Bytes bytes(first.begin(), first.end());
-    sealer_.seal(bytes, encode(header), seal::stream_associated_data(context_, {}, request_.offset),
-                 final);
+    auto bytes = std::exchange(has_sent_, true) ? Bytes{} : Bytes(first.begin(), first.end());
+    sealer_.seal(bytes, plain, seal::stream_associated_data(context_, {}, request_.offset), final);
     return bytes;
   }
   Bytes frame(BytesView plain, bool final = false) {
@@ -134,6 +138,7 @@ class Stream {
   seal::StreamSealer sealer_;
   link::DataResponder responder_;
   std::optional<seal::StreamOpener> grants_;
+  bool has_sent_ = false;
   Instant now_{};
   StreamReceiverMachine machine_;
 };
@@ -425,6 +430,50 @@ TEST(ResumePolicy, AStreamThatNeverBeganIsGivenUpSooner) {
 TEST(ResumePolicy, ARefusalIsFinal) {
   ResumePolicy policy{noon};
   EXPECT_FALSE(policy.after_break({{ErrorCode::item_gone, ""}, false}, noon).has_value());
+}
+
+TEST(StreamReceiver, WaitsForTheHeaderWhileHeartbeatsCome) {
+  Stream stream{request_for(10)};
+  stream.paired();
+  for (int second = 0; second < 45; ++second) {
+    ASSERT_FALSE(stream.comes(stream.early_frame()).broken);
+    ASSERT_FALSE(stream.after(1s).broken);
+  }
+  EXPECT_TRUE(stream.comes(stream.header()).header);
+  EXPECT_TRUE(stream.comes(stream.frame(text("0123456789"), true)).finished);
+}
+
+TEST(StreamReceiver, NoticesSilenceAfterAnEarlyHeartbeat) {
+  Stream stream{request_for(10)};
+  stream.paired();
+  stream.comes(stream.early_frame());
+  expect_broken(stream.after(limits::stream_silence_max), ErrorCode::timed_out, true);
+}
+
+TEST(StreamReceiver, DoesNotWaitForTheHeaderForEver) {
+  Stream stream{request_for(10)};
+  stream.paired();
+  ReceiverEffects last;
+  for (Millis waited{0}; waited < stream_slow_opening_max; waited += 1s) {
+    stream.comes(stream.early_frame());
+    last = stream.after(1s);
+  }
+  expect_broken(last, ErrorCode::timed_out, true);
+}
+
+TEST(StreamReceiver, TakesATranscodeForCompleteOnlyAtItsFinalFrame) {
+  auto request = request_for(0);
+  request.end = 0;
+  request.rendition.format = home::RenditionFormat::mp3;
+  Stream whole{request};
+  Stream cut{request};
+  for (auto* stream : {&whole, &cut}) {
+    stream->paired();
+    stream->comes(stream->header({0, request.version, home::size_unknown, offset, ""}, false));
+    EXPECT_EQ(joined(stream->comes(stream->frame(text("abc"))).media), text("abc"));
+  }
+  EXPECT_TRUE(whole.comes(whole.frame({}, true)).finished);
+  expect_broken(cut.when(DataClosed{}), ErrorCode::unreachable, true);
 }
 
 }  // namespace

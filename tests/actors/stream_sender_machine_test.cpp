@@ -51,14 +51,14 @@ std::size_t length_of(const Bytes& bytes) {
 /// A client, a socket and a disk around one machine.
 class Stream {
  public:
-  explicit Stream(StreamRequest request, std::uint64_t size = file_bytes)
+  explicit Stream(StreamRequest request, std::uint64_t size = file_bytes, bool is_opening = false)
       : request_(request),
         grants_(seal::request_key(context().master, context().number)),
         machine_(
             StreamPlan{context(),
                        seal::StreamOpener(seal::request_key(context().master, context().number),
                                           grants_.header()),
-                       request, header_of_size(size)}) {
+                       request, header_of_size(size), is_opening}) {
     perform(machine_.step(StreamConnected{}, now));
   }
 
@@ -82,6 +82,15 @@ class Stream {
   }
   void give(BytesView bytes) { perform(machine_.step(StreamBytes{bytes}, now)); }
   void tick() { perform(machine_.step(StreamTick{}, now)); }
+  void step(const StreamInput& input) { perform(machine_.step(input, now)); }
+  /// Time passes, and the socket takes all that is sent.
+  void wait(Millis time) {
+    for (const auto until = now + time; now < until;) {
+      now += stream_tick;
+      tick();
+      drain();
+    }
+  }
   void grant_in_pieces(std::uint64_t total) {
     for (const auto byte : grant_frame(total)) {
       give(BytesView(&byte, 1));
@@ -107,7 +116,7 @@ class Stream {
       why = effects.close->code;
     }
     open_frames();
-    if (effects.read) {
+    if (effects.read && header->size != size_unknown) {
       const auto chunk = file_at(effects.read->offset, effects.read->bytes);
       perform(machine_.step(ChunkRead{chunk}, now));
     }
@@ -120,6 +129,7 @@ class Stream {
   Bytes media;
   std::vector<std::size_t> frames;
   bool final = false;
+  std::size_t early_heartbeats = 0;
 
  private:
   void open_frames() {
@@ -142,6 +152,10 @@ class Stream {
   }
   void take(const seal::StreamOpener::Opened& frame) {
     final = frame.final;
+    if (!header && frame.plain.empty()) {
+      ++early_heartbeats;
+      return;
+    }
     if (!header) {
       auto decoded = decode<StreamHeader>(frame.plain);
       ASSERT_TRUE(decoded);
@@ -336,6 +350,55 @@ TEST(StreamSenderMachine, AGrantOfAnotherLengthCutsTheStream) {
   stream.drain();
   stream.give(Bytes{0xFF, 0xFF, 0xFF, 0xFF});
   EXPECT_EQ(stream.why, ErrorCode::message_malformed);
+}
+
+TEST(StreamSenderMachine, SendsHeartbeatsOnlyAheadOfAHeaderThatIsLate) {
+  Stream stream(request(plenty), 0, true);
+  stream.wait(opening_heartbeat_after - stream_tick);
+  EXPECT_EQ(stream.early_heartbeats, 0U);
+  stream.wait(11s);
+  EXPECT_GE(stream.early_heartbeats, 22U);
+  EXPECT_FALSE(stream.header);
+  stream.step(ContentOpened{Stream::header_of_size(file_bytes)});
+  stream.drain();
+  EXPECT_EQ(stream.media, file_at(0, file_bytes));
+  EXPECT_TRUE(stream.final);
+}
+
+TEST(StreamSenderMachine, ReportsContentThatNeverOpens) {
+  Stream stream(request(plenty), 0, true);
+  stream.wait(content_wait_max);
+  ASSERT_TRUE(stream.header);
+  EXPECT_EQ(error_code_from(stream.header->error), ErrorCode::timed_out);
+}
+
+TEST(StreamSenderMachine, EndsASlowTranscodeWhenItsContentEnds) {
+  Stream stream(request(plenty, 500), size_unknown);
+  const auto output = file_at(500, 10);
+  stream.step(ChunkRead{output});
+  stream.wait(5s);
+  EXPECT_GE(stream.frames.size(), 10U);
+  EXPECT_FALSE(stream.ended);
+  stream.step(ChunkRead{});
+  EXPECT_EQ(stream.media, output);
+  EXPECT_TRUE(stream.final);
+}
+
+TEST(StreamSenderMachine, CutsAStreamWhoseReadNeverReturns) {
+  Stream stream(request(plenty), size_unknown);
+  stream.wait(content_wait_max);
+  EXPECT_EQ(stream.why, ErrorCode::timed_out);
+  EXPECT_FALSE(stream.final);
+}
+
+TEST(StreamSenderMachine, KeepsATranscodeThroughALongPause) {
+  Stream stream(request(10), size_unknown);
+  const auto output = file_at(0, 10);
+  stream.step(ChunkRead{output});
+  stream.wait(transcode_idle_max - 1s);
+  EXPECT_FALSE(stream.ended);
+  stream.wait(2s);
+  EXPECT_EQ(stream.why, ErrorCode::timed_out);
 }
 
 }  // namespace

@@ -23,6 +23,7 @@ target_include_directories(probe_worker_helper PRIVATE
 target_link_libraries(probe_worker_helper PRIVATE hearth::node_prober)
 hearth_test(nodes_home
   SOURCES nodes/probe_test.cpp nodes/scanner_test.cpp nodes/stream_server_test.cpp
+    nodes/rendition_cache_test.cpp
     nodes/library_moves_test.cpp nodes/scan_rules_test.cpp
   LINKS hearth::node_home)
 target_compile_definitions(nodes_home_tests PRIVATE

@@ -22,7 +22,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py serve_test.py
     health_test.py disk_test.py
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
     renderer_test.py visit_test.py
-    addresses_test.py login_link_test.py
+    addresses_test.py login_link_test.py content_test.py
     prober_test.py
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
   cmake_path(GET file STEM stem)

@@ -1,0 +1,320 @@
+"""Originals, thumbnails, subtitles and transcodes, from a home's own server and through a relay."""
+
+import fcntl
+import http.client
+import json
+import os
+import pathlib
+import random
+import shutil
+import signal
+import socket
+import struct
+import subprocess
+import tempfile
+import time
+import unittest
+import urllib.parse
+import wave
+
+from cluster import PROGRAM, Cluster, alive, in_background, sha256, wait_for
+
+CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
+CUT = (http.client.IncompleteRead, ConnectionResetError)
+
+
+def ffmpeg(*arguments, data=b""):
+    return subprocess.run(["ffmpeg", "-v", "error", *arguments], input=data,
+                          stdout=subprocess.PIPE, check=True).stdout
+
+
+def jpeg(graph):
+    return ffmpeg("-f", "lavfi", "-i", graph, "-frames:v", "1", "-q:v", "2", "-f", "mjpeg", "-")
+
+
+def lying_on_its_side(picture):
+    """Adds the Exif orientation 6, by which the left edge is the top."""
+    exif = b"Exif\0\0MM" + struct.pack(">HIHHHIHHI", 42, 8, 1, 0x112, 3, 1, 6, 0, 0)
+    return picture[:2] + struct.pack(">HH", 0xFFE1, len(exif) + 2) + exif + picture[2:]
+
+
+def write_noise(path, megabytes):
+    """Writes a WAV file, and returns its samples as big-endian LPCM."""
+    samples = bytearray(random.Random(path.name).randbytes(megabytes << 20))
+    with wave.open(str(path), "wb") as out:
+        out.setparams((2, 2, 44100, 0, "NONE", ""))
+        out.writeframes(samples)
+    samples[0::2], samples[1::2] = samples[1::2], samples[0::2]
+    return samples
+
+
+def target_of(url):
+    return urllib.parse.urlsplit(url)._replace(scheme="", netloc="").geturl()
+
+
+def with_query(url, query):
+    return f"{url.split('?')[0]}?{query}"
+
+
+def scratch_folder(add_cleanup):
+    folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-content-"))
+    add_cleanup(shutil.rmtree, folder, ignore_errors=True)
+    return folder
+
+
+class Relayed(Cluster):
+    def item(self, title):
+        return next(item for item in self.media_items() if item["title"] == title)
+
+    def get(self, url, headers=None, method="GET"):
+        return self.request(target_of(url), headers or {}, method)
+
+    def begin(self, url, version="1.1"):
+        """The response, with its body still to be read."""
+        with socket.socket() as client:
+            client.settimeout(30)
+            client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 17)
+            client.connect((self.host, self.port))
+            client.sendall(f"GET {target_of(url)} HTTP/{version}\r\n"
+                           f"Host: {self.host}:{self.port}\r\n\r\n".encode())
+            response = http.client.HTTPResponse(client)
+        response.begin()
+        return response
+
+    def home_pid(self):
+        return self.one("home")["pid"]
+
+    def children(self, name):
+        found = subprocess.run(["pgrep", "-P", str(self.home_pid()), name],
+                               capture_output=True, check=False)
+        return {pid for pid in map(int, found.stdout.split()) if alive(pid)}
+
+
+class Standalone(Relayed):
+    def start(self, patience=30):
+        command = [PROGRAM, "home", "--standalone", "--data", self.data, "--media", self.media[0],
+                   "--http", f"127.0.0.1:{self.port}", *self.options]
+        with open(self.log_file, "wb") as log:
+            self.process = subprocess.Popen(command, stdout=log, stderr=log, env=self.environment)
+        wait_for("the login link", lambda: "/login?token=" in self.log(), patience)
+        return self
+
+    @property
+    def token(self):
+        return (self.data / "token").read_text().strip()
+
+    def home_pid(self):
+        return self.process.pid
+
+
+class ContentCases:
+    """What holds on both paths."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.folder = folder = scratch_folder(cls.addClassCleanup)
+        cls.samples = write_noise(folder / "Long.wav", 24)
+        for name, megabytes in (("Edited", 24), ("Truncated", 24), ("Leased", 1), ("Renamed", 1)):
+            write_noise(folder / f"{name}.wav", megabytes)
+        half_white = jpeg("color=black:640x320,drawbox=w=320:c=white:t=fill")
+        (folder / "Photo.jpg").write_bytes(lying_on_its_side(half_white))
+        (folder / "Album").mkdir()
+        write_noise(folder / "Album/Track.wav", 1)
+        (folder / "Album/cover.jpg").write_bytes(half_white)
+        ffmpeg("-f", "lavfi", "-i", "testsrc=d=2:s=64x48", "-f", "srt", "-i", "-",
+               folder / "Film.mkv", data=CUE.format("Inside").encode())
+        (folder / "Film.de.srt").write_text(CUE.format("Draußen"))
+        cls.site = cls.site_type([folder])
+        cls.addClassCleanup(cls.site.close)
+        cls.site.start().scanned(9)
+
+    def lpcm_url(self, title="Long"):
+        return with_query(self.site.item(title)["transcodeUrl"], "format=lpcm")
+
+    def test_ranges_of_any_size_follow_each_other_on_one_connection(self):
+        target = target_of(self.site.item("Long")["mediaUrl"])
+        content = (self.folder / "Long.wav").read_bytes()
+        connection = self.site.connection()
+        self.addCleanup(connection.close)
+        for first, length in ((0, len(content)), (5, 1), (7, 1 << 18), (9, (1 << 18) + 1), (1, 9)):
+            wanted = {"Range": f"bytes={first}-{first + length - 1}"}
+            connection.request("GET", target, headers=wanted)
+            self.assertEqual(sha256(connection.getresponse().read()),
+                             sha256(content[first:first + length]))
+
+    def test_a_file_that_is_edited_meanwhile_is_cut(self):
+        with self.site.begin(self.site.item("Edited")["mediaUrl"]) as response:
+            with open(self.folder / "Edited.wav", "r+b") as file:
+                file.seek(20 << 20)
+                file.write(b"edited")
+            self.assertRaises(CUT, response.read)
+
+    def test_a_file_plays_right_after_a_rename(self):
+        item = self.site.item("Renamed")
+        path = (self.folder / "Renamed.wav").rename(self.folder / "New name.wav")
+        self.assertEqual(sha256(self.site.fetch(item)), sha256(path.read_bytes()))
+
+    def test_a_leased_file_waits_and_blocks_no_other(self):
+        leased, other = self.site.item("Leased"), self.site.item("Track")
+        self.addCleanup(signal.signal, signal.SIGIO, signal.signal(signal.SIGIO, signal.SIG_IGN))
+        with open(self.folder / "Leased.wav", "rb") as file:
+            content = file.read()
+            fcntl.fcntl(file, fcntl.F_SETLEASE, fcntl.F_WRLCK)
+            waiting = [in_background(lambda: self.site.fetch(leased)) for _ in range(12)]
+            wait_for("an open", lambda: fcntl.fcntl(file, fcntl.F_GETLEASE) != fcntl.F_WRLCK)
+            self.assertEqual(len(self.site.fetch(other)), other["size"])
+        self.assertEqual({sha256(result()) for result in waiting}, {sha256(content)})
+
+    def test_a_thumbnail_is_upright_and_has_ranges_and_an_etag(self):
+        url = with_query(self.site.item("Photo")["thumbnailUrl"], "size=64")
+        status, head, body = self.site.get(url)
+        self.assertEqual((status, head["content-type"]), (200, "image/jpeg"))
+        grey = ffmpeg("-noautorotate", "-i", "-", "-c:v", "pgm", "-f", "image2pipe", "-", data=body)
+        _, size, _, pixels = grey.split(b"\n", 3)
+        self.assertEqual(size, b"32 64")
+        self.assertGreater(min(pixels[:32]), 200)
+        self.assertLess(max(pixels[-32:]), 50)
+        self.assertEqual(self.site.get(url, {"Range": "bytes=-10"})[::2], (206, body[-10:]))
+        known = {"If-None-Match": head["etag"]}
+        self.assertEqual(self.site.get(url, known)[0], 304)
+        self.assertEqual(self.site.get(with_query(url, "size=32"), known)[0], 200)
+
+    def test_a_thumbnail_follows_the_cover_and_the_art_keeps_its_bytes(self):
+        track = self.site.item("Track")
+        known = {"If-None-Match": self.site.get(track["thumbnailUrl"])[1]["etag"]}
+        cover = jpeg("color=red:640x640")
+        (self.folder / "Album/cover.jpg").write_bytes(cover)
+        self.assertEqual(self.site.get(track["thumbnailUrl"], known)[0], 200)
+        self.assertEqual(self.site.get(track["artUrl"])[2], cover)
+
+    def test_subtitles_are_converted_and_follow_their_file(self):
+        inside, outside = (track["url"] for track in self.site.item("Film")["subtitles"])
+        self.assertRegex(self.site.get(inside)[2], rb"(?s)^WEBVTT.*00\.500 -->.*Inside")
+        self.assertIn(b"00:00:00,500 -->", self.site.get(inside.replace(".vtt", ".srt"))[2])
+        _, head, body = self.site.get(outside)
+        self.assertEqual(head["content-type"], "text/vtt; charset=utf-8")
+        self.assertIn("Draußen", body.decode())
+        (self.folder / "Film.de.srt").write_text(CUE.format("Corrected"))
+        self.assertIn(b"Corrected", self.site.get(outside, {"If-None-Match": head["etag"]})[2])
+
+    def test_a_transcode_is_chunked_or_ends_with_the_connection(self):
+        for version, coding in (("1.1", "chunked"), ("1.0", None)):
+            with self.site.begin(self.lpcm_url(), version) as response:
+                self.assertEqual(response.getheader("transfer-encoding"), coding)
+                self.assertIsNone(response.getheader("content-length"))
+                self.assertEqual(sha256(response.read()), sha256(self.samples))
+
+    def test_head_starts_no_job_and_a_job_ends_with_its_listener(self):
+        status, head, _ = self.site.get(self.lpcm_url(), method="HEAD")
+        self.assertEqual((status, head["accept-ranges"]), (200, "none"))
+        self.assertFalse(self.site.children("ffmpeg"))
+        with self.site.begin(self.lpcm_url()):
+            [job] = self.site.children("ffmpeg")
+        wait_for("FFmpeg to end", lambda: not alive(job), 20)
+
+    def test_a_failed_transcode_never_looks_complete(self):
+        for version in ("1.1", "1.0"):
+            with self.site.begin(self.lpcm_url(), version) as response:
+                [job] = self.site.children("ffmpeg")
+                os.kill(job, signal.SIGKILL)
+                self.assertRaises(CUT, response.read)
+        with self.site.begin(self.lpcm_url("Truncated")) as response:
+            os.truncate(self.folder / "Truncated.wav", 1 << 20)
+            self.assertRaises(CUT, response.read)
+
+
+class LocalTest(ContentCases, unittest.TestCase):
+    site_type = Standalone
+
+
+class RelayedTest(ContentCases, unittest.TestCase):
+    site_type = Relayed
+
+    def streams_of(self, relay):
+        status = self.site.run("node", "status", "--data", relay["data"], "--json")
+        return json.loads(status.stdout)["relay"]["streams"]
+
+    def test_the_same_job_goes_on_when_its_relay_is_killed(self):
+        with self.site.begin(self.lpcm_url()) as response:
+            received = response.read(5 << 20)
+            jobs = self.site.children("ffmpeg")
+            relays = [self.site.one("super-peer", region) for region in ("eu", "us", "ap")]
+            os.kill(max(relays, key=self.streams_of)["pid"], signal.SIGKILL)
+            received += response.read(8 << 20)
+            self.assertEqual(self.site.children("ffmpeg"), jobs)
+            self.assertEqual(sha256(received + response.read()), sha256(self.samples))
+
+
+class CacheTest(unittest.TestCase):
+    def test_the_cache_is_bounded_and_outlives_a_restart(self):
+        folder = scratch_folder(self.addCleanup)
+        (folder / "Noise.jpg").write_bytes(jpeg("color=gray:1600x1600,noise=alls=100"))
+        site = Standalone([folder], options=["--thumbnail-cache", "1MiB"])
+        self.addCleanup(site.close)
+        url = site.start().scanned(1).item("Noise")["thumbnailUrl"]
+        made = [site.get(with_query(url, f"size={size}"))[2] for size in range(800, 806)]
+        self.assertGreater(sum(map(len, made)), 1 << 20)
+        kept = sum(path.stat().st_size for path in (site.data / "cache").iterdir())
+        self.assertLessEqual(kept, 1 << 20)
+
+        too_large = with_query(url, "size=1600")
+        whole = site.get(too_large)[2]
+        self.assertGreater(len(whole), 1 << 20)
+        self.assertEqual(site.get(too_large, {"Range": "bytes=-9"})[::2], (206, whole[-9:]))
+
+        site.stop()
+        site.start().scanned(1)
+        self.assertEqual(site.get(with_query(url, "size=805"))[2], made[-1])
+        self.assertFalse(site.children("hearth-prober"))
+
+
+class SleepingDiskTest(unittest.TestCase):
+    """The disk is a FUSE file system inside the media folder, whose daemon is stopped."""
+
+    def setUp(self):
+        self.folder, content = scratch_folder(self.addCleanup), scratch_folder(self.addCleanup)
+        write_noise(self.folder / "Awake.wav", 1)
+        write_noise(content / "Asleep.wav", 1)
+        self.content = (content / "Asleep.wav").read_bytes()
+        mount = self.folder / "Drive"
+        mount.mkdir()
+        self.disk = subprocess.Popen(["bindfs", "-f", "--no-allow-other", content, mount])
+        self.addCleanup(self.disk.wait)
+        self.addCleanup(self.disk.terminate)
+        wait_for("the mount", lambda: mount.is_mount() or self.disk.poll() is not None)
+        if not mount.is_mount():
+            self.skipTest("this user cannot mount FUSE file systems")
+
+    def start(self, site):
+        self.addCleanup(site.close)
+        self.addCleanup(self.disk.send_signal, signal.SIGCONT)
+        site.start().scanned(2)
+        return site, site.item("Asleep"), site.item("Awake")
+
+    def test_a_disk_that_needs_13_s_plays_and_blocks_no_other(self):
+        site, asleep, awake = self.start(Relayed([self.folder]))
+        self.disk.send_signal(signal.SIGSTOP)
+        waiting = [in_background(lambda: site.fetch(asleep)) for _ in range(12)]
+        time.sleep(13)
+        self.assertEqual(len(site.fetch(awake)), awake["size"])
+        self.disk.send_signal(signal.SIGCONT)
+        self.assertEqual({sha256(result()) for result in waiting}, {sha256(self.content)})
+
+    def test_a_hung_disk_does_not_hold_up_a_stop(self):
+        site, asleep, awake = self.start(Standalone([self.folder]))
+        self.disk.send_signal(signal.SIGSTOP)
+        self.assertRaises(TimeoutError, site.request, asleep["mediaUrl"], timeout=0.5)
+        self.assertEqual(len(site.fetch(awake)), awake["size"])
+        site.stop()
+        self.assertEqual(site.process.returncode, 0)
+
+    def test_an_unplugged_drive_is_unavailable(self):
+        site, asleep, _ = self.start(Standalone([self.folder]))
+        self.disk.terminate()
+        self.disk.wait()
+        status, _, body = site.get(asleep["mediaUrl"])
+        self.assertEqual((status, json.loads(body)["code"]), (503, "item_unavailable"))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
