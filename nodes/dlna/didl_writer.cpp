@@ -187,18 +187,10 @@ class DidlWriter::Element {
   }
 
   void samsung_properties() {
-    if (subtitle_) {
-      const auto address = url_of(item_.id, *subtitle_);
-      if (wants_extension("sec:CaptionInfoEx") || wants_extension("sec:CaptionInfo")) {
-        write(R"(<sec:CaptionInfoEx sec:type="srt">{0}</sec:CaptionInfoEx>)"
-              R"(<sec:CaptionInfo sec:type="srt">{0}</sec:CaptionInfo>)",
-              address);
-      } else if (wants("desc")) {
-        // The schema allows foreign elements only inside desc.
-        write(R"(<desc id="subtitle" nameSpace="http://www.sec.co.kr/">)"
-              R"(<sec:CaptionInfoEx sec:type="srt">{}</sec:CaptionInfoEx></desc>)",
-              address);
-      }
+    if (subtitle_ && (wants_extension("sec:CaptionInfoEx") || wants_extension("sec:CaptionInfo"))) {
+      write(R"(<sec:CaptionInfoEx sec:type="srt">{0}</sec:CaptionInfoEx>)"
+            R"(<sec:CaptionInfo sec:type="srt">{0}</sec:CaptionInfo>)",
+            url_of(item_.id, *subtitle_));
     }
     if (const auto position_ms = item_.context.marks.position_ms;
         position_ms != 0 && wants_extension("sec:dcmInfo")) {
