@@ -74,11 +74,15 @@ struct ContentDirectory::Job {
   /// Answers with the fault of `result`, if it has one.
   template <class Value>
   bool survives(const Result<Value>& result) {
-    if (!result) {
-      respond(soap_fault(result.error(),
-                         criteria ? UpnpError::no_such_container : UpnpError::no_such_object));
+    if (result) {
+      return true;
     }
-    return result.ok();
+    const auto unknown = criteria ? UpnpError::no_such_container : UpnpError::no_such_object;
+    // A home refuses the children of a file as an invalid value.
+    const bool is_file = !id.path.empty() && result.error().code == ErrorCode::value_invalid;
+    respond(is_file ? soap_fault(UpnpError::no_such_container, "This object is no container.")
+                    : soap_fault(result.error(), unknown));
+    return false;
   }
 };
 
