@@ -29,8 +29,8 @@ class MediaServer::Impl {
         uuid_(make_uuid(options_.identity)),
         signer_(options_.url_secret),
         library_(loop, source),
-        directory_(library_, signer_, options_.name, options_.saves_bookmarks),
-        control_(library_, directory_, options_.saves_bookmarks),
+        directory_(library_, signer_, options_.name, options_.has_personal_data),
+        control_(library_, directory_, options_.has_personal_data),
         subscriptions_(
             loop, library_, control_,
             [this](const auto& address, const auto& agent) { return admits(address, agent); }),

@@ -29,7 +29,7 @@ struct MediaServerOptions {
   bool announces = true;
   /// Whether a TV may record resume positions at the home. If not, the menus also leave out the
   /// personal views, such as favourites.
-  bool saves_bookmarks = true;
+  bool has_personal_data = true;
   /// Is asked for every SOAP, subscription, media and M3U request and before every event, but not
   /// for descriptions and icons. Empty: everybody in the subnet. It must not destroy the server.
   std::function<bool(const std::string& address, const std::string& user_agent)> admit = {};

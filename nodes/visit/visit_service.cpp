@@ -89,7 +89,7 @@ Result<void> VisitService::begin(const VisitRequest& request, const FolderChoice
   serving.interface = lan.value().name;
   serving.name = started->name;
   serving.profiles_file = options_.profiles_file;
-  serving.saves_bookmarks = false;
+  serving.has_personal_data = false;
   serving.admit = [this](const auto& address, const auto& agent) { return admit(address, agent); };
   narrowed_.set_scope(choice.scope());
   auto server = dlna::MediaServer::start(loop_, glib_, narrowed_, std::move(serving));
