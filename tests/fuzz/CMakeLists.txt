@@ -54,6 +54,8 @@ hearth_fuzz(data_preface
   SOURCES fuzz_data_preface.cpp SEEDS fuzz/corpus/data_preface LINKS hearth::machines)
 hearth_fuzz(input_text
   SOURCES fuzz_input_text.cpp SEEDS fuzz/corpus/input_text LINKS hearth::input hearth::node_support)
+hearth_fuzz(dlna SOURCES fuzz_dlna.cpp SEEDS fuzz/corpus/dlna LINKS hearth::node_dlna fmt::fmt)
+target_include_directories(dlna_fuzz PRIVATE "${CMAKE_BINARY_DIR}/include_roots/node_dlna_internal")
 hearth_fuzz(range SOURCES fuzz_range.cpp SEEDS fuzz/corpus/range LINKS hearth::node_http)
 hearth_fuzz(http_request
   SOURCES fuzz_http_request.cpp SEEDS fuzz/corpus/http_request LINKS hearth::node_http)

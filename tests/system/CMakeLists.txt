@@ -20,6 +20,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     drill_network_test.py drill_test.py export_test.py input_test.py tour_test.py
     health_test.py disk_test.py
+    dlna_test.py dlna_profiles_test.py  # They share dlna_site.py and upnp.py.
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
     renderer_test.py visit_test.py
     addresses_test.py login_link_test.py content_test.py
