@@ -35,5 +35,5 @@ hearth_test(library
   SOURCES
     actors/catalogue_index_test.cpp actors/catalogue_log_test.cpp
     actors/library_properties_test.cpp actors/library_views_test.cpp
-    actors/personal_views_test.cpp
+    actors/personal_views_test.cpp actors/personal_log_test.cpp
   LINKS hearth::machines)

@@ -1,6 +1,7 @@
 // Bytes of the formats, kept: what was written by a released version stays readable, and no change
 // of a schema or a codec goes unnoticed. HEARTH_WRITE_GOLDEN=1 writes the files.
 
+#include "messages/home/personal_events.hpp"
 #include "tests/support/message_samples.hpp"
 
 #include <gtest/gtest.h>
@@ -23,16 +24,19 @@ Bytes read_file(const std::filesystem::path& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// The bytes of the file `name`, after writing `current` to it if that was asked for.
+/// Compares `current` with the newest golden file of `name`, and returns the bytes of the oldest.
+/// A struct that has gained fields has a second file, NAME.2.bin. The first is never rewritten.
 Bytes golden(const std::string& name, BytesView current) {
-  const auto path = golden_path(name);
-  if (std::getenv("HEARTH_WRITE_GOLDEN") != nullptr) {
-    std::filesystem::create_directories(path.parent_path());
-    std::ofstream(path, std::ios::binary)
+  const auto first = golden_path(name);
+  const auto second = golden_path(name + ".2");
+  if (std::getenv("HEARTH_WRITE_GOLDEN") != nullptr &&
+      to_hex(read_file(first)) != to_hex(current)) {
+    std::ofstream(std::filesystem::exists(first) ? second : first, std::ios::binary)
         .write(reinterpret_cast<const char*>(current.data()),
                static_cast<std::streamsize>(current.size()));
   }
-  return read_file(path);
+  EXPECT_EQ(to_hex(read_file(std::filesystem::exists(second) ? second : first)), to_hex(current));
+  return read_file(first);
 }
 
 template <class Record>
@@ -40,7 +44,6 @@ void expect_golden(const std::string& name, const Record& record) {
   SCOPED_TRACE(name);
   const auto current = encode(record);
   const auto kept = golden("records/" + name, current);
-  EXPECT_EQ(to_hex(kept), to_hex(current));
   const auto decoded = decode<Record>(kept);
   ASSERT_TRUE(decoded) << decoded.error().detail;
   EXPECT_EQ(decoded.value(), record);
@@ -53,7 +56,6 @@ TEST(Golden, EveryMessageHasTheBytesItAlwaysHad) {
     const auto message = usual<Message>();
     const auto current = pack(usual_header(), message);
     const auto kept = golden("messages/" + std::string(name_of(Message::kind)), current.bytes());
-    EXPECT_EQ(to_hex(kept), to_hex(current.bytes()));
     const auto envelope = Envelope::from_bytes(kept);
     ASSERT_TRUE(envelope) << envelope.error().detail;
     const auto unpacked = unpack<Message>(envelope.value());
@@ -99,6 +101,40 @@ TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {
   expect_golden("chain_followed", ClientEvent{usual<directory::ChainExtended>()});
   expect_golden("granter_followed", ClientEvent{usual<directory::AccountFollowed>()});
   expect_golden("granter_forgotten", ClientEvent{usual<directory::AccountForgotten>()});
+}
+
+TEST(Golden, PersonalDataHasTheBytesItAlwaysHad) {
+  const auto change = usual<home::ChangePersonal>();
+  expect_golden("personal_changed", home::PersonalChanged{AccountId{{1}}, 2, change});
+  const home::PersonalAccount account{AccountId{{1}},
+                                      {{change.item, {2, 3, 4, 5}}},
+                                      {{change.item, change.name, change.items, 6}},
+                                      {change.items, 1, 7, 8},
+                                      {change.id},
+                                      9};
+  expect_golden("personal_snapshot", home::PersonalSnapshot{{account}});
+}
+
+TEST(Golden, ViewsAndRenditionsHaveTheBytesTheyAlwaysHad) {
+  auto item = usual<home::Item>();
+  item.collection = home::Collection::album;
+  item.details = {"a", "b", "c", 1, 2, true, -3, "d",
+                  "e", "f", 4,   5, 6, 7,    8,  {{"g", "h", true, 9}}};
+  item.context = {true, "i", ItemId{{1}}, ItemId{{2}}, ItemId{{3}}, 4, 5, {6, 7, 8, 9}};
+  const home::ItemsPage page{{item}, "", 1, 2};
+  expect_golden("view_page", page);
+  EXPECT_LE(encode(page).size(), encode(home::ItemsPage{}).size() + encoded_bytes_max(item));
+  const home::ListOptions options{1, {{home::SortField::date, true}}, true};
+  expect_golden("view_browse", home::BrowseItems{item.id, "", 2, options, {item.parent}});
+  expect_golden("view_search", home::SearchItems{"a", "", 2, item.id, options, {item.parent}});
+  auto request = usual<home::StreamRequest>();
+  request.rendition = {home::RenditionFormat::mpegts, 1, 2, 3, 4, 5, 6, 7, 8, true, false};
+  request.within.assign(home::within_max, item.id);
+  expect_golden("rendition_request", request);
+  EXPECT_LE(encode(request).size() + 128, limits::sealed_request_bytes_max);  // With its seal.
+  auto header = usual<home::StreamHeader>();
+  header.error = static_cast<std::uint16_t>(ErrorCode::item_unavailable);
+  expect_golden("stream_unavailable", header);
 }
 
 TEST(Golden, AnEntryOfAGroupHasTheBytesItAlwaysHad) {

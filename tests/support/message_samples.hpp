@@ -3,6 +3,7 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/home/catalogue_events.hpp"
+#include "messages/home/personal_messages.hpp"
 #include "tests/support/account_page_samples.hpp"
 #include "tests/support/filler.hpp"
 #include "tests/support/group_samples.hpp"
@@ -274,6 +275,16 @@ inline void fill(Filler& f, home::HomeDescribed& to) {
 inline void fill(Filler& f, home::FindFolder& to) {
   f.text(to.path, limits::path_bytes_max);
   f.id(to.folder);
+}
+
+inline void fill(Filler& f, home::ChangePersonal& to) {
+  to.action = home::PersonalAction::set_queue;
+  f.id(to.item);
+  f.text(to.name, limits::name_bytes_max);
+  f.list(to.items, home::playlist_items_max);
+  f.number(to.index);
+  f.number(to.position_ms);
+  f.id(to.id);
 }
 
 inline void fill(Filler& f, home::FolderFound& to) {

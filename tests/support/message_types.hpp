@@ -12,6 +12,7 @@
 #include "messages/envelope/codec.hpp"
 #include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_messages.hpp"
+#include "messages/home/personal_messages.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/replication/member_messages.hpp"
 #include "messages/replication/operator_messages.hpp"
@@ -39,7 +40,7 @@ using Messages = TypeList<
     home::StreamHeader, replication::ReplicationFrame, replication::DescribeReplica,
     replication::ReplicaDescribed, replication::ChangeMembers, replication::MembersProposed,
     directory::RefusePairing, directory::ReportUsage, directory::AccountQuota,
-    directory::UsageShown>;
+    directory::UsageShown, home::ChangePersonal>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =

@@ -16,7 +16,7 @@ add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_libra
 set_tests_properties(system_demo_library PROPERTIES
   LABELS system FIXTURES_SETUP demo_library COST 100)
 
-foreach(file IN ITEMS compat_test.py lint_test.py serve_test.py
+foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     drill_network_test.py drill_test.py export_test.py input_test.py tour_test.py
     health_test.py disk_test.py

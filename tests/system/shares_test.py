@@ -116,6 +116,14 @@ class SharesTest(unittest.TestCase):
                                        self.work / "none").returncode, NOT_FOUND)
         self.assertEqual(self.bobs("library", "rescan", "--home", "Attic@ann").returncode, AUTH)
 
+        # Views show the share alone, and what Bob adds is his account's.
+        self.assertEqual(self.listing("ls", "--view", "albums"), [])
+        self.assertEqual(len(self.listing("ls", "--view", "recent")), len(films))
+        self.assertEqual(self.bobs("library", "favourite", found[0]["id"]).returncode, OK)
+        self.assertEqual(self.bobs("playlist", "create", "Mine", hidden).returncode, NOT_FOUND)
+        self.assertEqual(len(self.listing("ls", "--view", "favourites")), 1)
+        self.assertEqual(self.ann.json("library", "ls", "--view", "favourites")["items"], [])
+
         # Taken back: the home has confirmed, and Bob gets nothing any more.
         revoked = self.ann.json("share", "revoke", share["number"])
         self.assertEqual([each["state"] for each in revoked["homes"]], ["confirmed"])

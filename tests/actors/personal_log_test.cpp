@@ -1,0 +1,69 @@
+#include "actors/library/personal_log.hpp"
+
+#include "messages/envelope/codec.hpp"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+namespace hearth::home {
+namespace {
+
+ChangePersonal numbered_change(PersonalAction action, unsigned number) {
+  ChangePersonal change{action, ItemId{{1}}, "Name"};
+  change.id =
+      ChangeId{{1, static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8U)}};
+  return change;
+}
+
+TEST(PersonalLog, KeepsAccountsApartAndRecognisesARetry) {
+  PersonalLog log;
+  const AccountId guest{{7}};
+  const auto play = numbered_change(PersonalAction::count_play, 1);
+  ASSERT_TRUE(log.record({guest, 5, play}));
+  EXPECT_TRUE(log.of(guest).has_applied(play));
+  EXPECT_EQ(log.of(guest).marks().at(play.item), (PersonalMarks{0, 1, 5, 0}));
+  EXPECT_FALSE(log.of({}).has_applied(play));
+  EXPECT_TRUE(log.of({}).marks().empty());
+}
+
+TEST(PersonalLog, AFullPlaylistRefusesMoreAndLosesNothing) {
+  PersonalLog log;
+  auto create = numbered_change(PersonalAction::create_playlist, 1);
+  create.items.assign(playlist_items_max, ItemId{{2}});
+  ASSERT_TRUE(log.record({{}, 1, create}));
+  auto extend = numbered_change(PersonalAction::extend_playlist, 2);
+  extend.item = subject_of(create);
+  extend.items = {ItemId{{3}}};
+  EXPECT_EQ(log.record({{}, 2, extend}).error().code, ErrorCode::value_invalid);
+  EXPECT_EQ(log.of({}).playlists().at(extend.item).items, create.items);
+}
+
+TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {
+  std::mt19937 random(20);
+  PersonalLog log;
+  PersonalData replayed;
+  ItemId playlist;
+  unsigned snapshots = 0;
+  for (unsigned number = 1; number < 1500; ++number) {
+    auto change = numbered_change(static_cast<PersonalAction>(random() % 10), number);
+    change.item = is_mark(change) ? ItemId{{1, static_cast<std::uint8_t>(random() % 9)}} : playlist;
+    change.items.assign(random() % 400, change.item);
+    change.position_ms = random() % 3;
+    playlist = change.action == PersonalAction::create_playlist ? subject_of(change) : playlist;
+    const auto append = log.record({{}, number, change});
+    if (append && append.value().snapshot) {
+      ++snapshots;
+      replayed =
+          PersonalData(decode<PersonalSnapshot>(*append.value().snapshot).value().accounts.at(0));
+    } else if (append) {
+      const auto event = decode<PersonalChanged>(append.value().records.at(0));
+      replayed.apply(event.value().change, event.value().at_ms);
+    }
+  }
+  EXPECT_GT(snapshots, 0U);
+  EXPECT_EQ(replayed.snapshot({}), log.of({}).snapshot({}));
+}
+
+}  // namespace
+}  // namespace hearth::home

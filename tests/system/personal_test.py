@@ -1,0 +1,114 @@
+"""Views, playlists, favourites, positions and the queue, through a gateway and a relay."""
+
+import json
+import unittest
+
+from cluster import MEDIA, Cluster, media_files
+from people import NOT_FOUND, OK, USAGE
+
+
+def ids(items):
+    return [item["id"] for item in items]
+
+
+class PersonalTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.cluster = Cluster([MEDIA], regions="eu")
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start().scanned(len(media_files(MEDIA)))
+        cls.base = f"homes/{cls.cluster.home()['id']}/"
+        cls.album = max(cls.view("albums"), key=lambda album: album["childCount"])
+        cls.tracks = ids(cls.cluster.pages(f"{cls.base}items?parent={cls.album['id']}"))
+
+    @classmethod
+    def view(cls, name):
+        return cls.cluster.pages(f"{cls.base}views/{name}")
+
+    def send(self, method, path, body=None, status=200):
+        got, _, answer = self.cluster.request(f"/api/v1/{self.base}{path}", method=method,
+                                              body=None if body is None else json.dumps(body))
+        self.assertEqual(got, status, answer)
+        return json.loads(answer or "{}")
+
+    def command(self, *arguments):
+        done = self.cluster.run(*arguments, "--json")
+        self.assertEqual(done.returncode, OK, done.stderr)
+        return json.loads(done.stdout)
+
+    def test_every_view_is_listed_as_the_api_document_says(self):
+        known = self.cluster.api("openapi.json")["components"]["schemas"]["Item"]["properties"]
+        for view in self.send("GET", "views")["views"]:
+            items = self.view(view["name"])
+            page = self.send("GET", f"items?parent={view['id']}&offset=1&limit=2")
+            self.assertEqual((ids(page["items"]), page["total"]), (ids(items[1:3]), len(items)))
+            self.assertLessEqual({field for item in items for field in item}, set(known))
+        largest = self.command("library", "ls", "--view", "Tracks", "--sort=-size", "--limit", 2)
+        self.assertEqual([item["size"] for item in largest["items"]],
+                         sorted((item["size"] for item in self.view("tracks")), reverse=True)[:2])
+        found = self.command("library", "search", "--view", "albums", self.album["title"])
+        self.assertIn(self.album["id"], ids(found["items"]))
+
+    def test_a_playlist_is_edited_by_its_name(self):
+        first, second, *rest = self.tracks
+        self.command("playlist", "create", "Sunday <b>", self.album["id"])
+        self.command("playlist", "add", "sunday <B> ", first)
+        self.command("playlist", "remove", "Sunday <b>", second)
+        self.command("playlist", "rename", "Sunday <b>", "Montag früh")
+        self.assertEqual(ids(self.command("playlist", "ls", "Montag früh")["items"]),
+                         [first, *rest, first])
+        self.command("playlist", "delete", "Montag früh")
+        self.assertEqual(self.cluster.run("playlist", "ls", "Montag früh").returncode, NOT_FOUND)
+
+    def test_what_was_acknowledged_is_there_after_a_restart(self):
+        first, second = self.tracks[:2]
+        self.command("library", "favourite", self.album["id"])
+        self.command("library", "favourite", first)
+        self.command("library", "unfavourite", first)
+        for _ in range(2):
+            self.send("POST", f"items/{first}/plays")
+        self.send("PUT", f"items/{second}/position", {"positionMs": 1200})
+        self.send("PUT", "queue", {"items": [second, first], "index": 1, "positionMs": 300})
+        # Enough records for a snapshot, and some after it.
+        kept = self.send("POST", "playlists", {"name": "Kept"}, 201)["id"]
+        for _ in range(20):
+            self.send("PUT", f"playlists/{kept}/items", {"items": [first] * 10_000})
+        self.send("POST", f"playlists/{kept}/items", {"items": [first]}, 400)
+        self.send("PUT", f"playlists/{kept}/items", {"items": [second]})
+        self.cluster.stop()
+        self.cluster.start()
+        self.assertEqual(ids(self.view("favourites")), [self.album["id"]])
+        self.assertEqual([(item["id"], item["playCount"]) for item in self.view("most-played")],
+                         [(first, 2)])
+        self.assertEqual([(item["id"], item["positionMs"]) for item in self.view("resume")],
+                         [(second, 1200)])
+        queue = self.send("GET", "queue")
+        self.assertEqual((ids(self.view("queue")), queue["index"], queue["positionMs"]),
+                         ([second, first], 1, 300))
+        self.assertEqual(ids(self.command("playlist", "ls", "Kept")["items"]), [second])
+
+    def test_bad_input_is_explained(self):
+        position = f"items/{self.tracks[0]}/position"
+        for method, path, body, status, words in [
+            ("GET", "views/album", None, 404, "albums"),
+            ("GET", "views/albums?sort=colour", None, 400, "title"),
+            ("GET", "views/albums?offset=-1", None, 400, "offset"),
+            ("PUT", position, {"positionMs": -1}, 400, "integer"),
+            ("PUT", position, {"position": 1}, 400, "position"),
+            ("PUT", "queue", {"items": self.tracks[:1], "index": 1}, 400, "index"),
+            ("POST", "playlists", {"name": "A", "items": ["ab" * 16]}, 404, "id"),
+            ("POST", "playlists", {"name": "A", "items": self.tracks[:1] * 10_001}, 400, "10000"),
+        ]:
+            with self.subTest(path):
+                self.assertIn(words, self.send(method, path, body, status)["detail"])
+        self.assertEqual(self.cluster.run("playlist", "create", " ").returncode, USAGE)
+
+    def test_the_url_of_a_thumbnail_opens_nothing_else(self):
+        url = self.view("films")[0]["thumbnailUrl"]
+        self.assertEqual(self.cluster.request(url)[0], 200)
+        for other in (url.replace("thumbnail.jpg", "stream"), url.replace("/art/", "/media/")):
+            self.assertEqual(self.cluster.request(other)[0], 403)
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
