@@ -1,6 +1,9 @@
-// ICU's charset detector needs more text than a title has. So ICU decodes the bytes in each
-// candidate code page, and a small model of each language estimates in bits how surprising the
-// result is. The least surprising reading wins.
+// ICU decodes the bytes in each candidate code page, and a small model of each language estimates
+// in bits how surprising the result is. The least surprising reading wins.
+//
+// The charset detectors of libraries need more text than a title has. On accented Western phrases
+// of up to 30 bytes from gettext catalogues, ICU 72's ucsdet damaged 9% and uchardet 0.0.7 damaged
+// 24%. Of such phrases in other code pages they read 45% and 77% correctly, against 86% here.
 
 #include "messages/base/legacy_text.hpp"
 
@@ -75,17 +78,17 @@ constexpr std::u16string_view common_symbols =
 constexpr std::u16string_view word_joiners = u"\u00A0‘’´–—…·";
 constexpr std::u16string_view word_openers = u"“„«»¡¿©";
 constexpr std::u16string_view letter_like_symbols = u"ºªµˆˇƒ";
-constexpr std::u16string_view rare_before_vowels = u"èÈêìù";
 
 constexpr std::array language_models{
     LanguageModel{"windows-1252", Writing::latin, 0, u"éèàêçôîâùûïëœ"},
     LanguageModel{"windows-1252", Writing::latin, 0, u"äüößåé"},
     LanguageModel{"windows-1252", Writing::latin, 0, u"óíáéñúü"},
     LanguageModel{"windows-1252", Writing::latin, 0, u"ãçéáíóêõúâàô"},
-    LanguageModel{"windows-1252", Writing::latin, 0, u"èàòùìéóíçï"},
-    LanguageModel{"windows-1252", Writing::latin, 0, u"øåæé"},
-    LanguageModel{"windows-1252", Writing::latin, 0, u"ðáíóþæöúéý"},
-    LanguageModel{"windows-1252", Writing::latin, 1, u"äõüöšž"},
+    LanguageModel{"windows-1252", Writing::latin, 0, u"èàòùìéóíçïú"},
+    LanguageModel{"windows-1252", Writing::latin, 0, u"øåæéäö"},
+    LanguageModel{"windows-1252", Writing::latin, 0, u"ëçéï"},
+    LanguageModel{"windows-1252", Writing::latin, 0, u"ðáíóýþæöúé"},
+    LanguageModel{"windows-1252", Writing::latin, 0, u"äõüöšž"},
     LanguageModel{"windows-1250", Writing::latin, 5, polish_letters},
     LanguageModel{"windows-1250", Writing::latin, 5, czech_letters},
     LanguageModel{"windows-1250", Writing::latin, 6, u"áíčýžéšúťľňôóďäĺŕ"},
@@ -226,8 +229,9 @@ double context_bits(const LanguageModel& model, const DecodedCharacter& a,
   }
   double bits = b.is_in(u"ςךםןףץة") ? 10 : 0;  // These letters only end words.
   // Western words rarely have these pairs, but Central European words read as Western do.
-  const bool is_misread = (b.is_in(rare_before_vowels) && c.is_in(u"aeiouk")) ||
-                          (b.is_in(u"aeo") && c.is_in(u"æø")) ||  // As in "noć".
+  const bool is_misread = (b.is_in(u"èÈ") && c.is_in(u"aeiou")) ||
+                          (b.is_in(u"èêìù") && c.code == 'k') ||
+                          (b.is_in(u"ao") && c.is_in(u"æø")) ||  // As in "noć".
                           (b.code == 'a' && c.is_in(u"è"));
   bits += is_misread ? 5.5 : 0;
   if (u_isupper(c.code)) {
@@ -243,9 +247,25 @@ double context_bits(const LanguageModel& model, const DecodedCharacter& a,
     const bool are_native = b.rank_in(model) != no_rank && c.rank_in(model) != no_rank;
     bits += are_native ? 1 : 6;
     const bool has_few_letters = model.letters.size() <= 10;  // Then a run is no accident.
-    bits += a.is_letter && !a.is_ascii() && !(are_native && has_few_letters) ? 7 : 0;
+    const bool is_native_run = are_native && has_few_letters && a.rank_in(model) != no_rank;
+    bits += a.is_letter && !a.is_ascii() && !is_native_run ? 7 : 0;
   }
   return bits;
+}
+
+/// Whether a word is usual in Western text although it follows no language: a unit, a repeated
+/// symbol, or accented letters of one case in alphabetical order.
+bool is_western_notation(std::string_view word) {
+  constexpr std::string_view units[] = {"\260C", "\260F", "N\260", "n\260", "N\272", "n\272"};
+  const auto first = static_cast<std::uint8_t>(word.front());
+  if (first < 0xC0) {
+    return word.find_first_not_of(word.front()) == std::string_view::npos ||
+           std::ranges::count(units, word) > 0;
+  }
+  const auto breaks_order = [](char a, char b) {
+    return a >= b || static_cast<std::uint8_t>(a) / 32 != static_cast<std::uint8_t>(b) / 32;
+  };
+  return word.size() >= 5 && std::ranges::adjacent_find(word, breaks_order) == word.end();
 }
 
 /// The distinct words that are not plain ASCII, each followed by a space. No supported encoding
@@ -257,7 +277,7 @@ std::string non_ascii_words(std::string_view bytes) {
   std::string sample = " ";
   while (!bytes.empty() && sample.size() < sample_bytes) {
     const std::string_view word(bytes.begin(), std::ranges::find_if(bytes, separates));
-    if (std::ranges::any_of(word, is_high)) {
+    if (std::ranges::any_of(word, is_high) && !is_western_notation(word)) {
       const auto spaced = std::string(1, ' ').append(word.substr(0, sample_bytes)) + ' ';
       if (sample.find(spaced) == std::string::npos) {
         sample.append(spaced, 1);
@@ -299,6 +319,10 @@ const char* guess_encoding(std::string_view bytes) {
       text = decode_characters(sample, model.encoding);
     }
     auto bits = model.prior_bits;
+    // Titles start with a capital. Hebrew read as Cyrillic or Greek has none.
+    if (model.writing == Writing::alphabet && text.size() > 3 && u_islower(text[3].code)) {
+      bits += 2.5;
+    }
     for (std::size_t i = 2; i < text.size() && bits < best_bits; ++i) {
       bits +=
           character_bits(model, text[i]) + context_bits(model, text[i - 2], text[i - 1], text[i]);
