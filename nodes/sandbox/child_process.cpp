@@ -5,10 +5,12 @@
 #include <csignal>
 #include <fcntl.h>
 #include <poll.h>
+#include <pthread.h>
 #include <spawn.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <system_error>
+#include <tuple>
 #include <unistd.h>
 #include <utility>
 
@@ -60,6 +62,28 @@ Error spawn_error(const std::string& program, int number) {
           "cannot start " + program + ": " + std::generic_category().message(number)};
 }
 
+void* reap_owned(void* descriptor) {
+  const std::unique_ptr<UniqueFd> child(static_cast<UniqueFd*>(descriptor));
+  siginfo_t info{};
+  ::waitid(P_PIDFD, static_cast<id_t>(child->get()), &info, WEXITED);
+  return nullptr;
+}
+
+/// Leaves a thread waiting for the child. If none can be started, the child stays a zombie.
+void reap_in_background(UniqueFd child) {
+  pthread_attr_t attributes;
+  ::pthread_attr_init(&attributes);
+  ::pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+  sigset_t all;
+  ::sigfillset(&all);
+  ::pthread_attr_setsigmask_np(&attributes, &all);  // It must not take the host's signals.
+  auto owned = std::make_unique<UniqueFd>(std::move(child));
+  if (pthread_t thread{}; ::pthread_create(&thread, &attributes, &reap_owned, owned.get()) == 0) {
+    std::ignore = owned.release();
+  }
+  ::pthread_attr_destroy(&attributes);
+}
+
 }  // namespace
 
 Result<std::unique_ptr<ChildProcess>> ChildProcess::spawn(std::vector<std::string> command,
@@ -92,6 +116,7 @@ ChildProcess::~ChildProcess() {
     const auto left = std::chrono::ceil<std::chrono::milliseconds>(
         *killed_at_ + reaping_max - std::chrono::steady_clock::now());
     if (left.count() <= 0) {
+      reap_in_background(std::move(descriptor_));
       return;
     }
     pollfd ended{descriptor_.get(), POLLIN, 0};

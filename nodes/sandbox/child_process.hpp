@@ -31,7 +31,8 @@ class ChildProcess {
   ChildProcess(pid_t pid, UniqueFd descriptor);
   ChildProcess(const ChildProcess&) = delete;
   ChildProcess& operator=(const ChildProcess&) = delete;
-  /// Kills and reaps the child. It gives up 150 ms after the first `kill`, as a disk may hang.
+  /// Kills and reaps the child. A disk may hang, so 150 ms after the first `kill` it leaves the
+  /// waiting to a detached thread.
   ~ChildProcess();
 
   [[nodiscard]] pid_t pid() const { return pid_; }

@@ -2,6 +2,7 @@
 
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
+#include "nodes/sandbox/child_process.hpp"
 #include "nodes/scan/decode/capture_time.hpp"
 #include "nodes/scan/decode/playlist_text.hpp"
 #include "nodes/scan/decode/subtitle_cues.hpp"
@@ -12,7 +13,11 @@
 
 #include <csignal>
 #include <fcntl.h>
+#include <linux/filter.h>
+#include <linux/seccomp.h>
 #include <random>
+#include <sys/prctl.h>
+#include <sys/syscall.h>
 #include <thread>
 
 namespace hearth::home {
@@ -125,6 +130,35 @@ TEST(ProbeWorker, IsInterruptedFromAnotherThreadAndRecoversWithoutSigchld) {
   EXPECT_TRUE(worker.ask(ProbeTask::describe, file.get(), "m3u"));
   worker.kill();
   std::signal(SIGCHLD, previous);
+}
+
+/// Makes the calling thread's attempts to kill a child do nothing, as when the child hangs on a
+/// disk.
+bool disarm_kill() {
+  sock_filter code[] = {{BPF_LD | BPF_W | BPF_ABS, 0, 0, 0},
+                        {BPF_JMP | BPF_JEQ, 0, 1, SYS_pidfd_send_signal},
+                        {BPF_RET, 0, 0, SECCOMP_RET_ERRNO},
+                        {BPF_RET, 0, 0, SECCOMP_RET_ALLOW}};
+  const sock_fprog program{4, code};
+  return ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+         ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
+}
+
+TEST(ChildProcess, ReapsAChildThatOutlivesIt) {
+  auto child = sandbox::ChildProcess::spawn({"/bin/sleep", "60"}, {});
+  ASSERT_TRUE(child);
+  const auto pid = child.value()->pid();
+  std::thread([&child] {
+    EXPECT_TRUE(disarm_kill());
+    child.value().reset();
+  }).join();
+  ASSERT_EQ(::kill(pid, SIGKILL), 0);
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  // A zombie still accepts signals, and no event tells that another thread has reaped it.
+  while (::kill(pid, 0) == 0 && std::chrono::steady_clock::now() < deadline) {
+    std::this_thread::yield();
+  }
+  EXPECT_NE(::kill(pid, 0), 0);
 }
 
 }  // namespace
