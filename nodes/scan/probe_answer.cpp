@@ -4,8 +4,8 @@
 #include "messages/base/text.hpp"
 #include "nodes/scan/media_type.hpp"
 
-#include <array>
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 
 namespace hearth::home {
@@ -56,8 +56,7 @@ class Reader {
   }
   std::string text(std::size_t bytes_max = limits::title_bytes_max) {
     const auto taken = take(static_cast<std::size_t>(number(2)));
-    return clean_text({reinterpret_cast<const char*>(taken.data()), taken.size()},
-                      bytes_max);
+    return clean_text({reinterpret_cast<const char*>(taken.data()), taken.size()}, bytes_max);
   }
   /// The length of a list. One beyond `max` makes the answer incomplete.
   std::size_t count(std::size_t max) {
@@ -125,55 +124,55 @@ std::string printable(std::string_view text) {
 }
 
 void write_details(Writer& out, const ItemDetails& details) {
-out.text(details.album_artist);
-out.text(details.genre);
-out.text(details.composer);
-out.text(details.container);
-out.text(details.audio_codec);
-out.text(details.video_codec);
-out.number(details.disc, 4);
-out.number(details.year, 4);
-out.number(details.video_level, 4);
-out.number(details.bitrate_kbps, 4);
-out.number(details.sample_rate_hz, 4);
-out.number(details.channels, 4);
-out.number(details.bit_depth, 4);
-out.number(details.is_compilation ? 1 : 0, 1);
-out.number(static_cast<std::uint16_t>(details.utc_offset_min), 2);
-out.number(details.subtitles.size(), 2);
-for (const auto& subtitle : details.subtitles) {
-out.text(subtitle.language, limits::name_bytes_max);
-out.text(subtitle.title, limits::name_bytes_max);
-out.number(subtitle.stream, 2);
-}
+  out.text(details.album_artist);
+  out.text(details.genre);
+  out.text(details.composer);
+  out.text(details.container);
+  out.text(details.audio_codec);
+  out.text(details.video_codec);
+  out.number(details.disc, 4);
+  out.number(details.year, 4);
+  out.number(details.video_level, 4);
+  out.number(details.bitrate_kbps, 4);
+  out.number(details.sample_rate_hz, 4);
+  out.number(details.channels, 4);
+  out.number(details.bit_depth, 4);
+  out.number(details.is_compilation ? 1 : 0, 1);
+  out.number(static_cast<std::uint16_t>(details.utc_offset_min), 2);
+  out.number(details.subtitles.size(), 2);
+  for (const auto& subtitle : details.subtitles) {
+    out.text(subtitle.language, limits::name_bytes_max);
+    out.text(subtitle.title, limits::name_bytes_max);
+    out.number(subtitle.stream, 2);
+  }
 }
 
 ItemDetails read_details(Reader& in) {
-constexpr int utc_offset_min_max = 18 * 60;
-ItemDetails details;
-details.album_artist = in.text();
-details.genre = in.text();
-details.composer = in.text();
-details.container = in.text(limits::name_bytes_max);
-details.audio_codec = in.text(limits::name_bytes_max);
-details.video_codec = in.text(limits::name_bytes_max);
-details.disc = within(in.number(4), track_max);
-details.year = within(in.number(4), 9999U);
-details.video_level = within(in.number(4), 1000U);
-details.bitrate_kbps = within(in.number(4), 100'000'000U);
-details.sample_rate_hz = within(in.number(4), 100'000'000U);
-details.channels = within(in.number(4), 1024U);
-details.bit_depth = within(in.number(4), 64U);
-details.is_compilation = in.number(1) == 1;
-const auto offset = static_cast<std::int16_t>(in.number(2));
-details.utc_offset_min = std::abs(offset) <= utc_offset_min_max ? offset : 0;
-details.subtitles.resize(in.count(subtitles_max));
-for (auto& subtitle : details.subtitles) {
-subtitle.language = in.text(limits::name_bytes_max);
-subtitle.title = in.text(limits::name_bytes_max);
-subtitle.stream = static_cast<std::uint32_t>(in.number(2));
-}
-return details;
+  constexpr int utc_offset_min_max = 18 * 60;
+  ItemDetails details;
+  details.album_artist = in.text();
+  details.genre = in.text();
+  details.composer = in.text();
+  details.container = in.text(limits::name_bytes_max);
+  details.audio_codec = in.text(limits::name_bytes_max);
+  details.video_codec = in.text(limits::name_bytes_max);
+  details.disc = within(in.number(4), track_max);
+  details.year = within(in.number(4), 9999U);
+  details.video_level = within(in.number(4), 1000U);
+  details.bitrate_kbps = within(in.number(4), 100'000'000U);
+  details.sample_rate_hz = within(in.number(4), 100'000'000U);
+  details.channels = within(in.number(4), 1024U);
+  details.bit_depth = within(in.number(4), 64U);
+  details.is_compilation = in.number(1) == 1;
+  const auto offset = static_cast<std::int16_t>(in.number(2));
+  details.utc_offset_min = std::abs(offset) <= utc_offset_min_max ? offset : 0;
+  details.subtitles.resize(in.count(subtitles_max));
+  for (auto& subtitle : details.subtitles) {
+    subtitle.language = in.text(limits::name_bytes_max);
+    subtitle.title = in.text(limits::name_bytes_max);
+    subtitle.stream = static_cast<std::uint32_t>(in.number(2));
+  }
+  return details;
 }
 
 }  // namespace
@@ -216,13 +215,13 @@ Bytes encode_probe_answer(const ProbeAnswer& answer) {
   out.text(answer.artist);
   out.text(answer.album);
   out.text(answer.art_extension);
-write_details(out, answer.details);
-out.text(answer.keywords, keywords_bytes_max);
-out.text(answer.true_extension);
-out.number(answer.playlist.size(), 2);
-for (const auto& entry : answer.playlist) {
-out.text(entry, limits::path_bytes_max);
-}
+  write_details(out, answer.details);
+  out.text(answer.keywords, keywords_bytes_max);
+  out.text(answer.true_extension);
+  out.number(answer.playlist.size(), 2);
+  for (const auto& entry : answer.playlist) {
+    out.text(entry, limits::path_bytes_max);
+  }
   return out.take();
 }
 
@@ -245,14 +244,14 @@ Result<ProbeAnswer> decode_probe_answer(BytesView bytes) {
   answer.artist = in.text();
   answer.album = in.text();
   answer.art_extension = in.text();
-answer.details = read_details(in);
-answer.keywords = in.text(keywords_bytes_max);
-answer.true_extension = in.text();
-answer.playlist.resize(in.count(playlist_items_max));
-for (auto& entry : answer.playlist) {
-entry = in.text(limits::path_bytes_max);
-}
-std::erase(answer.playlist, std::string{});
+  answer.details = read_details(in);
+  answer.keywords = in.text(keywords_bytes_max);
+  answer.true_extension = in.text();
+  answer.playlist.resize(in.count(playlist_items_max));
+  for (auto& entry : answer.playlist) {
+    entry = in.text(limits::path_bytes_max);
+  }
+  std::erase(answer.playlist, std::string{});
   const bool known_kind = kind >= static_cast<std::uint8_t>(ItemKind::audio) &&
                           kind <= static_cast<std::uint8_t>(ItemKind::image);
   const bool known_art = answer.art_extension.empty() || is_picture_extension(answer.art_extension);

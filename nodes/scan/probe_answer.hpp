@@ -4,12 +4,12 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/home/home_messages.hpp"
+#include "nodes/scan/media_type.hpp"
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
-#include "nodes/scan/media_type.hpp"
 
 namespace hearth::home {
 
@@ -29,7 +29,7 @@ struct ProbeAnswer {
   std::uint32_t height = 0;
   std::optional<std::int64_t> taken_at_s;
   std::string art_extension;  ///< Of the cover inside, as `picture_type_of`; empty: none.
-  ItemDetails details = {};  ///< Its subtitles are the embedded ones.
+  ItemDetails details = {};   ///< Its subtitles are the embedded ones.
   std::string keywords = {};  ///< The text of all other tags, for search.
   /// The entries of a playlist file, as `parse_playlist` returns them.
   std::vector<std::string> playlist = {};
