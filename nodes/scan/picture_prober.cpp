@@ -20,6 +20,9 @@ int take_metadata(const ByteSource& file, std::string_view format, const Picture
   const bool in_file = header.exif.empty() && (format != "jpg" || header.size.width == 0);
   const auto orientation =
       read_photo_metadata(in_file ? file : ByteSource(header.exif), header.xmp, answer);
+  if (format == "tif" && header.size.width > 0) {
+    return header.orientation;  // libvips also knows BigTIFF.
+  }
   return is_one_of(format, "heic heif hif avif jxl") ? 1 : orientation;
 }
 

@@ -56,10 +56,21 @@ bool may_be_picture(const ByteSource& file, const MediaType& type) {
 Findings examine(const ByteSource& file, Prober prober) {
   auto tagged = prober == Prober::tags ? probe_tags(file) : Findings{};
   if (!tagged.answer.details.audio_codec.empty()) {
+    // TagLib skips QuickTime's own tags, and Vorbis comments that are not UTF-8.
+    if (is_one_of(tagged.answer.details.container, "mp4 flac ogg") &&
+        (!tagged.tags.has("title") || !tagged.tags.has("artist"))) {
+      tagged.tags.fall_back_on(probe_header_tags(file));
+    }
     return tagged;
   }
   auto streams = probe_streams(file);
   if (streams.answer.kind == ItemKind::video) {
+    // FFmpeg reads only the first value of an MP4 tag.
+    if (streams.answer.details.container == "mp4" && streams.tags.has("artist")) {
+      auto tags = probe_tags(file).tags;
+      tags.fall_back_on(std::move(streams.tags));
+      streams.tags = std::move(tags);
+    }
     return streams;
   }
   if (prober != Prober::tags && streams.answer.readable) {

@@ -33,6 +33,8 @@ struct Findings {
 [[nodiscard]] Findings probe_untidy_mpeg(const ByteSource& file);
 /// libavformat.
 [[nodiscard]] Findings probe_streams(const ByteSource& file);
+/// The tags that libavformat finds in an audio file without decoding any of it.
+[[nodiscard]] MediaTags probe_header_tags(const ByteSource& file);
 /// libvips, LibRaw or libavcodec.
 [[nodiscard]] ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type);
 [[nodiscard]] Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);

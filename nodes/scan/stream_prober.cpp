@@ -119,9 +119,18 @@ std::int64_t measured_ms(AvInput& input, const AVStream& stream) {
   return av_rescale_q(end - start, stream.time_base, {1, 1000});
 }
 
+/// A muxer that cannot seek back leaves these lengths in the header.
+bool has_placeholder_length(const AVFormatContext& context, const AVStream& stream) {
+  const std::string_view format = context.iformat->name;
+  return (format == "avi" && stream.nb_frames >= std::int64_t{1} << 30U) ||
+         (format == "rm" && context.duration == std::int64_t{3600} * AV_TIME_BASE);
+}
+
 std::uint64_t duration_ms_of(AvInput& input, const AVStream& stream, std::uint64_t file_bytes) {
   constexpr std::uint64_t measured_bytes_max = 256U << 20U;
-  auto ms = input.get()->duration / (AV_TIME_BASE / 1000);
+  auto ms = has_placeholder_length(*input.get(), stream)
+                ? 0
+                : input.get()->duration / (AV_TIME_BASE / 1000);
   const bool is_guess = input.get()->duration_estimation_method == AVFMT_DURATION_FROM_BITRATE &&
                         av_get_exact_bits_per_sample(stream.codecpar->codec_id) == 0;
   if ((ms <= 0 || is_guess) && file_bytes <= measured_bytes_max) {
@@ -180,6 +189,18 @@ std::vector<Subtitle> subtitles_in(const AVFormatContext& context) {
 
 }  // namespace
 
+MediaTags probe_header_tags(const ByteSource& file) {
+  const AvInput input(file);
+  if (input.get() == nullptr) {
+    return {};
+  }
+  auto tags = tags_in(input.get()->metadata, true);
+  if (const auto* audio = input.first_stream(AVMEDIA_TYPE_AUDIO)) {
+    tags.fall_back_on(tags_in(audio->metadata, true));
+  }
+  return tags;
+}
+
 Findings probe_streams(const ByteSource& file) {
   AvInput input(file);
   auto* context = input.get();
@@ -204,10 +225,11 @@ Findings probe_streams(const ByteSource& file) {
     take_recording_time(context->metadata, answer);
     answer.details.subtitles = subtitles_in(*context);
   }
-  // Only Ogg keeps the file's title in a stream. Elsewhere a stream's title names the track.
+  // Only Ogg keeps a film's title in a stream. Elsewhere a stream's title names the track.
   for (const auto* stream : {video, audio}) {
     if (stream != nullptr) {
-      found.tags.fall_back_on(tags_in(stream->metadata, answer.details.container == "ogg"));
+      found.tags.fall_back_on(
+          tags_in(stream->metadata, video == nullptr || answer.details.container == "ogg"));
     }
   }
   answer.duration_ms = duration_ms_of(input, is_believable(video) ? *video : *audio, file.size());

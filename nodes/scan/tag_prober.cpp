@@ -1,3 +1,5 @@
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/scan/decode/audio_frames.hpp"
 #include "nodes/scan/prober.hpp"
 
@@ -119,6 +121,25 @@ struct KeepBytes final : Handler {  // NOLINT(cppcoreguidelines-virtual-class-de
   }
 };
 
+/// Windows-1252 is also well-formed UTF-8 where a symbol follows "ß" or an accented capital, as in
+/// "Gruß…" and "CAFÉ®". As UTF-8, those pairs would be foreign letters inside a Latin word.
+bool is_utf8_by_accident(std::string_view bytes) {
+  constexpr std::string_view capitals = "\xC9\xD3\xD6\xDA\xDC";
+  bool found = false;
+  char before = ' ';
+  for (const char c : bytes) {
+    if (static_cast<std::uint8_t>(c) >= 0xC0) {
+      found = c == '\xDF' ||
+              (before >= 'A' && before <= 'Z' && capitals.find(c) != std::string_view::npos);
+      if (!found) {
+        return false;
+      }
+    }
+    before = c;
+  }
+  return found && is_utf8(bytes);
+}
+
 std::string tag_bytes(const TagLib::String& text) {
   std::string bytes;
   for (const wchar_t c : text) {
@@ -127,7 +148,7 @@ std::string tag_bytes(const TagLib::String& text) {
     }
     bytes += static_cast<char>(c);
   }
-  return bytes;
+  return is_utf8_by_accident(bytes) ? convert_to_utf8(bytes, "windows-1252") : bytes;
 }
 
 /// The channels in the AudioSpecificConfig of an MP4 file, or zero if it is not plain AAC. TagLib
@@ -312,6 +333,13 @@ class TagReader {
     for (const auto& [name, values] : tag->properties()) {
       for (const auto& value : values) {
         tags.add(tag_bytes(name), tag_bytes(value));
+      }
+    }
+    if constexpr (std::is_same_v<Tag, TagLib::ASF::Tag>) {
+      for (const auto& author : tag->attribute("Author")) {  // The property map has only the first.
+        if (tag->artist().find(author.toString()) < 0) {
+          tags.add("artist", tag_bytes(author.toString()));
+        }
       }
     }
     found_.tags.fall_back_on(std::move(tags));

@@ -15,7 +15,7 @@ constexpr const char* allowed_demuxers =
     "mov,matroska,avi,mpeg,mpegts,mpegvideo,asf,flv,live_flv,ogg,dv,mxf,rm,wtv,nut,nsv,ivf,m4v,"
     "h264,hevc,yuv4mpegpipe,wav,w64,aiff,aac,loas,mp3,flac,ac3,eac3,dts,dtshd,mlp,truehd,ape,wv,"
     "mpc,mpc8,tta,tak,shn,dsf,iff,caf,amr,qcp,gsm,dss,au,voc,oma,vqf,libopenmpt,libgme,"
-    "srt,webvtt,ass,microdvd,subviewer,subviewer1,mpl2,sami";
+    "sox,ircam,mmf,adx,h263,srt,webvtt,ass,microdvd,subviewer,subviewer1,mpl2,sami";
 
 int refuse_to_open(AVFormatContext* /*context*/, AVIOContext** /*io*/, const char* /*url*/,
                    int /*flags*/, AVDictionary** /*options*/) {

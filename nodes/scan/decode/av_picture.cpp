@@ -27,7 +27,8 @@ constexpr std::pair<std::string_view, AVCodecID> still_codecs[] = {
     {"pcx", AV_CODEC_ID_PCX},    {"pbm pgm ppm pnm pam", AV_CODEC_ID_PAM},
     {"exr", AV_CODEC_ID_EXR},    {"qoi", AV_CODEC_ID_QOI},
     {"sgi", AV_CODEC_ID_SGI},    {"ras", AV_CODEC_ID_SUNRAST},
-    {"dpx", AV_CODEC_ID_DPX},    {"pcd", AV_CODEC_ID_PHOTOCD}};
+    {"dpx", AV_CODEC_ID_DPX},    {"pcd", AV_CODEC_ID_PHOTOCD},
+    {"pfm", AV_CODEC_ID_PFM},    {"xwd", AV_CODEC_ID_XWD}};
 
 AvPtr<AVCodecContext> still_decoder(std::string_view extension) {
   for (const auto& [extensions, codec] : still_codecs) {

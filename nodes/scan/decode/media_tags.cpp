@@ -27,6 +27,9 @@ constexpr std::pair<std::string_view, std::string_view> tag_synonyms[] = {
     {"wmiscompilation", "compilation"},
     {"itunescompilation", "compilation"},
     {"unsyncedlyrics", "lyrics"},
+    {"product", "album"},
+    {"comapplequicktimeartist", "artist"},
+    {"comapplequicktimealbum", "album"},
     {"comapplequicktimetitle", "title"}};
 
 /// Prefixes of the tags that would only add noise to a search.
@@ -92,6 +95,17 @@ std::uint32_t year_in(std::string_view date) {
   return 0;
 }
 
+/// Whether accented letters stand singly among ASCII letters, as in "Björk". Other scripts have
+/// runs of high bytes, or at most one ASCII letter as the second byte of each character.
+bool is_latin_script(std::string_view bytes) {
+  std::string shape = ascii_lower(bytes);
+  for (auto& c : shape) {
+    c = static_cast<std::uint8_t>(c) >= 0x80 ? 'H' : (c >= 'a' && c <= 'z' ? 'a' : ' ');
+  }
+  const auto has = [&shape](const char* part) { return shape.find(part) != std::string::npos; };
+  return !has("HH") && (has("aaH") || has("Haa"));
+}
+
 }  // namespace
 
 void MediaTags::add(std::string_view name, std::string_view value) {
@@ -118,8 +132,11 @@ void MediaTags::convert_code_page() {
     }
   }
   const auto* encoding = guess_encoding(pooled);
+  const bool is_other_script =
+      !is_one_of(encoding, "windows-1250 windows-1252 windows-1254 windows-1257 ISO-8859-2");
   for (auto* value : legacy) {
-    *value = convert_to_utf8(*value, encoding);
+    const bool stands_apart = is_other_script && is_latin_script(*value);
+    *value = convert_to_utf8(*value, stands_apart ? guess_encoding(*value) : encoding);
     // ID3v1 cuts a text after 30 bytes, also inside a character.
     if (constexpr std::string_view cut = "\uFFFD"; value->ends_with(cut)) {
       value->resize(value->size() - cut.size());

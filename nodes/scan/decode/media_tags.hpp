@@ -15,6 +15,7 @@ class MediaTags final {
   /// `name` is TagLib's or FFmpeg's. `value` is UTF-8, or bytes in an unknown code page.
   /// Empty and repeated values are dropped, and so are technical tags.
   void add(std::string_view name, std::string_view value);
+  [[nodiscard]] bool has(const std::string& name) const { return values_.contains(name); }
   /// Takes from `weaker` the tags that are missing here.
   void fall_back_on(MediaTags weaker) { values_.merge(weaker.values_); }
   /// Sets the fields that come from tags. What has no field goes into the keywords.

@@ -136,7 +136,17 @@ int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswe
   offer(exif_original, exif_original_offset);
   offer(exif_digitized, exif_digitized_offset);
   for (const auto* name : {"exif:DateTimeOriginal", "photoshop:DateCreated", "xmp:CreateDate"}) {
-    offer_capture_time(xmp_text(xmp, name), answer);
+    ProbeAnswer stated;
+    offer_capture_time(xmp_text(xmp, name), stated);
+    // EXIF had no UTC offsets before 2016, so editors repeat the time in XMP with its offset.
+    const auto offset_min = stated.details.utc_offset_min;
+    const bool adds_offset =
+        stated.taken_at_s && answer.details.utc_offset_min == 0 &&
+        answer.taken_at_s == *stated.taken_at_s + std::int64_t{60} * offset_min;
+    if (!answer.taken_at_s || adds_offset) {
+      answer.taken_at_s = stated.taken_at_s;
+      answer.details.utc_offset_min = offset_min;
+    }
   }
   offer(exif_modified, exif_modified_offset);
 

@@ -1,5 +1,7 @@
 #pragma once
-// libvips reads no EXIF from TIFF, camera raw or JPEG XL files, and libexif takes only 64 KiB.
+// No linked library covers all photos. libvips 8.14 reads no EXIF dates from TIFF or JPEG XL files.
+// LibRaw 0.20 reports no UTC offset. libexif takes at most 64 KiB, but a TIFF file usually has its
+// directories behind the pixels. So one small reader serves all formats.
 
 #include "nodes/scan/decode/byte_source.hpp"
 #include "nodes/scan/probe_answer.hpp"

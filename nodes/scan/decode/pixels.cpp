@@ -1,5 +1,7 @@
 #include "nodes/scan/decode/pixels.hpp"
 
+#include "nodes/scan/decode/ascii.hpp"
+
 #include <cstdlib>
 #include <fmt/format.h>
 #include <gmodule.h>
@@ -62,6 +64,38 @@ std::string metadata_block(VipsImage* image, const char* name) {
     return {};
   }
   return {static_cast<const char*>(data), bytes};
+}
+
+/// Decodes a name, a length and lines of hexadecimal digits.
+std::string raw_profile_bytes(std::string_view profile) {
+  profile = ascii_trim(profile);
+  take_field(profile, "\n");
+  take_field(profile, "\n");
+  std::string bytes;
+  for (; profile.size() >= 2; profile = ascii_trim(profile.substr(2))) {
+    bytes +=
+        static_cast<char>(g_ascii_xdigit_value(profile[0]) * 16 + g_ascii_xdigit_value(profile[1]));
+  }
+  return bytes;
+}
+
+/// In a PNG file, ImageMagick, GIMP and Exiv2 put EXIF into a text chunk.
+std::string exif_block(VipsImage* image) {
+  auto exif = metadata_block(image, VIPS_META_EXIF_NAME);
+  if (!exif.empty()) {
+    return exif;
+  }
+  const std::unique_ptr<char*, decltype(&g_strfreev)> names(vips_image_get_fields(image),
+                                                            &g_strfreev);
+  for (auto* const* name = names.get(); *name != nullptr; ++name) {
+    const std::string_view field = *name;
+    const char* profile = nullptr;
+    if ((field.ends_with("Raw profile type exif") || field.ends_with("Raw profile type APP1")) &&
+        vips_image_get_string(image, *name, &profile) == 0) {
+      return raw_profile_bytes(profile);
+    }
+  }
+  return {};
 }
 
 /// Replaces `image` by the result of `operation`, unless that fails.
@@ -135,8 +169,9 @@ std::optional<PictureHeader> read_picture_header(const ByteSource& picture) {
   }
   return PictureHeader{
       {static_cast<std::uint32_t>(image->Xsize), static_cast<std::uint32_t>(image->Ysize)},
-      metadata_block(image.get(), VIPS_META_EXIF_NAME),
-      metadata_block(image.get(), VIPS_META_XMP_NAME)};
+      exif_block(image.get()),
+      metadata_block(image.get(), VIPS_META_XMP_NAME),
+      vips_image_get_orientation(image.get())};
 }
 
 Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box) {

@@ -33,6 +33,7 @@ struct PictureHeader {
   PictureSize size;
   std::string exif;
   std::string xmp;
+  int orientation = 1;
 };
 
 /// The folder that must stay readable for HEIF and AVIF.
