@@ -74,7 +74,11 @@ Result<home::Rendition> rendition_named(std::string_view name, const http::Query
     rendition.height_max = height.value();
     rendition.start_ms = start.value();
     rendition.length_ms = length.value();
-    rendition.copies_audio = rendition.copies_video = name == "stream";
+    // MPEG-TS could carry other codecs too, but the API promises 8-bit H.264 and AAC.
+    const auto& details = item.details;
+    rendition.copies_video = details.video_codec == "h264" && details.bit_depth <= 8;
+    rendition.copies_audio =
+        rendition.format != RenditionFormat::mpegts || details.audio_codec == "aac";
   }
   return rendition;
 }

@@ -46,10 +46,17 @@ bool can_copy_audio(const home::Item& item, const home::Rendition& rendition) {
          is_within(item.details.channels, rendition.channels);
 }
 
+/// Phones store upright films on their side with a rotation, which MPEG-TS cannot carry.
+bool may_be_rotated(const home::Item& item) {
+  const auto& container = item.details.container;
+  return item.height > item.width &&
+         (container == "mp4" || container == "mov" || container == "3gp");
+}
+
 /// HLS segments must start with a key frame, and AVI and ASF have no presentation timestamps.
 bool can_copy_video(const home::Item& item, const home::Rendition& rendition) {
   const auto& codec = item.details.video_codec;
-  return rendition.format == RenditionFormat::mpegts &&
+  return rendition.format == RenditionFormat::mpegts && !may_be_rotated(item) &&
          (codec == "h264" || codec == "hevc" || codec == "mpeg2video") &&
          item.details.container != "avi" && item.details.container != "asf" &&
          is_within(item.width, rendition.width_max) && is_within(item.height, rendition.height_max);
