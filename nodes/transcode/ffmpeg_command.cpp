@@ -24,8 +24,8 @@ using media::Encoding;
 /// Self-contained formats only. Demuxers such as concat, hls and dash open what a file names.
 constexpr std::string_view demuxers =
     "aac,ac3,aiff,amr,ape,asf,au,avi,caf,dsf,dss,dts,dtshd,dv,eac3,flac,flv,gsm,h264,hevc,iff,ivf,"
-    "libopenmpt,loas,m4v,matroska,mlp,mov,mp3,mpc,mpc8,mpeg,mpegts,mpegvideo,mxf,nsv,nut,ogg,oma,"
-    "qcp,rm,shn,tak,truehd,tta,voc,w64,wav,wtv,wv,yuv4mpegpipe";
+    "libgme,libopenmpt,loas,m4v,matroska,mlp,mov,mp3,mpc,mpc8,mpeg,mpegts,mpegvideo,mxf,nsv,nut,"
+    "ogg,oma,qcp,rm,shn,tak,truehd,tta,voc,w64,wav,wtv,wv,yuv4mpegpipe";
 
 constexpr std::uint64_t aac_frame_samples = 1024;
 /// So many AAC frames are encoded before and after a segment, and then dropped.

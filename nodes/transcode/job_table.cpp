@@ -16,7 +16,7 @@ namespace {
 
 /// A player's next request can overtake the news that it closed the previous one.
 constexpr Millis waiting_max{500};
-constexpr Millis lingering_max{5000};
+constexpr Millis lingering_max{3000};
 
 Error replaced_error() {
   return {ErrorCode::in_use, "a newer request of the same listener replaced this stream"};
