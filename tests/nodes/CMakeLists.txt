@@ -36,6 +36,12 @@ target_compile_definitions(nodes_prober_tests PRIVATE
   "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
 add_dependencies(nodes_prober_tests probe_worker_helper)
 
+hearth_test(nodes_transcode
+  SOURCES nodes/playback_plan_test.cpp nodes/sandbox_test.cpp nodes/transcoder_test.cpp
+  LINKS hearth::node_sandbox hearth::node_transcode)
+target_compile_definitions(nodes_transcode_tests PRIVATE
+  "HEARTH_SANDBOX=\"$<TARGET_FILE:hearth-sandbox>\"")
+
 hearth_test(nodes_link
   SOURCES
     nodes/link_tcp_test.cpp nodes/nearest_region_test.cpp

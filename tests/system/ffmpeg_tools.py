@@ -1,0 +1,48 @@
+"""Makes test media with FFmpeg, and inspects what a server sends."""
+
+import array
+import itertools
+import json
+import subprocess
+
+
+def output_of(command, data=b""):
+    ended = subprocess.run(command, input=data, capture_output=True, timeout=120, check=False)
+    assert ended.returncode == 0, f"{command}: {ended.stderr.decode(errors='replace')[-2000:]}"
+    return ended.stdout
+
+
+def make(path, sources, options=""):
+    """Encodes the lavfi graphs `sources` into a file."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    inputs = [word for source in sources for word in ("-f", "lavfi", "-i", source)]
+    output_of(["ffmpeg", "-v", "error", *inputs, *options.split(), path])
+    return path
+
+
+def probe(data):
+    """The container's name, and its "audio" and "video" streams with their packets' times."""
+    shown = json.loads(output_of(["ffprobe", "-v", "error", "-of", "json", "-show_entries",
+                                  "format:stream:packet=stream_index,pts_time", "-"], data))
+    found = {"container": shown["format"]["format_name"]}
+    for stream in shown["streams"]:
+        times = [float(packet["pts_time"]) for packet in shown["packets"]
+                 if packet["stream_index"] == stream["index"] and "pts_time" in packet]
+        found[stream["codec_type"]] = {**stream, "times": sorted(times)}
+    return found
+
+
+def decode(data, output_options, input_options=""):
+    return output_of(["ffmpeg", "-v", "error", *input_options.split(), "-i", "-",
+                      *output_options.split(), "-"], data)
+
+
+def samples_of(data, input_options=""):
+    """The sound in mono at 48 kHz."""
+    return array.array("h", decode(data, "-ac 1 -ar 48000 -f s16le", input_options))
+
+
+def pitch_of(samples, rate_hz=48000):
+    """The frequency of a pure tone, to the nearest 100 Hz."""
+    cycles = sum(one < 0 <= other for one, other in itertools.pairwise(samples))
+    return round(cycles * rate_hz / len(samples), -2)
