@@ -1,5 +1,6 @@
 # The quick journeys, built on machine.py, household.py and clock_shift.c. `./dev journey` runs
 # install.py, which also uses debian_root.py and network.py and needs root and a Debian mirror.
+# It also runs visit.py with two_lans.py, players.py and control_points/play_in_vlc.py as root.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"

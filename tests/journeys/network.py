@@ -4,6 +4,10 @@
 """
 
 import contextlib
+import os
+import subprocess
+import sys
+import tempfile
 from pathlib import Path
 
 from machine import run
@@ -40,14 +44,23 @@ def configure(host, device, address):
     ip(host, f"link set dev {device} up")
 
 
+def add_host(host):
+    run("ip", "netns", "add", host)
+    Path(f"/run/netns/{host}.uts").touch()
+    run("unshare", f"--uts=/run/netns/{host}.uts", "hostname", host)
+    ip(host, "link set lo up")
+
+
+def make_router(host):
+    run(*enter(host), "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward")
+    run(*enter(host), "nft", ROUTER_RULES)
+
+
 def create():
     """Call it in a private mount namespace, whose end also ends the network."""
     run("mount", "--mkdir", "-t", "tmpfs", "tmpfs", "/run/netns")
     for host in ("internet", "home", *PUBLIC):
-        run("ip", "netns", "add", host)
-        Path(f"/run/netns/{host}.uts").touch()
-        run("unshare", f"--uts=/run/netns/{host}.uts", "hostname", host)
-        ip(host, "link set lo up")
+        add_host(host)
     ip("internet", "link add name switch up type bridge")
     for host, address in PUBLIC.items():
         ip("internet", f"link add name {host} up master switch type veth peer wan netns {host}")
@@ -56,8 +69,7 @@ def create():
     configure("router", "lan", ROUTER_LAN)
     configure("home", "lan", HOME_LAN)
     ip("home", f"route add default via {ROUTER_LAN}")
-    run(*enter("router"), "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward")
-    run(*enter("router"), "nft", ROUTER_RULES)
+    make_router("router")
 
 
 def assert_home_is_behind_nat():
@@ -74,3 +86,17 @@ def home_unplugged():
     yield
     for device in ("wan", "lan"):
         ip("router", f"link set dev {device} up")
+
+
+def run_isolated(main):
+    """Starts this script again in network, mount and PID namespaces of its own, so that nothing is
+    left behind. There it calls `main` with a scratch folder."""
+    if sys.argv[1:2] == ["--inside"]:
+        run("ip", "link", "set", "lo", "up")
+        main(Path(sys.argv[2]))
+        return
+    if os.geteuid() != 0:
+        sys.exit(f"{Path(sys.argv[0]).name} needs root, for network namespaces")
+    with tempfile.TemporaryDirectory(prefix="hearth-") as work:
+        sys.exit(subprocess.call(["unshare", "--net", "--mount-proc", "--pid", "--kill-child",
+                                  sys.executable, "-B", sys.argv[0], "--inside", work]))
