@@ -11,3 +11,8 @@ export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="$build/demo-media" PYTHONDON
 export PYTHONPATH="$here/../tests/system" PATH="$PATH:/usr/sbin"
 "$here/../deploy/demo_library.sh" "$HEARTH_MEDIA"
 "$here/../tests/system/own_loopback.sh" python3 "$here/dlna_bench.py" "$@"
+if [[ $EUID -eq 0 ]]; then
+  PYTHONPATH="$PYTHONPATH:$here/../tests/journeys" python3 "$here/visit_latency.py"
+else
+  echo "dlna_bench: the time until sound on a visit is measured only as root" >&2
+fi

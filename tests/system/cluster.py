@@ -228,11 +228,11 @@ class Cluster:
         return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
                               capture_output=True, timeout=timeout, check=False)
 
-    def order(self, order):
+    def order(self, order, to="drills.sock"):
         """What it answers to an order of a drill; it has to run with `--drills`."""
         with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as orders:
             orders.settimeout(10)
-            orders.connect(str(self.data / "drills.sock"))
+            orders.connect(str(self.data / to))
             orders.send(json.dumps(order).encode())
             return json.loads(orders.recv(65536))
 
