@@ -63,7 +63,9 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
       const auto list = open_list(items, {next.ref});
       const auto& members = list.sorted();
       std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
-        stack.push_back({ref, holder});
+        if (!ref.is_entry() || !is_artwork(store.at(ref.slot()))) {
+          stack.push_back({ref, holder});
+        }
       });
     } else if (const auto& entry = store.at(next.ref.slot());
                next.holder == nullptr ||

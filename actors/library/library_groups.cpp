@@ -27,7 +27,7 @@ Slot LibraryGroups::find_or_add(Collection collection, const ItemId& id) {
 
 Slot LibraryGroups::group_for(const CatalogueStore& store, Slot file, LastGroup& last) {
   const auto& entry = store.at(file);
-  if (!entry.is_media()) {
+  if (!entry.is_media() || is_artwork(entry)) {
     return no_slot;
   }
   const bool is_track = entry.kind == ItemKind::audio;

@@ -70,8 +70,9 @@ ListSource subtree_source(const LibraryItems& items, Slot folder) {
 
 ListSource kind_source(const LibraryItems& items, ItemKind kind) {
   const auto& store = items.store();
-  auto source = items.index().entries(
-      store, [&store, kind](Slot slot) { return store.at(slot).kind == kind; });
+  auto source = items.index().entries(store, [&store, kind](Slot slot) {
+    return store.at(slot).kind == kind && !is_artwork(store.at(slot));
+  });
   source.key = [&store](Ref ref) {
     const auto& entry = store.at(ref.slot());
     return entry.kind == ItemKind::audio
@@ -83,8 +84,9 @@ ListSource kind_source(const LibraryItems& items, ItemKind kind) {
 
 ListSource recent_source(const LibraryItems& items) {
   const auto& store = items.store();
-  auto source =
-      items.index().entries(store, [&store](Slot slot) { return store.at(slot).is_media(); });
+  auto source = items.index().entries(store, [&store](Slot slot) {
+    return store.at(slot).is_media() && !is_artwork(store.at(slot));
+  });
   source.key = [&store, by_path = source.key](Ref ref) {
     return ListKey().time(store.at(ref.slot()).added_at_ms).descending().then(by_path(ref));
   };

@@ -14,6 +14,8 @@ namespace {
 
 /// So many equal components identify a file wherever it is: artist, album and name.
 constexpr std::size_t telling_components = 3;
+/// With more candidates than this, as for "CD1/01.mp3", the third component must match too.
+constexpr std::size_t short_tail_files_max = 16;
 
 using PathParts = std::vector<std::string>;
 
@@ -155,8 +157,14 @@ Slot PlaylistFiles::find_similar(const CatalogueStore& store, Slot playlist,
   auto best = no_slot;
   std::size_t best_score = 0;
   for (const auto& directory : directories) {
-    for (const auto file :
-         by_tail_.find_all(tail_hash(directory, wanted.back()), [](Slot) { return true; })) {
+    auto files = by_tail_.find_all(tail_hash(directory, wanted.back()), [](Slot) { return true; });
+    if (files.size() > short_tail_files_max && wanted.size() >= telling_components) {
+      std::erase_if(files, [&](Slot file) {
+        const auto above = split_path(store.text(store.at(file).directory)).first;
+        return folded_part(split_path(above).second) != wanted[wanted.size() - telling_components];
+      });
+    }
+    for (const auto file : files) {
       if (const auto score = tail_score(store, file, wanted, own); score >= best_score) {
         best = score > best_score ? file : no_slot;
         best_score = score;

@@ -23,9 +23,10 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
     ((stamp = (stamp ^ (stamp >> 29U) ^ static_cast<std::uint64_t>(values)) * 0x9E3779B97F4A7C15U),
      ...);
   };
-  // The version and the prober's version stand for everything that was read from the file.
+  // The version and the prober's version stand for the rest of what was read from the file.
   mix(id_hash(entry.version.view()), entry.probe_version, entry.added_at_ms, hash(entry.name()),
       hash(entry.title()), store.is_unavailable(slot));
+  mix(store.hash_of(entry.artist), store.hash_of(entry.album), store.hash_of(entry.genre));
   if (scope.contains(store.text(entry.folder), store.text(entry.directory))) {
     mix(id_hash(entry.parent.view()));
   }

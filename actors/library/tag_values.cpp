@@ -4,6 +4,7 @@
 #include "messages/seal/digest.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <chrono>
 #include <initializer_list>
@@ -91,6 +92,22 @@ std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track) {
   }
   return std::max({1U, split_disc(store.text(track.album)).disc,
                    split_disc(split_path(store.text(track.directory)).second).disc});
+}
+
+bool is_artwork(const StoredEntry& entry) {
+  constexpr auto words = std::to_array<std::string_view>(
+      {"artist", "artwork", "back", "backdrop", "banner", "cd", "cover", "coverart", "disc",
+       "fanart", "front", "frontcover", "inlay", "poster", "thumb", "album"});
+  if (entry.kind != ItemKind::image) {
+    return false;
+  }
+  const auto stem = ascii_lower(name_stem(entry.name()));
+  if (stem == "cover" || stem == "folder" || stem.starts_with("albumart")) {
+    return true;
+  }
+  // "House - front.jpg" is a photo if a camera dated it.
+  const auto last_word = std::string_view(stem).substr(stem.find_last_of(" ._-") + 1);
+  return !entry.has_taken_at && std::ranges::find(words, last_word) != words.end();
 }
 
 std::int64_t date_of(const StoredEntry& entry) {

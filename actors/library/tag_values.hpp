@@ -29,6 +29,8 @@ struct DiscName {
 /// From the disc tag, the album tag or the folder name. It is at least 1.
 [[nodiscard]] std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track);
 
+/// Whether an image is named like a cover or a poster. It then is in its folder, but in no view.
+[[nodiscard]] bool is_artwork(const StoredEntry& entry);
 /// When a photo or film was taken, or else last modified, in Unix seconds.
 [[nodiscard]] std::int64_t date_of(const StoredEntry& entry);
 /// That date as YYYY-MM in the camera's time zone.

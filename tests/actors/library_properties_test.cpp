@@ -163,8 +163,8 @@ TEST_P(LibraryProperties, EveryPartOfATextFindsIt) {
   const auto word = [this] {
     std::string text;
     for (auto length = 1 + below(4); length > 0; --length) {
-      text += one_of(
-          {"a", "Z", "1", ".", "&", "'", "–", "ß", "É", "İ", "ﬁ", "한", "ガ", "½", "Σ", "🎵"});
+      text += one_of({"a", "Z", "1", ".", "&", "'", "–", "ß", "É", "İ", "ﬁ",  // Latin.
+                      "한", "ガ", "½", "Σ", "🎵"});
     }
     return text;
   };

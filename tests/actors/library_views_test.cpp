@@ -99,7 +99,8 @@ TEST_F(LibraryViews, PhotosAndFilmsAreInTheMonthOfTheirLocalTime) {
   old.item.added_at_ms = 5;
   auto film = entry_at("film.mkv", ItemKind::video);
   film.mtime_ns = 1'626'000'000'000'000'000;
-  put({old, tokyo, film});
+  put({old, tokyo, film, entry_at("Cover.JPG", ItemKind::image),
+       entry_at("film-poster.png", ItemKind::image)});
   EXPECT_EQ(list(View::months), "2021-07|1969-12");
   EXPECT_EQ(list(group_id(Collection::month, "2021-07")), "tokyo|film");
   EXPECT_EQ(list(View::photos), "tokyo|old");
@@ -121,6 +122,16 @@ TEST_F(LibraryViews, PlaylistFilesResolveLocationsAsOtherMachinesWroteThem) {
   EXPECT_EQ(list(id_at("lists")), "LATE|near");
   EXPECT_EQ(find("party"), "");
   EXPECT_EQ(find("party", view_id(View::playlists)), "Party");
+}
+
+TEST_F(LibraryViews, APlaylistTellsApartManyFilesWithOneName) {
+  for (int i = 0; i < 20; ++i) {
+    auto track = track_at(std::to_string(i) + "/CD1/01.mp3");
+    track.item.title = std::to_string(i);
+    put({track});
+  }
+  put({playlist_at("a.m3u", {"/Books/17/cd1/01.mp3", "/CD1/01.mp3", "/Books/99/CD1/01.mp3"})});
+  EXPECT_EQ(list(id_at("a.m3u")), "17");
 }
 
 TEST_F(LibraryViews, SearchForgivesWhatPeopleTypeDifferently) {
