@@ -44,7 +44,21 @@ std::string find_program(const std::string& name) {
   return {};
 }
 
+/// Stands for the exit status of an FFmpeg that did not finish, if that status is unknown.
+constexpr int exit_unfinished = -1;
+
+/// A host program that ignores SIGCHLD or reaps children takes the exit status away. Only the last
+/// progress report then tells a finished FFmpeg from one that crashed.
+bool has_reported_end(int progress) {
+  std::string reports(pipe_read_bytes, '\0');
+  return ::read(progress, reports.data(), reports.size()) > 0 &&
+         reports.find("progress=end") != std::string::npos;
+}
+
 Error error_of_exit(int status) {
+  if (status == exit_unfinished) {
+    return {ErrorCode::not_convertible, "FFmpeg did not finish the file: use the original"};
+  }
   if (status == sandbox::exit_not_confined) {
     return {ErrorCode::converter_missing,
             "the home cannot set up FFmpeg's sandbox: allow it the seccomp and landlock calls"};
@@ -90,10 +104,16 @@ Result<void> Job::spawn(const Options& options) {
   logs::debug("transcode.started", fmt::format("{} {}", ffmpeg, fmt::join(command, " ")));
   const auto launcher =
       options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
-  command.insert(command.begin(), {launcher, std::to_string(::getpid()), ffmpeg});
+  command.insert(command.begin(), {launcher, std::to_string(::getpid()), ffmpeg, "-progress",
+                                   "pipe:3", "-stats_period", "86400"});
 
   const Error exhausted{ErrorCode::overloaded, "the home has run out of file descriptors"};
   int ends[2];
+  if (::pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) {
+    return exhausted;
+  }
+  progress_ = UniqueFd(ends[0]);
+  const UniqueFd report_end(ends[1]);
   if (::pipe2(ends, O_CLOEXEC) != 0) {
     return exhausted;
   }
@@ -106,7 +126,8 @@ Result<void> Job::spawn(const Options& options) {
   }
   // Each malloc arena reserves 64 MiB of the limited address space.
   auto child = sandbox::ChildProcess::spawn(
-      std::move(command), {request_.file.get(), write_end.get()}, {"MALLOC_ARENA_MAX=2"});
+      std::move(command), {request_.file.get(), write_end.get(), report_end.get()},
+      {"MALLOC_ARENA_MAX=2"});
   request_.file.reset();
   if (!child) {
     return child.error().code == ErrorCode::not_found
@@ -127,6 +148,9 @@ void Job::start(const Options& options, std::function<void()> on_exit) {
   exit_.async_wait(boost::asio::posix::descriptor_base::wait_read,
                    [this, self = shared_from_this(), exited = std::move(on_exit)](const Failure&) {
                      status_ = child_->exit_status().value_or(0);
+                     if (*status_ == 0 && !has_reported_end(progress_.get())) {
+                       status_ = exit_unfinished;
+                     }
                      if (*status_ != 0 && !failure_) {
                        logs::warning("transcode.failed", error_of_exit(*status_).detail);
                      }

@@ -51,6 +51,7 @@ class Job : public std::enable_shared_from_this<Job> {
   boost::asio::posix::stream_descriptor pipe_;
   boost::asio::posix::stream_descriptor exit_;  ///< It borrows the child's descriptor.
   boost::asio::steady_timer stall_timer_;
+  UniqueFd progress_;  ///< The pipe of FFmpeg's progress reports.
   std::optional<int> status_;
   std::optional<Error> failure_;
   bool is_reading_ = false;
