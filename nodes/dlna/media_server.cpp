@@ -74,7 +74,10 @@ class MediaServer::Impl {
 
   void refresh() {
     library_.reset();
-    listeners_.announce_again();
+    // The byebye would tell a device that is playing that its server has gone.
+    if (!transfers_.has_served()) {
+      listeners_.announce_again();
+    }
   }
 
  private:

@@ -85,6 +85,7 @@ class MediaServer final {
 
   /// Drops the cache and announces the server anew, so that devices look again. Call it when the
   /// source's scope has changed, or when a device that was refused is now admitted.
+  /// Once media has been served, there is an update event but no new announcement.
   void refresh();
 
  private:

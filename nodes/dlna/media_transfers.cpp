@@ -18,6 +18,11 @@ namespace hearth::dlna {
 
 namespace {
 
+/// A byte range takes precedence over a time range and a speed, where bytes can be sought.
+bool asks_for_bytes(const http::Fields& asked, const Resource& resource) {
+  return asked.count("range") != 0 && !media::is_transcoded(resource.rendition.format);
+}
+
 /// Adds the headers that every transfer has, or returns the refusal that DLNA prescribes.
 std::optional<http::Response> negotiate(const DeviceRequest& request, const Resource& resource,
                                         http::Fields& fields) {
@@ -33,7 +38,8 @@ std::optional<http::Response> negotiate(const DeviceRequest& request, const Reso
     return http::problem(406, "mode_unsupported",
                          fmt::format("The transfer mode must be {} or Background.", usual));
   }
-  if (asked.find("playspeed.dlna.org").value_or("speed=1") != "speed=1") {
+  if (asked.find("playspeed.dlna.org").value_or("speed=1") != "speed=1" &&
+      !asks_for_bytes(asked, resource)) {
     return http::problem(406, "speed_unsupported", "Media is served only at its normal speed.");
   }
   fields.add("Content-Type", resource.mime);
@@ -49,7 +55,7 @@ std::optional<http::Response> apply_seek(const http::Fields& asked, Resource& re
                                          http::Fields& fields) {
   const bool is_transcoded = media::is_transcoded(resource.rendition.format);
   const auto header = asked.find("timeseekrange.dlna.org");
-  if (!header) {
+  if (!header || asks_for_bytes(asked, resource)) {
     const auto bytes = http::choose_range(asked.find("range").value_or(""), home::size_unknown);
     if (const auto* part = std::get_if<http::ByteRange>(&bytes);
         is_transcoded && part != nullptr && part->first != 0) {
@@ -139,6 +145,7 @@ void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, con
   if (asked.fields.count("getmediainfo.sec") != 0) {
     options.fields.add("MediaInfo.sec", fmt::format("SEC_Duration={};", resource.duration_ms));
   }
+  has_served_ = true;
   media::Fetch fetch;
   fetch.home = home;
   fetch.item = item.id;

@@ -22,6 +22,8 @@ class MediaTransfers {
   ~MediaTransfers();
 
   void handle(const DeviceRequest& request);
+  /// Whether any device has fetched something. It may still be playing that from its buffer.
+  [[nodiscard]] bool has_served() const { return has_served_; }
 
  private:
   void serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
@@ -33,6 +35,7 @@ class MediaTransfers {
   const UrlSigner& signer_;
   const DeviceProfiles& profiles_;
   std::vector<std::weak_ptr<media::ServedMedia>> transfers_;
+  bool has_served_ = false;
 };
 
 }  // namespace hearth::dlna

@@ -35,6 +35,7 @@ class VisitTest(LanTest):
         cls.ids = {item["title"]: item["id"] for item in cls.cluster.items()}
 
     def setUp(self):
+        ip("neigh flush dev wlan0")  # A test may have changed the MAC address of the devices.
         self.enterContext(self.as_device())
 
     def tearDown(self):
@@ -106,6 +107,18 @@ class VisitTest(LanTest):
         self.expect_refusal(again)
         self.hearth("visit", "allow", TV)
         self.assertIn(again.request(url.path).status, (403, 404))
+
+    def test_allowing_another_device_says_no_byebye_to_one_that_plays(self):
+        tv = self.start("--allow", TV)
+        self.assertEqual(upnp.discover(TV), tv.location)
+        url = tv.item("Dawn").url
+        self.assertEqual(tv.request(url).status, 200)
+        with upnp.Ssdp(TV, listens=True) as ssdp:
+            while ssdp.receive(0.5):  # The first announcement begins with a byebye too.
+                pass
+            self.hearth("visit", "allow", PHONE)
+            self.assertIsNone(ssdp.receive(1, nts="ssdp:byebye"))
+        self.assertEqual(upnp.request(url, source=PHONE).status, 200)
 
     def test_it_ends_by_time(self):
         self.expect_end("expired", self.start("--for", "3s"))
