@@ -64,11 +64,12 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     cache_.read({list.container.home, list.container.item(), query_.sort, list.words},
                 takes_all ? remaining_span() : Span{list.offset, PageCache::page_items},
                 [self = shared_from_this(), takes_all](const Result<Window>& window) {
-                  if (!window) {
+                  if (window) {
+                    takes_all ? self->take_all(window.value()) : self->examine(window.value());
+                  } else if (!self->skip_outdated_home(window.error())) {
                     self->reply_(window.error());
                     return;
                   }
-                  takes_all ? self->take_all(window.value()) : self->examine(window.value());
                   self->source_.defer([self] { self->step(); });
                 });
   }
@@ -107,6 +108,17 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     List list{container, container.is_folder_tree() && words.size() == 1 ? *words.begin() : ""};
     list.descends = list.words.empty();
     lists_.push_back(std::move(list));
+  }
+
+  /// A home that is too old to be searched does not fail the search of the others.
+  bool skip_outdated_home(const Error& error) {
+    if (error.code != ErrorCode::home_outdated) {
+      return false;
+    }
+    const auto outdated = lists_.front().container.home;
+    std::erase_if(lists_, [&](const List& each) { return each.container.home == outdated; });
+    std::erase_if(query_.containers, [&](const ObjectId& each) { return each.home == outdated; });
+    return !query_.containers.empty();
   }
 
   /// The part of the next list that belongs into the answer.

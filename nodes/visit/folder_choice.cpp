@@ -1,5 +1,6 @@
 #include "nodes/visit/folder_choice.hpp"
 
+#include "messages/home/views.hpp"
 #include "nodes/media/reply_deadline.hpp"
 
 #include <algorithm>
@@ -33,8 +34,9 @@ class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
       reply_(found.error());
       return;
     }
-    unfinished_ = choice_.folders.size();
+    unfinished_ = 2 * choice_.folders.size();
     for (std::size_t i = 0; i < choice_.folders.size(); ++i) {
+      check_version(choice_.homes[i]);
       climb(i, choice_.folders[i].id, 0);
     }
   }
@@ -57,14 +59,39 @@ class FolderCheck : public std::enable_shared_from_this<FolderCheck> {
     return {};
   }
 
+  /// A home without views can neither fill a TV's menus nor keep to the chosen folders.
+  void check_version(const client::HomeView& chosen) {
+    if (!chosen.online) {
+      finish_one();
+      return;
+    }
+    const auto judge = [self = shared_from_this(), name = chosen.name](const auto& view) {
+      if (view || view.error().code != ErrorCode::home_outdated) {
+        self->finish_one();
+        return;
+      }
+      self->fail(
+          {ErrorCode::home_outdated,
+           fmt::format(
+               "{} is too old for a visit: update Hearth there, or name folders of another home",
+               name)});
+    };
+    source_.show(chosen.home, home::view_id(home::View::queue),
+                 media::with_deadline<home::Item>(loop_, judge));
+  }
+
+  void finish_one() {
+    if (--unfinished_ == 0) {
+      reply_(choice_);
+    }
+  }
+
   /// Puts the title of `id` and those of its ancestors in front of the folder's path.
   void climb(std::size_t index, const ItemId& id, unsigned depth) {
     auto& folder = choice_.folders[index];
     if (id.is_zero() || depth == path_depth_max) {
       folder.path = choice_.homes[index].name + (depth == 0 ? "" : ":") + folder.path;
-      if (--unfinished_ == 0) {
-        reply_(choice_);
-      }
+      finish_one();
       return;
     }
     source_.show(folder.home, id,

@@ -1,11 +1,13 @@
 """Old and new programs in one cluster. `./dev compat` runs this and sets HEARTH_OLD_PROGRAM."""
 
+import contextlib
 import os
 import pathlib
 import tempfile
 import unittest
 
-from cluster import PROGRAM, media_files, sha256
+import upnp
+from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
 from compat_site import HOUSEHOLDS, ROLES, SERVERS, Site, known_part
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
@@ -36,6 +38,28 @@ class MixedVersionsTest(unittest.TestCase):
 
     def test_a_new_gateway_plays_from_an_old_home(self):
         self.play(old=["home", "client"])
+
+    @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
+    def test_an_old_home_is_refused_for_a_visit_and_does_not_spoil_a_search(self):
+        site, _ = self.play(old=["home"])
+        with self.assertRaisesRegex(AssertionError, "Attic is too old for a visit"):
+            site.through("ann-gateway", "visit", "start", "--interface", "lo")
+
+        site.programs["home"] = PROGRAM
+        site.spawn("cellar", "home", "--name", "Cellar", "--media", MEDIA / "Films", "--pair",
+                   "--admin", "127.0.0.1:0", *site.places("cellar"))
+        site.person("ann", "pair", site.logged("cellar", r"code +(\S+)\n")[1], "--yes")
+        site.logged("cellar", r"node\.ready")
+        site.stop("ann-gateway")
+        site.launch("ann-gateway", "--dlna", "lo")
+        server = upnp.Server(upnp.discover())
+
+        def finds_the_film():
+            with contextlib.suppress(upnp.Fault):  # The new home may not be online yet.
+                return server.search('dc:title = "Upright"').total == 1
+            return False
+
+        wait_for("the film of the new home", finds_the_film, 30, 0.3)
 
     def test_an_old_gateway_plays_from_a_new_home(self):
         self.play(old=["gateway"])
