@@ -9,6 +9,7 @@
 #include "messages/envelope/codec.hpp"
 #include "messages/home/views.hpp"
 
+#include <algorithm>
 #include <type_traits>
 #include <utility>
 
@@ -32,6 +33,17 @@ LibraryView view_for(const LibraryCaller& caller, const CatalogueMachine& catalo
   LibraryView view(catalogue, caller.scope);
   view.set_account(caller.account, personal.of(caller.account));
   return view;
+}
+
+/// A player goes on saving its queue after a track was deleted. Readers do not see that entry.
+bool is_queue_of_files(const ChangePersonal& change, const LibraryView& view) {
+  const auto is_or_was_file = [&view](const ItemId& id) {
+    const auto entry = view.look_up(id);
+    return entry ? entry.value().item.kind != ItemKind::container
+                 : entry.error().code == ErrorCode::item_gone;
+  };
+  return change.action == PersonalAction::set_queue && change.items.size() <= playlist_items_max &&
+         std::ranges::all_of(change.items, is_or_was_file);
 }
 
 StreamSource file_source(const CatalogueEntry& entry, const Item& shown) {
@@ -96,7 +108,11 @@ Result<ItemsPage> LibraryMachine::change(const ChangePersonal& wanted, const Lib
     if (auto item = is_mark(wanted) ? show(wanted.item, caller) : ItemsPage{}; !item) {
       return item;
     }
-    auto files = index_.files_of(wanted.items, view_for(caller, catalogue_, personal_));
+    const auto view = view_for(caller, catalogue_, personal_);
+    auto files = index_.files_of(wanted.items, view);
+    if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
+      files = wanted.items;
+    }
     if (!files) {
       return files.error();
     }

@@ -294,7 +294,13 @@ void Player::replace_queue(const NodeId& home, const TrackBatch& batch, const Do
     // The old URLs die after the renderer has let go of them, so that it shows no error.
     remote_.stop([this, batch, done](const Result<void>& /*stopped*/) {
       server_.reset();
-      load(batch.index, batch.start, done);
+      queue_.select(batch.index, batch.start);
+      // Only now is this flag fresh. Later tracks and later tries ask the home.
+      if (queue_.current().context.is_unavailable) {
+        skip({ErrorCode::item_unavailable, {}}, done);
+      } else {
+        load(batch.index, batch.start, done);
+      }
       collect_more();
     });
   });
@@ -387,9 +393,6 @@ Result<dlna::Offer> Player::offer_current() {
       return started.error();
     }
     server_ = std::move(started.value());
-  }
-  if (queue_.current().context.is_unavailable) {
-    return Error{ErrorCode::item_unavailable, {}};
   }
   return server_->offer(home_, queue_.current(),
                         {target.address, target.model + ' ' + target.name, sink_},

@@ -11,7 +11,8 @@ from friends_lan import PHONE, TV, LanTest, end
 from people import NOT_FOUND, UNREACHABLE, USAGE
 
 TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.mp3", 1),
-          ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100)]
+          ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100),
+          ("Pruned", "First.mp3", 60), ("Pruned", "Deleted.mp3", 1), ("Pruned", "Last.mp3", 60)]
 PROFILE = """[[profile]]
 name = "kitchen"
 match = ["Radio"]
@@ -130,6 +131,31 @@ class RendererTest(LanTest):
         finally:
             os.kill(home, signal.SIGCONT)
         wait_for("the next track", lambda: self.hearth("renderer", "status")["index"] == 1, 30, 0.3)
+        self.reaches("playing")
+
+    def listed(self, title):
+        tracks = self.hearth("library", "ls", "--view", "tracks")["items"]
+        return next((item for item in tracks if item["title"] == title), None)
+
+    def test_the_queue_is_still_saved_after_one_of_its_tracks_was_deleted(self):
+        self.hearth("play", "Pruned", "--on", TV)
+        (self.work / "media/Pruned/Deleted.mp3").unlink()
+        wait_for("the deletion", lambda: not self.listed("Deleted"), 30, 0.3)
+        self.assertEqual(self.hearth("renderer", "next")["item"]["title"], "Last")
+        self.hearth("renderer", "stop")
+        resumed = self.hearth("play", "--resume")
+        self.assertEqual((resumed["item"]["title"], resumed["length"]), ("Last", 2))
+
+    def test_a_track_plays_once_its_drive_is_back(self):
+        track = self.listed("First")["id"]
+        away = (self.work / "media").rename(self.work / "away")
+        try:
+            wait_for("the loss", lambda: self.listed("First").get("available") is False, 30, 0.3)
+            self.assertIn("cannot play", self.run_hearth("play", track, "--on", TV).stderr)
+        finally:
+            away.rename(self.work / "media")
+        wait_for("the drive", lambda: self.listed("First").get("available", True), 30, 0.3)
+        self.hearth("renderer", "resume")
         self.reaches("playing")
 
     def test_mistakes_and_absences_are_explained(self):
