@@ -31,14 +31,16 @@ constexpr std::size_t few_matches = 2000;
 /// EntryTexts makes search texts. It folds the tags that neighbouring files share only once.
 class EntryTexts {
  public:
-  SearchText of(const CatalogueStore& store, const StoredEntry& entry) {
+  void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {
+    const auto& entry = store.at(slot);
     const std::array tags{entry.artist, entry.album, entry.album_artist, entry.genre,
                           entry.composer};
     if (std::exchange(tags_, tags) != tags) {
-      shared_ = {};
+      SearchText shared;
       for (const auto tag : tags) {
-        shared_.add(store.text(tag));
+        shared.add(store.text(tag));
       }
+      shared_ = shared.joined();
     }
     SearchText text;
     if (!entry.is_folder()) {
@@ -47,15 +49,14 @@ class EntryTexts {
       text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
     }
     text.add(entry.title());
-    text.add(shared_);
     text.add(entry.keywords());
     text.add_year(entry.year);
-    return text;
+    index.put(slot, text, shared_);
   }
 
  private:
   std::array<TextId, 5> tags_ = {};
-  SearchText shared_;
+  std::string shared_;
 };
 
 /// A validated request for a page.
@@ -205,7 +206,7 @@ void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>
   EntryTexts texts;
   for (const auto slot : changed) {
     if (store.is_used(slot)) {
-      state_->texts.put(slot, texts.of(store, store.at(slot)));
+      texts.put(store, slot, state_->texts);
     } else {
       state_->texts.erase(slot);
     }

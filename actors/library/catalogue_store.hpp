@@ -7,7 +7,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <memory>
 #include <string>
@@ -90,6 +89,28 @@ struct StoredEntry {
   [[nodiscard]] bool is_media() const { return kind != ItemKind::container && !is_playlist(); }
 };
 
+/// EntryTable grows by pages and never moves an entry. A `std::deque` would allocate each entry by
+/// itself, which wastes a fifth of the memory.
+class EntryTable {
+ public:
+  void emplace_back() {
+    if (size_++ % page_size == 0) {
+      pages_.emplace_back().reserve(page_size);
+    }
+    pages_.back().emplace_back();
+  }
+  [[nodiscard]] std::size_t size() const { return size_; }
+  StoredEntry& operator[](Slot slot) { return pages_[slot / page_size][slot % page_size]; }
+  const StoredEntry& operator[](Slot slot) const {
+    return pages_[slot / page_size][slot % page_size];
+  }
+
+ private:
+  static constexpr std::size_t page_size = (std::size_t{256} << 10U) / sizeof(StoredEntry);
+  std::vector<std::vector<StoredEntry>> pages_;
+  std::size_t size_ = 0;
+};
+
 /// What was written to a store or erased from it, with repeats.
 struct StoreChanges {
   std::vector<Slot> slots;
@@ -148,7 +169,7 @@ class CatalogueStore {
   [[nodiscard]] StoredEntry compact(const CatalogueEntry& entry);
   void unlink(Slot slot);
 
-  std::deque<StoredEntry> entries_;
+  EntryTable entries_;
   std::vector<Slot> free_;
   Slot last_put_ = no_slot;  ///< The next entry usually shares most of its texts.
   TextPool texts_;

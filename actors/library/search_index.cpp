@@ -82,8 +82,7 @@ std::set<std::string> spellings_of(const std::string& word) {
           without_punctuation(stem) + as_whole_word(word.substr(stem.size()))};
 }
 
-PairFilter filter_of(std::string_view text) {
-  PairFilter filter{};
+PairFilter filter_of(std::string_view text, PairFilter filter = {}) {
   for (std::size_t at = 1; at < text.size(); ++at) {
     const auto pair =
         static_cast<std::uint8_t>(text[at - 1]) * 256U + static_cast<std::uint8_t>(text[at]);
@@ -123,11 +122,6 @@ void SearchText::add_year(std::uint32_t year) {
   }
 }
 
-void SearchText::add(const SearchText& other) {
-  letters_ += other.letters_;
-  punctuation_ += other.punctuation_;
-}
-
 Result<SearchQuery> SearchQuery::parse(std::string_view query) {
   if (query.size() > limits::query_bytes_max) {
     return Error{ErrorCode::value_invalid, "the query is longer than 1024 bytes"};
@@ -156,29 +150,33 @@ Result<SearchQuery> SearchQuery::parse(std::string_view query) {
 
 bool SearchQuery::matches(const SearchText& text) const {
   const auto joined = text.joined();
-  return matches(filter_of(joined), joined.c_str());
+  return matches(filter_of(joined), joined.c_str(), "");
 }
 
-bool SearchQuery::matches(const PairFilter& filter, const char* text) const {
+bool SearchQuery::matches(const PairFilter& filter, const char* text, const char* shared) const {
   const auto occurs = [&](const Spelling& spelling) {
     const auto& needed = spelling.filter;
     const auto missing = (needed[0] & ~filter[0]) | (needed[1] & ~filter[1]) |
                          (needed[2] & ~filter[2]) | (needed[3] & ~filter[3]);
-    return missing == 0 && std::strstr(text, spelling.text.c_str()) != nullptr;
+    return missing == 0 && (std::strstr(shared, spelling.text.c_str()) != nullptr ||
+                            std::strstr(text, spelling.text.c_str()) != nullptr);
   };
   return std::ranges::all_of(words_,
                              [&](const auto& word) { return std::ranges::any_of(word, occurs); });
 }
 
-void SearchIndex::put(Slot slot, const SearchText& text) {
+void SearchIndex::put(Slot slot, const SearchText& text, std::string_view shared) {
+  erase(slot);
   records_.resize(std::max(records_.size(), std::size_t{slot} + 1));
   const auto joined = text.joined();
-  records_[slot] = {filter_of(joined), std::make_unique<char[]>(joined.size() + 1)};
+  records_[slot] = {filter_of(joined, filter_of(shared)),
+                    std::make_unique<char[]>(joined.size() + 1), shared_.hold(shared)};
   std::ranges::copy(joined, records_[slot].text.get());
 }
 
 void SearchIndex::erase(Slot slot) {
   if (slot < records_.size()) {
+    shared_.release(records_[slot].shared);
     records_[slot] = {};
   }
 }
@@ -187,7 +185,10 @@ void SearchIndex::narrow(const SearchQuery& query, std::vector<std::uint8_t>& fl
   flags.resize(records_.size());
   auto flag = flags.begin();
   for (const auto& record : records_) {
-    *flag = *flag != 0 && record.text && query.matches(record.filter, record.text.get()) ? 1 : 0;
+    *flag = *flag != 0 && record.text &&
+                    query.matches(record.filter, record.text.get(), shared_[record.shared].c_str())
+                ? 1
+                : 0;
     ++flag;
   }
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/slot_index.hpp"
+#include "actors/library/text_pool.hpp"
 #include "messages/base/result.hpp"
 
 #include <array>
@@ -24,7 +25,6 @@ class SearchText {
   void add_file_name(std::string_view name);
   /// It matches only as a whole. Zero adds nothing.
   void add_year(std::uint32_t year);
-  void add(const SearchText& other);
 
   [[nodiscard]] std::string joined() const { return letters_ + punctuation_; }
 
@@ -42,7 +42,7 @@ class SearchQuery {
   /// The same for queries that differ only in folding, spacing and the order of words.
   [[nodiscard]] const std::string& canonical() const { return canonical_; }
   [[nodiscard]] bool matches(const SearchText& text) const;
-  [[nodiscard]] bool matches(const PairFilter& filter, const char* text) const;
+  [[nodiscard]] bool matches(const PairFilter& filter, const char* text, const char* shared) const;
 
  private:
   struct Spelling {
@@ -58,7 +58,8 @@ class SearchQuery {
 /// rules out most texts without reading them.
 class SearchIndex {
  public:
-  void put(Slot slot, const SearchText& text);
+  /// `shared` is a further joined text that many slots have, such as the tags of an album.
+  void put(Slot slot, const SearchText& text, std::string_view shared = {});
   void erase(Slot slot);
   /// Clears the flag of each slot that does not match.
   void narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const;
@@ -68,9 +69,11 @@ class SearchIndex {
   struct Record {
     PairFilter filter = {};
     std::unique_ptr<char[]> text;  ///< Terminated by NUL, which folding removes from texts.
+    TextId shared = {};
   };
 
   std::deque<Record> records_;
+  TextPool shared_;
 };
 
 }  // namespace hearth::home

@@ -2,21 +2,51 @@
 
 #include <algorithm>
 #include <bitset>
-#include <deque>
+#include <numeric>
+#include <set>
+#include <span>
 
 namespace hearth::home {
 
 namespace {
 
-constexpr std::size_t key_block_bytes = std::size_t{64} << 10U;
+/// Keys are many times larger than refs, so only the keys of one run are held at a time.
+constexpr std::size_t sort_run_size = 8192;
 
-struct KeyedRef {
-  const char* bytes;
-  std::uint32_t size;
-  Ref ref;
+/// A key and the position of its ref. The position makes the sort stable.
+using KeyedPosition = std::pair<std::string, std::size_t>;
 
-  [[nodiscard]] std::string_view key() const { return {bytes, size}; }
-};
+void sort_run(std::span<Ref> run, const ListSource& source) {
+  std::vector<std::string> keys;
+  keys.reserve(run.size());
+  for (const auto ref : run) {
+    keys.push_back(source.key(ref));
+  }
+  std::vector<std::size_t> order(run.size());
+  std::iota(order.begin(), order.end(), std::size_t{0});
+  std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return keys[a] < keys[b]; });
+  const Refs unsorted(run.begin(), run.end());
+  std::ranges::transform(order, run.begin(), [&](auto position) { return unsorted[position]; });
+}
+
+Refs merge_runs(const Refs& runs, const ListSource& source) {
+  std::set<KeyedPosition> heads;
+  for (std::size_t at = 0; at < runs.size(); at += sort_run_size) {
+    heads.emplace(source.key(runs[at]), at);
+  }
+  Refs merged;
+  merged.reserve(runs.size());
+  while (!heads.empty()) {
+    auto head = heads.extract(heads.begin());
+    const auto next = head.value().second + 1;
+    merged.push_back(runs[next - 1]);
+    if (next % sort_run_size != 0 && next < runs.size()) {
+      head.value() = {source.key(runs[next]), next};
+      heads.insert(heads.begin(), std::move(head));
+    }
+  }
+  return merged;
+}
 
 }  // namespace
 
@@ -42,22 +72,12 @@ void sort_refs(Refs& refs, const ListSource& source) {
   if (!source.key) {
     return;
   }
-  // Keys are packed into blocks that never grow, which halves the memory of a large sort.
-  std::deque<std::string> blocks;
-  std::vector<KeyedRef> keyed;
-  keyed.reserve(refs.size());
-  for (const auto ref : refs) {
-    const auto key = source.key(ref);
-    if (blocks.empty() || blocks.back().size() + key.size() > blocks.back().capacity()) {
-      blocks.emplace_back().reserve(std::max(key_block_bytes - 1, key.size()));
-    }
-    auto& block = blocks.back().append(key);
-    keyed.push_back(
-        {block.data() + block.size() - key.size(), static_cast<std::uint32_t>(key.size()), ref});
+  for (std::size_t at = 0; at < refs.size(); at += sort_run_size) {
+    sort_run(std::span(refs).subspan(at, std::min(sort_run_size, refs.size() - at)), source);
   }
-  std::stable_sort(keyed.begin(), keyed.end(),
-                   [](const auto& a, const auto& b) { return a.key() < b.key(); });
-  std::ranges::transform(keyed, refs.begin(), &KeyedRef::ref);
+  if (refs.size() > sort_run_size) {
+    refs = merge_runs(refs, source);
+  }
 }
 
 void SortedList::touch(Ref ref) {

@@ -1,4 +1,5 @@
 #include "actors/library/search_index.hpp"
+#include "actors/library/sorted_list.hpp"
 #include "messages/base/text.hpp"
 #include "tests/support/stored_library.hpp"
 
@@ -175,6 +176,16 @@ TEST_P(LibraryProperties, EveryPartOfATextFindsIt) {
     text.add(word().append(part).append(word()));
     EXPECT_TRUE(SearchQuery::parse(fold_case(part).value()).value().matches(text)) << part;
   }
+}
+
+TEST_P(LibraryProperties, LongListsAreSortedStably) {
+  auto refs = refs_below(Ref::Table::entries, 16'381 + GetParam());  // Around two full runs.
+  std::shuffle(refs.begin(), refs.end(), chance);
+  auto expected = refs;
+  std::stable_sort(expected.begin(), expected.end(),
+                   [](Ref a, Ref b) { return a.slot() % 10 < b.slot() % 10; });
+  sort_refs(refs, {{}, {}, [](Ref ref) { return std::to_string(ref.slot() % 10); }});
+  EXPECT_TRUE(refs == expected);
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, LibraryProperties, ::testing::Range(1U, 6U));
