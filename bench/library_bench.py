@@ -85,8 +85,11 @@ class Home:
             return json.load(answer)
 
     def wait_for_scan(self, run: int = 1) -> None:
-        self.server.wait(lambda: (scan := self.call("scan"))["finished"] >= run and
-                         scan["state"] == "idle", 3600)
+        def has_ended() -> bool:
+            scan = self.call("scan")
+            return bool(scan["finished"] >= run and scan["state"] == "idle")
+
+        self.server.wait(has_ended, 3600)
 
     def expect_files(self, count: int) -> None:
         listed = self.call("views/recent?offset=0&limit=1")["total"]
@@ -138,7 +141,8 @@ def minidlna_scan_s(work: Path, media: Path, count: int) -> float:
         done = peer.wait(lambda: re.search(r"finished \((\d+) files", log.read_text()), 600)
         assert int(done[1]) >= count, done[0]
         peer.wait(lambda: len(process_tree(peer.process.pid)) == 1)
-        return peer.cpu_s()
+        used = peer.cpu_s()
+    return used
 
 
 def report(metric: str, ours: float, rounds: int, peer: float = 0) -> None:
