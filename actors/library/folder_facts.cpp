@@ -44,6 +44,9 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
   };
   auto& subfolders = facts.first_subfolders;
   for (const auto slot : store.children(folder)) {
+    if (!store.is_in(scope, slot)) {
+      continue;  // The folder has moved into the scope, so far without this child.
+    }
     const auto& entry = store.at(slot);
     facts.child_count += entry.is_playlist() ? 0U : 1U;
     if (entry.is_folder()) {

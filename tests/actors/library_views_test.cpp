@@ -163,6 +163,16 @@ TEST_F(LibraryViews, SearchForgivesWhatPeopleTypeDifferently) {
   }
 }
 
+TEST_F(LibraryViews, AFolderThatMovesIntoAShareTellsNothingOfWhatStayedBehind) {
+  put({track_at("shared/x.mp3"), entry_at("trip/private.jpg", ItemKind::image)});
+  auto moved = entry_at("shared/trip", ItemKind::container);
+  moved.item.id = id_at("trip");
+  put({moved});
+  const auto page = index.show({moved.item.id}, LibraryView(machine).within({id_at("shared")}));
+  EXPECT_EQ(page.value().items.at(0).context.child_count, 0U);
+  EXPECT_TRUE(page.value().items.at(0).context.picture.is_zero());
+}
+
 TEST_F(LibraryViews, SearchCoversAllTagsAndTheFileName) {
   auto track =
       track_at("a/b/Lighthouse S01E01.mp3", {"Red", "Shore", 1, {"Band", "Folk", "Bach", 1, 1999}});
