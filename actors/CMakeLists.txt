@@ -61,7 +61,7 @@ hearth_layer(machines FOLDER actors
     library/library_items.cpp library/library_lists.cpp
     library/item_context.cpp library/container_files.cpp
     library/item_trace.cpp library/library_scan.cpp library/missing_places.cpp
-    library/move_tracker.cpp library/scan_scope.cpp
+    library/move_tracker.cpp library/scan_scope.cpp library/folder_copies.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -119,6 +119,7 @@ hearth_layer(machines FOLDER actors
     library/item_context.hpp library/container_files.hpp library/slot_sets.hpp
     library/item_trace.hpp library/library_scan.hpp library/missing_places.hpp
     library/move_tracker.hpp library/scan_scope.hpp library/change_tally.hpp
+    library/folder_copies.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE

@@ -172,8 +172,8 @@ void LibraryScan::remove_retired(ScanStep& step) {
   const auto& store = step.catalogue.store();
   const auto write = counting_writer(step);
   for (const auto& path : std::exchange(retired_, {})) {
-    for (const auto slot :
-         moves_.hand_over(step.catalogue.slots_in({path}), step.now, store, write)) {
+    for (const auto slot : moves_.hand_over(step.catalogue.slots_in({path}), step.now,
+                                            !folders_.empty(), store, write)) {
       write(ItemRemoved{store.at(slot).id});
     }
     moves_.refresh_gone();
@@ -300,8 +300,11 @@ void LibraryScan::on(const ScanFinished& finished, ScanStep& step) {
   }
   const auto& store = step.catalogue.store();
   const auto write = counting_writer(step);
-  for (const auto slot :
-       moves_.hand_over(moves_.unclaimed(finished.run, store), step.now, store, write)) {
+  const bool scans_elsewhere = std::ranges::any_of(folders_, [folder](const auto& other) {
+    return &other.second != folder && other.second.run.has_value();
+  });
+  for (const auto slot : moves_.hand_over(moves_.unclaimed(finished.run, store), step.now,
+                                          scans_elsewhere, store, write)) {
     if (!store.at(slot).is_folder()) {  // A folder stays while it holds unavailable items.
       write(ItemRemoved{store.at(slot).id});
     }

@@ -32,17 +32,33 @@ ItemId unused_id(const FileSeen& file, const CatalogueStore& store) {
   }
 }
 
-void replace_copy(Slot original, Slot copy, const CatalogueStore& store, const WriteEvent& write) {
-  const auto& before = store.at(original);
-  const auto id = before.id;
+/// Whether most of a folder's children are where they were. `changed` is sorted.
+bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed,
+                        const CatalogueStore& store) {
+  const auto children = store.children(folder);
+  const auto kept = std::ranges::count_if(children, [&](Slot child) {
+    return !store.is_unavailable(child) && !std::ranges::binary_search(changed, store.at(child).id);
+  });
+  return 2 * kept > std::ssize(children);
+}
+
+/// Gives the copy the id and date of `original`, which is listed or gone.
+void replace_copy(const GoneItem& original, Slot copy, const CatalogueStore& store,
+                  const WriteEvent& write) {
+  const auto id = original.item;
   auto entry = store.entry(copy);
   const auto copy_id = std::exchange(entry.item.id, id);
-  entry.item.added_at_ms = before.added_at_ms;
-  if (entry.fingerprint == before.fingerprint && entry.mtime_ns == before.mtime_ns) {
-    entry.item.version = before.version;
-  }
+  entry.item.added_at_ms = original.added_at_ms;
   write(ItemRemoved{copy_id});
-  write(ItemChanged{std::move(entry)});
+  if (const auto listed = store.find(id); listed == no_slot) {
+    write(ItemAdded{std::move(entry)});
+  } else {
+    const auto& before = store.at(listed);
+    if (entry.fingerprint == before.fingerprint && entry.mtime_ns == before.mtime_ns) {
+      entry.item.version = before.version;
+    }
+    write(ItemChanged{std::move(entry)});
+  }
   for (const auto slot : store.children(copy_id)) {
     auto child = store.entry(slot);
     child.item.parent = id;
@@ -72,8 +88,14 @@ struct MoveTracker::Match {
 
 void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   auto& own = runs_[walked.run] = {{}, {}, walked.arrived, {}};
+  auto changed = walked.absent;
+  changed.insert(changed.end(), walked.replaced.begin(), walked.replaced.end());
+  std::sort(changed.begin(), changed.end());
   for (const auto& id : walked.replaced) {
-    if (const auto slot = store.find(id); slot != no_slot) {
+    // A folder's substitute key changes with its content, and a backup of it has the former one.
+    if (const auto slot = store.find(id);
+        slot != no_slot &&
+        (store.at(slot).disk.key % 2 == 1 || !keeps_its_children(id, changed, store))) {
       own.replaced.emplace_back(id, store.at(slot).disk.key);
     }
   }
@@ -220,8 +242,8 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileSeen& file, const Cata
     runs_[run].unsettled.push_back(id);
   }
   const auto parent = store.find(file.folder, split_path(file.path).first);
-  if (const auto moved = store.find(id); moved != no_slot && parent != no_slot) {
-    note_move(store.at(moved), file.disk.key, store.at(parent).id);
+  if (parent != no_slot) {
+    note_move(id, file.disk.key, store.at(parent).id, store);
   }
   return id;
 }
@@ -232,10 +254,10 @@ void MoveTracker::note_new(const ItemId& id, std::uint64_t run) {
   }
 }
 
-void MoveTracker::note_move(const StoredEntry& entry, std::uint64_t new_key,
-                            const ItemId& new_parent) {
-  if (entry.disk.key != 0 && entry.disk.key != new_key && run_by_new_item_.contains(new_parent)) {
-    ++copied_children_[{entry.parent, new_parent}];
+void MoveTracker::note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
+                            const CatalogueStore& store) {
+  if (run_by_new_item_.contains(new_parent)) {
+    folder_copies_.note_move(id, new_key, new_parent, store);
   }
 }
 
@@ -267,23 +289,28 @@ Slot MoveTracker::find_copy(Slot original, const TraceIndex& copies,
       best.take(item.item, like);
     }
   });
-  if (!best.id.is_zero()) {
-    return store.find(best.id);
-  }
-  // A folder that moved to another disk has the same name there, and holds nothing else.
-  for (auto at = copied_children_.lower_bound({entry.id, {}});
-       at != copied_children_.end() && at->first.first == entry.id; ++at) {
-    const auto copy = store.find(at->first.second);
-    if (copy != no_slot && likeness_of(trace, trace_of(store, copy)).name &&
-        store.children(at->first.second).size() == at->second) {
-      return copy;
+  return best.id.is_zero() ? folder_copies_.copy_of(entry.id, trace, store) : store.find(best.id);
+}
+
+void MoveTracker::take_over(const GoneItem& original, Slot copy, const CatalogueStore& store,
+                            const WriteEvent& write) {
+  note_move(original.item, store.at(copy).disk.key, store.at(copy).parent, store);
+  replace_copy(original, copy, store, write);
+}
+
+/// A folder that was moved to another disk may be gone before the scan has listed its copy.
+void MoveTracker::revive_folders(const CatalogueStore& store, const WriteEvent& write) {
+  for (const auto& folder : folder_copies_.awaited(store)) {
+    if (const auto copy = folder_copies_.copy_of(folder.item, folder.trace, store);
+        copy != no_slot) {
+      take_over(folder, copy, store, write);
     }
   }
-  return no_slot;
 }
 
 std::vector<Slot> MoveTracker::hand_over(std::vector<Slot> deleted, WallTime now,
-                                         const CatalogueStore& store, const WriteEvent& write) {
+                                         bool scans_elsewhere, const CatalogueStore& store,
+                                         const WriteEvent& write) {
   const auto oldest_ms = (now - copy_window).time_since_epoch().count();
   std::erase_if(run_by_new_item_, [&](const auto& item) {
     const auto slot = store.find(item.first);
@@ -293,14 +320,14 @@ std::vector<Slot> MoveTracker::hand_over(std::vector<Slot> deleted, WallTime now
   const auto may_take_over = [&](const ItemId& id) {
     return run_by_new_item_.contains(id) && !std::ranges::binary_search(deleted, store.find(id));
   };
-  std::erase_if(copied_children_,
-                [&](const auto& pair) { return !may_take_over(pair.first.second); });
-  if (deleted.empty() || run_by_new_item_.empty()) {
+  folder_copies_.prune(now - copy_window, may_take_over, store);
+  revive_folders(store, write);
+  if (deleted.empty() || (run_by_new_item_.empty() && !scans_elsewhere)) {
     return deleted;
   }
   std::vector<GoneItem> recent;
   for (const auto& [id, run] : run_by_new_item_) {
-    if (may_take_over(id)) {
+    if (store.find(id) != no_slot && may_take_over(id)) {
       recent.push_back(traced_item(store, store.find(id)));
     }
   }
@@ -310,9 +337,9 @@ std::vector<Slot> MoveTracker::hand_over(std::vector<Slot> deleted, WallTime now
   for (const auto original : deleted) {
     if (const auto copy = find_copy(original, copies, store); copy == no_slot) {
       left.push_back(original);
+      folder_copies_.note_deleted(store.at(original), now, scans_elsewhere);
     } else {
-      note_move(store.at(original), store.at(copy).disk.key, store.at(copy).parent);
-      replace_copy(original, copy, store, write);
+      take_over(traced_item(store, original), copy, store, write);
     }
   }
   return left;

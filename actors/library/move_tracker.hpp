@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/catalogue_machine.hpp"
+#include "actors/library/folder_copies.hpp"
 #include "actors/library/item_trace.hpp"
 
 #include <cstdint>
@@ -29,9 +30,11 @@ class MoveTracker {
   void note_new(const ItemId& id, std::uint64_t run);
   /// The absent items of `run` that were found nowhere else.
   [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
-  /// Gives the ids of `deleted` items to their recent copies. Returns those that had none.
+  /// Gives the ids of `deleted` items to their recent copies. Returns those that had none. If the
+  /// home `scans_elsewhere`, a later call may still find the copy of a folder.
   [[nodiscard]] std::vector<Slot> hand_over(std::vector<Slot> deleted, WallTime now,
-                                            const CatalogueStore& store, const WriteEvent& write);
+                                            bool scans_elsewhere, const CatalogueStore& store,
+                                            const WriteEvent& write);
   void end(std::uint64_t run);
   /// Must be called when items were removed outside of a run.
   void refresh_gone() { gone_.reset(); }
@@ -60,13 +63,16 @@ class MoveTracker {
   void match_gone(const ItemTrace& trace, const CatalogueStore& store, Match& best);
   [[nodiscard]] Slot find_copy(Slot original, const TraceIndex& copies,
                                const CatalogueStore& store) const;
-  void note_move(const StoredEntry& entry, std::uint64_t new_key, const ItemId& new_parent);
+  void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
+                 const CatalogueStore& store);
+  void take_over(const GoneItem& original, Slot copy, const CatalogueStore& store,
+                 const WriteEvent& write);
+  void revive_folders(const CatalogueStore& store, const WriteEvent& write);
 
   std::map<std::uint64_t, Run> runs_;
   std::optional<TraceIndex> gone_;  ///< Built when it is first needed.
   std::map<ItemId, std::uint64_t> run_by_new_item_;
-  /// How many children of a folder were copied into a new folder and then deleted.
-  std::map<std::pair<ItemId, ItemId>, std::size_t> copied_children_;
+  FolderCopies folder_copies_;
 };
 
 }  // namespace hearth::home

@@ -171,6 +171,40 @@ TEST(LibraryMoves, AFolderDoesNotFollowItsFilesIntoAnotherOfTheSameName) {
   EXPECT_EQ(library.item_at("/a/in/shared").id, item_id_of("/a", "in/shared"));
 }
 
+TEST(LibraryMoves, FoldersKeepTheirIdsOnAnotherDiskHoweverLateItIsScanned) {
+  const std::map<std::string, std::uint64_t> tree{{"/t", 0},       {"/t/1", 0}, {"/t/1/x", 1},
+                                                  {"/t/1/y", 2},   {"/t/2", 0}, {"/t/2/in", 0},
+                                                  {"/t/2/in/z", 3}};
+  for (unsigned seed = 1; seed <= 200; ++seed) {
+    MovingLibrary library(seed);
+    const auto roots = library.disk;
+    std::uint64_t key = 3;
+    for (const std::string root : {"/a", "/b"}) {
+      library.disk = roots;
+      for (const auto& [path, content] : tree) {
+        library.disk[root + path] = {key += 2, content};
+      }
+      library.scan();
+    }
+    for (const auto& [path, content] : tree) {
+      const auto item = library.item_at("/b" + path);
+      ASSERT_EQ(item.id, item_id_of("/a", path.substr(1))) << path << ", seed " << seed;
+      ASSERT_EQ(item.parent, library.item_at("/b" + path.substr(0, path.rfind('/'))).id);
+    }
+  }
+}
+
+TEST(LibraryMoves, ABackupDoesNotTakeTheIdOfAFolderWithoutStableInodes) {
+  MovingLibrary library(1);
+  library.disk.insert({{"/a/shared", {4, 0}}, {"/a/shared/x", {6, 1}}});
+  library.scan();
+  library.disk.insert({{"/a/backup", {4, 0}}, {"/a/backup/x", {6, 1}}, {"/a/shared/y", {8, 2}}});
+  library.disk["/a/shared"].key = 10;
+  library.scan();
+  EXPECT_EQ(library.item_at("/a/shared").id, item_id_of("/a", "shared"));
+  EXPECT_EQ(library.item_at("/a/backup").id, item_id_of("/a", "backup"));
+}
+
 TEST(LibraryMoves, MediaFoldersComeAndGoAtRunTime) {
   MovingLibrary library(1);
   library.disk.insert({{"/a/x", {5, 1}}, {"/b/y", {7, 2}}});
