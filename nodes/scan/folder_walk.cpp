@@ -93,7 +93,7 @@ PassedOver drop_skipped(const std::string& path, FolderListing& listing, const I
   PassedOver passed;
   for (const bool is_folder : {false, true}) {
     std::erase_if(is_folder ? listing.folders : listing.files, [&](const std::string& name) {
-      if (is_ignore_file(name)) {
+      if (!is_folder && is_ignore_file(name)) {
         return true;
       }
       if (is_housekeeping(name)) {
@@ -154,7 +154,8 @@ class Walk {
       unreadable(path);  // Listing it might show what the owner wants hidden.
       return;
     }
-    if (own_rules && own_rules->is_blank()) {
+    // A blank file at the top is about to be edited, and must not empty the library.
+    if (own_rules && own_rules->is_blank() && parent != nullptr) {
       context_.ledger.passed_over[path].ignored = 1;
       found_.walked.ignored.push_back(path);
       has_content_ = true;
