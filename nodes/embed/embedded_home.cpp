@@ -75,9 +75,13 @@ Result<void> EmbeddedHome::set_option(const std::string& key,
 
 Result<void> EmbeddedHome::add_folder(const fs::path& folder) {
   // The drive may hang, and must not keep another thread from stopping the home.
-  const auto checked = cli::checked_media_folder(folder, data_);
-  if (!checked) {
-    return checked.error();
+  Result<fs::path> checked = folder;
+  auto exists = run_masked([&] {
+    checked = cli::checked_media_folder(folder, data_);
+    return checked ? Result<void>() : checked.error();
+  });
+  if (!exists) {
+    return exists;
   }
   const std::lock_guard control(control_);
   auto folders = has_inherited_folders_ ? std::vector<fs::path>() : status().folders;
@@ -120,6 +124,21 @@ Result<void> EmbeddedHome::launch() {
   auto resolved = options_.resolve();
   if (!resolved) {
     return resolved.error();
+  }
+  // Starting without the folders that an earlier version served would empty its library.
+  if (has_inherited_folders_ && status().folders.empty()) {
+    auto recovered = run_masked([this]() -> Result<void> {
+      auto stored = cli::recover_served_folders(data_);
+      if (!stored) {
+        return stored.error();
+      }
+      const std::lock_guard lock(status_mutex_);
+      status_.folders = std::move(stored.value());
+      return {};
+    });
+    if (!recovered) {
+      return recovered;
+    }
   }
   auto& options = resolved.value();
   {

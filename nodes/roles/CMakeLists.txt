@@ -12,5 +12,6 @@ hearth_layer(node_roles FOLDER nodes/roles
   PUBLIC hearth::node_account hearth::node_process
     hearth::node_api hearth::node_renderer hearth::node_visit
   PRIVATE
+    hearth::node_storage hearth::storage_rocks
     hearth::node_gateway hearth::node_home hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_node_roles REUSE_FROM hearth_actors)

@@ -1,13 +1,20 @@
 #include "nodes/roles/home_folder.hpp"
 
 #include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue_log.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/roles/node_settings.hpp"
+#include "nodes/support/commit_thread.hpp"
+#include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"
+#include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
+#include <set>
 #include <sstream>
 #include <string>
+#include <sys/stat.h>
+#include <unistd.h>
 
 namespace hearth::cli {
 
@@ -46,13 +53,41 @@ std::vector<fs::path> served_folders(const fs::path& data) {
   return folders;
 }
 
+Result<std::vector<fs::path>> recover_served_folders(const fs::path& data) {
+  // Opening another user's log would leave files in it that they cannot use.
+  if (struct stat status{}; is_there(data / "media_folders") || !is_there(data / "identity") ||
+                            ::stat((data / "log").c_str(), &status) != 0 ||
+                            status.st_uid != ::geteuid()) {
+    return served_folders(data);
+  }
+  const auto lock = DataFolder::open_existing(data, "home");
+  if (!lock) {
+    return lock.error();
+  }
+  CommitThread commits;
+  const auto log = storage::RocksEventLog::open(
+      {.folder = (data / "log").string(), .has_own_threads = true}, commits);
+  home::CatalogueMachine catalogue({});
+  if (const auto read = log ? home::CatalogueLog(0).recover(*log.value(), catalogue) : log.error();
+      !read) {
+    return read.error();
+  }
+  const auto& store = catalogue.store();
+  std::set<std::string> folders;
+  for (const auto slot : store.slots()) {
+    folders.insert(store.text(store.at(slot).folder));
+  }
+  return std::vector<fs::path>(folders.begin(), folders.end());
+}
+
 Result<void> save_served_folders(const fs::path& data, const std::vector<fs::path>& media) {
   std::string text;
   for (const auto& folder : media) {
     text += folder.string() + '\0';
   }
-  return served_folders(data) == media ? Result<void>()
-                                       : write_file(data / "media_folders", text, 0600);
+  return is_there(data / "media_folders") && served_folders(data) == media
+             ? Result<void>()
+             : write_file(data / "media_folders", text, 0600);
 }
 
 Result<fs::path> checked_media_folder(const fs::path& folder, const fs::path& data) {
@@ -62,6 +97,10 @@ Result<fs::path> checked_media_folder(const fs::path& folder, const fs::path& da
     std::error_code ignored;
     if (std::find(known.begin(), known.end(), named) != known.end() ||
         fs::is_directory(folder, ignored)) {
+      return named;
+    }
+    if (const auto stored = recover_served_folders(data);
+        stored && std::ranges::count(stored.value(), named) != 0) {
       return named;
     }
   }

@@ -19,6 +19,10 @@ void end_standalone(const std::filesystem::path& data);
 
 /// The media folders of the last start. Empty if they are not known.
 [[nodiscard]] std::vector<std::filesystem::path> served_folders(const std::filesystem::path& data);
+/// As `served_folders`, but if no start has recorded them, as after an upgrade, they are read from
+/// the stored library. Errors: those of opening the data folder and its log.
+[[nodiscard]] Result<std::vector<std::filesystem::path>> recover_served_folders(
+    const std::filesystem::path& data);
 [[nodiscard]] Result<void> save_served_folders(const std::filesystem::path& data,
                                                const std::vector<std::filesystem::path>& media);
 

@@ -87,6 +87,14 @@ class EmbedTest(unittest.TestCase):
                 self.assertEqual(download(track["mediaUrl"]), TRACK.read_bytes())
             run(*command, "one", self.music, code=1)
 
+    def test_folders_that_no_start_has_recorded_are_read_from_the_library(self):
+        track = self.home.start().find("dawn")
+        self.home.call("stop")
+        (self.pc.folder / "data/media_folders").unlink()
+        self.other.call("create", "data")
+        self.assertEqual(self.other.start().find("dawn")["id"], track["id"])
+        self.assertEqual(self.other.status().folders, [self.music])
+
     def test_null_and_wrong_order_are_errors(self):
         for verb in ("set", "add", "remove", "start", "stop", "join", "cancel", "status", "event",
                      "readable"):
