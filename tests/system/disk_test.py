@@ -13,7 +13,7 @@ import unittest
 import urllib.request
 
 from cluster import MEDIA, PROGRAM, Cluster, padded_film, wait_for
-from compat_site import HOUSEHOLDS, SERVERS, Site
+from compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[1] / "golden/folders/87576f2"
 SAMPLES = {".jpg": "Photos/2021 Été à Zürich/IMG_0001.jpg", ".mp4": "Films/Upright.mp4",
@@ -231,6 +231,49 @@ class DiskTest(unittest.TestCase):
         self.start(self.media / "2", self.media / "3")
         self.assertEqual(self.ids(), {path.replace("1", "3").replace("Tour", "Zoo"): value
                                       for path, value in before.items()})
+
+    def test_a_folder_follows_a_copy_of_itself_but_not_of_one_file(self):
+        self.put("Album/CD1/a.jpg", "Trip/a.jpg", "Trip/b.jpg", "Trip/c.jpg")
+        put(self.media / "Album/All.m3u", b"CD1/a.jpg\n")
+        self.start()
+        before = self.ids()
+        self.cluster.stop()
+        for name in ("Album", "Trip"):
+            shutil.copytree(self.media / name, self.media / "Private" / name,
+                            ignore=shutil.ignore_patterns("[bc].jpg"))
+            shutil.rmtree(self.media / name)
+        self.start()
+        self.assertEqual({path for path, value in before.items() if value in self.ids().values()},
+                         {"Album", "Album/CD1", "Album/CD1/a", "Trip/a"})
+
+    def test_an_ignore_file_that_is_blank_at_the_top_or_a_link_hides_nothing(self):
+        self.put("Trip/a.jpg")
+        put(self.media / ".hearthignore", b"")
+        link = self.media / "Trip/.hearthignore"
+        link.symlink_to(put(self.work / "rules", b"*.jpg"))
+        self.start()
+        self.assertIn("Trip/a", self.ids())
+        self.assertEqual(self.scan()["problems"], [{"path": str(link), "reason": "symlink"}])
+
+    def test_a_drive_may_be_missing_at_the_first_start_after_87576f2(self):
+        site = self.enterContext(Site(self.work, PROGRAM))
+        run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)
+        (site.folder / "media").rename(self.media)
+        with self.assertRaisesRegex(AssertionError, "no such folder"):
+            site.run("home", "home", *site.places("home"), "--media", MEDIA_PATH + "-mistyped")
+        site.sign()
+        site.start(*SERVERS, "home", "ann-gateway")
+        site.scanned("ann-gateway")
+        recorded = json.loads(GOLDEN.with_suffix(".json").read_bytes())["households"]["ann"]
+
+        def availability():
+            items = json.loads(site.through("ann-gateway", "library", "ls", "-r", "--json"))
+            return {item["id"]: item.get("available", True) for item in items["items"]}
+
+        ids = [item["id"] for item in recorded["library"]["items"]]
+        self.assertEqual(availability(), dict.fromkeys(ids, False))
+        self.media.rename(site.folder / "media")
+        self.expect(availability, dict.fromkeys(ids, True))
 
     def test_a_missing_media_folder_keeps_its_items(self):
         self.put("Album/a.jpg")
