@@ -7,13 +7,33 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <utility>
 
 namespace hearth::home {
 
 namespace {
 
-std::string sibling_key(const CatalogueStore& store, const StoredEntry& entry, bool by_track) {
+/// LastCollated remembers the key of one text. Collation is the main cost of a sort, and
+/// neighbouring files mostly share their album, artist and genre.
+class LastCollated {
+ public:
+  [[nodiscard]] ListKey key_of(std::string_view text) {
+    if (text_ != text) {
+      text_ = text;
+      key_ = ListKey();
+      key_.text(text);
+    }
+    return key_;
+  }
+
+ private:
+  std::optional<std::string> text_;
+  ListKey key_;
+};
+
+std::string sibling_key(const CatalogueStore& store, const StoredEntry& entry, bool by_track,
+                        LastCollated& albums) {
   ListKey key;
   if (entry.is_folder()) {
     const auto name =
@@ -21,14 +41,11 @@ std::string sibling_key(const CatalogueStore& store, const StoredEntry& entry, b
     return key.number(0).text(display_name(name)).then(entry.id);
   }
   if (by_track && entry.kind == ItemKind::audio && entry.track != 0) {
-    key.number(1)
-        .text(store.text(entry.album))
-        .number(std::max(entry.disc, 1U))
-        .number(entry.track);
-  } else {
-    key.number(2).file_name(entry.name());
+    auto in_album = albums.key_of(store.text(entry.album));
+    in_album.number(std::max(entry.disc, 1U)).number(entry.track);
+    return key.number(1).then(in_album.then(entry.id));
   }
-  return key.then(entry.id);
+  return key.number(2).file_name(entry.name()).then(entry.id);
 }
 
 ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool by_track) {
@@ -39,8 +56,8 @@ ListSource folder_source(const LibraryItems& items, const ItemId& folder, bool b
   source.candidates = [&store, folder] {
     return refs_to(Ref::Table::entries, store.children(folder));
   };
-  source.key = [&store, by_track](Ref ref) {
-    return sibling_key(store, store.at(ref.slot()), by_track);
+  source.key = [&store, by_track, albums = LastCollated()](Ref ref) mutable {
+    return sibling_key(store, store.at(ref.slot()), by_track, albums);
   };
   return source;
 }
@@ -244,20 +261,75 @@ ListSource collection_source(const LibraryItems& items, Ref container) {
   return view_source(items, static_cast<View>(container.slot()));
 }
 
+/// FieldKeys builds the keys for an order that the caller chose. Of a media file it reads only the
+/// fields that the order names, because unpacking a whole item costs as much as collating it.
+class FieldKeys {
+ public:
+  FieldKeys(const LibraryItems& items, const std::vector<SortKey>& sort)
+      : items_(items), sort_(sort) {}
+
+  std::string key_of(Ref ref) {
+    std::string key;
+    const bool is_media = items_.is_media(ref);
+    if (!is_media) {
+      item_ = items_.item(ref);
+    }
+    for (const auto& each : sort_) {
+      auto part =
+          is_media ? media_key(items_.store().at(ref.slot()), each.field) : item_key(each.field);
+      key += (each.is_descending ? part.descending() : part).then("");
+    }
+    return key;
+  }
+
+ private:
+  [[nodiscard]] ListKey item_key(SortField field) const {
+    ListKey key;
+    key.field(item_, {field, false});
+    return key;
+  }
+
+  ListKey media_key(const StoredEntry& entry, SortField field) {
+    const auto& store = items_.store();
+    const bool is_audio = entry.kind == ItemKind::audio;
+    switch (field) {
+      case SortField::title: return std::move(ListKey().text(entry.title()));
+      case SortField::artist: return artists_.key_of(store.text(entry.artist));
+      case SortField::album: return albums_.key_of(store.text(entry.album));
+      case SortField::genre: return genres_.key_of(store.text(entry.genre));
+      case SortField::track:
+        item_.details.disc = is_audio ? disc_of(store, entry) : entry.disc;
+        item_.track = entry.track;
+        break;
+      case SortField::date:
+        item_.details.year = entry.year;
+        item_.taken_at_s.reset();
+        if (entry.has_taken_at || (!is_audio && entry.year == 0)) {
+          item_.taken_at_s = date_of(entry);
+        }
+        break;
+      case SortField::added: item_.added_at_ms = entry.added_at_ms; break;
+      case SortField::duration: item_.duration_ms = entry.duration_ms; break;
+      case SortField::size: item_.size = entry.size; break;
+      case SortField::kind: item_.kind = entry.kind; break;
+    }
+    return item_key(field);
+  }
+
+  const LibraryItems& items_;
+  std::vector<SortKey> sort_;
+  Item item_;
+  LastCollated artists_;
+  LastCollated albums_;
+  LastCollated genres_;
+};
+
 /// The list's own order breaks ties.
 void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSource& source) {
-  source.key = [&items, sort, own = source.key](Ref ref) {
-    auto item = items.item(ref);
-    if (item.kind == ItemKind::audio) {
-      item.details.disc = disc_of(items.store(), items.store().at(ref.slot()));
-    } else if (items.is_media(ref) && item.details.year == 0) {
-      item.taken_at_s = date_of(items.store().at(ref.slot()));
-    }
-    ListKey key;
-    for (const auto& each : sort) {
-      key.field(item, each);
-    }
-    return key.then(own ? own(ref) : std::string());
+  source.key = [fields = FieldKeys(items, sort), own = source.key](Ref ref) mutable {
+    auto key = fields.key_of(ref);
+    key += own ? own(ref) : std::string();
+    return key;
   };
 }
 
