@@ -86,18 +86,19 @@ void PageCache::get(const ListQuery& list, Span span, PageReply reply) {
 void PageCache::fetch(const ListQuery& list, Span span, const std::shared_ptr<Page>& page) {
   const auto have = static_cast<std::uint32_t>(page->items.size());
   const auto asked_at = http::EventLoop::now();
-  auto on_answer = [this, list, span, page, have, asked_at](const Result<home::ItemsPage>& answer) {
+  auto on_answer = [this, list, span, page, have, asked_at](const Result<BorrowedPage>& answer) {
     observe(list.home, asked_at, answer);
     const auto key = key_of(list, span);
     if (answer) {
-      const auto& items = answer.value().items;
+      const auto& items = answer.value()->items;
+      page->items.reserve(have + items.size());
       for (std::size_t i = 0; i < items.size() && have + i < span.count; ++i) {
         page->items.push_back(items[i]);
         page->item_bytes += sizeof(home::Item) + home::encoded_bytes_max(items[i]);
       }
-      page->total = answer.value().total;
+      page->total = answer.value()->total;
       // A home cuts a page short if its items have very long tags.
-      if (!items.empty() && page->items.size() < span.count && !answer.value().next.empty()) {
+      if (!items.empty() && page->items.size() < span.count && !answer.value()->next.empty()) {
         fetch(list, span, page);
         return;
       }
@@ -124,8 +125,7 @@ void PageCache::poll(const NodeId& home) {
               });
 }
 
-void PageCache::observe(const NodeId& home, Instant asked_at,
-                        const Result<home::ItemsPage>& answer) {
+void PageCache::observe(const NodeId& home, Instant asked_at, const Result<BorrowedPage>& answer) {
   auto& state = homes_[home];
   if (answer) {
     state.confirmed_at = std::max(state.confirmed_at, asked_at);
@@ -134,7 +134,7 @@ void PageCache::observe(const NodeId& home, Instant asked_at,
                                                     code == ErrorCode::value_invalid) {
     return;
   }
-  const auto before = std::exchange(state.revision, answer ? answer.value().revision : 0);
+  const auto before = std::exchange(state.revision, answer ? answer.value()->revision : 0);
   if (before && before != state.revision) {
     std::erase_if(pages_, [&home](const auto& entry) { return entry.first.first == home; });
     on_change_();

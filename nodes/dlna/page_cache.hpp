@@ -93,7 +93,7 @@ class PageCache {
                  const media::Reply<Window>& reply);
   void get(const ListQuery& list, Span span, PageReply reply);
   void fetch(const ListQuery& list, Span span, const std::shared_ptr<Page>& page);
-  void observe(const NodeId& home, Instant asked_at, const Result<home::ItemsPage>& answer);
+  void observe(const NodeId& home, Instant asked_at, const Result<BorrowedPage>& answer);
 
   TimedSource& source_;
   std::function<void()> on_change_;

@@ -1,15 +1,17 @@
 #include "nodes/dlna/timed_source.hpp"
 
+#include "nodes/media/reply_deadline.hpp"
+
 #include <utility>
 #include <variant>
 
 namespace hearth::dlna {
 
 template <class Value>
-media::Reply<Value> TimedSource::guard(media::Reply<Value> reply, Millis patience) {
+media::Reply<Value> TimedSource::guard(media::Reply<Value> reply) {
   struct Wait {
     media::Reply<Value> reply;
-    std::shared_ptr<void> timer;
+    media::Reply<Value> deadline;
   };
   const auto wait = std::make_shared<Wait>(Wait{std::move(reply), nullptr});
   auto once = [this, weak = std::weak_ptr<Wait>(wait)](const Result<Value>& result) {
@@ -18,9 +20,7 @@ media::Reply<Value> TimedSource::guard(media::Reply<Value> reply, Millis patienc
       open->reply(result);
     }
   };
-  wait->timer = loop_.after(patience, [once] {
-    once(Error{ErrorCode::home_offline, "The home does not answer. It may be offline."});
-  });
+  wait->deadline = media::with_deadline<Value>(loop_, once);
   waits_.insert(wait);
   return once;
 }
@@ -30,12 +30,12 @@ void TimedSource::homes(media::Reply<client::HomesView> reply) {
 }
 
 void TimedSource::ask(const NodeId& home, const home::LibraryQuestion& question,
-                      media::Reply<home::ItemsPage> reply) {
+                      media::Reply<BorrowedPage> reply) {
   source_.ask(home, question, [once = guard(std::move(reply))](const auto& answer) {
     if (!answer) {
       once(answer.error());
     } else if (const auto* page = std::get_if<home::ItemsPage>(&answer.value())) {
-      once(*page);
+      once(page);
     } else {
       once(Error{ErrorCode::message_malformed, "The home did not answer with a list."});
     }
@@ -52,7 +52,18 @@ void TimedSource::record(const NodeId& home, home::ChangePersonal change,
 }
 
 void TimedSource::defer(std::function<void()> task, Millis delay) {
-  guard<void>([run = std::move(task)](const Result<void>&) { run(); }, delay);
+  struct Deferred {
+    std::function<void()> task;
+    std::shared_ptr<void> timer;
+  };
+  const auto deferred = std::make_shared<Deferred>(Deferred{std::move(task), nullptr});
+  deferred->timer = loop_.after(delay, [this, weak = std::weak_ptr<Deferred>(deferred)] {
+    if (const auto due = weak.lock()) {
+      waits_.erase(due);
+      due->task();
+    }
+  });
+  waits_.insert(deferred);
 }
 
 }  // namespace hearth::dlna

@@ -9,18 +9,19 @@
 
 namespace hearth::dlna {
 
-/// TimedSource asks a `MediaSource` with a deadline, because TVs give up after a few seconds. It
-/// owns the callbacks, so none runs or lives after it is destroyed. None runs from inside a call.
+/// It is valid only during the reply that gets it.
+using BorrowedPage = const home::ItemsPage*;
+
+/// TimedSource asks a `MediaSource` under `media::with_deadline`. It owns the callbacks, so none
+/// runs or lives after it is destroyed. None runs from inside a call.
 class TimedSource {
  public:
-  static constexpr Millis deadline{2400};
-
   TimedSource(http::EventLoop& loop, media::MediaSource& source) : loop_(loop), source_(source) {}
 
   void homes(media::Reply<client::HomesView> reply);
   /// For the questions that are answered with a page.
   void ask(const NodeId& home, const home::LibraryQuestion& question,
-           media::Reply<home::ItemsPage> reply);
+           media::Reply<BorrowedPage> reply);
   void show(const NodeId& home, const ItemId& item, media::Reply<home::Item> reply);
   void record(const NodeId& home, home::ChangePersonal change, media::Reply<home::ItemsPage> reply);
   /// Runs `task` after `delay`, and after the other work that the loop has ready.
@@ -28,7 +29,7 @@ class TimedSource {
 
  private:
   template <class Value>
-  media::Reply<Value> guard(media::Reply<Value> reply, Millis patience = deadline);
+  media::Reply<Value> guard(media::Reply<Value> reply);
 
   http::EventLoop& loop_;
   media::MediaSource& source_;

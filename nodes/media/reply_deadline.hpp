@@ -9,9 +9,10 @@
 namespace hearth::media {
 
 /// How long a person or a TV waits before a silent home counts as offline.
-inline constexpr Millis interactive_deadline{2500};
+inline constexpr Millis interactive_deadline{2400};
 
 /// Wraps `reply` so that it gets `home_offline` if no answer comes within `interactive_deadline`.
+/// Dropping the result cancels the deadline.
 template <class Value>
 [[nodiscard]] Reply<Value> with_deadline(http::EventLoop& loop, Reply<Value> reply) {
   const auto waiting = std::make_shared<Reply<Value>>(std::move(reply));
