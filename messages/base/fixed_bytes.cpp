@@ -19,11 +19,11 @@ std::optional<std::uint8_t> digit(char c) {
 
 std::string to_hex(BytesView bytes) {
   constexpr std::string_view digits = "0123456789abcdef";
-  std::string hex;
-  hex.reserve(2 * bytes.size());
+  std::string hex(2 * bytes.size(), '0');
+  char* out = hex.data();
   for (const auto byte : bytes) {
-    hex.push_back(digits[byte >> 4U]);
-    hex.push_back(digits[byte & 15U]);
+    *out++ = digits[byte >> 4U];
+    *out++ = digits[byte & 15U];
   }
   return hex;
 }

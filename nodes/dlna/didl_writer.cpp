@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <ctime>
+#include <fmt/compile.h>
 #include <fmt/format.h>
 #include <optional>
 #include <utility>
@@ -26,7 +27,7 @@ class DidlWriter::Element {
   std::string container() {
     open("container");
     if (wants("@childCount")) {
-      write(R"( childCount="{}")", item_.context.child_count);
+      write_attribute("childCount", std::to_string(item_.context.child_count));
     }
     attribute("@searchable", 1);
     properties();
@@ -50,9 +51,14 @@ class DidlWriter::Element {
   }
 
  private:
-  template <class... Values>
-  void write(fmt::format_string<Values...> format, Values&&... values) {
-    fmt::format_to(fmt::appender(xml_), format, std::forward<Values>(values)...);
+  template <class... Texts>
+  void write(const Texts&... texts) {
+    append_texts(xml_, texts...);
+  }
+
+  /// `value` must need no escaping.
+  void write_attribute(std::string_view name, std::string_view value) {
+    write(" ", name, "=\"", value, "\"");
   }
 
   [[nodiscard]] bool wants(std::string_view name) const {
@@ -66,30 +72,32 @@ class DidlWriter::Element {
   }
 
   void open(std::string_view element) {
-    write(R"(<{} id="{}" parentID="{}" restricted="1")", element, id_.text(),
-          id_.parent_text(item_));
+    write("<", element);
+    write_attribute("id", id_.text());
+    write_attribute("parentID", id_.parent_text(item_));
+    write(R"( restricted="1")");
   }
 
   void attribute(std::string_view name, std::uint64_t value) {
     if (value != 0 && wants(name)) {
-      write(R"( {}="{}")", name.substr(name.find('@') + 1), value);
+      write_attribute(name.substr(name.find('@') + 1), std::to_string(value));
     }
   }
 
   void property(std::string_view name, std::string_view value) {
     if (!value.empty() && wants(name)) {
-      write("<{0}>{1}</{0}>", name, xml_text(value));
+      write("<", name, ">", xml_text(value), "</", name, ">");
     }
   }
 
   void properties() {
-    write("><dc:title>{}{}</dc:title><upnp:class>{}</upnp:class>", xml_text(item_.title),
-          subtitle_ && profile_.dotted_titles ? "." : "", class_of(item_).name);
+    write("><dc:title>", xml_text(item_.title), subtitle_ && profile_.dotted_titles ? "." : "",
+          "</dc:title><upnp:class>", class_of(item_).name, "</upnp:class>");
     property("dc:creator", item_.artist);
     property("upnp:artist", item_.artist);
     if (const auto& artist = item_.details.album_artist;
         !artist.empty() && artist != item_.artist && wants("upnp:artist@role")) {
-      write(R"(<upnp:artist role="AlbumArtist">{}</upnp:artist>)", xml_text(artist));
+      write(R"(<upnp:artist role="AlbumArtist">)", xml_text(artist), "</upnp:artist>");
     }
     property("upnp:album", item_.album);
     property("upnp:genre", item_.details.genre);
@@ -101,11 +109,12 @@ class DidlWriter::Element {
     if (!item_.context.picture.is_zero() && wants("upnp:albumArtURI")) {
       write("<upnp:albumArtURI");
       if (wants_extension("upnp:albumArtURI@dlna:profileID")) {
-        write(R"( dlna:profileID="{}")", profile_.large_covers ? "JPEG_SM" : "JPEG_TN");
+        write_attribute("dlna:profileID", profile_.large_covers ? "JPEG_SM" : "JPEG_TN");
       }
       write(
-          ">{}</upnp:albumArtURI>",
-          url_of(item_.context.picture, profile_.large_covers ? small_picture : thumbnail_picture));
+          ">",
+          url_of(item_.context.picture, profile_.large_covers ? small_picture : thumbnail_picture),
+          "</upnp:albumArtURI>");
     }
   }
 
@@ -139,9 +148,9 @@ class DidlWriter::Element {
   }
 
   void resource(const ItemId& owner, const Resource& offered) {
-    write(R"(<res protocolInfo="http-get:*:{}:{}")", offered.mime, offered.features);
+    write(R"(<res protocolInfo="http-get:*:)", offered.mime, ":", offered.features, "\"");
     if (offered.duration_ms != 0 && offered.is_streamed && wants("res@duration")) {
-      write(R"( duration="{}")", duration_text(offered.duration_ms));
+      write_attribute("duration", duration_text(offered.duration_ms));
     }
     if (offered.rendition.format == home::RenditionFormat::original) {
       original_attributes();
@@ -149,9 +158,10 @@ class DidlWriter::Element {
       transcode_attributes(offered.rendition);
     }
     if (subtitle_ && offered.is_streamed && wants_extension("res@pv:subtitleFileUri")) {
-      write(R"( pv:subtitleFileType="SRT" pv:subtitleFileUri="{}")", url_of(item_.id, *subtitle_));
+      write_attribute("pv:subtitleFileType", "SRT");
+      write_attribute("pv:subtitleFileUri", url_of(item_.id, *subtitle_));
     }
-    write(">{}</res>", writer_.url(id_.home, owner, offered));
+    write(">", writer_.url(id_.home, owner, offered), "</res>");
   }
 
   /// The attribute counts bytes a second.
@@ -167,7 +177,7 @@ class DidlWriter::Element {
     if (item_.kind == home::ItemKind::audio) {
       attribute("res@bitsPerSample", item_.details.bit_depth);
     } else if (item_.width != 0 && wants("res@resolution")) {
-      write(R"( resolution="{}x{}")", item_.width, item_.height);
+      write_attribute("resolution", fmt::format("{}x{}", item_.width, item_.height));
     }
   }
 
@@ -188,14 +198,15 @@ class DidlWriter::Element {
 
   void samsung_properties() {
     if (subtitle_ && (wants_extension("sec:CaptionInfoEx") || wants_extension("sec:CaptionInfo"))) {
-      write(R"(<sec:CaptionInfoEx sec:type="srt">{0}</sec:CaptionInfoEx>)"
-            R"(<sec:CaptionInfo sec:type="srt">{0}</sec:CaptionInfo>)",
-            url_of(item_.id, *subtitle_));
+      const auto address = url_of(item_.id, *subtitle_);
+      write(R"(<sec:CaptionInfoEx sec:type="srt">)", address, "</sec:CaptionInfoEx>");
+      write(R"(<sec:CaptionInfo sec:type="srt">)", address, "</sec:CaptionInfo>");
     }
     if (const auto position_ms = item_.context.marks.position_ms;
         position_ms != 0 && wants_extension("sec:dcmInfo")) {
-      write("<sec:dcmInfo>CREATIONDATE=0,BM={}</sec:dcmInfo>",
-            profile_.bookmarks_in_ms ? position_ms : position_ms / 1000);
+      write("<sec:dcmInfo>CREATIONDATE=0,BM=",
+            std::to_string(profile_.bookmarks_in_ms ? position_ms : position_ms / 1000),
+            "</sec:dcmInfo>");
     }
   }
 
@@ -204,7 +215,7 @@ class DidlWriter::Element {
   const ObjectId& id_;
   const home::Item& item_;
   std::optional<Variant> subtitle_;
-  fmt::memory_buffer xml_;
+  fmt::basic_memory_buffer<char, 2048> xml_;
 };
 
 std::string date_of(const home::Item& item) {
@@ -218,7 +229,7 @@ std::string date_of(const home::Item& item) {
                        at.tm_mday, at.tm_hour, at.tm_min, at.tm_sec);
   }
   const auto year = item.details.year;
-  return year == 0 || year > 9999 ? "" : fmt::format("{:04}-01-01", year);
+  return year == 0 || year > 9999 ? "" : fmt::format(FMT_COMPILE("{:04}-01-01"), year);
 }
 
 DidlWriter::DidlWriter(const UrlSigner& signer, const DeviceProfile& profile, std::string base_url,

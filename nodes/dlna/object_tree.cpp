@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <bit>
 #include <cstddef>
-#include <fmt/format.h>
 #include <utility>
 
 namespace hearth::dlna {
@@ -112,10 +111,9 @@ std::string ObjectId::text() const {
   if (home.is_zero() || (is_only_home && section_name == "home")) {
     return "0";
   }
-  auto id = fmt::format("{}.{}", home_tag(home), section_name);
+  auto id = concatenate(home_tag(home), ".", section_name);
   for (const auto& step : path) {
-    id += '.';
-    id += to_text(step);
+    append_texts(id, ".", to_text(step));
   }
   return id;
 }

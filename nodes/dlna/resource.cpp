@@ -104,10 +104,11 @@ std::string features_of(const Resource& resource, std::string_view name) {
   const auto format = resource.rendition.format;
   const bool seeks_by_byte = !media::is_transcoded(format);
   const bool seeks_by_time = !seeks_by_byte && resource.duration_ms != 0;
-  return fmt::format("{}DLNA.ORG_OP={:d}{:d};DLNA.ORG_CI={:d};DLNA.ORG_FLAGS={}",
-                     name.empty() ? "" : fmt::format("DLNA.ORG_PN={};", name), seeks_by_time,
-                     seeks_by_byte, format != home::RenditionFormat::original,
-                     resource.is_streamed ? streaming_flags : interactive_flags);
+  return concatenate(
+      name.empty() ? "" : concatenate("DLNA.ORG_PN=", name, ";"),
+      "DLNA.ORG_OP=", seeks_by_time ? "1" : "0", seeks_by_byte ? "1" : "0",
+      ";DLNA.ORG_CI=", format == home::RenditionFormat::original ? "0" : "1",
+      ";DLNA.ORG_FLAGS=", resource.is_streamed ? streaming_flags : interactive_flags);
 }
 
 Resource picture_resource(Variant variant) {

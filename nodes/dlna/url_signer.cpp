@@ -24,10 +24,11 @@ UrlSigner::Tag UrlSigner::sign(std::string_view text) const {
 }
 
 std::string UrlSigner::path(const MediaAddress& address, std::string_view extension) const {
-  const auto rest =
-      fmt::format("{}/{}/{}/{}{}.{}", address.home, to_text(address.item), address.profile,
-                  static_cast<char>(address.variant.form), address.variant.number, extension);
-  return fmt::format("/m/{}/{}", to_hex(sign(rest).view().first(10)), rest);
+  const auto form = static_cast<char>(address.variant.form);
+  const auto rest = concatenate(address.home, "/", to_text(address.item), "/", address.profile, "/",
+                                std::string_view(&form, 1), std::to_string(address.variant.number),
+                                ".", extension);
+  return concatenate("/m/", to_hex(sign(rest).view().first(10)), "/", rest);
 }
 
 std::optional<MediaAddress> UrlSigner::verify(std::string_view path) const {

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstddef>
+#include <fmt/compile.h>
 #include <fmt/format.h>
 #include <glib.h>
 #include <utility>
@@ -60,18 +61,28 @@ std::string one_line(std::string_view text) {
 }
 
 std::string embedded_xml(std::string_view xml) {
-  std::string escaped;
-  escaped.reserve(xml.size() + xml.size() / 4);
-  const char* plain = xml.data();
-  for (const char& c : xml) {
-    if (c == '<' || c == '>' || c == '&') {
-      escaped.append(plain, static_cast<std::size_t>(&c - plain));
-      escaped += c == '<' ? "&lt;" : c == '>' ? "&gt;" : "&amp;";
-      plain = &c + 1;
+  fmt::basic_memory_buffer<char, 2048> escaped;
+  // Three searches with memchr are faster than one loop over the bytes.
+  auto less = xml.find('<');
+  auto greater = xml.find('>');
+  auto ampersand = xml.find('&');
+  std::size_t done = 0;
+  for (std::size_t at = 0; (at = std::min(less, std::min(greater, ampersand))) < xml.size();) {
+    const auto plain = xml.substr(done, at - done);
+    done = at + 1;
+    if (at == less) {
+      append_texts(escaped, plain, "&lt;");
+      less = xml.find('<', done);
+    } else if (at == greater) {
+      append_texts(escaped, plain, "&gt;");
+      greater = xml.find('>', done);
+    } else {
+      append_texts(escaped, plain, "&amp;");
+      ampersand = xml.find('&', done);
     }
   }
-  escaped.append(plain, xml.data() + xml.size());
-  return escaped;
+  append_texts(escaped, xml.substr(done));
+  return fmt::to_string(escaped);
 }
 
 std::string xml_text(std::string_view text) {
@@ -96,8 +107,8 @@ std::optional<std::uint64_t> parse_number(std::string_view text) {
 }
 
 std::string duration_text(std::uint64_t ms) {
-  return fmt::format("{}:{:02}:{:02}.{:03}", ms / 3'600'000, ms / 60'000 % 60, ms / 1000 % 60,
-                     ms % 1000);
+  return fmt::format(FMT_COMPILE("{}:{:02}:{:02}.{:03}"), ms / 3'600'000, ms / 60'000 % 60,
+                     ms / 1000 % 60, ms % 1000);
 }
 
 std::optional<TimeRange> parse_time_range(std::string_view text) {

@@ -3,6 +3,7 @@
 
 #include "messages/base/types.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -20,6 +21,23 @@ namespace hearth::dlna {
 
 /// Escapes well-formed XML, so that it can be the value of a SOAP argument.
 [[nodiscard]] std::string embedded_xml(std::string_view xml);
+
+/// Appends texts to a string or buffer. It is several times faster than a format string, which
+/// matters for what is written once for each item of a list.
+template <class Buffer, class... Texts>
+void append_texts(Buffer& buffer, const Texts&... texts) {
+  const auto used = buffer.size();
+  buffer.resize((used + ... + std::string_view(texts).size()));
+  char* out = buffer.data() + used;
+  ((out = std::copy_n(std::string_view(texts).data(), std::string_view(texts).size(), out)), ...);
+}
+
+template <class... Texts>
+[[nodiscard]] std::string concatenate(const Texts&... texts) {
+  std::string whole;
+  append_texts(whole, texts...);
+  return whole;
+}
 
 /// Keeps empty parts.
 [[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
