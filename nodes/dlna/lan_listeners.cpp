@@ -1,5 +1,6 @@
 #include "nodes/dlna/lan_listeners.hpp"
 
+#include "nodes/dlna/soap.hpp"
 #include "nodes/support/logging.hpp"
 
 #include <fmt/format.h>
@@ -33,7 +34,8 @@ void LanListeners::open(const LanInterface& interface) {
   server.host_optional = true;
   server.capitalises_fields = true;
   server.limits.connections_max = 128;
-  server.limits.body_bytes_max = 1U << 20U;  // Up to here, oversized SOAP gets a UPnP error.
+  server.limits.body_bytes_max = soap_bytes_max;
+  server.body_too_large = soap_fault(UpnpError::invalid_arguments, soap_too_large().detail);
   // A request that was already read can still arrive after its listener has closed.
   server.handler = [this, weak = std::weak_ptr(served)](const http::ExchangePtr& exchange) {
     if (const auto at = weak.lock()) {

@@ -102,7 +102,7 @@ class MediaServer::Impl {
     const DeviceRequest device{exchange, profiles_.of_request(request), at.url};
     const auto agent = request.fields.find("user-agent").value_or("");
     logs::debug("dlna.request", request.method,
-                {{"peer", request.peer}, {"agent", agent}, {"profile", device.profile.name}});
+                {{"agent", agent}, {"profile", device.profile.name}});
     const bool reads = request.method == "GET" || request.method == "HEAD";
     if (auto file = reads && options_.announces ? public_file(device) : std::nullopt) {
       exchange->respond(std::move(*file));

@@ -60,10 +60,14 @@ std::string SoapCall::argument(std::string_view name) const {
   return found == arguments.end() ? std::string() : found->second;
 }
 
+Error soap_too_large() {
+  return {ErrorCode::message_malformed,
+          fmt::format("The request is larger than {} bytes.", soap_bytes_max)};
+}
+
 Result<SoapCall> parse_soap(std::string_view body) {
   if (body.size() > soap_bytes_max) {
-    return Error{ErrorCode::message_malformed,
-                 fmt::format("The request is larger than {} bytes.", soap_bytes_max)};
+    return soap_too_large();
   }
   body = without_padding(body);
   // In any other encoding, a document type could hide from this search.

@@ -36,6 +36,9 @@ struct SoapCall {
   [[nodiscard]] std::string argument(std::string_view name) const;
 };
 
+/// The error for a request of more than `soap_bytes_max`.
+[[nodiscard]] Error soap_too_large();
+
 /// Refuses document types, and arguments that hold elements. Errors: `message_malformed`.
 [[nodiscard]] Result<SoapCall> parse_soap(std::string_view body);
 

@@ -71,10 +71,10 @@ class Server::Impl : public std::enable_shared_from_this<Server::Impl> {
     if (acceptors_.empty()) {
       return error;
     }
-    context_ = std::make_shared<SessionContext>(
-        SessionContext{loop_, options_.limits, options_.observer, options_.handler,
-                       HostCheck{options_.host, options_.port, options_.aliases},
-                       options_.host_optional, options_.capitalises_fields});
+    context_ = std::make_shared<SessionContext>(SessionContext{
+        loop_, options_.limits, options_.observer, options_.handler,
+        HostCheck{options_.host, options_.port, options_.aliases}, options_.host_optional,
+        options_.capitalises_fields, options_.body_too_large});
     return {};
   }
 

@@ -12,6 +12,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,6 +48,9 @@ struct ServerOptions {
   bool host_optional = false;
   /// Sends "Content-Length" instead of "content-length", for devices that compare names by case.
   bool capitalises_fields = false;
+  /// Replaces the 413 for a body over the limit. That body is then discarded for up to
+  /// `body_deadline`, because many clients read no answer before they have sent everything.
+  std::optional<Response> body_too_large = {};
 };
 
 /// Serves `host:port`, `localhost:port` and the aliases; requests for other hosts are answered 421,

@@ -68,10 +68,11 @@ void Session::enter(Phase phase) {
   phase_ = phase;
   since_ = EventLoop::now();
   const auto& limits = context_->limits;
+  const auto closing_time = discards_body_ ? limits.body_deadline : Millis{linger_time};
   const auto allowed = phase == Phase::idle        ? limits.idle_deadline
                        : phase == Phase::body      ? limits.body_deadline
                        : phase == Phase::answering ? limits.stall_deadline
-                       : phase == Phase::closing   ? Millis{linger_time}
+                       : phase == Phase::closing   ? closing_time
                                                    : limits.head_deadline;
   deadline_ = context_->loop.after(allowed, [weak = weak_from_this()] {
     if (const auto self = weak.lock()) {
@@ -148,7 +149,10 @@ void Session::refuse(const Refusal& refusal) {
   }
   Request request;
   request.keep_alive = false;
-  answer_now(std::move(request), problem(refusal.status, refusal.code, refusal.detail));
+  discards_body_ = refusal.status == 413 && context_->body_too_large.has_value();
+  answer_now(std::move(request), discards_body_
+                                     ? *context_->body_too_large
+                                     : problem(refusal.status, refusal.code, refusal.detail));
 }
 
 void Session::answer_now(Request request, Response response) {
@@ -283,7 +287,7 @@ void Session::linger() {
   ErrorCodeOf ignored;
   socket_.shutdown(Socket::shutdown_send, ignored);
   socket_.cancel(ignored);
-  drain(linger_bytes_max);
+  drain(discards_body_ ? SIZE_MAX : linger_bytes_max);
 }
 
 void Session::drain(std::size_t left) {

@@ -9,6 +9,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace hearth::http {
@@ -22,6 +23,7 @@ struct SessionContext {
   HostCheck hosts;
   bool host_optional = false;
   bool capitalises_fields = false;
+  std::optional<Response> body_too_large = {};
 };
 
 /// One connection: reads a request, waits for its answer, sends it, and again.
@@ -88,6 +90,7 @@ class Session final : public std::enable_shared_from_this<Session> {
   bool sending_interim_ = false;  ///< Nothing else may be sent meanwhile.
   bool watching_ = false;
   bool is_lent_ = false;
+  bool discards_body_ = false;
   bool resets_on_close_ = false;
 };
 

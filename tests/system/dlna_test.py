@@ -31,7 +31,7 @@ class Directory(DlnaTest):
         write_flat_folder(cls.media / "Flat", len(FLAT))
         write_track(cls.media / "a/b/c/d/e/f/g/h/odd.mp3", TIT2=ODD_TITLE, TALB="Oddities")
         (cls.media / "Mix.m3u").write_text("Flat/0007.mp3\nFlat/0003.mp3\nFlat/0007.mp3\n")
-        cls.home = cls.enterClassContext(Home(cls.work, "--dlna", "lo"))
+        cls.home = cls.enterClassContext(Home(cls.work, "--dlna", "lo", "--log-level", "debug"))
         cls.server = scanned_server(cls.demo_files + len(FLAT) + 1)
         cls.flat = cls.server.search('dc:title = "Flat"').objects[0].id
 
@@ -149,6 +149,7 @@ class Directory(DlnaTest):
         with_entity = good.replace(b"?>", b'?><!DOCTYPE a [<!ENTITY e "x">]>').replace(b"@", b"&e;")
         for body in (b"", b"<a/>", good[:-9], with_entity, with_entity.decode().encode("utf-16"),
                      good.replace(b"@", b"\xff"), good.replace(b"@", b"x" * 500_000),
+                     good.replace(b"@", b"x" * 30_000_000),
                      good.replace(b"@", b"<a>" * 3000 + b"</a>" * 3000)):
             answer = self.server.request(self.server.field("controlURL"), {}, "POST", body)
             self.assertEqual(upnp.Fault(answer).code, 402, body[:80])
@@ -158,6 +159,11 @@ class Directory(DlnaTest):
             ssdp.search(delay=2**31 - 1)
             self.assertIsNotNone(ssdp.receive())
         self.assertNotRegex(self.home.log.read_text(), "WARNING|CRITICAL|parser error")
+
+    def test_requests_are_logged_without_an_address(self):
+        lines = wait_for("the event", lambda: [
+            line for line in self.home.log.read_text().splitlines() if "dlna.request" in line], 10)
+        self.assertNotIn("127.0.0.", "".join(lines))
 
     def test_a_url_opens_only_its_own_item(self):
         parts, other = (self.server.item(title).url.split("/") for title in FLAT[:2])
