@@ -46,10 +46,9 @@ int start_child(pid_t& pid, char* const* command, ChildStreams streams, char* co
   ::posix_spawn_file_actions_init(&actions);
   const bool is_ready =
       redirect(actions, streams.input, STDIN_FILENO) &&
-      redirect(actions, streams.output, STDOUT_FILENO) && redirect(actions, -1, STDERR_FILENO) &&
-      (!streams.report || redirect(actions, *streams.report, STDERR_FILENO + 1)) &&
-      ::posix_spawn_file_actions_addclosefrom_np(&actions,
-                                                 STDERR_FILENO + (streams.report ? 2 : 1)) == 0;
+      redirect(actions, streams.output, STDOUT_FILENO) &&
+      redirect(actions, streams.errors, STDERR_FILENO) &&
+      ::posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1) == 0;
   const int failure =
       is_ready ? ::posix_spawn(&pid, command[0], &actions, &attributes, command, environment)
                : ENOMEM;

@@ -16,7 +16,7 @@ namespace hearth::sandbox {
 struct ChildStreams {
   int input = -1;
   int output = -1;
-  std::optional<int> report = {};  ///< It becomes descriptor 3.
+  int errors = -1;
 };
 
 /// ChildProcess owns a child through a pidfd, so it is safe inside a host program that blocks

@@ -46,16 +46,30 @@ std::string find_program(const std::string& name) {
 
 /// Stands for the exit status of an FFmpeg that did not finish, if that status is unknown.
 constexpr int exit_unfinished = -1;
+/// Stands for the exit status of an FFmpeg that could not read its input.
+constexpr int exit_unreadable = -2;
 
-/// A host program that ignores SIGCHLD or reaps children takes the exit status away. Only the last
-/// progress report then tells a finished FFmpeg from one that crashed.
-bool has_reported_end(int progress) {
-  std::string reports(pipe_read_bytes, '\0');
-  return ::read(progress, reports.data(), reports.size()) > 0 &&
-         reports.find("progress=end") != std::string::npos;
+/// Returns the end for writing, which is invalid after a failure.
+UniqueFd open_pipe(boost::asio::posix::stream_descriptor& read_end) {
+  int ends[2];
+  if (::pipe2(ends, O_CLOEXEC) != 0) {
+    return {};
+  }
+  UniqueFd write_end(ends[1]);
+  Failure failure;
+  read_end.assign(ends[0], failure);
+  if (failure) {
+    ::close(ends[0]);
+    return {};
+  }
+  return write_end;
 }
 
 Error error_of_exit(int status) {
+  if (status == exit_unreadable) {
+    return {ErrorCode::not_readable,
+            "FFmpeg could not read the file to its end: check the home's disk"};
+  }
   if (status == exit_unfinished) {
     return {ErrorCode::not_convertible, "FFmpeg did not finish the file: use the original"};
   }
@@ -75,11 +89,7 @@ Error error_of_exit(int status) {
 }  // namespace
 
 Job::Job(boost::asio::io_context& io, Request request)
-    : request_(std::move(request)),
-      pipe_(io),
-      exit_(io),
-      stall_timer_(io),
-      position_(request_.offset) {}
+    : request_(std::move(request)), pipe_(io), exit_(io), stall_timer_(io), message_pipe_(io) {}
 
 Job::~Job() {
   exit_.release();
@@ -95,6 +105,18 @@ bool Job::can_resume(const Request& other) const {
          (other.offset <= produced_ || is_reproducible(other.item, other.rendition));
 }
 
+bool Job::has_reached(std::uint64_t offset) const {
+  return offset <= std::max(produced_, furthest_position());
+}
+
+std::uint64_t Job::furthest_position() const {
+  std::uint64_t furthest = 0;
+  for (const auto& [id, reader] : readers_) {
+    furthest = std::max(furthest, reader.position);
+  }
+  return furthest;
+}
+
 Result<void> Job::spawn(const Options& options) {
   const auto ffmpeg = find_program(options.ffmpeg);
   if (ffmpeg.empty()) {
@@ -105,28 +127,17 @@ Result<void> Job::spawn(const Options& options) {
   const auto launcher =
       options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
   command.insert(command.begin(), {launcher, std::to_string(::getpid()), ffmpeg, "-progress",
-                                   "pipe:3", "-stats_period", "86400"});
+                                   "pipe:2", "-stats_period", "86400"});
 
   const Error exhausted{ErrorCode::overloaded, "the home has run out of file descriptors"};
-  int ends[2];
-  if (::pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) {
-    return exhausted;
-  }
-  progress_ = UniqueFd(ends[0]);
-  const UniqueFd report_end(ends[1]);
-  if (::pipe2(ends, O_CLOEXEC) != 0) {
-    return exhausted;
-  }
-  const UniqueFd write_end(ends[1]);
-  Failure failure;
-  pipe_.assign(ends[0], failure);
-  if (failure) {
-    ::close(ends[0]);
+  const auto write_end = open_pipe(pipe_);
+  const auto message_end = open_pipe(message_pipe_);
+  if (!write_end || !message_end) {
     return exhausted;
   }
   // Each malloc arena reserves 64 MiB of the limited address space.
   auto child = sandbox::ChildProcess::spawn(
-      std::move(command), {request_.file.get(), write_end.get(), report_end.get()},
+      std::move(command), {request_.file.get(), write_end.get(), message_end.get()},
       {"MALLOC_ARENA_MAX=2"});
   request_.file.reset();
   if (!child) {
@@ -135,6 +146,7 @@ Result<void> Job::spawn(const Options& options) {
                : child.error();
   }
   child_ = std::move(child.value());
+  Failure failure;
   exit_.assign(child_->descriptor(), failure);
   return failure ? exhausted : Result<void>();
 }
@@ -145,30 +157,46 @@ void Job::start(const Options& options, std::function<void()> on_exit) {
     fail(spawned.error());
     return;
   }
-  exit_.async_wait(boost::asio::posix::descriptor_base::wait_read,
-                   [this, self = shared_from_this(), exited = std::move(on_exit)](const Failure&) {
-                     status_ = child_->exit_status().value_or(0);
-                     if (*status_ == 0 && !has_reported_end(progress_.get())) {
-                       status_ = exit_unfinished;
-                     }
-                     if (*status_ != 0 && !failure_) {
-                       logs::warning("transcode.failed", error_of_exit(*status_).detail);
-                     }
-                     exited();
-                     serve();
-                   });
+  on_exit_ = std::move(on_exit);
+  read_messages();
   serve();
 }
 
-void Job::read(std::size_t bytes_max, Output::OnRead done) {
-  wanted_bytes_ = bytes_max;
-  pending_ = std::move(done);
-  serve();
+void Job::read_messages() {
+  const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
+    messages_.feed({message_buffer_.data(), bytes});
+    ended ? await_exit() : read_messages();
+  };
+  message_pipe_.async_read_some(boost::asio::buffer(message_buffer_), on_read);
 }
 
-void Job::interrupt_read(const Error& error) {
-  if (pending_) {
-    std::exchange(pending_, nullptr)(error);
+void Job::await_exit() {
+  const auto on_ended = [this, self = shared_from_this()](const Failure&) {
+    status_ = child_->exit_status().value_or(0);
+    if (messages_.has_read_error()) {
+      status_ = exit_unreadable;
+    } else if (*status_ == 0 && !messages_.has_finished()) {
+      status_ = exit_unfinished;
+    }
+    if (*status_ != 0 && !failure_) {
+      logs::warning("transcode.failed", error_of_exit(*status_).detail);
+    }
+    on_exit_();
+    serve();
+  };
+  exit_.async_wait(boost::asio::posix::descriptor_base::wait_read, on_ended);
+}
+
+void Job::read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done) {
+  auto& reader = readers_.at(id);
+  reader.wanted_bytes = bytes_max;
+  reader.pending = std::move(done);
+  serve(reader);
+}
+
+void Job::remove_reader(std::uint64_t id) {
+  if (const auto reader = readers_.extract(id); reader && reader.mapped().pending) {
+    reader.mapped().pending(Error{ErrorCode::stopping, "the listener left"});
   }
 }
 
@@ -181,21 +209,34 @@ void Job::fail(const Error& error) {
   }
   Failure ignored;
   pipe_.close(ignored);
-  interrupt_read(*failure_);
+  message_pipe_.close(ignored);
+  serve();
 }
 
 void Job::serve() {
-  if (!pending_ || is_waiting()) {
+  for (auto& [id, reader] : readers_) {
+    serve(reader);
+  }
+}
+
+void Job::serve(Reader& reader) {
+  if (!reader.pending || is_waiting()) {
     return;
   }
+  const auto reply = [&reader](Result<Bytes> result) {
+    std::exchange(reader.pending, nullptr)(std::move(result));
+  };
   if (failure_) {
-    interrupt_read(*failure_);
-  } else if (position_ < produced_) {
-    std::exchange(pending_, nullptr)(take_from_tail());
+    reply(*failure_);
+  } else if (reader.position < tail_start_) {
+    // The error is transient, so a listener who is still there resumes with a job of its own.
+    reply(Error{ErrorCode::timed_out, "the stream fell behind another one of the same job"});
+  } else if (reader.position < produced_) {
+    reply(take_from_tail(reader));
   } else if (!is_drained_) {
     read_pipe();
   } else if (status_) {
-    std::exchange(pending_, nullptr)(outcome());
+    reply(outcome(reader));
   }
 }
 
@@ -205,7 +246,9 @@ void Job::read_pipe() {
   }
   stall_timer_.expires_after(stall_max);
   stall_timer_.async_wait([weak = weak_from_this()](const Failure& cancelled) {
-    if (const auto job = weak.lock(); job && !cancelled && job->pending_) {
+    const auto waits = [](const auto& reader) { return reader.second.pending != nullptr; };
+    if (const auto job = weak.lock();
+        job && !cancelled && std::ranges::any_of(job->readers_, waits)) {
       job->fail({ErrorCode::timed_out, "FFmpeg produced nothing for a minute"});
     }
   });
@@ -216,7 +259,7 @@ void Job::read_pipe() {
     tail_.emplace_back(buffer_.data(), buffer_.data() + bytes);
     produced_ += bytes;
     const auto kept = request_.listener == NodeId{} ? 0 : tail_bytes_max;
-    while (!tail_.empty() && tail_start_ + tail_.front().size() + kept <= position_) {
+    while (!tail_.empty() && tail_start_ + tail_.front().size() + kept <= furthest_position()) {
       tail_start_ += tail_.front().size();
       tail_.pop_front();
     }
@@ -225,23 +268,24 @@ void Job::read_pipe() {
   pipe_.async_read_some(boost::asio::buffer(buffer_), on_read);
 }
 
-Bytes Job::take_from_tail() {
+Bytes Job::take_from_tail(Reader& reader) {
   auto chunk = tail_.rbegin();
   auto chunk_start = produced_ - chunk->size();
-  while (chunk_start > position_) {
+  while (chunk_start > reader.position) {
     chunk_start -= (++chunk)->size();
   }
-  const auto rest = BytesView(*chunk).subspan(static_cast<std::size_t>(position_ - chunk_start));
-  const auto taken = rest.first(std::min(rest.size(), wanted_bytes_));
-  position_ += taken.size();
+  const auto rest =
+      BytesView(*chunk).subspan(static_cast<std::size_t>(reader.position - chunk_start));
+  const auto taken = rest.first(std::min(rest.size(), reader.wanted_bytes));
+  reader.position += taken.size();
   return {taken.begin(), taken.end()};
 }
 
-Result<Bytes> Job::outcome() const {
+Result<Bytes> Job::outcome(const Reader& reader) const {
   if (*status_ != 0 || produced_ == 0) {
     return error_of_exit(*status_);
   }
-  if (position_ > produced_) {
+  if (reader.position > produced_) {
     return Error{ErrorCode::range_invalid, "the offset lies after the end of the stream"};
   }
   return Bytes();

@@ -8,6 +8,7 @@
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <fmt/format.h>
+#include <set>
 #include <utility>
 
 namespace hearth::transcode {
@@ -57,18 +58,18 @@ std::uint64_t JobTable::open(Request request) {
 
 void JobTable::read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done) {
   boost::asio::post(io_, [this, id, bytes_max, reply = std::move(done)]() mutable {
-    if (const auto entry = entries_.find(id); entry != entries_.end()) {
-      entry->second.job->read(bytes_max, std::move(reply));
-    } else {
-      reply(replaced_error());
-    }
+    entries_.at(id).job->read(id, bytes_max, std::move(reply));
   });
 }
 
 void JobTable::close(std::uint64_t id, bool lingers) {
   boost::asio::post(io_, [this, id, lingers] {
     const auto entry = entries_.find(id);
-    if (entry != entries_.end() && lingers && !entry->second.job->is_waiting()) {
+    const auto job = entry->second.job;
+    job->remove_reader(id);
+    if (job->has_readers()) {
+      entries_.erase(entry);
+    } else if (lingers && !job->is_waiting()) {
       linger(entry);
     } else {
       remove(entry);
@@ -78,13 +79,15 @@ void JobTable::close(std::uint64_t id, bool lingers) {
 }
 
 void JobTable::add(std::uint64_t id, Request request) {
-  auto resumed = take_resumable(request);
+  auto resumed = find_resumable(request);
   auto& entry =
       entries_.emplace(id, Entry{std::move(resumed), boost::asio::steady_timer(io_)}).first->second;
   if (entry.job) {
+    entry.job->add_reader(id, request.offset);
     return;
   }
   entry.job = std::make_shared<Job>(io_, std::move(request));
+  entry.job->add_reader(id, entry.job->request().offset);
   if (const auto checked = check(entry.job->request()); !checked) {
     entry.job->fail(checked.error());
     return;
@@ -108,25 +111,32 @@ Result<void> JobTable::check(const Request& request) const {
   return media::check_transcode(request.item, request.rendition);
 }
 
-/// A listener may notice a broken connection first, so the job need not be lingering yet.
-std::shared_ptr<Job> JobTable::take_resumable(const Request& request) {
+/// A listener may notice a broken connection first, so the job need not be lingering yet. Its
+/// reader stays, because it may as well be another device behind the same gateway.
+std::shared_ptr<Job> JobTable::find_resumable(const Request& request) {
   const bool resumes = request.offset != 0 && request.listener != NodeId{};
+  const auto rank = [&request](const Entry& entry) {
+    return std::pair(entry.job->has_reached(request.offset), entry.is_lingering);
+  };
   auto found = entries_.end();
-  std::size_t candidates = 0;
+  std::set<const Job*> candidates;
   for (auto entry = entries_.begin(); entry != entries_.end(); ++entry) {
-    if ((resumes || entry->second.is_lingering) && entry->second.job->can_resume(request) &&
-        (++candidates == 1 || entry->second.is_lingering)) {
-      found = entry;
+    const auto& each = entry->second;
+    if ((each.is_lingering || (resumes && each.job->has_reached(request.offset))) &&
+        each.job->can_resume(request)) {
+      candidates.insert(each.job.get());
+      found = found == entries_.end() || rank(each) > rank(found->second) ? entry : found;
     }
   }
   // Of two jobs whose bytes differ, it is unknown which one the listener was reading.
-  if (candidates == 0 || (candidates > 1 && !is_reproducible(request.item, request.rendition))) {
+  if (candidates.empty() ||
+      (candidates.size() > 1 && !is_reproducible(request.item, request.rendition))) {
     return nullptr;
   }
-  auto job = std::move(found->second.job);
-  entries_.erase(found);
-  job->interrupt_read(replaced_error());
-  job->resume_at(request.offset);
+  auto job = found->second.job;
+  if (found->second.is_lingering) {
+    entries_.erase(found);
+  }
   return job;
 }
 
@@ -140,7 +150,13 @@ void JobTable::start_waiting_jobs() {
 
 bool JobTable::make_room() {
   const auto runs = [](const auto& entry) { return entry.second.job->is_running(); };
-  if (std::cmp_less(std::ranges::count_if(entries_, runs), options_.jobs_max)) {
+  std::set<const Job*> running;
+  for (const auto& entry : entries_) {
+    if (runs(entry)) {
+      running.insert(entry.second.job.get());
+    }
+  }
+  if (running.size() < options_.jobs_max) {
     return true;
   }
   const auto unheard = std::ranges::find_if(
@@ -183,7 +199,6 @@ void JobTable::linger(Entries::iterator entry) {
     remove(std::ranges::find_if(entries_, lingers));
   }
   entry->second.is_lingering = true;
-  entry->second.job->interrupt_read({ErrorCode::stopping, "the listener left"});
   entry->second.deadline.expires_after(lingering_max);
   entry->second.deadline.async_wait(
       [this, id = entry->first](const boost::system::error_code&) { remove(entries_.find(id)); });

@@ -33,13 +33,13 @@ class JobTable {
   struct Entry {
     std::shared_ptr<Job> job;
     boost::asio::steady_timer deadline;  ///< It ends the job's waiting or lingering.
-    bool is_lingering = false;           ///< The listener is gone, but may resume.
+    bool is_lingering = false;           ///< The job has no reader, but one may resume.
   };
   using Entries = std::map<std::uint64_t, Entry>;
 
   void add(std::uint64_t id, Request request);
   [[nodiscard]] Result<void> check(const Request& request) const;
-  [[nodiscard]] std::shared_ptr<Job> take_resumable(const Request& request);
+  [[nodiscard]] std::shared_ptr<Job> find_resumable(const Request& request);
   void start_waiting_jobs();
   [[nodiscard]] bool make_room();
   void start(Job& job);

@@ -47,7 +47,8 @@ class Output {
   /// after this handle is dropped, but never after the transcoder's destructor has returned.
   /// Errors: those of `media::check_transcode`, `overloaded` (the job limit, after half a second),
   /// `converter_missing`, `not_convertible`, `range_invalid` (the offset cannot be resumed),
-  /// `in_use` (a newer request of the listener replaced this one).
+  /// `in_use` (a seek of the listener replaced this request), `not_readable` (the disk failed),
+  /// `timed_out` (FFmpeg stalled, or this output fell behind another one of its job).
   void read(std::size_t bytes_max, OnRead done);
 
   /// Call it before dropping the handle if the listener may not have received everything. The job

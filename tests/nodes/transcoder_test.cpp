@@ -96,6 +96,52 @@ TEST_F(Transcoding, RateLimitedVideoResumesOnlyFromTheListenersOwnJob) {
   EXPECT_EQ(failure_of(*transcoder_.open(request(limited, 777))), ErrorCode::range_invalid);
 }
 
+TEST_F(Transcoding, TwoDevicesOfOneListenerBothResume) {
+  const auto whole = read_rest(*transcoder_.open(request({RenditionFormat::lpcm})));
+  ASSERT_GT(whole.size(), 100'000U);
+  auto first = transcoder_.open(request({RenditionFormat::lpcm}, 9000));
+  const auto second = transcoder_.open(request({RenditionFormat::lpcm}, 7000));
+  EXPECT_EQ(read_rest(*first), Bytes(whole.begin() + 9000, whole.end()));
+  first.reset();
+  EXPECT_EQ(read_rest(*second), Bytes(whole.begin() + 7000, whole.end()));
+}
+
+TEST_F(Transcoding, ADeviceThatFallsBehindAnotherResumesWithItsOwnJob) {
+  film_ = folder_ + "/long.wav";
+  const auto command = "ffmpeg -nostdin -v error -f lavfi -i anoisesrc=d=70 " + film_;
+  ASSERT_EQ(std::system(command.c_str()), 0);
+  const auto paused = transcoder_.open(request({RenditionFormat::lpcm}, 100));
+  const auto playing = transcoder_.open(request({RenditionFormat::lpcm}, 100));
+  const auto rest = read_rest(*playing);
+  EXPECT_EQ(kind_of(failure_of(*paused)), ErrorKind::transient);
+  EXPECT_EQ(read_rest(*transcoder_.open(request({RenditionFormat::lpcm}, 100))), rest);
+}
+
+TEST_F(Transcoding, AReadErrorIsNotTheEndOfTheFile) {
+  if (std::system("strace -o /dev/null true") != 0) {
+    GTEST_SKIP() << "strace is missing, or may not trace";
+  }
+  const auto launcher = folder_ + "/failing-disk";
+  std::ofstream(launcher) << "#!/bin/sh\nshift\nexec strace -f -o /dev/null -P " << film_
+                          << " -e inject=read:error=EIO:when=6+ \"$@\"\n";
+  std::filesystem::permissions(launcher, std::filesystem::perms::owner_all);
+  Transcoder failing({.launcher = launcher});
+  const auto output = failing.open(request({RenditionFormat::lpcm}));
+  auto bytes = read_once(*output);
+  ASSERT_TRUE(bytes) << bytes.error().detail;
+  while (bytes && !bytes.value().empty()) {
+    bytes = read_once(*output);
+  }
+  ASSERT_FALSE(bytes);
+  EXPECT_EQ(bytes.error().code, ErrorCode::not_readable);
+}
+
+TEST_F(Transcoding, ADamagedFileStillPlays) {
+  std::fstream(film_).seekp(100'000) << std::string(20'000, 'x');
+  std::filesystem::resize_file(film_, std::filesystem::file_size(film_) - 20'000);
+  EXPECT_GT(read_rest(*transcoder_.open(request({RenditionFormat::lpcm}))).size(), 50'000U);
+}
+
 TEST_F(Transcoding, ALingeringJobGivesUpItsPlace) {
   auto first = transcoder_.open(request({RenditionFormat::lpcm}));
   EXPECT_EQ(failure_of(*first), ErrorCode::none);
