@@ -14,6 +14,10 @@ constexpr Millis settling_time{2500};
 constexpr Millis start_patience{8000};
 /// This is longer than the 30 s in which a stream recovers from a lost relay.
 constexpr Millis stall_patience{45'000};
+/// For so long, an unknown URI is taken for that of the previous track.
+constexpr Millis alias_delay{1000};
+/// "/m/" and the signature, which is unique.
+constexpr std::size_t path_start_bytes = 23;
 constexpr Millis photo_time{8000};
 constexpr Millis quick_poll{150};
 constexpr Millis slow_poll{1000};
@@ -34,9 +38,9 @@ void PlayQueue::select(std::size_t index, Millis start) {
 }
 
 void PlayQueue::loaded(const std::string& url, bool is_transcoded, Instant now) {
-  // Some renderers report the URL with another scheme or a re-encoded query.
+  // Some renderers report the URL with another scheme or host, or truncate it.
   const auto path = url.find('/', url.find("//") + 2);
-  track_.path = url.substr(path, url.find('?') - path);
+  track_.path = url.substr(path, path_start_bytes);
   track_.is_transcoded = is_transcoded;
   track_.loaded_at = track_.observed_at = track_.moved_at = now;
   if (is_transcoded) {
@@ -46,10 +50,25 @@ void PlayQueue::loaded(const std::string& url, bool is_transcoded, Instant now) 
   }
 }
 
-Verdict PlayQueue::observe(const Observation& seen, Instant now) {
+/// A renderer may re-escape the URL or report that of its own proxy. What it reports at the start
+/// then stands for the track, unless its position shows that it has played for longer.
+bool PlayQueue::recognise_uri(const Observation& seen, Instant now) {
   if (seen.uri.find(track_.path) != std::string::npos) {
-    track_.was_uri_seen = true;
-  } else if (!seen.uri.empty()) {
+    track_.was_uri_seen = echoes_uris_ = true;
+    return true;
+  }
+  const auto waited = now - track_.loaded_at;
+  const bool is_early = state_ == PlayState::starting ||
+                        waited < (track_.alias.empty() ? start_patience : settling_time);
+  if (!echoes_uris_ && is_early && waited >= alias_delay &&
+      seen.position <= waited + start_patience) {
+    track_.alias = seen.uri;
+  }
+  return !track_.was_uri_seen && seen.uri == track_.alias;
+}
+
+Verdict PlayQueue::observe(const Observation& seen, Instant now) {
+  if (!seen.uri.empty() && !recognise_uri(seen, now)) {
     const bool may_be_stale = !track_.was_uri_seen && now - track_.loaded_at < start_patience;
     return may_be_stale ? Verdict::continues : Verdict::taken_over;
   }

@@ -87,7 +87,8 @@ class PlayQueue {
     Millis offset = {};    ///< Where in the track the stream begins.
     Millis reported = {};  ///< The renderer's last position other than zero.
     std::optional<Millis> deferred_seek = {};
-    std::string path = {};  ///< Of the URL.
+    std::string path = {};   ///< The start of the URL's path.
+    std::string alias = {};  ///< What a renderer that rewrites URLs reports instead.
     bool is_transcoded = false;
     bool was_uri_seen = false;
     Instant loaded_at = {};
@@ -96,6 +97,7 @@ class PlayQueue {
     Instant settles_at = {};  ///< Until then, reported positions may predate a seek.
   };
 
+  [[nodiscard]] bool recognise_uri(const Observation& seen, Instant now);
   void update_position(const Observation& seen, Instant now);
   [[nodiscard]] Verdict judge_stop(const Observation& seen, Instant now) const;
   [[nodiscard]] Verdict judge_progress(Instant now) const;
@@ -107,6 +109,7 @@ class PlayQueue {
   PlayState state_ = PlayState::idle;
   Progress track_;
   bool reports_file_positions_ = false;  ///< The renderer did so for a track of this queue.
+  bool echoes_uris_ = false;             ///< It has reported a URL of this queue recognisably.
 };
 
 }  // namespace hearth::renderer

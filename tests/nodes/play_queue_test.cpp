@@ -74,6 +74,28 @@ TEST_F(Queue, AForeignUriIsATakeoverUnlessItIsLeftOver) {
   EXPECT_EQ(queue.position(), 1s);
 }
 
+TEST_F(Queue, ARewrittenUriStandsForTheTrackUntilItChanges) {
+  for (const auto* uri : {"http%3A%2F%2F10.0.0.1%2Fm%2F1.mp3", "http://proxy/7", "http://10.0."}) {
+    load(60s);
+    EXPECT_EQ(poll(100ms, Transport::playing, 3s, "http://phone/a"), Verdict::continues);
+    for (auto at = 1s; at < 60s; ++at) {
+      ASSERT_EQ(poll(at, Transport::playing, at, uri), Verdict::continues) << uri;
+      ASSERT_EQ(queue.position(), at);
+    }
+    EXPECT_EQ(poll(60s, Transport::stopped, 0s, uri), Verdict::ended);
+    queue.select(1, {});
+    queue.loaded(track_url, false, Instant(60s));
+    EXPECT_EQ(poll(61s, Transport::playing, 1s, uri), Verdict::continues);
+    EXPECT_EQ(poll(70s, Transport::playing, 1s, "http://phone/a"), Verdict::taken_over);
+  }
+}
+
+TEST_F(Queue, AStreamThatWasAlreadyPlayingIsNotTakenForTheTrack) {
+  load(60s);
+  EXPECT_EQ(poll(2s, Transport::playing, 42s, "http://phone/a"), Verdict::continues);
+  EXPECT_EQ(poll(8s, Transport::playing, 48s, "http://phone/a"), Verdict::taken_over);
+}
+
 TEST_F(Queue, ATrackThatNeverStartsIsUnplayable) {
   load(60s);
   EXPECT_EQ(poll(7s, Transport::stopped, 60s), Verdict::continues);
