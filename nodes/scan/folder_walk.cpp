@@ -265,7 +265,7 @@ class Walk {
                   std::optional<IgnoreRules>& rules) const {
     const auto name = std::ranges::find_if(listing.files, is_ignore_file);
     if (name == listing.files.end()) {
-      return true;
+      return std::ranges::none_of(listing.folders, is_ignore_file);  // Symlinks are among them.
     }
     const auto opened = open_media_file(root_, join_path(path, *name), context_.follow_symlinks);
     const auto* file = std::get_if<MediaFile>(&opened);

@@ -246,14 +246,16 @@ class DiskTest(unittest.TestCase):
         self.assertEqual({path for path, value in before.items() if value in self.ids().values()},
                          {"Album", "Album/CD1", "Album/CD1/a", "Trip/a"})
 
-    def test_an_ignore_file_that_is_blank_at_the_top_or_a_link_hides_nothing(self):
+    def test_a_blank_ignore_file_at_the_top_hides_nothing_and_a_linked_one_its_folder(self):
         self.put("Trip/a.jpg")
+        self.put("Private/b.jpg")
         put(self.media / ".hearthignore", b"")
-        link = self.media / "Trip/.hearthignore"
-        link.symlink_to(put(self.work / "rules", b"*.jpg"))
+        (self.media / "Private/.hearthignore").symlink_to(put(self.work / "rules", b"*.jpg"))
         self.start()
         self.assertIn("Trip/a", self.ids())
-        self.assertEqual(self.scan()["problems"], [{"path": str(link), "reason": "symlink"}])
+        self.assertNotIn("Private/b", self.ids())
+        self.assertEqual(self.scan()["problems"],
+                         [{"path": str(self.media / "Private"), "reason": "unreadable"}])
 
     def test_a_drive_may_be_missing_at_the_first_start_after_87576f2(self):
         site = self.enterContext(Site(self.work, PROGRAM))
