@@ -49,6 +49,11 @@ class PersonalTest(unittest.TestCase):
         found = self.command("library", "search", "--view", "albums", self.album["title"])
         self.assertIn(self.album["id"], ids(found["items"]))
 
+    def test_an_album_or_artist_is_printed_with_its_title_once(self):
+        title, artist = self.album["title"], self.album["artist"]
+        for view, ending in (("albums", f"  {title} · {artist}\n"), ("artists", f"  {artist}\n")):
+            self.assertIn(ending, self.cluster.run("library", "ls", "--view", view).stdout.decode())
+
     def test_a_playlist_is_edited_by_its_name(self):
         first, second, *rest = self.tracks
         self.command("playlist", "create", "Sunday <b>", self.album["id"])

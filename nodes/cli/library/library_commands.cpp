@@ -31,7 +31,8 @@ std::string line_of(const Json& item, const std::string& folder = {}) {
                           text_of(item, item.contains("collection") ? "collection" : "kind"),
                           folder + text_of(item, "title"));
   for (const auto* name : {"artist", "album"}) {
-    if (const auto text = text_of(item, name); !text.empty()) {
+    const bool is_title = text_of(item, "collection") == name;
+    if (const auto text = text_of(item, name); !text.empty() && !is_title) {
       line += " · " + text;
     }
   }
