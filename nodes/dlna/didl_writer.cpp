@@ -52,7 +52,7 @@ class DidlWriter::Element {
 
  private:
   template <class... Texts>
-  void write(const Texts&... texts) {
+  [[gnu::always_inline]] void write(const Texts&... texts) {
     append_texts(xml_, texts...);
   }
 

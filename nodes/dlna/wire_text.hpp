@@ -23,9 +23,10 @@ namespace hearth::dlna {
 [[nodiscard]] std::string embedded_xml(std::string_view xml);
 
 /// Appends texts to a string or buffer. It is several times faster than a format string, which
-/// matters for what is written once for each item of a list.
+/// matters for what is written once for each item of a list. Inlining makes the lengths of literals
+/// constants.
 template <class Buffer, class... Texts>
-void append_texts(Buffer& buffer, const Texts&... texts) {
+[[gnu::always_inline]] inline void append_texts(Buffer& buffer, const Texts&... texts) {
   const auto used = buffer.size();
   buffer.resize((used + ... + std::string_view(texts).size()));
   char* out = buffer.data() + used;
@@ -33,7 +34,7 @@ void append_texts(Buffer& buffer, const Texts&... texts) {
 }
 
 template <class... Texts>
-[[nodiscard]] std::string concatenate(const Texts&... texts) {
+[[nodiscard, gnu::always_inline]] inline std::string concatenate(const Texts&... texts) {
   std::string whole;
   append_texts(whole, texts...);
   return whole;
