@@ -79,7 +79,8 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
 
 http::Response change_response(const Result<home::ItemsPage>& page, PersonalAction action,
                                const MediaUrls& urls) {
-  if (!page && page.error().code == ErrorCode::value_invalid && page.error().detail.empty()) {
+  if (!page && page.error().code == ErrorCode::value_invalid &&
+      page.error().detail == explanation_of(ErrorCode::value_invalid)) {
     return http::problem_of({ErrorCode::value_invalid,
                              "the index is past the end, or a limit is reached: 10000 items in a "
                              "list, 1000 playlists, 250000 entries or marks in all"});
