@@ -7,7 +7,7 @@ set(environment
   "PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system" PYTHONDONTWRITEBYTECODE=1)
 add_custom_target(journeys_tests DEPENDS hearth hearth-drill hearth-home)
 
-# embed.py and embed_test.py build this against an installation, through host_program.py. It is
+# Through host_program.py, embed.py and embed_test.py build this against an installation. It is
 # compiled here for the warnings and the linter.
 add_library(embed_host OBJECT embed_host.c)
 target_link_libraries(embed_host PRIVATE hearth-home hearth_warnings)

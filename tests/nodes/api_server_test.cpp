@@ -43,6 +43,10 @@ class MemorySource final : public media::MediaSource {
     const auto* query = std::get_if<home::SearchItems>(&question);
     if (std::holds_alternative<home::StartRescan>(question)) {
       later(reply, Error{ErrorCode::not_allowed, ""});
+    } else if (std::holds_alternative<home::FindFolder>(question)) {
+      later(reply, Error{ErrorCode::folder_unknown, ""});
+    } else if (std::holds_alternative<home::ShowScan>(question)) {
+      later(reply, home::LibraryAnswer(home::ScanShown{}));
     } else if (query != nullptr && query->query != track_.title) {
       later(reply, home::LibraryAnswer(home::ItemsPage{}));
     } else {

@@ -348,6 +348,8 @@ class Home {
       case MessageKind::show_item: return made(home::ShowItem{song_});
       case MessageKind::start_rescan: return made(home::StartRescan{});
       case MessageKind::show_scan: return made(home::ShowScan{});
+      case MessageKind::change_personal:
+        return made(home::ChangePersonal{.item = song_, .id = home::ChangeId{{1}}});
       case MessageKind::find_folder: return made(home::FindFolder{"Films", {}});
       case MessageKind::renew_ticket: return made(home::RenewTicket{});
       case MessageKind::offer_tunnel:
