@@ -52,6 +52,7 @@ hearth_layer(machines FOLDER actors
     library/library_machine.cpp library/library_scope.cpp library/library_view.cpp
     library/personal_data.cpp library/personal_log.cpp
     library/slot_index.cpp library/text_pool.cpp
+    library/artwork.cpp library/untagged_tracks.cpp
     library/catalogue_store.cpp library/catalogue_log.cpp
     library/text_folding.cpp library/search_index.cpp
     library/list_key.cpp library/sorted_list.cpp
@@ -109,6 +110,7 @@ hearth_layer(machines FOLDER actors
     home/reachability.hpp
     library/personal_data.hpp library/personal_log.hpp
     library/slot_index.hpp library/text_pool.hpp
+    library/artwork.hpp library/untagged_tracks.hpp
     library/catalogue_store.hpp library/catalogue_log.hpp
     library/text_folding.hpp library/search_index.hpp
     library/list_key.hpp library/sorted_list.hpp

@@ -1,11 +1,13 @@
 #include "actors/library/catalogue_index.hpp"
 
+#include "actors/library/artwork.hpp"
 #include "actors/library/catalogue_order.hpp"
 #include "actors/library/container_files.hpp"
 #include "actors/library/item_context.hpp"
 #include "actors/library/library_lists.hpp"
 #include "actors/library/scope_index.hpp"
 #include "actors/library/search_index.hpp"
+#include "actors/library/untagged_tracks.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
@@ -149,7 +151,7 @@ ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const O
 /// The matching members of `list`, in its order. The texts are read in the order of their slots,
 /// which is much faster.
 Refs matches_in(const LibraryItems& items, const OpenList& list, const SearchIndex& entry_texts,
-                const SearchQuery& query) {
+                const UntaggedTracks& untagged, const SearchQuery& query) {
   const auto& members = list.members();
   const auto& group_texts = items.index().group_texts();
   std::vector<std::uint8_t> entries(entry_texts.slot_count());
@@ -160,6 +162,7 @@ Refs matches_in(const LibraryItems& items, const OpenList& list, const SearchInd
     }
   }
   entry_texts.narrow(query, entries);
+  untagged.add_matches(items.store(), items.view().scope(), query, entries);
   group_texts.narrow(query, groups);
   const auto playlist_matches = [&](Ref ref) {
     SearchText text;
@@ -189,6 +192,8 @@ Refs matches_in(const LibraryItems& items, const OpenList& list, const SearchInd
 
 struct CatalogueIndex::State {
   SearchIndex texts;
+  UntaggedTracks untagged;
+  AmbiguousImages images;
   ScopeIndex whole{LibraryScope::all()};
   std::list<ScopeIndex> guests;  ///< The most recently used comes first.
 };
@@ -199,12 +204,19 @@ CatalogueIndex& CatalogueIndex::operator=(CatalogueIndex&& other) noexcept = def
 CatalogueIndex::~CatalogueIndex() = default;
 
 void CatalogueIndex::update(const CatalogueStore& store, const std::vector<Slot>& changed) {
-  state_->whole.update(store, changed);
-  for (auto& guest : state_->guests) {
-    guest.update(store, changed);
+  const auto update_scopes = [&](const std::vector<Slot>& slots) {
+    state_->whole.update(store, slots);
+    for (auto& guest : state_->guests) {
+      guest.update(store, slots);
+    }
+  };
+  update_scopes(changed);
+  if (const auto reversed = state_->images.update(store, changed); !reversed.empty()) {
+    update_scopes(reversed);
   }
   EntryTexts texts;
   for (const auto slot : changed) {
+    state_->untagged.update(store, slot);
     if (store.is_used(slot)) {
       texts.put(store, slot, state_->texts);
     } else {
@@ -274,7 +286,9 @@ Result<ItemsPage> CatalogueIndex::search(const SearchItems& query, const Library
   const auto list = open_list(items, request.value().choice);
   const auto cached = items.index().lists().searches.get(list.name + words.value().canonical());
   const ListSource matches{
-      [&] { return matches_in(items, list, state_->texts, words.value()); }, {}, {}};
+      [&] { return matches_in(items, list, state_->texts, state_->untagged, words.value()); },
+      {},
+      {}};
   return page_of(items, request.value(), list, cached->members(matches));
 }
 

@@ -1,5 +1,6 @@
 #include "actors/library/container_files.hpp"
 
+#include "actors/library/artwork.hpp"
 #include "actors/library/library_lists.hpp"
 #include "actors/library/tag_values.hpp"
 #include "actors/library/text_folding.hpp"
@@ -55,6 +56,7 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   std::ranges::reverse(stack);
   const auto& store = items.store();
   std::vector<ItemId> files;
+  ArtworkJudge artwork(store);
   for (std::size_t steps = 0; !stack.empty(); ++steps) {
     const auto next = stack.back();
     stack.pop_back();
@@ -63,7 +65,7 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
       const auto list = open_list(items, {next.ref});
       const auto& members = list.sorted();
       std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
-        if (!ref.is_entry() || !is_artwork(store.at(ref.slot()))) {
+        if (!ref.is_entry() || !artwork.hides(store.at(ref.slot()))) {
           stack.push_back({ref, holder});
         }
       });

@@ -1,5 +1,6 @@
 #include "actors/library/library_groups.hpp"
 
+#include "actors/library/artwork.hpp"
 #include "actors/library/library_view.hpp"
 #include "actors/library/tag_values.hpp"
 
@@ -27,7 +28,7 @@ Slot LibraryGroups::find_or_add(Collection collection, const ItemId& id) {
 
 Slot LibraryGroups::group_for(const CatalogueStore& store, Slot file, LastGroup& last) {
   const auto& entry = store.at(file);
-  if (!entry.is_media() || is_artwork(entry)) {
+  if (!entry.is_media()) {
     return no_slot;
   }
   const bool is_track = entry.kind == ItemKind::audio;
@@ -64,8 +65,9 @@ std::vector<Slot> LibraryGroups::update(const CatalogueStore& store,
   }
   auto others = credits_.settle(store);
   LastGroup last;
+  ArtworkJudge artwork(store);
   for (const auto file : present) {
-    move(file, group_for(store, file, last));
+    move(file, artwork.hides(store.at(file)) ? no_slot : group_for(store, file, last));
   }
   std::erase_if(others, [&](Slot file) { return !move(file, group_for(store, file, last)); });
   return others;

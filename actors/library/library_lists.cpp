@@ -1,5 +1,6 @@
 #include "actors/library/library_lists.hpp"
 
+#include "actors/library/artwork.hpp"
 #include "actors/library/list_key.hpp"
 #include "actors/library/tag_values.hpp"
 #include "messages/base/legacy_text.hpp"
@@ -87,9 +88,10 @@ ListSource subtree_source(const LibraryItems& items, Slot folder) {
 
 ListSource kind_source(const LibraryItems& items, ItemKind kind) {
   const auto& store = items.store();
-  auto source = items.index().entries(store, [&store, kind](Slot slot) {
-    return store.at(slot).kind == kind && !is_artwork(store.at(slot));
-  });
+  auto source = items.index().entries(
+      store, [&store, kind, artwork = ArtworkJudge(store)](Slot slot) mutable {
+        return store.at(slot).kind == kind && !artwork.hides(store.at(slot));
+      });
   source.key = [&store](Ref ref) {
     const auto& entry = store.at(ref.slot());
     return entry.kind == ItemKind::audio
@@ -101,9 +103,10 @@ ListSource kind_source(const LibraryItems& items, ItemKind kind) {
 
 ListSource recent_source(const LibraryItems& items) {
   const auto& store = items.store();
-  auto source = items.index().entries(store, [&store](Slot slot) {
-    return store.at(slot).is_media() && !is_artwork(store.at(slot));
-  });
+  auto source =
+      items.index().entries(store, [&store, artwork = ArtworkJudge(store)](Slot slot) mutable {
+        return store.at(slot).is_media() && !artwork.hides(store.at(slot));
+      });
   source.key = [&store, by_path = source.key](Ref ref) {
     return ListKey().time(store.at(ref.slot()).added_at_ms).descending().then(by_path(ref));
   };

@@ -82,6 +82,17 @@ std::set<std::string> spellings_of(const std::string& word) {
           without_punctuation(stem) + as_whole_word(word.substr(stem.size()))};
 }
 
+/// How "Rock 'n' Roll" and "Rock'n'Roll" spell the "and" of a query.
+std::set<std::string> contractions_of_and(const std::vector<std::string>& words) {
+  std::set<std::string> contractions;
+  for (std::size_t i = 1; i + 1 < words.size(); ++i) {
+    if (words[i] == "and" || words[i] == "&") {
+      contractions.insert({" n ", without_punctuation(words[i - 1] + 'n' + words[i + 1])});
+    }
+  }
+  return contractions;
+}
+
 PairFilter filter_of(std::string_view text, PairFilter filter = {}) {
   for (std::size_t at = 1; at < text.size(); ++at) {
     const auto pair =
@@ -143,6 +154,12 @@ Result<SearchQuery> SearchQuery::parse(std::string_view query) {
     auto& spellings = parsed.words_.emplace_back();
     for (const auto& text : spellings_of(word)) {
       spellings.push_back({filter_of(text), text});
+    }
+    if (word == "and" || word == "&") {
+      for (const auto& text : contractions_of_and(words)) {
+        spellings.push_back({filter_of(text), text});
+        parsed.canonical_.append("\t").append(text);
+      }
     }
   }
   return parsed;

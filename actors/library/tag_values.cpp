@@ -96,8 +96,8 @@ std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track) {
 
 bool is_artwork(const StoredEntry& entry) {
   constexpr auto words = std::to_array<std::string_view>(
-      {"artist", "artwork", "back", "backdrop", "banner", "cd", "cover", "coverart", "disc",
-       "fanart", "front", "frontcover", "inlay", "poster", "thumb", "album"});
+      {"album", "artist", "artwork", "backdrop", "banner", "cd", "coverart", "disc", "fanart",
+       "frontcover", "inlay", "poster", "thumb"});
   if (entry.kind != ItemKind::image) {
     return false;
   }
@@ -105,9 +105,10 @@ bool is_artwork(const StoredEntry& entry) {
   if (stem == "cover" || stem == "folder" || stem.starts_with("albumart")) {
     return true;
   }
-  // "House - front.jpg" is a photo if a camera dated it.
-  const auto last_word = std::string_view(stem).substr(stem.find_last_of(" ._-") + 1);
-  return !entry.has_taken_at && std::ranges::find(words, last_word) != words.end();
+  // A series has "season01-poster.jpg". `ArtworkJudge` decides on other names of several words.
+  const auto word =
+      std::string_view(stem).substr(stem.starts_with("season") ? stem.rfind('-') + 1 : 0);
+  return !entry.has_taken_at && std::ranges::find(words, word) != words.end();
 }
 
 std::int64_t date_of(const StoredEntry& entry) {

@@ -173,6 +173,38 @@ TEST_F(LibraryViews, AFolderThatMovesIntoAShareTellsNothingOfWhatStayedBehind) {
   EXPECT_TRUE(page.value().items.at(0).context.picture.is_zero());
 }
 
+TEST_F(LibraryViews, AnAmbiguousImageIsArtworkOnlyBesideMusicOrItsFilm) {
+  put({entry_at("p/Sea front.jpg", ItemKind::image), entry_at("p/Trip-poster.jpg", ItemKind::image),
+       entry_at("p/Trip.mp4", ItemKind::video), entry_at("m/Scans/back.jpg", ItemKind::image)});
+  const auto month = group_id(Collection::month, "1970-01");
+  EXPECT_EQ(list(View::photos), "Sea front");
+  EXPECT_EQ(list(month), "Sea front|Trip");
+  put({track_at("p/Song.mp3")});
+  EXPECT_EQ(list(View::photos), "");
+  EXPECT_EQ(list(month), "Trip");
+  apply({ItemRemoved{id_at("p/Song.mp3")}, ItemRemoved{id_at("p/Trip.mp4")}});
+  EXPECT_EQ(list(View::photos), "Sea front|Trip-poster");
+  EXPECT_EQ(list(month), "Sea front|Trip-poster");
+}
+
+TEST_F(LibraryViews, AnUntaggedTrackIsFoundByItsVisibleFolders) {
+  put({track_at("Nirvana/Nevermind/Teen.mp3"), track_at("Nirvana/Teen 2.mp3", {"X"})});
+  EXPECT_EQ(find("nirvana teen"), "Teen");
+  EXPECT_EQ(find("nirvana nevermind"), "Teen");
+  EXPECT_EQ(find("nirvana"), "Nirvana");
+  EXPECT_EQ(find("nirvana", view_id(View::tracks)), "Teen");
+  const auto guest = LibraryView(machine).within({id_at("Nirvana/Nevermind")});
+  EXPECT_EQ(titles_in(index.search({"nevermind teen", "", 9}, guest)), "Teen");
+  EXPECT_EQ(titles_in(index.search({"nirvana teen", "", 9}, guest)), "");
+}
+
+TEST_F(LibraryViews, AndFindsItsContractions) {
+  put({track_at("a.mp3", {"Rock 'n' Roll"}), track_at("b.mp3", {"Rock’n’Roll"}),
+       track_at("c.mp3", {"Rock on, Roll"})});
+  EXPECT_EQ(find("rock and roll"), "a|b");
+  EXPECT_EQ(find("rock & roll"), "a|b");
+}
+
 TEST_F(LibraryViews, SearchCoversAllTagsAndTheFileName) {
   auto track =
       track_at("a/b/Lighthouse S01E01.mp3", {"Red", "Shore", 1, {"Band", "Folk", "Bach", 1, 1999}});
