@@ -420,6 +420,16 @@ class ProberTest(unittest.TestCase):
             self.assertEqual(self.ask(SRT, "b.srt").decode(), CUE.format(words))
         self.expect(self.put("vob.sub", b"\0\0\1\xba" + bytes(2044)), readable=False)
 
+    def test_drops_a_nul_byte_from_subtitles(self):
+        self.put("nul.srt", CUE.format("Good\0 evening").encode())
+        self.assertEqual(self.ask(SRT, "nul.srt").decode(), CUE.format("Good evening"))
+
+    def test_reads_the_sides_of_a_record_as_discs(self):
+        tags = {"A2": (1, 2), "b-1": (2, 1), "C": (3, 1), "Bonus": (0, 0)}
+        self.make("sine=d=0.2", *(f"-metadata track={tag} {tag}.flac" for tag in tags))
+        for tag, (disc, track) in tags.items():
+            self.expect(f"{tag}.flac", disc=disc, track=track)
+
     def test_extracts_embedded_subtitles(self):
         self.put("a.srt", CUE.format("<i>Grüße</i> & 1 < 2").encode())
         german = "-metadata:s:s language=deu"

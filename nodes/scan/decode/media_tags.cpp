@@ -95,6 +95,22 @@ std::uint32_t year_in(std::string_view date) {
   return 0;
 }
 
+/// Reads a position on a record, such as "A1", "B-2" or "C". Each side counts as a disc.
+void read_vinyl_position(std::string_view tag, ProbeAnswer& answer) {
+  const auto text = ascii_lower(take_field(tag, "/"));
+  if (text.empty() || text[0] < 'a' || text[0] > 'z') {
+    return;
+  }
+  const auto digits = text.find_first_not_of(" .-", 1);
+  answer.track = digits == std::string::npos ? 1 : leading_number(text.substr(digits));
+  if (answer.track != 0) {
+    const auto side = static_cast<std::uint32_t>(text[0] - 'a');
+    // The second record of a set may start at A again.
+    const auto sides_before = 2 * (std::max(answer.details.disc, 1U) - 1);
+    answer.details.disc = 1 + std::max(side, sides_before + side % 2);
+  }
+}
+
 /// Whether accented letters stand singly among ASCII letters, as in "Björk". Other scripts have
 /// runs of high bytes, or at most one ASCII letter as the second byte of each character.
 bool is_latin_script(std::string_view bytes) {
@@ -165,11 +181,13 @@ void MediaTags::fill(ProbeAnswer& answer) && {
     }
   }
   answer.album = take("album");
-  answer.track = leading_number(take("track"));
+  const auto track = take("track");
+  answer.track = leading_number(track);
   details.album_artist = take("albumartist");
   details.genre = take("genre");
   details.composer = take("composer");
   details.disc = leading_number(take("disc"));
+  read_vinyl_position(track, answer);
   details.year = year_in(take(values_.contains("date") ? "date" : "originaldate"));
   details.is_compilation = is_one_of(ascii_lower(take("compilation")), "1 true yes");
 

@@ -55,6 +55,7 @@ std::string subtitle_file_text(const ByteSource& file) {
     std::ranges::replace(text, '\r', '\n');
   }
   std::erase(text, '\r');
+  std::erase(text, '\0');
   return text + '\n';
 }
 
