@@ -4,6 +4,7 @@
 #include "nodes/dlna/services.hpp"
 #include "nodes/dlna/sort_criteria.hpp"
 #include "nodes/dlna/wire_text.hpp"
+#include "nodes/media/reply_deadline.hpp"
 
 #include <algorithm>
 #include <cstdint>
@@ -117,6 +118,7 @@ void ContentDirectory::list(const DeviceRequest& request, const SoapCall& call) 
     }
     job->criteria = criteria.value();
   }
+  const auto began = http::EventLoop::now();
   library_.homes().get([this, job, target](const Result<Homes>& homes) {
     const auto id = homes ? ObjectId::parse(target, homes.value()) : homes.error();
     if (job->survives(id)) {
@@ -124,6 +126,20 @@ void ContentDirectory::list(const DeviceRequest& request, const SoapCall& call) 
       job->criteria ? search(job, homes.value()) : browse(job, homes.value());
     }
   });
+  if (job->exchange && job->id.home.is_zero()) {
+    limit_silence(job, began);
+  }
+}
+
+/// The wait for the list of homes and that for the home's first answer share one deadline.
+void ContentDirectory::limit_silence(const JobPtr& job, Instant began) {
+  const auto expire = [this, began, weak = std::weak_ptr(job)] {
+    if (const auto open = weak.lock();
+        open && !library_.cache().has_answered(open->id.home, began)) {
+      open->respond(soap_fault(Error{ErrorCode::home_offline, {}}));
+    }
+  };
+  library_.source().defer(expire, media::interactive_deadline);
 }
 
 void ContentDirectory::search(const JobPtr& job, const Homes& homes) {
@@ -131,6 +147,11 @@ void ContentDirectory::search(const JobPtr& job, const Homes& homes) {
   if (job->id.home.is_zero()) {
     query.containers = searchable_homes(homes);
   }
+  narrow_to_ids(query, job->id, homes);
+  run_query(job, std::move(query));
+}
+
+void ContentDirectory::run_query(const JobPtr& job, TreeQuery query) {
   search_tree(library_.source(), library_.cache(), std::move(query),
               [this, job](const Result<Listing>& listing) {
                 if (job->survives(listing)) {
@@ -156,6 +177,14 @@ void ContentDirectory::browse(const JobPtr& job, const Homes& homes) {
 }
 
 void ContentDirectory::browse_list(const JobPtr& job) {
+  if (job->id.may_be_playlist()) {  // It is read from its start, to number the repeats.
+    run_query(job, {.criteria = SearchCriteria::parse("").value(),
+                    .sort = job->sort,
+                    .span = job->span,
+                    .parents = {job->id},
+                    .is_browse = true});
+    return;
+  }
   library_.cache().read({job->id.home, job->id.item(), job->sort}, job->span,
                         [this, job](const Result<Window>& window) {
                           if (job->survives(window)) {

@@ -39,6 +39,8 @@ class ContentDirectory {
   struct Job;
   using JobPtr = std::shared_ptr<Job>;
 
+  void limit_silence(const JobPtr& job, Instant began);
+  void run_query(const JobPtr& job, TreeQuery query);
   void search(const JobPtr& job, const Homes& homes);
   void browse(const JobPtr& job, const Homes& homes);
   void browse_list(const JobPtr& job);

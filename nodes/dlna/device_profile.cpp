@@ -62,6 +62,19 @@ void restrict_to(std::set<std::string> mimes, DeviceProfile& profile) {
 
 }  // namespace
 
+std::string canonical_mime(const std::string& mime) {
+  // These two are also formats of their own.
+  if (mime == "video/mpeg" || mime == "video/quicktime") {
+    return mime;
+  }
+  for (const auto& [ours, theirs] : mime_synonyms) {
+    if (mime == theirs) {
+      return ours;
+    }
+  }
+  return mime;
+}
+
 Result<DeviceProfiles> DeviceProfiles::load(const std::filesystem::path& file) {
   auto profiles = read_profiles(file);
   if (!profiles) {

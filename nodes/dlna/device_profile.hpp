@@ -41,6 +41,9 @@ struct DeviceProfile {
   std::set<home::ItemKind> missing_kinds = {};
 };
 
+/// The library's name for a MIME type in lower case, such as audio/flac for audio/x-flac.
+[[nodiscard]] std::string canonical_mime(const std::string& mime);
+
 /// DeviceProfiles finds the profile of a device. References to profiles stay valid.
 class DeviceProfiles {
  public:

@@ -221,15 +221,20 @@ class DidlWriter::Element {
 std::string date_of(const home::Item& item) {
   constexpr std::int64_t year_1800_s = -5'364'662'400;
   constexpr std::int64_t year_3000_s = 32'503'680'000;
-  if (item.taken_at_s && *item.taken_at_s > year_1800_s && *item.taken_at_s < year_3000_s) {
-    const std::time_t local = *item.taken_at_s + std::int64_t{60} * item.details.utc_offset_min;
+  const auto text_of = [](std::time_t local) {
     std::tm at{};
     ::gmtime_r(&local, &at);
     return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}", at.tm_year + 1900, at.tm_mon + 1,
                        at.tm_mday, at.tm_hour, at.tm_min, at.tm_sec);
+  };
+  if (item.taken_at_s && *item.taken_at_s > year_1800_s && *item.taken_at_s < year_3000_s) {
+    return text_of(*item.taken_at_s + std::int64_t{60} * item.details.utc_offset_min);
   }
-  const auto year = item.details.year;
-  return year == 0 || year > 9999 ? "" : fmt::format(FMT_COMPILE("{:04}-01-01"), year);
+  if (const auto year = item.details.year; year != 0 && year <= 9999) {
+    return fmt::format(FMT_COMPILE("{:04}-01-01"), year);
+  }
+  const auto added_s = item.kind == home::ItemKind::container ? 0 : item.added_at_ms / 1000;
+  return added_s > 0 && added_s < year_3000_s ? text_of(added_s) : "";
 }
 
 DidlWriter::DidlWriter(const UrlSigner& signer, const DeviceProfile& profile, std::string base_url,

@@ -19,7 +19,8 @@ inline constexpr std::string_view didl_start =
     R"( xmlns:sec="http://www.sec.co.kr/" xmlns:pv="http://www.pv.com/pvns/">)";
 inline constexpr std::string_view didl_end = "</DIDL-Lite>";
 
-/// The value of dc:date, in the camera's local time and without a zone. Empty: unknown.
+/// The value of dc:date, in the camera's local time and without a zone. A file without a date has
+/// the time at which it was added, in UTC. Empty: unknown.
 [[nodiscard]] std::string date_of(const home::Item& item);
 
 /// DidlWriter describes objects for one device. Its output is valid by the schema, except for the

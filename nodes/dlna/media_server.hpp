@@ -15,6 +15,9 @@
 
 namespace hearth::dlna {
 
+/// The port that the manual tells people to open in their firewall.
+inline constexpr std::uint16_t usual_port = 8200;
+
 struct MediaServerOptions {
   std::string interface = "auto";  ///< As `lan_interfaces` takes it.
   std::uint16_t port = 0;          ///< If it is zero or taken, a free port is used.

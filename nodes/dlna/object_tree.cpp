@@ -88,7 +88,8 @@ Result<ObjectId> ObjectId::parse(std::string_view text, const Homes& homes) {
       return ObjectId{(online == homes.end() ? homes.front() : *online).home, is_single, name};
     }
   }
-  const auto parts = split(text, '.');
+  const auto dash = text.find('-');
+  const auto parts = split(text.substr(0, dash), '.');
   const auto owner = std::find_if(homes.begin(), homes.end(), [&parts](const auto& each) {
     return home_tag(each.home) == parts[0];
   });
@@ -104,6 +105,13 @@ Result<ObjectId> ObjectId::parse(std::string_view text, const Homes& homes) {
     }
     id.path.push_back(*step);
   }
+  if (dash != std::string_view::npos) {
+    const auto count = parse_number(text.substr(dash + 1)).value_or(0);
+    if (count == 0 || count > UINT16_MAX || id.path.size() < 2) {
+      return Error{ErrorCode::item_unknown, {}};
+    }
+    id.repeat = static_cast<std::uint16_t>(count);
+  }
   return id;
 }
 
@@ -114,6 +122,9 @@ std::string ObjectId::text() const {
   auto id = concatenate(home_tag(home), ".", section_name);
   for (const auto& step : path) {
     append_texts(id, ".", to_text(step));
+  }
+  if (repeat != 0) {
+    append_texts(id, "-", std::to_string(repeat));
   }
   return id;
 }
@@ -166,6 +177,7 @@ std::string ObjectId::parent_text(const home::Item& item) const {
   }
   auto parent = *this;
   parent.path.pop_back();
+  parent.repeat = 0;
   if (is_folder_tree() && parent.path.empty() && !item.parent.is_zero()) {
     parent.path.push_back(item.parent);
   }

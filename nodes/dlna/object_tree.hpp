@@ -5,6 +5,7 @@
 #include "messages/home/views.hpp"
 
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -66,6 +67,9 @@ struct ObjectId {
   bool is_only_home = false;               ///< Then the home's menu is the root.
   std::string_view section_name = "home";  ///< Points to static text.
   std::vector<ItemId> path = {};
+  /// How often the item occurs earlier in its playlist. Unless it is zero, the text ends in
+  /// "-REPEAT". `child` passes it on.
+  std::uint16_t repeat = 0;
 
   /// Also accepts the fixed ids that Microsoft and Samsung devices use. Errors: `item_unknown`.
   [[nodiscard]] static Result<ObjectId> parse(std::string_view text, const Homes& homes);
@@ -74,6 +78,9 @@ struct ObjectId {
   [[nodiscard]] const Section& section() const;
   [[nodiscard]] bool is_folder_tree() const { return section_name == "folders"; }
   [[nodiscard]] bool is_menu() const { return !section().view && !is_folder_tree(); }
+  [[nodiscard]] bool may_be_playlist() const {
+    return path.size() == 1 && (section_name == "playlists" || section_name == "favourites");
+  }
   /// The item or view of the library that it stands for. Not for menus.
   [[nodiscard]] ItemId item() const;
 

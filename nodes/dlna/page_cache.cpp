@@ -125,6 +125,12 @@ void PageCache::poll(const NodeId& home) {
               });
 }
 
+bool PageCache::has_answered(const NodeId& home, Instant since) const {
+  return std::ranges::any_of(homes_, [&](const auto& each) {
+    return (home.is_zero() || each.first == home) && each.second.confirmed_at >= since;
+  });
+}
+
 void PageCache::observe(const NodeId& home, Instant asked_at, const Result<BorrowedPage>& answer) {
   auto& state = homes_[home];
   if (answer) {

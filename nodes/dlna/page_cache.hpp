@@ -71,6 +71,8 @@ class PageCache {
   /// A span with a count of zero reads only the total.
   void read(const ListQuery& list, Span span, const media::Reply<Window>& reply);
   void poll(const NodeId& home);
+  /// Whether the home has answered a question asked at `since` or later. Zero: any home.
+  [[nodiscard]] bool has_answered(const NodeId& home, Instant since) const;
   /// Evicts pages down to the limits. Call it after adding fragments.
   void trim();
   void clear();

@@ -70,11 +70,13 @@ class TableReader {
     }
   }
 
-  void read(const char* key, std::uint32_t& value) {
+  void read(const char* key, std::uint32_t& value, std::int64_t least = 1) {
     if (const auto* node = find(key, toml::node_type::integer)) {
       const auto number = node->value_or(std::int64_t{0});
       require(number >= 0 && number <= profile_number_max, key,
               fmt::format("must be between 0 and {}", profile_number_max));
+      require(number == 0 || number >= least, key,
+              fmt::format("must be at least {}, or 0 for no limit", least));
       value = static_cast<std::uint32_t>(number);
     }
   }
@@ -138,13 +140,13 @@ class TableReader {
 
 void read_abilities(TableReader& table, media::DeviceAbilities& abilities) {
   table.choose("audio_target", abilities.audio_target, audio_targets);
-  table.read("sample_rate_max_hz", abilities.sample_rate_max_hz);
+  table.read("sample_rate_max_hz", abilities.sample_rate_max_hz, 8000);
   table.read("channels_max", abilities.channels_max);
-  table.read("audio_bit_depth_max", abilities.audio_bit_depth_max);
-  table.read("width_max", abilities.width_max);
-  table.read("height_max", abilities.height_max);
-  table.read("video_bit_depth_max", abilities.video_bit_depth_max);
-  table.read("h264_level_max", abilities.h264_level_max);
+  table.read("audio_bit_depth_max", abilities.audio_bit_depth_max, 8);
+  table.read("width_max", abilities.width_max, 128);
+  table.read("height_max", abilities.height_max, 96);
+  table.read("video_bit_depth_max", abilities.video_bit_depth_max, 8);
+  table.read("h264_level_max", abilities.h264_level_max, 10);
   for (const auto& named : media_kinds) {
     const auto kind = named.second;
     if (table.find(named.first, toml::node_type::array) != nullptr) {
@@ -156,6 +158,7 @@ void read_abilities(TableReader& table, media::DeviceAbilities& abilities) {
       entry.read("mime", format.mimes);
       entry.require(std::all_of(format.mimes.begin(), format.mimes.end(), is_mime_type), "mime",
                     "must hold MIME types, such as audio/mpeg");
+      std::ranges::transform(format.mimes, format.mimes.begin(), canonical_mime);
       entry.read("video_codec", format.video_codecs);
       entry.read("audio_codec", format.audio_codecs);
     });
@@ -181,7 +184,7 @@ void read_quirks(TableReader& table, DeviceProfile& profile) {
     for (const auto& [ours, theirs] : *names->as_table()) {
       table.require(is_mime_type(ours.str()) && is_mime_type(theirs.value_or("")), "mime_names",
                     "must map MIME types to MIME types");
-      profile.mime_names[http::lower_case(ours.str())] = theirs.value_or("");
+      profile.mime_names[canonical_mime(http::lower_case(ours.str()))] = theirs.value_or("");
     }
   }
 }
@@ -190,9 +193,9 @@ void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
   std::string name;
   table.read("name", name);
   table.require(!name.empty() && is_plain_name(name), "name",
-                "is required, and consists of up to 64 letters, digits, - and _");
+                "is required, and consists of up to 64 ASCII letters, digits, - and _");
   name = http::lower_case(name);
-  std::map<std::string_view, DeviceProfile*> known;
+  std::map<std::string, DeviceProfile*> known;
   for (auto& each : profiles) {
     known[each.name] = &each;
   }
@@ -212,9 +215,12 @@ void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
     table.require(::inet_pton(AF_INET, address.c_str(), &parsed) == 1, "addresses",
                   "must hold IPv4 addresses, such as 192.168.1.20");
   }
-  table.read("bitrate_max_kbps", profile.bitrate_max_kbps);
+  table.read("bitrate_max_kbps", profile.bitrate_max_kbps, 32);
   read_abilities(table, profile.abilities);
   read_quirks(table, profile);
+  const bool is_new = !known.empty() && !known.contains(name);  // The first is the default.
+  table.require(!is_new || !profile.match.empty() || !profile.addresses.empty(), "match",
+                "or `addresses` is required in a new profile, or no device would get it");
 }
 
 }  // namespace

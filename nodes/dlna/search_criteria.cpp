@@ -186,7 +186,28 @@ std::set<std::string> required_values(const Node& node, const ClassInfo& type) {
   return values;
 }
 
+IdConditions id_conditions(const Node& node) {
+  if (node.operation == GUPNP_SEARCH_CRITERIA_OP_EQ &&
+      (node.property == "@id" || node.property == "@parentID")) {
+    return {std::pair(node.property, node.value)};
+  }
+  IdConditions conditions;
+  for (const auto& operand : node.operands) {
+    auto more = id_conditions(operand);
+    // One restricted operand restricts an "and". One unrestricted operand frees an "or".
+    if (more.empty() == (node.type == Node::Type::any)) {
+      return more;
+    }
+    conditions.merge(more);
+  }
+  return conditions;
+}
+
 }  // namespace
+
+IdConditions SearchCriteria::required_ids() const {
+  return id_conditions(*root_);
+}
 
 Result<SearchCriteria> SearchCriteria::parse(const std::string& text) {
   const Error too_large{

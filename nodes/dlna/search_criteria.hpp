@@ -7,8 +7,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace hearth::dlna {
 
@@ -17,6 +19,9 @@ inline constexpr std::string_view search_capabilities =
     "upnp:genre,upnp:originalTrackNumber,res@size";
 
 enum class Verdict : std::uint8_t { never, maybe, always };
+
+/// Pairs of "@id" or "@parentID" and a value.
+using IdConditions = std::set<std::pair<std::string, std::string>>;
 
 /// SearchCriteria is a parsed search expression. Comparisons ignore case. A property that an
 /// object lacks satisfies only "exists false".
@@ -37,6 +42,8 @@ class SearchCriteria {
   [[nodiscard]] Verdict verdict(const ClassInfo& type) const;
   /// A query for which the home's search finds every match of this class. Empty: there is none.
   [[nodiscard]] std::string required_words(const ClassInfo& type) const;
+  /// Every match satisfies one of these. Empty: the expression does not restrict ids.
+  [[nodiscard]] IdConditions required_ids() const;
 
  private:
   std::shared_ptr<const Node> root_;

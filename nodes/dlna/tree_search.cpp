@@ -3,6 +3,7 @@
 #include "nodes/dlna/sort_criteria.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <deque>
 #include <fmt/format.h>
 #include <map>
@@ -43,6 +44,13 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
         plan_below(container);
       }
     }
+    for (const auto& parent : query_.parents) {
+      lists_.push_back({.container = parent, .is_named = !query_.is_browse});
+    }
+    for (const auto& object : query_.objects) {
+      lists_.push_back({.container = object, .is_named = true, .only = object.item()});
+      lists_.back().container.path.pop_back();
+    }
     sorts_here_ = !query_.sort.empty() && lists_.size() > 1;
   }
 
@@ -51,7 +59,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       finish();
       return;
     }
-    if (examined_ >= search_candidates_max) {
+    if (examined_ >= search_candidates_max && !query_.is_browse) {
       reply_(
           Error{ErrorCode::limit_reached,
                 fmt::format("This would examine more than {} objects. Add a word to the search, or "
@@ -61,17 +69,29 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     }
     const auto& list = lists_.front();
     const bool takes_all = list.all_match && !sorts_here_;
-    cache_.read({list.container.home, list.container.item(), query_.sort, list.words},
-                takes_all ? remaining_span() : Span{list.offset, PageCache::page_items},
-                [self = shared_from_this(), takes_all](const Result<Window>& window) {
-                  if (window) {
-                    takes_all ? self->take_all(window.value()) : self->examine(window.value());
-                  } else if (!self->skip_outdated_home(window.error())) {
-                    self->reply_(window.error());
-                    return;
-                  }
-                  self->source_.defer([self] { self->step(); });
-                });
+    const auto on_window = [self = shared_from_this(), takes_all](const Result<Window>& window) {
+      if (window) {
+        takes_all ? self->take_all(window.value()) : self->examine(window.value());
+      } else if (!self->skip_unknown_id(window.error()) &&
+                 !self->skip_outdated_home(window.error())) {
+        self->reply_(window.error());
+        return;
+      }
+      self->source_.defer([self] { self->step(); });
+    };
+    if (list.only.is_zero()) {
+      cache_.read({list.container.home, list.container.item(), query_.sort, list.words},
+                  takes_all ? remaining_span() : Span{list.offset, PageCache::page_items},
+                  on_window);
+      return;
+    }
+    source_.show(list.container.home, list.only, [on_window](const Result<home::Item>& item) {
+      if (item) {
+        on_window(Window{{PageRun{std::make_shared<Page>(Page{{item.value()}}), 0, 1}}, 1});
+      } else {
+        on_window(item.error());
+      }
+    });
   }
 
  private:
@@ -83,6 +103,9 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     bool all_match = false;
     bool is_nested = false;
     std::uint32_t offset = 0;
+    bool is_named = false;  ///< The criteria name it, so it need not exist.
+    ItemId only = {};       ///< Unless it is zero, the list is this one item.
+    std::map<ItemId, std::uint16_t> occurrences = {};
   };
 
   void plan_by_class(const ObjectId& container) {
@@ -108,6 +131,16 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
     List list{container, container.is_folder_tree() && words.size() == 1 ? *words.begin() : ""};
     list.descends = list.words.empty();
     lists_.push_back(std::move(list));
+  }
+
+  bool skip_unknown_id(const Error& error) {
+    const bool skips = lists_.front().is_named && (error.code == ErrorCode::item_unknown ||
+                                                   error.code == ErrorCode::item_gone ||
+                                                   error.code == ErrorCode::value_invalid);
+    if (skips) {
+      lists_.pop_front();
+    }
+    return skips;
   }
 
   /// A home that is too old to be searched does not fail the search of the others.
@@ -139,12 +172,18 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
   void examine(const Window& window) {
     auto& list = lists_.front();
     const auto& run = window.runs.front();
-    const auto container =
+    auto container =
         list.container.is_folder_tree() ? list.container.in_section("folders") : list.container;
     for (auto i = run.begin; i < run.end; ++i) {
       const auto& item = run.page->items[i];
       const auto type = class_of(item).bit;
       if (list.descends && !seen_.emplace(container.home, item.id).second && list.is_nested) {
+        continue;
+      }
+      if (list.only.is_zero() && container.may_be_playlist()) {
+        container.repeat = list.occurrences[item.id]++;
+      }
+      if (list.is_named && !named_.insert(container.child(item).text()).second) {
         continue;
       }
       if ((list.classes & type) != 0 && query_.criteria.matches(container, item)) {
@@ -156,7 +195,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       }
       // The entries of a playlist file are not part of the folder that it is in.
       if (list.descends && (classes_below(type) & possible_ & list.classes) != 0 &&
-          (type != playlist_class || item.parent != list.container.item())) {
+          (type != playlist_class || !container.is_folder_tree())) {
         lists_.push_back({.container = container.child(item),
                           .classes = list.classes,
                           .descends = true,
@@ -198,6 +237,7 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
   bool sorts_here_ = false;  ///< The matches come from several lists and have to be merged.
   std::deque<List> lists_;
   std::set<std::pair<NodeId, ItemId>> seen_;
+  std::set<std::string> named_;  ///< An object may be named by its id and by its parent.
   std::size_t examined_ = 0;
   Listing found_;
 };
@@ -208,6 +248,34 @@ std::vector<ObjectId> searchable_homes(const Homes& homes) {
   auto online = homes;
   std::erase_if(online, [](const auto& each) { return !each.online; });
   return ObjectId{}.menu_entries(online.empty() ? homes : online);
+}
+
+void narrow_to_ids(TreeQuery& query, const ObjectId& top, const Homes& homes) {
+  const auto conditions = query.criteria.required_ids();
+  if (conditions.empty() || !top.path.empty()) {
+    return;
+  }
+  query.containers.clear();
+  for (const auto& [property, text] : conditions) {
+    const auto parsed = ObjectId::parse(text, homes);
+    if (!parsed) {
+      continue;
+    }
+    const auto& id = parsed.value();
+    const bool is_below = (top.home.is_zero() || top.home == id.home) &&
+                          (top.section_name == "home" || top.section_name == id.section_name ||
+                           top.section_name == id.section().parent);
+    if (!is_below || id.is_menu() || (property == "@id" && id.path.empty())) {
+      continue;
+    }
+    if (property == "@id") {
+      query.objects.push_back(id);
+    } else if (id.path.empty() && std::has_single_bit(id.section().classes)) {
+      query.containers.push_back(id);  // The home can narrow such a large view by words.
+    } else {
+      query.parents.push_back(id);
+    }
+  }
 }
 
 void search_tree(TimedSource& source, PageCache& cache, TreeQuery query,

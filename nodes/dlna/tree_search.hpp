@@ -26,10 +26,17 @@ struct TreeQuery {
   SearchCriteria criteria = {};
   std::vector<home::SortKey> sort = {};
   Span span = {};
+  std::vector<ObjectId> parents = {};  ///< Their direct children are candidates too.
+  std::vector<ObjectId> objects = {};  ///< These are candidates too.
+  bool is_browse = false;              ///< An unknown parent is an error, and there is no limit.
 };
 
 /// The menus of the homes that are online. If none is, those of all, so that a search fails.
 [[nodiscard]] std::vector<ObjectId> searchable_homes(const Homes& homes);
+
+/// A search from a fixed container sees each item under only one of its ids. If the criteria ask
+/// for certain ids, this replaces the query's containers with those places below `top`.
+void narrow_to_ids(TreeQuery& query, const ObjectId& top, const Homes& homes);
 
 /// Finds the matches below the containers. The home narrows the candidates by class and words, and
 /// the whole expression is then evaluated here. Errors: those of the source; `limit_reached`.

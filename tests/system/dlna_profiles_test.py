@@ -195,6 +195,8 @@ class BadProfiles(DlnaTest):
         for line, message in (('mach = "x"', "did you mean 'match'"), ("match = [1]", "strings"),
                               ('like = "ps9"', "one of: .*ps3"), ("width_max = -1", "between 0"),
                               ('audio = [{mime = "mp3"}]', "MIME"), ("video = [1]", "table"),
+                              ("sample_rate_max_hz = 48", "at least 8000"),
+                              ("bitrate_max_kbps = 1", "at least 32"), ("match = []", "addresses"),
                               ('addresses = "tv"', "IPv4"), ("= 1", "")):
             file.write_text(f'[[profile]]\nname = "mine"\n{line}\n')
             with Home(self.work, "--dlna", "lo", "--dlna-profiles", file) as home:

@@ -97,6 +97,33 @@ class Directory(DlnaTest):
         self.assertEqual(titles(self.server.search(TRACKS, artist.id)), FIRST_LIGHT)
         self.assertEqual(self.server.search('dc:title = "Dawn"', self.flat).total, 0)
 
+    def test_search_finds_the_ids_that_browse_gave(self):
+        album = self.server.find("Music", "Albums", "First Light").id
+        track, file = (self.server.browse(each).objects[0].id for each in (album, self.flat))
+        for criteria, expected in ((f'{TRACKS} and @parentID = "{album}"', FIRST_LIGHT),
+                                   (f'@id = "{track}" or @id = "{file}"', ["Dawn", FLAT[0]]),
+                                   (f'@id = "{track}" or @parentID = "{album}"', FIRST_LIGHT),
+                                   (f'@parentID = "{track}" or @id = "x"', [])):
+            self.assertEqual(titles(self.server.search(criteria)), expected, criteria)
+        self.assertEqual(self.server.search(f'@id = "{track}"', self.server.find("Films").id).total,
+                         0)
+
+    def test_playlists_are_searched_and_their_repeats_have_own_ids(self):
+        self.assertEqual(titles(self.server.search(TRACKS, self.server.find("Playlists").id)),
+                         [FLAT[7], FLAT[3]])
+        mix = self.server.find("Playlists", "Mix").id
+        ids = [each.id for each in self.server.browse(mix).objects]
+        self.assertEqual(len(set(ids)), 3)
+        for repeat in (self.server.browse(mix, StartingIndex=2).objects[0],
+                       self.server.metadata(ids[2]),
+                       self.server.search(f'@id = "{ids[2]}"').objects[0]):
+            self.assertEqual((repeat.id, repeat.parent, repeat.title), (ids[2], mix, FLAT[7]))
+
+    def test_an_undated_file_has_the_date_of_its_addition(self):
+        track, = self.server.browse(self.server.find("Music", "Albums", "Oddities").id).objects
+        added = self.home.run("library", "show", track.id.split(".")[-1])["addedAt"]
+        self.assertEqual(track.element.findtext("{*}date"), added[:19])
+
     def test_the_filter_selects_properties(self):
         track = self.server.metadata(self.server.item("Dawn").id, Filter="upnp:album,res@size")
         self.assertEqual([each.tag.split("}")[1] for each in track.element],
