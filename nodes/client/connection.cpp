@@ -111,8 +111,9 @@ Result<Connection> the_running_one(const Environment& environment) {
   const auto& apis = found.value();
   if (apis.empty()) {
     return Error{ErrorCode::unreachable,
-                 "no gateway of yours runs here, and none is named: start `hearth gateway`, "
-                 "`hearth home` or `hearth up`, give --to or --ready-file, or set HEARTH_TO"};
+                 "no gateway or home of yours runs here, and none is named: start "
+                 "`hearth gateway`, `hearth home` or `hearth up`, give --to or --ready-file, or "
+                 "set HEARTH_TO"};
   }
   if (apis.size() > 1) {
     std::string urls;

@@ -30,6 +30,13 @@ bool is_ipv6_literal(const std::string& text) {
   return ::inet_pton(AF_INET6, text.c_str(), &address) == 1;
 }
 
+bool is_lan_literal(const std::string& host) {
+  in_addr address{};
+  return host.starts_with('[') ? host != "[::1]" && host != "[::]"
+                               : ::inet_pton(AF_INET, host.c_str(), &address) == 1 &&
+                                     host != "127.0.0.1" && host != "0.0.0.0";
+}
+
 bool is_host(const std::string& host) {
   if (host.starts_with('[') && host.ends_with(']')) {
     return is_ipv6_literal(host.substr(1, host.size() - 2));
@@ -79,7 +86,12 @@ HostCheck::HostCheck(std::string_view host, std::uint16_t port, const HostAliase
 }
 
 std::string HostCheck::refusal() const {
-  return fmt::format("This host is not served here. Use {}{}{}.", fmt::join(authorities_, " or "),
+  auto offered = authorities_;
+  // The second is localhost, which does not reach a server that is bound to a LAN address.
+  if (offered.size() > 1 && is_lan_literal(offered[0].substr(0, port_colon(offered[0])))) {
+    offered.erase(offered.begin() + 1);
+  }
+  return fmt::format("This host is not served here. Use {}{}{}.", fmt::join(offered, " or "),
                      setting_.empty() ? "" : ", or add the HOST:PORT that you used to ", setting_);
 }
 

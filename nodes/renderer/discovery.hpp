@@ -22,6 +22,7 @@ class Discovery final {
 
   /// Sets where this and later searches look, as `dlna::lan_interfaces` takes it.
   void use_interface(const std::string& choice) { interface_ = choice; }
+  [[nodiscard]] std::string interface() const { return interface_; }
   /// Replies after a whole search. Error: `unreachable` if this computer is in no LAN.
   void list(const media::Reply<std::vector<Renderer>>& reply);
   /// Replies as soon as the renderer has answered. A part of a name has to wait for the end of the

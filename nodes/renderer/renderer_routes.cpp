@@ -139,8 +139,10 @@ void list_renderers(Discovery& discovery, const ExchangePtr& exchange) {
     }
     exchange->respond(gateway::ok({{"renderers", std::move(shown)}}));
   };
+  const auto usual = discovery.interface();
   const auto chosen = take_interface(discovery, exchange->request());
   chosen ? discovery.list(answer) : answer(chosen.error());
+  discovery.use_interface(usual);
 }
 
 http::RouteHandler player_route(RendererService& renderers, const ReadOrder& read) {

@@ -13,8 +13,6 @@ namespace hearth::cli {
 
 namespace {
 
-constexpr std::uint16_t permanent_dlna_port = 8200;
-
 /// It is derived from the node's keys, so that the presets of a radio survive a restart.
 std::string dlna_url_secret(const seal::Identity& identity) {
   constexpr std::string_view purpose = "hearth dlna urls 1";
@@ -28,7 +26,7 @@ gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& start
                                              const seal::Identity& identity,
                                              const std::string& name) {
   const dlna::MediaServerOptions serving{.interface = options.dlna,
-                                         .port = permanent_dlna_port,
+                                         .port = dlna::usual_port,
                                          .name = name,
                                          .identity = to_text(identity.id),
                                          .url_secret = dlna_url_secret(identity),

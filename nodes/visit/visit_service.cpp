@@ -87,6 +87,7 @@ Result<void> VisitService::begin(const VisitRequest& request, const FolderChoice
   }
   dlna::MediaServerOptions serving;
   serving.interface = lan.value().name;
+  serving.port = dlna::usual_port;
   serving.name = started->name;
   serving.profiles_file = options_.profiles_file;
   serving.has_personal_data = false;

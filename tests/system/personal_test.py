@@ -4,7 +4,7 @@ import json
 import unittest
 
 from cluster import MEDIA, Cluster, media_files
-from people import NOT_FOUND, OK, USAGE
+from people import CONFLICT, NOT_FOUND, OK, USAGE
 
 
 def ids(items):
@@ -64,6 +64,18 @@ class PersonalTest(unittest.TestCase):
                          [first, *rest, first])
         self.command("playlist", "delete", "Montag früh")
         self.assertEqual(self.cluster.run("playlist", "ls", "Montag früh").returncode, NOT_FOUND)
+
+    def test_a_playlist_name_is_used_once(self):
+        for name in ("One", "Two"):
+            self.command("playlist", "create", name)
+        for clash in (("create", " one"), ("rename", "Two", "ONE")):
+            self.assertEqual(self.cluster.run("playlist", *clash).returncode, CONFLICT)
+        self.assertEqual(self.command("playlist", "rename", "Two", "TWO")["title"], "TWO")
+
+    def test_commands_give_hints(self):
+        for command, hint in ((("ls", "albums"), b"--view"), (("search", "zzz"), b"Nothing"),
+                              (("ls", self.tracks[0]), b"library show")):
+            self.assertIn(hint, self.cluster.run("library", *command).stderr)
 
     def test_what_was_acknowledged_is_there_after_a_restart(self):
         first, second = self.tracks[:2]

@@ -12,11 +12,12 @@ from people import NOT_FOUND, UNREACHABLE, USAGE
 
 TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.mp3", 1),
           ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100),
-          ("Pruned", "First.mp3", 60), ("Pruned", "Deleted.mp3", 1), ("Pruned", "Last.mp3", 60)]
+          ("Pruned", "First.mp3", 60), ("Pruned", "Deleted.mp3", 1), ("Pruned", "Last.mp3", 60),
+          ("Alias", "Lossless.flac", 20)]
 PROFILE = """[[profile]]
 name = "kitchen"
 match = ["Radio"]
-audio = [{ mime = ["audio/mpeg", "audio/flac"] }]
+audio = [{ mime = ["audio/mpeg", "audio/x-flac"] }]
 """
 
 
@@ -158,8 +159,15 @@ class RendererTest(LanTest):
         self.hearth("renderer", "resume")
         self.reaches("playing")
 
+    def test_a_profile_may_name_a_format_by_an_alias(self):
+        self.assertFalse(self.hearth("play", "Alias/Lossless.flac", "--on", TV)["transcoded"])
+        self.hearth("renderer", "stop")
+
     def test_mistakes_and_absences_are_explained(self):
-        self.fails(USAGE, "several items.*\n.*Intro\n.*Intro", "play", "intro", "--on", TV)
+        self.fails(USAGE, r"several items.*(\n.*Intro \(Intro.mp3\)){2}", "play", "intro",
+                   "--on", TV)
+        self.assertIn("For the folder", self.run_hearth("m3u", "Long").stderr)
+        self.assertEqual(self.hearth("renderer", "ls", "--interface", "lo")["renderers"], [])
         self.fails(NOT_FOUND, "found Kitchen", "play", "Long", "--on", "Bath")
         self.fails(USAGE, "like 90", "renderer", "seek", "1:75")
         self.fails(USAGE, "0 to 100", "renderer", "volume", "101")

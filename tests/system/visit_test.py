@@ -177,16 +177,21 @@ class VisitTest(LanTest):
             flags = [*role, "--media", MEDIA, "--data", self.work / "unused"]
             self.fails(USAGE, "wlan0", *flags, "--dlna", "wlan9")
             self.fails(USAGE, "none.toml", *flags, "--dlna-profiles", self.work / "none.toml")
-        self.fails(NOT_FOUND, "Musik", "visit", "start", "Musik")
+        self.fails(NOT_FOUND, "no folder .Musik.*root", "visit", "start", "Musik")
+        self.fails(NOT_FOUND, "no home is called .Barn", "visit", "start", "Barn:Music")
+        self.fails(USAGE, "30 days", "visit", "start", "--for", "29d 24h1m")
         self.fails(USAGE, "HOME:FOLDER", "visit", "start", f"{self.home}:")
         self.fails(USAGE, "no folder", "visit", "start", self.ids["Dawn"])
         self.fails(USAGE, "like 90m", "visit", "start", "--for", "soon")
         self.fails(USAGE, "30 days", "visit", "start", "--for", "9999w")
         self.fails(NOT_FOUND, "no visit", "visit", "allow", TV)
         self.fails(NOT_FOUND, "visit start", "m3u", "First Light")
-        self.start()
+        tv = self.start("--for", "1h30m")
+        self.assertIn(f"Use {LAPTOP}:8200.".encode(),
+                      tv.request(tv.location, {"Host": "other.example"}).body)
         self.fails(CONFLICT, "visit end", "visit", "start")
         self.fails(USAGE, "outside the network", "visit", "allow", "10.99.0.1")
+        self.assertEqual(self.run_hearth("visit", "end").stdout, "The visit has ended.\n")
 
 
 if __name__ == "__main__":

@@ -57,7 +57,7 @@ Result<TypedPlace> split_place(const Json& homes, const std::string& home,
 
 std::string kind_word(const Json& item) {
   const auto word = text_at(item, item.contains("collection") ? "collection" : "kind");
-  return word == "container" ? "folder" : word;
+  return word == "container" ? "folder" : (word == "playlistFile" ? "playlist" : word);
 }
 
 Candidates with_title(const Candidates& all, const std::string& title) {
@@ -82,9 +82,11 @@ Result<LocatedItem> only_candidate(const TypedPlace& place, const Candidates& fo
       "\"{}\" matches several items; give an id or a path, or add the artist:", place.rest);
   for (std::size_t i = 0; i < std::min(found.size(), candidates_shown_max); ++i) {
     const auto artist = text_at(found[i], "artist");
-    detail += '\n' + printable(fmt::format("  {}  {:<8}  {}{}", text_at(found[i], "id"),
+    const auto file = text_at(found[i], "fileName");
+    detail += '\n' + printable(fmt::format("  {}  {:<8}  {}{}{}", text_at(found[i], "id"),
                                            kind_word(found[i]), text_at(found[i], "title"),
-                                           artist.empty() ? "" : " - " + artist));
+                                           artist.empty() ? "" : " - " + artist,
+                                           file.empty() ? "" : fmt::format(" ({})", file)));
   }
   return Error{ErrorCode::value_invalid,
                detail + (found.size() > candidates_shown_max ? "\n  and more" : "")};
@@ -118,6 +120,15 @@ Result<Candidates> at_path(const ApiClient& api, const TypedPlace& place, bool f
   return found;
 }
 
+void mention_folders(const Json& chosen, const Candidates& namesakes) {
+  for (const auto& each : namesakes) {
+    if (kind_word(each) == "folder") {
+      fmt::print(stderr, "Using the {}. For the folder of that name, give its id: {}\n",
+                 printable(kind_word(chosen)), printable(text_at(each, "id")));
+    }
+  }
+}
+
 /// A whole title beats words. An album, artist or playlist beats the folder and the tracks that
 /// carry its name.
 Result<Candidates> by_title(const ApiClient& api, const TypedPlace& place) {
@@ -139,7 +150,12 @@ Result<Candidates> by_title(const ApiClient& api, const TypedPlace& place) {
       return found;
     }
   }
-  for (const auto& tier : {with_title(lists, place.rest), with_title(files, place.rest), lists}) {
+  const auto named_lists = with_title(lists, place.rest);
+  const auto named_files = with_title(files, place.rest);
+  if (named_lists.size() == 1) {
+    mention_folders(named_lists.front(), named_files);
+  }
+  for (const auto& tier : {named_lists, named_files, lists}) {
     if (!tier.empty()) {
       return tier;
     }
@@ -165,6 +181,16 @@ Result<LocatedItem> locate_folder(const ApiClient& api, const Json& homes,
     return Error{ErrorCode::value_invalid, "the folder is empty: give HOME:FOLDER, or only HOME"};
   }
   const auto found = at_path(api, place.value(), true);
+  if (found && found.value().empty()) {
+    const auto colon = rest == trimmed_name(typed) ? rest.find(':') : std::string::npos;
+    return Error{
+        ErrorCode::item_unknown,
+        colon != std::string::npos
+            ? fmt::format("no home is called \"{}\": see `hearth homes`", rest.substr(0, colon))
+            : fmt::format("the home has no folder \"{}\": give its whole path from the library's "
+                          "root, as `hearth library ls -r` prints it",
+                          rest)};
+  }
   return found ? only_candidate(place.value(), found.value()) : found.error();
 }
 

@@ -114,9 +114,10 @@ Result<Json> seek_renderer(const ApiClient& api, const PlayFlags& flags) {
   }
   const auto time = renderer::parse_clock(wanted.amount);
   if (!time) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("\"{}\" is no position: write it like 90, 1:30, 1:02:03, +30 or -10",
-                             flags.value)};
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("\"{}\" is not a valid position: write it like 90, 1:30, 1:02:03, +30 or -10",
+                    flags.value)};
   }
   auto present = wanted.sign == 0 ? Json::object() : api.get(flags.path());
   if (!present) {
@@ -137,8 +138,9 @@ Result<Json> change_volume(const ApiClient& api, const PlayFlags& flags) {
   unsigned size = 0;
   const auto read = std::from_chars(wanted.amount.data(), end, size);
   if (read.ec != std::errc{} || read.ptr != end || size > 100) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("\"{}\" is no volume: give 0 to 100, or a step like +5", flags.value)};
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("\"{}\" is not a valid volume: give 0 to 100, or a step like +5", flags.value)};
   }
   auto present = wanted.sign == 0 ? Json::object() : api.get(path);
   if (!present) {
@@ -152,7 +154,9 @@ void add_renderer_choice(CLI::App& command, PlayFlags& flags) {
   if (command.get_name() != "ls") {
     command.add_option("--on", flags.on, "Name, address or id of the renderer [the one in use]");
   }
-  command.add_option("--interface", flags.interface, "Network interface to search from now on");
+  command.add_option("--interface", flags.interface,
+                     command.get_name() == "ls" ? "Network interface to search"
+                                                : "Network interface to search from now on");
 }
 
 void add_renderer_group(CLI::App& app, Invocation& invocation,

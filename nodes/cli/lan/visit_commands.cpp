@@ -12,6 +12,7 @@
 #include <limits>
 #include <map>
 #include <memory>
+#include <optional>
 
 namespace hearth::cli {
 
@@ -56,9 +57,15 @@ LanLines visit_lines(const Json& visit) {
   return lines;
 }
 
-Result<std::uint64_t> visit_seconds(const std::string& typed) {
+LanLines end_lines(const Json& visit) {
+  return text_at(visit, "ended") == "command" ? LanLines{"The visit has ended."}
+                                              : visit_lines(visit);
+}
+
+/// Reads one number with its unit.
+std::optional<std::uint64_t> seconds_in(const std::string& typed) {
   constexpr std::uint64_t number_max = std::numeric_limits<std::uint32_t>::max() / 60;
-  if (const auto minutes = parse_minutes(typed); minutes > 0U) {
+  if (const auto minutes = parse_minutes(typed)) {
     return std::min(*minutes, number_max) * 60;
   }
   if (typed.ends_with('s')) {
@@ -66,8 +73,23 @@ Result<std::uint64_t> visit_seconds(const std::string& typed) {
       return std::min(*seconds, number_max);
     }
   }
-  return Error{ErrorCode::value_invalid,
-               fmt::format("--for \"{}\" is no duration: write it like 90m, 12h or 3d", typed)};
+  return std::nullopt;
+}
+
+Result<std::uint64_t> visit_seconds(const std::string& typed) {
+  std::optional<std::uint64_t> total = 0;
+  for (std::size_t at = 0; total && at < typed.size();) {
+    const auto end = typed.find_first_of("0123456789", typed.find_first_not_of("0123456789.", at));
+    const auto part = seconds_in(normalize_typed(typed.substr(at, end - at)));
+    total = part ? std::optional(*total + *part) : std::nullopt;
+    at = end;
+  }
+  if (total && *total > 0) {
+    return std::min<std::uint64_t>(*total, std::numeric_limits<std::uint32_t>::max());
+  }
+  return Error{
+      ErrorCode::value_invalid,
+      fmt::format("--for \"{}\" is not a valid duration: write it like 90m, 1h30m or 3d", typed)};
 }
 
 Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
@@ -111,11 +133,12 @@ void add_visit_commands(CLI::App& app, Invocation& invocation) {
   group->require_subcommand(1);
   const auto flags = std::make_shared<VisitFlags>();
   const auto add = [&](const char* name, const char* help,
-                       Result<Json> (*request)(const ApiClient&, const VisitFlags&)) {
+                       Result<Json> (*request)(const ApiClient&, const VisitFlags&),
+                       LanLines (*describe)(const Json&) = visit_lines) {
     const auto ask = [flags, request](const ApiClient& api, const LibraryOptions& /*options*/) {
       return request(api, *flags);
     };
-    return add_lan_command(*group, invocation, {name, help, false}, ask, visit_lines);
+    return add_lan_command(*group, invocation, {name, help, false}, ask, describe);
   };
   auto* start = add("start", "Appear as a DLNA server in this network", start_visit);
   start->add_option("folders", flags->folders, "HOME:FOLDER, HOME or FOLDER [all of your homes]");
@@ -129,10 +152,12 @@ void add_visit_commands(CLI::App& app, Invocation& invocation) {
   add("allow", "Let devices browse and play until the visit ends", allow_devices)
       ->add_option("devices", flags->devices, "Their addresses or names")
       ->required();
-  add("end", "End the visit and everything that plays",
+  add(
+      "end", "End the visit and everything that plays",
       [](const ApiClient& api, const VisitFlags& /*flags*/) {
         return api.send("DELETE", "/visit");
-      });
+      },
+      end_lines);
 }
 
 }  // namespace hearth::cli

@@ -1,5 +1,6 @@
 #include "nodes/cli/library/library_commands.hpp"
 
+#include "messages/base/ids.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
 #include "nodes/support/terminal.hpp"
@@ -27,9 +28,10 @@ void print_json(const LibraryOptions& options, const Json& json) {
 }
 
 std::string line_of(const Json& item, const std::string& folder = {}) {
-  auto line = fmt::format("{}  {:<9}  {}", text_of(item, "id"),
-                          text_of(item, item.contains("collection") ? "collection" : "kind"),
-                          folder + text_of(item, "title"));
+  const auto kind = text_of(item, item.contains("collection") ? "collection" : "kind");
+  auto line =
+      fmt::format("{}  {:<9}  {}", text_of(item, "id"), kind == "playlistFile" ? "list file" : kind,
+                  folder + text_of(item, "title"));
   for (const auto* name : {"artist", "album"}) {
     const bool is_title = text_of(item, "collection") == name;
     if (const auto text = text_of(item, name); !text.empty() && !is_title) {
@@ -149,7 +151,7 @@ Result<Json> wait_for_scan(const ApiClient& api, const std::string& home, std::u
   }
 }
 
-void print_scan(const LibraryOptions& options, const Json& scan) {
+void print_scan(const LibraryOptions& options, const Json& scan, const char* period = "") {
   Json result;
   for (const auto* name : {"added", "changed", "removed"}) {
     result[name] = number_at(scan, name);
@@ -164,10 +166,16 @@ void print_scan(const LibraryOptions& options, const Json& scan) {
     print_json(options, result);
     return;
   }
-  fmt::print(options.out, "added {}, changed {}, removed {}\n", result["added"].dump(),
-             result["changed"].dump(), result["removed"].dump());
+  fmt::print(options.out, "added {}, changed {}, removed {}{}\n", result["added"].dump(),
+             result["changed"].dump(), result["removed"].dump(), period);
+  const auto& missing = list_at(scan, "missing");
   for (const auto& problem : result["problems"]) {
-    fmt::print(options.out, "{}: {}\n", text_of(problem, "path"), text_of(problem, "reason"));
+    const auto path = text_of(problem, "path");
+    // A missing folder gets its own line below, with the exact reason.
+    if (std::none_of(missing.begin(), missing.end(),
+                     [&path](const Json& each) { return text_of(each, "path") == path; })) {
+      fmt::print(options.out, "{}: {}\n", path, text_of(problem, "reason"));
+    }
   }
   if (const auto more = number_at(scan, "problemsLeftOut"); more != 0) {
     fmt::print(options.out, "and {} more\n", more);
@@ -176,10 +184,28 @@ void print_scan(const LibraryOptions& options, const Json& scan) {
     fmt::print(options.out, "passed over {}: {}\n", number_at(skipped, "count"),
                text_of(skipped, "reason"));
   }
-  for (const auto& folder : list_at(scan, "missing")) {
+  for (const auto& folder : missing) {
     fmt::print(options.out, "{} is unavailable ({}); items kept until it returns: {}\n",
                text_of(folder, "path"), text_of(folder, "reason"), number_at(folder, "items"));
   }
+}
+
+/// Adds the remedy if `ls` failed because it was given a name or a file.
+Error with_listing_hint(const ApiClient& api, const std::string& home, const std::string& container,
+                        Error error) {
+  if (container.empty() ||
+      (error.code != ErrorCode::value_invalid && error.code != ErrorCode::item_unknown)) {
+    return error;
+  }
+  if (!ItemId::parse(container)) {
+    error.detail = fmt::format(
+        "\"{}\" is not an id: give one from `hearth library ls`, or a view as in `--view albums`",
+        container);
+  } else if (const auto item = api.get("/homes/" + home + "/items/" + url_encoded(container));
+             item && text_at(item.value(), "kind") != "container") {
+    error.detail = fmt::format("this is a file: use `hearth library show {}`", container);
+  }
+  return error;
 }
 
 }  // namespace
@@ -222,7 +248,7 @@ Result<void> list_library(const ApiClient& api, const LibraryOptions& options,
   auto page = chosen_items(api, "/homes/" + home.value() + "/items",
                            "parent=" + url_encoded(container), choice);
   if (!page) {
-    return page.error();
+    return with_listing_hint(api, home.value(), container, page.error());
   }
   if (recursive) {
     auto all = collect(api, home.value(), std::exchange(page.value(), {{"items", Json::array()}}));
@@ -247,6 +273,9 @@ Result<void> search_library(const ApiClient& api, const LibraryOptions& options,
       chosen_items(api, "/homes/" + home.value() + "/search", "q=" + url_encoded(words), choice);
   if (!page) {
     return page.error();
+  }
+  if (!options.json && list_at(page.value(), "items").empty()) {
+    fmt::print(stderr, "Nothing matches \"{}\".\n", printable(words));
   }
   print_items(options, std::move(page.value()));
   return {};
@@ -286,7 +315,10 @@ Result<void> show_library_status(const ApiClient& api, const LibraryOptions& opt
   }
   fmt::print(options.out, "{}: {} of {} files checked\n", text_of(scan.value(), "state"),
              number_at(scan.value(), "done"), number_at(scan.value(), "total"));
-  print_scan(options, scan.value());
+  print_scan(options, scan.value(),
+             number_at(scan.value(), "finished") > 1
+                 ? " between the last rescan and the full scan before it"
+                 : " in the scan at start-up");
   return {};
 }
 

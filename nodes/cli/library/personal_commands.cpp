@@ -41,6 +41,22 @@ Result<Json> find_playlist(const ApiClient& api, const std::string& base,
                fmt::format("no playlist is called \"{}\": see `hearth playlist ls`", typed)};
 }
 
+/// Commands find playlists by name, so no playlist but `own_id` may have it, not even a file.
+Result<void> check_name_is_free(const ApiClient& api, const std::string& base,
+                                const std::string& name, const std::string& own_id = {}) {
+  const auto page = all_pages(api, base + "/views/playlists", "");
+  if (!page) {
+    return page.error();
+  }
+  for (const auto& each : list_at(page.value(), "items")) {
+    if (text_at(each, "id") != own_id && name_key(text_at(each, "title")) == name_key(name)) {
+      return Error{ErrorCode::name_taken,
+                   fmt::format("a playlist called \"{}\" exists: choose another name", name)};
+    }
+  }
+  return {};
+}
+
 Result<Json> remove_entries(const ApiClient& api, const std::string& base, const std::string& id,
                             const std::vector<std::string>& unwanted) {
   const auto page = all_pages(api, base + "/items", "parent=" + id);
@@ -75,7 +91,10 @@ Result<Json> edit_playlist(const ApiClient& api, const std::string& base, const 
   switch (command) {
     case PlaylistCommand::add: return api.send("POST", path + "/items", {{"items", given.items}});
     case PlaylistCommand::remove: return remove_entries(api, base, id, given.items);
-    case PlaylistCommand::rename: return api.send("PATCH", path, {{"name", given.new_name}});
+    case PlaylistCommand::rename: {
+      const auto unique = check_name_is_free(api, base, given.new_name, id);
+      return unique ? api.send("PATCH", path, {{"name", given.new_name}}) : unique.error();
+    }
     default: break;
   }
   const auto deleted = api.send("DELETE", path);
@@ -95,6 +114,9 @@ Result<void> run_playlist_command(const ApiClient& api, const LibraryOptions& op
   }
   const auto base = "/homes/" + home.value();
   if (command == PlaylistCommand::create) {
+    if (auto unique = check_name_is_free(api, base, given.playlist); !unique) {
+      return unique;
+    }
     return print_changed(options, api.send("POST", base + "/playlists",
                                            {{"name", given.playlist}, {"items", given.items}}));
   }
