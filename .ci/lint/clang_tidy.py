@@ -70,8 +70,8 @@ class ClangTidy:
 
     def flags(self, unit: Path) -> list[str]:
         """A file without a command borrows that of the nearest source, preferably an includer."""
-        if unit.suffix == ".c":  # Tests compile these themselves.
-            return []
+        if unit.suffix == ".c":  # Tests compile some of these themselves.
+            return compiler_flags(self.commands[unit]) if unit in self.commands else []
         source = unit if unit in self.commands else max(self.commands, key=lambda other: (
             unit in self.inputs(other), len(os.path.commonpath([unit, other]))))
         return ["-xc++", *compiler_flags(self.commands[source])]
