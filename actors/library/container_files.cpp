@@ -57,18 +57,21 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   const auto& store = items.store();
   std::vector<ItemId> files;
   ArtworkJudge artwork(store);
+  const auto push_members = [&](const PendingRef& next) {
+    const auto* holder = holder_for_members(items, next);
+    const auto list = open_list(items, {next.ref});
+    const auto& members = list.sorted();
+    std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
+      if (!ref.is_entry() || !artwork.hides(store.at(ref.slot()))) {
+        stack.push_back({ref, holder});
+      }
+    });
+  };
   for (std::size_t steps = 0; !stack.empty(); ++steps) {
     const auto next = stack.back();
     stack.pop_back();
     if (!items.is_media(next.ref)) {
-      const auto* holder = holder_for_members(items, next);
-      const auto list = open_list(items, {next.ref});
-      const auto& members = list.sorted();
-      std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
-        if (!ref.is_entry() || !artwork.hides(store.at(ref.slot()))) {
-          stack.push_back({ref, holder});
-        }
-      });
+      push_members(next);
     } else if (const auto& entry = store.at(next.ref.slot());
                next.holder == nullptr ||
                tag_names(*next.holder, store.text(entry.artist), store.text(entry.genre))) {

@@ -186,9 +186,11 @@ void SearchIndex::put(Slot slot, const SearchText& text, std::string_view shared
   erase(slot);
   records_.resize(std::max(records_.size(), std::size_t{slot} + 1));
   const auto joined = text.joined();
-  records_[slot] = {filter_of(joined, filter_of(shared)),
-                    std::make_unique<char[]>(joined.size() + 1), shared_.hold(shared)};
-  std::ranges::copy(joined, records_[slot].text.get());
+  auto& record = records_[slot];
+  record.filter = filter_of(joined, filter_of(shared));
+  record.text = std::make_unique<char[]>(joined.size() + 1);
+  record.shared = shared_.hold(shared);
+  std::ranges::copy(joined, record.text.get());
 }
 
 void SearchIndex::erase(Slot slot) {

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <unicode/uchar.h>
+#include <unicode/unistr.h>
 #include <unicode/unorm2.h>
 #include <unicode/utf16.h>
 #include <unicode/utf8.h>
@@ -65,11 +66,8 @@ void append_decomposed(UChar32 point, std::string& to) {
     to += '-';
   } else if (!is_optional_mark(point)) {
     const bool is_katakana = point >= u'ァ' && point <= u'ヶ';
-    const auto letter = static_cast<std::uint32_t>(is_katakana ? point - (u'ァ' - u'ぁ') : point);
-    std::array<std::uint8_t, U8_MAX_LENGTH> bytes{};
-    std::size_t length = 0;
-    U8_APPEND_UNSAFE(bytes, length, letter);
-    to.append(reinterpret_cast<const char*>(bytes.data()), length);
+    const icu::UnicodeString letter(is_katakana ? point - (u'ァ' - u'ぁ') : point);
+    letter.toUTF8String(to);
   }
 }
 

@@ -29,12 +29,13 @@ void LibraryAccess::catch_up(const std::function<void()>& done) {
       return;
     }
     const auto open = std::make_shared<std::size_t>(homes.value().size());
+    const auto count_down = [open, done](const auto&) {
+      if (--*open == 0) {
+        done();
+      }
+    };
     for (const auto& each : homes.value()) {
-      cache().read({each.home}, {}, [open, done](const auto&) {
-        if (--*open == 0) {
-          done();
-        }
-      });
+      cache().read({each.home}, {}, count_down);
     }
   });
 }

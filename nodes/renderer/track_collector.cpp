@@ -38,6 +38,15 @@ void TrackCollector::more(media::Reply<TrackBatch> reply) {
 }
 
 void TrackCollector::walk() {
+  const auto ask_for_page = [this](const Entry& entry) {
+    const media::Reply<home::ItemsPage> take = [weak = weak_from_this(), entry](const auto& page) {
+      if (const auto self = weak.lock()) {
+        self->on_page(entry, page);
+      }
+    };
+    source_.browse(request_.home, {entry.item.id, entry.cursor, limits::page_items_max},
+                   delivered_ == 0 ? media::with_deadline(loop_, take) : take);
+  };
   while (!unvisited_.empty() && pages_ < pages_max &&
          delivered_ + batch_.tracks.size() < home::playlist_items_max) {
     const auto entry = unvisited_.front();
@@ -49,14 +58,7 @@ void TrackCollector::walk() {
     }
     unvisited_.pop_front();
     if (kind == home::ItemKind::container) {
-      const media::Reply<home::ItemsPage> take = [weak = weak_from_this(),
-                                                  entry](const auto& page) {
-        if (const auto self = weak.lock()) {
-          self->on_page(entry, page);
-        }
-      };
-      source_.browse(request_.home, {entry.item.id, entry.cursor, limits::page_items_max},
-                     delivered_ == 0 ? media::with_deadline(loop_, take) : take);
+      ask_for_page(entry);
       return;
     }
     if (kind != home::ItemKind::image || root_.id == home::view_id(home::View::queue)) {

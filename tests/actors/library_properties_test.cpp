@@ -19,7 +19,7 @@ using testing::media_root;
 
 class LibraryProperties : public ::testing::TestWithParam<unsigned>,
                           protected testing::StoredLibrary {
- protected:
+ public:
   std::uint32_t below(std::size_t bound) { return static_cast<std::uint32_t>(chance() % bound); }
   std::string one_of(const std::vector<std::string>& texts) { return texts[below(texts.size())]; }
   std::string any_path() {

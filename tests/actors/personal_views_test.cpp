@@ -15,7 +15,7 @@ using testing::titles_in;
 using testing::track_at;
 
 class PersonalViews : public ::testing::Test {
- protected:
+ public:
   void SetUp() override {
     stored.put({track_at("open/b.mp3", {"X", "Mix", 1}), track_at("open/a.mp3", {"Y", "Mix", 2}),
                 track_at("closed/c.mp3", {"X", "Solo", 1})});

@@ -199,7 +199,7 @@ Bytes film_jpeg(const ByteSource& film, PictureSize box) {
   }
   auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
   const auto decoder = video != nullptr ? open_decoder(video->codecpar->codec_id, video) : nullptr;
-  if (!decoder) {
+  if (video == nullptr || !decoder) {
     return {};
   }
   input.select(*video);
