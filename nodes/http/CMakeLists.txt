@@ -7,10 +7,12 @@ hearth_layer(node_http FOLDER nodes
     http/head_lint.cpp http/host_check.cpp http/message.cpp http/problem.cpp
     http/request_reader.cpp http/response_text.cpp http/router.cpp http/server.cpp
     http/session.cpp http/session_exchange.cpp http/uri.cpp
+    http/address_range.cpp http/public_url.cpp
   HEADERS
     http/byte_range.hpp http/conditions.hpp http/event_loop.hpp http/exchange.hpp
     http/host_check.hpp http/message.hpp http/problem.hpp http/request_reader.hpp
     http/response_text.hpp http/router.hpp http/server.hpp http/text.hpp http/uri.hpp
+    http/address_range.hpp http/public_url.hpp
   INTERNAL http/head_lint.hpp http/session.hpp http/session_exchange.hpp
   PUBLIC hearth::messages Threads::Threads
   PRIVATE fmt::fmt nlohmann_json::nlohmann_json)

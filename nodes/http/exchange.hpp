@@ -44,6 +44,10 @@ class Exchange {
 
   /// `gone` is called at most once, when the client goes before the exchange is over.
   virtual void on_client_gone(std::function<void()> gone) = 0;
+
+  /// The request has shown a valid credential. A server that faces the internet then lifts the
+  /// limits for strangers from its connection.
+  virtual void mark_authenticated() {}
 };
 
 using ExchangePtr = std::shared_ptr<Exchange>;

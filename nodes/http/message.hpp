@@ -43,6 +43,8 @@ struct Request {
   bool http_1_0 = false;
   std::string peer = {};   ///< The client's IP address, without a port.
   std::string local = {};  ///< The IP address that the client connected to.
+  bool is_secure =
+      false;  ///< The client speaks HTTPS, to this server or to a proxy in front of it.
 };
 
 /// The length of a body that is sent while it is being made.

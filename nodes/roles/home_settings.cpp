@@ -5,6 +5,7 @@
 #include "nodes/account/own_device.hpp"
 #include "nodes/account/share_text.hpp"
 #include "nodes/roles/home_folder.hpp"
+#include "nodes/roles/https_settings.hpp"
 #include "nodes/roles/node_settings.hpp"
 #include "nodes/support/quantity.hpp"
 
@@ -75,6 +76,7 @@ Result<void> read_account_settings(const Settings& settings, HomeOptions& option
                          "0, or a time like 12h, up to 7d, is wanted");
   }
   options.offline_grace = *grace;
+  options.manager = settings.text("home.manager");
   return {};
 }
 
@@ -148,7 +150,12 @@ Schema home_schema() {
   add("transcode_jobs", "transcode-jobs", "4", "How many conversions may run at once; 0: none");
   add("ffmpeg", "ffmpeg", "ffmpeg", "Program that converts media: a path, or a name in PATH")
       .is_path = true;
+  add("manager", "manager", "",
+      "Folder of the device that signs what its page changes; default: that of this user's "
+      "commands, and none where the page is served to a network")
+      .is_path = true;
   add_lan_settings(schema, "home");
+  add_https_settings(schema);
   return schema;
 }
 
@@ -161,6 +168,9 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
   options.node = std::move(node.value());
   options.node.is_standalone =
       settings.origin("node.cluster") == "default" && is_standalone_home(options.node.data);
+  options.media_origin = settings.origin("home.media");
+  options.is_cluster_given = settings.origin("node.cluster") != "default" ||
+                             settings.origin("node.node_list") != "default";
   for (const auto read : {read_account_settings, read_http_settings, read_library_settings}) {
     if (const auto done = read(settings, options); !done) {
       return done.error();
@@ -171,6 +181,11 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
     return lan.error();
   }
   options.lan = lan.value();
+  const auto https = https_options(settings);
+  if (!https) {
+    return https.error();
+  }
+  options.https = https.value();
   return options;
 }
 
@@ -178,6 +193,9 @@ Result<HomeOptions> home_options(const Settings& settings) {
   auto options = home_options_without_media(settings);
   if (!options) {
     return options;
+  }
+  if (const auto fits = check_https_options(options.value().https); !fits) {
+    return fits.error();
   }
   const auto& data = options.value().node.data;
   auto& media = options.value().media;
@@ -191,11 +209,12 @@ Result<HomeOptions> home_options(const Settings& settings) {
   if (settings.origin("home.media") == "default") {
     media = served_folders(data);
   }
-  if (media.empty()) {
-    return setting_error(settings, "home.media",
-                         "at least one folder is needed: a new home starts as `hearth home --join "
-                         "INVITATION --account NAME --media FOLDER`, or without a server as "
-                         "`hearth home --standalone --media FOLDER`");
+  if (media.empty() && (settings.origin("home.media") != "default" || !is_first_run(data))) {
+    return setting_error(
+        settings, "home.media",
+        "at least one folder is needed: a new home starts as `hearth home --join "
+        "INVITATION --account NAME --media FOLDER`, or without a server as "
+        "`hearth home --standalone`, which lets you choose folders in the browser");
   }
   return options;
 }

@@ -1,6 +1,7 @@
 #pragma once
 // The settings of a home, which are the same for `hearth home` and for the C library.
 
+#include "nodes/https/https_options.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/roles/lan_options.hpp"
 #include "nodes/support/config.hpp"
@@ -18,6 +19,9 @@ struct HomeOptions {
   std::vector<std::filesystem::path> media;  ///< Absolute.
   std::string name;                          ///< As its household sees it.
   Millis offline_grace{};  ///< How long it serves whom it knows without hearing a directory.
+  std::string media_origin = "default";  ///< Of the setting `home.media`.
+  bool is_cluster_given = false;         ///< A setting names the cluster's files.
+  std::string manager;                   ///< Folder of the person's device. Empty: the usual one.
 
   seal::Endpoint http;
   bool http_may_move = false;           ///< If that port is taken, any free one will do.
@@ -30,6 +34,7 @@ struct HomeOptions {
   std::size_t transcode_jobs = 0;  ///< 0: nothing is converted.
   std::string ffmpeg;
   LanOptions lan;
+  https::HttpsOptions https;
 };
 
 [[nodiscard]] Schema home_schema();
