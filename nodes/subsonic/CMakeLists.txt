@@ -1,15 +1,13 @@
 # subsonic: the OpenSubsonic API over any MediaSource.
-pkg_check_modules(SUBSONIC_GLIB REQUIRED IMPORTED_TARGET GLOBAL glib-2.0)
-
 hearth_layer(node_subsonic FOLDER nodes/subsonic
   SOURCES
-    call.cpp credentials.cpp element.cpp list_reader.cpp parameters.cpp selection.cpp
+    call.cpp element.cpp list_reader.cpp parameters.cpp selection.cpp stream_choice.cpp
     browsing_methods.cpp entities.cpp list_methods.cpp personal_methods.cpp playlist_methods.cpp
     system_methods.cpp
-    media_methods.cpp service.cpp stream_choice.cpp unsupported_methods.cpp
+    media_methods.cpp service.cpp unsupported_methods.cpp
   HEADERS credentials.hpp service.hpp
   INTERNAL
     call.hpp element.hpp entities.hpp failure.hpp list_reader.hpp methods.hpp parameters.hpp
     selection.hpp stream_choice.hpp
   PUBLIC hearth::node_http hearth::node_media
-  PRIVATE hearth::node_support fmt::fmt nlohmann_json::nlohmann_json PkgConfig::SUBSONIC_GLIB)
+  PRIVATE hearth::node_support fmt::fmt nlohmann_json::nlohmann_json)

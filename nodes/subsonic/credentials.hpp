@@ -1,7 +1,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 
 namespace hearth::subsonic {
 
@@ -14,9 +13,5 @@ struct Credentials {
   std::string api_key = {};  ///< An app password that is given without its user.
   std::string peer = {};     ///< The client's IP address.
 };
-
-/// Whether the password, token or API key of `credentials` shows knowledge of `password`. The
-/// comparison takes constant time. The user name is not looked at.
-[[nodiscard]] bool proves(const Credentials& credentials, std::string_view password);
 
 }  // namespace hearth::subsonic

@@ -88,9 +88,7 @@ std::string match_key(const home::Item& item, const Filter& filter) {
   if (!has_genre) {
     return "-" + tag;
   }
-  const char place = is_early ? '<' : (is_late ? '>' : '+');
-  // Items without a year are at one end of the order, whatever the range.
-  return std::string{place, year == 0 && filter.years != YearRange{} ? '?' : ' '} + tag;
+  return (is_early ? "<" : (is_late ? ">" : "+")) + tag;
 }
 
 }  // namespace
