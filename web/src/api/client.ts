@@ -1,0 +1,127 @@
+// Requests to the API. Every failure becomes an ApiError whose message can be shown to a person.
+
+import { signal } from "@preact/signals";
+import { stored } from "../lib/storage";
+
+export class ApiError extends Error {
+  /** `status` is 0 if no answer came. */
+  constructor(
+    message: string,
+    readonly status: number,
+    readonly code = "",
+  ) {
+    super(message);
+  }
+
+  /** Whether the same request is likely to succeed once the connection is back. */
+  get isPassing(): boolean {
+    return [0, 502, 503, 504].includes(this.status) && this.code !== "item_unavailable";
+  }
+}
+
+/** Counts the requests that were refused for want of a login. */
+export const refusals = signal(0);
+
+const patienceMs = 30_000;
+
+const remedies: Record<string, string> = {
+  capability_invalid: "The address of this file is no longer valid. Load the page again.",
+  converter_missing: "The home cannot convert this file. Install FFmpeg on the home's computer.",
+  home_offline: "The home is offline. Check that its computer is on and connected.",
+  home_outdated: "The home runs an older Hearth, which cannot do this. Upgrade it.",
+  item_gone: "This has been removed from the library.",
+  item_unavailable: "The drive that holds this file is not connected. Reconnect it at the home.",
+  item_unknown: "This is not in the library. It may have been removed, or it is not shared.",
+  not_convertible: "The home could not convert this file. Download it for another player.",
+};
+
+export function unreachable(): ApiError {
+  const message = navigator.onLine
+    ? "Hearth does not answer. Check your connection, and that the home's computer is on."
+    : "This device is offline. Connect it to a network.";
+  return new ApiError(message, 0);
+}
+
+function sentence(text: string): string {
+  const capital = text.replace(
+    /^[a-z]+(?=[ ,:])/,
+    (word) => word[0]?.toUpperCase() + word.slice(1),
+  );
+  return /[.!?]$/.test(capital) ? capital : `${capital}.`;
+}
+
+export async function problemOf(response: Response): Promise<ApiError> {
+  const problem = (await response.json().catch(() => ({}))) as { code?: string; detail?: string };
+  const detail = problem.detail ?? `The server answered with error ${response.status}. Try again.`;
+  const code = problem.code ?? "";
+  return new ApiError(remedies[code] ?? sentence(detail), response.status, code);
+}
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
+interface Options {
+  method?: string;
+  body?: unknown;
+  headers?: Record<string, string>;
+}
+
+export async function request(path: string, options: Options = {}): Promise<Response> {
+  const body = options.body === undefined ? undefined : JSON.stringify(options.body);
+  const pageKey = stored.get("page-key");
+  const abort = new AbortController();
+  const timer = setTimeout(() => abort.abort(), patienceMs);
+  const response = await fetch(`/api/v1${path}`, {
+    method: options.method,
+    body,
+    signal: abort.signal,
+    // A change made while the tab closes must still arrive. Browsers allow that up to 64 KiB.
+    keepalive: document.hidden && body !== undefined && body.length < 60_000,
+    headers: {
+      "Hearth-Page": "1",
+      ...(pageKey && { "Hearth-Page-Key": pageKey }),
+      ...(body && { "Content-Type": "application/json" }),
+      ...options.headers,
+    },
+  })
+    .catch(() => Promise.reject(unreachable()))
+    .finally(() => clearTimeout(timer));
+  if (response.ok) return response;
+  if (response.status === 401 && !path.startsWith("/session")) refusals.value += 1;
+  throw await problemOf(response);
+}
+
+async function answer<T>(response: Response): Promise<T> {
+  if (response.status === 204) return undefined as T;
+  return (await response.json().catch(() => Promise.reject(unreachable()))) as T;
+}
+
+export async function get<T>(path: string): Promise<T> {
+  return answer<T>(await request(path));
+}
+
+export async function send<T = unknown>(method: string, path: string, body?: unknown): Promise<T> {
+  return answer<T>(await request(path, { method, body }));
+}
+
+export type Query = Record<string, string | number | undefined>;
+
+export function withQuery(url: string, query: Query): string {
+  const text = Object.entries(query)
+    .flatMap(([name, value]) => (value === undefined ? [] : `${name}=${encodeURIComponent(value)}`))
+    .join("&");
+  return text ? `${url}${url.includes("?") ? "&" : "?"}${text}` : url;
+}
+
+/** Follows the cursors of a list whose pages hold their entries in `field`. */
+export async function getAll<T>(path: string, field: string): Promise<T[]> {
+  const found: T[] = [];
+  let cursor: string | undefined;
+  do {
+    const page = await get<Record<string, unknown>>(withQuery(path, { limit: 500, cursor }));
+    found.push(...(page[field] as T[]));
+    cursor = page.next as string | undefined;
+  } while (cursor);
+  return found;
+}

@@ -1,0 +1,4 @@
+// The light build has the same interface, without subtitles, alternative audio and DRM.
+declare module "hls.js/light" {
+  export { default } from "hls.js";
+}

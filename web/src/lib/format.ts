@@ -1,0 +1,77 @@
+import type { Home, Item } from "../api/types";
+
+export function clock(seconds: number): string {
+  const whole = Math.max(0, Math.floor(seconds));
+  const two = (number: number) => String(number).padStart(2, "0");
+  const [hours, minutes] = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60];
+  return `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(whole % 60)}`;
+}
+
+export function length(ms: number | undefined): string {
+  if (!ms) return "";
+  const minutes = Math.round(ms / 60_000);
+  if (ms < 60_000) return `${Math.ceil(ms / 1000)} s`;
+  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}
+
+export function count(number: number, noun: string): string {
+  return `${number.toLocaleString()} ${noun}${number === 1 ? "" : "s"}`;
+}
+
+export function bytes(number: number): string {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(number, 1)) / 3));
+  const value = (number / 1000 ** power).toLocaleString(undefined, { maximumFractionDigits: 1 });
+  return `${value} ${["B", "kB", "MB", "GB", "TB"][power]}`;
+}
+
+export function when(time: string): string {
+  return new Date(time).toLocaleString(undefined, { dateStyle: "medium", timeStyle: "short" });
+}
+
+/** The time on the camera's clock, wherever the picture is looked at. */
+export function takenAt(item: Item): string {
+  if (!item.takenAt) return "";
+  const local = new Date(Date.parse(item.takenAt) + (item.takenOffsetMinutes ?? 0) * 60_000);
+  return local.toLocaleString(undefined, {
+    dateStyle: "long",
+    timeStyle: "short",
+    timeZone: "UTC",
+  });
+}
+
+/** "2024-07" as "July 2024". */
+export function monthName(title: string): string {
+  const date = new Date(`${title}-01T00:00:00Z`);
+  if (Number.isNaN(date.getTime())) return title;
+  return date.toLocaleDateString(undefined, { month: "long", year: "numeric", timeZone: "UTC" });
+}
+
+export function facts(...parts: (string | number | false | undefined)[]): string {
+  return parts.filter(Boolean).join(" · ");
+}
+
+export function homeName(home: Home | undefined): string {
+  const name = home?.name || "A home";
+  return home?.owner ? `${name} of ${home.owner.name || "another account"}` : name;
+}
+
+/** The line below an item's title. */
+export function about(item: Item): string {
+  if (item.available === false) return "Drive not connected";
+  if (item.kind === "audio") return facts(item.artist, item.album);
+  if (item.kind === "image") return facts("Photo", item.width && `${item.width} × ${item.height}`);
+  if (item.kind === "video") return facts("Film", item.year, length(item.durationMs));
+  const children = item.childCount ?? 0;
+  switch (item.collection) {
+    case "album":
+      return facts(item.artist, item.year);
+    case "artist":
+    case "genre":
+      return count(children, "album");
+    case "playlist":
+    case "playlistFile":
+      return facts(count(children, "track"), length(item.durationMs));
+    default:
+      return facts("Folder", children && count(children, "item"));
+  }
+}

@@ -1,0 +1,40 @@
+import { useEffect, useState } from "preact/hooks";
+
+export interface Load<T> {
+  value?: T;
+  error?: unknown;
+  reload: () => void;
+}
+
+/**
+ * Runs `load` whenever `key` changes, and again every `everyMs` while the page is visible.
+ * A reload keeps the last value on the screen.
+ */
+export function useLoad<T>(load: () => Promise<T>, key = "", everyMs = 0): Load<T> {
+  const [state, setState] = useState<{ key: string; value?: T; error?: unknown }>({ key });
+  const [round, setRound] = useState(0);
+  useEffect(() => {
+    let isCurrent = true;
+    let timer: number | undefined;
+    const later = () => {
+      if (!isCurrent || !everyMs) return;
+      timer = window.setTimeout(document.hidden ? later : run, everyMs);
+    };
+    const fail = (error: unknown) =>
+      setState((last) => ({ key, error, value: last.key === key ? last.value : undefined }));
+    function run() {
+      void load()
+        .then(
+          (value) => isCurrent && setState({ key, value }),
+          (error) => isCurrent && fail(error),
+        )
+        .finally(later);
+    }
+    run();
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [key, round, everyMs]);
+  return { ...(state.key === key && state), reload: () => setRound((last) => last + 1) };
+}

@@ -1,0 +1,211 @@
+// The dialogs behind an item's menu. They are fetched when one is first opened.
+
+import { mdiCast, mdiDownload, mdiPlaylistMusic, mdiRefresh, mdiShareVariant } from "@mdi/js";
+import { useState } from "preact/hooks";
+import { get, send } from "../api/client";
+import { childrenOf, fetchAll, fetchFiles, homePath } from "../api/library";
+import type { Item } from "../api/types";
+import { bytes, count, when } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import * as player from "../player/player";
+import { saveQueue } from "../player/saved_queue";
+import { tell } from "../state/notices";
+import { go } from "../state/router";
+import { Button, Field, Form, Icon, Select } from "../ui/controls";
+import { Dialog, openDialog } from "../ui/dialog";
+import { Entry } from "../ui/entry";
+import { Copyable, QrCode } from "../ui/secret";
+import { Loaded } from "../ui/states";
+import { changePlaylist } from "./changes";
+
+function Playlists({ home, items, close }: { home: string; items: string[]; close: () => void }) {
+  const playlists = useLoad(() => fetchAll({ home, view: "playlists" }));
+  const add = async (name: string, id?: string) => {
+    await changePlaylist(home, "POST", id ? `${id}/items` : "", id ? { items } : { name, items });
+    close();
+    tell(`Added to “${name}”.`);
+  };
+  return (
+    <Dialog title="Add to playlist">
+      <Form submit="Create playlist" onSubmit={(read) => add(read("name"))}>
+        <Field label="Name of a new playlist" name="name" required maxLength={256} />
+      </Form>
+      <Loaded of={playlists}>
+        {(all) => (
+          <div class="menu">
+            {all
+              .filter(({ collection }) => collection === "playlist")
+              .map(({ id, title }) => (
+                <Button key={id} icon={mdiPlaylistMusic} onClick={() => add(title, id)}>
+                  {title}
+                </Button>
+              ))}
+          </div>
+        )}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+export function addToPlaylist(first: Item, others: Item[] = []): void {
+  const items = [first, ...others].filter(({ home }) => home === first.home).map(({ id }) => id);
+  void openDialog((close) => <Playlists home={first.home} items={items} close={close} />);
+}
+
+export interface Link {
+  id: string;
+  url: string;
+  title: string;
+  createdAt: string;
+  expiresAt?: string;
+}
+
+export function LinkDetails({ link }: { link: Link }) {
+  const { url, title, expiresAt } = link;
+  const share = () => void navigator.share({ title, url }).catch(() => {});
+  return (
+    <>
+      <QrCode label="QR code of the link" text={url} />
+      <Copyable label="Link" text={url} />
+      <p class="about">
+        It works {expiresAt ? `until ${when(expiresAt)}` : "until you revoke it in Settings"}.
+        {url.startsWith("http:") &&
+          " It opens only on the home's computer until phone access is on."}
+      </p>
+      {"share" in navigator && (
+        <Button icon={mdiShareVariant} class="primary" onClick={share}>
+          Send
+        </Button>
+      )}
+    </>
+  );
+}
+
+const lifetimes: [string, string][] = [
+  ["7", "After a week"],
+  ["1", "After a day"],
+  ["30", "After 30 days"],
+  ["", "Never"],
+];
+
+function NewLink({ item }: { item: Item }) {
+  const [link, setLink] = useState<Link>();
+  const create = async (days: string) => {
+    const body = { item: item.id, expiresInS: days ? Number(days) * 86_400 : undefined };
+    setLink(await send<Link>("POST", `${homePath(item.home)}/links`, body));
+  };
+  return (
+    <Dialog title="Share a link">
+      <p>Anybody who has the link can play and download “{item.title}”, without an account.</p>
+      {link ? (
+        <LinkDetails link={link} />
+      ) : (
+        <Form submit="Create link" onSubmit={(read) => create(read("days"))}>
+          <Select label="Expires" name="days" options={lifetimes} />
+        </Form>
+      )}
+    </Dialog>
+  );
+}
+
+export function shareLink(item: Item): void {
+  void openDialog(() => <NewLink item={item} />);
+}
+
+const downloadsMax = 200;
+
+function saveFile({ mediaUrl, fileName, title }: Item): void {
+  Object.assign(document.createElement("a"), {
+    href: mediaUrl,
+    download: fileName ?? title,
+  }).click();
+}
+
+/** Browsers drop downloads that start in quick succession. */
+async function saveFiles(files: Item[]): Promise<void> {
+  for (const file of files) {
+    saveFile(file);
+    await new Promise((settle) => setTimeout(settle, 300));
+  }
+}
+
+function Downloads({ item }: { item: Item }) {
+  const files = useLoad(() => fetchFiles(childrenOf(item), downloadsMax, () => true));
+  const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
+  return (
+    <Dialog title={`Download “${item.title}”`}>
+      <Loaded of={files}>
+        {(all) => (
+          <>
+            {all.length === downloadsMax && <p>These are the first {downloadsMax} files.</p>}
+            <Button
+              icon={mdiDownload}
+              class="primary"
+              disabled={!all.length}
+              onClick={() => saveFiles(all)}
+            >
+              Download {count(all.length, "file")} ({sizeOf(all)})
+            </Button>
+            <ul class="entries">
+              {all.map(({ title, size, mediaUrl, fileName = title }, at) => (
+                <Entry key={at} title={fileName} about={bytes(size ?? 0)}>
+                  <a
+                    class="icon-button"
+                    href={mediaUrl}
+                    download={fileName}
+                    aria-label={`Download ${fileName}`}
+                  >
+                    <Icon path={mdiDownload} />
+                  </a>
+                </Entry>
+              ))}
+            </ul>
+          </>
+        )}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+export function download(item: Item): void {
+  if (item.kind === "container") void openDialog(() => <Downloads item={item} />);
+  else saveFile(item);
+}
+
+/** Without an item, the renderer takes over the queue where it stands. */
+function Renderers({ item }: { item?: Item }) {
+  const found = useLoad(() => get<{ renderers: { id: string; name: string }[] }>("/renderers"));
+  const play = async (id: string) => {
+    player.pause();
+    if (!item) await saveQueue();
+    const home = (item ?? player.current.value)?.home;
+    const body = { home, item: item?.id, resume: !item || item.kind === "video" };
+    await send("POST", `/renderers/${encodeURIComponent(id)}/play`, body);
+    go(`#/renderer/${encodeURIComponent(id)}`);
+  };
+  return (
+    <Dialog title="Play on">
+      <Loaded of={found}>
+        {({ renderers }) => (
+          <div class="menu">
+            {renderers.length === 0 && (
+              <p>No TV or speaker answered. It must be on, and in the same network as Hearth.</p>
+            )}
+            {renderers.map(({ id, name }) => (
+              <Button key={id} icon={mdiCast} onClick={() => play(id)}>
+                {name}
+              </Button>
+            ))}
+            <Button icon={mdiRefresh} onClick={found.reload}>
+              Search again
+            </Button>
+          </div>
+        )}
+      </Loaded>
+    </Dialog>
+  );
+}
+
+export function playOn(item?: Item): void {
+  void openDialog(() => <Renderers item={item} />);
+}

@@ -1,0 +1,199 @@
+// Items as rows, cards and tiles, and whole lists of them.
+
+import { mdiHeart, mdiPlayCircle, mdiVolumeHigh } from "@mdi/js";
+import type { ComponentChildren } from "preact";
+import type { Item } from "../api/types";
+import { about, clock } from "../lib/format";
+import { playFrom } from "../player/commands";
+import { current } from "../player/player";
+import { attempt } from "../state/notices";
+import { hrefOf } from "../state/session";
+import { Icon } from "../ui/controls";
+import { Empty, Failure, Loading } from "../ui/states";
+import { rows, tiles, Virtual } from "../ui/virtual";
+import { isFavourite } from "./changes";
+import { Cover } from "./cover";
+import { MoreButton } from "./menu";
+import type { PagedList, Sequence } from "./paged_list";
+import { openViewer } from "./viewer";
+
+interface ItemProps {
+  item: Item;
+  list: PagedList;
+  index: number;
+  /** The container on whose own screen the item is shown. */
+  within?: Item;
+}
+
+/** Containers and films have screens of their own. Tracks play, and photos open in the viewer. */
+function Opener({
+  item,
+  list,
+  index,
+  ...rest
+}: ItemProps & { class: string; children: ComponentChildren }) {
+  if (item.kind === "container" || item.kind === "video") {
+    return (
+      <a class={rest.class} href={hrefOf(item, item.kind === "video" ? "watch" : "item")}>
+        {rest.children}
+      </a>
+    );
+  }
+  const play = attempt(() => playFrom(list.listing, index, item));
+  return (
+    <button
+      type="button"
+      class={rest.class}
+      onClick={item.kind === "audio" ? play : () => openViewer(list, index)}
+    >
+      {rest.children}
+    </button>
+  );
+}
+
+export function Words({ title, about }: { title: string; about?: string }) {
+  return (
+    <span class="words">
+      <span class="title">{title}</span>
+      {about && <span class="about">{about}</span>}
+    </span>
+  );
+}
+
+function Row(props: ItemProps) {
+  const { item, within, index } = props;
+  const isCurrent = current.value?.id === item.id;
+  const album = within?.collection === "album" && item.available !== false ? within : undefined;
+  const number = (item.disc ?? 1) > 1 ? `${item.disc}.${item.track ?? ""}` : item.track;
+  const place = within?.collection === "playlist" ? { playlist: within, index } : undefined;
+  const text = !album ? about(item) : item.artist === album.artist ? "" : item.artist;
+  return (
+    <div class="row" aria-current={isCurrent || undefined}>
+      <Opener {...props} class="row-main">
+        {album ? (
+          <span class="number" aria-hidden="true">
+            {isCurrent ? <Icon path={mdiVolumeHigh} /> : (number ?? index + 1)}
+          </span>
+        ) : (
+          <Cover item={item} size={128} />
+        )}
+        <Words title={item.title} about={text} />
+        {isFavourite(item) && <Icon path={mdiHeart} />}
+        {item.kind === "audio" && item.durationMs && (
+          <span class="time">{clock(item.durationMs / 1000)}</span>
+        )}
+      </Opener>
+      <MoreButton item={item} place={place} />
+    </div>
+  );
+}
+
+export function Card(props: ItemProps) {
+  const { item } = props;
+  return (
+    <Opener {...props} class="card">
+      <Cover item={item} size={320} />
+      {!!item.positionMs && (
+        <progress value={item.positionMs} max={item.durationMs} aria-hidden="true" />
+      )}
+      <Words title={item.title} about={about(item)} />
+    </Opener>
+  );
+}
+
+export function Tile({ item, list, index }: { item: Item; list: Sequence; index: number }) {
+  const cover = <Cover item={item} size={320} />;
+  if (item.kind === "image") {
+    return (
+      <button
+        type="button"
+        class="tile"
+        aria-label={item.title}
+        onClick={() => openViewer(list, index)}
+      >
+        {cover}
+      </button>
+    );
+  }
+  return (
+    <a
+      class="tile"
+      href={hrefOf(item, item.kind === "video" ? "watch" : "item")}
+      aria-label={`${item.title}, ${about(item)}`}
+    >
+      {cover}
+      <Icon path={mdiPlayCircle} />
+    </a>
+  );
+}
+
+export const layouts = {
+  rows: { shape: rows, Cell: Row },
+  cards: { shape: tiles(11, 1, 3.5), Cell: Card },
+  films: { shape: tiles(16, 16 / 9, 4), Cell: Card },
+  tiles: { shape: tiles(9, 1, 0), Cell: Tile },
+};
+
+export type Layout = keyof typeof layouts;
+
+interface ItemsProps {
+  list: PagedList;
+  layout: Layout;
+  within?: Item;
+  emptyIcon: string;
+  emptyText: string;
+}
+
+export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps) {
+  const { shape, Cell } = layouts[layout];
+  const { total, error } = list;
+  const cell = (index: number) => {
+    const item = list.at(index);
+    if (!item) return <span class="placeholder" />;
+    return <Cell key={item.id} item={item} list={list} index={index} within={within} />;
+  };
+  return (
+    <>
+      {error !== undefined && <Failure error={error} retry={() => list.refresh()} />}
+      {total === undefined && error === undefined && <Loading />}
+      {total === 0 && <Empty icon={emptyIcon}>{emptyText}</Empty>}
+      {!!total && (
+        <Virtual
+          class={layout}
+          counts={[total]}
+          shape={shape}
+          cell={cell}
+          onRange={(first, last) => list.want(first, last)}
+        />
+      )}
+    </>
+  );
+}
+
+const shelfLength = 14;
+
+/** The first entries of a list, side by side. An empty list shows nothing. */
+export function Shelf({ title, list, more }: { title: string; list: PagedList; more: string }) {
+  if (!list.total) return null;
+  const items = Array.from({ length: shelfLength }, (_, index) => list.at(index));
+  return (
+    <section class="shelf">
+      <div class="shelf-head">
+        <h2>{title}</h2>
+        <a href={more} aria-label={`Show all: ${title}`}>
+          Show all
+        </a>
+      </div>
+      <ul>
+        {items.map(
+          (item, index) =>
+            item && (
+              <li key={item.id}>
+                <Card item={item} list={list} index={index} />
+              </li>
+            ),
+        )}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,120 @@
+// What can be done with an item.
+
+import {
+  mdiAccountMusic,
+  mdiAlbum,
+  mdiArrowDown,
+  mdiArrowUp,
+  mdiCast,
+  mdiDeleteOutline,
+  mdiDotsVertical,
+  mdiDownload,
+  mdiHeart,
+  mdiHeartOutline,
+  mdiLinkVariant,
+  mdiPencilOutline,
+  mdiPlaylistPlay,
+  mdiPlaylistPlus,
+  mdiPlaylistRemove,
+  mdiTrayPlus,
+} from "@mdi/js";
+import { linkSecret } from "../api/library";
+import type { Item } from "../api/types";
+import { enqueue } from "../player/commands";
+import { tell } from "../state/notices";
+import { back, go } from "../state/router";
+import { can, hrefOf } from "../state/session";
+import { Button } from "../ui/controls";
+import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
+import { changePlaylist, isFavourite, moveEntry, toggleFavourite } from "./changes";
+
+export async function dialogs() {
+  return import("./dialogs").catch(() => {
+    throw new Error("This part of the app could not be fetched. Load the page again.");
+  });
+}
+
+/** Where an item stands in one of the account's own playlists. */
+export interface Place {
+  playlist: Item;
+  index: number;
+}
+
+function entryChoices(item: Item, { playlist, index }: Place): (Choice | false)[] {
+  const moveTo = (to?: number) => () => moveEntry(playlist, item, index, to);
+  const isLast = index + 1 === playlist.childCount;
+  return [
+    index > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(index - 1) },
+    !isLast && { text: "Move down", icon: mdiArrowDown, run: moveTo(index + 1) },
+    { text: "Remove from playlist", icon: mdiPlaylistRemove, run: moveTo() },
+  ];
+}
+
+function playlistChoices({ home, id, title }: Item): Choice[] {
+  const rename = (name: string) => changePlaylist(home, "PATCH", id, { name });
+  const remove = async () => {
+    if (!(await confirm(`Delete “${title}”?`, "Its tracks stay in the library.", "Delete"))) return;
+    await changePlaylist(home, "DELETE", id);
+    tell(`“${title}” is deleted.`);
+    if (location.hash.includes(id)) back();
+  };
+  return [
+    {
+      text: "Rename",
+      icon: mdiPencilOutline,
+      run: () => askName("Rename the playlist", "Rename", title, rename),
+    },
+    { text: "Delete", icon: mdiDeleteOutline, run: remove },
+  ];
+}
+
+function openItemMenu(item: Item, place?: Place): void {
+  const hasMusic = item.kind === "audio" || item.kind === "container";
+  const isOwn = !linkSecret;
+  const goTo =
+    (id = "") =>
+    () => {
+      closeDialogs();
+      go(hrefOf({ home: item.home, id }));
+    };
+  const open = (name: "addToPlaylist" | "download" | "playOn" | "shareLink") => async () =>
+    (await dialogs())[name](item);
+  openMenu(item.title, [
+    hasMusic && { text: "Play next", icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
+    hasMusic && { text: "Add to queue", icon: mdiTrayPlus, run: () => enqueue(item, "last") },
+    isOwn &&
+      hasMusic && { text: "Add to playlist", icon: mdiPlaylistPlus, run: open("addToPlaylist") },
+    isOwn && {
+      text: isFavourite(item) ? "Remove from favourites" : "Add to favourites",
+      icon: isFavourite(item) ? mdiHeart : mdiHeartOutline,
+      run: () => toggleFavourite(item),
+    },
+    ...(place ? entryChoices(item, place) : []),
+    isOwn && item.albumId && { text: "Go to album", icon: mdiAlbum, run: goTo(item.albumId) },
+    isOwn &&
+      item.artistId && { text: "Go to artist", icon: mdiAccountMusic, run: goTo(item.artistId) },
+    can("renderers") && { text: "Play on …", icon: mdiCast, run: open("playOn") },
+    can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
+    { text: "Download", icon: mdiDownload, run: open("download") },
+    ...(isOwn && item.collection === "playlist" ? playlistChoices(item) : []),
+  ]);
+}
+
+export function MoreButton({ item, place }: { item: Item; place?: Place }) {
+  const open = () => openItemMenu(item, place);
+  return <Button icon={mdiDotsVertical} label={`More for ${item.title}`} onClick={open} />;
+}
+
+export function FavouriteButton({ item }: { item: Item }) {
+  if (linkSecret) return null;
+  const isMarked = isFavourite(item);
+  const icon = isMarked ? mdiHeart : mdiHeartOutline;
+  return (
+    <Button
+      icon={icon}
+      label="Favourite"
+      pressed={isMarked}
+      onClick={() => toggleFavourite(item)}
+    />
+  );
+}

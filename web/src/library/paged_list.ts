@@ -1,0 +1,134 @@
+// A list of any length, of which only the pages near the screen are fetched and kept.
+
+import { signal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { ApiError } from "../api/client";
+import { fetchPage, type Listing } from "../api/library";
+import type { Item, Page } from "../api/types";
+import { revision } from "../state/session";
+
+const pageSize = 100;
+const pagesKept = 30;
+const listsKept = 60;
+const requestsAtOnce = 2;
+
+/** Items by their index, as lists and the photo viewer read them. */
+export interface Sequence {
+  readonly total: number | undefined;
+  readonly error: unknown;
+  at(index: number): Item | undefined;
+  /** Fetches what is missing from `first` to `last`, and gives up what was wanted before. */
+  want(first: number, last: number): void;
+  refresh(): void;
+}
+
+export class PagedList implements Sequence {
+  private readonly state = signal<{ total?: number; error?: unknown }>({});
+  private readonly pages = new Map<number, Page & { round: number }>();
+  private readonly fetching = new Set<number>();
+  private wanted = [0];
+  private round = 0;
+  /** A home that runs an older version knows no offsets, so its lists grow page by page. */
+  private usesCursors = false;
+
+  constructor(readonly listing: Listing) {}
+
+  get total(): number | undefined {
+    return this.state.value.total;
+  }
+
+  get error(): unknown {
+    return this.state.value.error;
+  }
+
+  at(index: number): Item | undefined {
+    const isInside = index < (this.total ?? 0);
+    return isInside
+      ? this.pages.get(Math.floor(index / pageSize))?.items[index % pageSize]
+      : undefined;
+  }
+
+  want(first: number, last: number): void {
+    const from = Math.floor(Math.max(first, 0) / pageSize);
+    this.wanted = Array.from(
+      { length: Math.floor(last / pageSize) - from + 1 },
+      (_, n) => from + n,
+    );
+    this.fetchWanted();
+  }
+
+  /** Marks all pages as stale. They stay on the screen until new ones have come. */
+  expire(): void {
+    this.round += 1;
+    const { total, error } = this.state.peek();
+    if (error) this.state.value = { total };
+  }
+
+  refresh(): void {
+    this.expire();
+    this.fetchWanted();
+  }
+
+  private fetchWanted(): void {
+    for (const number of this.state.peek().error ? [] : this.wanted) {
+      const isThere = this.pages.get(number)?.round === this.round || this.fetching.has(number);
+      if (!isThere && this.fetching.size < requestsAtOnce) void this.fetch(number);
+    }
+  }
+
+  private async fetch(number: number): Promise<void> {
+    const { round, usesCursors } = this;
+    const { total } = this.state.peek();
+    const offset = number * pageSize;
+    const cursor = this.pages.get(number - 1)?.next;
+    if (usesCursors && number > 0 && !cursor) return;
+    this.fetching.add(number);
+    try {
+      const paging = usesCursors ? { cursor } : { offset };
+      const page = await fetchPage(this.listing, { ...paging, limit: pageSize });
+      this.keep(number, { ...page, round });
+      const seen = offset + page.items.length;
+      const length = Math.max(page.total ?? 0, page.next ? seen + 1 : page.items.length && seen);
+      this.state.value = {
+        total: usesCursors && page.next ? Math.max(total ?? 0, length) : length,
+      };
+    } catch (error) {
+      if (!usesCursors && error instanceof ApiError && error.code === "home_outdated") {
+        this.usesCursors = true;
+      } else {
+        this.state.value = { total: this.state.peek().total, error };
+      }
+    }
+    this.fetching.delete(number);
+    this.fetchWanted();
+  }
+
+  private keep(number: number, page: Page & { round: number }): void {
+    this.pages.delete(number);
+    this.pages.set(number, page);
+    // The first page stays, because it decides how the list is laid out.
+    const [oldest = 0] = [...this.pages.keys()].filter(Boolean);
+    if (this.pages.size > pagesKept && !this.usesCursors) this.pages.delete(oldest);
+  }
+}
+
+const lists = new Map<string, PagedList>();
+
+/** Lists that were used lately are kept, so that going back shows them at once. */
+export function listOf(listing: Listing): PagedList {
+  const key = JSON.stringify(listing);
+  const list = lists.get(key) ?? new PagedList(listing);
+  lists.delete(key);
+  lists.set(key, list);
+  const [oldest = ""] = lists.keys();
+  if (lists.size > listsKept) lists.delete(oldest);
+  return list;
+}
+
+export function useList(listing: Listing): PagedList {
+  return useMemo(() => {
+    const list = listOf(listing);
+    list.refresh();
+    return list;
+  }, [JSON.stringify(listing), revision.value]);
+}

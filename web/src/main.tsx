@@ -1,0 +1,85 @@
+import { render } from "preact";
+import { useEffect, useRef } from "preact/hooks";
+import { get } from "./api/client";
+import { linkSecret } from "./api/library";
+import type { Setup } from "./api/types";
+import { useLoad } from "./lib/use_load";
+import { connectMediaSession, film } from "./player/media_session";
+import * as player from "./player/player";
+import { keepQueueAtHome } from "./player/saved_queue";
+import { SharedPage } from "./screens/shared";
+import { LockedScreen, SignInScreen } from "./screens/sign_in";
+import { Shell } from "./shell";
+import { go, replace, route } from "./state/router";
+import { can, connectionError, isSignedIn, loadSession, session } from "./state/session";
+import { closeDialogs, Overlays } from "./ui/dialog";
+import { Failure, lazy, Loading, Solo } from "./ui/states";
+import "./styles/base.css";
+import "./styles/layout.css";
+import "./styles/library.css";
+import "./styles/player.css";
+
+const FirstRun = lazy(async () => (await import("./settings/first_run")).FirstRun);
+
+function SignedIn() {
+  const setup = useLoad(async () => can("setup") && (await get<Setup>("/setup")).firstRun);
+  const isAtSignIn = route.value.parts[0] === "signin";
+  useEffect(() => void (isAtSignIn && replace("#/")), [isAtSignIn]);
+  useEffect(
+    () => () => {
+      player.pause();
+      closeDialogs();
+    },
+    [],
+  );
+  if (can("setup") && setup.value === undefined && !setup.error) return <Loading />;
+  return setup.value ? <FirstRun onDone={setup.reload} /> : <Shell />;
+}
+
+function App() {
+  const wasSignedIn = useRef(false);
+  const [name, secret] = route.value.parts;
+  if (session.value === "locked") return <LockedScreen />;
+  if (!session.value) {
+    const error = connectionError.value;
+    return (
+      <Solo title="Hearth">
+        {error ? <Failure error={error} retry={loadSession} /> : <Loading />}
+      </Solo>
+    );
+  }
+  wasSignedIn.current ||= isSignedIn.value;
+  if (isSignedIn.value) return <SignedIn />;
+  return (
+    <SignInScreen
+      secret={name === "signin" ? secret : undefined}
+      wasSignedIn={wasSignedIn.current}
+    />
+  );
+}
+
+/** The space bar pauses and resumes, and "/" goes to the search. */
+function onKeyDown(event: KeyboardEvent): void {
+  const target = event.target as HTMLElement;
+  if (event.ctrlKey || event.metaKey || event.altKey || target.matches("input, select, video"))
+    return;
+  if (event.key === " " && player.current.value && !film.value && !target.matches("button")) {
+    event.preventDefault();
+    player.toggle();
+  } else if (event.key === "/" && isSignedIn.value) {
+    event.preventDefault();
+    go("#/search");
+    document.querySelector<HTMLElement>("[type=search]")?.focus();
+  }
+}
+
+addEventListener("keydown", onKeyDown);
+connectMediaSession();
+if (!linkSecret) keepQueueAtHome();
+render(
+  <>
+    {linkSecret ? <SharedPage /> : <App />}
+    <Overlays />
+  </>,
+  document.getElementById("app") ?? document.body,
+);

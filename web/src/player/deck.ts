@@ -1,0 +1,201 @@
+// One audio element that plays one track to its end, whatever the network does.
+
+import { withQuery } from "../api/client";
+import type { Item } from "../api/types";
+import { limitNamed, qualityNow } from "../state/preferences";
+import { diagnose, retryDelay } from "./diagnosis";
+
+export type DeckState = "paused" | "loading" | "playing" | "reconnecting";
+
+export interface DeckEvents {
+  changed(deck: Deck): void;
+  ended(deck: Deck): void;
+  failed(deck: Deck, error: Error): void;
+  /** The browser wants a tap before this element may play. */
+  blocked(deck: Deck): void;
+}
+
+/** A connection that has given nothing for this long is taken for dead. */
+const silenceMs = 10_000;
+const strikesMax = 3;
+
+/** The bit rate to convert the track to, if it is above the quality limit. */
+export function limitedKbps(item: Item): number | undefined {
+  const most = limitNamed(qualityNow())?.audioKbps;
+  const rate = item.bitrateKbps ?? ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
+  return most && item.transcodeUrl && rate > most * 1.1 ? most : undefined;
+}
+
+export class Deck {
+  readonly audio = document.body.appendChild(document.createElement("audio"));
+  item: Item | undefined;
+  state: DeckState = "paused";
+  /** Seconds into the track. It outlasts the element's own, which a reload resets. */
+  position = 0;
+  isConverted = false;
+
+  /** A converted stream cannot seek. It is asked for from here on, and counts from zero. */
+  private streamStart = 0;
+  private loadedAt = 0;
+  private strikes = 0;
+  private tries = 0;
+  /** Rises with every load, so that the diagnosis of an earlier one is dropped. */
+  private round = 0;
+  private timer: number | undefined;
+
+  constructor(private readonly events: DeckEvents) {
+    const on = (name: keyof HTMLMediaElementEventMap, handle: () => void) =>
+      this.audio.addEventListener(name, handle);
+    this.audio.preload = "auto";
+    on("timeupdate", () => this.onTime());
+    on("playing", () => this.enter("playing"));
+    on("waiting", () => this.state === "playing" && this.enter("loading"));
+    on("progress", () => this.state === "loading" && this.watch());
+    on("pause", () => this.onPause());
+    on("ended", () => this.onEnded());
+    on("error", () => this.state !== "paused" && void this.recover());
+    addEventListener("online", () => this.state === "reconnecting" && void this.recover());
+  }
+
+  get duration(): number {
+    const measured = this.isConverted ? NaN : this.audio.duration;
+    return Number.isFinite(measured) ? measured : (this.item?.durationMs ?? 0) / 1000;
+  }
+
+  /** Sets the track without fetching it. */
+  cue(item: Item | undefined, position = 0): void {
+    this.round += 1;
+    this.item = item;
+    this.position = position;
+    this.isConverted = !!item && limitedKbps(item) !== undefined;
+    this.strikes = this.tries = 0;
+    this.unload();
+    this.enter("paused");
+  }
+
+  preload(): void {
+    this.round += 1;
+    const { item, position } = this;
+    if (!item) return;
+    this.loadedAt = position;
+    this.streamStart = this.isConverted ? position : 0;
+    const query = { maxBitrateKbps: limitedKbps(item), startMs: Math.round(position * 1000) };
+    this.audio.src = this.isConverted
+      ? withQuery(item.transcodeUrl ?? "", query)
+      : (item.mediaUrl ?? "");
+    if (!this.isConverted && position > 0) this.audio.currentTime = position;
+  }
+
+  play(): void {
+    if (!this.item) return;
+    if (!this.audio.getAttribute("src") || this.audio.error) this.preload();
+    if (this.state === "paused") this.enter("loading");
+    else if (this.state !== "playing") this.watch();
+    const { round } = this;
+    this.audio.play().catch((error: Error) => {
+      if (round !== this.round || error.name !== "NotAllowedError") return;
+      this.enter("paused");
+      this.events.blocked(this);
+    });
+  }
+
+  pause(): void {
+    this.round += 1;
+    if (this.state === "reconnecting") this.unload();
+    this.audio.pause();
+    this.enter("paused");
+  }
+
+  seek(seconds: number): void {
+    this.position = Math.max(0, Math.min(seconds, this.duration || seconds));
+    if (!this.isConverted && this.audio.readyState > 0 && !this.audio.error) {
+      this.audio.currentTime = this.position;
+    } else if (this.state === "paused") {
+      this.unload();
+    } else {
+      this.reload();
+    }
+    this.events.changed(this);
+  }
+
+  private unload(): void {
+    this.audio.removeAttribute("src");
+    this.audio.load();
+  }
+
+  private reload(): void {
+    this.preload();
+    if (this.state === "playing") this.enter("loading");
+    this.play();
+  }
+
+  private enter(state: DeckState): void {
+    this.state = state;
+    clearTimeout(this.timer);
+    if (state === "loading") this.watch();
+    if (state === "playing") this.tries = 0;
+    this.events.changed(this);
+  }
+
+  /** A phone that changes network leaves connections that neither deliver nor fail. */
+  private watch(): void {
+    clearTimeout(this.timer);
+    this.timer = window.setTimeout(() => void this.recover(), silenceMs);
+  }
+
+  private onTime(): void {
+    if (this.audio.readyState === 0) return;
+    this.position = this.streamStart + this.audio.currentTime;
+    if (this.position > this.loadedAt + 5) this.strikes = 0;
+    this.events.changed(this);
+  }
+
+  /** The system pauses the element for a call, or when headphones are pulled out. */
+  private onPause(): void {
+    const { paused, ended, error, readyState } = this.audio;
+    if (paused && !ended && !error && readyState > 0 && this.state === "playing")
+      this.enter("paused");
+  }
+
+  /** A converted stream has no length, so one that was cut off can look complete. */
+  private onEnded(): void {
+    const isEarly = this.isConverted && this.position < this.duration - 3;
+    if (isEarly && this.position > this.loadedAt + 1) this.reload();
+    else this.events.ended(this);
+  }
+
+  private async recover(): Promise<void> {
+    if (!this.item) return;
+    const round = (this.round += 1);
+    const wasWaiting = this.tries > 0;
+    const error = this.audio.error;
+    clearTimeout(this.timer);
+    const found = await diagnose(this.item, this.audio.src);
+    if (round !== this.round) return;
+    if ("error" in found) {
+      this.enter(found.verdict === "wait" ? "reconnecting" : "paused");
+      if (found.verdict === "failed") return this.events.failed(this, found.error);
+      this.timer = window.setTimeout(() => void this.recover(), retryDelay(this.tries++));
+      return;
+    }
+    this.item = found.item;
+    this.tries = 0;
+    const blamesFile = found.verdict === "served" && error && !wasWaiting;
+    if (blamesFile && !this.strike(found.item)) {
+      this.enter("paused");
+      return this.events.failed(this, new Error("This browser cannot play the file."));
+    }
+    this.reload();
+  }
+
+  /** Notes that a file that is served did not play. Returns whether there is more to try. */
+  private strike(item: Item): boolean {
+    this.strikes += 1;
+    const isUnplayable = this.strikes > 1 || !this.audio.canPlayType(item.mime ?? "");
+    if (isUnplayable && !this.isConverted && item.transcodeUrl) {
+      this.isConverted = true;
+      this.strikes = 0;
+    }
+    return this.strikes < strikesMax;
+  }
+}

@@ -1,0 +1,47 @@
+// A media element reports a lost connection, an expired URL and an unknown format with the same
+// error. Asking the home tells them apart.
+
+import { ApiError, problemOf, unreachable } from "../api/client";
+import { fetchItem } from "../api/library";
+import type { Item } from "../api/types";
+
+export type Diagnosis =
+  | { verdict: "served"; item: Item }
+  | { verdict: "renewed"; item: Item }
+  | { verdict: "wait" | "failed"; error: ApiError };
+
+/** Fetches the head of `url`, and gives the problem that it is answered with. */
+async function probe(url: string): Promise<ApiError | undefined> {
+  const abort = new AbortController();
+  const timer = setTimeout(() => abort.abort(), 15_000);
+  try {
+    const headers = { Range: "bytes=0-0" };
+    const response = await fetch(url, { headers, cache: "no-store", signal: abort.signal });
+    return response.ok ? undefined : await problemOf(response);
+  } catch {
+    return unreachable();
+  } finally {
+    clearTimeout(timer);
+    abort.abort();
+  }
+}
+
+/** Finds out why `url`, which is one of the item's, did not play. */
+export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
+  let error = await probe(url);
+  if (!error) return { verdict: "served", item };
+  if ([401, 403].includes(error.status)) {
+    try {
+      const fresh = await fetchItem(item.home, item.id);
+      if (fresh.mediaUrl !== item.mediaUrl) return { verdict: "renewed", item: fresh };
+    } catch (refusal) {
+      error = refusal as ApiError;
+    }
+  }
+  return { verdict: error.isPassing ? "wait" : "failed", error };
+}
+
+/** Milliseconds until the next try. They stay short, because somebody is waiting for sound. */
+export function retryDelay(tries: number): number {
+  return Math.min(500 * 2 ** tries, 4000);
+}

@@ -1,0 +1,177 @@
+// The music player. It lives outside the screens, so it plays on while the person navigates.
+// Of its two decks one plays, and the other preloads the next track.
+
+import { batch, computed, signal } from "@preact/signals";
+import { ApiError } from "../api/client";
+import type { Item } from "../api/types";
+import { countPlay, savePosition } from "../library/changes";
+import { complain } from "../state/notices";
+import { volume } from "../state/preferences";
+import { Deck, limitedKbps, type DeckEvents, type DeckState } from "./deck";
+import { following, queueOf, type Entry, type Queue, type Repeat } from "./queue";
+
+export const queue = signal<Queue<Item>>(queueOf([]));
+export const repeat = signal<Repeat>("off");
+export const state = signal<DeckState>("paused");
+export const position = signal(0);
+export const duration = signal(0);
+export const isConverted = signal(false);
+/** Rises with every jump of the position. */
+export const seeks = signal(0);
+
+export const current = computed(() => queue.value.entries[queue.value.index]?.item);
+export const isPlaying = computed(() => state.value !== "paused");
+
+/** Audiobooks and podcasts keep a position of their own. */
+export const isLong = (item: Item) => (item.durationMs ?? 0) > 20 * 60_000;
+
+const failuresInRowMax = 5;
+let failuresInRow = 0;
+let isCounted = false;
+let preloaded: Entry<Item> | undefined;
+/** Cleared where a browser, such as Safari on iOS, lets only the tapped element play. */
+let maySwapDecks = true;
+let hasSwapped = false;
+
+const events: DeckEvents = {
+  changed(deck) {
+    if (deck !== active) return;
+    batch(() => {
+      state.value = deck.state;
+      position.value = deck.position;
+      duration.value = deck.duration;
+      isConverted.value = deck.isConverted;
+    });
+    if (deck.state !== "playing" || !deck.item) return;
+    failuresInRow = 0;
+    hasSwapped = false;
+    if (!isLong(deck.item) && deck.position > Math.min(deck.duration / 2, 240)) count(deck.item);
+    preloadNext();
+  },
+  ended(deck) {
+    if (deck !== active || !deck.item) return;
+    count(deck.item);
+    const index = following(queue.value, repeat.value);
+    if (index === undefined) load({ ...queue.value, index: 0 }, 0);
+    else jump(index, 0);
+  },
+  failed(deck, error) {
+    const isRefused = error instanceof ApiError && [401, 403, 429].includes(error.status);
+    const index = following(queue.value, "off");
+    complain(`“${deck.item?.title}” cannot be played. ${error.message}`);
+    if (!isRefused && index !== undefined && (failuresInRow += 1) < failuresInRowMax) jump(index);
+  },
+  blocked() {
+    if (!hasSwapped) return;
+    maySwapDecks = hasSwapped = false;
+    swap();
+    jump(queue.value.index);
+  },
+};
+
+let active = new Deck(events);
+let spare = new Deck(events);
+active.audio.dataset.active = "";
+volume.subscribe((level) => (active.audio.volume = spare.audio.volume = Number(level) || 0));
+
+function count(item: Item): void {
+  if (!isCounted) countPlay(item);
+  isCounted = true;
+}
+
+function swap(): void {
+  [active, spare] = [spare, active];
+  active.audio.dataset.active = "";
+  delete spare.audio.dataset.active;
+  spare.cue(undefined);
+  preloaded = undefined;
+}
+
+function startOf(item: Item): number {
+  return isLong(item) ? (item.positionMs ?? 0) / 1000 : 0;
+}
+
+/** Waits until the playing track no longer needs the bandwidth, or the home's converter. */
+function preloadNext(): void {
+  const entry = queue.value.entries[following(queue.value, repeat.value) ?? -1];
+  if (!entry || entry === preloaded || !maySwapDecks) return;
+  const { buffered, currentTime } = active.audio;
+  const ahead = buffered.length ? buffered.end(buffered.length - 1) - currentTime : 0;
+  const isNearEnd = active.duration - active.position < 20;
+  if (!isNearEnd && (ahead < 10 || limitedKbps(entry.item))) return;
+  preloaded = entry;
+  spare.cue(entry.item, startOf(entry.item));
+  spare.preload();
+}
+
+export function saveLongPosition(): void {
+  const item = current.peek();
+  if (!item || !isLong(item) || isCounted || active.position < 1) return;
+  item.positionMs = active.position * 1000;
+  savePosition(item, active.position);
+}
+
+/** Takes `next` as the queue, paused at `seconds` of its current entry. */
+export function load(next: Queue<Item>, seconds?: number): void {
+  if (isPlaying.peek()) saveLongPosition();
+  const entry = next.entries[next.index];
+  isCounted = false;
+  batch(() => {
+    queue.value = next;
+    if (entry && entry === preloaded && maySwapDecks) {
+      swap();
+      hasSwapped = true;
+      events.changed(active);
+    } else {
+      active.cue(entry?.item, entry ? (seconds ?? startOf(entry.item)) : 0);
+    }
+    if (!entry) spare.cue((preloaded = undefined));
+  });
+}
+
+export function start(next: Queue<Item>, seconds?: number): void {
+  batch(() => {
+    load(next, seconds);
+    active.play();
+  });
+}
+
+export function jump(index: number, seconds?: number): void {
+  start({ ...queue.value, index }, seconds);
+}
+
+/** Changes the queue. Playback is interrupted only if the current entry has gone. */
+export function edit(change: (last: Queue<Item>) => Queue<Item>): void {
+  const last = queue.value;
+  const next = change(last);
+  if (next.entries[next.index] === last.entries[last.index]) queue.value = next;
+  else if (isPlaying.value) start(next);
+  else load(next);
+}
+
+/** Call this in a tap whose tracks are still to be fetched: iOS then lets them play. */
+export function prepare(): void {
+  if (!active.item) active.audio.load();
+}
+
+export const resume = () => active.play();
+export const pause = () => active.pause();
+export const toggle = () => (isPlaying.value ? pause() : resume());
+
+export function seek(seconds: number): void {
+  active.seek(seconds);
+  seeks.value += 1;
+}
+
+export const nextIndex = computed(() =>
+  following(queue.value, repeat.value === "off" ? "off" : "all"),
+);
+
+export function next(): void {
+  if (nextIndex.value !== undefined) jump(nextIndex.value);
+}
+
+export function previous(): void {
+  if (active.position > 3 || queue.value.index === 0) seek(0);
+  else jump(queue.value.index - 1);
+}

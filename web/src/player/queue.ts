@@ -1,0 +1,86 @@
+// The play queue as a value. Every function returns a new queue and keeps the current entry.
+
+export interface Entry<T> {
+  /** Tells apart two entries of the same track. */
+  key: number;
+  item: T;
+}
+
+export interface Queue<T> {
+  /** In the order in which they play. */
+  entries: Entry<T>[];
+  index: number;
+  /** While shuffled: the order to go back to. */
+  unshuffled?: Entry<T>[];
+}
+
+export type Repeat = "off" | "all" | "one";
+
+let keys = 0;
+
+function entriesOf<T>(items: T[]): Entry<T>[] {
+  return items.map((item) => ({ key: (keys += 1), item }));
+}
+
+export function queueOf<T>(items: T[], index = 0): Queue<T> {
+  return { entries: entriesOf(items), index };
+}
+
+function reordered<T>(queue: Queue<T>, entries: Entry<T>[]): Queue<T> {
+  const current = queue.entries[queue.index];
+  return { ...queue, entries, index: current ? entries.indexOf(current) : 0 };
+}
+
+/** A Fisher-Yates shuffle. */
+export function shuffled<T>(values: T[], random = Math.random): T[] {
+  const result = [...values];
+  for (let last = result.length - 1; last > 0; last -= 1) {
+    const other = Math.floor(random() * (last + 1));
+    [result[last], result[other]] = [result[other] as T, result[last] as T];
+  }
+  return result;
+}
+
+/** Puts the current entry first, and all others after it in a random order. */
+export function shuffle<T>(queue: Queue<T>, random = Math.random): Queue<T> {
+  const others = [...queue.entries];
+  const entries = [...others.splice(queue.index, 1), ...shuffled(others, random)];
+  return { entries, index: 0, unshuffled: queue.unshuffled ?? queue.entries };
+}
+
+export function unshuffle<T>(queue: Queue<T>): Queue<T> {
+  return { ...reordered(queue, queue.unshuffled ?? queue.entries), unshuffled: undefined };
+}
+
+export function insert<T>(queue: Queue<T>, items: T[], place: "first" | "next" | "last"): Queue<T> {
+  const added = entriesOf(items);
+  const current = queue.entries[queue.index];
+  const into = (entries: Entry<T>[]) => {
+    const next = current ? entries.indexOf(current) + 1 : 0;
+    const at = { first: 0, next, last: entries.length }[place];
+    return [...entries.slice(0, at), ...added, ...entries.slice(at)];
+  };
+  const unshuffled = queue.unshuffled && into(queue.unshuffled);
+  return { ...reordered(queue, into(queue.entries)), unshuffled };
+}
+
+/** If the current entry is removed, the one after it takes over, or else the one before. */
+export function remove<T>(queue: Queue<T>, at: number): Queue<T> {
+  const stays = (entry: Entry<T>) => entry !== queue.entries[at];
+  const entries = queue.entries.filter(stays);
+  const index = Math.min(queue.index - (at < queue.index ? 1 : 0), entries.length - 1);
+  return { entries, index: Math.max(index, 0), unshuffled: queue.unshuffled?.filter(stays) };
+}
+
+export function move<T>(queue: Queue<T>, from: number, to: number): Queue<T> {
+  const entries = [...queue.entries];
+  entries.splice(Math.max(to, 0), 0, ...entries.splice(from, 1));
+  return reordered(queue, entries);
+}
+
+/** The index that plays when the current entry has ended, if any. */
+export function following<T>({ entries, index }: Queue<T>, repeat: Repeat): number | undefined {
+  if (repeat === "one") return index;
+  if (index + 1 < entries.length) return index + 1;
+  return repeat === "all" && entries.length > 0 ? 0 : undefined;
+}

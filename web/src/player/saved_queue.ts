@@ -1,0 +1,110 @@
+// Keeps the queue and position at the home, so that they follow the person between devices.
+// The device that was used last wins. One that is playing never takes over another's queue.
+
+import { effect, untracked } from "@preact/signals";
+import { ApiError, get, send } from "../api/client";
+import { fetchAll, homePath } from "../api/library";
+import type { Item } from "../api/types";
+import { complain } from "../state/notices";
+import { homeId, isSignedIn } from "../state/session";
+import * as player from "./player";
+import { queueOf } from "./queue";
+
+const tickMs = 10_000;
+
+/** When the home's queue was changed, as far as this page knows. */
+let knownChange: string | undefined;
+let queueHome: string | undefined;
+let isUnsaved = false;
+let isAdopting = false;
+let saving = Promise.resolve();
+let timer: number | undefined;
+
+async function write(): Promise<void> {
+  const { entries, index } = player.queue.peek();
+  const home = (queueHome = entries[index]?.item.home ?? queueHome);
+  if (!home || !isSignedIn.peek()) return;
+  const idsAtHome = (some: typeof entries) =>
+    some.filter(({ item }) => item.home === home).map(({ item }) => item.id);
+  isUnsaved = false;
+  player.saveLongPosition();
+  try {
+    const saved = await send<Item>("PUT", `${homePath(home)}/queue`, {
+      items: idsAtHome(entries),
+      index: idsAtHome(entries.slice(0, index)).length,
+      positionMs: Math.round(player.position.peek() * 1000),
+    });
+    knownChange = saved.playedAt;
+  } catch (error) {
+    isUnsaved = error instanceof ApiError && error.isPassing;
+    throw error;
+  }
+}
+
+/** Saves go out one after the other, so that an older one cannot arrive last. */
+export function saveQueue(): Promise<void> {
+  clearTimeout(timer);
+  const done = saving.then(write);
+  saving = done.catch(() => {});
+  return done;
+}
+
+let hasComplained = false;
+
+function saveQuietly(): void {
+  saveQueue().catch((error: ApiError) => {
+    if (error.isPassing || [401, 501].includes(error.status) || hasComplained) return;
+    hasComplained = true;
+    complain(`The queue could not be saved for your other devices. ${error.message}`);
+  });
+}
+
+async function adopt(): Promise<void> {
+  const home = player.current.peek()?.home ?? homeId.peek();
+  const before = player.queue.peek();
+  const isIdle = () => !player.isPlaying.peek() && !isUnsaved && player.queue.peek() === before;
+  await saving;
+  if (!home || !isIdle() || !isSignedIn.peek()) return;
+  const saved = await get<Item>(`${homePath(home)}/queue`);
+  if (saved.playedAt === knownChange) return;
+  const items = await fetchAll({ home, view: "queue" });
+  if (!isIdle()) return;
+  knownChange = saved.playedAt;
+  const playing = items[saved.index ?? 0];
+  if (playing && playing.kind !== "audio") return;
+  const tracks = items.filter(({ kind }) => kind === "audio");
+  queueHome = home;
+  isAdopting = true;
+  player.load(
+    queueOf(tracks, playing ? tracks.indexOf(playing) : 0),
+    (saved.positionMs ?? 0) / 1000,
+  );
+  isAdopting = false;
+}
+
+/** A failure needs no message: the next tick tries again, and the screen shows a lost connection. */
+const adoptQuietly = () => void adopt().catch(() => {});
+
+export function keepQueueAtHome(): void {
+  let isFirst = true;
+  let ticks = 0;
+  effect(() => {
+    void [player.queue.value, player.isPlaying.value, player.seeks.value];
+    if (isFirst || isAdopting) return;
+    isUnsaved = true;
+    clearTimeout(timer);
+    timer = window.setTimeout(saveQuietly, 500);
+  });
+  isFirst = false;
+  effect(() => void (homeId.value && untracked(adoptQuietly)));
+  setInterval(() => {
+    // Every save carries the whole queue, so a long one is saved less often.
+    const isDue = (ticks += 1) % Math.ceil((player.queue.peek().entries.length + 1) / 200) === 0;
+    if (isUnsaved || (player.state.peek() === "playing" && isDue)) saveQuietly();
+    else if (!document.hidden) adoptQuietly();
+  }, tickMs);
+  document.addEventListener("visibilitychange", () => {
+    if (!document.hidden) adoptQuietly();
+    else if (isUnsaved || player.isPlaying.peek()) saveQuietly();
+  });
+}

@@ -1,0 +1,119 @@
+// The timeline: photos and films by month, the newest first.
+
+import { mdiImage } from "@mdi/js";
+import { signal } from "@preact/signals";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { childrenOf, fetchAll } from "../api/library";
+import type { Item } from "../api/types";
+import { monthName } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { layouts, Tile } from "../library/items";
+import { PagedList, type Sequence } from "../library/paged_list";
+import { homeId, revision } from "../state/session";
+import { Select } from "../ui/controls";
+import { Empty, Failure, Heading, Loaded } from "../ui/states";
+import { Virtual, type VirtualHandle } from "../ui/virtual";
+
+/** The lists of all months as one. The months' counts give its layout before any photo is known. */
+class Timeline implements Sequence {
+  readonly counts: number[];
+  readonly total: number;
+  private readonly months: { start: number; end: number; list: PagedList }[];
+  private readonly wanted = signal<PagedList[]>([]);
+
+  constructor(months: Item[]) {
+    let end = 0;
+    this.counts = months.map(({ childCount }) => childCount ?? 0);
+    this.months = months.map((month) => ({
+      start: end,
+      end: (end += month.childCount ?? 0),
+      list: new PagedList({ ...childrenOf(month), sort: "-date" }),
+    }));
+    this.total = end;
+  }
+
+  get error(): unknown {
+    return this.wanted.value.find((list) => list.error)?.error;
+  }
+
+  at(index: number): Item | undefined {
+    const month = this.months.find(({ end }) => index < end);
+    return month?.list.at(index - month.start);
+  }
+
+  want(first: number, last: number): void {
+    const months = this.months.filter(({ start, end }) => first < end && last >= start);
+    months.forEach(({ start, end, list }) =>
+      list.want(first - start, Math.min(last, end - 1) - start),
+    );
+    const lists = months.map(({ list }) => list);
+    if (lists.some((list) => !this.wanted.peek().includes(list))) this.wanted.value = lists;
+  }
+
+  refresh(): void {
+    this.months.forEach(({ list }) => list.expire());
+    this.wanted.peek().forEach((list) => list.refresh());
+  }
+}
+
+function Months({ months }: { months: Item[] }) {
+  const shape = months.map(({ id, childCount }) => `${id} ${childCount}`).join();
+  const timeline = useMemo(() => new Timeline(months), [shape]);
+  const titles = useMemo(() => months.map(({ title }) => monthName(title)), [shape]);
+  const handle = useRef<VirtualHandle>(null);
+  useEffect(() => timeline.refresh(), [revision.value]);
+  const options = titles.map((title, at): [string, string] => [`${at}`, title]);
+  const jump = (at: string) => at && handle.current?.scrollToSection(Number(at));
+  const cell = (index: number) => {
+    const item = timeline.at(index);
+    return item ? (
+      <Tile key={item.id} item={item} list={timeline} index={index} />
+    ) : (
+      <span class="placeholder" />
+    );
+  };
+  return (
+    <>
+      <div class="month-chooser">
+        <Select
+          label="Go to a month"
+          options={[["", "Go to …"], ...options]}
+          onChange={jump}
+          isCompact
+        />
+      </div>
+      {timeline.error !== undefined && (
+        <Failure error={timeline.error} retry={() => timeline.refresh()} />
+      )}
+      <Virtual
+        class="tiles"
+        counts={timeline.counts}
+        titles={titles}
+        shape={layouts.tiles.shape}
+        cell={cell}
+        onRange={(first, last) => timeline.want(first, last)}
+        handle={handle}
+      />
+    </>
+  );
+}
+
+export function PhotosScreen() {
+  const home = homeId.value;
+  const months = useLoad(() => fetchAll({ home, view: "months" }), home);
+  useEffect(() => void ((months.value ?? months.error) && months.reload()), [revision.value]);
+  return (
+    <>
+      <Heading title="Photos" />
+      <Loaded of={months}>
+        {(all) =>
+          all.length > 0 ? (
+            <Months months={all} />
+          ) : (
+            <Empty icon={mdiImage}>No photo has been found in the home's media folders.</Empty>
+          )
+        }
+      </Loaded>
+    </>
+  );
+}

@@ -1,0 +1,135 @@
+// The fixed lists of a library, as the app offers them.
+
+import {
+  mdiAccountMusic,
+  mdiAlbum,
+  mdiChartLine,
+  mdiFolder,
+  mdiHeart,
+  mdiHistory,
+  mdiImage,
+  mdiMovieOpen,
+  mdiMusicNote,
+  mdiNewBox,
+  mdiPlayCircle,
+  mdiPlaylistMusic,
+  mdiTagOutline,
+} from "@mdi/js";
+import type { Layout } from "../library/items";
+
+export interface Place {
+  /** Of the screen and, except for "folders", of the home's view. */
+  name: string;
+  title: string;
+  icon: string;
+  layout: Layout;
+  empty: string;
+  /** Orders besides the list's own, as pairs of the API's `sort` and a text. */
+  sorts?: [string, string][];
+  isPlayable?: boolean;
+  isMinor?: boolean;
+}
+
+const noMusic = "No music has been found in the home's media folders.";
+const notPlayed = "What you play will appear here.";
+const byTitle: [string, string] = ["", "By title"];
+const byAdded: [string, string] = ["-added", "Recently added"];
+
+export const places: Place[] = [
+  {
+    name: "albums",
+    title: "Albums",
+    icon: mdiAlbum,
+    layout: "cards",
+    empty: noMusic,
+    sorts: [byTitle, ["artist,date", "By artist"], ["-date", "By year"], byAdded],
+  },
+  { name: "artists", title: "Artists", icon: mdiAccountMusic, layout: "rows", empty: noMusic },
+  {
+    name: "tracks",
+    title: "Tracks",
+    icon: mdiMusicNote,
+    layout: "rows",
+    empty: noMusic,
+    sorts: [byTitle, ["artist,album,track", "By artist"], byAdded],
+    isPlayable: true,
+  },
+  {
+    name: "genres",
+    title: "Genres",
+    icon: mdiTagOutline,
+    layout: "rows",
+    empty: "No track has a genre tag.",
+  },
+  {
+    name: "playlists",
+    title: "Playlists",
+    icon: mdiPlaylistMusic,
+    layout: "rows",
+    empty: "There is no playlist yet. Choose “Add to playlist” in the menu of a track or album.",
+  },
+  {
+    name: "favourites",
+    title: "Favourites",
+    icon: mdiHeart,
+    layout: "rows",
+    empty: "Mark a track, album, film or photo with the heart, and it will appear here.",
+    isPlayable: true,
+  },
+  {
+    name: "films",
+    title: "Films",
+    icon: mdiMovieOpen,
+    layout: "films",
+    empty: "No film has been found in the home's media folders.",
+    sorts: [["", "Newest first"], ["title", "By title"], byAdded],
+  },
+  {
+    name: "photos",
+    title: "Photos",
+    icon: mdiImage,
+    layout: "tiles",
+    empty: "No photo has been found in the home's media folders.",
+  },
+  {
+    name: "folders",
+    title: "Folders",
+    icon: mdiFolder,
+    layout: "rows",
+    empty: "Nothing has been found in the home's media folders.",
+  },
+  {
+    name: "resume",
+    title: "Continue playing",
+    icon: mdiPlayCircle,
+    layout: "rows",
+    empty: "Films and audiobooks that you have begun will appear here.",
+    isMinor: true,
+  },
+  {
+    name: "recent-albums",
+    title: "Recently added",
+    icon: mdiNewBox,
+    layout: "cards",
+    empty: noMusic,
+    isMinor: true,
+  },
+  {
+    name: "history",
+    title: "Recently played",
+    icon: mdiHistory,
+    layout: "rows",
+    empty: notPlayed,
+    isPlayable: true,
+    isMinor: true,
+  },
+  {
+    name: "most-played",
+    title: "Most played",
+    icon: mdiChartLine,
+    layout: "rows",
+    empty: notPlayed,
+    isPlayable: true,
+    isMinor: true,
+  },
+];

@@ -1,0 +1,64 @@
+// The page of a share link, for people without an account.
+
+import { useEffect } from "preact/hooks";
+import { ApiError, get } from "../api/client";
+import { homePath } from "../api/library";
+import type { Item } from "../api/types";
+import { when } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { PlayerBar } from "../player/controls";
+import * as player from "../player/player";
+import { queueOf } from "../player/queue";
+import { route } from "../state/router";
+import { Failure, Loading, Solo } from "../ui/states";
+import { ItemScreen } from "./item";
+
+const checkMs = 30_000;
+
+export function SharedPage() {
+  const { value, error, reload } = useLoad(
+    () => get<{ item: Item; expiresAt?: string }>(homePath("")),
+    "",
+    checkMs,
+  );
+  const isOver = error instanceof ApiError && [401, 403, 404, 410].includes(error.status);
+  useEffect(() => void (isOver && player.load(queueOf([]))), [isOver]);
+  if (isOver) {
+    return (
+      <Solo title="This link does not work">
+        <p>
+          It has expired, was revoked, or is incomplete. Ask the person who sent it for a new one.
+        </p>
+      </Solo>
+    );
+  }
+  if (!value)
+    return (
+      <Solo title="Hearth">{error ? <Failure error={error} retry={reload} /> : <Loading />}</Solo>
+    );
+  const id = route.value.parts[1] ?? value.item.id;
+  return (
+    <div class="shared">
+      <header>
+        <span class="brand">
+          <img src="/icon.svg" alt="" width="28" height="28" />
+          Hearth
+        </span>
+        <span class="about">
+          Shared with you{value.expiresAt && ` until ${when(value.expiresAt)}`}
+        </span>
+      </header>
+      <main tabIndex={-1}>
+        <ItemScreen
+          key={id}
+          home=""
+          id={id}
+          known={id === value.item.id ? { ...value.item, home: "" } : undefined}
+        />
+      </main>
+      <div class="dock">
+        <PlayerBar />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,146 @@
+// Signing in on the public origin: with the secret of a QR code, or with a code to be approved.
+
+import { useEffect, useState } from "preact/hooks";
+import { ApiError, request, send } from "../api/client";
+import { replace } from "../state/router";
+import { loadSession } from "../state/session";
+import { Field, Form } from "../ui/controls";
+import { Failure, Loading, Solo } from "../ui/states";
+
+const pollMs = 2000;
+
+function deviceName(): string {
+  const first = (names: Record<string, string>) =>
+    Object.entries(names).find(([sign]) => navigator.userAgent.includes(sign))?.[1];
+  const browser = first({
+    Edg: "Edge",
+    Firefox: "Firefox",
+    FxiOS: "Firefox",
+    Chrome: "Chrome",
+    CriOS: "Chrome",
+    Safari: "Safari",
+  });
+  const system = first({
+    iPhone: "iPhone",
+    iPad: "iPad",
+    Android: "Android",
+    Windows: "Windows",
+    Mac: "Mac",
+    Linux: "Linux",
+  });
+  return [browser ?? "Browser", system].filter(Boolean).join(" on ");
+}
+
+function NameField() {
+  const hint = "You will see it in the list of devices that are signed in.";
+  return (
+    <Field
+      label="Name of this device"
+      name="name"
+      defaultValue={deviceName()}
+      required
+      maxLength={64}
+      hint={hint}
+    />
+  );
+}
+
+function Invitation({ secret }: { secret: string }) {
+  const signIn = async (name: string) => {
+    await send("POST", "/session", { invitation: secret, name });
+    replace("#/");
+    await loadSession();
+  };
+  return (
+    <>
+      <p>This signs the browser in to your library, until you revoke it.</p>
+      <Form submit="Sign in" onSubmit={(read) => signIn(read("name"))}>
+        <NameField />
+      </Form>
+      <a href="#/">Use a short code instead</a>
+    </>
+  );
+}
+
+interface Waiting {
+  code: string;
+  request: string;
+}
+
+function Code({ waiting, onOver }: { waiting: Waiting; onOver: (error: unknown) => void }) {
+  useEffect(() => {
+    let isOver = false;
+    const poll = async () => {
+      try {
+        const { status } = await request("/session", {
+          method: "POST",
+          body: { request: waiting.request },
+        });
+        if (status === 200) return await loadSession();
+      } catch (error) {
+        const mayPass = error instanceof ApiError && (error.isPassing || error.status === 429);
+        if (!mayPass) return onOver(error);
+      }
+      if (!isOver) timer = window.setTimeout(() => void poll(), pollMs);
+    };
+    let timer = window.setTimeout(() => void poll(), pollMs);
+    return () => {
+      isOver = true;
+      clearTimeout(timer);
+    };
+  }, [waiting]);
+  return (
+    <>
+      <p class="code" data-testid="code" role="status">
+        {waiting.code}
+      </p>
+      <p>
+        On a device that is signed in, open Settings, then “Phones and browsers”, and enter this
+        code. Or run <code>hearth login approve {waiting.code}</code>.
+      </p>
+      <Loading text="Waiting for approval …" />
+    </>
+  );
+}
+
+function Request() {
+  const [state, setState] = useState<{ waiting?: Waiting; error?: unknown }>({});
+  const ask = async (name: string) =>
+    setState({ waiting: await send<Waiting>("POST", "/session/requests", { name }) });
+  if (state.waiting)
+    return <Code waiting={state.waiting} onOver={(error) => setState({ error })} />;
+  return (
+    <>
+      {state.error !== undefined && <Failure error={state.error} />}
+      <p>
+        Scan the QR code that Hearth shows under Settings, or have a device that is signed in
+        approve this one.
+      </p>
+      <Form submit="Show a code" onSubmit={(read) => ask(read("name"))}>
+        <NameField />
+      </Form>
+    </>
+  );
+}
+
+export function SignInScreen({ secret, wasSignedIn }: { secret?: string; wasSignedIn: boolean }) {
+  return (
+    <Solo title="Sign in to Hearth">
+      {wasSignedIn && (
+        <p role="alert">This browser has been signed out, or its login was revoked.</p>
+      )}
+      {secret ? <Invitation secret={secret} /> : <Request />}
+    </Solo>
+  );
+}
+
+export function LockedScreen() {
+  return (
+    <Solo title="This library is locked">
+      <p>
+        Run <code>hearth open</code> on the computer that serves this page. It prints and opens the
+        link that logs this browser in.
+      </p>
+    </Solo>
+  );
+}

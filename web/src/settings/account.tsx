@@ -1,0 +1,128 @@
+import { useState } from "preact/hooks";
+import { get, withQuery } from "../api/client";
+import { bytes, facts, when } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { can } from "../state/session";
+import { Button } from "../ui/controls";
+import { Entry, Panel } from "../ui/entry";
+import { Loaded } from "../ui/states";
+import { DevicesPanel, PairingPanel } from "./devices";
+import { deviceName, fetchHousehold, type Household } from "./household";
+import { Join, RecoveryKey, useSetup } from "./join";
+import { SharesPanel } from "./shares";
+
+interface AccountEvent {
+  number: number;
+  at: string;
+  what: string;
+  device?: string;
+  name?: string;
+  kind?: string;
+  share?: number;
+  by?: string;
+}
+
+/** One page of events, and below it the next one once that is asked for. */
+function Events({ household, cursor }: { household: Household; cursor?: string }) {
+  const [showsMore, setShowsMore] = useState(false);
+  const path = withQuery("/account/events", { limit: 10, cursor });
+  const page = useLoad(() => get<{ events: AccountEvent[]; next?: string }>(path));
+  const entry = ({ number, at, what, device, name, kind, share, by }: AccountEvent) => {
+    const subject = share ? `share ${share}` : facts(name ?? deviceName(household, device), kind);
+    const signer = by ? deviceName(household, by) : "the recovery key";
+    return (
+      <Entry
+        key={number}
+        title={subject ? `${what}: ${subject}` : what}
+        about={`${when(at)}, by ${signer}`}
+      />
+    );
+  };
+  return (
+    <Loaded of={page}>
+      {({ events, next }) => (
+        <>
+          <ul class="entries">{events.map(entry)}</ul>
+          {next && !showsMore && (
+            <Button onClick={() => setShowsMore(true)}>Show earlier events</Button>
+          )}
+          {next && showsMore && <Events household={household} cursor={next} />}
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+/** Shows nothing where the usage is not available, as on a device that only looks. */
+function Usage() {
+  const { value } = useLoad(() =>
+    get<{ toPlayers: number; toHomes: number; quota?: number; usedUp: boolean }>("/account/usage"),
+  );
+  if (!value) return null;
+  return (
+    <p class={value.usedUp ? "problem" : undefined}>
+      Relayed this month: {bytes(value.toPlayers + value.toHomes)}
+      {value.quota ? ` of ${bytes(value.quota)}.` : "."}
+      {value.usedUp && " The quota is used up. Ask the server's operator for more."}
+    </p>
+  );
+}
+
+function Account() {
+  const load = useLoad(fetchHousehold);
+  const panels = (household: Household) => {
+    const { name, words, manages, events } = household.account;
+    const props = { household, reload: load.reload };
+    return (
+      <>
+        <Panel title={name}>
+          <p>
+            All devices of this account show these words: <strong>{words}</strong>
+          </p>
+          <Usage />
+          {!manages && (
+            <p>
+              You can only look here, because no manager of the account is on this computer. Make
+              one with <code>hearth pair --new --kind manager</code>, or open this page where one
+              is.
+            </p>
+          )}
+        </Panel>
+        {manages && <PairingPanel {...props} />}
+        <DevicesPanel {...props} />
+        <SharesPanel {...props} />
+        <Panel title="History">
+          <Events key={events} household={household} />
+        </Panel>
+      </>
+    );
+  };
+  return <Loaded of={load}>{panels}</Loaded>;
+}
+
+/** What a home that skipped a step of its first run still has to do. */
+function Unfinished() {
+  const { value: setup, reload } = useSetup();
+  const key = setup?.join.recoveryKey;
+  if (key)
+    return (
+      <Panel title="Save your recovery key">
+        <RecoveryKey text={key} onSaved={reload} />
+      </Panel>
+    );
+  if (!setup || setup.joined) return null;
+  return (
+    <Panel title="Join a server">
+      <Join setup={setup} reload={reload} />
+    </Panel>
+  );
+}
+
+export function AccountPage() {
+  return (
+    <>
+      {can("setup") && <Unfinished />}
+      {can("account") && <Account />}
+    </>
+  );
+}

@@ -1,0 +1,154 @@
+// The account's devices, and letting a new one in.
+
+import { mdiPencilOutline } from "@mdi/js";
+import { useEffect, useState } from "preact/hooks";
+import { request, send } from "../api/client";
+import { facts } from "../lib/format";
+import { attempt, tell } from "../state/notices";
+import { route } from "../state/router";
+import { Button, Field, Form, verbatim } from "../ui/controls";
+import { askName, confirm } from "../ui/dialog";
+import { Entry, Panel } from "../ui/entry";
+import { tellWithHomes, type Device, type PanelProps } from "./household";
+
+interface Pairing {
+  code: string;
+  device: Device;
+  keys: string;
+  place?: string;
+  etag: string;
+  /** The fingerprint in the link, if the person gave one. */
+  linkKeys?: string;
+}
+
+/** `text` is a code, or a link that has a code and the fingerprint of the device's keys. */
+async function lookUp(text: string): Promise<Pairing> {
+  const [, code = text, keys] = /#\/pair\/([^/]+)\/([0-9a-f]{32})$/i.exec(text) ?? [];
+  const response = await request(`/pairings/${encodeURIComponent(code)}`);
+  const pairing = (await response.json()) as Pairing;
+  return { ...pairing, etag: response.headers.get("etag") ?? "", linkKeys: keys?.toLowerCase() };
+}
+
+function Waiting({ pairing, onDone }: { pairing: Pairing; onDone: () => void }) {
+  const { code, device, keys, linkKeys, place, etag } = pairing;
+  const isForged = linkKeys !== undefined && linkKeys !== keys;
+  const approve = async () => {
+    await request(`/pairings/${code}/approve`, { method: "POST", headers: { "If-Match": etag } });
+    tell(`${device.name} is in.`);
+    onDone();
+  };
+  const refuse = async () => {
+    await send("DELETE", `/pairings/${code}`);
+    tell(`${device.name} has been refused.`);
+    onDone();
+  };
+  const advice = linkKeys
+    ? "Its keys are those of the link. Let it in only if the device itself showed the link."
+    : "Does the device show the same words? If they differ, somebody has put in other keys.";
+  return (
+    <div class="form" role="status">
+      <dl>
+        <dt>Device</dt>
+        <dd>
+          {device.name} ({device.kind})
+        </dd>
+        <dt>Place</dt>
+        <dd>{place ?? "unknown"}</dd>
+        <dt>Words</dt>
+        <dd>{device.words}</dd>
+      </dl>
+      {isForged ? (
+        <p class="problem">Its keys are not those of the link. Refuse it.</p>
+      ) : (
+        <p>{advice}</p>
+      )}
+      <div class="buttons">
+        {!isForged && (
+          <Button class="primary" onClick={approve}>
+            Let it in
+          </Button>
+        )}
+        <Button onClick={refuse}>Refuse</Button>
+      </div>
+    </div>
+  );
+}
+
+export function PairingPanel({ reload }: PanelProps) {
+  const [pairing, setPairing] = useState<Pairing>();
+  const look = async (text: string) => {
+    setPairing(undefined);
+    setPairing(await lookUp(text));
+  };
+  const link = route.value.parts[0] === "pair" ? location.hash : "";
+  useEffect(() => void (link && attempt(() => look(link))()), [link]);
+  const done = () => {
+    setPairing(undefined);
+    reload();
+  };
+  return (
+    <Panel title="Let a device in">
+      {pairing ? (
+        <Waiting pairing={pairing} onDone={done} />
+      ) : (
+        <Form submit="Look it up" onSubmit={(read) => look(read("offer"))}>
+          <Field
+            label="Code or link that the new device shows"
+            name="offer"
+            required
+            maxLength={400}
+            {...verbatim}
+          />
+        </Form>
+      )}
+    </Panel>
+  );
+}
+
+export function DevicesPanel({ household, reload }: PanelProps) {
+  const rename = (device: Device) =>
+    askName(`Rename ${device.name}`, "Rename", device.name, async (name) => {
+      await send("PATCH", `/devices/${device.id}`, { name });
+      tell(`${device.name} is now called ${name}.`);
+      reload();
+    });
+  const revoke = async ({ id, name }: Device) => {
+    if (
+      !(await confirm(
+        `Revoke ${name}?`,
+        "It loses its access for good. To come back, it must pair with new keys.",
+        "Revoke",
+      ))
+    )
+      return;
+    const { event } = await send<{ event: number }>("DELETE", `/devices/${id}`);
+    tellWithHomes(`${name} is revoked.`, event);
+    reload();
+  };
+  return (
+    <Panel title="Devices">
+      <ul class="entries">
+        {household.devices.map((device) => (
+          <Entry
+            key={device.id}
+            title={device.name}
+            about={facts(device.kind, device.self && "this one")}
+          >
+            {household.account.manages && (
+              <>
+                <Button
+                  icon={mdiPencilOutline}
+                  label={`Rename ${device.name}`}
+                  onClick={() => rename(device)}
+                />
+                <Button label={`Revoke ${device.name}`} onClick={() => revoke(device)}>
+                  Revoke
+                </Button>
+              </>
+            )}
+          </Entry>
+        ))}
+      </ul>
+    </Panel>
+  );
+}

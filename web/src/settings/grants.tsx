@@ -1,0 +1,137 @@
+// Share links and app passwords: what has been given out, and how to take it back.
+
+import { mdiQrcode } from "@mdi/js";
+import { get, send } from "../api/client";
+import { homePath } from "../api/library";
+import { facts, when } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { LinkDetails, type Link } from "../library/dialogs";
+import { tell } from "../state/notices";
+import { homeId } from "../state/session";
+import { Button, Field, Form } from "../ui/controls";
+import { confirm, Dialog, openDialog } from "../ui/dialog";
+import { Entry, Panel } from "../ui/entry";
+import { Copyable } from "../ui/secret";
+import { Loaded } from "../ui/states";
+
+function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
+  const { name, path, effect, onDone } = props;
+  const revoke = async () => {
+    if (!(await confirm(`Revoke “${name}”?`, effect, "Revoke"))) return;
+    await send("DELETE", path);
+    tell(`“${name}” is revoked.`);
+    onDone();
+  };
+  return (
+    <Button label={`Revoke ${name}`} onClick={revoke}>
+      Revoke
+    </Button>
+  );
+}
+
+export function LinksPage() {
+  const path = `${homePath(homeId.value)}/links`;
+  const links = useLoad(() => get<{ links: Link[] }>(path));
+  const show = (link: Link) =>
+    void openDialog(() => (
+      <Dialog title={link.title}>
+        <LinkDetails link={link} />
+      </Dialog>
+    ));
+  const entry = (link: Link) => (
+    <Entry
+      key={link.id}
+      title={link.title}
+      about={link.expiresAt ? `Until ${when(link.expiresAt)}` : "Does not expire"}
+    >
+      <Button
+        icon={mdiQrcode}
+        label={`Show the link to ${link.title}`}
+        onClick={() => show(link)}
+      />
+      <RevokeButton
+        name={link.title}
+        path={`${path}/${link.id}`}
+        effect="The link stops working for everybody who has it."
+        onDone={links.reload}
+      />
+    </Entry>
+  );
+  return (
+    <Panel title="Links">
+      <p>To make one, choose “Share a link” in the menu of an album, playlist, folder or file.</p>
+      <Loaded of={links}>
+        {({ links }) =>
+          links.length ? <ul class="entries">{links.map(entry)}</ul> : <p>There are no links.</p>
+        }
+      </Loaded>
+    </Panel>
+  );
+}
+
+interface AppPassword {
+  id: string;
+  name: string;
+  user: string;
+  createdAt: string;
+  password?: string;
+  url?: string;
+}
+
+function showPassword({ name, url, user, password = "" }: AppPassword): void {
+  void openDialog(() => (
+    <Dialog title={`Password for ${name}`}>
+      <p>Enter these in the app. The password is shown only this once.</p>
+      {url && <Copyable label="Server" text={url} />}
+      <Copyable label="User" text={user} />
+      <Copyable label="Password" text={password} />
+      {!url?.startsWith("https:") && (
+        <p>A phone can reach this home only when phone access is on.</p>
+      )}
+    </Dialog>
+  ));
+}
+
+export function AppsPage() {
+  const path = `${homePath(homeId.value)}/app-passwords`;
+  const passwords = useLoad(() => get<{ appPasswords: AppPassword[] }>(path));
+  const create = async (name: string, form: HTMLFormElement) => {
+    showPassword(await send<AppPassword>("POST", path, { name }));
+    form.reset();
+    passwords.reload();
+  };
+  const entry = ({ id, name, user, createdAt }: AppPassword) => (
+    <Entry key={id} title={name} about={facts(`User ${user}`, `since ${when(createdAt)}`)}>
+      <RevokeButton
+        name={name}
+        path={`${path}/${id}`}
+        effect="The app loses its access. What it has downloaded stays on the phone."
+        onDone={passwords.reload}
+      />
+    </Entry>
+  );
+  return (
+    <>
+      <Panel title="Connect an app">
+        <p>
+          Apps for Subsonic or OpenSubsonic servers can play this library. Give each its own
+          password.
+        </p>
+        <Form submit="Create password" onSubmit={(read, form) => create(read("name"), form)}>
+          <Field label="Name of the app or phone" name="name" required maxLength={64} />
+        </Form>
+      </Panel>
+      <Panel title="App passwords">
+        <Loaded of={passwords}>
+          {({ appPasswords }) =>
+            appPasswords.length ? (
+              <ul class="entries">{appPasswords.map(entry)}</ul>
+            ) : (
+              <p>There are none.</p>
+            )
+          }
+        </Loaded>
+      </Panel>
+    </>
+  );
+}

@@ -1,0 +1,95 @@
+// Joining a server with an invitation: as a new account, or as a home of an existing one.
+
+import { useEffect, useState } from "preact/hooks";
+import { get, send } from "../api/client";
+import type { Setup } from "../api/types";
+import { useLoad, type Load } from "../lib/use_load";
+import { loadHomes, loadSession } from "../state/session";
+import { Button, Field, Form, Select, verbatim } from "../ui/controls";
+import { Copyable } from "../ui/secret";
+import { Failure, Loading } from "../ui/states";
+
+/** The home restarts while it joins, so a failure of this poll is expected then. */
+export function useSetup(): Load<Setup> {
+  const setup = useLoad(() => get<Setup>("/setup"), "", 700);
+  const isJoined = setup.value?.joined;
+  useEffect(() => void (isJoined && loadSession().then(loadHomes)), [isJoined]);
+  return setup;
+}
+
+export function RecoveryKey({ text, onSaved }: { text: string; onSaved: () => void }) {
+  return (
+    <>
+      <p>
+        This key gets your account back if all its devices are lost. Nobody else has it. Put it into
+        a password manager, or on paper.
+      </p>
+      <p class="code small">{text}</p>
+      <Copyable label="Recovery key" text={text} />
+      <Button class="primary" onClick={() => send("DELETE", "/setup/recovery-key").then(onSaved)}>
+        I have saved the key
+      </Button>
+    </>
+  );
+}
+
+const ways: [string, string][] = [
+  ["create", "Create an account"],
+  ["pair", "Add this home to my account"],
+];
+
+export function Join({ setup, reload }: { setup: Setup; reload: () => void }) {
+  const [way, setWay] = useState(setup.canCreateAccount ? "create" : "pair");
+  const { state, code, words, problem } = setup.join;
+  const isUnderWay = state === "working" || state === "pairing";
+  const join = async (read: (name: string) => string) => {
+    const account = way === "create" ? read("account") : undefined;
+    await send("POST", "/setup/join", { invitation: read("invitation"), account });
+    reload();
+  };
+  // The form is hidden, not removed, so that what was typed is still there after a failure.
+  return (
+    <>
+      {state === "working" && <Loading text="Joining the server …" />}
+      {state === "pairing" && (
+        <>
+          <p class="code" role="status">
+            {code}
+          </p>
+          <p>
+            On a device that manages your account, enter this code under Settings, Account. Or run{" "}
+            <code>hearth pair {code}</code> there. It must show these words:{" "}
+            <strong>{words}</strong>
+          </p>
+        </>
+      )}
+      {isUnderWay && (
+        <Button onClick={() => send("DELETE", "/setup/join").then(reload)}>Cancel</Button>
+      )}
+      {state === "failed" && <Failure error={problem} />}
+      <div hidden={isUnderWay}>
+        <Form submit="Join" onSubmit={join}>
+          <Field
+            label="Invitation"
+            name="invitation"
+            hint="Whoever runs your Hearth server gives it to you."
+            required
+            {...verbatim}
+          />
+          {setup.canCreateAccount && (
+            <Select label="Account" options={ways} value={way} onChange={setWay} />
+          )}
+          {way === "create" && (
+            <Field
+              label="Name of the new account"
+              name="account"
+              hint="Friends use it to share with you."
+              required
+              {...verbatim}
+            />
+          )}
+        </Form>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,130 @@
+// The scan of a home's folders, and what it has skipped.
+
+import { mdiRefresh } from "@mdi/js";
+import { get, send } from "../api/client";
+import { homePath } from "../api/library";
+import type { Progress, Setup } from "../api/types";
+import { count } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { tell } from "../state/notices";
+import { can, homeId, loadHomes, revision } from "../state/session";
+import { Button } from "../ui/controls";
+import { Entry, Panel } from "../ui/entry";
+import { Loaded } from "../ui/states";
+import { Folders } from "./folders";
+
+interface Scan extends Progress {
+  added: number;
+  changed: number;
+  removed: number;
+  problems: { path: string; reason: string }[];
+  problemsLeftOut: number;
+  skipped?: { reason: string; count: number }[];
+  missing?: { path: string; reason: string; items: number }[];
+}
+
+const reasons: Record<string, string> = {
+  broken: "Cannot be parsed, so it may be damaged",
+  empty: "Empty",
+  ignored: "Matches a .hearthignore file",
+  not_media: "Not music, a film or a photo",
+  not_responding: "The drive does not respond",
+  special: "Not a regular file",
+  subtitle: "Subtitles, which are shown with their film",
+  symlink: "A symbolic link, which is followed only with --follow-symlinks",
+  system: "A bin, snapshot or thumbnail folder",
+  unmounted: "The drive is not mounted",
+  unreadable: "Cannot be opened, so check its permissions",
+};
+
+const explained = (reason: string) => reasons[reason] ?? reason;
+
+function Skipped({ scan }: { scan: Scan }) {
+  const { skipped = [], problems, problemsLeftOut } = scan;
+  return (
+    <Panel title="Skipped files">
+      {skipped.length + problems.length === 0 ? (
+        <p>Nothing was skipped.</p>
+      ) : (
+        <ul class="entries">
+          {skipped.map((one) => (
+            <Entry
+              key={one.reason}
+              title={count(one.count, "file")}
+              about={explained(one.reason)}
+            />
+          ))}
+          {problems.map(({ path, reason }) => (
+            <Entry key={path} title={path} about={explained(reason)} />
+          ))}
+        </ul>
+      )}
+      {problemsLeftOut > 0 && <p>{count(problemsLeftOut, "more problem")} did not fit here.</p>}
+    </Panel>
+  );
+}
+
+function FoldersPanel() {
+  const setup = useLoad(() => get<Setup>("/setup"));
+  const saved = () => {
+    tell("The folders are saved, and are being scanned.");
+    revision.value += 1;
+    void loadHomes();
+  };
+  const content = (value: Setup) =>
+    value.foldersFixedBy ? (
+      <>
+        <ul class="entries">
+          {value.folders.map((path) => (
+            <Entry key={path} title={path} />
+          ))}
+        </ul>
+        <p class="about">They are set by {value.foldersFixedBy}. Change them there.</p>
+      </>
+    ) : (
+      <Folders setup={value} submit="Save" onSaved={saved} />
+    );
+  return (
+    <Panel title="Media folders">
+      <Loaded of={setup}>{content}</Loaded>
+    </Panel>
+  );
+}
+
+export function LibraryPage() {
+  const path = homePath(homeId.value);
+  const scan = useLoad(() => get<Scan>(`${path}/scan`), path, 1500);
+  const rescan = async () => {
+    await send("POST", `${path}/rescan`);
+    tell("The scan has started.");
+    scan.reload();
+    await loadHomes();
+  };
+  const status = ({ state, done, total, added, changed, removed, missing }: Scan) => (
+    <>
+      {state === "scanning" && <progress aria-label="Scan" value={done} max={total || 1} />}
+      <p>
+        {done.toLocaleString()} of {count(total, "file")} checked.
+        {state === "idle" &&
+          ` The last scan added ${added.toLocaleString()}, changed ${changed.toLocaleString()} and removed ${removed.toLocaleString()}.`}
+      </p>
+      {missing?.map(({ path, reason, items }) => (
+        <p key={path} class="problem">
+          {path}: {explained(reason)}. Its {count(items, "item")} will play again when it is back.
+        </p>
+      ))}
+      <Button icon={mdiRefresh} onClick={rescan}>
+        Scan again
+      </Button>
+    </>
+  );
+  return (
+    <>
+      <Panel title="Scan">
+        <Loaded of={scan}>{status}</Loaded>
+      </Panel>
+      {can("setup") && <FoldersPanel />}
+      {scan.value && <Skipped scan={scan.value} />}
+    </>
+  );
+}

@@ -1,0 +1,199 @@
+// HTTPS at the home, and the browsers that are signed in there.
+
+import { mdiQrcode } from "@mdi/js";
+import { useEffect, useState } from "preact/hooks";
+import { get, send } from "../api/client";
+import { homePath } from "../api/library";
+import { facts, when } from "../lib/format";
+import { useLoad, type Load } from "../lib/use_load";
+import { tell } from "../state/notices";
+import { can, homeId, loadSession } from "../state/session";
+import { Button, Field, Form, verbatim } from "../ui/controls";
+import { confirm } from "../ui/dialog";
+import { Entry, Panel } from "../ui/entry";
+import { Copyable, QrCode } from "../ui/secret";
+import { Failure, Loaded, Loading } from "../ui/states";
+
+export interface Https {
+  enabled: boolean;
+  mode: "edge" | "own";
+  state: "off" | "waiting" | "requesting" | "ready" | "failing";
+  url?: string;
+  expiresAt?: string;
+  problem?: string;
+  retryAt?: string;
+}
+
+interface Login {
+  id: string;
+  name: string;
+  createdAt: string;
+  lastUsedAt?: string;
+  isCurrent: boolean;
+}
+
+const loginsPath = () => `${homePath(homeId.value)}/logins`;
+
+export const useHttps = () => useLoad(() => get<Https>("/https"), "", 1500);
+export const useLogins = () =>
+  useLoad(() => get<{ logins: Login[]; publicUrl?: string }>(loginsPath()), homeId.value, 3000);
+
+export function HttpsStatus({ https }: { https: Load<Https> }) {
+  const turn = async (enabled: boolean) => {
+    const warning = "Phones, Subsonic apps and share links stop working until it is on again.";
+    if (!enabled && !(await confirm("Turn off phone access?", warning, "Turn off"))) return;
+    await send("PUT", "/https", { enabled });
+    https.reload();
+  };
+  const status = ({ enabled, mode, state, url, expiresAt, problem, retryAt }: Https) => (
+    <>
+      {state === "off" && (
+        <p>
+          Phone access is off. When it is on, this home gets an HTTPS address that works from any
+          network. Nothing is shown there without a login.
+        </p>
+      )}
+      {state === "waiting" && <Loading text="Waiting for the server's edge …" />}
+      {state === "requesting" && <Loading text="Requesting a certificate …" />}
+      {state === "ready" && url && <Copyable label="Address" text={url} />}
+      {problem && <Failure error={`${problem}${retryAt ? ` Next try: ${when(retryAt)}.` : ""}`} />}
+      {enabled && expiresAt && (
+        <p class="about">The certificate is valid until {when(expiresAt)}.</p>
+      )}
+      {mode === "edge" && (
+        <Button class={enabled ? "" : "primary"} onClick={() => turn(!enabled)}>
+          {enabled ? "Turn off" : "Turn on phone access"}
+        </Button>
+      )}
+    </>
+  );
+  return <Loaded of={https}>{status}</Loaded>;
+}
+
+/** A code signs in one browser. It is taken off the screen when one has come, or it has expired. */
+export function Invitation({
+  logins,
+  isShownAtOnce,
+}: {
+  logins?: Login[];
+  isShownAtOnce?: boolean;
+}) {
+  const [isShown, setShown] = useState(isShownAtOnce);
+  const [known, setKnown] = useState(logins);
+  const newcomer = known && logins?.find(({ id }) => !known.some((old) => old.id === id));
+  useEffect(() => {
+    setKnown(logins);
+    if (!newcomer || !isShown) return;
+    tell(`${newcomer.name} is signed in.`);
+    setShown(false);
+  }, [logins]);
+  if (isShown) return <InvitationCode onExpired={() => setShown(false)} />;
+  return (
+    <Button icon={mdiQrcode} class="primary" onClick={() => setShown(true)}>
+      Show a QR code
+    </Button>
+  );
+}
+
+function InvitationCode({ onExpired }: { onExpired: () => void }) {
+  const invitation = useLoad(() =>
+    send<{ url: string; expiresAt: string }>("POST", `${loginsPath()}/invitations`),
+  );
+  useEffect(() => {
+    const left = Date.parse(invitation.value?.expiresAt ?? "") - Date.now();
+    const timer = left > 0 ? setTimeout(onExpired, left) : undefined;
+    return () => clearTimeout(timer);
+  }, [invitation.value]);
+  return (
+    <Loaded of={invitation}>
+      {({ url, expiresAt }) => (
+        <>
+          <QrCode label="QR code that signs a phone in" text={url} />
+          <p>
+            Scan it with the phone's camera. It works once, until {when(expiresAt)}. Whoever scans
+            it gets into your library.
+          </p>
+          <Copyable label="Sign-in link" text={url} />
+        </>
+      )}
+    </Loaded>
+  );
+}
+
+function Logins({ logins, reload }: { logins: Login[]; reload: () => void }) {
+  const revoke = async ({ id, name, isCurrent }: Login) => {
+    const text = `${isCurrent ? "This browser" : "It"} is signed out, and what it plays stops.`;
+    if (!(await confirm(`Revoke ${name}?`, text, "Revoke"))) return;
+    await send("DELETE", `${loginsPath()}/${id}`);
+    tell(`${name} is revoked.`);
+    if (isCurrent) await loadSession();
+    else reload();
+  };
+  const aboutOf = ({ isCurrent, createdAt, lastUsedAt }: Login) =>
+    facts(
+      isCurrent && "This browser",
+      `Since ${when(createdAt)}`,
+      lastUsedAt && `last used ${when(lastUsedAt)}`,
+    );
+  if (logins.length === 0) return <p>No phone or browser is signed in.</p>;
+  return (
+    <ul class="entries">
+      {logins.map((login) => (
+        <Entry key={login.id} title={login.name} about={aboutOf(login)}>
+          <Button label={`Revoke ${login.name}`} onClick={() => revoke(login)}>
+            Revoke
+          </Button>
+        </Entry>
+      ))}
+    </ul>
+  );
+}
+
+function HttpsPanel() {
+  return (
+    <Panel title="Phone access">
+      <HttpsStatus https={useHttps()} />
+    </Panel>
+  );
+}
+
+export function PhonePage() {
+  const logins = useLogins();
+  const approve = async (code: string, form: HTMLFormElement) => {
+    const { name } = await send<Login>("POST", `${loginsPath()}/approve`, { code });
+    form.reset();
+    tell(`${name} is signed in.`);
+    logins.reload();
+  };
+  const hint = "Enter it only if you see the browser that shows it: it gets into your library.";
+  return (
+    <>
+      {can("https") && <HttpsPanel />}
+      {logins.value?.publicUrl && (
+        <Panel title="Sign in a phone">
+          <Invitation logins={logins.value.logins} />
+          <Form submit="Approve" onSubmit={(read, form) => approve(read("code"), form)}>
+            <Field
+              label="Or enter the code that a browser shows"
+              name="code"
+              hint={hint}
+              required
+              {...verbatim}
+            />
+          </Form>
+        </Panel>
+      )}
+      {logins.value && !logins.value.publicUrl && !can("https") && (
+        <p>
+          Phone access is off at this home. Its owner turns it on in the home's own page, or with{" "}
+          <code>hearth https on</code>.
+        </p>
+      )}
+      <Panel title="Signed in">
+        <Loaded of={logins}>
+          {(value) => <Logins logins={value.logins} reload={logins.reload} />}
+        </Loaded>
+      </Panel>
+    </>
+  );
+}

@@ -1,0 +1,70 @@
+import {
+  knowsNetworkType,
+  limitNamed,
+  limitsOnlyMobileData,
+  quality,
+  qualityNames,
+  theme,
+} from "../state/preferences";
+import { Check, Select } from "../ui/controls";
+import { Panel } from "../ui/entry";
+
+function describe([name, text]: [string, string]): [string, string] {
+  const limit = limitNamed(name);
+  return [
+    name,
+    limit ? `${text}: ${limit.audioKbps} kbit/s music, ${limit.height}p films` : "No limit",
+  ];
+}
+
+const themes: [string, string][] = [
+  ["system", "Same as this device"],
+  ["light", "Light"],
+  ["dark", "Dark"],
+];
+
+export function PlaybackPage() {
+  return (
+    <>
+      <Panel title="Quality">
+        <p>
+          The home converts music and films that are above the limit. Downloads are always the
+          original files.
+        </p>
+        <Select
+          label="Quality limit"
+          options={Object.entries(qualityNames).map(describe)}
+          value={quality.value}
+          onChange={(name) => (quality.value = name)}
+        />
+        {knowsNetworkType && (
+          <Check
+            label="Only on mobile data"
+            checked={limitsOnlyMobileData.value === "yes"}
+            onChange={(isOn) => (limitsOnlyMobileData.value = isOn ? "yes" : "no")}
+          />
+        )}
+      </Panel>
+      <Panel title="Appearance">
+        <Select
+          label="Theme"
+          options={themes}
+          value={theme.value}
+          onChange={(name) => (theme.value = name)}
+        />
+      </Panel>
+      <Panel title="Install">
+        <p>
+          Choose “Add to Home Screen” or “Install” in the browser's menu. Hearth then opens like an
+          app.
+        </p>
+      </Panel>
+      <Panel title="Keys">
+        <p>
+          <kbd>Space</kbd> pauses and resumes. <kbd>/</kbd> searches. The arrow keys move through
+          lists and photos. <kbd>Esc</kbd> closes a dialog.
+        </p>
+      </Panel>
+    </>
+  );
+}

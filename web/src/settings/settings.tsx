@@ -1,0 +1,161 @@
+// The settings menu. It offers what this login may do.
+
+import {
+  mdiAccountCircle,
+  mdiApps,
+  mdiCast,
+  mdiCellphone,
+  mdiFolderSearch,
+  mdiLinkVariant,
+  mdiLogout,
+  mdiTelevision,
+  mdiTune,
+} from "@mdi/js";
+import type { FunctionComponent } from "preact";
+import { send } from "../api/client";
+import type { Ability } from "../api/types";
+import { Words } from "../library/items";
+import { MenuLink } from "../screens/lists";
+import { can, homeId, homes, signedIn } from "../state/session";
+import { Button } from "../ui/controls";
+import { confirm } from "../ui/dialog";
+import { Heading, Loading } from "../ui/states";
+import { AccountPage } from "./account";
+import { AppsPage, LinksPage } from "./grants";
+import { LibraryPage } from "./library";
+import { PhonePage } from "./phone";
+import { PlaybackPage } from "./playback";
+import { VisitPage } from "./visit";
+
+interface SettingsPage {
+  name: string;
+  title: string;
+  about: string;
+  icon: string;
+  needs?: Ability[];
+  needsHome?: boolean;
+  Page: FunctionComponent;
+}
+
+const pages: SettingsPage[] = [
+  {
+    name: "playback",
+    title: "Playback and appearance",
+    about: "Quality limit, theme, keys",
+    icon: mdiTune,
+    Page: PlaybackPage,
+  },
+  {
+    name: "phone",
+    title: "Phones and browsers",
+    about: "Sign one in, or revoke it",
+    icon: mdiCellphone,
+    needs: ["logins"],
+    needsHome: true,
+    Page: PhonePage,
+  },
+  {
+    name: "links",
+    title: "Share links",
+    about: "For people without an account",
+    icon: mdiLinkVariant,
+    needs: ["links"],
+    needsHome: true,
+    Page: LinksPage,
+  },
+  {
+    name: "apps",
+    title: "Subsonic apps",
+    about: "Passwords for offline play and the car",
+    icon: mdiApps,
+    needs: ["logins"],
+    needsHome: true,
+    Page: AppsPage,
+  },
+  {
+    name: "library",
+    title: "Folders and scan",
+    about: "Progress and skipped files",
+    icon: mdiFolderSearch,
+    needs: ["scan"],
+    needsHome: true,
+    Page: LibraryPage,
+  },
+  {
+    name: "visit",
+    title: "Visit",
+    about: "Let a friend's TV browse your library",
+    icon: mdiTelevision,
+    needs: ["visits"],
+    Page: VisitPage,
+  },
+  {
+    name: "account",
+    title: "Account",
+    about: "Devices, shares and usage",
+    icon: mdiAccountCircle,
+    needs: ["account", "setup"],
+    Page: AccountPage,
+  },
+];
+
+const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
+
+/** The reload drops whatever the page still holds of the library. */
+async function signOut(): Promise<void> {
+  if (!(await confirm("Sign out?", "To come back, this browser needs a new code.", "Sign out")))
+    return;
+  await send("DELETE", "/session");
+  location.replace("/");
+}
+
+function Menu() {
+  const login = signedIn()?.login;
+  return (
+    <>
+      <Heading title="Settings" isTop />
+      <ul class="links">
+        {pages.filter(isOffered).map(({ name, title, about, icon }) => (
+          <MenuLink key={name} href={`#/settings/${name}`} icon={icon}>
+            <Words title={title} about={about} />
+          </MenuLink>
+        ))}
+        {can("renderers") && (
+          <MenuLink href="#/renderer/current" icon={mdiCast}>
+            <Words title="Remote control" about="For the TV or speaker in use" />
+          </MenuLink>
+        )}
+      </ul>
+      {login && (
+        <div class="buttons spaced">
+          <span class="about">Signed in as {login.name}</span>
+          <Button icon={mdiLogout} onClick={signOut}>
+            Sign out
+          </Button>
+        </div>
+      )}
+      <p class="about">
+        <a href="/licences.txt">Licences of the libraries in this app</a>
+      </p>
+    </>
+  );
+}
+
+function Content({ page }: { page: SettingsPage }) {
+  if (!isOffered(page)) {
+    return <p>This login cannot do that. Open Hearth on the home's computer, or at a gateway.</p>;
+  }
+  if (page.needsHome && !homeId.value)
+    return homes.value ? <p>No home is connected yet.</p> : <Loading />;
+  return <page.Page key={page.needsHome && homeId.value} />;
+}
+
+export function SettingsScreen(props: { page?: string }) {
+  const page = pages.find(({ name }) => name === props.page);
+  return (
+    <div class="settings">
+      {page && <Heading title={page.title} />}
+      {page ? <Content page={page} /> : <Menu />}
+    </div>
+  );
+}

@@ -1,0 +1,141 @@
+// A visit shows folders to the TVs of the network that this computer is in.
+
+import { useState } from "preact/hooks";
+import { get, send, withQuery } from "../api/client";
+import { fetchAll } from "../api/library";
+import { facts, homeName, when } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { homeId, homes } from "../state/session";
+import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
+import { Entry, Panel } from "../ui/entry";
+import { Loaded } from "../ui/states";
+
+interface Visit {
+  active: boolean;
+  name?: string;
+  endsAt?: string;
+  folders: { home: string; path: string }[];
+  devices: { address: string; name: string; allowed: boolean }[];
+  ended?: string;
+}
+
+const endings: Record<string, string> = {
+  expired: "The last visit ended because its time was up.",
+  revoked: "The last visit ended because access to a home was revoked.",
+  network_changed: "The last visit ended because this computer changed its network.",
+};
+
+const durations: [string, string][] = [
+  ["12", "12 hours"],
+  ["4", "4 hours"],
+  ["48", "2 days"],
+  ["168", "A week"],
+];
+
+const foldersOffered = 30;
+
+function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
+  const home = homeId.value;
+  const [chosen, setChosen] = useState<string[]>([]);
+  const top = useLoad(async () => (home ? fetchAll({ home }, foldersOffered) : []), home);
+  const tick = (name: string, isOn: boolean) =>
+    setChosen([...chosen.filter((other) => other !== name), ...(isOn ? [name] : [])]);
+  const start = async (read: (name: string) => string) => {
+    const folders = [...chosen];
+    const path = read("path");
+    if (path)
+      folders.push(
+        `${home}:${(await get<{ id: string }>(withQuery(`/homes/${home}/folder`, { path }))).id}`,
+      );
+    await send("POST", "/visit", {
+      folders,
+      seconds: Number(read("hours")) * 3600,
+      interface: read("interface") || undefined,
+    });
+    reload();
+  };
+  return (
+    <Panel title="Start a visit">
+      <p>
+        {endings[visit.ended ?? ""]} TVs and radios in this computer's network can then browse your
+        library, once you allow them.
+      </p>
+      <Form submit="Start the visit" onSubmit={start}>
+        <fieldset>
+          <legend>Folders to show. If you choose none, everything is shown.</legend>
+          {top.value
+            ?.filter(({ kind }) => kind === "container")
+            .map(({ id, title }) => (
+              <Check
+                key={id}
+                label={title}
+                checked={chosen.includes(`${home}:${id}`)}
+                onChange={(isOn) => tick(`${home}:${id}`, isOn)}
+              />
+            ))}
+        </fieldset>
+        <Field label="Another folder" name="path" placeholder="Films/Holiday" {...verbatim} />
+        <Select label="Duration" name="hours" options={durations} />
+        <Field
+          label="Network interface"
+          name="interface"
+          hint="Needed only if this computer is in several networks."
+          {...verbatim}
+        />
+      </Form>
+    </Panel>
+  );
+}
+
+function Running({ visit, reload }: { visit: Visit; reload: () => void }) {
+  const nameOf = (id: string) => homeName(homes.value?.find((home) => home.id === id));
+  const shown = visit.folders.map(({ home, path }) => path || nameOf(home)).join(", ");
+  return (
+    <>
+      <Panel title="A visit is running">
+        <p>
+          Open “{visit.name}” in the TV's list of sources. It shows {shown}
+          {visit.endsAt && ` until ${when(visit.endsAt)}`}.
+        </p>
+        <Button onClick={() => send("DELETE", "/visit").then(reload)}>End the visit</Button>
+      </Panel>
+      <Panel title="Devices">
+        {visit.devices.length === 0 && <p>A TV appears here when it first opens the source.</p>}
+        <ul class="entries">
+          {visit.devices.map(({ address, name, allowed }) => (
+            <Entry
+              key={address}
+              title={name || address}
+              about={facts(address, allowed ? "Allowed" : "Waiting")}
+            >
+              {!allowed && (
+                <Button
+                  class="primary"
+                  label={`Allow ${name || address}`}
+                  onClick={() => send("POST", "/visit/allow", { device: address }).then(reload)}
+                >
+                  Allow
+                </Button>
+              )}
+            </Entry>
+          ))}
+        </ul>
+      </Panel>
+    </>
+  );
+}
+
+export function VisitPage() {
+  const visit = useLoad(() => get<Visit>("/visit"), "", 2000);
+  return (
+    <Loaded of={visit}>
+      {(value) =>
+        value.active ? (
+          <Running visit={value} reload={visit.reload} />
+        ) : (
+          <Start visit={value} reload={visit.reload} />
+        )
+      }
+    </Loaded>
+  );
+}

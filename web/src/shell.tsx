@@ -1,0 +1,160 @@
+// The frame around the screens of a person who is signed in.
+
+import { mdiBookshelf, mdiCog, mdiHome, mdiMagnify } from "@mdi/js";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { messageOf } from "./api/client";
+import { homeName } from "./lib/format";
+import { PlayerBar } from "./player/controls";
+import { ItemScreen } from "./screens/item";
+import { HomeChooser, LibraryScreen, PlaceScreen, StartScreen } from "./screens/lists";
+import { PhotosScreen } from "./screens/photos";
+import { places } from "./screens/places";
+import { FoundScreen, SearchScreen } from "./screens/search";
+import { route } from "./state/router";
+import { connectionError, home, homeId, homes } from "./state/session";
+import { Icon } from "./ui/controls";
+import { Empty, Heading, lazy, Loading } from "./ui/states";
+
+const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
+const RendererScreen = lazy(async () => (await import("./screens/renderer")).RendererScreen);
+
+function NoHome() {
+  if (!homes.value) return <Loading />;
+  return (
+    <>
+      <Heading title="No home yet" isTop />
+      <Empty icon={mdiHome}>
+        No home is connected. Run <code>hearth home</code> on the computer that has your media, and
+        let it in under <a href="#/settings/account">Account</a>.
+      </Empty>
+    </>
+  );
+}
+
+function Screen() {
+  const [name = "", id] = route.value.parts;
+  const place = places.find((one) => one.name === name);
+  if (name === "settings") return <SettingsScreen page={id} />;
+  if (name === "pair") return <SettingsScreen page="account" />;
+  if (name === "renderer") return <RendererScreen id={id ?? "current"} />;
+  if (!homeId.value) return <NoHome />;
+  if (name === "" || name === "signin") return <StartScreen />;
+  if (name === "library") return <LibraryScreen />;
+  if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
+  if (name === "photos") return <PhotosScreen />;
+  if (place) return <PlaceScreen place={place} />;
+  if (id && (name === "item" || name === "watch"))
+    return <ItemScreen home={homeId.value} id={id} />;
+  return (
+    <>
+      <Heading title="There is no such page" />
+      <p>
+        The address may be incomplete. <a href="#/">Go to the start</a>.
+      </p>
+    </>
+  );
+}
+
+function Tab({
+  name,
+  title,
+  icon,
+  ...rest
+}: {
+  name: string;
+  title: string;
+  icon: string;
+  class?: string;
+}) {
+  const here = route.value.parts[0] ?? "";
+  const isBelow = name === "library" && places.some((place) => place.name === here);
+  return (
+    <a
+      class={rest.class}
+      href={`#/${name}`}
+      aria-current={here === name ? "page" : isBelow || undefined}
+    >
+      <Icon path={icon} />
+      {title}
+    </a>
+  );
+}
+
+/** A bar at the bottom of a phone, and a sidebar on a wide screen. */
+function Navigation() {
+  return (
+    <nav class="navigation" aria-label="Main">
+      <div class="wide-only">
+        <span class="brand">
+          <img src="/icon.svg" alt="" width="28" height="28" />
+          Hearth
+        </span>
+        <HomeChooser />
+      </div>
+      <Tab name="" title="Home" icon={mdiHome} />
+      <Tab name="search" title="Search" icon={mdiMagnify} />
+      <Tab name="library" title="Library" icon={mdiBookshelf} class="narrow-only" />
+      <div class="wide-only places">
+        {places.map(
+          ({ name, title, icon, isMinor }) =>
+            !isMinor && <Tab key={name} name={name} title={title} icon={icon} />,
+        )}
+      </div>
+      <Tab name="settings" title="Settings" icon={mdiCog} />
+    </nav>
+  );
+}
+
+function Banner() {
+  const shown = home.value;
+  const { done = 0, total = 0, state } = shown?.scan ?? {};
+  const offline =
+    shown &&
+    !shown.online &&
+    `${homeName(shown)} is offline. Check that its computer is on and connected.`;
+  const problem = connectionError.value ? messageOf(connectionError.value) : offline;
+  if (problem) {
+    return (
+      <p class="banner failed" role="alert">
+        {problem} This page keeps trying.
+      </p>
+    );
+  }
+  if (state !== "scanning") return null;
+  return (
+    <a class="banner" href="#/settings/library">
+      <span class="spinner" />
+      Scanning: {done.toLocaleString()} of {total.toLocaleString()} files
+    </a>
+  );
+}
+
+export function Shell() {
+  const main = useRef<HTMLElement>(null);
+  const path = route.value.parts.join("/");
+  const firstPath = useRef<string | undefined>(path);
+  const focusMain = () => main.current?.focus({ preventScroll: true });
+  // A new screen is announced and takes the focus, as a new page would.
+  useLayoutEffect(() => {
+    if (firstPath.current !== path) focusMain();
+    firstPath.current = undefined;
+  }, [path]);
+  const isAboutHome = !["settings", "pair"].includes(route.value.parts[0] ?? "");
+  return (
+    <div class="shell">
+      <header>
+        <button type="button" class="button skip" onClick={focusMain}>
+          Skip to the content
+        </button>
+        <Navigation />
+      </header>
+      <main ref={main} tabIndex={-1}>
+        <Banner />
+        <Screen key={`${isAboutHome && homeId.value} ${path}`} />
+      </main>
+      <div class="dock">
+        <PlayerBar />
+      </div>
+    </div>
+  );
+}

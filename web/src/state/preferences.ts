@@ -1,0 +1,50 @@
+// Choices that belong to this browser.
+
+import { effect, signal, type Signal } from "@preact/signals";
+import { stored } from "../lib/storage";
+
+function preference(key: string, usual: string): Signal<string> {
+  const value = signal(stored.get(key) ?? usual);
+  value.subscribe((chosen) => chosen !== (stored.get(key) ?? usual) && stored.set(key, chosen));
+  return value;
+}
+
+export const theme = preference("theme", "system");
+export const volume = preference("volume", "1");
+export const quality = preference("quality", "original");
+export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
+export const subtitleLanguage = preference("subtitles", "");
+export const chosenHome = preference("home", "");
+
+effect(() => {
+  document.documentElement.dataset.theme = theme.value;
+});
+
+export interface Limit {
+  audioKbps: number;
+  videoKbps: number;
+  height: number;
+}
+
+const limits: Record<string, Limit> = {
+  high: { audioKbps: 256, videoKbps: 6000, height: 1080 },
+  medium: { audioKbps: 160, videoKbps: 2500, height: 720 },
+  low: { audioKbps: 96, videoKbps: 900, height: 480 },
+};
+
+export const qualityNames = { original: "Original", high: "High", medium: "Medium", low: "Low" };
+
+const connection = (navigator as { connection?: { type?: string } }).connection;
+
+/** Only some browsers, mainly on Android, tell Wi-Fi from mobile data. */
+export const knowsNetworkType = connection?.type !== undefined;
+
+export function limitNamed(name: string): Limit | undefined {
+  return limits[name];
+}
+
+/** The name of the quality to use on the present network. */
+export function qualityNow(): string {
+  const isFree = ["wifi", "ethernet"].includes(connection?.type ?? "");
+  return limitsOnlyMobileData.value === "yes" && isFree ? "original" : quality.value;
+}

@@ -1,0 +1,90 @@
+// Who is signed in, and the homes that they can reach.
+
+import { computed, effect, signal } from "@preact/signals";
+import { ApiError, get, refusals, withQuery } from "../api/client";
+import { linkSecret } from "../api/library";
+import type { Ability, Home, Item, Session } from "../api/types";
+import { chosenHome } from "./preferences";
+import { route } from "./router";
+
+/** "locked": the local origin wants its login link. */
+export const session = signal<Session | "locked" | undefined>(undefined);
+export const homes = signal<Home[] | undefined>(undefined);
+export const connectionError = signal<unknown>(undefined);
+
+/** Rises when lists may have changed, so that those on the screen are read again. */
+export const revision = signal(0);
+
+export const home = computed(() => {
+  const all = homes.value ?? [];
+  return all.find(({ id }) => id === chosenHome.value) ?? all.find((one) => one.online) ?? all[0];
+});
+export const homeId = computed(() => home.value?.id ?? "");
+export const isSignedIn = computed(() => session.value !== "locked" && !!session.value?.signedIn);
+const hasSeveralHomes = computed(() => (homes.value?.length ?? 0) > 1);
+
+export function signedIn(): Session | undefined {
+  return session.value === "locked" ? undefined : session.value;
+}
+
+export function can(ability: Ability): boolean {
+  return signedIn()?.can?.[ability] === true;
+}
+
+/** The address of a screen that shows one item. */
+export function hrefOf(item: Pick<Item, "home" | "id">, screen = "item"): string {
+  return withQuery(`#/${screen}/${item.id}`, {
+    home: hasSeveralHomes.value ? item.home : undefined,
+  });
+}
+
+export async function loadSession(): Promise<void> {
+  try {
+    session.value = await get<Session>("/session");
+    connectionError.value = undefined;
+  } catch (error) {
+    if (error instanceof ApiError && error.status === 401) session.value = "locked";
+    else connectionError.value = error;
+  }
+}
+
+export async function loadHomes(): Promise<void> {
+  try {
+    const fresh = (await get<{ homes: Home[] }>("/homes")).homes;
+    const hasChanged = JSON.stringify(fresh) !== JSON.stringify(homes.value);
+    if (homes.value && (hasChanged || connectionError.value)) revision.value += 1;
+    if (hasChanged) homes.value = fresh;
+    connectionError.value = undefined;
+  } catch (error) {
+    connectionError.value = error;
+  }
+}
+
+/** Polls often while something is about to change, and seldom otherwise. */
+function watchHomes(): () => void {
+  let timer: number | undefined;
+  let isOver = false;
+  const poll = async () => {
+    if (!document.hidden || !homes.peek()) await loadHomes();
+    const shown = home.peek();
+    const isSettled = !connectionError.peek() && shown?.online && shown.scan.state === "idle";
+    clearTimeout(timer);
+    if (!isOver) timer = window.setTimeout(wake, isSettled ? 15_000 : 2000);
+  };
+  const wake = () => void poll();
+  addEventListener("online", wake);
+  document.addEventListener("visibilitychange", wake);
+  queueMicrotask(wake);
+  return () => {
+    isOver = true;
+    clearTimeout(timer);
+    removeEventListener("online", wake);
+    document.removeEventListener("visibilitychange", wake);
+  };
+}
+
+if (!linkSecret) {
+  refusals.subscribe(() => void loadSession());
+  effect(() => (isSignedIn.value ? watchHomes() : undefined));
+  route.subscribe(({ query }) => query.home && (chosenHome.value = query.home));
+}

@@ -1,0 +1,174 @@
+// Modal dialogs, on the browser's <dialog>, which keeps the focus inside and closes on Escape.
+
+import { mdiClose } from "@mdi/js";
+import { signal } from "@preact/signals";
+import { createContext, type ComponentChildren } from "preact";
+import { useContext, useLayoutEffect, useRef } from "preact/hooks";
+import { notice } from "../state/notices";
+import { route } from "../state/router";
+import { Button, Field, Form } from "./controls";
+
+interface Layer {
+  key: number;
+  content: ComponentChildren;
+  close: () => void;
+}
+
+const layers = signal<Layer[]>([]);
+const LayerContext = createContext<Layer | undefined>(undefined);
+let keys = 0;
+
+/** Shows what `render` gives, which contains a Dialog. Settles when that is closed. */
+export function openDialog(render: (close: () => void) => ComponentChildren): Promise<void> {
+  return new Promise((settle) => {
+    const key = (keys += 1);
+    const close = () => {
+      layers.value = layers.peek().filter((layer) => layer.key !== key);
+      settle();
+    };
+    layers.value = [...layers.peek(), { key, close, content: render(close) }];
+  });
+}
+
+export function closeDialogs(): void {
+  layers.peek().forEach((layer) => layer.close());
+}
+
+route.subscribe(closeDialogs);
+
+function Notices() {
+  const shown = notice.value;
+  return (
+    <div class="notices" role="status">
+      {shown && (
+        <div class={shown.isFailure ? "notice failed" : "notice"}>
+          <p>{shown.text}</p>
+          <Button icon={mdiClose} label="Dismiss" onClick={() => (notice.value = undefined)} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+export function Overlays() {
+  return (
+    <>
+      {layers.value.map((layer) => (
+        <LayerContext.Provider key={layer.key} value={layer}>
+          {layer.content}
+        </LayerContext.Provider>
+      ))}
+      {layers.value.length === 0 && <Notices />}
+    </>
+  );
+}
+
+interface DialogProps {
+  title: string;
+  /** A dialog with a class of its own fills the screen, and brings its own heading. */
+  class?: string;
+  onKeyDown?: (event: KeyboardEvent) => void;
+  children: ComponentChildren;
+}
+
+export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
+  const layer = useContext(LayerContext);
+  const element = useRef<HTMLDialogElement>(null);
+  useLayoutEffect(() => {
+    const dialog = element.current;
+    const opener = document.activeElement as HTMLElement | null;
+    dialog?.showModal();
+    return () => {
+      dialog?.close();
+      if (!opener?.isConnected) document.querySelector("main")?.focus({ preventScroll: true });
+    };
+  }, []);
+  // Everything outside the topmost dialog is inert, so notices are shown in it.
+  const isTopmost = layers.value[layers.value.length - 1] === layer;
+  return (
+    <dialog
+      ref={element}
+      class={rest.class ? `whole ${rest.class}` : "sheet"}
+      aria-label={title}
+      onClose={layer?.close}
+      onKeyDown={onKeyDown}
+      onMouseDown={({ target }) => !rest.class && target === element.current && layer?.close()}
+    >
+      {rest.class ? (
+        children
+      ) : (
+        <div class="sheet-body">
+          <h2>{title}</h2>
+          {children}
+          <Button icon={mdiClose} label="Close" class="sheet-close" onClick={layer?.close} />
+        </div>
+      )}
+      {isTopmost && <Notices />}
+    </dialog>
+  );
+}
+
+export async function confirm(title: string, text: string, yes: string): Promise<boolean> {
+  let isConfirmed = false;
+  await openDialog((close) => (
+    <Dialog title={title}>
+      <p>{text}</p>
+      <div class="buttons end">
+        <Button onClick={close}>Cancel</Button>
+        <Button
+          class="primary"
+          onClick={() => {
+            isConfirmed = true;
+            close();
+          }}
+        >
+          {yes}
+        </Button>
+      </div>
+    </Dialog>
+  ));
+  return isConfirmed;
+}
+
+/** Asks for a name, and stays open until `use` has accepted one. */
+export function askName(
+  title: string,
+  yes: string,
+  name: string,
+  use: (name: string) => Promise<void>,
+) {
+  void openDialog((close) => (
+    <Dialog title={title}>
+      <Form submit={yes} onSubmit={(read) => use(read("name")).then(close)}>
+        <Field label="Name" name="name" defaultValue={name} required maxLength={256} />
+      </Form>
+    </Dialog>
+  ));
+}
+
+export interface Choice {
+  text: string;
+  icon: string;
+  run: () => unknown;
+}
+
+export function openMenu(title: string, choices: (Choice | false | undefined | "")[]): void {
+  const choose = (choice: Choice, close: () => void) => {
+    close();
+    return choice.run();
+  };
+  void openDialog((close) => (
+    <Dialog title={title}>
+      <div class="menu">
+        {choices.map(
+          (choice) =>
+            choice && (
+              <Button key={choice.text} icon={choice.icon} onClick={() => choose(choice, close)}>
+                {choice.text}
+              </Button>
+            ),
+        )}
+      </div>
+    </Dialog>
+  ));
+}

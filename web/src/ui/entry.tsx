@@ -1,0 +1,29 @@
+import type { ComponentChildren } from "preact";
+
+export function Panel({ title, children }: { title: string; children: ComponentChildren }) {
+  return (
+    <section class="panel">
+      <h2>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+interface EntryProps {
+  title: string;
+  about?: string;
+  children?: ComponentChildren;
+}
+
+/** A line of a short list, such as a device with its buttons. It belongs in a `ul.entries`. */
+export function Entry({ title, about, children }: EntryProps) {
+  return (
+    <li>
+      <span class="words">
+        <span class="title">{title}</span>
+        {about && <span class="about">{about}</span>}
+      </span>
+      {children}
+    </li>
+  );
+}

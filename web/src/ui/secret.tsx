@@ -1,0 +1,45 @@
+// Text that a person takes to another device: by copying it, or as a QR code.
+
+import { mdiContentCopy } from "@mdi/js";
+import { encode } from "uqr";
+import { tell } from "../state/notices";
+import { Button, Field } from "./controls";
+
+async function copy(label: string, text: string): Promise<void> {
+  try {
+    await navigator.clipboard.writeText(text);
+  } catch {
+    throw new Error("This browser does not let the page copy. Select the text and copy it.");
+  }
+  tell(`${label} copied.`);
+}
+
+export function Copyable({ label, text }: { label: string; text: string }) {
+  return (
+    <div class="copyable">
+      <Field
+        label={label}
+        value={text}
+        readOnly
+        onFocus={(event) => event.currentTarget.select()}
+      />
+      <Button
+        icon={mdiContentCopy}
+        label={`Copy ${label.toLowerCase()}`}
+        onClick={() => copy(label, text)}
+      />
+    </div>
+  );
+}
+
+export function QrCode({ label, text }: { label: string; text: string }) {
+  const { data, size } = encode(text, { ecc: "M", border: 4 });
+  const modules = data.flatMap((row, y) =>
+    row.map((isDark, x) => (isDark ? `M${x} ${y}h1v1h-1z` : "")),
+  );
+  return (
+    <svg class="qr" role="img" aria-label={label} viewBox={`0 0 ${size} ${size}`}>
+      <path d={modules.join("")} />
+    </svg>
+  );
+}

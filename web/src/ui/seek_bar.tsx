@@ -1,0 +1,42 @@
+import { useState } from "preact/hooks";
+import { clock } from "../lib/format";
+
+interface SeekBarProps {
+  /** In seconds, as is the duration. */
+  position: number;
+  duration: number;
+  onSeek: (seconds: number) => void;
+}
+
+/** Seeks when the thumb is let go. Arrow keys move by five seconds. */
+export function SeekBar({ position, duration, onSeek }: SeekBarProps) {
+  const [dragged, setDragged] = useState<number>();
+  const shown = Math.min(dragged ?? position, duration);
+  const onKeyDown = (event: KeyboardEvent) => {
+    const by = { ArrowLeft: -5, ArrowDown: -5, ArrowRight: 5, ArrowUp: 5 }[event.key];
+    if (by === undefined) return;
+    event.preventDefault();
+    onSeek(Math.max(0, Math.min(duration, position + by)));
+  };
+  return (
+    <div class="seek">
+      <span class="time">{clock(shown)}</span>
+      <input
+        type="range"
+        aria-label="Position"
+        aria-valuetext={`${clock(shown)} of ${clock(duration)}`}
+        max={duration}
+        step="any"
+        value={shown}
+        style={{ "--filled": `${(shown / (duration || Infinity)) * 100}%` }}
+        onKeyDown={onKeyDown}
+        onInput={(event) => setDragged(event.currentTarget.valueAsNumber)}
+        onChange={(event) => {
+          onSeek(event.currentTarget.valueAsNumber);
+          setDragged(undefined);
+        }}
+      />
+      <span class="time">{clock(duration)}</span>
+    </div>
+  );
+}

@@ -1,0 +1,18 @@
+import { defineConfig } from "vite";
+import { embed } from "./tools/embed";
+import { licences } from "./tools/licences";
+
+// `npm run dev` passes everything that is not the app on to a running home or gateway.
+const target = process.env.HEARTH_TO ?? "http://127.0.0.1:24370";
+const headers = { Authorization: `Bearer ${process.env.HEARTH_TOKEN ?? ""}`, Origin: target };
+
+export default defineConfig({
+  plugins: [licences(), embed(process.env.HEARTH_WEB_SOURCE)],
+  build: {
+    target: ["es2020", "safari15"],
+    assetsInlineLimit: 0,
+    chunkSizeWarningLimit: 600,
+    modulePreload: { polyfill: false },
+  },
+  server: { host: "127.0.0.1", proxy: { "/api/": { target, headers, changeOrigin: true } } },
+});
