@@ -78,11 +78,20 @@ constexpr std::array names{
     Name{find_folder, "find_folder"},
     Name{folder_found, "folder_found"},
     Name{change_personal, "change_personal"},
+    Name{manage_access, "manage_access"},
+    Name{access_shown, "access_shown"},
     Name{replication_frame, "replication_frame"},
     Name{describe_replica, "describe_replica"},
     Name{replica_described, "replica_described"},
     Name{change_members, "change_members"},
     Name{members_proposed, "members_proposed"},
+    Name{introduce_edge, "introduce_edge"},
+    Name{locate_home, "locate_home"},
+    Name{home_located, "home_located"},
+    Name{describe_edge, "describe_edge"},
+    Name{edge_described, "edge_described"},
+    Name{order_browser_dial, "order_browser_dial"},
+    Name{vouch_for_pair, "vouch_for_pair"},
 };
 
 }  // namespace

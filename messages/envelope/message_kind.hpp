@@ -80,6 +80,8 @@ enum class MessageKind : std::uint16_t {
   find_folder = 313,
   folder_found = 314,
   change_personal = 315,
+  manage_access = 316,
+  access_shown = 317,
 
   // replication
   replication_frame = 400,
@@ -87,6 +89,15 @@ enum class MessageKind : std::uint16_t {
   replica_described = 402,
   change_members = 403,
   members_proposed = 404,
+
+  // edge
+  introduce_edge = 500,
+  locate_home = 501,
+  home_located = 502,
+  describe_edge = 503,
+  edge_described = 504,
+  order_browser_dial = 505,
+  vouch_for_pair = 506,
 };
 
 /// Stable name of `kind`, empty for a number that is not one of ours.

@@ -1,4 +1,5 @@
 #include "messages/directory/usage_codec.hpp"
+#include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/wire_codec.hpp"
 #include "messages/relay/relay_messages.hpp"
 #include "messages/schema/relay.capnp.h"
@@ -85,11 +86,16 @@ struct Codec<OpenStream> {
     to.setHome(data_of(from.home));
     to.setTicket(data_of(from.ticket));
     to.setSealedRequest(data_of(from.sealed_request));
+    if (!from.browser.empty()) {
+      to.setBrowser(from.browser);
+    }
+    to.setIsAcme(from.is_acme);
   }
   static OpenStream read(Wire::Reader from, FieldReader& in) {
     return {in.id<NodeId>(from.getHome(), "home"),
             in.bytes(from.getTicket(), limits::ticket_bytes_max, "ticket"),
-            in.bytes(from.getSealedRequest(), limits::sealed_request_bytes_max, "sealed_request")};
+            in.bytes(from.getSealedRequest(), limits::sealed_request_bytes_max, "sealed_request"),
+            in.text(from.getBrowser(), edge::address_bytes_max, "browser"), from.getIsAcme()};
   }
 };
 

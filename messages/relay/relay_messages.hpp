@@ -7,6 +7,7 @@
 #include "messages/envelope/message_kind.hpp"
 
 #include <cstdint>
+#include <string>
 #include <variant>
 
 namespace hearth::relay {
@@ -74,6 +75,9 @@ struct OpenStream {
   NodeId home;
   Bytes ticket;
   Bytes sealed_request;
+  /// Set by an edge, in place of ticket and request: the IP address of the browser it passes on.
+  std::string browser = {};
+  bool is_acme = false;  ///< That browser is a certificate authority that validates the home.
   friend bool operator==(const OpenStream&, const OpenStream&) = default;
 };
 

@@ -40,6 +40,8 @@ struct OpenStream {
   home @0 :Data;           # NodeId, 32 bytes.
   ticket @1 :Data;         # Signed: docs/formats/ticket.md. Opaque here.
   sealedRequest @2 :Data;  # For the home alone: docs/formats/stream.md. Opaque here.
+  browser @3 :Text;        # Of an edge, in place of those two: the IP address of its browser.
+  isAcme @4 :Bool;         # The browser offers the ALPN protocol acme-tls/1.
 }
 
 struct AcceptStream {

@@ -5,6 +5,7 @@
 #include "messages/home/catalogue_events.hpp"
 #include "messages/home/personal_messages.hpp"
 #include "tests/support/account_page_samples.hpp"
+#include "tests/support/browser_samples.hpp"
 #include "tests/support/filler.hpp"
 #include "tests/support/group_samples.hpp"
 #include "tests/support/message_types.hpp"

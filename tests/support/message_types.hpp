@@ -9,7 +9,9 @@
 #include "messages/directory/presence_messages.hpp"
 #include "messages/directory/share_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
+#include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/home/access_messages.hpp"
 #include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/personal_messages.hpp"
@@ -40,7 +42,9 @@ using Messages = TypeList<
     home::StreamHeader, replication::ReplicationFrame, replication::DescribeReplica,
     replication::ReplicaDescribed, replication::ChangeMembers, replication::MembersProposed,
     directory::RefusePairing, directory::ReportUsage, directory::AccountQuota,
-    directory::UsageShown, home::ChangePersonal>;
+    directory::UsageShown, home::ChangePersonal, home::ManageAccess, home::AccessShown,
+    edge::IntroduceEdge, edge::LocateHome, edge::HomeLocated, edge::DescribeEdge,
+    edge::EdgeDescribed, edge::OrderBrowserDial, edge::VouchForPair>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =

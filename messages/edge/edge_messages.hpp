@@ -1,0 +1,72 @@
+#pragma once
+// The messages by which a browser's TLS connection finds its home: docs/formats/edge.md. Send them
+// only to peers that announce `link::feature_edge`.
+
+#include "messages/base/ids.hpp"
+#include "messages/base/types.hpp"
+#include "messages/edge/home_name.hpp"
+#include "messages/envelope/message_kind.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace hearth::edge {
+
+/// The longest text of an IPv6 address.
+inline constexpr std::size_t address_bytes_max = 45;
+
+/// From an edge to a directory or super-peer, once in each session. Answer: `Accepted`.
+/// Refused: `certificate_invalid`.
+struct IntroduceEdge {
+  static constexpr MessageKind kind = MessageKind::introduce_edge;
+  Bytes permit;
+  friend bool operator==(const IntroduceEdge&, const IntroduceEdge&) = default;
+};
+
+/// From an introduced edge to a directory. Refused: `home_offline`, `not_allowed`.
+struct LocateHome {
+  static constexpr MessageKind kind = MessageKind::locate_home;
+  HomeLabel label;
+  friend bool operator==(const LocateHome&, const LocateHome&) = default;
+};
+
+struct HomeLocated {
+  static constexpr MessageKind kind = MessageKind::home_located;
+  NodeId home;
+  std::vector<NodeId> super_peers;  ///< At most `limits::super_peers_per_home_max`.
+  friend bool operator==(const HomeLocated&, const HomeLocated&) = default;
+};
+
+/// From a home to a directory. Answer: `EdgeDescribed`.
+struct DescribeEdge {
+  static constexpr MessageKind kind = MessageKind::describe_edge;
+  friend bool operator==(const DescribeEdge&, const DescribeEdge&) = default;
+};
+
+struct EdgeDescribed {
+  static constexpr MessageKind kind = MessageKind::edge_described;
+  EdgeService service;
+  friend bool operator==(const EdgeDescribed&, const EdgeDescribed&) = default;
+};
+
+/// From a super-peer to a home: connect to the data port and name `pair`, and a browser's TLS
+/// connection follows. Refused: `not_allowed` (HTTPS is off).
+struct OrderBrowserDial {
+  static constexpr MessageKind kind = MessageKind::order_browser_dial;
+  std::uint64_t pair = 0;
+  std::string browser;  ///< Its IP address, as the edge saw it.
+  bool is_acme = false;
+  friend bool operator==(const OrderBrowserDial&, const OrderBrowserDial&) = default;
+};
+
+/// From a home to a super-peer: the browser of `pair` has shown a valid credential. Its bytes count
+/// towards the quota, and it no longer gives way to strangers.
+struct VouchForPair {
+  static constexpr MessageKind kind = MessageKind::vouch_for_pair;
+  std::uint64_t pair = 0;
+  friend bool operator==(const VouchForPair&, const VouchForPair&) = default;
+};
+
+}  // namespace hearth::edge

@@ -1,0 +1,36 @@
+@0xf0b977d708691c39;
+# How a browser's TLS connection finds its home: docs/formats/edge.md.
+
+using Cxx = import "/capnp/c++.capnp";
+$Cxx.namespace("hearth::wire");
+
+struct IntroduceEdge {
+  permit @0 :Data;  # Signed by a listed node. Opaque here.
+}
+
+struct LocateHome {
+  label @0 :Data;  # The first 16 bytes of a NodeId.
+}
+
+struct HomeLocated {
+  home @0 :Data;              # NodeId, 32 bytes.
+  superPeers @1 :List(Data);  # NodeIds.
+}
+
+struct DescribeEdge {
+}
+
+struct EdgeDescribed {
+  domain @0 :Text;  # Empty: the service has no edge.
+  port @1 :UInt16;
+}
+
+struct OrderBrowserDial {
+  pair @0 :UInt64;   # Names the waiting data connection.
+  browser @1 :Text;  # An IP address.
+  isAcme @2 :Bool;   # The browser offers the ALPN protocol acme-tls/1.
+}
+
+struct VouchForPair {
+  pair @0 :UInt64;
+}

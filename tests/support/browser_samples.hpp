@@ -1,0 +1,71 @@
+#pragma once
+// Samples of the messages about edges and browser access: message_samples.hpp.
+
+#include "messages/edge/edge_messages.hpp"
+#include "messages/home/access_messages.hpp"
+#include "tests/support/filler.hpp"
+
+namespace hearth::test {
+
+inline void fill(Filler& f, edge::IntroduceEdge& to) {
+  f.bytes(to.permit, limits::ticket_bytes_max);
+}
+
+inline void fill(Filler& f, edge::LocateHome& to) {
+  f.id(to.label);
+}
+
+inline void fill(Filler& f, edge::HomeLocated& to) {
+  f.id(to.home);
+  f.list(to.super_peers, limits::super_peers_per_home_max);
+}
+
+inline void fill(Filler& f, edge::EdgeDescribed& to) {
+  to.service.domain = f.largest() ? std::string(edge::domain_bytes_max, 'x') : "homes.test";
+  f.number(to.service.port);
+}
+
+inline void fill(Filler& f, edge::OrderBrowserDial& to) {
+  f.number(to.pair);
+  to.browser = f.largest() ? std::string(edge::address_bytes_max, 'f') : "192.0.2.7";
+  to.is_acme = true;
+}
+
+inline void fill(Filler& f, edge::VouchForPair& to) {
+  f.number(to.pair);
+}
+
+inline void fill(Filler& f, home::ManageAccess& to) {
+  to.action = home::AccessAction::verify;
+  to.grant_kind = home::GrantKind::app_password;
+  f.id(to.grant);
+  f.text(to.name, limits::name_bytes_max);
+  f.id(to.item);
+  f.number(to.lifetime_s);
+  to.secret = "secret";
+  to.salt = "salt";
+  to.code = "ABC234";
+  to.source = "192.0.2.7";
+  f.id(to.nonce);
+}
+
+inline void fill(Filler& f, home::Grant& to) {
+  f.id(to.id);
+  to.kind = home::GrantKind::link;
+  f.id(to.account);
+  f.id(to.device);
+  f.text(to.name, limits::name_bytes_max);
+  f.id(to.item);
+  to.extension = "mp3";
+  f.number(to.created_at_ms);
+  f.number(to.expires_at_ms);
+  f.number(to.used_at_ms);
+  to.secret = "secret";
+}
+
+inline void fill(Filler& f, home::AccessShown& to) {
+  f.list(to.grants, 3);
+  to.public_url = "https://home.test";
+}
+
+}  // namespace hearth::test
