@@ -1,6 +1,7 @@
 #include "actors/directory/directory_machine.hpp"
 
 #include "actors/directory/account_rows.hpp"
+#include "actors/directory/edge_requests.hpp"
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
@@ -122,6 +123,7 @@ Effects<ToGroup> DirectoryMachine::step(const PeerUp& input, Instant /*now*/) {
 /// What was asked after the connection broke would wait in the link for the next one: nobody shall
 /// wait for a leader that may never come back.
 Effects<ToGroup> DirectoryMachine::step(const PeerDown& input, Instant /*now*/) {
+  edges_.forget(input.node, input.session);
   const auto found = sources_.find(input.node);
   if (found != sources_.end() && found->second.session == input.session) {
     sources_.erase(found);
@@ -217,6 +219,10 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
     case MessageKind::report_presence:
       return answer_envelope(header.value(), on_report(input, now));
     case MessageKind::forwarded: return on_forwarded(input, now, effects);
+    case MessageKind::introduce_edge:
+    case MessageKind::locate_home:
+    case MessageKind::describe_edge:
+      return answer_edge_request(input, header.value(), config_.nodes, presence_, edges_);
     default: break;
   }
   Question question{
@@ -463,7 +469,9 @@ void DirectoryMachine::on_answer(const Answered& input, Effects<Command>& effect
 Effects<ToGroup> DirectoryMachine::step(const NodesListed& input, Instant /*now*/) {
   config_.nodes = input.nodes;
   presence_.keep_listed(config_.nodes);
-  return {};
+  Effects<Command> effects;
+  edges_.keep_permitted(config_.nodes, effects.link);
+  return effects;
 }
 
 Result<Accepted> DirectoryMachine::on_report(const Delivered& input, Instant now) {

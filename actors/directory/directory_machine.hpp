@@ -10,6 +10,7 @@
 #include "actors/directory/presence_table.hpp"
 #include "actors/directory/recent_accounts.hpp"
 #include "actors/runtime/clock.hpp"
+#include "actors/runtime/edge_sessions.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/identity.hpp"
@@ -173,6 +174,7 @@ class DirectoryMachine {
   /// Of directories that were linked to us; zero: no longer.
   std::map<NodeId, std::uint64_t> sessions_;
   PresenceTable presence_;
+  EdgeSessions edges_;
   RecentAccounts known_;
   GuessLimit<NodeId> wrong_by_device_{wrong_names_per_device_max};  ///< Of names of accounts.
   GuessLimit<AccountId> wrong_by_account_{wrong_names_per_account_max};

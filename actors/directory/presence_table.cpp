@@ -2,6 +2,8 @@
 
 #include "messages/base/limits.hpp"
 
+#include <algorithm>
+
 namespace hearth::directory {
 
 PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const ReportPresence& report,
@@ -112,6 +114,14 @@ std::vector<NodeId> PresenceTable::super_peers_of(const NodeId& home) const {
     }
   }
   return found;
+}
+
+std::optional<NodeId> PresenceTable::home_with(const edge::HomeLabel& label) const {
+  NodeId lowest;
+  std::copy(label.bytes.begin(), label.bytes.end(), lowest.bytes.begin());
+  const auto found = places_.lower_bound(lowest);
+  const bool matches = found != places_.end() && edge::label_of(found->first) == label;
+  return matches ? std::optional(found->first) : std::nullopt;
 }
 
 }  // namespace hearth::directory

@@ -3,9 +3,11 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
 #include "messages/directory/presence_messages.hpp"
+#include "messages/edge/home_name.hpp"
 #include "messages/seal/node_list.hpp"
 
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace hearth::directory {
@@ -38,6 +40,9 @@ class PresenceTable {
   /// The super-peers of `home`, the one where it arrived last first; at most
   /// `limits::super_peers_per_home_max`.
   [[nodiscard]] std::vector<NodeId> super_peers_of(const NodeId& home) const;
+
+  /// The attached home whose id begins with `label`.
+  [[nodiscard]] std::optional<NodeId> home_with(const edge::HomeLabel& label) const;
 
   /// Calls `visit` with every super-peer and home that is attached there, in this order.
   template <class Visit>

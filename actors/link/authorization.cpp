@@ -12,6 +12,7 @@ constexpr std::string_view replicas = "replicas";  // likewise
 constexpr std::string_view relay = "relay";        // of a super-peer
 constexpr std::string_view home = "home";          // of a home
 constexpr std::string_view client = "client";      // of a client
+constexpr std::string_view browsers = "browsers";  // of a home
 
 constexpr std::array table{
     Permission{Role::client, accounts, MessageKind::append_event},
@@ -56,6 +57,15 @@ constexpr std::array table{
     Permission{Role::client, home, MessageKind::show_scan},
     Permission{Role::client, home, MessageKind::change_personal},
     Permission{Role::client, home, MessageKind::renew_ticket},
+    Permission{Role::client, home, MessageKind::manage_access},
+
+    // An edge is a client on the link. Its permit is checked by the receiving machine.
+    Permission{Role::client, accounts, MessageKind::introduce_edge},
+    Permission{Role::client, accounts, MessageKind::locate_home},
+    Permission{Role::client, relay, MessageKind::introduce_edge},
+    Permission{Role::home, accounts, MessageKind::describe_edge},
+    Permission{Role::home, relay, MessageKind::vouch_for_pair},
+    Permission{Role::super_peer, browsers, MessageKind::order_browser_dial},
 };
 
 }  // namespace

@@ -23,6 +23,7 @@ class Admission {
   Admission(NodeId self, seal::NodeList nodes, const WallClock& clock);
 
   void replace_nodes(seal::NodeList nodes) { nodes_ = std::move(nodes); }
+  [[nodiscard]] const seal::NodeList& nodes() const { return nodes_; }
 
   /// Until when the ticket gives `client` leave to reach `home`. `home_keys` are the home's proven
   /// keys while it is attached here: it may issue tickets for itself, directories may for all.

@@ -48,7 +48,7 @@ void RelayMachine::send_away(Instant now, Effects& out) {
   }
   auto room = std::max(told_at_least, peers_.size() / ticks_to_tell_all);
   for (auto& [id, peer] : peers_) {
-    const bool is_client = peer.info.role == Role::client;
+    const bool is_client = peer.info.role == Role::client && !edges_.has(id, peer.info.session);
     if (room == 0 || (!is_client && !peer.certified_until) || peer.leave_due > now) {
       continue;
     }

@@ -75,7 +75,8 @@ void RelayEngineMachine::take_order(ConnectionId id, Connection& connection, Ins
   connection.key = key->first;
   connection.peer = key->second.peer;
   key->second.open.insert(id);
-  const bool too_many = ++connections_by_peer_[connection.peer] > limits_.per_key;
+  const bool too_many =
+      ++connections_by_peer_[connection.peer] > limits_.per_key && !key->second.is_edge;
   const auto& order = *connection.responder->order();
   if (const auto* accept = std::get_if<AcceptStream>(&order)) {
     return too_many ? close(id, true, out) : take_accept(id, connection, accept->pair, out);
@@ -166,7 +167,8 @@ EngineEffects RelayEngineMachine::order(const RelayCommand& command, Instant now
 }
 
 void RelayEngineMachine::on(const InstallKey& order, EngineEffects&) {
-  keys_[order.key.name] = {order.key, order.peer, order.role, {}};
+  auto& key = keys_[order.key.name];
+  key = {order.key, order.peer, order.role, std::move(key.open), order.is_edge};
 }
 
 void RelayEngineMachine::on(const RemoveKey& order, EngineEffects& out) {
@@ -227,9 +229,10 @@ void RelayEngineMachine::on(const CutPairs& order, EngineEffects& out) {
 
 void RelayEngineMachine::join(PairId id, Pair& pair, ConnectionId home_leg, EngineEffects& out) {
   pair.home_leg = home_leg;
-  out.emplace_back(
-      SendBytes{pair.client, connections_.at(pair.client).responder->status(ErrorCode::none)});
-  out.emplace_back(Join{pair.client, home_leg});
+  auto& responder = *connections_.at(pair.client).responder;
+  out.emplace_back(SendBytes{pair.client, responder.status(ErrorCode::none)});
+  const bool is_browser = !std::get<OpenStream>(*responder.order()).browser.empty();
+  out.emplace_back(Join{pair.client, home_leg, is_browser});
   for (const auto leg : {pair.client, home_leg}) {
     settle(leg);
     connections_.at(leg).state = State::joined;

@@ -55,6 +55,8 @@ struct SendBytes {
 struct Join {
   ConnectionId client = 0;
   ConnectionId home = 0;
+  /// The ends exchange no credit, so a paused player stops reading for as long as it likes.
+  bool may_stall = false;
 };
 /// Nothing more will be sent to it.
 struct ShutDown {
@@ -125,6 +127,7 @@ class RelayEngineMachine {
     NodeId peer;
     Role role = Role::none;
     std::set<ConnectionId> open;  ///< With an order, not joined.
+    bool is_edge = false;
   };
   using Connections = std::unordered_map<ConnectionId, Connection>;
 

@@ -45,7 +45,8 @@ void RelayMachine::relieve(Instant now, Effects& out) {
   }
   auto room = 1 + limits_.homes / relieved_over_ticks;
   for (auto& [id, peer] : peers_) {
-    if (room > 0 && peer.certified_until && peer.leave_due <= now && !used.contains(id)) {
+    if (room > 0 && peer.certified_until && peer.leave_due <= now && !used.contains(id) &&
+        !browsers_.has_listeners(id)) {
       HEARTH_PROBE(true, "relay: a crowded super-peer sends a home away");
       --room;
       tell_to_leave(id, peer, now, out);

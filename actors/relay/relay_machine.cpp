@@ -3,6 +3,7 @@
 #include "actors/runtime/answer_header.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <algorithm>
@@ -25,6 +26,7 @@ RelayMachine::RelayMachine(NodeId self, seal::NodeList nodes, const WallClock& c
       clock_(clock),
       limits_(limits),
       presence_(nodes),
+      browsers_(limits.browsers),
       usage_(limits.bills) {}
 
 Result<void> RelayMachine::recover(const storage::LogReader& log) {
@@ -105,6 +107,7 @@ RelayMachine::Effects RelayMachine::step(const NodesListed& listed, Instant /*no
   const auto before = presence_.directories();
   admission_.replace_nodes(listed.nodes);
   presence_.replace_nodes(listed.nodes);
+  edges_.keep_permitted(listed.nodes, out.link);
   std::erase_if(closed_, [&listed](const auto& each) {
     return listed.nodes.find(each.second.said_by) == nullptr;
   });
@@ -154,6 +157,9 @@ void RelayMachine::forget_session(const NodeId& node, Effects& out) {
   if (peer.certified_until) {
     presence_.departed(node);
   }
+  // No ticket ends a browser's pair. The browser connects again, perhaps by another super-peer.
+  cut(browsers_.pairs_of(node), ErrorCode::unreachable, out);
+  edges_.forget(node, peer.info.session);
   // The link ends tunnels together with their session: only our own list is left to clear.
   for (auto& [parties, standing] : standings_) {
     if (parties.client == node || parties.home == node) {
@@ -183,7 +189,7 @@ RelayCounts RelayMachine::counts() const {
   RelayCounts counts;
   for (const auto& [id, peer] : peers_) {
     counts.homes += peer.certified_until ? 1 : 0;
-    counts.clients += peer.info.role == Role::client ? 1 : 0;
+    counts.clients += peer.info.role == Role::client && !edges_.has(id, peer.info.session) ? 1 : 0;
   }
   for (const auto& [parties, standing] : standings_) {
     counts.tunnels += standing.tunnels.size();
@@ -208,6 +214,10 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
     report_presence(now, out);
   } else if (header.value().kind == MessageKind::present_ticket) {
     done = present_ticket(message, now);
+  } else if (header.value().kind == MessageKind::introduce_edge) {
+    done = introduce_edge(message, out);
+  } else if (header.value().kind == MessageKind::vouch_for_pair) {
+    done = take_vouch(message, out);
   } else if (header.value().kind == MessageKind::open_tunnel) {
     done = offer_tunnel(message, header.value(), now, out);
     if (done) {
@@ -263,6 +273,27 @@ Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now)
   const auto& client = peers_.at(message.from).info;
   const auto standing = extend_standing(client, request.value().home, request.value().ticket, now);
   return standing ? Result<void>() : standing.error();
+}
+
+Result<void> RelayMachine::introduce_edge(const Delivered& message, Effects& out) {
+  auto introduced = edges_.introduce(message, admission_.nodes());
+  if (introduced) {
+    const auto& peer = peers_.at(message.from).info;
+    out.commands.emplace_back(
+        InstallKey{seal::data_key(peer.exported), peer.node, peer.role, true});
+  }
+  return introduced;
+}
+
+Result<void> RelayMachine::take_vouch(const Delivered& message, Effects& out) {
+  const auto request = unpack<edge::VouchForPair>(message.envelope);
+  if (!request) {
+    return request.error();
+  }
+  auto due = browsers_.vouch(request.value().pair, message.from);
+  usage_.meter(due.account, due.bytes);
+  cut(std::move(due.displaced), ErrorCode::limit_reached, out);
+  return {};
 }
 
 Result<RelayMachine::Standing*> RelayMachine::extend_standing(const PeerInfo& client,

@@ -6,10 +6,12 @@
 // to that home. Tickets and certificates are verified offline. Runs in the actor "relay".
 
 #include "actors/relay/admission.hpp"
+#include "actors/relay/browser_pairs.hpp"
 #include "actors/relay/presence_reporter.hpp"
 #include "actors/relay/relay_ports.hpp"
 #include "actors/relay/usage_outbox.hpp"
 #include "actors/runtime/clock.hpp"
+#include "actors/runtime/edge_sessions.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/envelope/header.hpp"
@@ -36,6 +38,7 @@ struct RelayLimits {
   std::size_t bills = 100'000;  ///< Of accounts whose groups have not counted them.
   /// So many records after the last snapshot there is a new one, and the log is trimmed.
   std::uint64_t snapshot_after = 10'000;
+  BrowserLimits browsers = {};
 };
 
 /// Pure but for reading rows when it starts. Bills are records, each with its row, which goes when
@@ -118,6 +121,8 @@ class RelayMachine {
   Result<void> offer_tunnel(const Delivered& message, const Header& header, Instant now,
                             Effects& out);
   Result<void> present_ticket(const Delivered& message, Instant now);
+  Result<void> introduce_edge(const Delivered& message, Effects& out);
+  Result<void> take_vouch(const Delivered& message, Effects& out);
 
   void on(const TunnelOffer& offer, const Answered& answer, Instant now, Effects& out);
   void on(const DialOrder& order, const Answered& answer, Instant now, Effects& out);
@@ -129,6 +134,11 @@ class RelayMachine {
   void on(const DrainAsked& asked, Instant now, Effects& out);
 
   Result<void> admit(const OpenWanted& wanted, Instant now, Effects& out);
+  Result<void> admit_browser(const OpenWanted& wanted, Effects& out);
+  /// The home, if it is attached and its account may begin one more stream.
+  [[nodiscard]] Result<const Peer*> payer_for(const NodeId& home) const;
+  [[nodiscard]] PairId next_pair() { return (epoch_ << 32U) | next_pair_++; }
+  static void cut(std::vector<PairId> pairs, ErrorCode reason, Effects& out);
   /// Verifies `ticket` and lets the client's leave last as long as it says.
   Result<Standing*> extend_standing(const PeerInfo& client, const NodeId& home, BytesView ticket,
                                     Instant now);
@@ -181,6 +191,8 @@ class RelayMachine {
   std::map<ClientAndHome, Standing> standings_;
   std::map<PairId, Stream> pairs_;
   std::map<NodeId, std::size_t> streams_by_node_;  ///< Of clients and of homes.
+  EdgeSessions edges_;
+  BrowserPairs browsers_;
   std::map<std::uint64_t, Pending> pending_;
   UsageOutbox usage_;
   std::size_t bills_refused_ = 0;

@@ -90,6 +90,7 @@ struct InstallKey {
   seal::DataKey key;
   NodeId peer;
   Role role = Role::none;  ///< `client` or `home`.
+  bool is_edge = false;    ///< It stands for many browsers, so the limit for one peer is lifted.
 };
 
 /// The control session is over: its key opens no more connections, and those that are not paired

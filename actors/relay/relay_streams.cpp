@@ -2,6 +2,7 @@
 
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/probe.hpp"
+#include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <algorithm>
@@ -33,7 +34,9 @@ RelayMachine::Effects RelayMachine::step(const Answered& answer, Instant now) {
 // ---- streams ----
 
 void RelayMachine::on(const OpenWanted& wanted, Instant now, Effects& out) {
-  if (const auto admitted = admit(wanted, now, out); !admitted) {
+  const auto admitted =
+      wanted.open.browser.empty() ? admit(wanted, now, out) : admit_browser(wanted, out);
+  if (!admitted) {
     out.commands.emplace_back(DenyOpen{wanted.connection, admitted.error().code});
   }
 }
@@ -49,22 +52,16 @@ Result<void> RelayMachine::admit(const OpenWanted& wanted, Instant now, Effects&
   if (!standing) {
     return standing.error();
   }
-  const auto* home = attached(parties.home);
-  if (home == nullptr) {
-    HEARTH_PROBE(true, "relay: an OPEN finds no home");
-    return Error{ErrorCode::home_offline, "the home is not here"};
+  const auto home = payer_for(parties.home);
+  if (!home) {
+    return home.error();
   }
-  const auto allowed = check_quota(*home);
-  if (const auto room = allowed ? check_outbox(*home) : allowed; !room) {
-    return room.error();
-  }
-  if (pairs_.size() >= limits_.streams ||
-      streams_of(parties.client) >= limits_.streams_per_client ||
+  if (streams_of(parties.client) >= limits_.streams_per_client ||
       streams_of(parties.home) >= limits_.streams_per_home) {
     return Error{ErrorCode::limit_reached, "streams"};
   }
-  const PairId pair = (epoch_ << 32U) | next_pair_++;
-  pairs_.emplace(pair, Stream{parties, home->account});
+  const auto pair = next_pair();
+  pairs_.emplace(pair, Stream{parties, home.value()->account});
   standing.value()->pairs.push_back(pair);
   ++streams_by_node_[parties.client];
   ++streams_by_node_[parties.home];
@@ -75,6 +72,54 @@ Result<void> RelayMachine::admit(const OpenWanted& wanted, Instant now, Effects&
   return {};
 }
 
+/// An edge brings no ticket: the home's HTTPS server decides what a browser gets.
+Result<void> RelayMachine::admit_browser(const OpenWanted& wanted, Effects& out) {
+  const auto client = peers_.find(wanted.client);
+  if (client == peers_.end() || !edges_.has(wanted.client, client->second.info.session)) {
+    return Error{ErrorCode::not_allowed, "only an edge passes browsers on"};
+  }
+  const auto& open = wanted.open;
+  const auto home = payer_for(open.home);
+  if (!home) {
+    return home.error();
+  }
+  if ((home.value()->info.features & link::feature_edge) == 0) {
+    return Error{ErrorCode::home_outdated, "the home serves no browsers"};
+  }
+  const auto pair = next_pair();
+  const auto& account = home.value()->account;
+  pairs_.emplace(pair, Stream{{wanted.client, open.home}, account});
+  cut(browsers_.add(pair, {wanted.client, open.home, account, open.browser}),
+      ErrorCode::limit_reached, out);
+  out.commands.emplace_back(ExpectLeg{wanted.connection, pair, open.home});
+  const edge::OrderBrowserDial order{pair, open.browser, open.is_acme};
+  ask(DialOrder{wanted.connection},
+      {.to = open.home, .envelope = pack(header_to(open.home, "browsers"), order)}, out);
+  return {};
+}
+
+Result<const RelayMachine::Peer*> RelayMachine::payer_for(const NodeId& home) const {
+  const auto* here = attached(home);
+  if (here == nullptr) {
+    HEARTH_PROBE(true, "relay: an OPEN finds no home");
+    return Error{ErrorCode::home_offline, "the home is not here"};
+  }
+  const auto allowed = check_quota(*here);
+  if (const auto room = allowed ? check_outbox(*here) : allowed; !room) {
+    return room.error();
+  }
+  if (pairs_.size() >= limits_.streams) {
+    return Error{ErrorCode::limit_reached, "streams"};
+  }
+  return here;
+}
+
+void RelayMachine::cut(std::vector<PairId> pairs, ErrorCode reason, Effects& out) {
+  if (!pairs.empty()) {
+    out.commands.emplace_back(CutPairs{std::move(pairs), reason});
+  }
+}
+
 void RelayMachine::on(const DialOrder& order, const Answered& answer, Instant, Effects& out) {
   if (!answer.answer) {
     HEARTH_PROBE(true, "relay: a home does not take a dial order");
@@ -83,19 +128,31 @@ void RelayMachine::on(const DialOrder& order, const Answered& answer, Instant, E
 }
 
 void RelayMachine::on(const PairsMetered& metered, Instant, Effects& out) {
+  std::vector<PairId> over_quota;  // A browser keeps one connection for all that it plays.
   for (const auto& pair : metered.pairs) {
     charge(pair);
+    const auto open = pairs_.find(pair.pair);
+    if (open != pairs_.end() && browsers_.has(pair.pair) &&
+        usage_.has_used_up(open->second.account, this_month())) {
+      over_quota.push_back(pair.pair);
+    }
   }
+  cut(std::move(over_quota), ErrorCode::quota_exceeded, out);
   write_bills(out);
 }
 
-void RelayMachine::on(const PairEnded& ended, Instant, Effects& out) {
+void RelayMachine::on(const PairEnded& ended, Instant now, Effects& out) {
   charge(ended.rest);
   if (ended.reason == ErrorCode::stopping) {  // There may be no later.
     write_bills(out);
   }
   const auto pair = pairs_.find(ended.rest.pair);
   if (pair == pairs_.end()) {
+    return;
+  }
+  if (browsers_.has(pair->first)) {
+    browsers_.end(pair->first, now);
+    pairs_.erase(pair);
     return;
   }
   const auto& parties = pair->second.parties;

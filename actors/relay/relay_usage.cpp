@@ -34,7 +34,8 @@ directory::UsageMonth RelayMachine::this_month() const {
 void RelayMachine::charge(const PairMetered& metered) {
   if (const auto pair = pairs_.find(metered.pair); pair != pairs_.end()) {
     const std::uint64_t times = HEARTH_MUTANT("charge-twice") ? 2 : 1;
-    usage_.meter(pair->second.account, {metered.to_client * times, metered.to_home});
+    const auto due = browsers_.charge(metered);
+    usage_.meter(pair->second.account, {due.to_clients * times, due.to_homes});
   }
 }
 

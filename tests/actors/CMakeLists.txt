@@ -37,3 +37,9 @@ hearth_test(library
     actors/library_properties_test.cpp actors/library_views_test.cpp
     actors/personal_views_test.cpp actors/personal_log_test.cpp
   LINKS hearth::machines)
+
+hearth_test(edge
+  SOURCES
+    actors/edge_hello_test.cpp actors/edge_engine_machine_test.cpp actors/edge_machine_test.cpp
+    actors/relay_browsers_test.cpp support/golden_file.cpp
+  LINKS hearth::edge_machines)

@@ -77,3 +77,5 @@ hearth_fuzz(replica_rows
 hearth_fuzz(export SOURCES fuzz_export.cpp SEEDS fuzz/corpus/export LINKS hearth::machines)
 hearth_fuzz(pairing_link
   SOURCES fuzz_pairing_link.cpp SEEDS fuzz/corpus/pairing_link LINKS hearth::messages)
+hearth_fuzz(client_hello
+  SOURCES fuzz_client_hello.cpp SEEDS fuzz/corpus/client_hello LINKS hearth::edge_machines)

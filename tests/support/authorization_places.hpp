@@ -10,6 +10,7 @@
 #include "actors/relay/relay_machine.hpp"
 #include "messages/home/sealed_request.hpp"
 #include "messages/relay/relay_messages.hpp"
+#include "messages/seal/edge_permit.hpp"
 #include "messages/seal/ticket.hpp"
 #include "tests/support/authorization_table.hpp"
 #include "tests/support/directory_place.hpp"
@@ -54,6 +55,11 @@ inline seal::NodeList node_list() {
                         {{"127.0.0.1", 3}},
                         false});
   return list;
+}
+
+inline edge::IntroduceEdge introduction() {
+  return {seal::sign_edge_permit(identity(Standing::gateway).id, {"homes.test"},
+                                 identity(Standing::directory))};
 }
 
 /// What the actor has done so far, in numbers.
@@ -132,6 +138,10 @@ class Directory {
       case MessageKind::report_usage:
         return made(
             directory::ReportUsage{{household_, directory::month_of(test::noon), 1, {7, 1}}});
+      case MessageKind::introduce_edge: return made(introduction());
+      case MessageKind::locate_home:
+        return made(edge::LocateHome{edge::label_of(identity(Standing::home).id)});
+      case MessageKind::describe_edge: return made(edge::DescribeEdge{});
       default: return made(passed_on());
     }
   }
@@ -261,6 +271,8 @@ class SuperPeer {
     switch (kind) {
       case MessageKind::attach_home: return made(attachment());
       case MessageKind::present_ticket: return made(relay::PresentTicket{home, ticket()});
+      case MessageKind::introduce_edge: return made(introduction());
+      case MessageKind::vouch_for_pair: return made(edge::VouchForPair{1});
       default: return made(relay::OpenTunnel{home, 1, ticket()});
     }
   }
@@ -355,6 +367,7 @@ class Home {
       case MessageKind::offer_tunnel:
         return made(relay::OfferTunnel{7, identity(Standing::gateway).id});
       case MessageKind::leave_relay: return made(relay::LeaveRelay{});
+      case MessageKind::manage_access: return made(home::ManageAccess{});
       default: return made(dialling());
     }
   }

@@ -116,6 +116,16 @@ struct Leave {
       {Role::client, "home", show_scan, members},
       {Role::client, "home", change_personal, members},
       {Role::client, "home", renew_ticket, members},
+      {Role::client, "home", manage_access, members},
+
+      // With an edge's permit for the keys of the gateway.
+      {Role::client, "accounts", introduce_edge, {gateway}},
+      {Role::client, "accounts", locate_home, {gateway}},
+      {Role::client, "relay", introduce_edge, {gateway}},
+      // The domain is public, and a vouch counts only for a pair of the sender.
+      {Role::home, "accounts", describe_edge, everybody},
+      {Role::home, "relay", vouch_for_pair, everybody},
+      {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
   };
   return table;
 }
@@ -131,7 +141,8 @@ inline const std::vector<MessageKind> never_sent{
     MessageKind::home_described, MessageKind::items_page, MessageKind::scan_shown,
     MessageKind::replica_described, MessageKind::members_proposed, MessageKind::account_found,
     MessageKind::folder_found, MessageKind::logged_in, MessageKind::account_shown,
-    MessageKind::usage_shown,
+    MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
+    MessageKind::edge_described,
     // Between groups, within `forwarded`.
     MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
     MessageKind::settle_claim, MessageKind::share_news,

@@ -1,0 +1,135 @@
+#include "actors/edge/browser_dial_machine.hpp"
+
+#include "actors/runtime/answer_header.hpp"
+#include "messages/envelope/codec.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hearth::edge {
+
+Header BrowserDialMachine::header_to(const NodeId& node, const char* actor) const {
+  Header header;
+  header.from = {self_, name};
+  header.to = {node, actor};
+  return header;
+}
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Instant /*now*/) {
+  Effects out;
+  if (const auto* vouch = std::get_if<Vouch>(&input)) {
+    if (servers_.contains(vouch->super_peer)) {
+      out.tells.push_back({vouch->super_peer, link::TrafficClass::command,
+                           pack(header_to(vouch->super_peer, "relay"), VouchForPair{vouch->pair})});
+    }
+    return out;
+  }
+  is_enabled_ = std::get<EnableBrowsers>(input).is_enabled;
+  pause_ = pause_first;
+  ask_directory(out);
+  return out;
+}
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const PeerUp& up, Instant /*now*/) {
+  Effects out;
+  if (up.peer.role == Role::directory || up.peer.role == Role::super_peer) {
+    servers_.insert_or_assign(up.peer.node, up.peer);
+  }
+  if (up.peer.role == Role::directory) {
+    pause_ = pause_first;
+    ask_directory(out);
+  }
+  return out;
+}
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Instant /*now*/) {
+  const auto server = servers_.find(down.node);
+  if (server != servers_.end() && server->second.session == down.session) {
+    servers_.erase(server);
+  }
+  return {};
+}
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const NodesListed& listed, Instant /*now*/) {
+  nodes_ = listed.nodes;
+  return {};
+}
+
+// ---- the domain ----
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const TimerFired& fired, Instant /*now*/) {
+  Effects out;
+  if (fired.timer == last_timer_) {
+    ask_directory(out);
+  }
+  return out;
+}
+
+/// The directories take turns, because one of them may be cut off from the edges.
+void BrowserDialMachine::ask_directory(Effects& out) {
+  std::vector<const PeerInfo*> directories;
+  for (const auto& [id, server] : servers_) {
+    if (server.role == Role::directory) {
+      directories.push_back(&server);
+    }
+  }
+  if (!is_enabled_ || is_asking_ || directories.empty()) {
+    return;
+  }
+  const auto& directory = *directories[questions_++ % directories.size()];
+  if ((directory.features & link::feature_edge) == 0) {
+    out.commands.emplace_back(EdgeService{});
+    return ask_again(false, out);
+  }
+  is_asking_ = true;
+  out.asks.push_back({.token = questions_,
+                      .to = directory.node,
+                      .envelope = pack(header_to(directory.node, "accounts"), DescribeEdge{})});
+}
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Instant /*now*/) {
+  Effects out;
+  is_asking_ = false;
+  const auto described =
+      answer.answer ? unpack<EdgeDescribed>(answer.answer.value()) : answer.answer.error();
+  if (described && is_enabled_) {
+    out.commands.emplace_back(described.value().service);
+  }
+  ask_again(described && !described.value().service.domain.empty(), out);
+  return out;
+}
+
+void BrowserDialMachine::ask_again(bool has_edge, Effects& out) {
+  out.timers.push_back({++last_timer_, has_edge ? pause_with_edge : pause_});
+  pause_ = has_edge ? pause_first : std::min(2 * pause_, pause_without_edge_max);
+}
+
+// ---- browsers ----
+
+BrowserDialMachine::Effects BrowserDialMachine::step(const Delivered& message, Instant /*now*/) {
+  Effects out;
+  auto answer = take_order(message, out);
+  if (message.reply_to) {
+    out.replies.push_back({*message.reply_to, std::move(answer)});
+  }
+  return out;
+}
+
+Result<Envelope> BrowserDialMachine::take_order(const Delivered& message, Effects& out) const {
+  const auto header = header_of(message.envelope);
+  auto order = header ? unpack<OrderBrowserDial>(message.envelope) : header.error();
+  if (!order) {
+    return order.error();
+  }
+  const auto* listed = nodes_.find(message.from);
+  const auto server = servers_.find(message.from);
+  if (!is_enabled_ || listed == nullptr || server == servers_.end()) {
+    return Error{ErrorCode::not_allowed, "this home takes no browsers from that super-peer"};
+  }
+  out.commands.emplace_back(DialBrowser{message.from, listed->data,
+                                        seal::data_key(server->second.exported),
+                                        std::move(order.value())});
+  return pack(answer_header(header.value()), Accepted{});
+}
+
+}  // namespace hearth::edge

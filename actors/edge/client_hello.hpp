@@ -1,0 +1,41 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
+
+#include <cstddef>
+#include <optional>
+#include <string>
+
+namespace hearth::edge {
+
+/// All that an edge reads of a TLS connection.
+struct ClientHello {
+  std::string server_name;  ///< Lower case, without a final dot. Empty: the hello names none.
+  bool is_acme = false;     ///< It offers the ALPN protocol acme-tls/1 (RFC 8737).
+  friend bool operator==(const ClientHello&, const ClientHello&) = default;
+};
+
+/// ClientHelloReader gathers the first message of a TLS connection (RFC 8446, 4.1.2), which may
+/// come in any number of TCP segments and TLS records. Its time is linear in the bytes.
+class ClientHelloReader {
+ public:
+  static constexpr std::size_t hello_bytes_max = 16U << 10U;
+  /// With the headers of the records.
+  static constexpr std::size_t received_bytes_max = 20U << 10U;
+
+  /// Takes at most `room()` bytes, and returns the hello once it is complete. Call it no more after
+  /// a hello or an error. Errors: `message_malformed`, `frame_oversized`.
+  [[nodiscard]] Result<std::optional<ClientHello>> feed(BytesView bytes);
+
+  [[nodiscard]] std::size_t room() const { return received_bytes_max - received_.size(); }
+  /// Everything that was fed, unchanged.
+  [[nodiscard]] const Bytes& received() const { return received_; }
+
+ private:
+  Bytes received_;
+  std::size_t parsed_ = 0;  ///< Bytes of `received_` in complete records.
+  Bytes message_;           ///< The contents of those records.
+};
+
+}  // namespace hearth::edge

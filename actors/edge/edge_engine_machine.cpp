@@ -1,0 +1,346 @@
+#include "actors/edge/edge_engine_machine.hpp"
+
+namespace hearth::edge {
+
+namespace {
+
+/// A fatal alert, which needs no keys this early. Source: RFC 8446, 6.
+Bytes alert_for(Refusal why) {
+  constexpr std::uint8_t access_denied = 49;
+  constexpr std::uint8_t decode_error = 50;
+  constexpr std::uint8_t internal_error = 80;
+  constexpr std::uint8_t unrecognized_name = 112;
+  // A name that no home has looks the same as that of a home which is switched off.
+  const bool is_name = why == Refusal::name_unknown || why == Refusal::home_unreachable;
+  const auto description = is_name                          ? unrecognized_name
+                           : why == Refusal::not_tls        ? decode_error
+                           : why == Refusal::quota_exceeded ? access_denied
+                                                            : internal_error;
+  return {21, 3, 3, 0, 2, 2, description};
+}
+
+constexpr std::string_view plain_http_answer =
+    "HTTP/1.1 400 Bad Request\r\nContent-Type: text/plain\r\nConnection: close\r\n\r\n"
+    "This port speaks HTTPS. Begin the address with https://.\n";
+
+bool looks_like_http(const Bytes& received) {
+  return !received.empty() && received.front() >= 'A' && received.front() <= 'Z';
+}
+
+}  // namespace
+
+EdgeEngineMachine::EdgeEngineMachine(std::string domain, const EdgeLimits& limits)
+    : domain_(std::move(domain)),
+      limits_(limits),
+      hellos_(limits.hellos_per_source_burst, limits.hello_interval) {}
+
+relay::EngineCounts EdgeEngineMachine::counts() const {
+  return {all_.size(), pending_.size(), all_.size() - pending_.size(), refused_};
+}
+
+// ---- browsers ----
+
+EdgeEffects EdgeEngineMachine::accepted(ConnectionId id, const std::string& source, Instant now) {
+  EdgeEffects out;
+  const bool has_room = make_room(source, out);
+  const auto& browser =
+      browsers_.emplace(id, Browser{source, std::make_unique<Pending>()}).first->second;
+  if (!has_room) {
+    refuse(id, Refusal::too_many, out);
+    return out;
+  }
+  all_.add(id, source);
+  pending_.add(id, source);
+  set_deadline(id, now + limits_.hello_deadline);
+  out.emplace_back(relay::ReadUpTo{id, browser.pending->reader.room()});
+  return out;
+}
+
+/// Old pending connections give way first, so a flood of silent ones keeps nobody out. A joined one
+/// gives way only if the edge is full and its source has clearly more than the newcomer's.
+bool EdgeEngineMachine::make_room(const std::string& source, EdgeEffects& out) {
+  const auto own_pending = pending_.count_of(source);
+  const bool is_source_full = all_.count_of(source) >= limits_.browsers_per_source;
+  const bool is_full = all_.size() >= limits_.browsers;
+  if (own_pending >= limits_.pending_per_source || (is_source_full && own_pending > 0)) {
+    refuse(pending_.oldest_of(source), Refusal::too_many, out);
+  } else if (is_source_full) {
+    return false;
+  } else if (pending_.size() >= limits_.pending || (is_full && pending_.size() > 0)) {
+    refuse(pending_.victim(), Refusal::too_many, out);
+  } else if (is_full) {
+    if (all_.count_of(all_.heaviest()) <= all_.count_of(source) + 1) {
+      return false;
+    }
+    refuse(all_.victim(), Refusal::too_many, out);
+  }
+  return true;
+}
+
+EdgeEffects EdgeEngineMachine::bytes(ConnectionId id, BytesView bytes, Instant now) {
+  EdgeEffects out;
+  const auto owner = browser_of(id);
+  const auto* pending = owner == 0 ? nullptr : browsers_.at(owner).pending.get();
+  if (pending != nullptr && owner != id) {
+    read_preface(owner, bytes, now, out);
+  } else if (pending != nullptr && !pending->route) {
+    read_hello(id, bytes, now, out);
+  }
+  return out;
+}
+
+void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now,
+                                   EdgeEffects& out) {
+  auto& browser = browsers_.at(id);
+  auto& pending = *browser.pending;
+  const auto hello = pending.reader.feed(bytes);
+  if (!hello) {
+    return refuse(id, Refusal::not_tls, out);
+  }
+  if (!hello.value()) {
+    out.emplace_back(relay::ReadUpTo{id, pending.reader.room()});
+    return;
+  }
+  const auto label = label_in(hello.value()->server_name, domain_);
+  if (!label) {
+    return refuse(id, Refusal::name_unknown, out);
+  }
+  if (!hellos_.take(browser.source, now)) {
+    return refuse(id, Refusal::too_many, out);
+  }
+  pending.route = RouteWanted{id, *label};
+  pending.is_acme = hello.value()->is_acme;
+  pending.gives_up_at = now + limits_.route_deadline;
+  try_next(id, now, out);
+}
+
+// ---- super-peers ----
+
+void EdgeEngineMachine::try_next(ConnectionId id, Instant now, EdgeEffects& out) {
+  auto& browser = browsers_.at(id);
+  close_upstream(browser, true, out);
+  if (now >= browser.pending->gives_up_at) {
+    return refuse(id, Refusal::home_unreachable, out);
+  }
+  set_deadline(id, browser.pending->gives_up_at);
+  out.emplace_back(*browser.pending->route);
+}
+
+EdgeEffects EdgeEngineMachine::order(const EdgeCommand& command, Instant now) {
+  EdgeEffects out;
+  std::visit([this, now, &out](const auto& each) { this->on(each, now, out); }, command);
+  return out;
+}
+
+void EdgeEngineMachine::on(const RouteFound& route, Instant now, EdgeEffects& out) {
+  const auto found = browsers_.find(route.browser);
+  if (found == browsers_.end()) {
+    return;
+  }
+  auto& browser = found->second;
+  auto& pending = *browser.pending;
+  auto& tried = pending.route->tried;
+  set_deadline(route.browser, now + (tried.empty() ? limits_.first_attempt_deadline
+                                                   : limits_.later_attempt_deadline));
+  tried.push_back(route.super_peer);
+  browser.super_peer = route.super_peer;
+  pending.preface.emplace(route.key,
+                          relay::OpenStream{route.home, {}, {}, browser.source, pending.is_acme});
+  pending.attempt = ++last_attempt_;
+  browser_by_attempt_.emplace(pending.attempt, route.browser);
+  out.emplace_back(Connect{pending.attempt, route.data});
+}
+
+void EdgeEngineMachine::on(const NoRoute& none, Instant /*now*/, EdgeEffects& out) {
+  if (browsers_.contains(none.browser)) {
+    refuse(none.browser, Refusal::home_unreachable, out);
+  }
+}
+
+void EdgeEngineMachine::on(const SuperPeerLost& lost, Instant now, EdgeEffects& out) {
+  std::vector<ConnectionId> stranded;
+  for (const auto& [id, browser] : browsers_) {
+    if (browser.super_peer == lost.super_peer) {
+      stranded.push_back(id);
+    }
+  }
+  for (const auto id : stranded) {
+    browsers_.at(id).pending ? try_next(id, now, out) : close(id, true, out);
+  }
+}
+
+EdgeEffects EdgeEngineMachine::connected(std::uint64_t attempt,
+                                         std::optional<ConnectionId> upstream, Instant now) {
+  EdgeEffects out;
+  const auto entry = browser_by_attempt_.extract(attempt);
+  if (entry.empty()) {
+    if (upstream) {
+      out.emplace_back(relay::Close{*upstream, true});
+    }
+    return out;
+  }
+  auto& browser = browsers_.at(entry.mapped());
+  browser.pending->attempt = 0;
+  if (!upstream) {
+    try_next(entry.mapped(), now, out);
+    return out;
+  }
+  browser.upstream = *upstream;
+  browser_by_upstream_.emplace(*upstream, entry.mapped());
+  out.emplace_back(relay::SendBytes{*upstream, browser.pending->preface->first_flight()});
+  out.emplace_back(relay::ReadUpTo{*upstream, browser.pending->preface->wants()});
+  return out;
+}
+
+void EdgeEngineMachine::read_preface(ConnectionId id, BytesView bytes, Instant now,
+                                     EdgeEffects& out) {
+  auto& browser = browsers_.at(id);
+  auto& preface = *browser.pending->preface;
+  auto answer = preface.feed(bytes);
+  if (!answer) {
+    // Another super-peer may not have heard yet that the quota is used up.
+    return answer.error().code == ErrorCode::quota_exceeded
+               ? refuse(id, Refusal::quota_exceeded, out)
+               : try_next(id, now, out);
+  }
+  if (!answer.value().empty()) {
+    out.emplace_back(relay::SendBytes{browser.upstream, std::move(answer.value())});
+  }
+  if (!preface.done()) {
+    out.emplace_back(relay::ReadUpTo{browser.upstream, preface.wants()});
+    return;
+  }
+  out.emplace_back(relay::SendBytes{browser.upstream, browser.pending->reader.received()});
+  out.emplace_back(relay::Join{id, browser.upstream, true});
+  browser.pending.reset();
+  pending_.remove(id);
+  set_deadline(id, std::nullopt);
+}
+
+// ---- ends ----
+
+EdgeEffects EdgeEngineMachine::drained(ConnectionId id, Instant now) {
+  EdgeEffects out;
+  const auto owner = browser_of(id);
+  if (owner == 0) {
+    return out;
+  }
+  auto& browser = browsers_.at(owner);
+  if (std::exchange(browser.drained, id) != 0) {
+    close(owner, false, out);
+  } else if (id == owner) {
+    out.emplace_back(relay::ShutDown{browser.upstream});
+  } else {
+    out.emplace_back(relay::ShutDown{owner});
+    set_deadline(owner, now + limits_.linger_deadline);
+  }
+  return out;
+}
+
+EdgeEffects EdgeEngineMachine::broken(ConnectionId id, Instant now) {
+  EdgeEffects out;
+  const auto owner = browser_of(id);
+  if (owner == 0) {
+    return out;
+  }
+  auto& browser = browsers_.at(owner);
+  const bool abort = browser.drained != id;  // What a finished side has sent must still arrive.
+  if (id == owner) {
+    close_upstream(browser, abort, out);
+    forget(owner);
+    return out;
+  }
+  browser_by_upstream_.erase(std::exchange(browser.upstream, 0));
+  browser.pending ? try_next(owner, now, out) : close(owner, abort, out);
+  return out;
+}
+
+void EdgeEngineMachine::refuse(ConnectionId id, Refusal why, EdgeEffects& out) {
+  ++refused_;
+  out.emplace_back(why);
+  const auto* pending = browsers_.at(id).pending.get();
+  if (pending != nullptr) {
+    out.emplace_back(
+        relay::SendBytes{id, looks_like_http(pending->reader.received())
+                                 ? Bytes(plain_http_answer.begin(), plain_http_answer.end())
+                                 : alert_for(why)});
+  }
+  close(id, pending == nullptr, out);
+}
+
+void EdgeEngineMachine::close_upstream(Browser& browser, bool abort, EdgeEffects& out) {
+  browser.super_peer = {};
+  if (browser.pending && browser.pending->attempt != 0) {
+    browser_by_attempt_.erase(browser.pending->attempt);
+    out.emplace_back(Abandon{std::exchange(browser.pending->attempt, 0)});
+  }
+  if (browser.upstream != 0) {
+    browser_by_upstream_.erase(browser.upstream);
+    out.emplace_back(relay::Close{std::exchange(browser.upstream, 0), abort});
+  }
+}
+
+void EdgeEngineMachine::close(ConnectionId id, bool abort, EdgeEffects& out) {
+  close_upstream(browsers_.at(id), abort, out);
+  forget(id);
+  out.emplace_back(relay::Close{id, abort});
+}
+
+void EdgeEngineMachine::forget(ConnectionId id) {
+  set_deadline(id, std::nullopt);
+  all_.remove(id);
+  pending_.remove(id);
+  browsers_.erase(id);
+}
+
+EdgeEffects EdgeEngineMachine::stop() {
+  EdgeEffects out;
+  while (!browsers_.empty()) {
+    close(browsers_.begin()->first, true, out);
+  }
+  return out;
+}
+
+ConnectionId EdgeEngineMachine::browser_of(ConnectionId id) const {
+  const auto found = browser_by_upstream_.find(id);
+  if (found != browser_by_upstream_.end()) {
+    return found->second;
+  }
+  return browsers_.contains(id) ? id : 0;
+}
+
+// ---- time ----
+
+void EdgeEngineMachine::set_deadline(ConnectionId id, std::optional<Instant> deadline) {
+  if (const auto before = std::exchange(browsers_.at(id).deadline, deadline)) {
+    deadlines_.erase({*before, id});
+  }
+  if (deadline) {
+    deadlines_.emplace(*deadline, id);
+  }
+}
+
+std::optional<Instant> EdgeEngineMachine::next_tick() const {
+  return deadlines_.empty() ? std::nullopt : std::optional(deadlines_.begin()->first);
+}
+
+EdgeEffects EdgeEngineMachine::tick(Instant now) {
+  EdgeEffects out;
+  while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
+    expire(deadlines_.begin()->second, now, out);
+  }
+  return out;
+}
+
+void EdgeEngineMachine::expire(ConnectionId id, Instant now, EdgeEffects& out) {
+  const auto* pending = browsers_.at(id).pending.get();
+  if (pending == nullptr) {
+    close(id, false, out);
+  } else if (pending->route) {
+    try_next(id, now, out);
+  } else {
+    refuse(id, Refusal::too_slow, out);
+  }
+}
+
+}  // namespace hearth::edge

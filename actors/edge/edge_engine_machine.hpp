@@ -1,0 +1,139 @@
+#pragma once
+
+#include "actors/edge/client_hello.hpp"
+#include "actors/edge/edge_ports.hpp"
+#include "actors/edge/rate_limit.hpp"
+#include "actors/link/data_preface.hpp"
+#include "actors/relay/relay_engine_machine.hpp"
+#include "actors/runtime/source_table.hpp"
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace hearth::edge {
+
+/// A source is an IPv4 address or an IPv6 /64. A browser is pending until it is joined to its home.
+struct EdgeLimits {
+  std::size_t browsers = 8192;
+  std::size_t browsers_per_source = 640;
+  std::size_t pending = 2048;
+  std::size_t pending_per_source = 128;
+  std::uint32_t hellos_per_source_burst = 1000;
+  Millis hello_interval{10};  ///< Between the hellos of one source, beyond its burst.
+  Millis hello_deadline{10'000};
+  Millis first_attempt_deadline{3000};  ///< For a super-peer to bring the home.
+  Millis later_attempt_deadline{8000};  ///< Longer, because the home's own line may be slow.
+  Millis route_deadline{20'000};        ///< From the hello until no further attempt begins.
+  Millis linger_deadline{30'000};       ///< From the home's end to the browser's.
+};
+
+/// Why the edge closed a browser's connection.
+enum class Refusal : std::uint8_t {
+  not_tls,
+  name_unknown,
+  too_slow,
+  too_many,
+  home_unreachable,
+  quota_exceeded,
+};
+inline constexpr std::array<std::string_view, 6> refusal_names{
+    "not_tls", "name_unknown", "too_slow", "too_many", "home_unreachable", "quota_exceeded"};
+
+/// Connect to one of `endpoints`, and report the outcome to `connected`.
+struct Connect {
+  std::uint64_t attempt = 0;
+  std::vector<seal::Endpoint> endpoints;
+};
+/// The outcome of this attempt is no longer wanted.
+struct Abandon {
+  std::uint64_t attempt = 0;
+};
+using EdgeEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown,
+                                relay::Close, Connect, Abandon, RouteWanted, Refusal>;
+using EdgeEffects = std::vector<EdgeEffect>;
+
+/// EdgeEngineMachine decides what happens to the connections of an edge, without any system call.
+/// It reads a browser's ClientHello, asks for a route, opens a data connection to that super-peer,
+/// and has the two joined. If the super-peer does not bring the home, it tries the next one.
+///
+/// The driver's contract is that of `relay::RelayEngineMachine`: each connection gets exactly one
+/// `Close`, unless the driver reports it `broken`. One thread.
+class EdgeEngineMachine {
+ public:
+  EdgeEngineMachine(std::string domain, const EdgeLimits& limits);
+
+  /// Connection ids grow, and the ones given to `connected` are from the same series.
+  [[nodiscard]] EdgeEffects accepted(ConnectionId id, const std::string& source, Instant now);
+  /// `upstream` is empty if the attempt failed.
+  [[nodiscard]] EdgeEffects connected(std::uint64_t attempt, std::optional<ConnectionId> upstream,
+                                      Instant now);
+  [[nodiscard]] EdgeEffects bytes(ConnectionId id, BytesView bytes, Instant now);
+  [[nodiscard]] EdgeEffects drained(ConnectionId id, Instant now);
+  [[nodiscard]] EdgeEffects broken(ConnectionId id, Instant now);
+  [[nodiscard]] EdgeEffects order(const EdgeCommand& command, Instant now);
+  [[nodiscard]] EdgeEffects tick(Instant now);
+  [[nodiscard]] std::optional<Instant> next_tick() const;
+  [[nodiscard]] EdgeEffects stop();
+
+  /// `connections` counts browsers, and `unproven` the pending ones among them.
+  [[nodiscard]] relay::EngineCounts counts() const;
+
+ private:
+  /// What a browser needs only until it is joined.
+  struct Pending {
+    ClientHelloReader reader;
+    std::optional<RouteWanted> route;  ///< Once the hello is complete.
+    bool is_acme = false;
+    Instant gives_up_at{};
+    std::uint64_t attempt = 0;  ///< Not 0 while the driver connects.
+    std::optional<link::DataInitiator> preface;
+  };
+  struct Browser {
+    std::string source;
+    std::unique_ptr<Pending> pending;
+    NodeId super_peer = {};     ///< Of the attempt under way, or of the joined connection.
+    ConnectionId upstream = 0;  ///< To that super-peer.
+    ConnectionId drained = 0;   ///< The side that has finished sending.
+    std::optional<Instant> deadline = {};
+  };
+
+  [[nodiscard]] bool make_room(const std::string& source, EdgeEffects& out);
+  void read_hello(ConnectionId id, BytesView bytes, Instant now, EdgeEffects& out);
+  void read_preface(ConnectionId id, BytesView bytes, Instant now, EdgeEffects& out);
+  void on(const RouteFound& route, Instant now, EdgeEffects& out);
+  void on(const NoRoute& none, Instant now, EdgeEffects& out);
+  void on(const SuperPeerLost& lost, Instant now, EdgeEffects& out);
+  void try_next(ConnectionId id, Instant now, EdgeEffects& out);
+  void expire(ConnectionId id, Instant now, EdgeEffects& out);
+  void refuse(ConnectionId id, Refusal why, EdgeEffects& out);
+  void close_upstream(Browser& browser, bool abort, EdgeEffects& out);
+  void close(ConnectionId id, bool abort, EdgeEffects& out);
+  void forget(ConnectionId id);
+  void set_deadline(ConnectionId id, std::optional<Instant> deadline);
+  /// The browser that `id` is, or that it is the upstream of. 0: none.
+  [[nodiscard]] ConnectionId browser_of(ConnectionId id) const;
+
+  std::string domain_;
+  EdgeLimits limits_;
+  RateLimit hellos_;
+  std::uint64_t last_attempt_ = 0;
+  std::uint64_t refused_ = 0;
+  std::map<ConnectionId, Browser> browsers_;
+  std::map<ConnectionId, ConnectionId> browser_by_upstream_;
+  std::map<std::uint64_t, ConnectionId> browser_by_attempt_;
+  SourceTable all_;
+  SourceTable pending_;
+  std::set<std::pair<Instant, ConnectionId>> deadlines_;
+};
+
+}  // namespace hearth::edge

@@ -1,0 +1,261 @@
+#include "actors/edge/edge_machine.hpp"
+
+#include "actors/runtime/placement.hpp"
+#include "messages/envelope/codec.hpp"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace hearth::edge {
+
+namespace {
+
+constexpr Timer edge_tick{1, Millis{250}};
+constexpr Millis lookup_budget{1500};
+constexpr Millis introduction_pause{2000};
+/// For this long, a super-peer that failed to bring a home is that home's last choice.
+constexpr Millis failure_memory{30'000};
+
+bool has(const std::vector<NodeId>& nodes, const NodeId& node) {
+  return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
+}
+
+}  // namespace
+
+EdgeMachine::Effects EdgeMachine::start(Instant /*now*/) {
+  Effects out;
+  move_connections({}, listed_nodes(), out.link);
+  out.timers.push_back(edge_tick);
+  return out;
+}
+
+EdgeMachine::Effects EdgeMachine::step(const TimerFired& /*fired*/, Instant now) {
+  Effects out;
+  out.timers.push_back(edge_tick);
+  introduce(now, out);
+  serve_waiting(std::nullopt, now, out);
+  return out;
+}
+
+// ---- servers ----
+
+std::vector<NodeId> EdgeMachine::listed_nodes() const {
+  std::vector<NodeId> ids;
+  for (const auto& node : config_.nodes.nodes) {
+    ids.push_back(node.id());
+  }
+  return ids;
+}
+
+EdgeMachine::Effects EdgeMachine::step(const NodesListed& listed, Instant /*now*/) {
+  Effects out;
+  const auto before = listed_nodes();
+  config_.nodes = listed.nodes;
+  move_connections(before, listed_nodes(), out.link);
+  for (const auto& node : config_.nodes.nodes) {
+    if (const auto server = servers_.find(node.id()); server != servers_.end()) {
+      server->second.data = node.data;
+    }
+  }
+  return out;
+}
+
+EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
+  Effects out;
+  const auto* listed = config_.nodes.find(up.peer.node);
+  if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
+    servers_.insert_or_assign(up.peer.node, Server{.info = up.peer, .data = listed->data});
+    introduce(now, out);
+    show_status(out);
+  }
+  return out;
+}
+
+EdgeMachine::Effects EdgeMachine::step(const PeerDown& down, Instant /*now*/) {
+  Effects out;
+  const auto server = servers_.find(down.node);
+  if (server == servers_.end() || server->second.info.session != down.session) {
+    return out;
+  }
+  if (server->second.info.role == Role::super_peer) {
+    out.commands.emplace_back(EdgeCommand(SuperPeerLost{down.node}));
+  }
+  servers_.erase(server);
+  show_status(out);
+  return out;
+}
+
+Header EdgeMachine::header_to(const PeerInfo& server) const {
+  Header header;
+  header.from = {config_.self, name};
+  header.to = {server.node, server.role == Role::directory ? "accounts" : "relay"};
+  return header;
+}
+
+/// A server that has refused is asked again, because it may not have the newest node list yet.
+void EdgeMachine::introduce(Instant now, Effects& out) {
+  for (auto& [id, server] : servers_) {
+    if (!server.is_ready && server.introduction == 0 && now >= server.introduce_at) {
+      server.introduction = ++last_token_;
+      out.asks.push_back({.token = server.introduction,
+                          .to = id,
+                          .envelope = pack(header_to(server.info), IntroduceEdge{config_.permit})});
+    }
+  }
+}
+
+EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
+  Effects out;
+  if (const auto lookup = lookups_.extract(answer.token)) {
+    take_location(lookup.mapped(), answer, now, out);
+  } else {
+    take_introduction(answer, now, out);
+  }
+  return out;
+}
+
+void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects& out) {
+  for (auto& [id, server] : servers_) {
+    if (server.introduction == answer.token) {
+      server.introduction = 0;
+      server.introduce_at = now + introduction_pause;
+      server.is_ready = answer.answer.ok();
+      server.is_refused =
+          !answer.answer && answer.answer.error().code == ErrorCode::certificate_invalid;
+    }
+  }
+  show_status(out);
+  serve_waiting(std::nullopt, now, out);
+}
+
+void EdgeMachine::show_status(Effects& out) {
+  EdgeStatus status;
+  for (const auto& [id, server] : servers_) {
+    auto& count = server.info.role == Role::directory ? status.directories : status.super_peers;
+    count += server.is_ready ? 1 : 0;
+    status.is_refused = status.is_refused || server.is_refused;
+  }
+  status.is_refused = status.is_refused && status.directories + status.super_peers == 0;
+  if (std::exchange(shown_, status) != status) {
+    out.commands.emplace_back(status);
+  }
+}
+
+// ---- routes ----
+
+EdgeMachine::Effects EdgeMachine::step(const RouteWanted& wanted, Instant now) {
+  Effects out;
+  if (auto* route = routes_.find(wanted.label); route != nullptr && !wanted.tried.empty()) {
+    route->failed = wanted.tried.back();
+    route->failed_at = now;
+  }
+  if (serve(wanted, now, out)) {
+    return out;
+  }
+  if (waiting_.size() < waiting_max) {
+    waiting_.push_back({wanted, now + patience});
+  } else {
+    out.commands.emplace_back(EdgeCommand(NoRoute{wanted.browser}));
+  }
+  return out;
+}
+
+bool EdgeMachine::serve(const RouteWanted& wanted, Instant now, Effects& out) {
+  const auto* route = routes_.find(wanted.label);
+  const auto* server = route == nullptr ? nullptr : best_super_peer(*route, wanted, now);
+  const bool is_stale =
+      route == nullptr || now - route->heard_at >= (server == nullptr ? lookup_pause : route_fresh);
+  if (is_stale) {
+    look_up(wanted.label, out);
+  }
+  if (server != nullptr) {
+    out.commands.emplace_back(
+        EdgeCommand(RouteFound{wanted.browser, route->home, server->info.node, server->data,
+                               seal::data_key(server->info.exported)}));
+    return true;
+  }
+  // A super-peer that was not tried may be about to connect.
+  if (is_stale || std::any_of(route->super_peers.begin(), route->super_peers.end(),
+                              [&wanted](const NodeId& id) { return !has(wanted.tried, id); })) {
+    return false;
+  }
+  out.commands.emplace_back(EdgeCommand(NoRoute{wanted.browser}));
+  return true;
+}
+
+void EdgeMachine::serve_waiting(const std::optional<HomeLabel>& only, Instant now, Effects& out) {
+  std::erase_if(waiting_, [&](const Waiting& each) {
+    if (only && each.wanted.label != *only) {
+      return false;
+    }
+    if (now < each.until) {
+      return serve(each.wanted, now, out);
+    }
+    out.commands.emplace_back(EdgeCommand(NoRoute{each.wanted.browser}));
+    return true;
+  });
+}
+
+const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
+                                                        const RouteWanted& wanted,
+                                                        Instant now) const {
+  const auto rank = [&route, now](const Server& server) {
+    return std::pair(server.info.node == route.failed && now - route.failed_at < failure_memory,
+                     server.info.round_trip);
+  };
+  const Server* best = nullptr;
+  for (const auto& id : route.super_peers) {
+    const auto found = servers_.find(id);
+    const auto* server = found == servers_.end() ? nullptr : &found->second;
+    if (server != nullptr && server->is_ready && server->info.role == Role::super_peer &&
+        !has(wanted.tried, id) && (best == nullptr || rank(*server) < rank(*best))) {
+      best = server;
+    }
+  }
+  return best;
+}
+
+/// Asks the nearest of the directories that have gone longest without failing.
+void EdgeMachine::look_up(const HomeLabel& label, Effects& out) {
+  const auto is_for_label = [&label](const auto& entry) { return entry.second.label == label; };
+  if (lookups_.size() >= lookups_max ||
+      std::any_of(lookups_.begin(), lookups_.end(), is_for_label)) {
+    return;
+  }
+  const Server* best = nullptr;
+  for (const auto& [id, server] : servers_) {
+    if (server.is_ready && server.info.role == Role::directory &&
+        (best == nullptr || std::tie(server.failed_at, server.info.round_trip) <
+                                std::tie(best->failed_at, best->info.round_trip))) {
+      best = &server;
+    }
+  }
+  if (best != nullptr) {
+    lookups_.emplace(++last_token_, Lookup{label, best->info.node});
+    out.asks.push_back({.token = last_token_,
+                        .to = best->info.node,
+                        .budget = lookup_budget,
+                        .envelope = pack(header_to(best->info), LocateHome{label})});
+  }
+}
+
+void EdgeMachine::take_location(const Lookup& lookup, const Answered& answer, Instant now,
+                                Effects& out) {
+  const auto located =
+      answer.answer ? unpack<HomeLocated>(answer.answer.value()) : answer.answer.error();
+  if (located && label_of(located.value().home) == lookup.label) {
+    routes_.heard(lookup.label, located.value(), now);
+    return serve_waiting(lookup.label, now, out);
+  }
+  // A directory that is cut off from the super-peers knows no home, so the next one gets a turn.
+  if (const auto directory = servers_.find(lookup.directory); directory != servers_.end()) {
+    directory->second.failed_at = now;
+  }
+  if (!located && located.error().code == ErrorCode::home_offline) {
+    routes_.heard(lookup.label, std::nullopt, now);
+    serve_waiting(lookup.label, now, out);
+  }
+}
+
+}  // namespace hearth::edge

@@ -1,0 +1,105 @@
+#pragma once
+
+#include "actors/edge/edge_ports.hpp"
+#include "actors/edge/route_cache.hpp"
+#include "actors/runtime/step.hpp"
+#include "messages/envelope/header.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+namespace hearth::edge {
+
+/// How many servers have accepted the edge's permit in their present session.
+struct EdgeStatus {
+  std::size_t directories = 0;
+  std::size_t super_peers = 0;
+  bool is_refused = false;  ///< A server has refused the permit, and none has accepted it.
+  friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
+};
+
+/// EdgeMachine is the actor "edge". It keeps a session with every directory and super-peer, shows
+/// them its permit, and tells the engine through which super-peer a home can be reached. It stores
+/// nothing.
+class EdgeMachine {
+ public:
+  using External = RouteWanted;
+  using Command = std::variant<EdgeCommand, EdgeStatus>;
+  using Effects = hearth::Effects<Command>;
+  static constexpr const char* name = "edge";
+
+  /// An older route is still used, and looked up again meanwhile.
+  static constexpr Millis route_fresh{10'000};
+  /// A label is looked up at most this often.
+  static constexpr Millis lookup_pause{1000};
+  /// How long a browser waits for a directory's answer or for a session with a super-peer.
+  static constexpr Millis patience{4000};
+  static constexpr std::size_t lookups_max = 128;
+  static constexpr std::size_t waiting_max = 4096;
+
+  struct Config {
+    NodeId self;
+    Bytes permit;
+    seal::NodeList nodes;
+  };
+
+  explicit EdgeMachine(Config config) : config_(std::move(config)) {}
+
+  [[nodiscard]] static Result<void> recover(const storage::LogReader& /*log*/) { return {}; }
+  [[nodiscard]] Effects start(Instant now);
+  [[nodiscard]] Effects step(const RouteWanted& wanted, Instant now);
+  [[nodiscard]] Effects step(const Answered& answer, Instant now);
+  [[nodiscard]] Effects step(const PeerUp& up, Instant now);
+  [[nodiscard]] Effects step(const PeerDown& down, Instant now);
+  [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
+  [[nodiscard]] Effects step(const NodesListed& listed, Instant now);
+  /// No role may send it anything.
+  [[nodiscard]] static Effects step(const Delivered& /*message*/, Instant /*now*/) { return {}; }
+
+ private:
+  struct Server {
+    PeerInfo info;
+    bool is_ready = false;  ///< It has accepted the permit.
+    bool is_refused = false;
+    std::uint64_t introduction = 0;  ///< The token of the one under way.
+    Instant introduce_at{};
+    Instant failed_at{};  ///< Of a directory: when it last gave no answer, or knew no home.
+    std::vector<seal::Endpoint> data = {};
+  };
+  struct Lookup {
+    HomeLabel label;
+    NodeId directory;
+  };
+  struct Waiting {
+    RouteWanted wanted;
+    Instant until;
+  };
+
+  void introduce(Instant now, Effects& out);
+  void take_introduction(const Answered& answer, Instant now, Effects& out);
+  void take_location(const Lookup& lookup, const Answered& answer, Instant now, Effects& out);
+  /// Returns false if the browser has to wait.
+  [[nodiscard]] bool serve(const RouteWanted& wanted, Instant now, Effects& out);
+  void serve_waiting(const std::optional<HomeLabel>& only, Instant now, Effects& out);
+  [[nodiscard]] const Server* best_super_peer(const Route& route, const RouteWanted& wanted,
+                                              Instant now) const;
+  void look_up(const HomeLabel& label, Effects& out);
+  void show_status(Effects& out);
+  [[nodiscard]] std::vector<NodeId> listed_nodes() const;
+  [[nodiscard]] Header header_to(const PeerInfo& server) const;
+
+  Config config_;
+  std::map<NodeId, Server> servers_;
+  RouteCache routes_;
+  std::map<std::uint64_t, Lookup> lookups_;  ///< By token.
+  std::vector<Waiting> waiting_;
+  std::uint64_t last_token_ = 0;
+  EdgeStatus shown_;
+};
+
+}  // namespace hearth::edge

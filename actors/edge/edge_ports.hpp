@@ -1,0 +1,43 @@
+#pragma once
+// What the edge machine, which finds homes, and the engine, which owns the connections, say to each
+// other. Neither waits for the other.
+
+#include "actors/relay/relay_ports.hpp"
+#include "messages/edge/home_name.hpp"
+#include "messages/seal/node_list.hpp"
+#include "messages/seal/stream_keys.hpp"
+
+#include <variant>
+#include <vector>
+
+namespace hearth::edge {
+
+using relay::ConnectionId;
+
+/// A browser needs a way to its home. The answer is one `RouteFound` or `NoRoute`.
+struct RouteWanted {
+  ConnectionId browser = 0;
+  HomeLabel label;
+  std::vector<NodeId> tried = {};  ///< The super-peers that have failed this browser, in order.
+};
+
+struct RouteFound {
+  ConnectionId browser = 0;
+  NodeId home;
+  NodeId super_peer;
+  std::vector<seal::Endpoint> data;
+  seal::DataKey key;
+};
+
+struct NoRoute {
+  ConnectionId browser = 0;
+};
+
+/// The link to this super-peer is lost. If it fell silent, nothing else would end its connections.
+struct SuperPeerLost {
+  NodeId super_peer;
+};
+
+using EdgeCommand = std::variant<RouteFound, NoRoute, SuperPeerLost>;
+
+}  // namespace hearth::edge

@@ -1,0 +1,100 @@
+#include "actors/relay/browser_pairs.hpp"
+
+#include <algorithm>
+
+namespace hearth::relay {
+
+std::vector<PairId> BrowserPairs::add(PairId pair, Opened opened) {
+  std::vector<PairId> displaced;
+  const auto home = homes_.find(opened.home);
+  if (home != homes_.end() && home->second.strangers.size() >= limits_.strangers_per_home) {
+    displaced.push_back(unlist(home->second.strangers.victim()));
+  } else if (strangers_.size() >= limits_.strangers) {
+    displaced.push_back(unlist(strangers_.victim()));
+  }
+  homes_[opened.home].strangers.add(pair, opened.source);
+  strangers_.add(pair, opened.source);
+  pairs_.emplace(pair, Pair{std::move(opened)});
+  return displaced;
+}
+
+BrowserPairs::Vouched BrowserPairs::vouch(PairId pair, const NodeId& home) {
+  const auto found = pairs_.find(pair);
+  if (found == pairs_.end() || found->second.opened.home != home || found->second.is_vouched) {
+    return {};
+  }
+  auto& known = found->second;
+  known.is_vouched = true;
+  Vouched due{known.opened.account, std::exchange(known.unpaid, {}), {}};
+  if (!known.is_over) {
+    unlist(pair);
+    auto& vouched = homes_[home].vouched;
+    vouched.add(pair, known.opened.source);
+    if (vouched.size() > limits_.vouched_per_home) {
+      due.displaced.push_back(unlist(vouched.victim()));
+    }
+  }
+  return due;
+}
+
+directory::UsageBytes BrowserPairs::charge(const PairMetered& metered) {
+  const auto found = pairs_.find(metered.pair);
+  if (found == pairs_.end() || found->second.is_vouched) {
+    return {metered.to_client, metered.to_home};
+  }
+  auto& unpaid = found->second.unpaid;
+  const auto waived = std::min(metered.to_client, stranger_bytes_free - unpaid.to_clients);
+  unpaid.to_clients += waived;
+  unpaid.to_homes += metered.to_home;
+  return {metered.to_client - waived, 0};
+}
+
+void BrowserPairs::end(PairId pair, Instant now) {
+  const auto found = pairs_.find(pair);
+  if (found == pairs_.end()) {
+    return;
+  }
+  unlist(pair);
+  if (found->second.is_vouched) {
+    pairs_.erase(found);
+  } else {
+    found->second.is_over = true;
+    ended_.emplace_back(now, pair);
+  }
+  while (!ended_.empty() &&
+         (ended_.size() > limits_.strangers || now - ended_.front().first > vouch_patience)) {
+    pairs_.erase(ended_.front().second);
+    ended_.pop_front();
+  }
+}
+
+bool BrowserPairs::has_listeners(const NodeId& home) const {
+  const auto found = homes_.find(home);
+  return found != homes_.end() && found->second.vouched.size() > 0;
+}
+
+std::vector<PairId> BrowserPairs::pairs_of(const NodeId& node) const {
+  std::vector<PairId> found;
+  for (const auto& [id, pair] : pairs_) {
+    if (!pair.is_over && (pair.opened.home == node || pair.opened.edge == node)) {
+      found.push_back(id);
+    }
+  }
+  return found;
+}
+
+PairId BrowserPairs::unlist(PairId pair) {
+  strangers_.remove(pair);
+  const auto home = homes_.find(pairs_.at(pair).opened.home);
+  if (home != homes_.end()) {
+    auto& [strangers, vouched] = home->second;
+    strangers.remove(pair);
+    vouched.remove(pair);
+    if (strangers.size() + vouched.size() == 0) {
+      homes_.erase(home);
+    }
+  }
+  return pair;
+}
+
+}  // namespace hearth::relay

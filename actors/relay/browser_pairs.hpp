@@ -1,0 +1,85 @@
+#pragma once
+
+#include "actors/relay/relay_ports.hpp"
+#include "actors/runtime/source_table.hpp"
+#include "messages/directory/usage_messages.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace hearth::relay {
+
+struct BrowserLimits {
+  std::size_t strangers = 2048;  ///< Pairs that no home has vouched for.
+  std::size_t strangers_per_home = 128;
+  std::size_t vouched_per_home = 128;
+};
+
+/// BrowserPairs keeps the pairs that edges opened for browsers. Anybody can open one, so a pair is
+/// a stranger's until its home vouches for it. Strangers displace only each other, and the home's
+/// account does not pay for them.
+///
+/// Call `add` for a new pair, `charge` for each report of its bytes, and `end` after the last one.
+class BrowserPairs {
+ public:
+  /// A home that sends a stranger more than this pays for the rest.
+  static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
+  /// A short connection can end before the home's word for it arrives.
+  static constexpr Millis vouch_patience{10'000};
+
+  struct Opened {
+    NodeId edge;
+    NodeId home;
+    AccountId account;
+    std::string source;
+  };
+  /// What a vouch makes due, and the pairs that must make room.
+  struct Vouched {
+    AccountId account;
+    directory::UsageBytes bytes;
+    std::vector<PairId> displaced;
+  };
+
+  explicit BrowserPairs(BrowserLimits limits) : limits_(limits) {}
+
+  /// Returns the pairs that must make room.
+  [[nodiscard]] std::vector<PairId> add(PairId pair, Opened opened);
+  /// Only the pair's own home is heard.
+  [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
+  /// The part of `metered` that the account pays now. For a pair of no browser, that is all.
+  [[nodiscard]] directory::UsageBytes charge(const PairMetered& metered);
+  void end(PairId pair, Instant now);
+
+  [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
+  [[nodiscard]] bool has_listeners(const NodeId& home) const;
+  /// The open pairs of a home or an edge.
+  [[nodiscard]] std::vector<PairId> pairs_of(const NodeId& node) const;
+
+ private:
+  struct Pair {
+    Opened opened;
+    directory::UsageBytes unpaid = {};
+    bool is_vouched = false;
+    bool is_over = false;
+  };
+  struct Home {
+    SourceTable strangers;
+    SourceTable vouched;
+  };
+
+  /// Takes the pair out of the tables that are limited, and returns it.
+  PairId unlist(PairId pair);
+
+  BrowserLimits limits_;
+  std::map<PairId, Pair> pairs_;
+  std::map<NodeId, Home> homes_;
+  SourceTable strangers_;
+  std::deque<std::pair<Instant, PairId>> ended_;  ///< Strangers' pairs, the oldest first.
+};
+
+}  // namespace hearth::relay

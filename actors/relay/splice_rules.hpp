@@ -1,0 +1,111 @@
+#pragma once
+
+#include "actors/relay/relay_engine_machine.hpp"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace hearth {
+
+/// What a splice loop does to its sockets. A function is called in its turn.
+using SpliceEffect = std::variant<relay::ReadUpTo, relay::SendBytes, relay::Join, relay::ShutDown,
+                                  relay::Close, std::function<void()>>;
+using SpliceEffects = std::vector<SpliceEffect>;
+
+/// SpliceRules is how a splice loop, real or simulated, sees the machine that judges its
+/// connections: that of a super-peer or of an edge. The functions are those of
+/// `relay::RelayEngineMachine`.
+class SpliceRules {
+ public:
+  SpliceRules() = default;
+  SpliceRules(const SpliceRules&) = delete;
+  SpliceRules& operator=(const SpliceRules&) = delete;
+  virtual ~SpliceRules() = default;
+
+  virtual SpliceEffects accepted(relay::ConnectionId id, const std::string& source,
+                                 Instant now) = 0;
+  virtual SpliceEffects bytes(relay::ConnectionId id, BytesView bytes, Instant now) = 0;
+  virtual SpliceEffects drained(relay::ConnectionId id, Instant now) = 0;
+  virtual SpliceEffects broken(relay::ConnectionId id, Instant now) = 0;
+  virtual void moved(relay::ConnectionId /*id*/, std::uint64_t /*bytes*/) {}
+  virtual SpliceEffects tick(Instant now) = 0;
+  virtual SpliceEffects stop() = 0;
+  [[nodiscard]] virtual std::optional<Instant> next_tick() const = 0;
+  [[nodiscard]] virtual relay::EngineCounts counts() const = 0;
+};
+
+/// MachineRules passes the calls that all engine machines share on to `Machine`. `Derived` has a
+/// function `carry_out` for each effect of the machine that is not the loop's.
+template <class Derived, class Machine>
+class MachineRules : public SpliceRules {
+ public:
+  explicit MachineRules(Machine machine) : machine_(std::move(machine)) {}
+
+  SpliceEffects bytes(relay::ConnectionId id, BytesView bytes, Instant now) override {
+    return for_loop(machine_.bytes(id, bytes, now));
+  }
+  SpliceEffects drained(relay::ConnectionId id, Instant now) override {
+    return for_loop(machine_.drained(id, now));
+  }
+  SpliceEffects broken(relay::ConnectionId id, Instant now) override {
+    return for_loop(machine_.broken(id, now));
+  }
+  SpliceEffects tick(Instant now) override { return for_loop(machine_.tick(now)); }
+  SpliceEffects stop() override { return for_loop(machine_.stop()); }
+  [[nodiscard]] std::optional<Instant> next_tick() const override { return machine_.next_tick(); }
+  [[nodiscard]] relay::EngineCounts counts() const override { return machine_.counts(); }
+
+  template <class Command>
+  SpliceEffects order(const Command& command, Instant now) {
+    return for_loop(machine_.order(command, now));
+  }
+
+ protected:
+  [[nodiscard]] Machine& machine() { return machine_; }
+
+  template <class Effects>
+  SpliceEffects for_loop(Effects effects) {
+    SpliceEffects converted;
+    const auto convert = [this, &converted](auto& effect) {
+      if constexpr (std::is_constructible_v<SpliceEffect, decltype(effect)>) {
+        converted.emplace_back(std::move(effect));
+      } else {
+        converted.emplace_back(std::function<void()>([this, own = std::move(effect)]() mutable {
+          static_cast<Derived*>(this)->carry_out(std::move(own));
+        }));
+      }
+    };
+    for (auto& effect : effects) {
+      std::visit(convert, effect);
+    }
+    return converted;
+  }
+
+ private:
+  Machine machine_;
+};
+
+class RelayRules final : public MachineRules<RelayRules, relay::RelayEngineMachine> {
+ public:
+  using Report = std::function<void(relay::RelayExternal)>;
+
+  RelayRules(const relay::EngineLimits& limits, Report report)
+      : MachineRules(relay::RelayEngineMachine(limits)), report_(std::move(report)) {}
+
+  SpliceEffects accepted(relay::ConnectionId id, const std::string& /*source*/,
+                         Instant now) override {
+    return for_loop(machine().accepted(id, now));
+  }
+  void moved(relay::ConnectionId id, std::uint64_t bytes) override { machine().moved(id, bytes); }
+  void carry_out(relay::RelayExternal event) const { report_(std::move(event)); }
+
+ private:
+  Report report_;
+};
+
+}  // namespace hearth

@@ -1,0 +1,224 @@
+// The connections of an edge, with the real preface of a super-peer on the other side.
+
+#include "actors/edge/edge_engine_machine.hpp"
+
+#include "tests/support/client_hellos.hpp"
+#include "tests/support/identities.hpp"
+
+#include <gtest/gtest.h>
+
+#include <random>
+
+namespace hearth::test {
+namespace {
+
+using namespace std::chrono_literals;
+using edge::ConnectionId;
+using edge::Refusal;
+
+/// A driver that checks the machine's contract, and keeps what it was told.
+class EdgeEngine : public ::testing::Test {
+ public:
+  void apply(const edge::EdgeEffects& effects) {
+    for (const auto& effect : effects) {
+      if (const auto* send = std::get_if<relay::SendBytes>(&effect)) {
+        EXPECT_TRUE(open.contains(send->connection));
+        sent[send->connection] = sent[send->connection] + send->bytes;
+      } else if (const auto* close = std::get_if<relay::Close>(&effect)) {
+        EXPECT_EQ(open.erase(close->connection), 1U) << "closed twice";
+        was_aborted[close->connection] = close->abort;
+      } else if (const auto* join = std::get_if<relay::Join>(&effect)) {
+        upstream_of[join->client] = join->home;
+      } else if (const auto* connect = std::get_if<edge::Connect>(&effect)) {
+        attempt = connect->attempt;
+      } else if (const auto* route = std::get_if<edge::RouteWanted>(&effect)) {
+        wanted.push_back(*route);
+      } else if (const auto* why = std::get_if<Refusal>(&effect)) {
+        refusals.push_back(*why);
+      }
+    }
+  }
+
+  ConnectionId arrive(const std::string& source = "192.0.2.1") {
+    open.insert(++last_id);
+    apply(machine.accepted(last_id, source, now));
+    return last_id;
+  }
+  ConnectionId greet(const std::string& source = "192.0.2.1") {
+    const auto id = arrive(source);
+    apply(machine.bytes(id, hello, now));
+    return id;
+  }
+  ConnectionId dial(ConnectionId browser, const NodeId& super_peer) {
+    apply(machine.order(edge::RouteFound{browser, home, super_peer, {{"relay", 1}}, key}, now));
+    open.insert(++last_id);
+    apply(machine.connected(attempt, last_id, now));
+    return last_id;
+  }
+  /// Plays the super-peer, and returns what the edge asked of it.
+  relay::OpenStream answer(ConnectionId upstream, ErrorCode status) {
+    link::DataResponder responder;
+    while (!responder.order()) {
+      auto& unread = sent[upstream];
+      const auto size = static_cast<std::ptrdiff_t>(responder.wants());
+      const Bytes part(unread.begin(), unread.begin() + size);
+      unread.erase(unread.begin(), unread.begin() + size);
+      const auto reply = responder.feed(part, [this](Role, const auto&) { return &key; }).value();
+      if (!reply.empty()) {
+        apply(machine.bytes(upstream, reply, now));
+      }
+    }
+    const auto frame = responder.status(status);
+    apply(machine.bytes(upstream, BytesView(frame).first(4), now));
+    apply(machine.bytes(upstream, BytesView(frame).subspan(4), now));
+    return std::get<relay::OpenStream>(*responder.order());
+  }
+  ConnectionId listen(const std::string& source = "192.0.2.1") {
+    const auto id = greet(source);
+    if (open.contains(id)) {
+      answer(dial(id, first), ErrorCode::none);
+    }
+    return id;
+  }
+  void pass(Millis time) { apply(machine.tick(now += time)); }
+
+  const NodeId home{{1}};
+  const NodeId first{{2}};
+  const NodeId second{{3}};
+  const seal::DataKey key = seal::data_key(hearth::testing::secret_of(1));
+  const Bytes hello = hello_with(name_extension(edge::host_name_of(home, "homes.test")));
+  edge::EdgeEngineMachine machine{"homes.test",
+                                  {.browsers = 12,
+                                   .browsers_per_source = 10,
+                                   .pending = 6,
+                                   .pending_per_source = 4,
+                                   .hellos_per_source_burst = 20}};
+  Instant now{1h};
+  ConnectionId last_id = 0;
+  std::uint64_t attempt = 0;
+  std::set<ConnectionId> open;
+  std::map<ConnectionId, Bytes> sent;
+  std::map<ConnectionId, bool> was_aborted;
+  std::map<ConnectionId, ConnectionId> upstream_of;
+  std::vector<edge::RouteWanted> wanted;
+  std::vector<Refusal> refusals;
+};
+
+TEST_F(EdgeEngine, PassesTheHelloAndTheSourceOnAndJoins) {
+  const auto browser = greet();
+  EXPECT_EQ(wanted.at(0).label, edge::label_of(home));
+  const auto upstream = dial(browser, first);
+  EXPECT_EQ(answer(upstream, ErrorCode::none), (relay::OpenStream{home, {}, {}, "192.0.2.1"}));
+  EXPECT_EQ(sent[upstream], hello);
+  EXPECT_EQ(upstream_of[browser], upstream);
+  EXPECT_FALSE(machine.next_tick()) << "a paused player may stay";
+}
+
+TEST_F(EdgeEngine, RefusesOtherNamesWithAnAlertAndPlainHttpWithAPage) {
+  const auto lost = arrive();
+  apply(machine.bytes(lost, hello_with(name_extension("homes.test")), now));
+  EXPECT_EQ(sent[lost], (Bytes{21, 3, 3, 0, 2, 2, 112}));
+  const auto plain = arrive();
+  apply(machine.bytes(plain, Bytes{'G', 'E', 'T'}, now));
+  EXPECT_TRUE(std::string(sent[plain].begin(), sent[plain].end()).starts_with("HTTP/1.1 400"));
+  EXPECT_EQ(refusals, (std::vector{Refusal::name_unknown, Refusal::not_tls}));
+  EXPECT_TRUE(open.empty() && wanted.empty());
+}
+
+TEST_F(EdgeEngine, GivesAHelloTenSecondsHoweverItTrickles) {
+  const auto browser = arrive();
+  pass(9s);
+  apply(machine.bytes(browser, BytesView(hello).first(20), now));
+  pass(1s);
+  EXPECT_EQ(refusals, std::vector{Refusal::too_slow});
+}
+
+TEST_F(EdgeEngine, TriesTheNextSuperPeerAfterARefusalOrSilence) {
+  const auto browser = greet();
+  answer(dial(browser, first), ErrorCode::home_offline);
+  EXPECT_EQ(wanted.back().tried, std::vector{first});
+  dial(browser, second);
+  pass(8s);
+  EXPECT_EQ(wanted.back().tried, (std::vector{first, second}));
+  EXPECT_EQ(open, std::set{browser});
+  apply(machine.order(edge::NoRoute{browser}, now));
+  EXPECT_EQ(refusals, std::vector{Refusal::home_unreachable});
+}
+
+TEST_F(EdgeEngine, TriesNoOtherSuperPeerWhenTheQuotaIsUsedUp) {
+  answer(dial(greet(), first), ErrorCode::quota_exceeded);
+  EXPECT_EQ(refusals, std::vector{Refusal::quota_exceeded});
+  EXPECT_TRUE(open.empty());
+}
+
+TEST_F(EdgeEngine, ResetsTheBrowsersOfALostSuperPeerOnly) {
+  const auto browser = listen();
+  apply(machine.order(edge::SuperPeerLost{second}, now));
+  EXPECT_EQ(open.size(), 2U);
+  apply(machine.order(edge::SuperPeerLost{first}, now));
+  EXPECT_TRUE(open.empty() && was_aborted[browser]);
+}
+
+TEST_F(EdgeEngine, LetsTheLastBytesOfAFinishedHomeArrive) {
+  const auto browser = listen();
+  apply(machine.drained(upstream_of[browser], now));
+  open.erase(upstream_of[browser]);
+  apply(machine.broken(upstream_of[browser], now));
+  EXPECT_TRUE(open.empty() && !was_aborted[browser]);
+}
+
+TEST_F(EdgeEngine, LetsListenersInAndStayDuringAFloodEvenFromTheirOwnAddress) {
+  const auto before = listen();
+  for (int i = 0; i < 200; ++i) {
+    arrive(i % 2 == 0 ? "192.0.2.1" : "198.51.100." + std::to_string(i));
+    ASSERT_LE(machine.counts().unproven, 6U);
+  }
+  const auto during = listen();
+  EXPECT_TRUE(open.contains(before) && open.contains(during) && upstream_of.contains(during));
+}
+
+TEST_F(EdgeEngine, TakesRoomFromTheHeaviestSourceWhenItIsFull) {
+  const auto listener = listen("192.0.2.9");
+  for (int i = 0; i < 11; ++i) {
+    EXPECT_EQ(open.contains(listen()), i < 10);
+  }
+  listen("192.0.2.8");
+  EXPECT_TRUE(open.contains(listen("192.0.2.7")) && open.contains(listener));
+  EXPECT_EQ(machine.counts().connections, 12U);
+}
+
+TEST_F(EdgeEngine, LimitsTheRateOfHellosForEachSource) {
+  for (int i = 0; i < 30; ++i) {
+    greet();
+  }
+  EXPECT_EQ(wanted.size(), 20U);
+  greet("192.0.2.2");
+  pass(10ms);
+  greet();
+  greet();
+  EXPECT_EQ(wanted.size(), 22U);
+}
+
+TEST_F(EdgeEngine, ClosesEveryConnectionExactlyOnceWhateverHappens) {
+  std::mt19937 random(7);
+  for (int step = 0; step < 3000; ++step) {
+    const auto source = "192.0.2." + std::to_string(random() % 4);
+    const auto id = last_id - std::min<ConnectionId>(last_id, random() % 8);
+    switch (random() % 8) {
+      case 0: arrive(source); break;
+      case 1: greet(source); break;
+      case 2: dial(greet(source), second); break;
+      case 3: pass(1s), listen(source); break;
+      case 4: pass(Millis(random() % 4000)); break;
+      case 5: apply(machine.order(edge::SuperPeerLost{second}, now)); break;
+      default: apply(open.erase(id) == 1 ? machine.broken(id, now) : edge::EdgeEffects{});
+    }
+    ASSERT_LE(machine.counts().connections, 12U);
+  }
+  apply(machine.stop());
+  EXPECT_TRUE(open.empty());
+  EXPECT_FALSE(machine.next_tick());
+}
+
+}  // namespace
+}  // namespace hearth::test

@@ -1,0 +1,147 @@
+// How an edge finds homes, and how a home takes browsers.
+
+#include "actors/edge/edge_machine.hpp"
+
+#include "actors/edge/browser_dial_machine.hpp"
+#include "tests/support/relay_fixture.hpp"
+
+namespace hearth::test {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// `self` is the super-peer, and `client` the edge.
+class EdgeRoutes : public RelayTest {
+ public:
+  using Output = edge::EdgeMachine::Effects;
+
+  static PeerUp server(const seal::Identity& who, Role role, Millis round_trip = 1ms) {
+    auto info = peer(who, role);
+    info.features = link::feature_edge;
+    info.round_trip = round_trip;
+    return {info};
+  }
+  void connect(const seal::Identity& who, Role role, Millis round_trip = 1ms) {
+    const auto token = machine.step(server(who, role, round_trip), now).asks.at(0).token;
+    last = machine.step(Answered{token, envelope(who, Accepted{})}, now);
+  }
+  void want(std::vector<NodeId> tried = {}) {
+    last = machine.step(edge::RouteWanted{1, edge::label_of(home.id), std::move(tried)}, now);
+  }
+  void locate() {
+    const edge::HomeLocated located{home.id, {self.id}};
+    last = machine.step(Answered{last.asks.at(0).token, envelope(directory, located)}, now);
+  }
+  template <class What>
+  [[nodiscard]] std::size_t ordered() const {
+    return only<What>(only<edge::EdgeCommand>(last.commands)).size();
+  }
+
+  Instant now{1h};
+  edge::EdgeMachine machine{{client.id, {1, 2, 3}, nodes()}};
+  Output last;
+};
+
+TEST_F(EdgeRoutes, AsksOnceForManyBrowsers) {
+  connect(directory, Role::directory);
+  connect(self, Role::super_peer);
+  want();
+  const auto asked = last;
+  want();
+  EXPECT_TRUE(last.asks.empty());
+  last = asked;
+  locate();
+  EXPECT_EQ(ordered<edge::RouteFound>(), 2U);
+  want();
+  EXPECT_TRUE(ordered<edge::RouteFound>() == 1 && last.asks.empty());
+}
+
+TEST_F(EdgeRoutes, UsesAnOldRouteWhileNoDirectoryIsThere) {
+  connect(directory, Role::directory);
+  connect(self, Role::super_peer);
+  want();
+  locate();
+  last = machine.step(PeerDown{directory.id, 1}, now += 20h);
+  want();
+  EXPECT_EQ(ordered<edge::RouteFound>(), 1U);
+}
+
+TEST_F(EdgeRoutes, RefusesAnUnknownHomeAtOnceAndThenAsksAnotherDirectory) {
+  connect(directory, Role::directory);
+  connect(far_directory, Role::directory, 80ms);
+  want();
+  EXPECT_EQ(last.asks.at(0).to, directory.id);
+  last = machine.step(Answered{last.asks.at(0).token, Error{ErrorCode::home_offline, ""}}, now);
+  EXPECT_EQ(ordered<edge::NoRoute>(), 1U);
+  want();
+  EXPECT_TRUE(ordered<edge::NoRoute>() == 1 && last.asks.empty());
+  now += 1s;
+  want();
+  EXPECT_EQ(last.asks.at(0).to, far_directory.id);
+}
+
+TEST_F(EdgeRoutes, LooksAgainWhenEverySuperPeerHasFailed) {
+  connect(directory, Role::directory);
+  connect(self, Role::super_peer);
+  want();
+  locate();
+  now += 2s;
+  want({self.id});
+  locate();
+  EXPECT_EQ(ordered<edge::NoRoute>(), 1U);
+}
+
+TEST_F(EdgeRoutes, WaitsForASuperPeerButNotForEver) {
+  connect(directory, Role::directory);
+  want();
+  locate();
+  last = machine.step(TimerFired{1}, now += edge::EdgeMachine::patience);
+  EXPECT_EQ(ordered<edge::NoRoute>(), 1U);
+  want();
+  connect(self, Role::super_peer);
+  EXPECT_EQ(ordered<edge::RouteFound>(), 1U);
+}
+
+TEST_F(EdgeRoutes, SaysNothingToAnOlderServer) {
+  EXPECT_TRUE(machine.step(PeerUp{peer(directory, Role::directory)}, now).asks.empty());
+  want();
+  EXPECT_TRUE(last.asks.empty());
+}
+
+TEST_F(EdgeRoutes, ShowsARefusedPermit) {
+  const auto token = machine.step(server(self, Role::super_peer), now).asks.at(0).token;
+  last = machine.step(Answered{token, Error{ErrorCode::certificate_invalid, ""}}, now);
+  EXPECT_TRUE(only<edge::EdgeStatus>(last.commands).at(0).is_refused);
+}
+
+TEST_F(EdgeRoutes, KeepsKnownRoutesWhenStrangersMakeUpNames) {
+  edge::RouteCache cache;
+  cache.heard(edge::label_of(home.id), edge::HomeLocated{home.id, {self.id}}, now);
+  const auto made_up = [](std::size_t number) {
+    return edge::HomeLabel{
+        {static_cast<std::uint8_t>(number), static_cast<std::uint8_t>(number >> 8U)}};
+  };
+  for (std::size_t number = 0; number <= edge::RouteCache::unknown_max; ++number) {
+    cache.heard(made_up(number), std::nullopt, now += 1ms);
+  }
+  EXPECT_EQ(cache.find(made_up(0)), nullptr);
+  EXPECT_NE(cache.find(edge::label_of(home.id)), nullptr);
+}
+
+TEST_F(EdgeRoutes, ReachAHomeOnlyWhileItsOwnerWants) {
+  edge::BrowserDialMachine dialler(home.id, nodes());
+  EXPECT_TRUE(dialler.step(server(directory, Role::directory), now).asks.empty());
+  static_cast<void>(dialler.step(server(self, Role::super_peer), now));
+  const Delivered order{ReplyTo{self.id, 1, 1}, self.id, Role::super_peer, 1,
+                        envelope(self, edge::OrderBrowserDial{5, "192.0.2.1"})};
+  for (const bool is_enabled : {false, true, false}) {
+    EXPECT_EQ(dialler.step(edge::EnableBrowsers{is_enabled}, now).asks.size(),
+              is_enabled ? 1U : 0U);
+    const auto out = dialler.step(order, now);
+    EXPECT_EQ(out.replies.at(0).answer.ok(), is_enabled);
+    EXPECT_EQ(out.commands.size(), is_enabled ? 1U : 0U);
+  }
+}
+
+}  // namespace
+}  // namespace hearth::test
