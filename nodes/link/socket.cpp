@@ -112,6 +112,20 @@ Result<UniqueFd> start_connect(const SocketAddress& address) {
   return fd;
 }
 
+Result<Listeners> listen_on_all(const std::vector<seal::Endpoint>& endpoints) {
+  Listeners listeners;
+  for (const auto& endpoint : endpoints) {
+    auto socket = listen_on(endpoint.host, endpoint.port);
+    auto address = socket ? local_endpoint(socket.value().get()) : socket.error();
+    if (!address) {
+      return address.error();
+    }
+    listeners.bound.push_back(std::move(address.value()));
+    listeners.sockets.push_back(std::move(socket.value()));
+  }
+  return listeners;
+}
+
 void tune_connection(int fd) {
   set_option(fd, IPPROTO_TCP, TCP_NODELAY, 1);
   // The link has pings of its own, seldom ones where nobody uses it; these bound how long the

@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace hearth {
 
@@ -18,6 +19,13 @@ namespace hearth {
 /// `not_found` (no such address here), `limit_reached` (descriptors). The detail names host and
 /// port.
 [[nodiscard]] Result<UniqueFd> listen_on(const std::string& host, std::uint16_t port);
+
+struct Listeners {
+  std::vector<UniqueFd> sockets;
+  std::vector<seal::Endpoint> bound;  ///< With the ports that the kernel chose.
+};
+/// Calls `listen_on` for each endpoint.
+[[nodiscard]] Result<Listeners> listen_on_all(const std::vector<seal::Endpoint>& endpoints);
 
 /// Where a listening socket listens: its own address and the port that it was given.
 [[nodiscard]] Result<seal::Endpoint> local_endpoint(int fd);

@@ -1,6 +1,8 @@
 # The super-peer's data plane: sockets and pipes around the pure engine machine.
 hearth_layer(node_relay FOLDER nodes/relay
   SOURCES pipe_pool.cpp socket_setup.cpp splice_engine.cpp splice_loop.cpp splice_pump.cpp
-  HEADERS pipe_pool.hpp splice_engine.hpp
-  INTERNAL socket_setup.hpp splice_loop.hpp splice_pump.hpp
-  PUBLIC hearth::machines hearth::node_support)
+    splice_thread.cpp
+  HEADERS pipe_pool.hpp socket_setup.hpp splice_engine.hpp splice_thread.hpp
+  INTERNAL splice_loop.hpp splice_pump.hpp
+  PUBLIC hearth::machines hearth::node_support
+  PRIVATE hearth::node_socket)

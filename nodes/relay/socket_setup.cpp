@@ -24,15 +24,25 @@ void set(int socket, int level, int option, int value) {
 
 }  // namespace
 
+void tune_data_socket(int socket) {
+  set(socket, IPPROTO_TCP, TCP_NODELAY, 1);
+  set(socket, SOL_SOCKET, SO_KEEPALIVE, 1);
+  set(socket, IPPROTO_TCP, TCP_KEEPIDLE, keepalive_idle_s);
+  set(socket, IPPROTO_TCP, TCP_KEEPINTVL, keepalive_interval_s);
+  set(socket, IPPROTO_TCP, TCP_KEEPCNT, keepalive_probes);
+  set(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, user_timeout_ms);
+}
+
+void allow_stalls(int socket) {
+  set(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, 0);
+}
+
 Result<void> listen_for_data(int listener, const SocketSetup& setup) {
-  set(listener, IPPROTO_TCP, TCP_NODELAY, 1);
-  set(listener, SOL_SOCKET, SO_KEEPALIVE, 1);
-  set(listener, IPPROTO_TCP, TCP_KEEPIDLE, keepalive_idle_s);
-  set(listener, IPPROTO_TCP, TCP_KEEPINTVL, keepalive_interval_s);
-  set(listener, IPPROTO_TCP, TCP_KEEPCNT, keepalive_probes);
-  set(listener, IPPROTO_TCP, TCP_USER_TIMEOUT, user_timeout_ms);
-  set(listener, SOL_SOCKET, SO_RCVBUF, static_cast<int>(setup.buffer_bytes));
-  set(listener, SOL_SOCKET, SO_SNDBUF, static_cast<int>(setup.buffer_bytes));
+  tune_data_socket(listener);
+  if (setup.buffer_bytes != 0) {
+    set(listener, SOL_SOCKET, SO_RCVBUF, static_cast<int>(setup.buffer_bytes));
+    set(listener, SOL_SOCKET, SO_SNDBUF, static_cast<int>(setup.buffer_bytes));
+  }
   const auto& name = setup.congestion_control;
   if (!name.empty()) {
     ::setsockopt(listener, IPPROTO_TCP, TCP_CONGESTION, name.data(),

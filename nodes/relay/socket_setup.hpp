@@ -20,6 +20,12 @@ struct SocketSetup {
 /// Starts listening on a bound socket. Errors: `in_use`, `value_invalid` (not a bound TCP socket).
 Result<void> listen_for_data(int listener, const SocketSetup& setup);
 
+/// Sends without delay, and notices a peer that has vanished.
+void tune_data_socket(int socket);
+
+/// Lets the peer stop reading for any time. Linux counts a closed window against the user timeout.
+void allow_stalls(int socket);
+
 /// Makes the next close(2) a reset: what is queued is dropped, the peer hears at once.
 void reset_on_close(int socket);
 

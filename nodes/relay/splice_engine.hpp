@@ -25,7 +25,8 @@ struct SpliceEngineOptions {
   relay::EngineLimits limits = {};
   PipeBounds pipes = {};
   /// What the relay may hold of one direction, each way; the kernel may allow less
-  /// (net.core.rmem_max, wmem_max). Bounds how stale a stream is after a seek.
+  /// (net.core.rmem_max, wmem_max). Bounds how stale a stream is after a seek. 0: the kernel tunes
+  /// it.
   std::size_t buffer_bytes = std::size_t{2} << 20U;
   /// Taken where the kernel offers it; empty: the kernel's default.
   std::string congestion_control = "bbr";

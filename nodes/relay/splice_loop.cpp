@@ -1,5 +1,6 @@
 #include "nodes/relay/splice_loop.hpp"
 
+#include "nodes/link/socket.hpp"
 #include "nodes/relay/socket_setup.hpp"
 
 #include <algorithm>
@@ -50,10 +51,9 @@ void OrderQueue::ring() const {
 }
 
 SpliceLoop::SpliceLoop(std::vector<UniqueFd> listeners, const SpliceEngineOptions& options,
-                       SpliceEngine::Report report, OrderQueue& queue, SpliceCounters& counters)
+                       SpliceRules& machine, OrderQueue& queue, SpliceCounters& counters)
     : listeners_(std::move(listeners)),
-      machine_(options.limits),
-      report_(std::move(report)),
+      machine_(machine),
       queue_(queue),
       counters_(counters),
       pipes_(options.pipes),
@@ -125,7 +125,7 @@ Leg* SpliceLoop::find(relay::ConnectionId id) {
 bool SpliceLoop::take_orders() {
   std::uint64_t rings = 0;
   [[maybe_unused]] const auto read = ::read(queue_.bell.get(), &rings, sizeof rings);
-  std::vector<relay::RelayCommand> orders;
+  std::vector<SpliceThread::Task> orders;
   bool stop = false;
   {
     const std::lock_guard lock(queue_.mutex);
@@ -133,7 +133,7 @@ bool SpliceLoop::take_orders() {
     stop = queue_.stop;
   }
   for (const auto& order : orders) {
-    apply(machine_.order(order, now_));
+    apply(order(now_));
   }
   return !stop;
 }
@@ -173,16 +173,23 @@ void SpliceLoop::accept_all(int listener) {
       return errno == EMFILE || errno == ENFILE ? shed(listener) : void();
     }
     counters_.accepted.fetch_add(1, std::memory_order_relaxed);
-    const auto id = ++last_id_;
-    if (!watch(epoll_.get(), socket.get(), EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, id)) {
-      continue;
+    const auto source = source_of(socket.get());
+    if (const auto id = add_leg(std::move(socket))) {
+      apply(machine_.accepted(*id, source, now_));
     }
-    auto leg = std::make_unique<Leg>();
-    leg->id = id;
-    leg->fd = std::move(socket);
-    legs_.emplace(id, std::move(leg));
-    apply(machine_.accepted(id, now_));
   }
+}
+
+std::optional<relay::ConnectionId> SpliceLoop::add_leg(UniqueFd socket) {
+  const auto id = ++last_id_;
+  if (!watch(epoll_.get(), socket.get(), EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, id)) {
+    return std::nullopt;
+  }
+  auto leg = std::make_unique<Leg>();
+  leg->id = id;
+  leg->fd = std::move(socket);
+  legs_.emplace(id, std::move(leg));
+  return id;
 }
 
 void SpliceLoop::shed(int listener) {
@@ -194,10 +201,10 @@ void SpliceLoop::shed(int listener) {
 
 // ---- effects ----
 
-void SpliceLoop::apply(relay::EngineEffects effects) {
+void SpliceLoop::apply(SpliceEffects effects) {
   for (;;) {
     for (auto& effect : effects) {
-      std::visit([this](auto& what) { perform(what); }, effect);
+      std::visit([this](const auto& what) { perform(what); }, effect);
     }
     if (broken_.empty()) {
       return;
@@ -237,6 +244,10 @@ void SpliceLoop::perform(const relay::Join& effect) {
   client->other = home;
   home->other = client;
   home->is_home = true;
+  if (effect.may_stall) {
+    allow_stalls(client->fd.get());
+    allow_stalls(home->fd.get());
+  }
   enqueue(*client);  // Edges that came before count.
   enqueue(*home);
 }
@@ -249,10 +260,6 @@ void SpliceLoop::perform(const relay::ShutDown& effect) {
 
 void SpliceLoop::perform(const relay::Close& effect) {
   close_leg(effect.connection, effect.abort);
-}
-
-void SpliceLoop::perform(relay::RelayExternal& effect) {
-  report_(std::move(effect));
 }
 
 void SpliceLoop::close_leg(relay::ConnectionId id, bool abort) {

@@ -1,10 +1,10 @@
 #pragma once
 // The engine's thread: waits for sockets, feeds the engine machine, carries out its effects.
 
-#include "actors/relay/relay_engine_machine.hpp"
 #include "nodes/relay/pipe_pool.hpp"
 #include "nodes/relay/splice_engine.hpp"
 #include "nodes/relay/splice_pump.hpp"
+#include "nodes/relay/splice_thread.hpp"
 #include "nodes/support/unique_fd.hpp"
 
 #include <cstdint>
@@ -21,7 +21,7 @@ namespace hearth {
 struct OrderQueue {
   UniqueFd bell;
   std::mutex mutex;
-  std::vector<relay::RelayCommand> orders;
+  std::vector<SpliceThread::Task> orders;
   bool stop = false;
 
   void ring() const;
@@ -30,12 +30,14 @@ struct OrderQueue {
 class SpliceLoop {
  public:
   SpliceLoop(std::vector<UniqueFd> listeners, const SpliceEngineOptions& options,
-             SpliceEngine::Report report, OrderQueue& queue, SpliceCounters& counters);
+             SpliceRules& machine, OrderQueue& queue, SpliceCounters& counters);
 
   /// Errors: `limit_reached`.
   Result<void> prepare();
   /// Returns after `OrderQueue::stop`.
   void run();
+  /// Watches a connected socket. Returns nothing, and closes it, if that fails.
+  std::optional<relay::ConnectionId> add_leg(UniqueFd socket);
 
  private:
   void on_event(const epoll_event& event);
@@ -45,13 +47,13 @@ class SpliceLoop {
   void shed(int listener);
 
   /// Carries out `effects`, then tells the machine of what broke meanwhile.
-  void apply(relay::EngineEffects effects);
+  void apply(SpliceEffects effects);
   void perform(const relay::ReadUpTo& effect);
   void perform(const relay::SendBytes& effect);
   void perform(const relay::Join& effect);
   void perform(const relay::ShutDown& effect);
   void perform(const relay::Close& effect);
-  void perform(relay::RelayExternal& effect);
+  static void perform(const std::function<void()>& effect) { effect(); }
 
   void read_preface(Leg& leg);
   void read_wanted();
@@ -66,8 +68,7 @@ class SpliceLoop {
   [[nodiscard]] int wait_ms() const;
 
   std::vector<UniqueFd> listeners_;
-  relay::RelayEngineMachine machine_;
-  SpliceEngine::Report report_;
+  SpliceRules& machine_;
   OrderQueue& queue_;
   SpliceCounters& counters_;
   PipePool pipes_;

@@ -32,6 +32,7 @@ relay::RelayLimits fitting_limits(std::size_t descriptors) {
   relay::RelayLimits limits;
   limits.homes = std::min(limits.homes, descriptors / 8 * 3);
   limits.streams = std::min(limits.streams, fitting({}, descriptors).limits.connections / 2);
+  limits.browsers.strangers = std::min(limits.browsers.strangers, limits.streams / 2);
   return limits;
 }
 
@@ -44,23 +45,13 @@ Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) 
     return opened.error();
   }
   auto& process = *opened.value();
-  std::vector<UniqueFd> listeners;
-  std::vector<seal::Endpoint> bound;
-  for (const auto& endpoint : options.data_listen) {
-    auto listener = listen_on(endpoint.host, endpoint.port);
-    if (!listener) {
-      return listener.error();
-    }
-    auto address = local_endpoint(listener.value().get());
-    if (!address) {
-      return address.error();
-    }
-    bound.push_back(std::move(address.value()));
-    listeners.push_back(std::move(listener.value()));
+  auto listeners = listen_on_all(options.data_listen);
+  if (!listeners) {
+    return listeners.error();
   }
   ActorInput<relay::RelayMachine> input;
   auto engine =
-      SpliceEngine::start(std::move(listeners), fitting({}, descriptor_limit()),
+      SpliceEngine::start(std::move(listeners.value().sockets), fitting({}, descriptor_limit()),
                           [&input](relay::RelayExternal event) { input.post(std::move(event)); });
   if (!engine) {
     return engine.error();
@@ -84,7 +75,7 @@ Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) 
        input.spawned()},
       fitting_limits(descriptor_limit()))});
   if (started) {
-    started = process.serve(bound);
+    started = process.serve(listeners.value().bound);
   }
   engine.value()->stop();
   process.stop();

@@ -95,3 +95,7 @@ hearth_test(nodes_network
     nodes/network/emulated_network_test.cpp nodes/network/network_order_test.cpp
     nodes/network/ways_test.cpp
   LINKS hearth::node_network)
+
+foreach(folder IN ITEMS access https setup subsonic)
+  add_subdirectory(${folder})
+endforeach()

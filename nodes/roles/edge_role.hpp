@@ -1,0 +1,22 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/seal/node_list.hpp"
+#include "nodes/process/node_options.hpp"
+#include "nodes/support/stop_signals.hpp"
+
+#include <filesystem>
+#include <vector>
+
+namespace hearth::cli {
+
+struct EdgeOptions {
+  NodeOptions node;                    ///< Its data folder has the role "edge".
+  std::vector<seal::Endpoint> listen;  ///< For browsers.
+  std::filesystem::path permit;        ///< Holds what `seal::sign_edge_permit` returned.
+};
+
+/// Runs an edge until it is asked to stop. Errors: see roles.hpp; `certificate_invalid`.
+[[nodiscard]] Result<void> run_edge(const EdgeOptions& options, StopSignals& stop);
+
+}  // namespace hearth::cli
