@@ -6,8 +6,10 @@
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
 #include "sim/world/post.hpp"
+#include "sim/world/sim_edge.hpp"
 #include "sim/world/sim_link.hpp"
 #include "sim/world/sim_passwords.hpp"
+#include "sim/world/sim_site.hpp"
 
 #include <caf/send.hpp>
 
@@ -49,6 +51,8 @@ struct SimNode::Life {
   std::unique_ptr<SimHome> home;
   std::unique_ptr<SimRelayEngine> relay;
   std::unique_ptr<SimClient> client;
+  std::unique_ptr<SimEdge> edge;
+  std::unique_ptr<SimSite> site;
   Post<replication::OperatorInput> operators;  ///< Of a directory.
   std::map<std::uint64_t, std::function<void(const replication::OperatorAnswer&)>> orders;
   std::uint64_t order_last = 0;
@@ -74,6 +78,12 @@ SimRelayEngine* SimNode::relay() {
 }
 SimHome* SimNode::home() {
   return life_ ? life_->home.get() : nullptr;
+}
+SimEdge* SimNode::edge() {
+  return life_ ? life_->edge.get() : nullptr;
+}
+SimSite* SimNode::site() {
+  return life_ ? life_->site.get() : nullptr;
 }
 
 const std::vector<caf::actor>& SimNode::running() const {
@@ -119,7 +129,10 @@ void SimNode::start(storage::EventLog* log) {
   ++lives_;
   auto life = std::make_shared<Life>();
   life->log = log;
-  auto built = actors(life);
+  auto built = parts_.edge_permit.empty() ? actors(life) : std::vector{edge_actor(life)};
+  if (parts_.serves_browsers) {
+    built.push_back(site_actor(life));
+  }
   for (auto& each : built) {
     each.spawn = [spawn = std::move(each.spawn), weak = std::weak_ptr(life)](
                      caf::event_based_actor* root, const auto&... ports) {
@@ -246,6 +259,31 @@ std::vector<NodeActor> SimNode::actors(const std::shared_ptr<Life>& life) {
         life->client->manager.spawned()));
   }
   return all;
+}
+
+NodeActor SimNode::edge_actor(const std::shared_ptr<Life>& life) {
+  life->edge = std::make_unique<SimEdge>(*world_.network, *world_.engine, parts_.host);
+  return node_actor<edge::EdgeMachine>(
+      std::make_shared<edge::EdgeMachine>(
+          edge::EdgeMachine::Config{id(), parts_.edge_permit, parts_.member.nodes}),
+      [weak = std::weak_ptr(life)](const edge::EdgeMachine::Command& command) {
+        if (const auto same = weak.lock(); same && !same->dead) {
+          same->edge->take(command);
+        }
+      },
+      life->edge->actor.spawned());
+}
+
+NodeActor SimNode::site_actor(const std::shared_ptr<Life>& life) {
+  life->site = std::make_unique<SimSite>(*world_.network, *world_.engine, parts_.host);
+  return node_actor<edge::BrowserDialMachine>(
+      std::make_shared<edge::BrowserDialMachine>(id(), parts_.member.nodes),
+      [weak = std::weak_ptr(life)](const edge::BrowserDialMachine::Command& command) {
+        if (const auto same = weak.lock(); same && !same->dead) {
+          same->site->take(command);
+        }
+      },
+      life->site->actor.spawned());
 }
 
 void SimNode::renew(const seal::Identity& identity) {

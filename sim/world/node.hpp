@@ -32,6 +32,9 @@
 
 namespace hearth::sim {
 
+class SimEdge;
+class SimSite;
+
 inline constexpr std::uint16_t control_port = 24372;
 inline constexpr std::uint16_t data_port = 24373;
 
@@ -65,6 +68,8 @@ struct NodeParts {
   std::unique_ptr<Media> media;  ///< Of a home.
   bool manages = false;          ///< A client that is its household's manager.
   std::uint64_t link_seed = 0;
+  bool serves_browsers = false;  ///< A home whose owner has turned HTTPS on.
+  Bytes edge_permit = {};        ///< With one, a client is an edge.
 };
 
 /// Calls from outside of actors only: between two messages.
@@ -100,6 +105,8 @@ class SimNode final {
   [[nodiscard]] SimClient* client();
   [[nodiscard]] SimRelayEngine* relay();
   [[nodiscard]] SimHome* home();
+  [[nodiscard]] SimEdge* edge();
+  [[nodiscard]] SimSite* site();
   /// Gives an operator's order to a directory. False: it is down, or none. `answered` is not called
   /// when it dies.
   bool order(const replication::OperatorOrder& order,
@@ -120,6 +127,8 @@ class SimNode final {
   struct Life;
   void start(storage::EventLog* log);
   [[nodiscard]] std::vector<NodeActor> actors(const std::shared_ptr<Life>& life);
+  [[nodiscard]] NodeActor edge_actor(const std::shared_ptr<Life>& life);
+  [[nodiscard]] NodeActor site_actor(const std::shared_ptr<Life>& life);
   void die(bool power_lost);
   [[nodiscard]] LinkMaker link_maker();
   /// Of the process that runs now, but for its link and log-writer.

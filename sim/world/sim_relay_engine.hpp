@@ -1,11 +1,11 @@
 #pragma once
-// The simulated side of a super-peer: the byte mover of the real relay engine machine, on simulated
-// connections. What the splice engine does with epoll and pipes, this does with events.
+// The simulated side of a super-peer: the real relay engine machine on simulated connections.
 
 #include "actors/relay/relay_engine_machine.hpp"
 #include "actors/relay/relay_machine.hpp"
 #include "sim/world/network.hpp"
 #include "sim/world/post.hpp"
+#include "sim/world/sim_splicer.hpp"
 
 #include <functional>
 #include <map>
@@ -42,41 +42,8 @@ class SimRelayEngine final {
   Meddle meddle;
 
  private:
-  struct Leg {
-    SocketId socket = 0;
-    HostId host{};  ///< The peer's.
-    std::size_t wanted = 0;
-    Bytes inbox;
-    relay::ConnectionId other = 0;  ///< 0: not joined.
-    bool is_home = false;
-    bool finished = false;  ///< It sends no more.
-    bool drained = false;
-    bool paused = false;
-  };
-
-  void on_event(SocketEvent& event);
-  void apply(relay::EngineEffects effects);
-  void perform(const relay::ReadUpTo& effect);
-  void perform(const relay::SendBytes& effect);
-  void perform(const relay::Join& effect);
-  void perform(const relay::ShutDown& effect);
-  void perform(const relay::Close& effect);
-  void perform(relay::RelayExternal& effect);
-  void pump(relay::ConnectionId id);
-  void count(const Leg& from, const Leg& to, std::size_t bytes);
-  void broken(relay::ConnectionId id);
-  void tick_when_due();
-  [[nodiscard]] Leg* find(relay::ConnectionId id);
-
-  Network& network_;
-  Timers& timers_;
-  MovedBytes& moved_;
-  relay::RelayEngineMachine engine_;
-  std::map<relay::ConnectionId, Leg> legs_;
-  std::map<SocketId, relay::ConnectionId> by_socket_;
-  relay::ConnectionId last_ = 0;
-  std::optional<Instant> tick_at_;
-  std::shared_ptr<int> alive_ = std::make_shared<int>();
+  RelayRules rules_;
+  SimSplicer splicer_;
 };
 
 }  // namespace hearth::sim

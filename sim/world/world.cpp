@@ -1,8 +1,10 @@
 #include "sim/world/world.hpp"
 
 #include "messages/base/check.hpp"
+#include "messages/seal/edge_permit.hpp"
 #include "sim/disk/memory_node_disk.hpp"
 #include "sim/disk/rocks_node_disk.hpp"
+#include "sim/world/sim_edge.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
@@ -94,6 +96,9 @@ World::World(const WorldOptions& options, Observer& observer)
   node_world_.failed = [this](const std::string& node, const Error& why) { on_failed(node, why); };
   add_nodes();
   found_households();
+  if (options.has_edge) {
+    add_edge();
+  }
 }
 
 World::~World() {
@@ -143,10 +148,28 @@ void World::add_nodes() {
     network_.set_service(parts.host, service_times());
     parts.disk->faults().set(disk_times());
     parts.manages = spec.role == Place::client;
+    parts.serves_browsers = options_.has_edge && spec.role == Place::home;
     nodes_.push_back(std::make_unique<SimNode>(node_world_, std::move(parts)));
     by_name_.emplace(spec.name, nodes_.back().get());
     by_id_.emplace(nodes_.back()->id(), nodes_.back().get());
   }
+}
+
+void World::add_edge() {
+  const auto& issuer = nodes_.front()->member();
+  NodeParts parts;
+  parts.spec = {"edge", Place::gateway, issuer.region};
+  parts.host = network_.add_host(parts.spec.name, parts.spec.region, false);
+  parts.member = issuer;
+  parts.member.self = draw_identity();
+  parts.link_seed = random_.fork("edge link").next();
+  parts.disk = std::make_unique<MemoryNodeDisk>(engine_, random_.fork("edge disk"));
+  parts.edge_permit =
+      seal::sign_edge_permit(parts.member.self.id, {edge_domain, edge_port}, issuer.self);
+  network_.set_service(parts.host, service_times());
+  nodes_.push_back(std::make_unique<SimNode>(node_world_, std::move(parts)));
+  by_name_.emplace("edge", nodes_.back().get());
+  by_id_.emplace(nodes_.back()->id(), nodes_.back().get());
 }
 
 /// As many households as there are clients and homes for: client and home number n are of

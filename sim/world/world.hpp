@@ -40,6 +40,9 @@ struct WorldOptions {
   /// hundredth of the time on it, and notice faults as well.
   std::optional<bool> real_seal;
   drill::Profile profile;  ///< What messages and syncs cost every machine.
+  /// With an edge, "edge" in the first region, whose permit the first directory has signed. All
+  /// homes then serve browsers.
+  bool has_edge = false;
 };
 
 /// A family: its clients, the first of which opens its account, and its homes.
@@ -113,6 +116,7 @@ class World final {
  private:
   void add_nodes();
   void found_households();
+  void add_edge();
   void on_failed(const std::string& node, const Error& why);
   [[nodiscard]] seal::Identity draw_identity();
   void publish_list();

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "actors/edge/browser_dial_machine.hpp"
+#include "sim/world/network.hpp"
+#include "sim/world/post.hpp"
+
+#include <cstdint>
+#include <map>
+#include <memory>
+
+namespace hearth::sim {
+
+/// SimSite stands for the HTTPS server of one life of a home. It dials super-peers as the real
+/// `BrowserDialMachine` orders, and echoes what each browser sends, so that a browser can check
+/// every byte. It vouches for a browser that sends `password` after its ClientHello.
+class SimSite final {
+ public:
+  static constexpr std::uint8_t password = 0xa5;
+
+  SimSite(Network& network, Timers& timers, HostId host);
+  SimSite(const SimSite&) = delete;
+  SimSite& operator=(const SimSite&) = delete;
+  ~SimSite();
+
+  /// Takes a command of the machine.
+  void take(const edge::BrowserDialMachine::Command& command);
+  Post<edge::BrowserDialMachine> actor;
+
+  /// What a directory last said.
+  [[nodiscard]] const edge::EdgeService& service() const { return service_; }
+  [[nodiscard]] std::size_t connections() const { return connections_.size(); }
+
+ private:
+  struct Connection;
+  void arrived(Connection& connection, BytesView bytes);
+
+  Network& network_;
+  Timers& timers_;
+  HostId host_;
+  edge::EdgeService service_;
+  std::map<std::uint64_t, std::unique_ptr<Connection>> connections_;
+  std::uint64_t last_connection_ = 0;
+};
+
+}  // namespace hearth::sim

@@ -1,0 +1,226 @@
+#include "sim/world/sim_splicer.hpp"
+
+#include "sim/world/sim_socket.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hearth::sim {
+
+namespace {
+
+/// Bytes under way to a slow reader; beyond, the other side is no longer read.
+constexpr std::size_t pair_holds = std::size_t{512} << 10U;
+
+}  // namespace
+
+SimSplicer::SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port,
+                       SpliceRules& engine)
+    : network_(network), timers_(timers), host_(host), engine_(engine) {
+  network_.listen(host, port, task_sink(network, timers, alive_, [this](SocketEvent& event) {
+                    on_event(event);
+                  }));
+}
+
+SimSplicer::Leg* SimSplicer::find(relay::ConnectionId id) {
+  const auto found = legs_.find(id);
+  return found == legs_.end() ? nullptr : &found->second;
+}
+
+void SimSplicer::post(Task task) {
+  timers_.after(std::chrono::microseconds(20),
+                [this, alive = std::weak_ptr(alive_), work = std::move(task)] {
+                  if (!alive.expired()) {
+                    apply(work(timers_.now()));
+                  }
+                });
+}
+
+void SimSplicer::dial(const seal::Endpoint& to, Dialled dialled) {
+  auto handle = [this, waiting = std::move(dialled)](SocketEvent& event) mutable {
+    if (!waiting) {
+      return on_event(event);
+    }
+    const bool is_up = event.kind == SocketEvent::Kind::connected;
+    if (is_up || event.kind == SocketEvent::Kind::closed) {
+      const auto id = is_up ? std::optional(add_leg(event.socket)) : std::nullopt;
+      apply(std::exchange(waiting, nullptr)(id, timers_.now()));
+    }
+  };
+  static_cast<void>(network_.dial(host_, to, task_sink(network_, timers_, alive_, handle)));
+}
+
+relay::ConnectionId SimSplicer::add_leg(SocketId socket) {
+  const auto id = ++last_;
+  legs_[id].socket = socket;
+  legs_[id].host = network_.host_of(Network::peer_of(socket));
+  by_socket_[socket] = id;
+  return id;
+}
+
+void SimSplicer::on_event(SocketEvent& event) {
+  using Kind = SocketEvent::Kind;
+  if (event.kind == Kind::accepted) {
+    const auto id = add_leg(event.socket);
+    const auto source = std::to_string(static_cast<std::size_t>(legs_.at(id).host));
+    apply(engine_.accepted(id, source, timers_.now()));
+    return;
+  }
+  const auto found = by_socket_.find(event.socket);
+  if (found == by_socket_.end()) {
+    return;
+  }
+  const auto id = found->second;
+  auto& leg = legs_.at(id);
+  switch (event.kind) {
+    case Kind::bytes:
+      if (leg.inbox.empty()) {
+        leg.inbox = std::move(event.bytes);
+      } else {
+        leg.inbox.insert(leg.inbox.end(), event.bytes.begin(), event.bytes.end());
+      }
+      break;
+    case Kind::finished: leg.finished = true; break;
+    case Kind::room:
+      if (leg.other != 0) {
+        pump(leg.other);
+      }
+      return;
+    case Kind::closed: return broken(id);
+    default: return;
+  }
+  pump(id);
+}
+
+/// Hands a preface to the machine as it wants it, and the bytes of a joined leg to the other.
+void SimSplicer::pump(relay::ConnectionId id) {
+  auto* leg = find(id);
+  while (leg != nullptr && leg->other == 0 && leg->wanted > 0 && !leg->inbox.empty()) {
+    const auto count = std::min(std::exchange(leg->wanted, 0), leg->inbox.size());
+    const Bytes part(leg->inbox.begin(), leg->inbox.begin() + static_cast<std::ptrdiff_t>(count));
+    leg->inbox.erase(leg->inbox.begin(), leg->inbox.begin() + static_cast<std::ptrdiff_t>(count));
+    apply(engine_.bytes(id, part, timers_.now()));
+    leg = find(id);
+  }
+  if (leg == nullptr) {
+    return;
+  }
+  if (leg->other == 0) {
+    if (leg->finished && leg->inbox.empty()) {
+      broken(id);  // It leaves before it was joined.
+    }
+    return;
+  }
+  auto* other = find(leg->other);
+  const bool full = network_.under_way(other->socket) >= pair_holds;
+  if (full != leg->paused) {
+    leg->paused = full;
+    full ? network_.pause(leg->socket) : network_.resume(leg->socket);
+  }
+  if (!full && !leg->inbox.empty()) {
+    auto chunk = std::exchange(leg->inbox, {});
+    engine_.moved(id, chunk.size());
+    if (passing) {
+      passing((leg->is_home ? other : leg)->host, (leg->is_home ? leg : other)->host, leg->is_home,
+              chunk);
+    }
+    network_.send(other->socket, std::move(chunk));
+  }
+  if (leg->finished && leg->inbox.empty() && !std::exchange(leg->drained, true)) {
+    apply(engine_.drained(id, timers_.now()));
+  }
+}
+
+void SimSplicer::broken(relay::ConnectionId id) {
+  auto* leg = find(id);
+  if (leg == nullptr) {
+    return;
+  }
+  perform(relay::Close{id, true});
+  apply(engine_.broken(id, timers_.now()));
+}
+
+// ---- effects ----
+
+void SimSplicer::apply(SpliceEffects effects) {
+  for (auto& effect : effects) {
+    std::visit([this](const auto& each) { perform(each); }, effect);
+  }
+  tick_when_due();
+}
+
+void SimSplicer::perform(const relay::ReadUpTo& effect) {
+  if (auto* leg = find(effect.connection); leg != nullptr) {
+    leg->wanted = effect.bytes;
+    if (!leg->inbox.empty()) {
+      // Not from inside the machine's own step.
+      timers_.after(std::chrono::nanoseconds(1),
+                    [this, alive = std::weak_ptr(alive_), id = effect.connection] {
+                      if (!alive.expired()) {
+                        pump(id);
+                      }
+                    });
+    }
+  }
+}
+
+void SimSplicer::perform(const relay::SendBytes& effect) {
+  if (auto* leg = find(effect.connection); leg != nullptr) {
+    network_.send(leg->socket, effect.bytes);
+  }
+}
+
+void SimSplicer::perform(const relay::Join& effect) {
+  auto* client = find(effect.client);
+  auto* home = find(effect.home);
+  if (client == nullptr || home == nullptr) {
+    return;
+  }
+  client->other = effect.home;
+  home->other = effect.client;
+  home->is_home = true;
+  for (const auto id : {effect.client, effect.home}) {
+    timers_.after(std::chrono::nanoseconds(1), [this, alive = std::weak_ptr(alive_), id] {
+      if (!alive.expired()) {
+        pump(id);
+      }
+    });
+  }
+}
+
+void SimSplicer::perform(const relay::ShutDown& effect) {
+  if (auto* leg = find(effect.connection); leg != nullptr) {
+    network_.shut_down(leg->socket);
+  }
+}
+
+void SimSplicer::perform(const relay::Close& effect) {
+  auto* leg = find(effect.connection);
+  if (leg == nullptr) {
+    return;
+  }
+  if (auto* other = find(leg->other); other != nullptr) {
+    other->other = 0;
+    other->wanted = 0;
+  }
+  network_.close(leg->socket, effect.abort);
+  by_socket_.erase(leg->socket);
+  legs_.erase(effect.connection);
+}
+
+void SimSplicer::tick_when_due() {
+  const auto due = engine_.next_tick();
+  if (!due || (tick_at_ && *tick_at_ <= *due)) {
+    return;
+  }
+  tick_at_ = *due;
+  const auto wait = std::max(*due - timers_.now(), Instant::duration{0});
+  timers_.after(wait, [this, alive = std::weak_ptr(alive_), at = *due] {
+    if (!alive.expired() && tick_at_ == at) {
+      tick_at_.reset();
+      apply(engine_.tick(timers_.now()));
+    }
+  });
+}
+
+}  // namespace hearth::sim

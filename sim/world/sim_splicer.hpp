@@ -1,0 +1,73 @@
+#pragma once
+
+#include "actors/relay/splice_rules.hpp"
+#include "sim/world/network.hpp"
+
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+
+namespace hearth::sim {
+
+/// SimSplicer moves bytes between simulated connections for the engine machine of a super-peer or
+/// an edge. What the splice loop does with epoll and pipes, this does with events.
+class SimSplicer final {
+ public:
+  using Task = std::function<SpliceEffects(Instant now)>;
+  using Dialled = std::function<SpliceEffects(std::optional<relay::ConnectionId>, Instant now)>;
+
+  /// Listens on `port`. `engine` outlives it. The source of a connection is its peer's host.
+  SimSplicer(Network& network, Timers& timers, HostId host, std::uint16_t port,
+             SpliceRules& engine);
+  SimSplicer(const SimSplicer&) = delete;
+  SimSplicer& operator=(const SimSplicer&) = delete;
+  ~SimSplicer() = default;
+
+  /// Runs `task` a moment later, as in a process, where it waits in the queue of another thread.
+  void post(Task task);
+  /// `dialled` gets the new connection, or nothing if it fails.
+  void dial(const seal::Endpoint& to, Dialled dialled);
+
+  /// Sees, and may change, each chunk between two joined hosts. It may be empty.
+  std::function<void(HostId client, HostId home, bool is_to_client, Bytes& chunk)> passing;
+
+ private:
+  struct Leg {
+    SocketId socket = 0;
+    HostId host{};  ///< The peer's.
+    std::size_t wanted = 0;
+    Bytes inbox;
+    relay::ConnectionId other = 0;  ///< 0: not joined.
+    bool is_home = false;
+    bool finished = false;  ///< It sends no more.
+    bool drained = false;
+    bool paused = false;
+  };
+
+  void on_event(SocketEvent& event);
+  void apply(SpliceEffects effects);
+  void perform(const relay::ReadUpTo& effect);
+  void perform(const relay::SendBytes& effect);
+  void perform(const relay::Join& effect);
+  void perform(const relay::ShutDown& effect);
+  void perform(const relay::Close& effect);
+  static void perform(const std::function<void()>& effect) { effect(); }
+  void pump(relay::ConnectionId id);
+  relay::ConnectionId add_leg(SocketId socket);
+  void broken(relay::ConnectionId id);
+  void tick_when_due();
+  [[nodiscard]] Leg* find(relay::ConnectionId id);
+
+  Network& network_;
+  Timers& timers_;
+  HostId host_;
+  SpliceRules& engine_;
+  std::map<relay::ConnectionId, Leg> legs_;
+  std::map<SocketId, relay::ConnectionId> by_socket_;
+  relay::ConnectionId last_ = 0;
+  std::optional<Instant> tick_at_;
+  std::shared_ptr<int> alive_ = std::make_shared<int>();
+};
+
+}  // namespace hearth::sim
