@@ -36,6 +36,7 @@ unsigned status_of(ErrorCode error) {
     case ErrorCode::value_invalid:
     case ErrorCode::cursor_invalid: return 400;
     case ErrorCode::range_invalid: return 416;
+    case ErrorCode::login_needed: return 401;
     case ErrorCode::not_allowed: return 403;
     case ErrorCode::too_many_attempts:
     case ErrorCode::quota_exceeded:

@@ -21,7 +21,7 @@ Result<PublicUrl> PublicUrl::parse(std::string_view text) {
                  "it cannot have a path: give the home a host name or a port of its own"};
   }
   const auto authority = parse_host_alias(rest);
-  if (!authority) {
+  if (!authority || authority->find("..") != std::string::npos) {
     return Error{ErrorCode::value_invalid,
                  "give a URL like https://music.example.org or https://example.org:8443, with an "
                  "international name in its xn-- form"};

@@ -16,11 +16,6 @@ bool is_control(char c) {
   return (byte < 0x20 && c != '\t') || byte == 0x7F;
 }
 
-std::string clean(std::string value) {
-  value.erase(std::remove_if(value.begin(), value.end(), is_control), value.end());
-  return value;
-}
-
 /// "content-type" becomes "Content-Type". A name that has capitals stays as it is.
 std::string capitalised(std::string_view name) {
   std::string text(name);
@@ -37,6 +32,11 @@ std::string capitalised(std::string_view name) {
 
 }  // namespace
 
+std::string clean_field_value(std::string value) {
+  value.erase(std::remove_if(value.begin(), value.end(), is_control), value.end());
+  return value;
+}
+
 std::string head_text(const Response& response, const Framing& framing) {
   std::string text;
   auto out = std::back_inserter(text);
@@ -46,7 +46,7 @@ std::string head_text(const Response& response, const Framing& framing) {
     text.append(": ").append(value).append("\r\n");
   };
   for (const auto& field : response.fields.all()) {
-    add(field.spelling, clean(field.value));
+    add(field.spelling, clean_field_value(field.value));
   }
   add("x-content-type-options", "nosniff");
   add("date", http_date(framing.now));

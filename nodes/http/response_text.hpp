@@ -20,6 +20,9 @@ struct Framing {
 /// of control characters: a peer's text cannot make header lines.
 [[nodiscard]] std::string head_text(const Response& response, const Framing& framing);
 
+/// `value` without control characters.
+[[nodiscard]] std::string clean_field_value(std::string value);
+
 /// Like "Sun, 06 Nov 1994 08:49:37 GMT" (RFC 9110 5.6.7).
 [[nodiscard]] std::string http_date(std::time_t at);
 

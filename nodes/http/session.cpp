@@ -4,9 +4,7 @@
 #include "nodes/http/response_text.hpp"
 #include "nodes/http/session_exchange.hpp"
 
-#include <array>
 #include <boost/asio/buffer.hpp>
-#include <boost/asio/write.hpp>
 #include <ctime>
 #include <fmt/format.h>
 #include <utility>
@@ -18,16 +16,16 @@ namespace {
 namespace asio = boost::asio;
 using ErrorCodeOf = boost::system::error_code;
 
-constexpr std::size_t input_bytes = 16U << 10U;
 constexpr auto linger_time = 2s;
 constexpr std::size_t linger_bytes_max = 256U << 10U;
 constexpr std::string_view interim = "HTTP/1.1 100 Continue\r\n\r\n";
 
 }  // namespace
 
-Session::Session(Socket socket, std::shared_ptr<const SessionContext> context,
-                 std::function<void()> closed)
-    : socket_(std::move(socket)),
+Session::Session(std::shared_ptr<Transport> transport,
+                 std::shared_ptr<const SessionContext> context, std::function<void()> closed)
+    : transport_(std::move(transport)),
+      socket_(transport_->socket()),
       context_(std::move(context)),
       closed_(std::move(closed)),
       reader_(context_->limits.head_bytes_max, context_->limits.body_bytes_max),
@@ -35,7 +33,6 @@ Session::Session(Socket socket, std::shared_ptr<const SessionContext> context,
 
 void Session::start() {
   ErrorCodeOf ignored;
-  peer_ = socket_.remote_endpoint(ignored);
   local_ = socket_.local_endpoint(ignored);
   enter(Phase::fresh);
   read_more();
@@ -53,6 +50,12 @@ void Session::close() {
   }
   if (const auto closed = std::exchange(closed_, nullptr)) {
     closed();
+  }
+}
+
+void Session::retire() {
+  if (phase_ == Phase::idle || phase_ == Phase::fresh) {
+    linger();
   }
 }
 
@@ -114,29 +117,26 @@ void Session::next_request() {
 
 void Session::send_interim() {
   sending_interim_ = true;
-  asio::async_write(socket_, asio::buffer(interim),
-                    [self = shared_from_this()](const ErrorCodeOf& error, std::size_t) {
-                      self->sending_interim_ = false;
-                      if (error) {
-                        self->close();
-                      } else {
-                        self->read_more();
-                      }
-                    });
+  transport_->write({asio::buffer(interim)}, [self = shared_from_this()](bool is_ok) {
+    self->sending_interim_ = false;
+    if (is_ok) {
+      self->read_more();
+    } else {
+      self->close();
+    }
+  });
 }
 
 void Session::read_more() {
-  input_.resize(input_bytes);
-  socket_.async_read_some(asio::buffer(input_), [self = shared_from_this()](
-                                                    const ErrorCodeOf& error, std::size_t size) {
+  transport_->read([self = shared_from_this()](std::string_view bytes) {
     if (self->phase_ == Phase::answering || self->phase_ == Phase::closing) {
       return;  // refused meanwhile
     }
-    if (error) {
+    if (bytes.empty()) {
       self->close();
       return;
     }
-    self->reader_.feed(std::string_view{self->input_}.substr(0, size));
+    self->reader_.feed(bytes);
     self->next_request();
   });
 }
@@ -144,9 +144,7 @@ void Session::read_more() {
 // ---- answering ----
 
 void Session::refuse(const Refusal& refusal) {
-  if (context_->observer.refused) {
-    context_->observer.refused(refusal.code);
-  }
+  context_->count_refusal(refusal.code);
   Request request;
   request.keep_alive = false;
   discards_body_ = refusal.status == 413 && context_->body_too_large.has_value();
@@ -160,9 +158,7 @@ void Session::answer_now(Request request, Response response) {
   SessionExchange{shared_from_this(), std::move(request)}.respond(std::move(response));
 }
 
-void Session::dispatch(Request request) {
-  request.peer = peer_.address().to_string();
-  request.local = local_.address().to_string();
+std::optional<Refusal> Session::admit_locally(Request& request) const {
   if (context_->host_optional) {
     const auto own = local_.address().is_v6() ? fmt::format("[{}]", request.local) : request.local;
     if (request.host == own || (request.host.empty() && request.http_1_0)) {
@@ -171,23 +167,32 @@ void Session::dispatch(Request request) {
   }
   const auto verdict = context_->hosts.judge(request.host);
   if (verdict == HostVerdict::malformed) {
-    refuse({400, "request_malformed", "Host is no host."});
-    return;
+    return Refusal{400, "request_malformed", "Host is no host."};
   }
-  const auto turn_away = [this, &request](unsigned status, std::string_view code,
-                                          std::string_view detail) {
-    if (context_->observer.refused) {
-      context_->observer.refused(code);
-    }
-    answer_now(std::move(request), problem(status, code, detail));
-  };
   if (verdict == HostVerdict::not_served) {
-    turn_away(421, "host_not_served", context_->hosts.refusal());
-    return;
+    return Refusal{421, "host_not_served", context_->hosts.refusal()};
   }
   const auto origin = request.fields.find("origin");
   if (origin && !context_->hosts.own_origin(*origin)) {
-    turn_away(403, "origin_not_allowed", "Pages of other sites may not use this.");
+    return Refusal{403, "origin_not_allowed", "Pages of other sites may not use this."};
+  }
+  return std::nullopt;
+}
+
+void Session::dispatch(Request request) {
+  request.peer = transport_->peer();
+  request.local = local_.address().to_string();
+  if (budget() != nullptr) {
+    budget()->count_request();
+  }
+  const auto refusal = context_->site ? context_->site->admit(request) : admit_locally(request);
+  if (refusal && refusal->status == 400) {
+    refuse(*refusal);
+    return;
+  }
+  if (refusal) {
+    context_->count_refusal(refusal->code);
+    answer_now(std::move(request), problem(refusal->status, refusal->code, refusal->detail));
     return;
   }
   enter(Phase::answering);
@@ -206,6 +211,10 @@ void Session::frame_chunk(std::size_t bytes) {
 }
 
 void Session::lend_socket(std::function<void(int socket)> ready) {
+  if (!transport_->is_plain()) {
+    close();
+    return;
+  }
   write([self = shared_from_this(), borrow = std::move(ready)] {
     if (self->socket_.is_open()) {
       self->is_lent_ = true;
@@ -240,33 +249,27 @@ void Session::write(std::function<void()> done) {
   if (phase_ == Phase::answering) {
     enter(Phase::answering);  // a deadline of its own for every chunk
   }
-  const std::array<asio::const_buffer, 3> parts{asio::buffer(head_), asio::buffer(chunk_),
-                                                asio::buffer(tail_)};
-  // By default, Asio passes only 64 KiB to one system call.
-  const auto all_at_once = [](const ErrorCodeOf& error, std::size_t) -> std::size_t {
-    return error ? 0 : SIZE_MAX;
-  };
-  asio::async_write(
-      socket_, parts, all_at_once,
-      [self = shared_from_this(), then = std::move(done)](const ErrorCodeOf& error, std::size_t) {
-        self->head_.clear();
-        self->chunk_.clear();
-        std::string().swap(self->tail_);
-        if (self->phase_ == Phase::answering) {
-          self->deadline_.reset();
-        }
-        if (error) {
-          self->close();
-        } else {
-          then();
-        }
-      });
+  transport_->write({asio::buffer(head_), asio::buffer(chunk_), asio::buffer(tail_)},
+                    [self = shared_from_this(), then = std::move(done)](bool is_ok) {
+                      self->head_.clear();
+                      self->chunk_.clear();
+                      std::string().swap(self->tail_);
+                      if (self->phase_ == Phase::answering) {
+                        self->deadline_.reset();
+                      }
+                      if (is_ok) {
+                        then();
+                      } else {
+                        self->close();
+                      }
+                    });
 }
 
 void Session::exchange_over() {
   is_lent_ = false;
   reset_on_close(false);
   gone_ = nullptr;
+  transport_->rest();
   if (!keep_alive_) {
     linger();
     return;
@@ -282,24 +285,9 @@ void Session::exchange_over() {
 // ---- ends ----
 
 void Session::linger() {
-  // Closing with unread input would reset the connection and take our answer along.
   enter(Phase::closing);
-  ErrorCodeOf ignored;
-  socket_.shutdown(Socket::shutdown_send, ignored);
-  socket_.cancel(ignored);
-  drain(discards_body_ ? SIZE_MAX : linger_bytes_max);
-}
-
-void Session::drain(std::size_t left) {
-  input_.resize(input_bytes);
-  socket_.async_read_some(asio::buffer(input_), [self = shared_from_this(), left](
-                                                    const ErrorCodeOf& error, std::size_t size) {
-    if (error || size >= left) {
-      self->close();
-    } else {
-      self->drain(left - size);
-    }
-  });
+  transport_->linger(discards_body_ ? SIZE_MAX : linger_bytes_max,
+                     [self = shared_from_this()] { self->close(); });
 }
 
 void Session::watch(std::function<void()> gone) {

@@ -1,10 +1,8 @@
 #pragma once
 
-#include "nodes/http/event_loop.hpp"
-#include "nodes/http/exchange.hpp"
-#include "nodes/http/host_check.hpp"
+#include "nodes/http/connection.hpp"
 #include "nodes/http/request_reader.hpp"
-#include "nodes/http/server.hpp"
+#include "nodes/http/transport.hpp"
 
 #include <boost/asio/ip/tcp.hpp>
 #include <functional>
@@ -14,31 +12,19 @@
 
 namespace hearth::http {
 
-/// What all connections of a server share. Outlives them.
-struct SessionContext {
-  EventLoop& loop;
-  ServerLimits limits;
-  ServerObserver observer;
-  Handler handler;
-  HostCheck hosts;
-  bool host_optional = false;
-  bool capitalises_fields = false;
-  std::optional<Response> body_too_large = {};
-};
-
 /// One connection: reads a request, waits for its answer, sends it, and again.
-class Session final : public std::enable_shared_from_this<Session> {
+class Session final : public Connection, public std::enable_shared_from_this<Session> {
  public:
   using Socket = boost::asio::ip::tcp::socket;
 
   /// `closed` is called once.
-  Session(Socket socket, std::shared_ptr<const SessionContext> context,
+  Session(std::shared_ptr<Transport> transport, std::shared_ptr<const SessionContext> context,
           std::function<void()> closed);
 
-  void start();
-  void close();
-  /// No request is being answered: may be closed for a newer connection.
-  [[nodiscard]] bool waiting() const { return phase_ != Phase::answering; }
+  void start() override;
+  void close() override;
+  void retire() override;
+  [[nodiscard]] bool waiting() const override { return phase_ != Phase::answering; }
   [[nodiscard]] Instant waiting_since() const { return since_; }
 
   // For the exchange in progress.
@@ -54,6 +40,8 @@ class Session final : public std::enable_shared_from_this<Session> {
   void send_chunk(Bytes chunk, bool last, std::function<void()> taken);
   void watch(std::function<void()> gone);
   void count(unsigned status) const;
+  /// Null unless the server is public.
+  [[nodiscard]] ConnectionBudget* budget() const { return transport_->budget(); }
 
  private:
   enum class Phase { fresh, idle, head, body, answering, closing };
@@ -65,22 +53,21 @@ class Session final : public std::enable_shared_from_this<Session> {
   void expired();
   void refuse(const Refusal& refusal);
   void dispatch(Request request);
+  [[nodiscard]] std::optional<Refusal> admit_locally(Request& request) const;
   void answer_now(Request request, Response response);
   void write(std::function<void()> done);
   void exchange_over();
   void linger();
-  void drain(std::size_t left);
   void watch_for_reset();
 
-  Socket socket_;
+  std::shared_ptr<Transport> transport_;
+  Socket& socket_;  ///< The transport's.
   std::shared_ptr<const SessionContext> context_;
   std::function<void()> closed_;
   RequestReader reader_;
-  std::string input_;
   std::string head_;  ///< Not yet sent.
   Bytes chunk_;       ///< Being sent after `head_`.
   std::string tail_;  ///< Being sent after `chunk_`.
-  Socket::endpoint_type peer_;
   Socket::endpoint_type local_;
   std::function<void()> gone_;
   std::shared_ptr<void> deadline_;

@@ -65,10 +65,21 @@ void SessionExchange::on_client_gone(std::function<void()> gone) {
   session_->watch(std::move(gone));
 }
 
-void SessionExchange::queue_head(const Response& response, std::uint64_t length) {
+void SessionExchange::mark_authenticated() {
+  if (auto* budget = session_->budget()) {
+    budget->lift();
+  }
+}
+
+void SessionExchange::queue_head(Response& response, std::uint64_t length) {
   HEARTH_CHECK(!begun_);
   begun_ = true;
   session_->count(response.status);
+  if (auto* budget = session_->budget()) {
+    PublicSite::finish(response);
+    budget->count_response(bodiless(response.status) || length == length_unknown ? 0 : length);
+    request_.keep_alive = request_.keep_alive && !budget->is_spent();
+  }
   const bool closes = response.closes || (length == length_unknown && request_.http_1_0);
   is_chunked_ = length == length_unknown && !closes;
   const Framing framing{length, request_.keep_alive && !closes, std::time(nullptr), is_chunked_,

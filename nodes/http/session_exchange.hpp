@@ -18,9 +18,10 @@ class SessionExchange final : public Exchange {
   void end() override;
   void abort() override;
   void on_client_gone(std::function<void()> gone) override;
+  void mark_authenticated() override;
 
  private:
-  void queue_head(const Response& response, std::uint64_t length);
+  void queue_head(Response& response, std::uint64_t length);
   [[nodiscard]] bool bodiless(unsigned status) const;
 
   std::shared_ptr<Session> session_;

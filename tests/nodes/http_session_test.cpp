@@ -46,7 +46,8 @@ TEST(HttpSession, ClosesWhenTheBodyIsLateAndContinueIsNotSentYet) {
       SessionContext{loop, limits, {}, nobody, HostCheck{"127.0.0.1", 1}});
   std::promise<void> closed;
   auto session =
-      std::make_shared<Session>(std::move(socket), context, [&closed] { closed.set_value(); });
+      std::make_shared<Session>(std::make_shared<Transport>(std::move(socket), "127.0.0.1"),
+                                context, [&closed] { closed.set_value(); });
   loop.post([started = std::move(session)] { started->start(); });
   loop.start();
   EXPECT_EQ(closed.get_future().wait_for(5s), std::future_status::ready);
