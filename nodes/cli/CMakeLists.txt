@@ -1,5 +1,6 @@
 # cli: the program `hearth`, at build/PRESET/hearth. Commands are a library, so that tests link it.
 pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
+find_package(OpenSSL 3 REQUIRED)
 hearth_layer(cli FOLDER nodes/cli
   SOURCES
     account/account_commands.cpp account/device_commands.cpp account/joining.cpp
@@ -22,6 +23,8 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/media_steps.cpp doctor/network_steps.cpp
     api_command.cpp
     lan/item_lookup.cpp lan/lan_command.cpp lan/play_commands.cpp lan/visit_commands.cpp
+    edge_commands.cpp serve/server_edge.cpp up/edge_tasks.cpp up/test_ca.cpp up/tls_tools.cpp
+    lan/typed_duration.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -35,18 +38,20 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/doctor_command.hpp doctor/machine_steps.hpp
     doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
     api_command.hpp
-    lan/commands.hpp lan/item_lookup.hpp lan/lan_command.hpp
-  PUBLIC hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
+    lan/commands.hpp lan/item_lookup.hpp lan/lan_command.hpp lan/typed_duration.hpp
+    serve/server_edge.hpp up/edge_tasks.hpp up/test_ca.hpp up/tls_tools.hpp
+  PUBLIC
+    hearth::cli_library hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
-    hearth::account_prober hearth::cli_library fmt::fmt nlohmann_json::nlohmann_json
-    hearth::node_http PkgConfig::QRENCODE PkgConfig::TOMLPLUSPLUS)
+    hearth::account_prober fmt::fmt nlohmann_json::nlohmann_json
+    hearth::node_http OpenSSL::SSL PkgConfig::QRENCODE PkgConfig::TOMLPLUSPLUS)
 hearth_alone(account/pair_commands.cpp account/leaving_commands.cpp account/recover_command.cpp
   ready_probe.cpp export/export_command.cpp export/restore_command.cpp
   recovery/recover_command.cpp up/drill_tasks.cpp)
 target_compile_definitions(hearth_cli PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 
 add_executable(hearth main.cpp)
-target_link_libraries(hearth PRIVATE hearth::cli)
+target_link_libraries(hearth PRIVATE hearth::cli hearth::cli_access hearth::cli_https)
 add_dependencies(hearth hearth-prober)  # it stands beside and is started by `hearth home`
 set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 
@@ -59,4 +64,6 @@ hearth_layer(cli_library FOLDER nodes/cli/library
   PUBLIC hearth::node_client
   PRIVATE hearth::node_support fmt::fmt)
 
+add_subdirectory(access)
 add_subdirectory(drill)
+add_subdirectory(https)

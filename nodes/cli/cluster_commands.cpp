@@ -253,6 +253,7 @@ void add_cluster_commands(CLI::App& app, Invocation& invocation) {
       ->callback([flags, finish] { finish(check(*flags)); });
   add_member_commands(*group, flags, finish);
   add_server_change_commands(*group, invocation);
+  add_permit_edge_command(*group, invocation);
   add_quota_command(*group, invocation);
   add_recover_command(*group, invocation);
   add_export_commands(*group, invocation);

@@ -22,7 +22,7 @@ inline void report(Invocation& invocation, const Result<void>& done) {
   }
 }
 
-/// directory, super-peer, home, gateway.
+/// directory, super-peer, edge, home, gateway.
 void add_role_commands(CLI::App& app, Invocation& invocation);
 /// up, and the hidden command by which it enrols its household.
 void add_up_commands(CLI::App& app, Invocation& invocation);
@@ -56,6 +56,9 @@ void add_serve_commands(CLI::App& app, Invocation& invocation);
 
 /// admit|retire of the group `cluster`. In serve/server_commands.cpp.
 void add_server_change_commands(CLI::App& cluster, Invocation& invocation);
+
+/// permit-edge of the group `cluster`. In edge_commands.cpp.
+void add_permit_edge_command(CLI::App& cluster, Invocation& invocation);
 
 /// config check|show.
 void add_config_commands(CLI::App& app, Invocation& invocation);

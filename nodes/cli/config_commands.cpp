@@ -90,7 +90,7 @@ void add_config_command(CLI::App& group, Invocation& invocation, const std::stri
                         const std::string& title, Result<void> (*task)(const ConfigFlags&)) {
   auto* command = group.add_subcommand(name, title);
   auto flags = std::make_shared<ConfigFlags>();
-  command->add_option("role", flags->role, "directory, super-peer, home or gateway")
+  command->add_option("role", flags->role, "directory, super-peer, edge, home or gateway")
       ->required()
       ->check(CLI::IsMember(role_names()));
   command->add_option("--file", flags->files, "Read this file instead of the role's own");

@@ -1,7 +1,9 @@
 // hearth: one program for every role and every command. README.md has the exit codes.
 
+#include "nodes/cli/access/commands.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/doctor/doctor_command.hpp"
+#include "nodes/cli/https/commands.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/version.hpp"
 
@@ -45,6 +47,8 @@ int run(int argc, char** argv) {
   cli::add_client_commands(app, invocation);
   cli::add_play_commands(app, invocation);
   cli::add_visit_commands(app, invocation);
+  cli::add_https_commands(app, invocation);
+  cli::add_access_commands(app, invocation);
   cli::add_account_commands(app, invocation);
   cli::add_doctor_command(app, invocation);
   cli::add_node_commands(app, invocation);

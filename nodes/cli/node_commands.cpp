@@ -122,7 +122,8 @@ void add_node_commands(CLI::App& app, Invocation& invocation) {
   };
 
   auto* init_command = group->add_subcommand("init", "Make the folder and the keys of a node");
-  init_command->add_option("role", flags->role, "directory, super-peer, home or gateway")
+  init_command
+      ->add_option("role,--role", flags->role, "directory, super-peer, edge, home or gateway")
       ->required()
       ->check(CLI::IsMember(role_names()));
   add_data(*init_command, "Its data folder [that of the role]");

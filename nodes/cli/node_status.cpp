@@ -88,7 +88,10 @@ Result<NodeStatus> node_status(const std::filesystem::path& data) {
   }
   auto& server = found.value();
   server.ready = true;
-  for (const std::string role : {"directory", "super-peer"}) {
+  for (const std::string role : {"directory", "super-peer", "edge"}) {
+    if (role == "edge" && !is_there(data / role)) {
+      continue;
+    }
     auto node = folder_status(data / role);
     if (!node) {
       return node;
@@ -101,7 +104,7 @@ Result<NodeStatus> node_status(const std::filesystem::path& data) {
     }
   }
   server.id = server.nodes.front().id;
-  server.relay = server.nodes.back().relay;
+  server.relay = server.nodes.at(1).relay;
   return found;
 }
 
@@ -152,7 +155,11 @@ std::string to_json(const NodeStatus& status) {
 
 std::string to_table(const NodeStatus& status) {
   if (!status.nodes.empty()) {
-    return to_table(status.nodes.front()) + "\n" + to_table(status.nodes.back());
+    std::string tables;
+    for (const auto& node : status.nodes) {
+      tables += (tables.empty() ? "" : "\n") + to_table(node);
+    }
+    return tables;
   }
   auto text = fmt::format("role   {}\nid     {}\ndata   {}\nstate  {}\nadmin  {}\n{}", status.role,
                           status.id.empty() ? "none yet" : status.id, status.data,

@@ -24,7 +24,7 @@ struct NodeStatus {
   bool ready = false;
   std::optional<relay::DrainShown> relay;  ///< Of a super-peer that runs and answers.
   std::vector<NodeProblem> problems;
-  std::vector<NodeStatus> nodes;  ///< Of `hearth serve`: its directory and its super-peer.
+  std::vector<NodeStatus> nodes;  ///< Of `hearth serve`: directory, super-peer and any edge.
 };
 
 /// What the data folder says, and its process if one runs. Changes nothing.

@@ -16,6 +16,8 @@ namespace {
 
 constexpr std::size_t answer_bytes_max = std::size_t{1} << 20U;
 
+}  // namespace
+
 UniqueFd connect_to(const seal::Endpoint& endpoint, Millis budget) {
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
@@ -38,8 +40,6 @@ UniqueFd connect_to(const seal::Endpoint& endpoint, Millis budget) {
   }
   return {};
 }
-
-}  // namespace
 
 std::optional<std::string> fetch(const seal::Endpoint& from, const std::string& path,
                                  const std::string& token, Millis budget) {

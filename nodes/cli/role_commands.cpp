@@ -1,6 +1,8 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/cli/role_settings.hpp"
+#include "nodes/support/data_folder.hpp"
+#include "nodes/support/files.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -57,6 +59,21 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
   return options;
 }
 
+/// Says how to get a permit, where an edge has keys but none.
+Result<EdgeOptions> permitted_edge_options(const Settings& settings) {
+  auto options = edge_options(settings);
+  if (!options || is_there(options.value().permit)) {
+    return options;
+  }
+  const auto keys = load_identity(options.value().node.data / "identity");
+  return Error{ErrorCode::not_found,
+               fmt::format("the edge has no permit in {}: {}run `hearth cluster permit-edge {} "
+                           "--domain DOMAIN --out FILE` on a server, and copy the file there",
+                           options.value().permit.string(),
+                           keys ? "" : "make its keys with `hearth node init edge`, ",
+                           keys ? to_text(keys.value().id) : "ID")};
+}
+
 Result<void> run_role(const std::string& role, const RoleFlags& flags, const Settings& settings,
                       StopSignals& stop) {
   if (auto started = logs::start(log_options(role, settings)); !started) {
@@ -67,6 +84,9 @@ Result<void> run_role(const std::string& role, const RoleFlags& flags, const Set
   }
   if (role == "super-peer") {
     return run_with(super_peer_options(settings), flags.ready_fd, stop, run_super_peer);
+  }
+  if (role == "edge") {
+    return run_with(permitted_edge_options(settings), flags.ready_fd, stop, run_edge);
   }
   if (role == "home") {
     return run_with(home_options_with(flags, settings), flags.ready_fd, stop, run_home);
@@ -102,6 +122,7 @@ std::string title_of(const std::string& role) {
   static const std::map<std::string, std::string> titles{
       {"directory", "Run a directory: accounts, devices, where homes are"},
       {"super-peer", "Run a super-peer: a relay that homes and devices meet at"},
+      {"edge", "Run an edge: passes browsers' TLS connections through to homes"},
       {"home", "Run a home: the library of this PC"},
       {"gateway", "Run a gateway: a household's homes in the browsers of this PC"}};
   return titles.at(role);

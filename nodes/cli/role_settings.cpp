@@ -3,11 +3,11 @@
 #include "messages/base/check.hpp"
 #include "nodes/account/own_device.hpp"
 #include "nodes/account/page_signer.hpp"
-#include "nodes/support/address.hpp"
+#include "nodes/cluster/edge_domain.hpp"
+#include "nodes/roles/api_login.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -15,12 +15,6 @@ namespace hearth::cli {
 namespace {
 
 namespace fs = std::filesystem;
-
-bool is_loopback_alias(const std::string& alias) {
-  const auto with_port = parse_endpoint(alias);
-  const auto parsed = with_port ? with_port : parse_endpoint(alias + ":0");
-  return parsed && is_loopback(parsed.value());
-}
 
 Result<std::vector<seal::Endpoint>> endpoints(const Settings& settings, const std::string& name) {
   std::vector<seal::Endpoint> found;
@@ -43,10 +37,23 @@ Result<std::vector<seal::Endpoint>> endpoints(const Settings& settings, const st
   return found;
 }
 
+Schema edge_schema() {
+  auto schema = common_schema("edge", "24384");
+  schema.push_back({"edge", "listen", "listen", true, {"[::]:24375"}, "HOST:PORT for browsers"});
+  schema.push_back({"edge",
+                    "permit",
+                    "permit",
+                    false,
+                    {""},
+                    "File from `hearth cluster permit-edge`; default: `permit` in its data folder",
+                    /*is_path=*/true});
+  return schema;
+}
+
 }  // namespace
 
 const std::vector<std::string>& role_names() {
-  static const std::vector<std::string> names{"directory", "super-peer", "home", "gateway"};
+  static const std::vector<std::string> names{"directory", "super-peer", "edge", "home", "gateway"};
   return names;
 }
 
@@ -76,6 +83,9 @@ Schema schema_of(const std::string& role) {
                       {"[::]:24373"},
                       "HOST:PORT of data connections"});
     return schema;
+  }
+  if (role == "edge") {
+    return edge_schema();
   }
   if (role == "home") {
     return home_schema();
@@ -159,6 +169,17 @@ Result<SuperPeerOptions> super_peer_options(const Settings& settings) {
   return options;
 }
 
+Result<EdgeOptions> edge_options(const Settings& settings) {
+  auto node = node_options(settings);
+  auto listen = endpoints(settings, "edge.listen");
+  if (!node || !listen) {
+    return node ? listen.error() : node.error();
+  }
+  const fs::path permit = settings.text("edge.permit");
+  return EdgeOptions{node.value(), listen.value(),
+                     permit.empty() ? node.value().data / edge_permit_file : permit};
+}
+
 Result<GatewayOptions> gateway_options(const Settings& settings) {
   GatewayOptions options;
   auto node = node_options(settings);
@@ -180,9 +201,7 @@ Result<GatewayOptions> gateway_options(const Settings& settings) {
   options.lan = lan.value();
   const auto token_file = settings.text("gateway.token_file");
   options.token_file = token_file.empty() ? options.node.data / "token" : fs::path(token_file);
-  const bool is_local =
-      is_loopback(options.http) &&
-      std::all_of(options.http_hosts.begin(), options.http_hosts.end(), is_loopback_alias);
+  const bool is_local = is_local_page(options.http, options.http_hosts);
   // Whoever has the token changes the account with it, and in a network it travels in the clear.
   if (const auto manager = settings.text("gateway.manager"); !manager.empty() || is_local) {
     options.signer = account::signer_in(
@@ -208,6 +227,9 @@ Result<void> check_settings(const std::string& role, const Settings& settings) {
   }
   if (role == "super-peer") {
     return outcome(super_peer_options(settings));
+  }
+  if (role == "edge") {
+    return outcome(edge_options(settings));
   }
   return role == "home" ? outcome(home_options(settings)) : outcome(gateway_options(settings));
 }

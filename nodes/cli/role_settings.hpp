@@ -2,6 +2,7 @@
 // The keys of each role and what their values mean. docs/configuration.md shows them to people.
 
 #include "messages/base/result.hpp"
+#include "nodes/roles/edge_role.hpp"
 #include "nodes/roles/home_settings.hpp"
 #include "nodes/roles/node_settings.hpp"
 #include "nodes/roles/roles.hpp"
@@ -30,6 +31,7 @@ namespace hearth::cli {
 /// Errors: `value_invalid`; the detail names the value and where it comes from.
 [[nodiscard]] Result<DirectoryOptions> directory_options(const Settings& settings);
 [[nodiscard]] Result<SuperPeerOptions> super_peer_options(const Settings& settings);
+[[nodiscard]] Result<EdgeOptions> edge_options(const Settings& settings);
 [[nodiscard]] Result<GatewayOptions> gateway_options(const Settings& settings);
 [[nodiscard]] logs::Options log_options(const std::string& role, const Settings& settings);
 

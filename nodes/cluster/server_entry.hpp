@@ -21,6 +21,7 @@ struct ServerEntry {
     directory = 2,
     super_peer_admin = 9,
     directory_admin = 10,
+    edge_admin = 12,  ///< A gateway on the same machine has 11.
   };
 
   seal::Endpoint address;  ///< With the first port.

@@ -348,7 +348,7 @@ Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const S
   Ready ready{state.bound, state.admin->bound()};
   ready.listen.insert(ready.listen.end(), more.begin(), more.end());
   const auto url =
-      state.role == Role::client && !more.empty() ? "http://" + to_text(more.front()) : hooks.url;
+      state.role_name == "gateway" && !more.empty() ? "http://" + to_text(more.front()) : hooks.url;
   const RuntimeDoor door(state.role_name, state.identity.id,
                          state.lists
                              ? RunningNode{to_text(root_key()), data(), state.options.cluster,

@@ -12,6 +12,7 @@ import random
 import shutil
 import signal
 import socket
+import ssl
 import struct
 import subprocess
 import tempfile
@@ -249,6 +250,64 @@ class Cluster:
                 sums[name] = sums.get(name, 0) + float(value)
         connection.close()
         return sums
+
+
+def https_connection(url, address, ca, timeout=30, source=None):
+    """A connection to the home at `url` through the edge at `address`, verified against `ca`.
+    `source` is another loopback address to come from, such as 127.0.0.2."""
+    home = urllib.parse.urlsplit(url)
+    host, port = address.rsplit(":", 1)
+    connection = http.client.HTTPConnection(home.netloc, timeout=timeout)
+    with socket.create_connection((host, int(port)), timeout, source and (source, 0)) as plain:
+        connection.sock = ssl.create_default_context(cafile=ca).wrap_socket(
+            plain, server_hostname=home.hostname)
+    connection.auto_open = False
+    return connection
+
+
+class EdgeCluster(Cluster):
+    """`hearth up --edge`. The methods of `Cluster` still talk to the gateway."""
+
+    def __init__(self, media, regions="eu", options=(), **more):
+        super().__init__(media, regions=regions, options=["--edge", *options], **more)
+
+    def start(self, patience=90):
+        return super().start(patience)
+
+    @property
+    def edge(self):
+        """The home's `url`, the edge's `address` and the path of the `ca` file."""
+        return self.ready["edge"]
+
+    def https(self, path, headers=None, method="GET", body=None, **more):
+        """Status, header fields and body of one request through the edge. `path` may be a URL."""
+        connection = https_connection(**self.edge, **more)
+        try:
+            connection.request(method, path.removeprefix(self.edge["url"]), body, headers or {})
+            answer = connection.getresponse()
+            head = {name.lower(): value for name, value in answer.getheaders()}
+            return answer.status, head, answer.read()
+        finally:
+            connection.close()
+
+    def invitation(self):
+        """A one-time URL that signs a browser in."""
+        status, _, body = self.request(f"/api/v1/homes/{self.home()['id']}/logins/invitations",
+                                       method="POST")
+        if status not in (200, 201):
+            raise AssertionError(f"no invitation: {status} {body[:300]}")
+        return json.loads(body)["url"]
+
+    def sign_in(self, name="Test browser"):
+        """The header fields of a browser that has just signed in."""
+        page = {"Hearth-Page": "1", "Origin": self.edge["url"]}
+        wish = {"invitation": self.invitation().rsplit("/", 1)[1], "name": name}
+        status, head, body = self.https("/api/v1/session",
+                                        {**page, "Content-Type": "application/json"}, "POST",
+                                        json.dumps(wish))
+        if status != 200:
+            raise AssertionError(f"not signed in: {status} {body[:300]}")
+        return {**page, "Cookie": head["set-cookie"].split(";")[0]}
 
 
 class ClusterTest(unittest.TestCase):

@@ -66,7 +66,7 @@ Verdict not_running(const LocalNode& node) {
   return {Status::broken, detail,
           fmt::format("start its service, or run `hearth {} --data '{}'`{}", command,
                       (role ? above : node.data).string(),
-                      role || is_server_role(node.role)
+                      role || is_server_role(node.role) || node.role == "edge"
                           ? ""
                           : "; if it shows a code, approve that with `hearth pair CODE`")};
 }
@@ -124,7 +124,7 @@ Verdict MachineSteps::node_list() {
 Verdict MachineSteps::server() const {
   Verdict verdict{Status::skipped, "this machine is not a server"};
   for (const auto& node : nodes_) {
-    if (!is_server_role(node.role)) {
+    if (!is_server_role(node.role) && node.role != "edge") {
       continue;
     }
     if (!is_in_use(node.data)) {
@@ -138,7 +138,7 @@ Verdict MachineSteps::server() const {
 Verdict MachineSteps::cluster() const {
   Verdict verdict{Status::skipped, "this machine is not a server"};
   for (const auto& node : nodes_) {
-    if (!is_server_role(node.role)) {
+    if (!is_server_role(node.role) && node.role != "edge") {
       continue;
     }
     const auto status = node_status(node.data);

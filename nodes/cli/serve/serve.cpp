@@ -1,6 +1,8 @@
 #include "nodes/cli/serve/serve.hpp"
 
+#include "nodes/cli/serve/server_edge.hpp"
 #include "nodes/cli/up/supervisor.hpp"
+#include "nodes/cluster/edge_domain.hpp"
 #include "nodes/cluster/server_folder.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/process/system_clock.hpp"
@@ -116,9 +118,12 @@ Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self) {
 }
 
 up::ProcessPlan process_of(const std::string& role, const fs::path& data, const ServerEntry& self,
-                           const ServeFlags& flags) {
+                           const ServeFlags& flags, const ServerEdge& edge) {
   const bool is_directory = role == "directory";
-  const auto admin = self.port(is_directory ? Port::directory_admin : Port::super_peer_admin);
+  const bool is_edge = role == "edge";
+  const auto admin = self.port(is_edge        ? Port::edge_admin
+                               : is_directory ? Port::directory_admin
+                                              : Port::super_peer_admin);
   up::ProcessPlan plan{role, role, {}, data / role, {role, "--isolated"}};
   const auto add = [&plan](const char* flag, const std::string& value) {
     plan.arguments.insert(plan.arguments.end(), {flag, value});
@@ -126,9 +131,15 @@ up::ProcessPlan process_of(const std::string& role, const fs::path& data, const 
   add("--data", plan.data);
   add("--cluster", data / "cluster.toml");
   add("--node-list", data / "node_list");
-  add("--admin", fmt::format("127.0.0.1:{}", admin));
+  // The edge's port wraps around if the server has one of the highest first ports.
+  add("--admin", fmt::format("127.0.0.1:{}", admin < self.address.port ? 0 : admin));
   add("--log-level", flags.log_level);
   add("--log-format", "logfmt");
+  if (is_edge) {
+    add("--listen", to_text(edge.bound()));
+    add("--region", self.region);
+    return plan;
+  }
   add("--listen",
       fmt::format("[::]:{}", self.port(is_directory ? Port::directory : Port::control)));
   if (!is_directory) {
@@ -139,7 +150,7 @@ up::ProcessPlan process_of(const std::string& role, const fs::path& data, const 
 
 /// `invitation` is empty where it must not or cannot be shown.
 std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
-                         const std::string& invitation) {
+                         const ServerEdge& edge, const std::string& invitation) {
   auto text = fmt::format("\nHearth serves at {}.\n{}\n", self.address.host, ports_text(self));
   text +=
       invitation.empty()
@@ -149,6 +160,7 @@ std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
   text +=
       "\nOn the PC with the media:  hearth home --join INVITATION --account NAME --media FOLDER\n"
       "On every other computer:   hearth gateway --join INVITATION\n";
+  text += edge.is_on() ? edge.instructions(self.address.host) : "";
   if (folder.root_file({})) {
     text += fmt::format(
         "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "
@@ -159,8 +171,20 @@ std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
   return text;
 }
 
+std::string edge_json(const ServerEdge& edge, const std::string& host) {
+  return !edge.is_on()
+             ? "null"
+             : json_object({{"domain", json_text(edge.service.domain)},
+                            {"port", std::to_string(edge.service.port)},
+                            {"listen", json_text(to_text(edge.bound()))},
+                            {"dns", json_text(wildcard_record(edge.service.domain, host))}});
+}
+
 Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self,
-                             const ServeFlags& flags) {
+                             const ServeFlags& flags, const ServerEdge& edge) {
+  if (auto remembered = edge.remember(folder.path()); !remembered) {
+    return remembered;
+  }
   const auto invitation = folder.invitation();
   const auto line = invitation ? invitation_text(invitation.value()) : std::string();
   const auto shown = is_journal(STDOUT_FILENO) ? std::string() : line;
@@ -168,9 +192,10 @@ Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self
   const auto ports = json_array({port(Port::control), port(Port::data), port(Port::directory)});
   const auto text = flags.json ? json_object({{"host", json_text(self.address.host)},
                                               {"ports", ports},
-                                              {"invitation", json_text_or_null(shown)}}) +
+                                              {"invitation", json_text_or_null(shown)},
+                                              {"edge", edge_json(edge, self.address.host)}}) +
                                      "\n"
-                               : summary_text(folder, self, shown);
+                               : summary_text(folder, self, edge, shown);
   std::fputs(text.c_str(), stdout);  // The server runs on where nobody can read it.
   std::fflush(stdout);
   return invitation && !flags.invite_file.empty() ? write_file(flags.invite_file, line + "\n", 0600)
@@ -184,11 +209,13 @@ Result<int> serve(const ServeFlags& flags) {
   if (entry && flags.address.empty() && !ServerFolder::is_set_up(flags.data)) {
     return needs_address();
   }
+  const auto chosen = entry ? ServerEdge::choose(flags) : entry.error();
   up::Supervisor::block_signals();
-  const auto lock = entry ? DataFolder::open(flags.data, ServerFolder::role) : entry.error();
-  if (!lock) {
-    return lock.error();
+  const auto lock = chosen ? DataFolder::open(flags.data, ServerFolder::role) : chosen.error();
+  if (const auto free = lock ? chosen.value().check_port() : lock.error(); !free) {
+    return free.error();
   }
+  const auto& edge = chosen.value();
   auto& self = entry.value();
   const auto& data = lock.value()->path();
   auto folder = set_up(data, flags, self);
@@ -197,12 +224,18 @@ Result<int> serve(const ServeFlags& flags) {
   if (!admitted || !admitted.value()) {
     return admitted ? Result(static_cast<int>(ExitCode::ok)) : admitted.error();
   }
+  if (const auto prepared = edge.prepare(data); !prepared) {
+    return prepared.error();
+  }
   up::SupervisorOptions options;
   options.program = "/proc/self/exe";
-  options.plan.service = {process_of("directory", data, self, flags),
-                          process_of("super-peer", data, self, flags)};
+  options.plan.service = {process_of("directory", data, self, flags, edge),
+                          process_of("super-peer", data, self, flags, edge)};
+  if (edge.is_on()) {
+    options.plan.service.push_back(process_of("edge", data, self, flags, edge));
+  }
   options.all_ready = [&, is_first = true](const auto& /*running*/) mutable {
-    return std::exchange(is_first, false) ? announce_server(folder.value(), self, flags)
+    return std::exchange(is_first, false) ? announce_server(folder.value(), self, flags, edge)
                                           : Result<void>();
   };
   const auto ending = up::Supervisor(std::move(options)).run();

@@ -2,6 +2,7 @@
 
 #include "messages/base/result.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -15,10 +16,13 @@ struct ServeFlags {
   std::string invite_file;
   std::string log_level = "info";
   bool json = false;
+  std::optional<std::string> domain;  ///< Of the edge, as typed, or "off". Nothing: as remembered.
+  std::uint16_t edge_port = 0;        ///< 0: that of `domain`.
+  std::string edge_listen;
 };
 
-/// Founds or joins a cluster at the first start, then supervises a directory and a super-peer until
-/// SIGTERM or SIGINT. Returns the exit code.
+/// Founds or joins a cluster at the first start, then supervises a directory, a super-peer and,
+/// with a domain, an edge until SIGTERM or SIGINT. Returns the exit code.
 [[nodiscard]] Result<int> serve(const ServeFlags& flags);
 
 }  // namespace hearth::cli

@@ -98,6 +98,13 @@ void add_serve_commands(CLI::App& app, Invocation& invocation) {
   command->add_option("--public", flags->address,
                       "HOST at which households reach it, or HOST:PORT with the first of its three "
                       "ports [24372]. Remembered");
+  command->add_option("--domain", flags->domain,
+                      "Also run an edge, so that browsers reach homes at NAME.DOMAIN; `off` "
+                      "removes it. Remembered");
+  command->add_option("--edge-port", flags->edge_port, "Port of the homes' URLs [443]. Remembered")
+      ->check(CLI::Range(1, 65535));
+  command->add_option("--edge-listen", flags->edge_listen,
+                      "PORT or IP:PORT where the edge listens [--edge-port]. Remembered");
   command->add_option("--data", flags->data, "Folder of its keys and accounts")
       ->capture_default_str();
   command->add_option("--invite-file", flags->invite_file,

@@ -94,6 +94,10 @@ Result<seal::ListedNode> entry_of(const fs::path& folder, const EntryWish& wish)
   if (!role) {
     return role.error();
   }
+  if (role.value() == "edge") {
+    return Error{ErrorCode::wrong_role,
+                 "an edge is not listed: it gets a permit from `hearth cluster permit-edge`"};
+  }
   if (role.value() != "directory" && role.value() != "super-peer") {
     return Error{ErrorCode::wrong_role,
                  fmt::format("{} is that of a {}: only directories and super-peers are listed, a "

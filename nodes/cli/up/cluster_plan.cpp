@@ -1,6 +1,9 @@
 #include "nodes/cli/up/cluster_plan.hpp"
 
 #include "nodes/cli/up/port_book.hpp"
+#include "nodes/cli/up/test_ca.hpp"
+#include "nodes/cli/up/tls_tools.hpp"
+#include "nodes/cluster/edge_domain.hpp"
 #include "nodes/cluster/list_signing.hpp"
 #include "nodes/network/host.hpp"
 #include "nodes/roles/roles.hpp"
@@ -22,6 +25,11 @@ namespace fs = std::filesystem;
 constexpr std::string_view loopback = "127.0.0.1";
 constexpr std::string_view home_name = "Demo home";
 
+/// Browsers and curl resolve names below "localhost" by themselves (RFC 6761).
+edge::EdgeService service_at(const seal::Endpoint& address) {
+  return {"hearth.localhost", address.port};
+}
+
 /// Gathers the plan; the first error ends it.
 class Planner {
  public:
@@ -30,9 +38,11 @@ class Planner {
 
   /// The first of a region has number 1.
   Result<void> add_directory(const std::string& region, std::uint32_t number);
-  Result<void> add_super_peer(const std::string& region);
+  Result<void> add_super_peer(const std::string& region, std::uint32_t number = 1);
   Result<void> add_home();
   Result<void> add_gateway();
+  /// Call it before `add_home`, which then adds the CA and turns HTTPS on.
+  Result<void> add_edge();
 
   [[nodiscard]] ClusterPlan& plan() { return plan_; }
   [[nodiscard]] std::vector<seal::ListedNode>& nodes() { return nodes_; }
@@ -48,6 +58,8 @@ class Planner {
                         std::uint32_t number = 1);
   Result<seal::Endpoint> listen(Started& started, const std::string& purpose,
                                 const std::string& flag);
+  Result<TestCa> add_test_ca(const seal::Endpoint& edge_address);
+  Result<void> turn_https_on(Started& home);
 
   const Options& options_;
   const DataFolder& folder_;
@@ -127,8 +139,8 @@ Result<void> Planner::add_directory(const std::string& region, std::uint32_t num
   return {};
 }
 
-Result<void> Planner::add_super_peer(const std::string& region) {
-  auto started = begin("super-peer", region);
+Result<void> Planner::add_super_peer(const std::string& region, std::uint32_t number) {
+  auto started = begin("super-peer", region, number);
   if (!started) {
     return started.error();
   }
@@ -154,7 +166,8 @@ Result<void> Planner::add_home() {
     return started.error();
   }
   auto& arguments = started.value().plan.arguments;
-  arguments.insert(arguments.end(), {"--name", std::string(home_name)});
+  arguments.insert(arguments.end(), {"--name", std::string(home_name), "--manager",
+                                     (folder_.path() / "owner").string()});
   if (options_.follow_symlinks) {
     arguments.emplace_back("--follow-symlinks");
   }
@@ -163,6 +176,9 @@ Result<void> Planner::add_home() {
   }
   for (const auto& folder : options_.media) {
     arguments.insert(arguments.end(), {"--media", folder.string()});
+  }
+  if (auto turned = plan_.edge ? turn_https_on(started.value()) : Result<void>(); !turned) {
+    return turned;
   }
   plan_.household.push_back(std::move(started.value().plan));
   return {};
@@ -198,6 +214,66 @@ Result<void> Planner::add_gateway() {
     arguments.insert(arguments.end(), {"--manager", (folder_.path() / "owner").string()});
   }
   plan_.household.push_back(std::move(started.value().plan));
+  return {};
+}
+
+Result<TestCa> Planner::add_test_ca(const seal::Endpoint& edge_address) {
+  const std::string name(test_ca_role);
+  const auto acme = book_.choose(name, "acme");
+  const auto management = acme ? book_.choose(name, "management") : acme;
+  const auto dns = management ? book_.choose(name, "dns") : management;
+  if (!dns) {
+    return dns.error();
+  }
+  const TestCa ca{folder_.path() / name, acme.value(), management.value(), dns.value(),
+                  edge_address};
+  auto made = make_folder(ca.folder);
+  made = made ? write_loopback_certificate(ca.server_certificate(), ca.server_key()) : made;
+  if (!made) {
+    return made.error();
+  }
+  plan_.service.push_back(
+      {name,
+       name,
+       "",
+       ca.folder,
+       {"test-ca", "--data", ca.folder.string(), "--acme", std::to_string(ca.acme_port),
+        "--management", std::to_string(ca.management_port), "--dns", std::to_string(ca.dns_port),
+        "--edge-host", ca.edge.host, "--edge-port", std::to_string(ca.edge.port)}});
+  return ca;
+}
+
+Result<void> Planner::add_edge() {
+  auto started = begin("edge", "");
+  const auto address = started ? listen(started.value(), "https", "--listen") : started.error();
+  if (!address) {
+    return address.error();
+  }
+  plan_.edge = EdgePlan{{}, address.value(), {}, {}};
+  const auto& process = plan_.service.emplace_back(std::move(started.value().plan));
+  return issue_edge_permit(plan_.service.front().data, process.id, service_at(address.value()),
+                           process.data / edge_permit_file);
+}
+
+Result<void> Planner::turn_https_on(Started& home) {
+  auto& path = *plan_.edge;
+  const auto http = book_.choose(home.plan.name, "http");
+  const auto ca = http ? add_test_ca(path.address) : http.error();
+  if (!ca) {
+    return ca.error();
+  }
+  path.url = edge::url_of(home.plan.id, service_at(path.address));
+  path.ca = ca.value().trusted_root();
+  path.home_http = {home.address, http.value()};
+  home.plan.arguments.insert(
+      home.plan.arguments.end(),
+      {"--http", to_text(path.home_http), "--https", "--acme-directory", ca.value().directory_url(),
+       "--acme-ca", ca.value().server_certificate().string()});
+  // Pebble has forgotten the home's account, and without its root the certificate is of no use.
+  if (!is_there(path.ca)) {
+    std::error_code ignored;
+    fs::remove_all(home.plan.data / "https", ignored);
+  }
   return {};
 }
 
@@ -242,7 +318,7 @@ Result<std::uint32_t> directories_in_each(const Options& options, PortBook& book
 
 /// One of each region before the second of any: where not all founders vote, each region does.
 Result<void> add_processes(Planner& planner, const std::vector<std::string>& regions,
-                           std::uint32_t directories) {
+                           std::uint32_t directories, bool has_edge) {
   for (std::uint32_t number = 1; number <= directories; ++number) {
     for (const auto& region : regions) {
       if (auto added = planner.add_directory(region, number); !added) {
@@ -255,10 +331,12 @@ Result<void> add_processes(Planner& planner, const std::vector<std::string>& reg
       return added;
     }
   }
-  if (auto added = planner.add_home(); !added) {
-    return added;
-  }
-  return planner.add_gateway();
+  // With an edge there are always two super-peers, so that one of them can be killed.
+  auto added =
+      has_edge && regions.size() == 1 ? planner.add_super_peer(regions.front(), 2) : Result<void>();
+  added = added && has_edge ? planner.add_edge() : added;
+  added = added ? planner.add_home() : added;
+  return added ? planner.add_gateway() : added;
 }
 
 /// The household's manager: commands take it with --data, and the gateway's page signs with it.
@@ -310,7 +388,8 @@ Result<ClusterPlan> prepare_cluster(const Options& options, const DataFolder& fo
     return directories.error();
   }
   Planner planner(options, folder, book.value());
-  if (auto added = add_processes(planner, regions.value(), directories.value()); !added) {
+  if (auto added = add_processes(planner, regions.value(), directories.value(), options.has_edge);
+      !added) {
     return added.error();
   }
   if (auto saved = sign_and_save(folder, std::move(planner.nodes()), book.value(), now); !saved) {

@@ -10,7 +10,9 @@
 #include "nodes/support/data_folder.hpp"
 
 #include <filesystem>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hearth::cli::up {
@@ -26,12 +28,24 @@ struct ProcessPlan {
   NodeId id = {};
 };
 
+/// The role of the throw-away CA's process, which is not a node.
+inline constexpr std::string_view test_ca_role = "ca";
+
+/// How browsers reach the home.
+struct EdgePlan {
+  std::string url;
+  seal::Endpoint address;
+  std::filesystem::path ca;  ///< The root certificate that they have to trust.
+  seal::Endpoint home_http;  ///< The home's local API.
+};
+
 struct ClusterPlan {
-  std::vector<ProcessPlan> service;    ///< Directories and super-peers: these first.
+  std::vector<ProcessPlan> service;    ///< Directories, super-peers, edge, CA: these first.
   std::vector<ProcessPlan> household;  ///< Home and gateway, once the household is enrolled.
   seal::Endpoint
       http;  ///< Of the gateway: as in the options, but that port 0 became one of the book.
   std::string token;  ///< Opens the gateway.
+  std::optional<EdgePlan> edge = {};
 };
 
 /// Makes what is missing in `folder` and keeps what is there. `now` dates the node list.

@@ -28,6 +28,7 @@ struct Options {
   bool follow_symlinks = false;
   std::string sweep_period = {};  ///< As typed. The home checks it.
   LanOptions lan = {};            ///< Of the gateway.
+  bool has_edge = false;          ///< With a throw-away CA, and HTTPS at the home.
 };
 
 }  // namespace hearth::cli::up

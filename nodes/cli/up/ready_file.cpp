@@ -19,7 +19,8 @@ std::string gateway_url(const std::vector<Running>& running) {
   return "http://" + to_text(gateway->ready.listen.front());
 }
 
-std::string ready_text(const std::vector<Running>& running, std::string_view token) {
+std::string ready_text(const std::vector<Running>& running, std::string_view token,
+                       const std::optional<EdgePlan>& edge) {
   auto processes = Json::array();
   for (const auto& [plan, pid, ready] : running) {
     auto listen = Json::array();
@@ -33,13 +34,16 @@ std::string ready_text(const std::vector<Running>& running, std::string_view tok
                          {"admin", to_text(ready.admin)},
                          {"data", plan->data.string()}});
   }
-  return Json{{"version", version},
-              {"status", "ready"},
-              {"gateway", gateway_url(running)},
-              {"token", token},
-              {"processes", std::move(processes)}}
-             .dump() +
-         "\n";
+  Json json{{"version", version},
+            {"status", "ready"},
+            {"gateway", gateway_url(running)},
+            {"token", token},
+            {"processes", std::move(processes)}};
+  if (edge) {
+    json["edge"] = {
+        {"url", edge->url}, {"address", to_text(edge->address)}, {"ca", edge->ca.string()}};
+  }
+  return json.dump() + "\n";
 }
 
 }  // namespace hearth::cli::up

@@ -14,6 +14,7 @@ namespace hearth::cli::up {
 [[nodiscard]] std::string gateway_url(const std::vector<Running>& running);
 
 /// What programs read to find a cluster: one JSON object. docs/configuration.md has its fields.
-[[nodiscard]] std::string ready_text(const std::vector<Running>& running, std::string_view token);
+[[nodiscard]] std::string ready_text(const std::vector<Running>& running, std::string_view token,
+                                     const std::optional<EdgePlan>& edge = {});
 
 }  // namespace hearth::cli::up

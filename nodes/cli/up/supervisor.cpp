@@ -263,7 +263,9 @@ void Supervisor::announce() {
   announced_ = true;
   std::vector<Running> running;
   for (const auto& slot : slots_) {
-    running.push_back({&slot.plan, slot.child->pid(), *slot.ready});
+    if (slot.plan.role != test_ca_role) {
+      running.push_back({&slot.plan, slot.child->pid(), *slot.ready});
+    }
   }
   if (auto told = options_.all_ready(running); !told) {
     fail(static_cast<int>(exit_code_of(told.error().code)),

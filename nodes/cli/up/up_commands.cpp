@@ -4,11 +4,13 @@
 #include "nodes/cli/ready_probe.hpp"
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/cli/up/cluster_plan.hpp"
+#include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/cli/up/order.hpp"
 #include "nodes/cli/up/port_book.hpp"
 #include "nodes/cli/up/ready_file.hpp"
 #include "nodes/cli/up/succession.hpp"
 #include "nodes/cli/up/supervisor.hpp"
+#include "nodes/cli/up/test_ca.hpp"
 #include "nodes/network/emulated_network.hpp"
 #include "nodes/roles/home_folder.hpp"
 #include "nodes/support/endpoint_text.hpp"
@@ -54,6 +56,7 @@ struct UpFlags {
   std::string dlna_profiles;
   bool follow_symlinks = false;
   std::string sweep_period;
+  bool edge = false;
 };
 
 WallTime wall_now() {
@@ -132,6 +135,7 @@ Result<up::Options> checked(const UpFlags& flags) {
   options.log_level = flags.log_level.value_or(options.is_quiet ? "error" : "info");
   options.json = flags.json;
   options.drills = flags.drills;
+  options.has_edge = flags.edge;
   options.lan = {flags.dlna == "off" ? "" : flags.dlna, flags.dlna_profiles};
   options.follow_symlinks = flags.follow_symlinks;
   options.sweep_period = flags.sweep_period;
@@ -152,10 +156,16 @@ Result<up::Options> checked(const UpFlags& flags) {
 }
 
 /// The login link and, where no log tells it, what runs and what to do next.
-std::string up_summary(const up::Options& options, const std::string& token,
+std::string up_summary(const up::Options& options, const up::ClusterPlan& plan,
                        const std::vector<up::Running>& running) {
   auto text =
-      fmt::format("\nHearth is up. Open {}/login?token={}\n", up::gateway_url(running), token);
+      fmt::format("\nHearth is up. Open {}/login?token={}\n", up::gateway_url(running), plan.token);
+  if (plan.edge) {
+    text += fmt::format(
+        "\nThrough the edge, the home is at {}\nLet the browser trust the throw-away CA in {}\n"
+        "and open the sign-in link that `hearth login invite` prints.\n",
+        plan.edge->url, plan.edge->ca.string());
+  }
   if (!options.is_quiet) {
     return text;
   }
@@ -175,16 +185,16 @@ std::string up_summary(const up::Options& options, const std::string& token,
 }
 
 /// Tells people and programs that everything serves.
-Result<void> announce(const up::Options& options, const std::string& token, bool& is_first,
+Result<void> announce(const up::Options& options, const up::ClusterPlan& plan, bool& is_first,
                       const std::vector<up::Running>& running) {
-  const auto text = up::ready_text(running, token);
+  const auto text = up::ready_text(running, plan.token, plan.edge);
   if (!options.ready_file.empty()) {
     if (auto written = write_file(options.ready_file, text, 0600); !written) {
       return written;
     }
   }
   if (std::exchange(is_first, false)) {
-    const auto told = options.json ? text : up_summary(options, token, running);
+    const auto told = options.json ? text : up_summary(options, plan, running);
     std::fputs(told.c_str(), stdout);  // The cluster runs on where nobody can read it.
     std::fflush(stdout);
   }
@@ -200,14 +210,18 @@ Result<std::unique_ptr<network::EmulatedNetwork>> lay_network(const up::Options&
   std::vector<std::string> names;
   for (const auto* processes : {&plan.service, &plan.household}) {
     for (const auto& process : *processes) {
-      names.push_back(process.name);
+      if (process.role != up::test_ca_role) {
+        names.push_back(process.name);
+      }
     }
   }
   auto network = network::EmulatedNetwork::start(options.data, *options.subnet, names);
   if (network) {
     for (auto* processes : {&plan.service, &plan.household}) {
       for (auto& process : *processes) {
-        process.netns = network.value()->netns_of(process.name);
+        // The CA listens on the home's loopback interface.
+        process.netns =
+            network.value()->netns_of(process.role == up::test_ca_role ? "home" : process.name);
       }
     }
   }
@@ -231,12 +245,18 @@ Result<up::SupervisorOptions> supervise(const up::Options& options, const up::Cl
   supervised.enrol = {"enrol", "--data", options.data.string()};
   supervised.settle = {"settle", "--http", to_text(plan.http), "--token-file",
                        (options.data / "token").string()};
+  if (plan.edge) {
+    supervised.settle.insert(supervised.settle.end(), {"--data", options.data.string(), "--edge",
+                                                       to_text(plan.edge->address), "--home",
+                                                       to_text(plan.edge->home_http)});
+  }
   supervised.plan = plan;
   return supervised;
 }
 
 Result<int> run_up(const UpFlags& flags) {
-  auto options = checked(flags);
+  const auto can_run = flags.edge ? up::check_test_ca_programs() : Result<void>();
+  auto options = can_run ? checked(flags) : can_run.error();
   if (!options) {
     return options.error();
   }
@@ -272,9 +292,8 @@ Result<int> run_up(const UpFlags& flags) {
     supervised.value().vital = network.value()->pid();
   }
   bool is_first = true;
-  supervised.value().all_ready = [&options, &is_first,
-                                  token = plan.value().token](const auto& running) {
-    return announce(options.value(), token, is_first, running);
+  supervised.value().all_ready = [&options, &is_first, &plan](const auto& running) {
+    return announce(options.value(), plan.value(), is_first, running);
   };
   up::Supervisor supervisor(std::move(supervised.value()));
   const auto ending = supervisor.run();
@@ -336,6 +355,8 @@ void add_up_command(CLI::App& app, Invocation& invocation) {
                    "Directories in each region, 1 to 4 [as many as there have been, at first 1]")
       ->check(CLI::Range(1U, up::directories_max));
   command->add_option("--http", flags->http, "HOST:PORT of the gateway")->capture_default_str();
+  command->add_flag("--edge", flags->edge,
+                    "Also run an edge and a throw-away CA, and serve the home over HTTPS");
   command->add_option("--dlna", flags->dlna, "Serve every TV and radio on INTERFACE, or auto");
   command->add_option("--dlna-profiles", flags->dlna_profiles, "File with further device profiles");
   command->add_flag("--follow-symlinks", flags->follow_symlinks, "Also serve symlinked folders");
@@ -367,6 +388,7 @@ void add_tasks(CLI::App& app, Invocation& invocation) {
     std::string data;
     std::string http;
     std::string token_file;
+    up::HttpsCheck https;
   };
   auto flags = std::make_shared<TaskFlags>();
   auto* enrol = app.add_subcommand("enrol", "")->group("");
@@ -378,8 +400,15 @@ void add_tasks(CLI::App& app, Invocation& invocation) {
   settle->add_option("--http", flags->http)->required();
   settle->add_option("--token-file", flags->token_file)->required();
   settle->add_option("--ready-fd");
-  settle->callback(
-      [flags, &invocation] { report(invocation, run_settling(flags->http, flags->token_file)); });
+  settle->add_option("--data", flags->data);
+  settle->add_option("--edge", flags->https.edge);
+  settle->add_option("--home", flags->https.home);
+  settle->callback([flags, &invocation] {
+    const auto online = run_settling(flags->http, flags->token_file);
+    const bool has_edge = !flags->https.edge.empty();
+    report(invocation, online && has_edge ? up::wait_for_https(flags->data, flags->https) : online);
+  });
+  up::add_test_ca_task(app, invocation);
 }
 
 }  // namespace
