@@ -23,7 +23,7 @@ void RetrySchedule::fail(FailureKind kind, WallTime now, std::uint32_t chance,
   if (kind == FailureKind::unreachable) {
     pause = grown(2s, 2, outages++, 30min);
   } else if (kind == FailureKind::refused) {
-    pause = grown(15s, 4, refusals++, 6h);
+    pause = grown(3s, 8, refusals++, 6h);
   } else if (kind == FailureKind::rate_limited) {
     pause = grown(1min, 4, refusals++, 12h);
   }

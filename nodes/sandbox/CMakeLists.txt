@@ -1,8 +1,8 @@
 # sandbox: starting and confining the processes that decode untrusted media.
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 hearth_layer(node_sandbox FOLDER nodes/sandbox
-  SOURCES child_process.cpp sandbox.cpp syscall_filter.cpp
-  HEADERS child_process.hpp sandbox.hpp
+  SOURCES child_process.cpp sandbox.cpp syscall_filter.cpp find_program.cpp
+  HEADERS child_process.hpp find_program.hpp sandbox.hpp
   INTERNAL syscall_filter.hpp
   PUBLIC hearth::node_support
   PRIVATE PkgConfig::SECCOMP)

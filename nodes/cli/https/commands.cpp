@@ -1,0 +1,109 @@
+#include "nodes/cli/https/commands.hpp"
+
+#include "messages/base/outside_text.hpp"
+#include "nodes/cli/api_command.hpp"
+#include "nodes/client/api_client.hpp"
+#include "nodes/support/terminal.hpp"
+
+#include <CLI/Config.hpp>
+#include <CLI/Formatter.hpp>
+#include <fmt/format.h>
+#include <memory>
+#include <optional>
+
+namespace hearth::cli {
+
+namespace {
+
+struct HttpsFlags {
+  ConnectionOptions connection;
+  bool json = false;
+};
+
+const char* headline_of(const std::string& state) {
+  if (state == "waiting") {
+    return "HTTPS is on. The home is waiting to hear from its service; see `hearth https status`.";
+  }
+  if (state == "requesting") {
+    return "HTTPS is on. The home is getting its certificate; see `hearth https status`.";
+  }
+  if (state == "failing") {
+    return "HTTPS is on, but has a problem.";
+  }
+  return state == "ready" ? "HTTPS is on." : "HTTPS is off. `hearth https on` turns it on.";
+}
+
+void print_status(const Json& status) {
+  fmt::print("{}\n", headline_of(text_at(status, "state")));
+  for (const auto& [label, field] : {std::pair{"Address", "url"},
+                                     {"Certificate expires", "expiresAt"},
+                                     {"Problem", "problem"},
+                                     {"Next attempt", "retryAt"}}) {
+    if (const auto value = text_at(status, field); !value.empty()) {
+      fmt::print("{}: {}\n", label, printable(value));
+    }
+  }
+}
+
+/// Without a `choice` it only reads.
+Result<Json> ask_home(const ConnectionOptions& options, std::optional<bool> choice) {
+  const auto connection = find_connection(options, process_environment);
+  if (!connection) {
+    return connection.error();
+  }
+  const ApiClient api(connection.value());
+  auto status = choice ? api.send("PUT", "/https", {{"enabled", *choice}}) : api.get("/https");
+  if (!status && status.error().code == ErrorCode::not_found) {
+    return Error{ErrorCode::not_found,
+                 connection.value().gateway +
+                     " is a gateway or an older home: run this on the home's machine, and name "
+                     "the home's page with --to"};
+  }
+  return status;
+}
+
+void run_https(Invocation& invocation, const HttpsFlags& flags, std::optional<bool> choice) {
+  const auto answer = ask_home(flags.connection, choice);
+  if (!answer) {
+    report(invocation, answer.error());
+    return;
+  }
+  const auto& status = answer.value();
+  if (choice.value_or(false) && text_at(status, "mode") == "edge") {
+    fmt::print(stderr,
+               "With HTTPS on, the home accepts the terms of its certificate authority (Let's "
+               "Encrypt, unless home.acme_directory names another).\nIts host name, which says "
+               "nothing about you, is published in Certificate Transparency logs.\n");
+  }
+  if (flags.json) {
+    fmt::print("{}\n", escape_json_controls(status.dump()));
+  } else {
+    print_status(status);
+  }
+  if (!choice && status.contains("problem")) {
+    invocation.exit_code = static_cast<int>(ExitCode::degraded);
+  }
+}
+
+}  // namespace
+
+void add_https_commands(CLI::App& app, Invocation& invocation) {
+  auto* group =
+      app.add_subcommand("https", "Let browsers and phone apps reach a home from anywhere");
+  group->require_subcommand(1);
+  const auto add = [&](const char* name, const char* help, std::optional<bool> choice) {
+    const auto flags = std::make_shared<HttpsFlags>();
+    auto* command = group->add_subcommand(name, help);
+    add_gateway_choice(*command, flags->connection);
+    command->add_flag("--json", flags->json, "Print JSON");
+    command->callback([&invocation, flags, choice] { run_https(invocation, *flags, choice); });
+  };
+  add("on",
+      "Turn HTTPS on. This accepts the terms of the certificate authority, which publishes the "
+      "home's host name",
+      true);
+  add("off", "Turn HTTPS off and close its connections. Logins and links are kept", false);
+  add("status", "Show the home's address, its certificate and any problem", std::nullopt);
+}
+
+}  // namespace hearth::cli

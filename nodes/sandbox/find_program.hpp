@@ -1,0 +1,11 @@
+#pragma once
+
+#include <string>
+
+namespace hearth::sandbox {
+
+/// The path of the program `name`, which is a path or is looked for in PATH. Empty if there is no
+/// such program. Relative entries of PATH are ignored.
+[[nodiscard]] std::string find_program(const std::string& name);
+
+}  // namespace hearth::sandbox
