@@ -35,4 +35,5 @@ install(SCRIPT install_generated.cmake ALL_COMPONENTS)
 install(CODE "hearth_install_manual([[$<TARGET_FILE:hearth>]])"
   COMPONENT hearth)
 install(CODE "hearth_install_units(user home gateway)" COMPONENT hearth)
-install(CODE "hearth_install_units(system server directory super-peer)" COMPONENT hearth-server)
+install(CODE "hearth_install_units(system server directory super-peer edge)"
+  COMPONENT hearth-server)

@@ -21,7 +21,7 @@ class PrefixTest(unittest.TestCase):
 
     def test_units_name_the_prefix_without_destdir(self):
         units = list(self.prefix.rglob("*.service"))
-        self.assertEqual(len(units), 5)
+        self.assertEqual(len(units), 6)
         for unit in units:
             self.assertIn(f'\nExecStart="{PREFIX}/bin/hearth" ', unit.read_text())
 
@@ -52,7 +52,8 @@ class PrefixTest(unittest.TestCase):
     def test_man_page_has_nested_commands_and_no_default_of_this_machine(self):
         page = (self.prefix / "share/man/man1/hearth.1").read_text()
         for words in ("hearth cluster member replace", "hearth drill run", r"\-\-invite\-file",
-                      "[host name]", r"[\(ti/.local/share/hearth/home]"):
+                      "hearth cluster permit\\-edge", "[host name]",
+                      r"[\(ti/.local/share/hearth/home]"):
             self.assertIn(words, page)
 
     def test_bash_completes_commands_options_and_values(self):
@@ -62,7 +63,7 @@ class PrefixTest(unittest.TestCase):
         for typed, offered in (("ser", "serve"), ("cluster member rep", "replace"),
                                ("drill run --che", "--check-determinism"),
                                ("serve --json --pub", "--public"), ("up --log-level w", "warning"),
-                               ("home --media ", "")):
+                               ("ed", "edge"), ("serve --dom", "--domain"), ("home --media ", "")):
             printed = run("bash", "-c", script, completion, "hearth", *typed.split(" "))
             self.assertEqual(printed.strip(), offered, typed)
 
