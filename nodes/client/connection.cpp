@@ -99,7 +99,13 @@ Result<std::vector<Connection>> running_apis(const std::string& role,
   return found;
 }
 
-Result<Connection> the_running_one(const Environment& environment) {
+Result<Connection> the_running_one(const ConnectionOptions& options,
+                                   const Environment& environment) {
+  if (options.prefers_home) {
+    if (const auto homes = running_apis("home", environment); homes && homes.value().size() == 1) {
+      return homes.value().front();
+    }
+  }
   auto found = running_apis("gateway", environment);
   const bool has_no_gateway = found && found.value().empty();
   if (has_no_gateway) {
@@ -144,7 +150,8 @@ Result<Connection> find_gateway(const ConnectionOptions& options, const Environm
   if (!context) {
     return context.error();
   }
-  return context.value() ? Result(std::move(*context.value())) : the_running_one(environment);
+  return context.value() ? Result(std::move(*context.value()))
+                         : the_running_one(options, environment);
 }
 
 /// Of --token-file, else HEARTH_TOKEN, else of the running gateway of that URL: empty if none is.

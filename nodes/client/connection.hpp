@@ -21,6 +21,7 @@ struct ConnectionOptions {
   std::filesystem::path token_file;
   std::filesystem::path ready_file;
   std::string context;
+  bool prefers_home = false;  ///< A running home is chosen before a running gateway.
 };
 
 /// A variable of the environment; empty where it is not set.

@@ -1,6 +1,7 @@
 #include "nodes/transcode/job.hpp"
 
 #include "actors/client/stream_receiver_machine.hpp"
+#include "nodes/sandbox/find_program.hpp"
 #include "nodes/sandbox/sandbox.hpp"
 #include "nodes/support/companion_program.hpp"
 #include "nodes/support/logging.hpp"
@@ -12,7 +13,6 @@
 #include <cstdlib>
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <sstream>
 #include <string>
 #include <unistd.h>
 #include <utility>
@@ -27,22 +27,6 @@ constexpr std::size_t pipe_read_bytes = 65'536;
 /// A broken connection loses at most the listener's credit and what the sender has read ahead.
 constexpr std::uint64_t tail_bytes_max = client::credit_max + (1U << 20U);
 constexpr std::chrono::seconds stall_max{60};
-
-/// Empty if there is no such program. Relative entries of PATH are ignored.
-std::string find_program(const std::string& name) {
-  if (name.find('/') != std::string::npos) {
-    return ::access(name.c_str(), X_OK) == 0 ? name : std::string();
-  }
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path != nullptr ? path : "/usr/local/bin:/usr/bin");
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    auto program = fmt::format("{}/{}", folder, name);
-    if (folder.starts_with('/') && ::access(program.c_str(), X_OK) == 0) {
-      return program;
-    }
-  }
-  return {};
-}
 
 /// Stands for the exit status of an FFmpeg that did not finish, if that status is unknown.
 constexpr int exit_unfinished = -1;
@@ -118,7 +102,7 @@ std::uint64_t Job::furthest_position() const {
 }
 
 Result<void> Job::spawn(const Options& options) {
-  const auto ffmpeg = find_program(options.ffmpeg);
+  const auto ffmpeg = sandbox::find_program(options.ffmpeg);
   if (ffmpeg.empty()) {
     return Error{ErrorCode::converter_missing, "the home cannot find FFmpeg: install it there"};
   }

@@ -79,3 +79,7 @@ hearth_fuzz(pairing_link
   SOURCES fuzz_pairing_link.cpp SEEDS fuzz/corpus/pairing_link LINKS hearth::messages)
 hearth_fuzz(client_hello
   SOURCES fuzz_client_hello.cpp SEEDS fuzz/corpus/client_hello LINKS hearth::edge_machines)
+hearth_fuzz(subsonic
+  SOURCES fuzz_subsonic.cpp SEEDS fuzz/corpus/subsonic LINKS hearth::node_subsonic)
+target_include_directories(subsonic_fuzz PRIVATE
+  "${CMAKE_BINARY_DIR}/include_roots/node_subsonic_internal")

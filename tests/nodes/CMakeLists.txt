@@ -63,7 +63,7 @@ hearth_test(nodes_cli
     nodes/share_text_test.cpp
     nodes/supervisor_orders_test.cpp nodes/supervisor_test.cpp nodes/up_order_test.cpp
     nodes/account_page_text_test.cpp nodes/password_workers_test.cpp nodes/usage_text_test.cpp
-    nodes/catching_up_test.cpp nodes/pairing_wait_test.cpp
+    nodes/catching_up_test.cpp nodes/pairing_wait_test.cpp nodes/edge_domain_test.cpp
   ALONE
     nodes/cluster_commands_test.cpp nodes/export_store_test.cpp nodes/leaving_text_test.cpp
     nodes/recovery_plan_test.cpp
