@@ -2,7 +2,7 @@ import js from "@eslint/js";
 import typescript from "typescript-eslint";
 
 export default typescript.config(
-  { ignores: ["dist", "public", "eslint.config.js"] },
+  { ignores: ["dist", "public", "eslint.config.js", "tests/run.js"] },
   js.configs.recommended,
   typescript.configs.recommendedTypeChecked,
   {
@@ -10,6 +10,10 @@ export default typescript.config(
       parserOptions: { projectService: true },
     },
     rules: {
+      "@typescript-eslint/no-floating-promises": [
+        "error",
+        { allowForKnownSafeCalls: [{ from: "package", name: "test", package: "node:test" }] },
+      ],
       eqeqeq: "error",
       "max-depth": ["error", 4],
       "max-lines": ["error", 500],

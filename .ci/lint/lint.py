@@ -60,8 +60,8 @@ def lint_typescript(names: list[str]) -> bool:
 
 def lint_npm_package(package: Path, names: list[str]) -> bool:
     eslint, tsc = (package / "node_modules/.bin" / tool for tool in ("eslint", "tsc"))
-    if not (package / "node_modules").exists() and shutil.which("npm"):
-        passes("npm", "ci", cwd=package)
+    if not (eslint.exists() and tsc.exists()) and shutil.which("npm"):
+        passes("npm", "ci", "--include=dev", "--ignore-scripts", cwd=package)
     if not (eslint.exists() and tsc.exists()):
         raise LintError(f"eslint or tsc is missing in {package}: list eslint and typescript in "
                         "its package.json, install npm, and run `npm install` there")

@@ -1,11 +1,10 @@
 #include "nodes/api/page_routes.hpp"
 
-#include "nodes/api/embedded_files.hpp"
+#include "nodes/api/page/static_files.hpp"
 #include "nodes/http/text.hpp"
 #include "nodes/http/uri.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <fmt/format.h>
 #include <string>
@@ -14,37 +13,6 @@
 namespace hearth::gateway {
 
 namespace {
-
-struct PageFile {
-  const char* path;
-  const char* name;
-  const char* type;
-};
-
-constexpr std::array page_files{
-    PageFile{"/", "index.html", "text/html; charset=utf-8"},
-    PageFile{"/page.css", "page.css", "text/css; charset=utf-8"},
-    PageFile{"/page.js", "page.js", "text/javascript; charset=utf-8"},
-    PageFile{"/parts.js", "parts.js", "text/javascript; charset=utf-8"},
-    PageFile{"/account.js", "account.js", "text/javascript; charset=utf-8"},
-    PageFile{"/login.js", "login.js", "text/javascript; charset=utf-8"},
-    PageFile{"/icon.svg", "icon.svg", "image/svg+xml"},
-};
-
-http::Response page_response(unsigned status, const char* type, std::string body,
-                             const char* caching = "no-cache") {
-  http::Response response;
-  response.status = status;
-  response.fields.add("content-type", type);
-  response.fields.add("cache-control", caching);
-  response.fields.add("content-security-policy",
-                      "default-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'; "
-                      "frame-ancestors 'none'");
-  response.fields.add("referrer-policy", "no-referrer");
-  response.fields.add("cross-origin-opener-policy", "same-origin");
-  response.body = std::move(body);
-  return response;
-}
 
 /// How much `accept` wants `type`, in thousandths: what the most fitting of its ranges says.
 /// Source: RFC 9110, 12.5.1.
@@ -74,8 +42,7 @@ bool prefers_page(const http::Request& request) {
 }
 
 http::Response locked_page() {
-  auto response =
-      page_response(401, "text/html; charset=utf-8", std::string{embedded_file("locked.html")});
+  auto response = page::html_response(401, std::string{page::html("/locked.html")});
   response.fields.add("www-authenticate", "Bearer realm=\"hearth\"");
   return response;
 }
@@ -89,22 +56,25 @@ void log_in(const Access& access, const http::ExchangePtr& exchange) {
     return;
   }
   // A redirect would continue a navigation that another site began, which has no Strict cookies.
-  auto response = page_response(
-      200, "text/html; charset=utf-8",
-      fmt::format(fmt::runtime(embedded_file("login.html")), access.page_key()), "no-store");
+  auto response = page::html_response(
+      200, fmt::format(fmt::runtime(page::html("/login.html")), access.page_key()));
   response.fields.add("set-cookie", access.set_cookie());
   exchange->respond(std::move(response));
 }
 
 }  // namespace
 
-void add_page_routes(http::Router& router, const Access& access) {
-  for (const auto& file : page_files) {
-    router.add({"GET", file.path}, [&file](const http::ExchangePtr& exchange,
-                                           const http::PathValues& /*values*/) {
-      exchange->respond(page_response(200, file.type, std::string{embedded_file(file.name)}));
-    });
+void add_app_routes(http::Router& router) {
+  for (const auto& path : page::paths()) {
+    router.add({"GET", path},
+               [&path](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
+                 exchange->respond(page::file_response(exchange->request(), path));
+               });
   }
+}
+
+void add_page_routes(http::Router& router, const Access& access) {
+  add_app_routes(router);
   router.add({"GET", "/login"},
              [&access](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
                log_in(access, exchange);
@@ -112,8 +82,15 @@ void add_page_routes(http::Router& router, const Access& access) {
 }
 
 bool is_page_file(std::string_view path) {
-  return std::any_of(page_files.begin(), page_files.end(),
-                     [path](const PageFile& file) { return file.path == path; });
+  return std::ranges::find(page::paths(), path) != page::paths().end();
+}
+
+bool is_open_page_file(std::string_view path) {
+  return path != "/" && path != "/page.js" && is_page_file(path);
+}
+
+http::Response app_page(const http::Request& /*request*/, unsigned status) {
+  return page::html_response(status, std::string{page::html("/index.html")});
 }
 
 http::Response refuse_access(const http::Request& request, AccessVerdict verdict) {

@@ -1,40 +1,126 @@
-"""The page in a browser, driven by page_test.mjs."""
+"""The web app in Chromium. This file starts the programs, and web/tests/ has the steps."""
 
+import json
+import os
 import pathlib
 import shutil
 import subprocess
 import tempfile
 import unittest
 
-from cluster import ClusterTest, wait_for
+from cluster import MEDIA, Cluster, EdgeCluster, free_port, wait_for
+from ffmpeg_tools import make
+from friends_lan import LanTest, end
 from people import OK, Person, Waiting
+from prober_test import heic_from, tiff
+from serve_test import Machine
+
+WEB = pathlib.Path(__file__).resolve().parents[2] / "web"
+HOSTILE = "<img src=x onerror=alert(1)> & \"it's\" 100%"
+LONG_LIST = 450
 
 
-class PageTest(ClusterTest):
-    def setUp(self):
-        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-people-"))
-        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
+def make_library(folder, work):
+    """The demo library, and files that a browser cannot play or that need care."""
+    shutil.copytree(MEDIA, folder)
+    make(folder / "Odd/Windows Audio.wma", ["sine=r=16000:d=40"], "-b:a 32k")
+    make(folder / "Odd/Uncompressed.wav", ["sine=r=44100:d=600"], "-ac 2")
+    make(folder / f"Odd/{HOSTILE} {'W' * 80}.mp3", ["sine=d=1"])
+    make(folder / "Odd/Old Codec.avi", ["testsrc=s=160x90:r=10:d=60", "sine=r=32000:d=60"],
+         "-c:v mpeg4 -c:a ac3")
+    (folder / "Odd/Old Codec.en.srt").write_text("1\n00:00:00,000 --> 00:00:59,000\nHello\n")
+    (folder / "Odd/Damaged.mp3").write_bytes(b"not sound" * 100)
+    frame = make(work / "frame.mp4", ["color=lime:s=96x64:r=1:d=1"],
+                 "-c:v libx265 -x265-params log-level=none:info=0:pools=none -tag:v hvc1")
+    (folder / "Odd/Lawn.heic").write_bytes(heic_from(frame.read_bytes(), tiff({274: 6})))
+    short = make(work / "short.mp3", ["sine=d=0.3"]).read_bytes()
+    (folder / "Long").mkdir()
+    for number in range(1, LONG_LIST + 1):
+        (folder / f"Long/Entry {number}.mp3").write_bytes(short + bytes(number))
+    return folder
 
-    def test_the_page_plays_and_manages(self):
-        browser = shutil.which("chromium") or self.skipTest("no chromium")
-        node = shutil.which("node") or self.skipTest("no node")
-        ben = Person(self.cluster, self.work, "ben")
-        ben.create("ben", "pc")
+
+def run_steps(name, **site):
+    """Runs web/tests/NAME.test.ts, which finds `site` in its environment."""
+    environment = {**os.environ, "HEARTH_SITE": json.dumps(site, default=str)}
+    done = subprocess.run(["node", "tests/run.js", name], cwd=WEB, env=environment, timeout=240,
+                          check=False)
+    assert done.returncode == 0, f"web/tests/{name}.test.ts failed; its output is above"
+
+
+def login_link(cluster):
+    return f"{cluster.ready['gateway']}/login?token={cluster.token}"
+
+
+def setUpModule():
+    if not shutil.which("chromium"):
+        raise unittest.SkipTest("no chromium")
+    assert (WEB / "node_modules/playwright-core").exists(), "run `npm ci` in web/"
+
+
+class LogicTest(unittest.TestCase):
+    def test_queue_windowing_and_routes(self):
+        run_steps("logic")
+
+
+class PageTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.cluster = EdgeCluster([make_library(cls.work / "Media", cls.work)])
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start().scanned(LONG_LIST + 20)
+        cls.login = login_link(cls.cluster)
+
+    def test_browsing(self):
+        run_steps("browsing", login=self.login, hostile=HOSTILE)
+
+    def test_playing(self):
+        run_steps("playing", login=self.login)
+
+    def test_phone(self):
+        run_steps("phone", login=self.login, url=self.cluster.edge["url"])
+
+    def test_account(self):
+        Person(self.cluster, self.work, "ben").create("ben", "pc")
         phone = Person(self.cluster, self.work, "phone")
         waiting = Waiting(phone.command("pair", "--new", "--name", "phone", "--page",
                                         self.cluster.ready["gateway"]),
                           phone.environment, self.work / "log")
         self.addCleanup(waiting.end)
-        script = pathlib.Path(__file__).with_name("page_test.mjs")
-        steps = subprocess.Popen([node, script, self.cluster.ready_file, waiting.link, browser],
-                                 stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                                 stderr=subprocess.STDOUT, text=True)
-        self.addCleanup(steps.kill)
-        wait_for("the phone to be in, or a failure",
-                 lambda: waiting.process.poll() is not None or steps.poll() is not None, 120)
-        said, _ = steps.communicate("it is in\n", timeout=60)
-        self.assertEqual(steps.returncode, 0, said)
+        run_steps("account", login=self.login, pairing=waiting.link, pairingLog=waiting.log)
         self.assertEqual(waiting.process.wait(timeout=20), OK)
+
+
+class FirstRunTest(unittest.TestCase):
+    def test_three_screens(self):
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        server, pc = Machine(work / "server"), Machine(work / "pc")
+        self.addCleanup(server.stop)
+        self.addCleanup(pc.stop)
+        shutil.copytree(MEDIA / "Music", pc.folder / "Records")
+        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")
+        started = pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                           "--public-url", "https://media.hearth.test",
+                           "--public-listen", f"127.0.0.1:{free_port()}",
+                           until=r"Open (http://\S+)\n")
+        run_steps("first_run", login=started.group(1), invitation=invitation.group())
+
+
+class VisitedPlaceTest(LanTest):
+    def test_a_renderer_and_a_visit(self):
+        cluster = Cluster([MEDIA], regions="eu")
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(10)
+        log = self.work / "renderer.log"
+        with self.as_device(), log.open("w") as out:
+            renderer = subprocess.Popen(
+                ["gmediarender", "-I", "eth0", "-f", "Kitchen", "--logfile", "stdout",
+                 "--gstout-audiopipe", "fakesink sync=true"], stdout=out, stderr=out,
+                env={"PATH": os.environ["PATH"], "HOME": str(self.work)})
+        self.addCleanup(end, renderer)
+        wait_for("the renderer", lambda: "Ready for rendering" in log.read_text(), 30)
+        run_steps("visited_place", login=login_link(cluster))
 
 
 if __name__ == "__main__":

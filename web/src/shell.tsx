@@ -40,7 +40,8 @@ function Screen() {
   if (!homeId.value) return <NoHome />;
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "library") return <LibraryScreen />;
-  if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
+  if (name === "search")
+    return id === "artists" || id === "albums" ? <FoundScreen view={id} /> : <SearchScreen />;
   if (name === "photos") return <PhotosScreen />;
   if (place) return <PlaceScreen place={place} />;
   if (id && (name === "item" || name === "watch"))

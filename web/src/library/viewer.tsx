@@ -77,10 +77,13 @@ function useSwipe(onSwipe: (by: number) => void) {
 }
 
 function Viewer({ list, first, close }: { list: Sequence; first: number; close: () => void }) {
-  const [index, setIndex] = useState(first);
+  const [wanted, setWanted] = useState(first);
   const total = list.total ?? 0;
+  // The list can shrink, as the favourites do when a photo is unmarked.
+  const index = Math.min(wanted, total - 1);
+  useEffect(() => void (total === 0 && close()), [total]);
   const [item, next] = [list.at(index), list.at(index + 1)];
-  const step = (by: number) => setIndex((at) => Math.max(0, Math.min(total - 1, at + by)));
+  const step = (by: number) => setWanted(Math.max(0, Math.min(total - 1, index + by)));
   useEffect(() => list.want(Math.max(0, index - 2), Math.min(total - 1, index + 2)));
   useEffect(() => {
     if (next?.kind === "image") new Image().src = largeUrl(next) ?? "";

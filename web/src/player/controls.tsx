@@ -18,7 +18,7 @@ import {
   mdiSkipPrevious,
   mdiVolumeHigh,
 } from "@mdi/js";
-import { useEffect } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { linkSecret } from "../api/library";
 import type { Item } from "../api/types";
 import { about, count } from "../lib/format";
@@ -31,6 +31,7 @@ import { Button, Icon } from "../ui/controls";
 import { Dialog, openDialog, openMenu } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
 import { rows, Virtual } from "../ui/virtual";
+import { film } from "./media_session";
 import * as player from "./player";
 import { move, queueOf, remove, shuffle, unshuffle } from "./queue";
 
@@ -118,7 +119,8 @@ function openEntryMenu(item: Item, at: number): void {
 function QueueList() {
   const { entries, index } = player.queue.value;
   // Of a long queue, what has been played would push what comes next out of sight.
-  const first = Math.max(0, index - 3);
+  const [skipped, setSkipped] = useState(Math.max(0, index - 3));
+  const first = Math.min(skipped, index);
   const save = async () => {
     const [head, ...rest] = entries.map(({ item }) => item);
     if (head) (await dialogs()).addToPlaylist(head, rest);
@@ -152,6 +154,9 @@ function QueueList() {
         {!linkSecret && <Button icon={mdiPlaylistPlus} label="Save as a playlist" onClick={save} />}
         <Button onClick={() => player.load(queueOf([]))}>Clear</Button>
       </div>
+      {first > 0 && (
+        <Button onClick={() => setSkipped(0)}>Show {count(first, "earlier track")}</Button>
+      )}
       <Virtual counts={[entries.length - first]} shape={rows} cell={cell} />
     </section>
   );
@@ -205,7 +210,7 @@ function Volume() {
 
 export function PlayerBar() {
   const item = player.current.value;
-  if (!item) return null;
+  if (!item || (film.value && !player.isPlaying.value)) return null;
   const open = () => void openDialog((close) => <FullPlayer close={close} />);
   return (
     <section class="player-bar" aria-label="Player">

@@ -59,6 +59,18 @@ function saveQuietly(): void {
   });
 }
 
+/** While another device plays, only the position changes. A long queue is then not fetched again. */
+async function entriesOf({ home, childCount, durationMs, index = 0 }: Item): Promise<Item[]> {
+  const listing = { home, view: "queue" };
+  const known = player.queue.peek().entries.map(({ item }) => item);
+  const knownMs = known.reduce((sum, item) => sum + (item.durationMs ?? 0), 0);
+  if (known.length > 50 && known.length === childCount && knownMs === durationMs) {
+    const coming = await fetchAll(listing, 20, index);
+    if (coming.every(({ id }, at) => id === known[index + at]?.id)) return known;
+  }
+  return fetchAll(listing);
+}
+
 async function adopt(): Promise<void> {
   const home = player.current.peek()?.home ?? homeId.peek();
   const before = player.queue.peek();
@@ -67,7 +79,7 @@ async function adopt(): Promise<void> {
   if (!home || !isIdle() || !isSignedIn.peek()) return;
   const saved = await get<Item>(`${homePath(home)}/queue`);
   if (saved.playedAt === knownChange) return;
-  const items = await fetchAll({ home, view: "queue" });
+  const items = await entriesOf({ ...saved, home });
   if (!isIdle()) return;
   knownChange = saved.playedAt;
   const playing = items[saved.index ?? 0];

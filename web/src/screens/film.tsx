@@ -52,20 +52,16 @@ function Subtitles({ video, subtitles }: { video: HTMLVideoElement; subtitles: S
   );
 }
 
-export function FilmScreen(props: { item: Item }) {
-  // The item as it was at the start: a fresher one must not restart the film.
-  const [item] = useState(props.item);
-  const start = (item.positionMs ?? 0) / 1000;
-  const [video, setVideo] = useState<HTMLVideoElement | null>(null);
+/** Plays `item` in the video element for as long as that is on the screen. */
+function useFilm(video: HTMLVideoElement | null, item: Item, quality: string) {
   const [status, setStatus] = useState<FilmStatus>({ isConverted: false });
-  const [subtitleError, setSubtitleError] = useState("");
-  const [quality, setQuality] = useState(qualityNow);
   const film = useRef<Film>();
   const play = () => film.current?.play(limitNamed(quality));
   useEffect(() => {
     if (!video) return;
-    film.current = new Film(video, item, start, setStatus);
+    film.current = new Film(video, item, (item.positionMs ?? 0) / 1000, setStatus);
     filmOnScreen.value = item;
+    player.pause();
     const unsubscribe = player.isPlaying.subscribe((isOn) => isOn && video.pause());
     return () => {
       unsubscribe();
@@ -74,6 +70,17 @@ export function FilmScreen(props: { item: Item }) {
     };
   }, [video]);
   useEffect(play, [video, quality]);
+  return { status, play };
+}
+
+export function FilmScreen(props: { item: Item }) {
+  // The item as it was at the start: a fresher one must not restart the film.
+  const [item] = useState(props.item);
+  const start = (item.positionMs ?? 0) / 1000;
+  const [video, setVideo] = useState<HTMLVideoElement | null>(null);
+  const [subtitleError, setSubtitleError] = useState("");
+  const [quality, setQuality] = useState(qualityNow);
+  const { status, play } = useFilm(video, item, quality);
   const size = item.width && `${item.width} × ${item.height}`;
   const onTrackError = () =>
     setSubtitleError("These subtitles could not be read. Choose others, or load the page again.");

@@ -1,9 +1,10 @@
 // The start screen, the library's menu, and the screens of its fixed lists.
 
-import { mdiChevronRight, mdiFolder, mdiPlay, mdiShuffleVariant } from "@mdi/js";
+import { mdiChevronRight, mdiFolder, mdiPlay, mdiPlus, mdiShuffleVariant } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { ApiError, withQuery } from "../api/client";
 import { homeName } from "../lib/format";
+import { changePlaylist } from "../library/changes";
 import { Items, Shelf } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { playAll, shuffleAll } from "../player/commands";
@@ -11,6 +12,7 @@ import { chosenHome } from "../state/preferences";
 import { replace, route } from "../state/router";
 import { home, homeId, homes } from "../state/session";
 import { Button, Icon, Select } from "../ui/controls";
+import { askName } from "../ui/dialog";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
 import { places, type Place } from "./places";
 
@@ -27,6 +29,12 @@ export function PlayButtons({ list }: { list: PagedList }) {
   );
 }
 
+function createPlaylist(): void {
+  askName("New playlist", "Create", "", (name) =>
+    changePlaylist(homeId.value, "POST", "", { name }),
+  );
+}
+
 export function PlaceScreen({ place }: { place: Place }) {
   const { name, sorts } = place;
   const sort = route.value.query.sort || undefined;
@@ -35,7 +43,10 @@ export function PlaceScreen({ place }: { place: Place }) {
   return (
     <>
       <Heading title={place.title}>
-        {!!list.total && <span class="about">{list.total.toLocaleString()}</span>}
+        {!!list.total && <span class="about wide-only">{list.total.toLocaleString()}</span>}
+        {name === "playlists" && (
+          <Button icon={mdiPlus} label="New playlist" onClick={createPlaylist} />
+        )}
         {sorts && (
           <Select label="Order" options={sorts} value={sort ?? ""} onChange={order} isCompact />
         )}

@@ -2,12 +2,17 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { ApiError, request, send } from "../api/client";
-import { replace } from "../state/router";
-import { loadSession } from "../state/session";
+
 import { Field, Form } from "../ui/controls";
 import { Failure, Loading, Solo } from "../ui/states";
 
 const pollMs = 2000;
+
+/** The reload drops the secret from the address, and whatever an earlier login left in memory. */
+function enter(): void {
+  if (location.hash.startsWith("#/signin")) history.replaceState(history.state, "", "#/");
+  location.reload();
+}
 
 function deviceName(): string {
   const first = (names: Record<string, string>) =>
@@ -48,8 +53,7 @@ function NameField() {
 function Invitation({ secret }: { secret: string }) {
   const signIn = async (name: string) => {
     await send("POST", "/session", { invitation: secret, name });
-    replace("#/");
-    await loadSession();
+    enter();
   };
   return (
     <>
@@ -76,7 +80,7 @@ function Code({ waiting, onOver }: { waiting: Waiting; onOver: (error: unknown) 
           method: "POST",
           body: { request: waiting.request },
         });
-        if (status === 200) return await loadSession();
+        if (status === 200) return enter();
       } catch (error) {
         const mayPass = error instanceof ApiError && (error.isPassing || error.status === 429);
         if (!mayPass) return onOver(error);

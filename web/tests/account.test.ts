@@ -1,0 +1,46 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+import { button, confirm, inspect, logIn, says, site, until } from "./browser";
+
+const page = await logIn();
+
+test("a link with other keys cannot let a device in", async () => {
+  await page.goto(site.pairing.replace(/[0-9a-f]{32}$/, "0".repeat(32)));
+  await says(page, "Its keys are not those of the link.");
+  assert.equal(await button(page, "Let it in").count(), 0);
+});
+
+test("a device is let in by its link, renamed and revoked", async () => {
+  const log = () => readFileSync(site.pairingLog, "utf8");
+  const waiting = log();
+  await page.goto(site.pairing);
+  await says(page, "Its keys are those of the link.");
+  await inspect(page, "pairing");
+  await button(page, "Let it in").click();
+  await says(page, "phone is in.");
+  await until("the device has heard it", () => log() !== waiting);
+  await button(page, "Rename phone").click();
+  await page.getByLabel("Name", { exact: true }).fill("Ann's phone");
+  await confirm(page, "Rename");
+  await button(page, "Revoke Ann's phone").click();
+  await confirm(page, "Revoke");
+  await says(page, "Confirmed by");
+  await button(page, "Revoke Ann's phone").waitFor({ state: "hidden" });
+});
+
+test("a folder is shared with another account, and taken back", async () => {
+  await page.getByLabel("Folder", { exact: true }).fill("Music");
+  await page.getByLabel("Name of the other account").fill("nobody");
+  await button(page, "Share").click();
+  await page.getByRole("alert").waitFor();
+  await page.getByLabel("Name of the other account").fill("ben");
+  await button(page, "Share").click();
+  await confirm(page, "Share");
+  await says(page, "With ben, without an end");
+  await inspect(page, "account");
+  await button(page, /^Revoke .*Music for ben$/).click();
+  await confirm(page, "Revoke");
+  await says(page, "The share is revoked. Confirmed by");
+  await says(page, "Nothing is shared.");
+});

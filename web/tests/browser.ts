@@ -1,0 +1,154 @@
+// Debian's Chromium on the real programs that tests/system/page_test.py has started.
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { after, afterEach } from "node:test";
+import axe from "axe-core";
+import { chromium, type BrowserContext, type Locator, type Page } from "playwright-core";
+
+type SiteKey = "login" | "url" | "hostile" | "pairing" | "pairingLog" | "invitation";
+export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
+
+export const phone = { width: 360, height: 740 };
+export const desktop = { width: 1280, height: 800 };
+
+const browser = await chromium.launch({
+  executablePath: execFileSync("sh", ["-c", "command -v chromium"]).toString().trim(),
+  args: ["--no-sandbox", "--disable-gpu", "--mute-audio"],
+});
+after(() => browser.close());
+
+const faults: string[] = [];
+afterEach(() => assert.deepEqual(faults.splice(0), [], "script errors or policy violations"));
+
+/** Takes the app from a folder that Vite has built, so that the C++ need not be built again. */
+async function serveFrom(context: BrowserContext, folder: string): Promise<void> {
+  const isOfApp = ({ pathname }: URL) => /^\/($|s\/[^/]+$|assets\/)/.test(pathname);
+  await context.route(isOfApp, async (route) => {
+    const { pathname } = new URL(route.request().url());
+    const path = join(folder, pathname.startsWith("/assets/") ? pathname : "index.html");
+    await (existsSync(path) ? route.fulfill({ path }) : route.fallback());
+  });
+}
+
+/** A page in a profile of its own. The phone journey checks certificates; these tests do not. */
+export async function open(url: string, viewport = desktop): Promise<Page> {
+  const context = await browser.newContext({ viewport, ignoreHTTPSErrors: true, locale: "en-GB" });
+  context.setDefaultTimeout(20_000);
+  if (process.env.HEARTH_WEB_DIST) await serveFrom(context, process.env.HEARTH_WEB_DIST);
+  const page = await context.newPage();
+  page.on("pageerror", (error) => faults.push(String(error.stack)));
+  page.on("dialog", (dialog) => faults.push(`a script opened a dialog: ${dialog.message()}`));
+  page.on(
+    "console",
+    (line) => /Content.Security.Policy/i.test(line.text()) && faults.push(line.text()),
+  );
+  await page.goto(url);
+  return page;
+}
+
+export async function logIn(viewport = desktop): Promise<Page> {
+  const page = await open(site.login, viewport);
+  await page.getByRole("navigation", { name: "Main" }).waitFor();
+  return page;
+}
+
+export async function go(page: Page, hash: string): Promise<void> {
+  await page.evaluate((to) => void (location.hash = to), hash);
+}
+
+export const button = (scope: Page | Locator, name: string | RegExp) =>
+  scope.getByRole("button", { name, exact: true });
+
+export const heading = (page: Page, name: string | RegExp) =>
+  page.getByRole("heading", { level: 1, name, exact: true }).waitFor();
+
+export const says = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
+
+export async function confirm(page: Page, yes: string): Promise<void> {
+  await button(page.getByRole("dialog").last(), yes).click();
+}
+
+/** Searches for a title, and opens or plays the first result that has it. */
+export async function find(page: Page, title: string): Promise<void> {
+  await go(page, `#/search?q=${encodeURIComponent(title)}`);
+  await page.locator("main :is(a, button)", { hasText: title }).first().click();
+}
+
+export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
+  const end = Date.now() + 30_000;
+  while (!(await holds())) {
+    assert.ok(Date.now() < end, `waited in vain until ${what}`);
+    await new Promise((settle) => setTimeout(settle, 50));
+  }
+}
+
+export interface Playback {
+  time: number;
+  source: string;
+  isPlaying: boolean;
+}
+
+export function playback(page: Page, selector = "audio[data-active]"): Promise<Playback> {
+  return page.locator(selector).evaluate((media: HTMLMediaElement) => ({
+    time: media.currentTime,
+    source: media.currentSrc,
+    isPlaying: !media.paused && media.readyState > 2,
+  }));
+}
+
+/** Waits until the element plays and has passed `seconds`. */
+export async function plays(page: Page, seconds = 0.1, selector?: string): Promise<Playback> {
+  await until(`it plays beyond ${seconds} s`, async () => {
+    const { time, isPlaying } = await playback(page, selector);
+    return isPlaying && time > seconds;
+  });
+  return playback(page, selector);
+}
+
+async function findings(page: Page): Promise<string[]> {
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+  return page.evaluate(async () => {
+    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
+      resultTypes: ["violations"],
+      preload: false,
+      rules: { "target-size": { enabled: true } },
+    });
+    return violations.flatMap(({ id, nodes }) =>
+      nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`),
+    );
+  });
+}
+
+/**
+ * Checks the screen as it is with axe, at 360 px in the dark theme and on a desktop in the light
+ * one. With HEARTH_SCREENSHOTS naming a folder, it also saves both there.
+ */
+export async function inspect(page: Page, name: string): Promise<void> {
+  const viewport = page.viewportSize() ?? desktop;
+  await page.getByText("Loading …").first().waitFor({ state: "hidden" });
+  const found: string[] = [];
+  for (const [size, colorScheme] of [
+    [phone, "dark"],
+    [desktop, "light"],
+  ] as const) {
+    await page.setViewportSize(size);
+    await page.emulateMedia({ colorScheme });
+    await page.evaluate(
+      () => new Promise((settle) => requestAnimationFrame(() => requestAnimationFrame(settle))),
+    );
+    found.push(...(await findings(page)));
+    const isTooWide = await page.evaluate(() =>
+      [document.documentElement, ...document.querySelectorAll("dialog")].some(
+        (box) => box.scrollWidth > box.clientWidth,
+      ),
+    );
+    if (isTooWide) found.push(`it scrolls sideways at ${size.width} px`);
+    const folder = process.env.HEARTH_SCREENSHOTS;
+    if (folder) await page.screenshot({ path: join(folder, `${name}-${size.width}.png`) });
+  }
+  await page.setViewportSize(viewport);
+  assert.deepEqual(found, [], name);
+}

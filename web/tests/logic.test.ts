@@ -1,0 +1,125 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { parseRoute } from "../src/lib/route";
+import {
+  elementOffset,
+  heightMax,
+  listOffset,
+  sectionTops,
+  visibleSections,
+} from "../src/lib/windowing";
+import {
+  following,
+  insert,
+  move,
+  queueOf,
+  remove,
+  shuffle,
+  shuffled,
+  unshuffle,
+  type Queue,
+} from "../src/player/queue";
+
+/** A seeded linear congruential generator. */
+function randomFrom(seed: number): () => number {
+  let state = seed;
+  return () => (state = (Math.imul(state, 1664525) + 1013904223) >>> 0) / 2 ** 32;
+}
+
+const itemsOf = <T>(queue: Queue<T>) => queue.entries.map(({ item }) => item);
+const currentOf = <T>(queue: Queue<T>) => queue.entries[queue.index];
+
+test("edits keep the current entry, and unshuffling keeps every entry", () => {
+  const random = randomFrom(1);
+  const below = (bound: number) => Math.floor(random() * bound);
+  let queue = queueOf([1, 1, 2, 3, 4], 2);
+  for (let step = 0; step < 5000; step += 1) {
+    const [before, at] = [queue, below(queue.entries.length)];
+    const edits = [
+      () => shuffle(before, random),
+      () => unshuffle(before),
+      () => insert(before, [below(3)], (["first", "next", "last"] as const)[below(3)] ?? "last"),
+      () => (at === before.index ? before : remove(before, at)),
+      () => move(before, at, below(before.entries.length)),
+    ];
+    queue = edits[below(edits.length)]?.() ?? before;
+    assert.equal(currentOf(queue), currentOf(before));
+    assert.deepEqual(new Set(unshuffle(queue).entries), new Set(queue.entries));
+  }
+});
+
+test("unshuffling restores the order, with what was added meanwhile", () => {
+  const mixed = shuffle(queueOf([..."abcdef"], 2), randomFrom(2));
+  assert.equal(itemsOf(mixed)[0], "c");
+  assert.equal(itemsOf(unshuffle(insert(mixed, ["x"], "next"))).join(""), "abcxdef");
+});
+
+test("all orders of a shuffle are equally likely", () => {
+  const random = randomFrom(3);
+  const counts = new Map<string, number>();
+  for (let draw = 0; draw < 60_000; draw += 1) {
+    const order = shuffled([..."abc"], random).join("");
+    counts.set(order, (counts.get(order) ?? 0) + 1);
+  }
+  assert.equal(counts.size, 6);
+  counts.forEach((count) => assert.ok(Math.abs(count - 10_000) < 400, `${count}`));
+});
+
+test("removing the current entry passes on to the next, or at the end to the one before", () => {
+  assert.equal(currentOf(remove(queueOf([..."abc"], 1), 1))?.item, "c");
+  assert.equal(currentOf(remove(queueOf([..."abc"], 2), 2))?.item, "b");
+  assert.equal(currentOf(remove(queueOf(["a"]), 0)), undefined);
+});
+
+test("the last entry is followed as the repeat mode says", () => {
+  const modes = ["off", "all", "one"] as const;
+  assert.deepEqual(
+    modes.map((mode) => following(queueOf([..."abc"], 2), mode)),
+    [undefined, 0, 2],
+  );
+});
+
+test("a range shows exactly the cells that touch it", () => {
+  const random = randomFrom(4);
+  const below = (bound: number) => Math.floor(random() * bound);
+  for (let round = 0; round < 500; round += 1) {
+    const counts = Array.from({ length: 1 + below(5) }, () => below(30));
+    const grid = {
+      counts,
+      columns: 1 + below(5),
+      rowHeight: 20 + below(80),
+      headerHeight: below(50),
+    };
+    const height = sectionTops(grid)[counts.length] ?? 0;
+    const cellsIn = (from: number, to: number) =>
+      visibleSections(grid, from, to).flatMap(({ cells }) => cells);
+    const all = cellsIn(0, height);
+    const total = counts.reduce((sum, count) => sum + count);
+    assert.deepEqual(
+      all.map(({ index }) => index),
+      [...Array(total).keys()],
+    );
+    const from = below(height + 200) - 100;
+    const touching = all.filter(({ top }) => top + grid.rowHeight > from && top < from + 300);
+    assert.deepEqual(cellsIn(from, from + 300), touching);
+  }
+});
+
+test("every row of 200,000 can be scrolled to, and the ends move one to one", () => {
+  const height = 200_000 * 60;
+  for (let offset = 0; offset <= height; offset += 9973) {
+    const inElement = elementOffset(offset, height);
+    assert.ok(inElement <= heightMax && Math.abs(listOffset(inElement, height) - offset) <= 2);
+  }
+  assert.equal(listOffset(1234, height), 1234);
+  assert.equal(listOffset(heightMax - 800, height), height - 800);
+});
+
+test("addresses are read as typed, and those of earlier versions still lead somewhere", () => {
+  const home = "a".repeat(64);
+  assert.deepEqual(parseRoute("#/search?q=100%").query, { q: "100%" });
+  assert.deepEqual(parseRoute("#/search?q=a%26b=c+d").query, { q: "a&b=c+d" });
+  assert.deepEqual(parseRoute(`#/${home}/12`), { parts: ["item", "12"], query: { home } });
+  assert.deepEqual(parseRoute(`#/${home}?why?`), { parts: ["search"], query: { home, q: "why?" } });
+  assert.deepEqual(parseRoute("#/account").parts, ["settings", "account"]);
+});

@@ -1,0 +1,116 @@
+// The public origin, through the edge.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  button,
+  confirm,
+  find,
+  go,
+  heading,
+  inspect,
+  logIn,
+  open,
+  phone,
+  playback,
+  plays,
+  says,
+  site,
+} from "./browser";
+
+const pc = await logIn();
+await go(pc, "#/settings/phone");
+await button(pc, "Show a QR code").click();
+const invitation = await pc.getByRole("textbox", { name: "Sign-in link" }).inputValue();
+const own = await open(invitation, phone);
+
+test("a QR code signs one browser in, once", async () => {
+  await inspect(pc, "phones");
+  await own.getByLabel("Name of this device").fill("Ann's phone");
+  await inspect(own, "sign-in");
+  await button(own, "Sign in").click();
+  await own.getByRole("heading", { name: "Recently added" }).waitFor();
+  assert.equal(own.url(), `${site.url}/#/`);
+  await says(pc, "Ann's phone is signed in.");
+  const late = await open(invitation, phone);
+  await button(late, "Sign in").click();
+  await late.getByRole("alert").waitFor();
+  await inspect(late, "sign-in-refused");
+  await late.context().close();
+});
+
+test("a short code is approved on the phone, and revoking it stops the music", async () => {
+  const tablet = await open(site.url);
+  await tablet.getByLabel("Name of this device").fill("Tablet");
+  await button(tablet, "Show a code").click();
+  const code = await tablet.getByTestId("code").innerText();
+  await inspect(tablet, "code");
+  await go(own, "#/settings/phone");
+  await own.getByLabel("enter the code").fill(` ${code.toLowerCase()}`);
+  await button(own, "Approve").click();
+  await tablet.getByRole("navigation", { name: "Main" }).waitFor();
+  await find(tablet, "Uncompressed");
+  await plays(tablet);
+  await button(own, "Revoke Tablet").click();
+  await confirm(own, "Revoke");
+  await says(own, "Tablet is revoked.");
+  await go(tablet, "#/albums");
+  await says(tablet, "its login was revoked");
+  assert.equal((await playback(tablet)).isPlaying, false);
+  await tablet.context().close();
+});
+
+test("a share link plays without a login, until it is revoked", async () => {
+  await find(own, "First Light");
+  await button(own, "More for First Light").click();
+  await button(own, "Share a link").click();
+  await button(own, "Create link").click();
+  const link = await own.getByRole("textbox", { name: "Link" }).inputValue();
+  await inspect(own, "new-link");
+  const friend = await open(link, phone);
+  await heading(friend, "First Light");
+  await button(friend, "Play").click();
+  await plays(friend);
+  await inspect(friend, "shared");
+  await go(own, "#/settings/links");
+  await button(own, "Revoke First Light").waitFor();
+  await inspect(own, "links");
+  await button(own, "Revoke First Light").click();
+  await confirm(own, "Revoke");
+  await says(own, "There are no links.");
+  await friend.reload();
+  await heading(friend, "This link does not work");
+  await inspect(friend, "link-over");
+  await friend.context().close();
+});
+
+test("an app password opens the Subsonic API, until it is revoked", async () => {
+  await go(own, "#/settings/apps");
+  await own.getByLabel("Name of the app or phone").fill("Car");
+  await button(own, "Create password").click();
+  const value = (name: string) => own.getByRole("textbox", { name, exact: true }).inputValue();
+  const query = new URLSearchParams({
+    u: await value("User"),
+    p: await value("Password"),
+    v: "1.16.1",
+    c: "test",
+  });
+  const url = `${await value("Server")}/rest/ping?${query.toString()}`;
+  const ping = () => own.evaluate(async (to) => (await fetch(to)).text(), url);
+  await inspect(own, "app-password");
+  assert.match(await ping(), /status="ok"/);
+  await own.keyboard.press("Escape");
+  await inspect(own, "apps");
+  await button(own, "Revoke Car").click();
+  await confirm(own, "Revoke");
+  await says(own, "There are none.");
+  assert.match(await ping(), /status="failed"/);
+});
+
+test("signing out leads back to the sign-in screen", async () => {
+  await go(own, "#/settings");
+  await button(own, "Sign out").click();
+  await confirm(own, "Sign out");
+  await heading(own, "Sign in to Hearth");
+  await says(pc, "No phone or browser is signed in.");
+});

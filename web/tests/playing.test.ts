@@ -1,0 +1,156 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import {
+  button,
+  find,
+  go,
+  heading,
+  inspect,
+  logIn,
+  phone,
+  playback,
+  plays,
+  says,
+  until,
+} from "./browser";
+
+const page = await logIn();
+const bar = page.getByRole("region", { name: "Player" });
+const seek = (seconds: number) => bar.getByRole("slider", { name: "Position" }).fill(`${seconds}`);
+const lockScreen = () => page.evaluate(() => navigator.mediaSession.metadata?.title);
+const isOn = (title: string) => until(`${title} is on`, async () => (await lockScreen()) === title);
+
+test("an album plays on through navigation, with the next track preloaded", async () => {
+  await find(page, "First Light");
+  await button(page, "Play").click();
+  await plays(page);
+  await isOn("Dawn");
+  await page.getByRole("link", { name: "Photos" }).click();
+  const spare = () =>
+    page
+      .locator("audio:not([data-active])")
+      .evaluate((audio: HTMLAudioElement) => (audio.readyState === 4 ? audio.currentSrc : ""));
+  await until("the next track is loaded", async () => (await spare()) !== "");
+  const preloaded = await spare();
+  await seek(19);
+  await isOn("Sunrise & Dew");
+  assert.equal((await plays(page)).source, preloaded);
+  await go(page, "#/history");
+  await page.locator("main").getByText("Dawn").waitFor();
+});
+
+test("the queue can be changed, and follows the person to another device", async () => {
+  await bar.getByRole("button", { name: "Open the player" }).click();
+  const player = page.getByRole("dialog", { name: "Now playing" });
+  await button(player, "Pause").click();
+  await inspect(page, "player");
+  await button(player, "Move or remove Dawn").click();
+  await button(page, "Remove from queue").click();
+  const saved = page.waitForResponse((answer) =>
+    /"positionMs":12000/.test(answer.request().postData() ?? ""),
+  );
+  await player.getByRole("slider", { name: "Position" }).fill("12");
+  await saved;
+  await page.keyboard.press("Escape");
+  await inspect(page, "player-bar");
+  const other = await logIn(phone);
+  await other.getByRole("button", { name: /Open the player.*Sunrise & Dew/ }).click();
+  await says(other, "1 of 2 tracks");
+  await button(other.getByRole("dialog"), "Resume").click();
+  assert.ok((await plays(other)).time >= 12);
+  await other.context().close();
+});
+
+test("a format that the browser lacks is converted, and seeks", async () => {
+  await find(page, "Windows Audio");
+  await isOn("Windows Audio");
+  assert.match((await plays(page)).source, /\/stream\?/);
+  await seek(30);
+  assert.match((await plays(page)).source, /startMs=30000/);
+});
+
+test("music resumes at its position after the connection was lost", async () => {
+  await find(page, "Uncompressed");
+  await isOn("Uncompressed");
+  await plays(page);
+  await page.route("**/media/**", (route) => route.abort());
+  await seek(500);
+  await says(page, "Connection lost");
+  await page.unroute("**/media/**");
+  const { time, source } = await plays(page, 500.2);
+  assert.ok(time < 510 && source.endsWith(".wav"), `${time} s of ${source}`);
+});
+
+test("a URL that the home no longer accepts is renewed", async () => {
+  await page.route("**/search?q=Noon&offset=*", async (route) => {
+    const body = (await (await route.fetch()).text()).replace(/\/media\/\w{8}/g, "/media/00000000");
+    await route.fulfill({ body, contentType: "application/json" });
+  });
+  const refused = page.waitForResponse((answer) => answer.status() === 403);
+  await find(page, "Noon");
+  await refused;
+  assert.match((await plays(page)).source, /\.mp3$/);
+});
+
+test("the quality limit makes the home convert", async () => {
+  await go(page, "#/settings/playback");
+  await page.getByLabel("Quality limit").selectOption("low");
+  await find(page, "Dawn");
+  await isOn("Dawn");
+  assert.match((await plays(page)).source, /maxBitrateKbps=96/);
+  await go(page, "#/settings/playback");
+  await page.getByLabel("Quality limit").selectOption("original");
+});
+
+test("a film silences the music, seeks, and resumes where it was left", async () => {
+  await find(page, "Colours in Motion");
+  assert.match((await plays(page, 0.1, "video")).source, /\.mp4$/);
+  assert.equal((await playback(page)).isPlaying, false);
+  await page.locator("video").evaluate((video: HTMLVideoElement) => (video.currentTime = 8));
+  await plays(page, 8.1, "video");
+  const saved = page.waitForResponse("**/position");
+  await go(page, "#/");
+  await saved;
+  await find(page, "Colours in Motion");
+  await button(page, /^Resumed at/).waitFor();
+  assert.ok((await plays(page, 0.1, "video")).time >= 8);
+});
+
+test("a film in an old codec plays by HLS, with subtitles", async () => {
+  await find(page, "Old Codec");
+  await heading(page, "Old Codec");
+  assert.match((await plays(page, 0.1, "video")).source, /^blob:/);
+  await page.getByRole("combobox", { name: "Subtitles" }).selectOption({ label: "English" });
+  const video = page.locator("video");
+  await video.evaluate((film: HTMLVideoElement) => (film.currentTime = 45));
+  await plays(page, 45.2, "video");
+  const cue = () =>
+    video.evaluate(
+      (film: HTMLVideoElement) => (film.textTracks[0]?.activeCues?.[0] as VTTCue | undefined)?.text,
+    );
+  await until("the subtitle shows", async () => (await cue()) === "Hello");
+  await inspect(page, "film");
+});
+
+test("photos turn by key and by swipe, and HEIC is shown upright", async () => {
+  const size = (name: string) =>
+    page.getByRole("img", { name }).evaluate(async (image: HTMLImageElement) => {
+      await image.decode();
+      return [image.naturalWidth, image.naturalHeight];
+    });
+  await go(page, "#/photos");
+  await page.getByRole("heading", { level: 2, name: /2021/ }).first().waitFor();
+  await button(page, "IMG_0002").click();
+  await size("IMG_0002");
+  await inspect(page, "viewer");
+  await page.keyboard.press("ArrowRight");
+  await size("IMG_0001");
+  await page.mouse.move(300, 400);
+  await page.mouse.down();
+  await page.mouse.move(600, 400);
+  await page.mouse.up();
+  await size("IMG_0002");
+  await page.keyboard.press("Escape");
+  await find(page, "Lawn");
+  assert.deepEqual(await size("Lawn"), [64, 96]);
+});
