@@ -63,6 +63,11 @@ hearth_layer(machines FOLDER actors
     library/item_context.cpp library/container_files.cpp
     library/item_trace.cpp library/library_scan.cpp library/missing_places.cpp
     library/move_tracker.cpp library/scan_scope.cpp library/folder_copies.cpp
+    access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
+    access/login_requests.cpp client/home_questions.cpp home/home_grants.cpp
+    library/linked_item.cpp
+    directory/edge_requests.cpp relay/browser_pairs.cpp runtime/edge_sessions.cpp
+    runtime/source_table.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -122,6 +127,10 @@ hearth_layer(machines FOLDER actors
     library/item_trace.hpp library/library_scan.hpp library/missing_places.hpp
     library/move_tracker.hpp library/scan_scope.hpp library/change_tally.hpp
     library/folder_copies.hpp
+    access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
+    access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
+    directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
+    runtime/source_table.hpp relay/splice_rules.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE
@@ -144,3 +153,5 @@ target_precompile_headers(hearth_actors PRIVATE
   <caf/actor.hpp> <caf/actor_cast.hpp> <caf/actor_system.hpp> <caf/actor_system_config.hpp>
   <caf/event_based_actor.hpp> <caf/send.hpp> <caf/stateful_actor.hpp>)
 hearth_alone(client/home_session.cpp link/data_preface.cpp replication/quorum_recovery.cpp)
+
+add_subdirectory(edge)

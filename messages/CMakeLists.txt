@@ -5,7 +5,7 @@ file(MAKE_DIRECTORY "${CAPNPC_OUTPUT_DIR}")
 capnp_generate_cpp(schema_sources schema_headers
   schema/client.capnp schema/directory.capnp schema/envelope.capnp schema/home.capnp
   schema/account_page.capnp schema/relay.capnp schema/replication.capnp schema/usage.capnp
-  schema/library.capnp schema/personal.capnp)
+  schema/library.capnp schema/personal.capnp schema/edge.capnp schema/access.capnp)
 
 # Generated code, apart: as a system header it does not meet our warnings.
 add_library(hearth_schema STATIC ${schema_sources} ${schema_headers})
@@ -13,6 +13,7 @@ target_include_directories(hearth_schema SYSTEM PUBLIC "${CAPNPC_OUTPUT_DIR}")
 target_link_libraries(hearth_schema PUBLIC CapnProto::capnp)
 
 pkg_check_modules(ICU_UC REQUIRED IMPORTED_TARGET icu-uc)
+pkg_check_modules(CRYPTO REQUIRED IMPORTED_TARGET libcrypto)
 hearth_layer(messages FOLDER messages
   SOURCES
     base/check.cpp base/error.cpp base/fixed_bytes.cpp base/nearest_key.cpp base/probe.cpp
@@ -42,6 +43,8 @@ hearth_layer(messages FOLDER messages
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp home/personal_codec.cpp
     base/legacy_text.cpp
+    edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp
+    home/access_codec.cpp seal/md5.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -68,6 +71,8 @@ hearth_layer(messages FOLDER messages
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp
+    edge/edge_messages.hpp edge/home_name.hpp seal/edge_permit.hpp
+    home/access_messages.hpp seal/md5.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     replication/member_codec.hpp
@@ -75,5 +80,5 @@ hearth_layer(messages FOLDER messages
     envelope/wire_codec.hpp
     seal/node_list_codec.hpp seal/noise_nonce.hpp seal/noise_pattern.hpp seal/noise_symmetric.hpp
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
-  PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC)
-hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp)
+  PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC PkgConfig::CRYPTO)
+hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp seal/md5.cpp)

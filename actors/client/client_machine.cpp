@@ -1,5 +1,6 @@
 #include "actors/client/client_machine.hpp"
 
+#include "actors/client/home_questions.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
@@ -29,26 +30,6 @@ const NodeId& home_of(const Question& question) {
     return ask->home;
   }
   return std::get<PlanStream>(question).home;
-}
-
-bool needs_views(const Question& question) {
-  const auto* ask = std::get_if<AskHome>(&question);
-  return ask != nullptr ? home::needs_views(ask->question)
-                        : home::needs_views(std::get<PlanStream>(question).request);
-}
-
-Result<Answer> read_answer(const AskHome& question, const Envelope& envelope) {
-  if (std::holds_alternative<home::FindFolder>(question.question)) {
-    auto found = unpack<home::FolderFound>(envelope);
-    return found ? Result<Answer>(std::move(found.value())) : Result<Answer>(found.error());
-  }
-  if (std::holds_alternative<home::StartRescan>(question.question) ||
-      std::holds_alternative<home::ShowScan>(question.question)) {
-    auto shown = unpack<home::ScanShown>(envelope);
-    return shown ? Result<Answer>(std::move(shown.value())) : Result<Answer>(shown.error());
-  }
-  auto page = unpack<home::ItemsPage>(envelope);
-  return page ? Result<Answer>(std::move(page.value())) : Result<Answer>(page.error());
 }
 
 }  // namespace
@@ -341,7 +322,7 @@ void ClientMachine::try_question(Waiting& waiting, Instant now, ClientEffects& e
   if (session == nullptr || !session->up()) {
     return;
   }
-  if ((session->features() & link::feature_views) == 0 && needs_views(waiting.question.question)) {
+  if ((features_for(waiting.question.question) & ~session->features()) != 0) {
     const auto code = ErrorCode::home_outdated;
     answer(id, Error{code, std::string(explanation_of(code))}, effects);
     return;

@@ -74,8 +74,8 @@ struct StreamPlan {
   home::StreamRequest request;
 };
 
-using Answer =
-    std::variant<HomesView, home::ItemsPage, home::ScanShown, StreamPlan, home::FolderFound>;
+using Answer = std::variant<HomesView, home::ItemsPage, home::ScanShown, StreamPlan,
+                            home::FolderFound, home::AccessShown>;
 
 /// Command of the client machine.
 struct UiAnswer {

@@ -116,6 +116,7 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
 
 void HomeMachine::drop_strangers(Instant now, HomeEffects& effects) {
   review_guests(now, effects);
+  access_.review(access_context(now), effects.appends);
   for (const auto& peer : sessions_.all()) {
     if (!is_trusted(peer.keys, now)) {
       sessions_.remove(peer.session);

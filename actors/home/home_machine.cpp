@@ -34,23 +34,6 @@ constexpr std::chrono::hours certificate_renewal{10 * 24};
 constexpr Millis certificate_patience{2000};
 constexpr Millis ask_budget{3000};
 
-/// What they may see of it is for the library to say.
-bool is_for_guests(MessageKind kind, const Envelope& request) {
-  switch (kind) {
-    case MessageKind::describe_home:
-    case MessageKind::renew_ticket:
-    case MessageKind::browse_items:
-    case MessageKind::search_items:
-    case MessageKind::change_personal:
-    case MessageKind::show_item: return true;
-    case MessageKind::find_folder: {
-      const auto query = unpack<FindFolder>(request);
-      return query && !query.value().folder.is_zero();
-    }
-    default: return false;
-  }
-}
-
 }  // namespace
 
 HomeMachine::HomeMachine(Config config, const WallClock& clock)
@@ -60,6 +43,7 @@ HomeMachine::HomeMachine(Config config, const WallClock& clock)
       trust_(config_.self.id),
       library_(config_.home_name, config_.media_folders,
                seal::folder_key(config_.self.signing_seed), config_.library),
+      access_(config_.self),
       choice_(Neighbourhood(super_peers_around())) {}
 
 std::vector<NodeId> HomeMachine::nearest_directories() const {
@@ -89,6 +73,9 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
   };
   if (auto replayed = log.replay(trust_stream, 0, visit); !replayed) {
     return replayed;
+  }
+  if (auto recovered = access_.recover(log); !recovered) {
+    return recovered;
   }
   return library_.recover(log);
 }
@@ -133,13 +120,19 @@ HomeEffects HomeMachine::step(const NodesListed& input, Instant now) {
 HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
   HomeEffects effects;
   if (const auto* local = std::get_if<LocalQuestion>(&input)) {
+    const auto caller = caller_with(local->grant, now);
     auto answered =
-        library_.answer(local->question, {LibraryScope::all(), {}, clock_.now()}, effects);
+        caller ? answer_caller(caller.value(), local->question, now, effects) : caller.error();
+    if (answered && std::holds_alternative<ManageAccess>(local->question)) {
+      on_use(now, effects);  // A home in use hears sooner that a grant's device was revoked.
+    }
     effects.commands.emplace_back(LocalAnswer{local->id, std::move(answered)});
-  } else if (const auto* locate = std::get_if<LocateStream>(&input)) {
-    auto found = library_.find(locate->request, LibraryScope::all());
+  } else if (const auto* stream = std::get_if<LocateStream>(&input)) {
+    auto found = locate(caller_with(stream->grant, now), stream->request, now);
     effects.commands.emplace_back(
-        StreamLocated{locate->id, std::move(found.header), std::move(found.source)});
+        StreamLocated{stream->id, std::move(found.header), std::move(found.source)});
+  } else if (const auto* named = std::get_if<SetPublicUrl>(&input)) {
+    access_.set_public_url(named->url);
   } else if (const auto moved = library_.take(input, clock_.now(), effects); !moved.empty()) {
     cut_moved(moved, now, effects);
   }
@@ -277,7 +270,7 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
                                             const Envelope& request, Instant now,
                                             HomeEffects& effects) {
   const bool is_guest = trust_.find(asker.node) == nullptr;
-  if (is_guest && !is_for_guests(header.kind, request)) {
+  if (is_guest && header.kind == MessageKind::hand_events) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   switch (header.kind) {
@@ -286,13 +279,18 @@ Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& he
     case MessageKind::hand_events: return on_handed(header, request, now, effects);
     default: break;
   }
-  const auto guest = is_guest ? trust_.find_guest(asker.node) : std::nullopt;
-  if (is_guest && !guest) {
+  if (is_guest && !trust_.find_guest(asker.node)) {
     return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  const LibraryCaller caller{scope_of(asker.node, now), guest ? guest->account : AccountId{},
-                             clock_.now()};
-  return library_.answer(header, request, caller, effects);
+  const auto question = unpack_question(header.kind, request);
+  const auto answered = question
+                            ? answer_caller(caller_of(asker.node), question.value(), now, effects)
+                            : question.error();
+  if (!answered) {
+    return answered.error();
+  }
+  return std::visit([&](const auto& body) { return pack(answer_header(header), body); },
+                    answered.value());
 }
 
 /// How large the library is, a guest must not see in its scan.
@@ -341,7 +339,7 @@ Result<Envelope> HomeMachine::on_dial(const Asker& asker, const Header& header,
     return opened.error();
   }
   auto& stream = opened.value();
-  auto found = library_.find(stream.request, scope_of(order.value().client, now));
+  auto found = locate(caller_of(order.value().client), stream.request, now);
   effects.commands.emplace_back(
       ServeStream{listed->data, seal::data_key(super_peer->second.exported), order.value().pair,
                   std::move(stream.context), std::move(stream.grants), stream.request,

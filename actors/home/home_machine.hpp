@@ -3,6 +3,7 @@
 // accounts that it is shared with, answers their questions about the library and has their streams
 // served.
 
+#include "actors/access/access_machine.hpp"
 #include "actors/home/client_sessions.hpp"
 #include "actors/home/super_peer_choice.hpp"
 #include "actors/home/trust_machine.hpp"
@@ -144,6 +145,18 @@ class HomeMachine {
   bool take_grantee(const Answered& input, Instant now, HomeEffects& effects);
   void hasten_grantees();
 
+  // ---- logins, links and app passwords ----
+
+  [[nodiscard]] AccessContext access_context(Instant now) const;
+  [[nodiscard]] Standing standing_of(const Grant& grant, Instant now) const;
+  [[nodiscard]] Result<AccessCaller> caller_with(const GrantId& grant, Instant now) const;
+  [[nodiscard]] LibraryScope scope_of(const AccessCaller& caller, Instant now) const;
+  Result<LibraryAnswer> answer_caller(const AccessCaller& caller, const LibraryQuestion& question,
+                                      Instant now, HomeEffects& effects);
+  [[nodiscard]] LibraryMachine::Found locate(const Result<AccessCaller>& caller,
+                                             const StreamRequest& request, Instant now) const;
+  [[nodiscard]] AccessCaller caller_of(const NodeId& client) const;
+
   std::uint64_t ask(Purpose purpose, const NodeId& to, Envelope envelope, HomeEffects& effects);
   [[nodiscard]] bool is_pending(Purpose purpose, const NodeId& to) const;
 
@@ -156,6 +169,7 @@ class HomeMachine {
   ServerTime time_;
   TrustMachine trust_;
   LibraryMachine library_;
+  AccessMachine access_;
   ClientSessions sessions_;
   SuperPeerChoice choice_;
   std::vector<NodeId> super_peers_kept_;  ///< Connected, as the link was told.

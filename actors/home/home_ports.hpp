@@ -124,16 +124,23 @@ struct SetMediaFolders {
 struct LocalQuestion {
   std::uint64_t id = 0;
   LibraryQuestion question;
+  GrantId grant = {};  ///< The login or app password that asks. Zero: the owner.
 };
 
 /// The machine answers with one `StreamLocated` of the same id.
 struct LocateStream {
   std::uint64_t id = 0;
   StreamRequest request;
+  GrantId grant = {};  ///< As in `LocalQuestion`.
+};
+
+/// The URL under which browsers reach the home, without a slash at the end. Empty: they do not.
+struct SetPublicUrl {
+  std::string url;
 };
 
 using HomeExternal = std::variant<ScanBatch, ScanFinished, ScanWalked, FolderChanged, FolderStalled,
-                                  SetMediaFolders, LocalQuestion, LocateStream>;
+                                  SetMediaFolders, LocalQuestion, LocateStream, SetPublicUrl>;
 
 // ---- machine to node (commands) ----
 

@@ -304,6 +304,19 @@ Result<ItemsPage> CatalogueIndex::show(const ShowItem& query, const LibraryView&
   return page;
 }
 
+bool CatalogueIndex::lists(const ItemId& container, const ItemId& item,
+                           const LibraryView& view) const {
+  const LibraryItems items(view, index_of(view));
+  const auto holder = items.find(container);
+  const auto member = items.find(item);
+  if (!holder || !member || items.is_media(*holder)) {
+    return false;
+  }
+  const auto list = open_list(items, {*holder});
+  const auto& members = list.members();
+  return std::find(members.begin(), members.end(), *member) != members.end();
+}
+
 Result<std::vector<ItemId>> CatalogueIndex::files_of(const std::vector<ItemId>& ids,
                                                      const LibraryView& view) const {
   return expand_containers(LibraryItems(view, index_of(view)), ids);

@@ -37,6 +37,9 @@ class CatalogueIndex {
   [[nodiscard]] Result<ItemsPage> search(const SearchItems& query, const LibraryView& view) const;
   /// Errors: `item_unknown`, `item_gone`.
   [[nodiscard]] Result<ItemsPage> show(const ShowItem& query, const LibraryView& view) const;
+  /// Whether `item` is a direct member of `container`.
+  [[nodiscard]] bool lists(const ItemId& container, const ItemId& item,
+                           const LibraryView& view) const;
   /// See `expand_containers`.
   [[nodiscard]] Result<std::vector<ItemId>> files_of(const std::vector<ItemId>& ids,
                                                      const LibraryView& view) const;

@@ -1,12 +1,11 @@
 // LibraryMachine: what clients ask of it.
 
 #include "actors/library/library_machine.hpp"
-#include "actors/runtime/answer_header.hpp"
+#include "actors/library/linked_item.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
-#include "messages/envelope/codec.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -56,17 +55,6 @@ StreamSource file_source(const CatalogueEntry& entry, const Item& shown) {
 
 }  // namespace
 
-Result<Envelope> LibraryMachine::answer(const Header& header, const Envelope& question,
-                                        const LibraryCaller& caller, HomeEffects& effects) {
-  const auto unpacked = unpack_question(header.kind, question);
-  const auto answered = unpacked ? answer(unpacked.value(), caller, effects) : unpacked.error();
-  if (!answered) {
-    return answered.error();
-  }
-  return std::visit([&](const auto& body) { return pack(answer_header(header), body); },
-                    answered.value());
-}
-
 Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects) {
   const auto view = view_for(caller, catalogue_, personal_);
@@ -93,6 +81,10 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     start_scan(effects);
   }
   return LibraryAnswer(shown());
+}
+
+LinkedItem LibraryMachine::linked(const ItemId& root) const {
+  return {index_, view_for({LibraryScope::all()}, catalogue_, personal_), root};
 }
 
 Result<ItemsPage> LibraryMachine::show(const ItemId& item, const LibraryCaller& caller) const {

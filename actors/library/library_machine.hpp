@@ -36,6 +36,8 @@ struct LibraryCaller {
   WallTime now = {};
 };
 
+class LinkedItem;
+
 class LibraryMachine {
  public:
   static constexpr storage::StreamId stream = CatalogueLog::stream;
@@ -62,9 +64,7 @@ class LibraryMachine {
 
   /// Answers a client's question about the library, of which it sees its scope. Who does not see
   /// all may look for items and nothing else. Errors: those that home_messages.hpp names at each;
-  /// `message_malformed`, `not_allowed`.
-  [[nodiscard]] Result<Envelope> answer(const Header& header, const Envelope& question,
-                                        const LibraryCaller& caller, HomeEffects& effects);
+  /// `not_allowed`.
   [[nodiscard]] Result<LibraryAnswer> answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects);
 
@@ -73,6 +73,9 @@ class LibraryMachine {
     StreamSource source;
   };
   [[nodiscard]] Found find(const StreamRequest& request, const LibraryScope& scope) const;
+
+  /// The owner's item `root` as the holder of a link to it sees it. Valid until the next change.
+  [[nodiscard]] LinkedItem linked(const ItemId& root) const;
 
  private:
   [[nodiscard]] Result<ItemsPage> show(const ItemId& item, const LibraryCaller& caller) const;

@@ -26,6 +26,7 @@ Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelo
     case ShowScan::kind: return unpack_as<ShowScan>(envelope);
     case FindFolder::kind: return unpack_as<FindFolder>(envelope);
     case ChangePersonal::kind: return unpack_as<ChangePersonal>(envelope);
+    case ManageAccess::kind: return unpack_as<ManageAccess>(envelope);
     default: return Error{ErrorCode::message_malformed, "not a question about the library"};
   }
 }

@@ -2,6 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/envelope/envelope.hpp"
+#include "messages/home/access_messages.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/personal_messages.hpp"
 
@@ -11,8 +12,8 @@ namespace hearth::home {
 
 /// Everything that a library can be asked, over a session or inside the home's process.
 using LibraryQuestion = std::variant<BrowseItems, SearchItems, ShowItem, StartRescan, ShowScan,
-                                     FindFolder, ChangePersonal>;
-using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound>;
+                                     FindFolder, ChangePersonal, ManageAccess>;
+using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound, AccessShown>;
 
 /// Errors: `message_malformed`.
 [[nodiscard]] Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelope);

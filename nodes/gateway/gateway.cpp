@@ -12,8 +12,9 @@ class Gateway::Impl {
 
   ~Impl() { stop(); }
 
-  Result<void> listen(const ApiOptions& options) {
-    auto server = ApiServer::listen(loop_, source_, options);
+  Result<void> listen(ApiOptions options) {
+    options.is_home = false;
+    auto server = ApiServer::listen(loop_, source_, std::move(options));
     if (!server) {
       return server.error();
     }

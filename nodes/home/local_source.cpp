@@ -69,6 +69,10 @@ void LocalSource::take(StreamLocated located) {
       [this, given = std::move(located)] { state_->locations.answer(given.id, given); });
 }
 
+void LocalSource::set_public_url(const std::string& url) {
+  state_->loop.post([this, url] { state_->options.post(SetPublicUrl{url}); });
+}
+
 void LocalSource::homes(media::Reply<client::HomesView> reply) {
   show_scan(state_->options.home, [this, done = std::move(reply)](const Result<ScanShown>& scan) {
     const auto& options = state_->options;
@@ -79,9 +83,14 @@ void LocalSource::homes(media::Reply<client::HomesView> reply) {
 
 void LocalSource::ask(const NodeId& home, const LibraryQuestion& question,
                       media::Reply<LibraryAnswer> reply) {
+  ask_as({}, home, question, std::move(reply));
+}
+
+void LocalSource::ask_as(const GrantId& grant, const NodeId& home, const LibraryQuestion& question,
+                         media::Reply<LibraryAnswer> reply) {
   const auto id = state_->answers.add(std::move(reply));
   if (home == state_->options.home) {
-    state_->options.post(LocalQuestion{id, question});
+    state_->options.post(LocalQuestion{id, question, grant});
   } else {
     take(LocalAnswer{id, Error{ErrorCode::home_unknown, ""}});
   }
@@ -97,7 +106,7 @@ std::shared_ptr<media::MediaStream> LocalSource::open(const media::Fetch& fetch,
         }
       });
   if (fetch.home == state_->options.home) {
-    state_->options.post(LocateStream{id, media::request_of(fetch)});
+    state_->options.post(LocateStream{id, media::request_of(fetch), fetch.grant});
   } else {
     StreamHeader refusal;
     refusal.error = static_cast<std::uint16_t>(ErrorCode::home_unknown);

@@ -31,9 +31,14 @@ class LocalSource final : public media::MediaSource {
   void take(LocalAnswer answer);
   void take(StreamLocated located);
 
+  /// Tells the home under which URL browsers reach it. Empty: they do not. Any thread.
+  void set_public_url(const std::string& url);
+
   void homes(media::Reply<client::HomesView> reply) override;
   void ask(const NodeId& home, const LibraryQuestion& question,
            media::Reply<LibraryAnswer> reply) override;
+  void ask_as(const GrantId& grant, const NodeId& home, const LibraryQuestion& question,
+              media::Reply<LibraryAnswer> reply) override;
   [[nodiscard]] std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
                                                          media::StreamConsumer& consumer) override;
 

@@ -32,7 +32,9 @@ class MediaResponse final : public StreamConsumer,
   void on_media(Bytes bytes) override;
   void on_end() override;
   void on_failed(const Error& error) override;
-  [[nodiscard]] bool takes_files() const override { return begun_; }
+  [[nodiscard]] bool takes_files() const override {
+    return begun_ && !exchange_->request().is_secure;
+  }
   void on_file(const FileSender& send) override;
 
  private:

@@ -39,6 +39,14 @@ home::StreamRequest request_of(const Fetch& fetch) {
 
 MediaSource::~MediaSource() = default;
 
+void MediaSource::ask_as(const home::GrantId& /*grant*/, const NodeId& /*home*/,
+                         const home::LibraryQuestion& /*question*/,
+                         Reply<home::LibraryAnswer> reply) {
+  homes([done = std::move(reply)](const Result<client::HomesView>& /*homes*/) {
+    done(Error{ErrorCode::not_allowed, "this library cannot be used with a login"});
+  });
+}
+
 void MediaSource::browse(const NodeId& home, const home::BrowseItems& query,
                          Reply<home::ItemsPage> reply) {
   ask(home, query, expecting(std::move(reply)));
@@ -77,6 +85,12 @@ void MediaSource::record(const NodeId& home, home::ChangePersonal change,
                          Reply<home::ItemsPage> reply) {
   change.id = seal::random_id<home::ChangeId>();
   ask(home, std::move(change), expecting(std::move(reply)));
+}
+
+void MediaSource::manage(const NodeId& home, home::ManageAccess question,
+                         Reply<home::AccessShown> reply) {
+  question.nonce = seal::random_id<home::ChangeId>();
+  ask(home, std::move(question), expecting(std::move(reply)));
 }
 
 }  // namespace hearth::media

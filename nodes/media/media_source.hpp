@@ -22,6 +22,7 @@ struct Fetch {
   std::uint64_t end = 0;  ///< First byte not wanted; 0: to the end.
   home::Rendition rendition = {};
   std::vector<ItemId> within = {};  ///< As in `home::BrowseItems`.
+  home::GrantId grant = {};         ///< As in `MediaSource::ask_as`. `GrantSource` sets it.
 };
 
 inline constexpr std::string_view webvtt_mime = "text/vtt; charset=utf-8";
@@ -91,6 +92,11 @@ class MediaSource {
   [[nodiscard]] virtual std::shared_ptr<MediaStream> open(const Fetch& fetch,
                                                           StreamConsumer& consumer) = 0;
 
+  /// Like `ask`, for a login or an app password that this source has verified. Only the sources of
+  /// a home and of a gateway support it, and only `GrantSource` calls it.
+  virtual void ask_as(const home::GrantId& grant, const NodeId& home,
+                      const home::LibraryQuestion& question, Reply<home::LibraryAnswer> reply);
+
   // These call `ask`, and check the type of the answer.
   void browse(const NodeId& home, const home::BrowseItems& query, Reply<home::ItemsPage> reply);
   void search(const NodeId& home, const home::SearchItems& query, Reply<home::ItemsPage> reply);
@@ -103,6 +109,8 @@ class MediaSource {
 
   /// Gives the change its id, and replies when it is durable.
   void record(const NodeId& home, home::ChangePersonal change, Reply<home::ItemsPage> reply);
+  /// Gives the question its nonce, and replies when what it changes is durable.
+  void manage(const NodeId& home, home::ManageAccess question, Reply<home::AccessShown> reply);
 };
 
 }  // namespace hearth::media

@@ -72,11 +72,7 @@ TEST_F(LibraryMachineTest, StartsFromASnapshot) {
 /// What a client hears that asks how the scan goes.
 ScanShown shown(LibraryMachine& library) {
   HomeEffects effects;
-  Header header;
-  header.kind = MessageKind::show_scan;
-  const auto question = pack(header, ShowScan{});
-  return unpack<ScanShown>(library.answer(header, question, {LibraryScope::all()}, effects).value())
-      .value();
+  return std::get<ScanShown>(library.answer(ShowScan{}, {LibraryScope::all()}, effects).value());
 }
 
 /// Runs that the home's scanner is told to start.

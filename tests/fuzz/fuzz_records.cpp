@@ -24,6 +24,7 @@ void read_each(auto types, BytesView bytes) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   read_each(test::Records{}, {data, size});
+  read_each(test::TypeList<home::AccessChanged>{}, {data, size});
   read_each(DataMessages{}, {data, size});
   return 0;
 }

@@ -1,0 +1,337 @@
+#include "actors/access/access_machine.hpp"
+
+#include "actors/access/credentials.hpp"
+#include "actors/access/grant_log.hpp"
+#include "actors/access/grant_rules.hpp"
+#include "actors/access/login_requests.hpp"
+#include "actors/directory/guess_limit.hpp"
+#include "messages/base/names.hpp"
+
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+using Grants = std::vector<Grant>;
+
+/// Of one account in ten minutes.
+constexpr std::size_t wrong_codes_max = 10;
+
+struct AccessStep {
+  const ManageAccess& question;
+  const AccessCaller& caller;
+  const AccessContext& context;
+  AccessMachine::Appends& appends;
+
+  [[nodiscard]] std::int64_t now_ms() const { return context.time.time_since_epoch().count(); }
+};
+
+Error unknown_credential() {
+  return {ErrorCode::login_needed, "this credential is wrong, has expired or was revoked"};
+}
+
+Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
+  const auto standing = grant == nullptr ? Standing::ended : context.standing(*grant);
+  if (standing == Standing::ended) {
+    return unknown_credential();
+  }
+  if (has_expired(*grant, context.time)) {
+    return grant->kind == GrantKind::link ? Error{ErrorCode::item_gone, "this link has expired"}
+                                          : unknown_credential();
+  }
+  if (standing == Standing::unknown) {
+    return Error{ErrorCode::home_offline,
+                 "the home cannot reach its service to confirm this access: try again later"};
+  }
+  return *grant;
+}
+
+Result<Grants> only(const Result<Grant>& grant) {
+  return grant ? Result<Grants>(Grants{grant.value()}) : grant.error();
+}
+
+}  // namespace
+
+class AccessMachine::Impl {
+ public:
+  explicit Impl(const seal::Identity& home) : key_(home) {}
+
+  [[nodiscard]] GrantLog& log() { return log_; }
+  void set_public_url(std::string url) { public_url_ = std::move(url); }
+
+  Result<AccessShown> answer(const AccessStep& step) {
+    auto grants = may_ask(step) ? decide(step) : Error{ErrorCode::not_allowed, ""};
+    if (!grants) {
+      return grants.error();
+    }
+    return AccessShown{std::move(grants.value()), public_url_};
+  }
+
+ private:
+  [[nodiscard]] bool may_ask(const AccessStep& step) const {
+    const auto action = step.question.action;
+    if (action == AccessAction::redeem || action == AccessAction::request ||
+        action == AccessAction::collect) {
+      return step.caller.is_home();
+    }
+    const auto* asking = log_.find(step.caller.grant);
+    return step.caller.grant.is_zero() || (asking != nullptr && asking->kind == GrantKind::login);
+  }
+
+  Result<Grants> decide(const AccessStep& step) {
+    switch (step.question.action) {
+      case AccessAction::list: return list(step);
+      case AccessAction::create: return only(create(step));
+      case AccessAction::revoke: return only(revoke(step));
+      case AccessAction::verify: return only(verify(step));
+      case AccessAction::check:
+        return only(if_holding(visible(log_.find(step.question.grant), step), step.context));
+      case AccessAction::redeem: return only(redeem(step));
+      case AccessAction::request: return only(request(step));
+      case AccessAction::approve: return only(approve(step));
+      case AccessAction::collect: break;
+    }
+    return collect(step);
+  }
+
+  static const Grant* visible(const Grant* grant, const AccessStep& step) {
+    const bool may_see =
+        grant != nullptr && (step.caller.is_home() || grant->account == step.caller.account);
+    return may_see ? grant : nullptr;
+  }
+
+  [[nodiscard]] Grant with_secret(Grant grant) const {
+    grant.secret = key_.secret_of(grant);
+    return grant;
+  }
+
+  [[nodiscard]] Grants list(const AccessStep& step) const {
+    auto grants = log_.of(step.caller.account, step.question.grant_kind);
+    std::erase_if(grants, [&](const Grant& each) { return has_expired(each, step.context.time); });
+    for (auto& grant : grants) {
+      grant.secret = grant.kind == GrantKind::link ? key_.secret_of(grant) : "";
+    }
+    return grants;
+  }
+
+  [[nodiscard]] Grant draft(GrantKind kind, const AccessCaller& from,
+                            const AccessStep& step) const {
+    return {.id = key_.id_for(kind, from.account, step.question.nonce),
+            .kind = kind,
+            .account = from.account,
+            .device = from.device,
+            .created_at_ms = step.now_ms()};
+  }
+
+  static Result<void> give_name(const std::string& name, Grant& grant) {
+    grant.name = trimmed_name(name);
+    return check_new_name(grant.name);
+  }
+
+  static Result<void> fill_in(const AccessStep& step, Grant& grant) {
+    const auto& question = step.question;
+    if (grant.kind == GrantKind::app_password) {
+      return give_name(question.name, grant);
+    }
+    if (grant.kind == GrantKind::invitation) {
+      grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
+      return {};
+    }
+    if (grant.kind != GrantKind::link || !grant.account.is_zero()) {
+      return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
+    }
+    if (question.lifetime_s != 0) {
+      grant.expires_at_ms = grant.created_at_ms + std::int64_t{question.lifetime_s} * 1000;
+    }
+    const auto item = step.context.find_item(question.item);
+    return item ? point_at(item.value(), grant) : item.error();
+  }
+
+  /// Stores `grant` in one change with the removal of `replaced`, unless a retry finds it there.
+  Result<Grant> add(const Grant& grant, const AccessStep& step,
+                    std::vector<GrantId> replaced = {}) {
+    if (step.question.nonce.is_zero()) {
+      return Error{ErrorCode::value_invalid, "the nonce is missing"};
+    }
+    if (const auto* known = log_.find(grant.id)) {
+      return *known;
+    }
+    if (grant.kind == GrantKind::app_password && log_.find_user(user_of(grant.id)) != nullptr) {
+      return Error{ErrorCode::in_use, "the random user name is taken: try again"};
+    }
+    if (auto held = log_.of(grant.account, grant.kind); held.size() >= grants_max(grant.kind)) {
+      std::erase_if(held, [&](const Grant& each) {
+        return each.kind != GrantKind::invitation && !has_expired(each, step.context.time);
+      });
+      if (held.empty()) {
+        return Error{ErrorCode::limit_reached, ""};
+      }
+      replaced.push_back(held.front().id);
+    }
+    step.appends.push_back(log_.record({{grant}, std::move(replaced)}));
+    return grant;
+  }
+
+  Result<Grant> create(const AccessStep& step) {
+    auto grant = draft(step.question.grant_kind, step.caller, step);
+    const auto filled = fill_in(step, grant);
+    const auto added = filled ? add(grant, step) : filled.error();
+    return added ? with_secret(added.value()) : added;
+  }
+
+  Result<Grant> revoke(const AccessStep& step) {
+    const auto* found = log_.find(step.question.grant);
+    if (found == nullptr || found->account != step.caller.account ||
+        found->kind != step.question.grant_kind) {
+      return Error{ErrorCode::not_found, ""};
+    }
+    auto grant = *found;
+    step.appends.push_back(log_.record({{}, {grant.id}}));
+    return grant;
+  }
+
+  /// Returns the grant of this kind that the question proves to know, or null.
+  [[nodiscard]] const Grant* proven(GrantKind kind, const AccessStep& step) const {
+    const auto& question = step.question;
+    const auto is_proven = [&](const Grant* grant) {
+      return visible(grant, step) != nullptr && grant->kind == kind &&
+             key_.proves(*grant, question.secret, question.salt);
+    };
+    const bool is_app = kind == GrantKind::app_password;
+    if (!is_app || !question.name.empty()) {
+      const auto* grant = is_app ? log_.find_user(question.name) : log_.find(question.grant);
+      return is_proven(grant) ? grant : nullptr;
+    }
+    // An API key is an app password without its user.
+    for (const auto& [id, grant] : log_.all()) {
+      if (is_proven(&grant)) {
+        return &grant;
+      }
+    }
+    return nullptr;
+  }
+
+  Result<Grant> verify(const AccessStep& step) {
+    auto grant = if_holding(proven(step.question.grant_kind, step), step.context);
+    if (grant && step.now_ms() - grant.value().used_at_ms >= grant_use_period.count()) {
+      grant.value().used_at_ms = step.now_ms();
+      step.appends.push_back(log_.record({{grant.value()}, {}}));
+    }
+    return grant;
+  }
+
+  Result<Grant> redeem(const AccessStep& step) {
+    const auto invitation = if_holding(proven(GrantKind::invitation, step), step.context);
+    if (!invitation) {
+      return invitation.error();
+    }
+    const auto& from = invitation.value();
+    auto login = draft(GrantKind::login, {from.account, from.device}, step);
+    const auto named = give_name(step.question.name, login);
+    const auto added = named ? add(login, step, {from.id}) : named.error();
+    return added ? with_secret(added.value()) : added;
+  }
+
+  Result<Grant> request(const AccessStep& step) {
+    requests_.expire(step.context.now);
+    auto grant = draft(GrantKind::request, {}, step);
+    grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
+    if (const auto named = give_name(step.question.name, grant); !named) {
+      return named.error();
+    }
+    if (requests_.with_code(step.question.code) != nullptr) {
+      return Error{ErrorCode::in_use, "the random code is taken: try again"};
+    }
+    requests_.add(
+        {grant, step.question.code, step.question.source, step.context.now + invitation_lifetime});
+    return with_secret(grant);
+  }
+
+  Result<Grant> approve(const AccessStep& step) {
+    const auto now = step.context.now;
+    requests_.expire(now);
+    wrong_codes_.expire(now);
+    if (!wrong_codes_.may_guess(step.caller.account, now)) {
+      return Error{ErrorCode::too_many_attempts, ""};
+    }
+    auto login = draft(GrantKind::login, step.caller, step);
+    if (const auto* retried = log_.find(login.id)) {
+      return *retried;
+    }
+    auto* waiting = requests_.with_code(step.question.code);
+    if (waiting == nullptr || !waiting->login.is_zero()) {
+      wrong_codes_.was_wrong(step.caller.account, now);
+      return Error{ErrorCode::pairing_unknown, ""};
+    }
+    login.name = waiting->grant.name;
+    auto added = add(login, step);
+    waiting->login = added ? login.id : GrantId{};
+    return added;
+  }
+
+  Result<Grants> collect(const AccessStep& step) {
+    requests_.expire(step.context.now);
+    const auto* waiting = requests_.with_id(step.question.grant);
+    if (waiting == nullptr || !key_.proves(waiting->grant, step.question.secret, {})) {
+      return unknown_credential();
+    }
+    if (waiting->login.is_zero()) {
+      return Grants{};
+    }
+    const auto login = if_holding(log_.find(waiting->login), step.context);
+    if (!login) {
+      return login.error();
+    }
+    requests_.remove(step.question.grant);
+    return Grants{with_secret(login.value())};
+  }
+
+  CredentialKey key_;
+  GrantLog log_{stream};
+  LoginRequests requests_;
+  directory::GuessLimit<AccountId> wrong_codes_{wrong_codes_max};
+  std::string public_url_;
+};
+
+AccessMachine::AccessMachine(const seal::Identity& home) : impl_(std::make_unique<Impl>(home)) {}
+AccessMachine::AccessMachine(AccessMachine&& other) noexcept = default;
+AccessMachine& AccessMachine::operator=(AccessMachine&& other) noexcept = default;
+AccessMachine::~AccessMachine() = default;
+
+Result<void> AccessMachine::recover(const storage::LogReader& log) {
+  return impl_->log().recover(log);
+}
+
+void AccessMachine::set_public_url(std::string url) {
+  impl_->set_public_url(std::move(url));
+}
+
+Result<AccessShown> AccessMachine::answer(const ManageAccess& question, const AccessCaller& caller,
+                                          const AccessContext& context, Appends& appends) {
+  return impl_->answer({question, caller, context, appends});
+}
+
+Result<Grant> AccessMachine::holding(const GrantId& id, const AccessContext& context) const {
+  return if_holding(impl_->log().find(id), context);
+}
+
+bool AccessMachine::is_link(const GrantId& id) const {
+  const auto* grant = impl_->log().find(id);
+  return grant != nullptr && grant->kind == GrantKind::link;
+}
+
+void AccessMachine::review(const AccessContext& context, Appends& appends) {
+  constexpr std::size_t removals_max = 10'000;  // They fit one record. The next review goes on.
+  AccessChanged change;
+  for (const auto& [id, grant] : impl_->log().all()) {
+    if (change.removed.size() < removals_max && context.standing(grant) == Standing::ended) {
+      change.removed.push_back(id);
+    }
+  }
+  if (!change.removed.empty()) {
+    appends.push_back(impl_->log().record(change));
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,73 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/home/access_messages.hpp"
+#include "messages/home/home_messages.hpp"
+#include "messages/seal/identity.hpp"
+#include "storage/event_log.hpp"
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+/// What the account's chain says about the device and the share behind a grant.
+enum class Standing : std::uint8_t {
+  valid,
+  unknown,  ///< The home has not heard a directory for too long. The grant is suspended.
+  ended,
+};
+
+/// AccessCaller says who asks a home.
+struct AccessCaller {
+  AccountId account = {};  ///< Zero: the home's owner.
+  NodeId device = {};      ///< Over whose session, or with whose grant, it asks. Zero: the home.
+  GrantId grant = {};      ///< Its login or app password, if it has no key of its own.
+
+  /// The home's own process verifies the credentials of every account.
+  [[nodiscard]] bool is_home() const { return device.is_zero() && grant.is_zero(); }
+};
+
+/// AccessContext is what the rest of the home knows during one step.
+struct AccessContext {
+  Instant now = {};
+  WallTime time = {};
+  std::function<Standing(const Grant&)> standing;
+  std::function<Result<Item>(const ItemId&)> find_item;  ///< In the owner's library.
+};
+
+/// AccessMachine decides on a home's logins, share links and app passwords, and keeps them in the
+/// stream "access". Call `recover` first. What a call adds to `appends` must be durable before its
+/// answer leaves. Pure.
+class AccessMachine {
+ public:
+  static constexpr storage::StreamId stream{4};
+  using Appends = std::vector<storage::Append>;
+
+  /// Every secret is derived from the signing seed of `home`.
+  explicit AccessMachine(const seal::Identity& home);
+  AccessMachine(AccessMachine&& other) noexcept;
+  AccessMachine& operator=(AccessMachine&& other) noexcept;
+  ~AccessMachine();
+
+  /// Errors: those of the log and of the codec.
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  void set_public_url(std::string url);
+
+  /// Errors: see `ManageAccess`.
+  [[nodiscard]] Result<AccessShown> answer(const ManageAccess& question, const AccessCaller& caller,
+                                           const AccessContext& context, Appends& appends);
+  /// Returns the grant if it holds now. Errors: `login_needed`, `item_gone`, `home_offline`.
+  [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
+  [[nodiscard]] bool is_link(const GrantId& id) const;
+  /// Removes the grants that have ended, so that a new share or enrolment does not revive them.
+  void review(const AccessContext& context, Appends& appends);
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace hearth::home

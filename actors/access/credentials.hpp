@@ -1,0 +1,43 @@
+#pragma once
+// The ids and secrets of grants: docs/formats/access.md.
+
+#include "messages/home/access_messages.hpp"
+#include "messages/seal/identity.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace hearth::home {
+
+/// CredentialKey derives the ids and secrets of a home's grants, so that none has to be stored.
+class CredentialKey {
+ public:
+  explicit CredentialKey(const seal::Identity& home);
+
+  /// The same arguments give the same id. It begins with the first two bytes of the home's id.
+  [[nodiscard]] GrantId id_for(GrantKind kind, const AccountId& account,
+                               const ChangeId& nonce) const;
+  /// 100 bits that people can type for an app password, else 128 bits in hexadecimal.
+  [[nodiscard]] std::string secret_of(const Grant& grant) const;
+  /// Whether `secret` is that of `grant`, or with a `salt`, its Subsonic token.
+  [[nodiscard]] bool proves(const Grant& grant, std::string_view secret,
+                            std::string_view salt) const;
+
+ private:
+  NodeId home_;
+  seal::SecretKey key_;
+};
+
+/// Returns the user name of an app password: the first ten digits of its id.
+[[nodiscard]] std::string user_of(const GrantId& id);
+
+/// Whether `text`, a user name or a token, can be one that `home` has issued.
+[[nodiscard]] bool may_be_from(const NodeId& home, std::string_view text);
+
+/// Returns id and secret as one word, for a cookie or a URL.
+[[nodiscard]] std::string token_of(const Grant& grant);
+/// Returns the question that verifies `token`, or nothing if it does not have the form of one.
+[[nodiscard]] std::optional<ManageAccess> question_for(GrantKind kind, std::string_view token);
+
+}  // namespace hearth::home

@@ -1,0 +1,88 @@
+#include "actors/access/grant_log.hpp"
+
+#include "actors/access/credentials.hpp"
+#include "messages/envelope/codec.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hearth::home {
+
+Result<void> GrantLog::recover(const storage::LogReader& log) {
+  const auto take = [this](storage::Sequence number, BytesView bytes) -> Result<void> {
+    const auto change = decode<AccessChanged>(bytes);
+    if (!change) {
+      return change.error();
+    }
+    apply(change.value());
+    sequence_ = number;
+    return {};
+  };
+  const auto snapshot = log.snapshot(stream_);
+  if (!snapshot) {
+    return snapshot.error();
+  }
+  if (const auto& stored = snapshot.value()) {
+    if (auto taken = take(stored->sequence, stored->state); !taken) {
+      return taken;
+    }
+    snapshot_at_ = sequence_;
+  }
+  return log.replay(stream_, sequence_, take);
+}
+
+storage::Append GrantLog::record(const AccessChanged& change) {
+  apply(change);
+  storage::Append append{stream_, 0, {encode(change)}, {}, {}, 0};
+  if (++sequence_ - snapshot_at_ >= snapshot_after) {
+    AccessChanged state;
+    for (const auto& [id, grant] : grants_) {
+      state.put.push_back(grant);
+    }
+    append.snapshot = encode(state);
+    append.trim_below = std::exchange(snapshot_at_, sequence_) + 1;
+  }
+  return append;
+}
+
+void GrantLog::apply(const AccessChanged& change) {
+  for (const auto& id : change.removed) {
+    grants_.erase(id);
+  }
+  for (const auto& grant : change.put) {
+    grants_.insert_or_assign(grant.id, grant);
+  }
+}
+
+const Grant* GrantLog::find(const GrantId& id) const {
+  const auto found = grants_.find(id);
+  return found == grants_.end() ? nullptr : &found->second;
+}
+
+const Grant* GrantLog::find_user(std::string_view user) const {
+  auto padded = std::string(user);
+  padded.resize(2 * GrantId::size, '0');
+  const auto first = GrantId::parse(padded);
+  for (auto at = first ? grants_.lower_bound(*first) : grants_.end();
+       at != grants_.end() && user_of(at->first) == user; ++at) {
+    if (at->second.kind == GrantKind::app_password) {
+      return &at->second;
+    }
+  }
+  return nullptr;
+}
+
+std::vector<Grant> GrantLog::of(const AccountId& account, GrantKind kind) const {
+  std::vector<Grant> found;
+  for (const auto& [id, grant] : grants_) {
+    if (grant.account == account && grant.kind == kind) {
+      found.push_back(grant);
+    }
+  }
+  std::stable_sort(found.begin(), found.end(), [](const Grant& left, const Grant& right) {
+    return left.created_at_ms < right.created_at_ms;
+  });
+  return found;
+}
+
+}  // namespace hearth::home

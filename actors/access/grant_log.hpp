@@ -1,0 +1,42 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/home/access_messages.hpp"
+#include "storage/event_log.hpp"
+
+#include <map>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+/// GrantLog holds a home's grants and writes their changes to a stream. A snapshot after every
+/// `snapshot_after` records lets the older ones go.
+class GrantLog {
+ public:
+  static constexpr storage::Sequence snapshot_after = 512;
+
+  explicit GrantLog(storage::StreamId stream) : stream_(stream) {}
+
+  /// Errors: those of the log and of the codec.
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  /// Applies a change and returns what makes it durable.
+  [[nodiscard]] storage::Append record(const AccessChanged& change);
+
+  [[nodiscard]] const std::map<GrantId, Grant>& all() const { return grants_; }
+  /// These return null if there is none. The pointer is valid until the next change.
+  [[nodiscard]] const Grant* find(const GrantId& id) const;
+  [[nodiscard]] const Grant* find_user(std::string_view user) const;
+  /// Returns the account's grants of one kind, the oldest first.
+  [[nodiscard]] std::vector<Grant> of(const AccountId& account, GrantKind kind) const;
+
+ private:
+  void apply(const AccessChanged& change);
+
+  storage::StreamId stream_;
+  std::map<GrantId, Grant> grants_;
+  storage::Sequence sequence_ = 0;
+  storage::Sequence snapshot_at_ = 0;
+};
+
+}  // namespace hearth::home

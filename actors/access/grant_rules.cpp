@@ -1,0 +1,40 @@
+#include "actors/access/grant_rules.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+
+#include <algorithm>
+
+namespace hearth::home {
+
+std::size_t grants_max(GrantKind kind) {
+  switch (kind) {
+    case GrantKind::link: return 1000;
+    case GrantKind::invitation: return 16;
+    default: return 100;
+  }
+}
+
+bool has_expired(const Grant& grant, WallTime time) {
+  const auto now_ms = time.time_since_epoch().count();
+  if (grant.kind == GrantKind::login) {
+    return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
+  }
+  return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;
+}
+
+Result<void> point_at(const Item& item, Grant& link) {
+  if (item.collection == Collection::view || item.collection == Collection::artist ||
+      item.collection == Collection::genre) {
+    return Error{ErrorCode::value_invalid, "a link leads to a file, folder, album or playlist"};
+  }
+  link.item = item.id;
+  link.extension = item.kind == ItemKind::container ? "" : item.extension;
+  link.name = item.title.substr(0, limits::name_bytes_max);
+  while (!is_utf8(link.name)) {
+    link.name.pop_back();
+  }
+  return {};
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,25 @@
+#pragma once
+// The limits and lifetimes of grants.
+
+#include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
+#include "messages/home/access_messages.hpp"
+#include "messages/home/home_messages.hpp"
+
+#include <chrono>
+#include <cstddef>
+
+namespace hearth::home {
+
+inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Also of a code.
+inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
+/// The use of a grant is written to the log at most this often.
+inline constexpr Millis grant_use_period = std::chrono::hours(1);
+
+/// Returns how many grants of this kind an account may have.
+[[nodiscard]] std::size_t grants_max(GrantKind kind);
+[[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
+/// Makes `link` a link to `item`. Error: `value_invalid` for a view, an artist or a genre.
+[[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
+
+}  // namespace hearth::home

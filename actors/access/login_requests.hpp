@@ -1,0 +1,41 @@
+#pragma once
+
+#include "messages/base/types.hpp"
+#include "messages/home/access_messages.hpp"
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+/// A browser that shows a code and waits for a signed-in device to approve it.
+struct LoginRequest {
+  Grant grant;  ///< Of the kind `request`. Its secret lets the browser collect the login.
+  std::string code;
+  std::string source;
+  Instant expires_at = {};
+  GrantId login = {};  ///< Zero until it is approved.
+};
+
+/// LoginRequests holds the pending requests in memory only, because strangers make them. When a
+/// source or the table is full, the source with the most requests loses its oldest one. A stranger
+/// therefore displaces only its own requests, unless it has a thousand addresses.
+class LoginRequests {
+ public:
+  static constexpr std::size_t per_source_max = 8;
+  static constexpr std::size_t total_max = 1024;
+
+  void expire(Instant now);
+  void add(LoginRequest request);
+  void remove(GrantId id);
+
+  /// These return null if there is none. The pointer is valid until the next change.
+  [[nodiscard]] LoginRequest* with_code(const std::string& code);
+  [[nodiscard]] LoginRequest* with_id(const GrantId& id);
+
+ private:
+  std::vector<LoginRequest> requests_;  ///< The oldest first.
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,67 @@
+#include "actors/library/linked_item.hpp"
+
+namespace hearth::home {
+
+namespace {
+
+bool names_a_folder(const CatalogueStore& store, const ItemId& id) {
+  const auto slot = store.find(id);
+  return slot != no_slot && store.at(slot).is_folder();
+}
+
+Error outside_the_link() {
+  return {ErrorCode::item_unknown, "this link does not contain such an item"};
+}
+
+}  // namespace
+
+LinkedItem::LinkedItem(const CatalogueIndex& index, const LibraryView& owner, const ItemId& root)
+    : index_(index),
+      root_(root),
+      is_folder_(names_a_folder(owner.store(), root)),
+      view_(is_folder_ ? owner.within({root}) : owner) {}
+
+bool LinkedItem::contains(const ItemId& item) const {
+  if (is_folder_) {
+    return view_.find(item).has_value();
+  }
+  return item == root_ || index_.lists(root_, item, view_);
+}
+
+Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
+  if (const auto* show = std::get_if<ShowItem>(&question)) {
+    return contains(show->item) ? redacted(index_.show({show->item}, view_)) : outside_the_link();
+  }
+  const auto* browse = std::get_if<BrowseItems>(&question);
+  if (browse == nullptr) {
+    return Error{ErrorCode::not_allowed, "a link can only be browsed and played"};
+  }
+  auto query = *browse;
+  query.parent = query.parent.is_zero() ? root_ : query.parent;
+  query.within.clear();
+  return contains(query.parent) ? redacted(index_.browse(query, view_)) : outside_the_link();
+}
+
+LibraryScope LinkedItem::scope_for(const ItemId& item) const {
+  return contains(item) ? view_.scope() : LibraryScope();
+}
+
+Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
+  if (!page) {
+    return page;
+  }
+  page.value().revision = 0;
+  for (auto& item : page.value().items) {
+    if (item.id == root_) {
+      item.parent = {};
+    } else if (!is_folder_) {
+      item.parent = root_;
+    }
+    item.context.album = {};
+    item.context.artist = {};
+    item.context.marks = {};
+  }
+  return page;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,91 @@
+#pragma once
+// Logins, share links and app passwords: docs/formats/access.md.
+
+#include "messages/base/ids.hpp"
+#include "messages/envelope/message_kind.hpp"
+#include "messages/home/personal_messages.hpp"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+/// The id of a link may stand alone in the `within` of a question or a stream request, which
+/// narrows it to that link. It therefore has the type of an item's id.
+using GrantId = ItemId;
+
+/// Numbers are stored: append only.
+enum class GrantKind : std::uint8_t {
+  login = 0,         ///< A browser that is signed in.
+  link = 1,          ///< Opens one item to whoever has its URL.
+  app_password = 2,  ///< For a Subsonic app.
+  invitation = 3,    ///< Admits one browser.
+  request = 4,       ///< A browser that waits for approval. It is never stored.
+};
+
+/// Grant is the permission of somebody without a device key to use a home. Times are Unix time.
+struct Grant {
+  GrantId id = {};
+  GrantKind kind = GrantKind::login;
+  AccountId account = {};      ///< Whose share and personal data it has. Zero: the home's owner.
+  NodeId device = {};          ///< The device that it descends from and ends with. Zero: the home.
+  std::string name = {};       ///< Of a link: the title that its item had.
+  ItemId item = {};            ///< Of a link.
+  std::string extension = {};  ///< Of a link to a file.
+  std::int64_t created_at_ms = 0;
+  std::int64_t expires_at_ms = 0;  ///< Zero: never.
+  std::int64_t used_at_ms = 0;     ///< To within an hour. Zero: never.
+  std::string secret = {};         ///< Only in answers. It is derived, and never stored.
+  friend bool operator==(const Grant&, const Grant&) = default;
+};
+
+/// Each action names the fields of `ManageAccess` that it uses. Numbers travel: append only.
+enum class AccessAction : std::uint8_t {
+  list = 0,     ///< `grant_kind`. Only links come with their secrets.
+  create = 1,   ///< `grant_kind`, `nonce`, and `name` or `item` and `lifetime_s`
+  revoke = 2,   ///< `grant_kind`, `grant`
+  verify = 3,   ///< `grant_kind`, `grant`, `secret`. An app password: `name` is its user, `salt`.
+  check = 4,    ///< `grant`: whether it still holds.
+  redeem = 5,   ///< `grant` and `secret` of an invitation, `name`, `nonce`
+  request = 6,  ///< `code`, `name`, `source`, `nonce`
+  approve = 7,  ///< `code`, `nonce`
+  collect = 8,  ///< `grant` and `secret` of a request. No grant comes back while it waits.
+};
+
+/// Manages the grants of the caller's account. Answer: `AccessShown`. Errors: `login_needed` for a
+/// credential that does not hold, `item_gone` for an expired link, `not_found`, `pairing_unknown`,
+/// `too_many_attempts`, `limit_reached`, `not_allowed`, `value_invalid`, and `home_offline` while
+/// the home cannot tell whether a grant's device or share is still valid.
+struct ManageAccess {
+  static constexpr MessageKind kind = MessageKind::manage_access;
+  AccessAction action = AccessAction::list;
+  GrantKind grant_kind = GrantKind::login;
+  GrantId grant = {};
+  std::string name = {};
+  ItemId item = {};
+  std::uint32_t lifetime_s = 0;  ///< Zero: unlimited.
+  std::string secret = {};
+  std::string salt = {};    ///< If not empty, `secret` is the hexadecimal MD5 of password and salt.
+  std::string code = {};    ///< As `directory::read_pairing_code` returns it.
+  std::string source = {};  ///< The network address that a request comes from.
+  ChangeId nonce = {};      ///< Random. A retry with the same nonce takes effect once.
+  friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
+};
+
+struct AccessShown {
+  static constexpr MessageKind kind = MessageKind::access_shown;
+  std::vector<Grant> grants = {};  ///< The oldest first.
+  std::string public_url = {};     ///< Of the home. Empty: it has none.
+  friend bool operator==(const AccessShown&, const AccessShown&) = default;
+};
+
+/// A record of the stream "access". Its snapshot is one such record that puts every grant.
+struct AccessChanged {
+  static constexpr std::size_t encoded_bytes_max = std::size_t{64} << 20U;
+  std::vector<Grant> put = {};
+  std::vector<GrantId> removed = {};
+  friend bool operator==(const AccessChanged&, const AccessChanged&) = default;
+};
+
+}  // namespace hearth::home

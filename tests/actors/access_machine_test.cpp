@@ -1,0 +1,279 @@
+#include "actors/access/access_machine.hpp"
+
+#include "actors/access/credentials.hpp"
+#include "actors/access/grant_log.hpp"
+#include "actors/access/grant_rules.hpp"
+#include "actors/access/login_requests.hpp"
+#include "messages/envelope/codec.hpp"
+#include "tests/support/identities.hpp"
+#include "tests/support/machine_bench.hpp"
+
+#include <gtest/gtest.h>
+
+#include "checkout_paths.hpp"
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <random>
+#include <set>
+
+namespace hearth::home {
+namespace {
+
+using namespace std::chrono_literals;
+
+template <class Value>
+ErrorCode code_of(const Result<Value>& result) {
+  return result ? ErrorCode::none : result.error().code;
+}
+
+class Access : public ::testing::Test {
+ public:
+  Result<AccessShown> ask(ManageAccess question, const AccessCaller& caller = {}) {
+    if (question.nonce.is_zero()) {
+      ++nonces;
+      question.nonce = {
+          {1, static_cast<std::uint8_t>(nonces), static_cast<std::uint8_t>(nonces >> 8U)}};
+    }
+    AccessMachine::Appends appends;
+    auto answer = machine.answer(question, caller, context, appends);
+    write(appends);
+    return answer;
+  }
+  void write(const AccessMachine::Appends& appends) {
+    for (const auto& append : appends) {
+      written.insert(written.end(), append.records.at(0).begin(), append.records.at(0).end());
+      snapshots += append.snapshot ? 1 : 0;
+      disk.write(append);
+    }
+  }
+  void pass(Millis time) {
+    context.now += time;
+    context.time += time;
+  }
+  void restart() {
+    machine = AccessMachine(self);
+    ASSERT_TRUE(machine.recover(disk.log));
+  }
+
+  static ManageAccess creation(GrantKind kind, std::uint32_t lifetime_s = 0) {
+    return {AccessAction::create, kind, {}, "Phone", ItemId{{9}}, lifetime_s};
+  }
+  Grant create(GrantKind kind, const AccessCaller& caller = {}, std::uint32_t lifetime_s = 0) {
+    return ask(creation(kind, lifetime_s), caller).value().grants.at(0);
+  }
+  static ManageAccess showing(const Grant& grant, AccessAction action = AccessAction::verify) {
+    const auto name = grant.kind == GrantKind::app_password ? user_of(grant.id) : "Phone";
+    return {action, grant.kind, grant.id, name, {}, 0, grant.secret};
+  }
+  Grant sign_in(const AccessCaller& caller = {}) {
+    const auto invitation = create(GrantKind::invitation, caller);
+    return ask(showing(invitation, AccessAction::redeem)).value().grants.at(0);
+  }
+  Result<AccessShown> request(const std::string& code, const std::string& source) {
+    return ask({.action = AccessAction::request, .name = "Tablet", .code = code, .source = source});
+  }
+  Result<AccessShown> approve(const std::string& code, const AccessCaller& caller = {}) {
+    return ask({.action = AccessAction::approve, .code = code}, caller);
+  }
+
+  const seal::Identity self = hearth::testing::identity_of(1);
+  const AccessCaller laptop{{}, NodeId{{5}}};
+  const AccessCaller guest{AccountId{{6}}, NodeId{{7}}};
+  std::map<NodeId, Standing> standings;
+  AccessContext context{Instant{1h}, test::noon,
+                        [this](const Grant& grant) { return standings[grant.device]; },
+                        [](const ItemId& id) {
+                          Item item;
+                          item.id = id;
+                          item.title = "x" + std::string(254, 'y') + "é";
+                          return Result<Item>(item);
+                        }};
+  test::Disk disk;
+  AccessMachine machine{self};
+  unsigned nonces = 0;
+  unsigned snapshots = 0;
+  std::string written;
+};
+
+TEST_F(Access, AnInvitationAdmitsOneBrowserWithinTenMinutes) {
+  const auto first = create(GrantKind::invitation);
+  const auto second = create(GrantKind::invitation);
+  EXPECT_EQ(code_of(ask(showing(first, AccessAction::redeem), laptop)), ErrorCode::not_allowed);
+  pass(10min - 1ms);
+  const auto login = ask(showing(first, AccessAction::redeem)).value().grants.at(0);
+  restart();
+  EXPECT_TRUE(ask(showing(login)));
+  EXPECT_EQ(code_of(ask(showing(first, AccessAction::redeem))), ErrorCode::login_needed);
+  pass(1ms);
+  EXPECT_EQ(code_of(ask(showing(second, AccessAction::redeem))), ErrorCode::login_needed);
+}
+
+TEST_F(Access, ASecretOpensOnlyItsOwnGrantAndKindAndIsNeverWritten) {
+  const std::vector grants{sign_in(), create(GrantKind::link), create(GrantKind::app_password)};
+  for (const auto& grant : grants) {
+    for (const auto& other : grants) {
+      auto swapped = grant;
+      swapped.secret = other.secret;
+      EXPECT_EQ(ask(showing(swapped)).ok(), &grant == &other);
+      swapped = grant;
+      swapped.kind = other.kind;
+      EXPECT_EQ(ask(showing(swapped)).ok(), &grant == &other);
+    }
+    EXPECT_EQ(written.find(grant.secret), std::string::npos);
+    const auto listed = ask({AccessAction::list, grant.kind}).value().grants.at(0);
+    EXPECT_EQ(listed.secret, grant.kind == GrantKind::link ? grant.secret : "");
+  }
+}
+
+TEST_F(Access, ARetryCreatesOnceAndAReplayDoesNotReviveASecret) {
+  auto question = creation(GrantKind::link);
+  question.nonce = ChangeId{{42}};
+  const auto link = ask(question).value().grants.at(0);
+  pass(1s);
+  EXPECT_EQ(ask(question).value().grants.at(0), link);
+  ASSERT_TRUE(ask(showing(link, AccessAction::revoke)));
+  ASSERT_TRUE(ask(question));
+  EXPECT_EQ(code_of(ask(showing(link))), ErrorCode::login_needed);
+}
+
+TEST_F(Access, ACodeIsApprovedOnceAndCollectedOnlyByItsBrowser) {
+  const auto waiting = request("ABCDEF", "a").value().grants.at(0);
+  EXPECT_TRUE(ask(showing(waiting, AccessAction::collect)).value().grants.empty());
+  EXPECT_TRUE(written.empty());
+  EXPECT_EQ(approve("ABCDEF", guest).value().grants.at(0).secret, "");
+  EXPECT_EQ(code_of(approve("ABCDEF")), ErrorCode::pairing_unknown);
+  auto forged = waiting;
+  forged.secret = std::string(32, '0');
+  EXPECT_FALSE(ask(showing(forged, AccessAction::collect)));
+  const auto login = ask(showing(waiting, AccessAction::collect)).value().grants.at(0);
+  EXPECT_EQ(login.account, guest.account);
+  EXPECT_EQ(login.name, "Tablet");
+  EXPECT_TRUE(ask(showing(login)));
+  EXPECT_FALSE(ask(showing(waiting, AccessAction::collect)));
+}
+
+TEST_F(Access, AFloodOfRequestsDisplacesOnlyItsOwn) {
+  ASSERT_TRUE(request("HONEST", "home"));
+  for (unsigned number = 0; number < 2 * LoginRequests::total_max; ++number) {
+    ASSERT_TRUE(request(std::to_string(number), std::to_string(number % 200)));
+  }
+  EXPECT_FALSE(approve("0"));
+  EXPECT_TRUE(approve("HONEST"));
+}
+
+TEST_F(Access, AnAccountThatGuessesCodesWaitsAndNoOtherDoes) {
+  for (int i = 0; i < 10; ++i) {
+    EXPECT_EQ(code_of(approve("WRONG2", guest)), ErrorCode::pairing_unknown);
+  }
+  ASSERT_TRUE(request("ABCDEF", "a"));
+  EXPECT_EQ(code_of(approve("ABCDEF", guest)), ErrorCode::too_many_attempts);
+  EXPECT_TRUE(approve("ABCDEF", laptop));
+}
+
+TEST_F(Access, AGuestMakesNoLinksAndAnAppManagesNothing) {
+  EXPECT_EQ(code_of(ask(creation(GrantKind::link), guest)), ErrorCode::not_allowed);
+  EXPECT_EQ(code_of(ask(creation(GrantKind::login))), ErrorCode::not_allowed);
+  const auto password = create(GrantKind::app_password);
+  EXPECT_FALSE(ask(showing(password), guest));
+  EXPECT_EQ(code_of(ask(creation(GrantKind::invitation), {{}, {}, password.id})),
+            ErrorCode::not_allowed);
+}
+
+TEST_F(Access, ALoginEndsAfterHalfAYearWithoutUse) {
+  const auto used = sign_in();
+  const auto forgotten = sign_in();
+  pass(login_idle_max - 1ms);
+  EXPECT_TRUE(ask(showing(used)));
+  const auto size = written.size();
+  pass(1ms);
+  EXPECT_TRUE(ask(showing(used)));
+  EXPECT_EQ(written.size(), size) << "a use is written once an hour";
+  EXPECT_FALSE(ask(showing(forgotten)));
+}
+
+TEST_F(Access, AFullAccountIsRefusedUntilALinkExpires) {
+  const auto brief = create(GrantKind::link, {}, 60);
+  for (std::size_t count = 1; count < grants_max(GrantKind::link); ++count) {
+    create(GrantKind::link, laptop);
+  }
+  EXPECT_EQ(code_of(ask(creation(GrantKind::link))), ErrorCode::limit_reached);
+  const auto all = ask({AccessAction::list, GrantKind::link}).value();
+  EXPECT_EQ(unpack<AccessShown>(pack({}, all)).value(), all);
+  pass(60s);
+  EXPECT_EQ(code_of(ask(showing(brief))), ErrorCode::item_gone);
+  EXPECT_TRUE(ask(creation(GrantKind::link)));
+}
+
+TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
+  std::mt19937 random(22);
+  const std::vector callers{AccessCaller{}, laptop, guest};
+  std::vector<Grant> issued{sign_in()};
+  std::set<GrantId> ended;
+  for (int step = 0; step < 4000; ++step) {
+    const auto& caller = callers.at(random() % callers.size());
+    const auto grant = issued.at(issued.size() - 1 - random() % std::min(issued.size(), 30UL));
+    const auto choice = random() % 100;
+    if (choice < 25) {
+      const auto kind = choice % 2 == 0 ? GrantKind::link : GrantKind::app_password;
+      if (const auto made = ask(creation(kind, choice % 3 == 0 ? 0 : 9000), caller)) {
+        issued.push_back(made.value().grants.at(0));
+      }
+    } else if (choice < 75) {
+      const bool may = caller.account == grant.account && !ended.contains(grant.id);
+      ASSERT_EQ(ask(showing(grant, AccessAction::revoke), caller).ok(), may) << step;
+      ended.insert(may ? grant.id : GrantId{});
+    } else if (choice < 77 && !caller.device.is_zero()) {
+      standings[caller.device] = Standing::ended;
+      AccessMachine::Appends appends;
+      machine.review(context, appends);
+      write(appends);
+      standings.clear();
+      for (const auto& each : issued) {
+        ended.insert(each.device == caller.device ? each.id : GrantId{});
+      }
+    } else if (choice < 80) {
+      restart();
+    } else {
+      pass(20min);
+    }
+    const bool is_over =
+        grant.expires_at_ms != 0 && context.time >= WallTime(Millis(grant.expires_at_ms));
+    ASSERT_EQ(ask(showing(grant)).ok(), !ended.contains(grant.id) && !is_over) << step;
+  }
+  EXPECT_GE(snapshots, 2U);
+}
+
+// The expected values were computed with Python's hmac and hashlib from docs/formats/access.md.
+TEST(AccessFormat, IdsAndSecretsAreDerivedAsDocumented) {
+  auto home = hearth::testing::identity_of(7);
+  home.id = NodeId{{0xab, 0xcd}};
+  const CredentialKey key(home);
+  const auto grant_of = [&key](GrantKind kind) {
+    return Grant{.id = key.id_for(kind, AccountId{{3}}, ChangeId{{4}}),
+                 .kind = kind,
+                 .created_at_ms = 1'767'268'800'000};
+  };
+  const auto link = grant_of(GrantKind::link);
+  EXPECT_EQ(to_text(link.id), "abcd17ee12b2d8cd92fbb2cc4f39e899");
+  EXPECT_EQ(key.secret_of(link), "07371edc92590fd83c45b7276c4492e3");
+  const auto password = grant_of(GrantKind::app_password);
+  EXPECT_EQ(user_of(password.id), "abcd38b7a3");
+  EXPECT_EQ(key.secret_of(password), "mjn56-bscfm-q83ag-cc3jt");
+  EXPECT_TRUE(key.proves(password, "18d57b9f9ea397f939da96fb0824ac21", "c19b2d"));
+  EXPECT_FALSE(key.proves(password, "18d57b9f9ea397f939da96fb0824ac21", "c19b2e"));
+}
+
+TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
+  const AccessChanged record{{{GrantId{{1}}, GrantKind::link, AccountId{{2}}, NodeId{{3}}, "Title",
+                               ItemId{{4}}, "mp3", 5, 6, 7}},
+                             {GrantId{{8}}}};
+  std::ifstream file(std::string(HEARTH_SOURCE_DIR) + "/tests/golden/records/access_changed.bin",
+                     std::ios::binary);
+  const Bytes golden(std::istreambuf_iterator<char>(file), {});
+  ASSERT_EQ(to_hex(encode(record)), to_hex(golden));
+  EXPECT_EQ(decode<AccessChanged>(golden).value(), record);
+}
+
+}  // namespace
+}  // namespace hearth::home
