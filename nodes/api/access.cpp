@@ -27,6 +27,21 @@ std::string cookie_value_of(const std::string& token, const seal::SecretKey& sec
 
 }  // namespace
 
+std::vector<std::string> cookies_named(const http::Request& request, std::string_view name) {
+  std::vector<std::string> values;
+  const auto field = request.fields.find("cookie").value_or("");
+  for (std::string_view cookies = field; !cookies.empty();) {
+    const auto end = std::min(cookies.find(';'), cookies.size());
+    const auto pair = http::trimmed(cookies.substr(0, end));
+    cookies.remove_prefix(std::min(end + 1, cookies.size()));
+    const auto equals = pair.find('=');
+    if (equals != std::string_view::npos && pair.substr(0, equals) == name) {
+      values.emplace_back(pair.substr(equals + 1));
+    }
+  }
+  return values;
+}
+
 Access::Access(std::string token, const seal::SecretKey& secret, std::uint16_t port)
     : token_(std::move(token)),
       cookie_name_(fmt::format("hearth_{}", port)),
@@ -58,26 +73,22 @@ AccessVerdict Access::judge_page_file(const http::Request& request) const {
     const auto token = http::trimmed(std::string_view{*shown}.substr(space));
     return scheme == "bearer" && is_token(token) ? AccessVerdict::allowed : AccessVerdict::wrong;
   }
-  const auto cookies = request.fields.find("cookie");
-  return cookies ? judge_cookies(*cookies) : AccessVerdict::nothing_shown;
+  return judge_cookies(request);
 }
 
-AccessVerdict Access::judge_cookies(std::string_view cookies) const {
+AccessVerdict Access::judge_cookies(const http::Request& request) const {
   auto verdict = AccessVerdict::nothing_shown;
-  while (!cookies.empty()) {
-    const auto end = std::min(cookies.find(';'), cookies.size());
-    const auto pair = http::trimmed(cookies.substr(0, end));
-    cookies.remove_prefix(std::min(end + 1, cookies.size()));
-    const auto equals = pair.find('=');
-    if (equals == std::string_view::npos || pair.substr(0, equals) != cookie_name_) {
-      continue;
-    }
-    if (equal(pair.substr(equals + 1), cookie_value_)) {
+  for (const auto& value : cookies_named(request, cookie_name_)) {
+    if (equal(value, cookie_value_)) {
       return AccessVerdict::allowed;
     }
     verdict = AccessVerdict::wrong;
   }
   return verdict;
+}
+
+std::string Access::delete_cookie() const {
+  return fmt::format("{}=; Path=/; Max-Age=0; HttpOnly; SameSite=Strict", cookie_name_);
 }
 
 std::string Access::set_cookie() const {

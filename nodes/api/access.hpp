@@ -10,8 +10,13 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::gateway {
+
+/// Returns the values of the request's cookies that have this name.
+[[nodiscard]] std::vector<std::string> cookies_named(const http::Request& request,
+                                                     std::string_view name);
 
 enum class AccessVerdict { allowed, nothing_shown, wrong };
 
@@ -27,6 +32,8 @@ class Access {
   [[nodiscard]] bool is_token(std::string_view text) const;
   /// Value of Set-Cookie.
   [[nodiscard]] std::string set_cookie() const;
+  /// The value of a Set-Cookie that signs the browser out.
+  [[nodiscard]] std::string delete_cookie() const;
   /// Value of the header Hearth-Page-Key: hexadecimal digits.
   [[nodiscard]] const std::string& page_key() const { return page_key_; }
 
@@ -34,7 +41,7 @@ class Access {
   [[nodiscard]] static http::Response refuse(AccessVerdict verdict);
 
  private:
-  [[nodiscard]] AccessVerdict judge_cookies(std::string_view cookies) const;
+  [[nodiscard]] AccessVerdict judge_cookies(const http::Request& request) const;
 
   std::string token_;
   std::string cookie_name_;  ///< Cookies know no ports: two gateways of one host need two names.

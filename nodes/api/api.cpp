@@ -33,10 +33,6 @@ media::Reply<Expected> answering(ExchangePtr exchange, Show<Expected> show) {
   };
 }
 
-MediaUrls urls_for(const ApiContext& context, const http::Request& request, const NodeId& home) {
-  return {context.capabilities, request.host, home, context.now()};
-}
-
 /// A route below /homes/{home} whose question is made of the request.
 template <class Question, class Operation>
 http::RouteHandler page_route(const ApiContext& context,
@@ -124,6 +120,24 @@ void ask_for_scan(const ApiContext& context, const ExchangePtr& exchange, const 
 
 }  // namespace
 
+std::string origin_of(const http::Request& request) {
+  return (request.is_secure ? "https://" : "http://") + request.host;
+}
+
+MediaUrls urls_for(const ApiContext& context, const http::Request& request, const NodeId& home) {
+  return {context.capabilities, origin_of(request), home, context.now(), context.capability};
+}
+
+http::RouteHandler browse_route(const ApiContext& context) {
+  return page_route(context, browse_question, &media::MediaSource::browse);
+}
+
+http::RouteHandler item_route(const ApiContext& context) {
+  return [context](const ExchangePtr& exchange, const PathValues& values) {
+    show_item(context, exchange, values);
+  };
+}
+
 http::Response json_response(unsigned status, std::string body) {
   http::Response response;
   response.status = status;
@@ -143,15 +157,13 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
                context.library.homes(answering<client::HomesView>(
                    exchange, [](const client::HomesView& view) { return ok(homes_json(view)); }));
              });
-  router.add({"GET", "/api/v1/homes/{home}/items"},
-             page_route(context, browse_question, &media::MediaSource::browse));
+  router.add({"GET", "/api/v1/homes/{home}/items"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/views"},
              [](const ExchangePtr& exchange, const PathValues& values) {
                const auto home = home_of(values);
                exchange->respond(home ? ok(views_json()) : http::problem_of(home.error()));
              });
-  router.add({"GET", "/api/v1/homes/{home}/views/{view}"},
-             page_route(context, browse_question, &media::MediaSource::browse));
+  router.add({"GET", "/api/v1/homes/{home}/views/{view}"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/queue"},
              [context](const ExchangePtr& exchange, PathValues values) {
                values["item"] = to_text(home::view_id(home::View::queue));
@@ -160,10 +172,7 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
   add_personal_routes(router, context);
   router.add({"GET", "/api/v1/homes/{home}/search"},
              page_route(context, search_question, &media::MediaSource::search));
-  router.add({"GET", "/api/v1/homes/{home}/items/{item}"},
-             [context](const ExchangePtr& exchange, const PathValues& values) {
-               show_item(context, exchange, values);
-             });
+  router.add({"GET", "/api/v1/homes/{home}/items/{item}"}, item_route(context));
   router.add({"GET", "/api/v1/homes/{home}/folder"},
              [context](const ExchangePtr& exchange, const PathValues& values) {
                show_folder(context, exchange, values);

@@ -3,8 +3,11 @@
 #include "nodes/api/access.hpp"
 #include "nodes/api/account_routes.hpp"
 #include "nodes/api/api.hpp"
+#include "nodes/api/grant_front.hpp"
+#include "nodes/api/grant_routes.hpp"
 #include "nodes/api/media_routes.hpp"
 #include "nodes/api/page_routes.hpp"
+#include "nodes/api/session_routes.hpp"
 #include "nodes/http/problem.hpp"
 #include "nodes/http/router.hpp"
 #include "nodes/http/uri.hpp"
@@ -35,9 +38,8 @@ bool starts_with(std::string_view text, std::string_view prefix) {
 
 /// Paths that ask for no token: they hold a capability, take the token, or tell nothing.
 bool is_open(std::string_view path) {
-  constexpr std::array paths{"/healthz",  "/readyz",   "/login",
-                             "/login.js", "/page.css", "/icon.svg"};
-  return starts_with(path, "/media/") || starts_with(path, "/art/") ||
+  constexpr std::array paths{"/healthz", "/readyz", "/login"};
+  return is_open_page_file(path) || starts_with(path, "/media/") || starts_with(path, "/art/") ||
          std::find(paths.begin(), paths.end(), path) != paths.end();
 }
 
@@ -49,7 +51,8 @@ class ApiServer::Impl {
       : options_(std::move(options)),
         loop_(loop),
         capabilities_(options_.capability_secret),
-        library_(source) {}
+        library_(source),
+        front_(loop, {library_, capabilities_, wall_now}, options_.is_home) {}
 
   Result<void> listen() {
     auto server = http::Server::listen(
@@ -69,10 +72,13 @@ class ApiServer::Impl {
     if (options_.account) {
       add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now});
     }
+    add_grant_routes(router_, context);
     add_media_routes(router_, loop_, context);
     add_page_routes(router_, *access_);
     add_health_routes();
-    return options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
+    auto extended = options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
+    add_local_session_routes(router_, *access_, options_.is_home);
+    return extended;
   }
 
   void serve() {
@@ -96,6 +102,8 @@ class ApiServer::Impl {
 
   [[nodiscard]] const http::Server& server() const { return *server_; }
 
+  [[nodiscard]] GrantFront& front() { return front_; }
+
   [[nodiscard]] std::string login_url() const {
     const bool is_v6 = options_.host.find(':') != std::string::npos;
     return fmt::format("http://{}{}{}:{}/login?token={}", is_v6 ? "[" : "", options_.host,
@@ -104,6 +112,9 @@ class ApiServer::Impl {
 
  private:
   void handle(const http::ExchangePtr& exchange) {
+    if (front_.handle_link_or_app(exchange)) {
+      return;
+    }
     const auto& request = exchange->request();
     const auto verdict = is_open(request.path)        ? AccessVerdict::allowed
                          : is_page_file(request.path) ? access_->judge_page_file(request)
@@ -136,6 +147,7 @@ class ApiServer::Impl {
   http::EventLoop& loop_;
   Capabilities capabilities_;
   media::MediaSource& library_;
+  GrantFront front_;
   std::optional<AccountThread> account_;
   std::optional<Access> access_;
   http::Router router_;
@@ -161,6 +173,11 @@ void ApiServer::serve() {
 }
 void ApiServer::stop() {
   impl_->stop();
+}
+http::Handler ApiServer::public_handler() {
+  return [&front = impl_->front()](const http::ExchangePtr& exchange) {
+    front.handle_public(exchange);
+  };
 }
 std::uint16_t ApiServer::port() const {
   return impl_->server().port();

@@ -29,6 +29,7 @@ struct ApiOptions {
   http::ServerObserver observer;
   http::HostAliases aliases;
   ApiExtension extend = {};  ///< Is called last by `listen`, which fails with its error.
+  bool is_home = true;       ///< False if the source is a gateway's.
 };
 
 /// ApiServer serves the JSON API, media URLs and the page of one `MediaSource` over HTTP.
@@ -47,6 +48,9 @@ class ApiServer final {
   void serve();
   /// Waits for an account request in progress and closes all connections. Not on the loop's thread.
   void stop();
+
+  /// Answers requests from the internet. Call the handler on the loop's thread.
+  [[nodiscard]] http::Handler public_handler();
 
   [[nodiscard]] std::uint16_t port() const;
   [[nodiscard]] std::vector<std::string> listening() const;  ///< "HOST:PORT" each.

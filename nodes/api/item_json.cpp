@@ -48,9 +48,11 @@ void add_number(Json& json, const char* name, std::uint64_t number) {
 
 std::string url(const MediaUrls& urls, const MediaName& name, std::string_view extension) {
   const bool art = name.part == home::StreamPart::art;
-  return fmt::format("http://{}/{}/{}/{}/{}{}{}", urls.host, art ? "art" : "media",
-                     urls.capabilities.make(name, urls.now), to_text(name.home), to_text(name.item),
-                     extension.empty() ? "" : ".", http::percent_encoded(extension));
+  const auto capability =
+      urls.capability.empty() ? urls.capabilities.make(name, urls.now) : urls.capability;
+  return fmt::format("{}/{}/{}/{}/{}{}{}", urls.origin, art ? "art" : "media", capability,
+                     to_text(name.home), to_text(name.item), extension.empty() ? "" : ".",
+                     http::percent_encoded(extension));
 }
 
 void add_details(Json& json, const home::ItemDetails& details) {

@@ -14,9 +14,10 @@ namespace hearth::gateway {
 /// Makes the absolute URLs of a home's items, for one answer.
 struct MediaUrls {
   const Capabilities& capabilities;
-  std::string host;  ///< "HOST:PORT" as the client asked for it.
+  std::string origin;  ///< Scheme, host and port.
   NodeId home;
   WallTime now;
+  std::string capability = {};  ///< As in `ApiContext`.
 
   [[nodiscard]] std::string media_url(const home::Item& item) const;
   [[nodiscard]] std::string art_url(const home::Item& item) const;

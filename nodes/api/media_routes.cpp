@@ -64,6 +64,11 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
   library.show(name.home, name.item, serve);
 }
 
+bool opens(const ApiContext& context, const std::string& capability, const MediaName& name) {
+  return context.capability.empty() ? context.capabilities.opens(capability, name, context.now())
+                                    : capability == context.capability;
+}
+
 /// The capability of a cover also opens the item's thumbnail, and no other rendition.
 void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& context,
                home::StreamPart part) {
@@ -73,7 +78,7 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
     const auto name = name_of(values, part);
     const auto rendition = values.find("rendition");
     const bool is_original = rendition == values.end();
-    if (!name || !context.capabilities.opens(values.at("capability"), *name, context.now()) ||
+    if (!name || !opens(context, values.at("capability"), *name) ||
         (is_art && !is_original && rendition->second != "thumbnail.jpg")) {
       exchange->respond(
           http::problem(403, "capability_invalid", "This URL is over or was never given."));

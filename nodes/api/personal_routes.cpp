@@ -111,7 +111,7 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
   }
   change.value().action = route.action;
   change.value().item = item.value();
-  const MediaUrls urls{context.capabilities, exchange->request().host, home.value(), context.now()};
+  const auto urls = urls_for(context, exchange->request(), home.value());
   context.library.record(home.value(), std::move(change.value()),
                          [exchange, urls, action = route.action](const auto& page) {
                            exchange->respond(change_response(page, action, urls));

@@ -3,6 +3,7 @@
 #include "nodes/api/account_routes.hpp"
 #include "nodes/api/api.hpp"
 #include "nodes/api/capability.hpp"
+#include "nodes/api/grant_routes.hpp"
 #include "nodes/api/item_json.hpp"
 #include "nodes/gateway/session_source.hpp"
 #include "nodes/http/text.hpp"
@@ -312,6 +313,7 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   Connector connector;
   SessionSource source{loop, connector, library};
   add_api_routes(router, {source, capabilities, now});
+  add_grant_routes(router, {source, capabilities, now});
   AccountThread thread{loop};
   const AccountPort port{};
   add_account_routes(router, {thread, port, now});
@@ -327,8 +329,12 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   std::set<std::string> told;
   const auto document = json("/api/v1/openapi.json");
   for (const auto& [path, methods] : document["paths"].items()) {
+    // These have routers of their own, and tests/system/access_test.py asks for each of them.
+    const bool is_elsewhere = path.starts_with("/api/v1/session") ||
+                              path.starts_with("/api/v1/shared/") ||
+                              path.starts_with("/api/v1/setup") || path == "/api/v1/https";
     for (const auto& [method, operation] : methods.items()) {
-      if (method != "parameters") {
+      if (method != "parameters" && !is_elsewhere) {
         told.insert(method + " " + path);
       }
     }
