@@ -1,18 +1,15 @@
-#include "messages/base/outside_text.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
-#include "nodes/support/quantity.hpp"
+#include "nodes/cli/lan/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <algorithm>
 #include <cstdint>
 #include <fmt/format.h>
-#include <limits>
 #include <map>
 #include <memory>
-#include <optional>
 
 namespace hearth::cli {
 
@@ -62,38 +59,8 @@ LanLines end_lines(const Json& visit) {
                                               : visit_lines(visit);
 }
 
-/// Reads one number with its unit.
-std::optional<std::uint64_t> seconds_in(const std::string& typed) {
-  constexpr std::uint64_t number_max = std::numeric_limits<std::uint32_t>::max() / 60;
-  if (const auto minutes = parse_minutes(typed)) {
-    return std::min(*minutes, number_max) * 60;
-  }
-  if (typed.ends_with('s')) {
-    if (const auto seconds = parse_minutes(typed.substr(0, typed.size() - 1) + 'm')) {
-      return std::min(*seconds, number_max);
-    }
-  }
-  return std::nullopt;
-}
-
-Result<std::uint64_t> visit_seconds(const std::string& typed) {
-  std::optional<std::uint64_t> total = 0;
-  for (std::size_t at = 0; total && at < typed.size();) {
-    const auto end = typed.find_first_of("0123456789", typed.find_first_not_of("0123456789.", at));
-    const auto part = seconds_in(normalize_typed(typed.substr(at, end - at)));
-    total = part ? std::optional(*total + *part) : std::nullopt;
-    at = end;
-  }
-  if (total && *total > 0) {
-    return std::min<std::uint64_t>(*total, std::numeric_limits<std::uint32_t>::max());
-  }
-  return Error{
-      ErrorCode::value_invalid,
-      fmt::format("--for \"{}\" is not a valid duration: write it like 90m, 1h30m or 3d", typed)};
-}
-
 Result<Json> start_visit(const ApiClient& api, const VisitFlags& flags) {
-  const auto seconds = visit_seconds(normalize_typed(flags.length));
+  const auto seconds = duration_seconds("--for", flags.length);
   if (!seconds) {
     return seconds.error();
   }

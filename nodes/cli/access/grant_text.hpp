@@ -1,0 +1,20 @@
+#pragma once
+// What the commands link, login and app-password print for people. Control characters are masked.
+
+#include "nodes/cli/access/grant_requests.hpp"
+
+#include <string>
+
+namespace hearth::cli {
+
+[[nodiscard]] std::string new_link_text(const GrantNoun& noun, const Json& link);
+[[nodiscard]] std::string new_password_text(const GrantNoun& noun, const Json& password);
+[[nodiscard]] std::string invitation_text(const GrantNoun& noun, const Json& invitation);
+[[nodiscard]] std::string approved_text(const GrantNoun& noun, const Json& login);
+[[nodiscard]] std::string list_text(const GrantNoun& noun, const Json& grants);
+[[nodiscard]] std::string revoked_text(const GrantNoun& noun, const Json& grant);
+
+/// Prints `json` or `text`, as --json says.
+void print_grants(const LibraryOptions& options, const Json& json, const std::string& text);
+
+}  // namespace hearth::cli

@@ -1,0 +1,233 @@
+"""Logins, share links and app passwords on real processes, at a home's public origin."""
+
+import hashlib
+import http.client
+import json
+import pathlib
+import shutil
+import tempfile
+import time
+import unittest
+import urllib.parse
+
+from cluster import MEDIA, Cluster, free_port, media_files, padded_film, wait_for
+from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
+
+PUBLIC = "https://attic.test"
+PAGE = {"Hearth-Page": "1", "Origin": PUBLIC}
+
+
+def token_in(url):
+    return url.rsplit("/", 1)[1]
+
+
+def rest(method, password, salt="c19b2d", **more):
+    """A Subsonic request with token and salt."""
+    token = hashlib.md5((password["password"] + salt).encode()).hexdigest()  # noqa: S324
+    query = {"u": password["user"], "t": token, "s": salt, "v": "1.16.1", "c": "test", "f": "json"}
+    return f"/rest/{method}?" + urllib.parse.urlencode({**query, **more})
+
+
+class AccessTest(unittest.TestCase):
+    """Ann's home stands behind a reverse proxy, whose part the test plays. Bob is her friend."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-access-"))
+        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
+        media = cls.work / "media"
+        shutil.copytree(MEDIA, media)
+        padded_film(media / "Films" / "Big.mp4", 96)
+        cls.cluster = Cluster([MEDIA], regions="eu")
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start()
+        cls.ann, cls.bob = (Person(cls.cluster, cls.work, name) for name in ("ann", "bob"))
+        cls.ann.create("ann", "desk")
+        cls.bob.create("bob", "laptop")
+        cls.port = free_port()
+        attic = Person(cls.cluster, cls.work, "attic")
+        attic.environment = {**attic.environment, "XDG_RUNTIME_DIR": str(cls.work / "run")}
+        home = Waiting(attic.command("home", "--pair", "--name", "Attic", "--media", media,
+                                     "--admin", "127.0.0.1:0", "--public-url", PUBLIC,
+                                     "--public-listen", f"127.0.0.1:{cls.port}"),
+                       attic.environment, cls.work / "log")
+        cls.addClassCleanup(home.end)
+        cls.ann.json("pair", home.code, "--yes")
+        wait_for("the home", lambda: cls.ann.run("library", "rescan").returncode == OK, 60, 0.5)
+        cls.base = f"/api/v1/homes/{cls.ann.json('homes')['homes'][0]['id']}/"
+        cls.big = cls.ann.json("library", "search", "Big")["items"][0]["id"]
+        cls.cluster.scanned(len(media_files(MEDIA)))
+        cls.document = cls.cluster.api("openapi.json")
+
+    def open(self, url, headers=None, method="GET", body=None, source="192.0.2.1"):
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=20)
+        self.addCleanup(connection.close)
+        connection.request(method, url.removeprefix(PUBLIC), body and json.dumps(body),
+                           {"Host": "attic.test", "X-Forwarded-For": source, **(headers or {})})
+        return connection.getresponse()
+
+    def status(self, *arguments, **more):
+        with self.open(*arguments, **more) as answer:
+            return answer.status
+
+    def json(self, *arguments, schema=None, **more):
+        with self.open(*arguments, **more) as answer:
+            body = json.loads(answer.read())
+        self.assertLess(answer.status, 300, body)
+        if schema:
+            documented = self.document["components"]["schemas"][schema]
+            self.assertLessEqual(set(documented["required"]), set(body))
+            self.assertLessEqual(set(body), set(documented["properties"]))
+        return body
+
+    def browser(self, wish):
+        with self.open("/api/v1/session", PAGE, "POST", wish) as answer:
+            self.assertEqual(answer.status, 200)
+            cookie = answer.getheader("set-cookie")
+        self.assertRegex(cookie, r"^__Host-\S+; Path=/; Max-Age=\d+; Secure; HttpOnly")
+        return {**PAGE, "Cookie": cookie.split(";")[0]}
+
+    def sign_in(self, person, name):
+        return self.browser({"invitation": token_in(person.json("login", "invite")["url"]),
+                             "name": name})
+
+    def assert_cut(self, stream, end):
+        """A player reads at 2 MB/s, and loses `stream` within 5 s after `end()` has returned."""
+        self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
+        end()
+        deadline = time.monotonic() + 5
+        try:
+            while stream.read(200_000):
+                self.assertLess(time.monotonic(), deadline, "the stream goes on")
+                time.sleep(0.1)
+        except (http.client.IncompleteRead, ConnectionError):
+            return
+        self.assertGreater(stream.length, 0, "the whole film has arrived")
+
+    def test_a_stranger_sees_the_app_and_nothing_else(self):
+        self.assertEqual(self.status("/"), 200)
+        self.assertEqual(self.json("/api/v1/session", schema="Session"), {"signedIn": False})
+        for path, methods in self.document["paths"].items():
+            for method in set(methods) - {"parameters"}:
+                if not path.startswith("/api/v1/session"):
+                    target = path.replace("/api/v1/homes/{home}/", self.base)
+                    self.assertIn(self.status(target.replace("{item}", self.big), PAGE,
+                                              method.upper(), source="192.0.2.9"), (401, 404), path)
+
+    def test_a_qr_code_signs_in_one_browser_until_it_is_revoked(self):
+        url = self.ann.json("login", "invite")["url"]
+        self.assertTrue(url.startswith(PUBLIC + "/#/signin/"))
+        wish = {"invitation": token_in(url), "name": "Ann's <b>phone"}
+        self.assertEqual(self.status("/api/v1/session", {}, "POST", wish), 403)
+        phone = self.browser(wish)
+        self.assertEqual(self.status("/api/v1/session", PAGE, "POST", wish), 401)
+        self.assertEqual(self.json("/api/v1/session", phone, schema="Session")["kind"], "owner")
+        film = self.json(self.base + "items/" + self.big, phone)["mediaUrl"]
+        self.assertTrue(film.startswith(PUBLIC))
+        self.assertEqual(self.status(film), 401)
+        self.assertEqual(self.status(film, {**phone, "Range": "bytes=5-9"}), 206)
+        self.assertEqual(self.status(film, {**phone, "Sec-Fetch-Site": "same-site"}), 403)
+        for path in ("account", "setup", "https", "renderers", "visit"):
+            self.assertEqual(self.status("/api/v1/" + path, phone), 404)
+        self.assertIn(wish["name"], [each["name"] for each in self.ann.json("login", "ls")])
+        self.assert_cut(self.open(film, phone),
+                        lambda: self.ann.json("login", "revoke", "ann's", "<b>PHONE"))
+        self.assertEqual(self.status(self.base + "items", phone), 401)
+
+    def test_a_code_is_approved_as_it_is_typed_and_the_browser_signs_out(self):
+        asked = self.json("/api/v1/session/requests", PAGE, "POST", {"name": "TV"},
+                          schema="LoginRequest")
+        wish = {"request": asked["request"]}
+        self.assertEqual(self.status("/api/v1/session", PAGE, "POST", wish), 202)
+        self.assertEqual(self.ann.run("login", "approve", "222222").returncode, NOT_FOUND)
+        self.assertEqual(self.ann.run("login", "approve", "12").returncode, USAGE)
+        self.ann.json("login", "approve", asked["code"][:3].lower(), asked["code"][3:])
+        television = self.browser(wish)
+        logins = self.json(self.base + "logins", television, schema="Logins")["logins"]
+        self.assertEqual([each["name"] for each in logins if each["isCurrent"]], ["TV"])
+        self.assertEqual(self.status("/api/v1/session", television, "DELETE"), 204)
+        self.assertEqual(self.json("/api/v1/session", television), {"signedIn": False})
+
+    def test_a_link_opens_its_album_and_nothing_else(self):
+        link = self.ann.json("link", "create", "first light", "--expires", "7 days")
+        self.assertNotIn("mediaUrl", link)
+        self.assertEqual(self.status(link["url"]), 200)
+        shared = "/api/v1/shared/" + token_in(link["url"])
+        self.assertEqual(self.json(shared, schema="Shared")["expiresAt"], link["expiresAt"])
+        tracks = self.json(shared + "/items", schema="Page")["items"]
+        self.assertEqual([track["title"] for track in tracks],
+                         ["Dawn", "Sunrise & Dew", "Noon <live>"])
+        self.assertEqual(self.json(f"{shared}/items/{tracks[0]['id']}"), tracks[0])
+        self.assertEqual(self.open(tracks[0]["mediaUrl"]).read(),
+                         next(MEDIA.rglob("01 - Dawn.mp3")).read_bytes())
+        self.assertEqual(self.status(tracks[0]["mediaUrl"].replace(tracks[0]["id"], self.big)), 404)
+        self.assertEqual(self.status(f"{shared}/items/{self.big}"), 404)
+        self.assertIn(link["url"], [each["url"] for each in self.ann.json("link", "ls")])
+
+    def test_a_link_loses_its_stream_when_it_is_revoked_or_expires(self):
+        link = self.ann.json("link", "create", self.big)
+        self.assert_cut(self.open(link["mediaUrl"]),
+                        lambda: self.ann.json("link", "revoke", link["id"]))
+        self.assertEqual([self.status(link[name]) for name in ("url", "mediaUrl")], [404, 404])
+        self.assertEqual(self.ann.run("link", "revoke", link["id"]).returncode, NOT_FOUND)
+        link = self.ann.json("link", "create", self.big, "--expires", "2s")
+        self.assert_cut(self.open(link["mediaUrl"]), lambda: wait_for(
+            "its end", lambda: self.status(link["url"]) == 410))
+        for typed in ("0", "soon", "-1d", "99999d"):
+            self.assertEqual(self.ann.run("link", "create", self.big, "--expires", typed).returncode,
+                             USAGE)
+
+    def test_an_app_password_works_until_it_is_revoked(self):
+        password = self.ann.json("app-password", "create", "Car")
+        self.assertEqual(password["url"], PUBLIC)
+        self.assertNotIn(password["password"], json.dumps(self.ann.json("app-password", "ls")))
+        self.assert_cut(self.open(rest("download", password, id=self.big)),
+                        lambda: self.ann.json("app-password", "revoke", password["user"]))
+        self.assertEqual(self.json(rest("ping", password))["subsonic-response"]["error"]["code"], 40)
+
+    def test_a_guesser_is_slowed_down_and_locks_nobody_out(self):
+        link = self.ann.json("link", "create", self.big)
+        wrong = link["url"][:-32]
+        answers = [self.status(f"{wrong}{number:032}", source=f"2001:db8::{number}")
+                   for number in range(25)]
+        self.assertEqual(answers, [404] * 20 + [429] * 5)
+        self.assertEqual(self.status(link["url"], source="2001:db8::1"), 200)
+        self.assertEqual(self.status(wrong, source="2001:db8:1::1"), 404)
+
+    def test_a_friend_sees_only_the_share_and_only_while_it_lasts(self):
+        share = self.ann.json("share", "create", "Attic:Films", "--to", "bob", "--yes")
+        wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, 60, 0.5)
+        phone = self.sign_in(self.bob, "Bob's phone")
+        self.assertEqual(self.json("/api/v1/session", phone)["kind"], "guest")
+        self.assertEqual([item["title"] for item in self.json(self.base + "items", phone)["items"]],
+                         ["Films"])
+        self.assertEqual(self.json(self.base + "search?q=dawn", phone)["items"], [])
+        self.assertEqual(self.json(self.base + "links", phone)["links"], [])
+        self.assertEqual(self.bob.run("link", "create", self.big).returncode, AUTH)
+        self.assertEqual([each["name"] for each in self.bob.json("login", "ls")], ["Bob's phone"])
+        film = self.json(self.base + "items/" + self.big, phone)["mediaUrl"]
+        self.assert_cut(self.open(film, phone),
+                        lambda: self.ann.json("share", "revoke", share["number"]))
+        self.assertEqual(self.status(self.base + "items", phone), 401)
+
+    def test_without_a_public_url_a_gateway_serves_links_and_apps_also_after_a_restart(self):
+        run = self.cluster.run
+        created = run("link", "create", "Dawn", "--json")
+        self.assertIn(b"local", created.stderr)
+        link = json.loads(created.stdout)
+        password = json.loads(run("app-password", "create", "Desk", "--json").stdout)
+        self.assertIn(b"hearth https on", run("login", "invite").stderr)
+        self.cluster.stop()
+        self.cluster.start()
+        wait_for("the home", lambda: self.cluster.home()["online"])
+        self.assertEqual(self.cluster.request(link["url"])[0], 200)
+        self.assertEqual(self.cluster.fetch(link), next(MEDIA.rglob("01 - Dawn.mp3")).read_bytes())
+        answer = self.cluster.request(password["url"] + rest("ping", password))[2]
+        self.assertEqual(json.loads(answer)["subsonic-response"]["status"], "ok")
+        self.assertEqual(self.cluster.api("session")["role"], "gateway")
+        self.assertEqual(run("link", "revoke", link["url"]).returncode, OK)
+        self.assertEqual(self.cluster.request(link["mediaUrl"])[0], 404)
+
+
+if __name__ == "__main__":
+    unittest.main()
