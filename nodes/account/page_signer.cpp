@@ -1,8 +1,20 @@
 #include "nodes/account/page_signer.hpp"
 
+#include "nodes/account/chain_memory.hpp"
 #include "nodes/account/questions.hpp"
+#include "nodes/support/logging.hpp"
 
 namespace hearth::cli::account {
+
+DirectorySession quiet_session_of(const OwnDevice& own, const std::stop_token& stop) {
+  const auto keep = [folder = own.folder->path()](const chain::ChainPin& pin) {
+    if (const auto saved = save_chain_pin(folder, pin); !saved) {
+      logs::warning("account.not_kept", "what was verified of the account is not kept",
+                    {{"why", saved.error().detail}});
+    }
+  };
+  return DirectorySession(own.identity, Role::client, own.nodes, {own.memory.pin, keep}, stop);
+}
 
 PageSigner signer_in(const Places& places) {
   const auto folder = places.data.empty() ? usual_folder() : std::filesystem::path(places.data);
@@ -15,10 +27,7 @@ PageSigner signer_in(const Places& places) {
             if (!own) {
               return Result<client::AccountReply>(own.error());
             }
-            // Not `session_of`, whose warning on stderr would land in the gateway's log.
-            const auto& device = own.value();
-            return DirectorySession(device.identity, Role::client, device.nodes, device.memory)
-                .answer_to(request, patience);
+            return quiet_session_of(own.value(), places.stop).answer_to(request, patience);
           }};
 }
 

@@ -18,6 +18,9 @@ struct PageSigner {
 
 namespace hearth::cli::account {
 
+/// Like `session_of`, for a node: it writes nothing to stderr, and its questions end at `stop`.
+[[nodiscard]] DirectorySession quiet_session_of(const OwnDevice& own, const std::stop_token& stop);
+
 /// The device in `places` signs what the page of a gateway changes, as it signs what commands do.
 /// It is opened for each request, so that commands find it free in between.
 [[nodiscard]] PageSigner signer_in(const Places& places);

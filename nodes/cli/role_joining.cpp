@@ -41,7 +41,7 @@ Result<JoiningNode> joining_node(const std::string& role, const Settings& settin
     return JoiningNode{home.value().node,
                        {{}, Role::home, DeviceKind::home, home.value().name},
                        home.value().media,
-                       {}};
+                       home.value().manager};
   }
   const auto gateway = gateway_options(settings);
   if (!gateway) {
@@ -64,7 +64,7 @@ Result<std::string> remembered_flags(const Settings& settings, const JoiningNode
       continue;
     }
     const bool is_media = name == "home.media";
-    const bool is_path = name == "gateway.manager" || name.ends_with(".token_file");
+    const bool is_path = name.ends_with(".manager") || name.ends_with(".token_file");
     auto values =
         is_media ? std::vector<std::string>(node.media.begin(), node.media.end()) : setting.values;
     for (auto& value : values) {
@@ -204,9 +204,33 @@ Result<void> join_by_invitation(const std::string& role, const Settings& setting
   return done ? write_file(data / joined_file, remembered.value(), 0600) : done;
 }
 
+/// A home without folders leaves their choice to its page. Plain `hearth home` does so only for a
+/// person at a terminal: for scripts and services, it stays the usage error that it always was.
+Result<void> prepare_home(const Settings& settings, const JoinFlags& flags) {
+  const auto home = home_options_without_media(settings);
+  if (!home) {
+    return home.error();
+  }
+  const auto& data = home.value().node.data;
+  if (flags.standalone && is_there(data / joined_file)) {
+    write_stderr(
+        "warning: this home has joined a server: start it without --standalone to reach it from "
+        "elsewhere\n");
+  }
+  const bool is_new_at_terminal = !flags.invitation && !flags.pair && flags.account.empty() &&
+                                  !home.value().is_cluster_given && !is_there(data / "role") &&
+                                  ::isatty(STDIN_FILENO) != 0 && ::isatty(STDOUT_FILENO) != 0;
+  return home.value().media_origin == "default" && (flags.standalone || is_new_at_terminal)
+             ? prepare_first_run(data)
+             : Result<void>();
+}
+
 }  // namespace
 
 Result<void> join_role(const std::string& role, const Settings& settings, const JoinFlags& flags) {
+  if (auto prepared = role == "home" ? prepare_home(settings, flags) : Result<void>(); !prepared) {
+    return prepared;
+  }
   auto found = joining_node(role, settings);
   if (!found) {
     return found.error();

@@ -1,6 +1,7 @@
 #include "nodes/embed/embedded_home.hpp"
 
 #include "nodes/embed/host_boundary.hpp"
+#include "nodes/roles/home_account.hpp"
 #include "nodes/roles/home_folder.hpp"
 #include "nodes/support/files.hpp"
 
@@ -248,7 +249,9 @@ Result<void> EmbeddedHome::join(const std::string& invitation,
   if (!cli::is_standalone_home(data_)) {
     return wrong_state("the home is already in a cluster: set node.cluster and node.node_list");
   }
-  const JoinRequest request{data_, options.value().name, parsed.value(), new_account};
+  const auto manager = cli::manager_folder(options.value());
+  const cli::JoinRequest request{data_,   options.value().name,        parsed.value(), new_account,
+                                 manager, manager / "recovery-key.txt"};
   join_ = {};
   const std::lock_guard lock(status_mutex_);
   join_ = start_masked([this, request](const std::stop_token& stop) { run_join(request, stop); });
@@ -256,10 +259,10 @@ Result<void> EmbeddedHome::join(const std::string& invitation,
   return {};
 }
 
-void EmbeddedHome::run_join(const JoinRequest& request, const std::stop_token& stop) {
+void EmbeddedHome::run_join(const cli::JoinRequest& request, const std::stop_token& stop) {
   Event last{HEARTH_EVENT_JOIN_FAILED, "the join was cancelled", {}, {}, HEARTH_ERROR_CANCELLED};
   const auto joined = catching([&]() -> Result<void> {
-    auto event = join_home(request, events_, stop);
+    auto event = join_with_events(request, events_, stop);
     if (!event) {
       return event.error();
     }

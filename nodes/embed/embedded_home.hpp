@@ -63,7 +63,7 @@ class EmbeddedHome {
   void report(Event event);
   void release_events();  ///< Needs `status_mutex_`.
   void on_failure(const Error& error);
-  void run_join(const JoinRequest& request, const std::stop_token& stop);
+  void run_join(const cli::JoinRequest& request, const std::stop_token& stop);
 
   const std::filesystem::path data_;
   EventQueue events_;

@@ -6,11 +6,13 @@ hearth_layer(node_roles FOLDER nodes/roles
     api_login.cpp home_folder.cpp home_settings.cpp node_settings.cpp home_node.cpp
     lan_options.cpp lan_services.cpp
     edge_role.cpp home_https.cpp https_settings.cpp
+    home_account.cpp home_join.cpp setup_wiring.cpp
   HEADERS roles.hpp
     device_gateway.hpp home_health.hpp replica_health.hpp
     api_login.hpp home_folder.hpp home_settings.hpp node_settings.hpp home_node.hpp
     lan_options.hpp lan_services.hpp
     edge_role.hpp home_https.hpp https_settings.hpp
+    home_account.hpp home_join.hpp setup_wiring.hpp
   PUBLIC hearth::node_account hearth::node_process
     hearth::node_api hearth::node_renderer hearth::node_visit hearth::node_https
     hearth::node_setup

@@ -1,8 +1,11 @@
 #include "nodes/roles/api_login.hpp"
 
 #include "messages/seal/digest.hpp"
+#include "nodes/support/address.hpp"
+#include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/journal.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -12,6 +15,15 @@ seal::SecretKey capability_secret(const seal::Identity& identity) {
   constexpr std::string_view purpose = "hearth media capability 1";
   const auto* bytes = reinterpret_cast<const std::uint8_t*>(purpose.data());
   return seal::SecretKey(seal::mac(identity.signing_seed, BytesView(bytes, purpose.size())).bytes);
+}
+
+bool is_local_page(const seal::Endpoint& address, const std::vector<std::string>& aliases) {
+  return is_loopback(address) &&
+         std::all_of(aliases.begin(), aliases.end(), [](const std::string& alias) {
+           const auto with_port = parse_endpoint(alias);
+           const auto parsed = with_port ? with_port : parse_endpoint(alias + ":0");
+           return parsed && is_loopback(parsed.value());
+         });
 }
 
 void print_login_link(std::string_view role, const std::string& link) {

@@ -24,10 +24,7 @@ Result<void> init_standalone_home(const fs::path& data) {
   if (const auto identity = init_node_folder(data, "home"); !identity) {
     return identity.error();
   }
-  // An invitation without `joined_file` is what an unfinished join leaves behind.
-  const bool is_member = is_there(data / joined_file) ||
-                         (is_there(data / "node_list_followed") && !is_there(data / "invitation"));
-  return is_member || is_standalone_home(data)
+  return is_cluster_member(data) || is_standalone_home(data)
              ? Result<void>()
              : write_file(data / "standalone", std::string_view(""), 0600);
 }
@@ -36,9 +33,39 @@ bool is_standalone_home(const fs::path& data) {
   return is_there(data / "standalone") && !is_there(data / joined_file);
 }
 
+bool is_cluster_member(const fs::path& data) {
+  // An invitation without `joined_file` is what an unfinished join leaves behind.
+  return is_there(data / joined_file) ||
+         (is_there(data / "node_list_followed") && !is_there(data / "invitation"));
+}
+
 void end_standalone(const fs::path& data) {
   std::error_code ignored;
   fs::remove(data / "standalone", ignored);
+}
+
+bool is_first_run(const fs::path& data) {
+  return is_there(data / "first_run");
+}
+
+Result<void> prepare_first_run(const fs::path& data) {
+  // Starting without the folders that an earlier version served would empty its library.
+  const auto served = recover_served_folders(data);
+  if (!served || !served.value().empty()) {
+    return served ? save_served_folders(data, served.value()) : served.error();
+  }
+  const auto made = init_standalone_home(data);
+  return made ? write_file(data / "first_run", std::string_view(""), 0600) : made;
+}
+
+Result<void> end_first_run(const fs::path& data) {
+  return remove_file(data / "first_run");
+}
+
+Result<void> remove_file(const fs::path& file) {
+  std::error_code failed;
+  fs::remove(file, failed);
+  return failed ? file_error(failed.value(), file, "cannot remove") : Result<void>();
 }
 
 std::vector<fs::path> served_folders(const fs::path& data) {

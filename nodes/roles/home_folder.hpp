@@ -2,6 +2,8 @@
 // What a home remembers in its data folder, beside its log and keys:
 //   standalone     an empty file, until the home joins a cluster
 //   media_folders  the media folders of the last start, each followed by a NUL byte
+//   recovery-key.txt  the key of an account that the page created, until the person confirms it
+//   first_run      an empty file, from a start without folders until the setup in the page ends
 
 #include "messages/base/result.hpp"
 
@@ -14,8 +16,20 @@ namespace hearth::cli {
 /// is standalone from now on. Errors: those of `init_node_folder`.
 [[nodiscard]] Result<void> init_standalone_home(const std::filesystem::path& data);
 [[nodiscard]] bool is_standalone_home(const std::filesystem::path& data);
+/// Whether the home has ever come into a cluster.
+[[nodiscard]] bool is_cluster_member(const std::filesystem::path& data);
 /// Call it when the home has come into an account.
 void end_standalone(const std::filesystem::path& data);
+
+/// Whether the home may start without folders, and its page leads through the setup.
+[[nodiscard]] bool is_first_run(const std::filesystem::path& data);
+/// Prepares a start without given folders. It begins the first run, unless the home has served
+/// folders before. Errors: those of `recover_served_folders` and `init_standalone_home`.
+[[nodiscard]] Result<void> prepare_first_run(const std::filesystem::path& data);
+[[nodiscard]] Result<void> end_first_run(const std::filesystem::path& data);
+
+/// Succeeds too if `file` is not there.
+[[nodiscard]] Result<void> remove_file(const std::filesystem::path& file);
 
 /// The media folders of the last start. Empty if they are not known.
 [[nodiscard]] std::vector<std::filesystem::path> served_folders(const std::filesystem::path& data);

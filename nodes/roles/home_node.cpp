@@ -7,8 +7,10 @@
 #include "nodes/http/event_loop.hpp"
 #include "nodes/process/node_process.hpp"
 #include "nodes/roles/api_login.hpp"
+#include "nodes/roles/home_account.hpp"
 #include "nodes/roles/home_folder.hpp"
 #include "nodes/roles/home_health.hpp"
+#include "nodes/roles/home_https.hpp"
 #include "nodes/roles/lan_services.hpp"
 #include "nodes/scan/scanner.hpp"
 #include "nodes/support/companion_program.hpp"
@@ -93,11 +95,16 @@ std::string log_alarm(const Error& why) {
 
 class HomeNode::Impl {
  public:
-  Impl(HomeOptions options, StopSource& stop, HomeObserver observer)
-      : options_(std::move(options)), stop_(stop), observer_(std::move(observer)) {}
+  Impl(HomeOptions options, StopSource& stop, HomeObserver observer, AddRoutes add_routes)
+      : options_(std::move(options)),
+        stop_(stop),
+        observer_(std::move(observer)),
+        add_routes_(std::move(add_routes)) {}
 
   ~Impl() {
+    ending_.request_stop();
     if (loop_runs_) {
+      https_->stop();
       api_->stop();
     }
     loop_.stop();
@@ -176,9 +183,13 @@ class HomeNode::Impl {
       health->take(state);
       observer_.online(state.obstacle == home::Obstacle::none);
     };
-    return process_->start(
-        {watched_home_actor(process_->membership(), settings_of(options_), process_->clock(),
-                            {command, input_.spawned()}, reachability)});
+    https_.emplace(loop_, *process_, options_,
+                   [this](const std::string& url) { source_->set_public_url(url); });
+    auto actors = https_->actors();
+    actors.push_back(watched_home_actor(process_->membership(), settings_of(options_),
+                                        process_->clock(), {command, input_.spawned()},
+                                        reachability));
+    return process_->start(std::move(actors));
   }
 
   Result<void> start_api() {
@@ -188,11 +199,19 @@ class HomeNode::Impl {
     api.aliases = {options_.http_hosts, "home.http_hosts (hearth home --http-host)"};
     api.token = address_.token;
     api.capability_secret = capability_secret(process_->identity());
+    api.account = home_account_port(options_, address_.id, ending_.get_token());
     api.observer.refused = [this](std::string_view reason) {
       process_->metrics().count("hearth_http_refused_total", {{"reason", std::string(reason)}});
     };
-    api.extend = LanServices::extension(lan_, options_.lan, process_->identity(),
-                                        "Hearth: " + options_.name);
+    api.extend = [this, add_lan = LanServices::extension(lan_, options_.lan, process_->identity(),
+                                                         "Hearth: " + options_.name)](
+                     http::EventLoop& loop, media::MediaSource& source, http::Router& router) {
+      https_->add_routes(router);
+      if (add_routes_) {
+        add_routes_(loop, router);
+      }
+      return add_lan(loop, source, router);
+    };
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -206,6 +225,9 @@ class HomeNode::Impl {
     address_.port = api_->port();
     address_.url = "http://" + to_text(seal::Endpoint{options_.http.host, address_.port});
     address_.login_link = api_->login_url();
+    if (auto started = https_->start(api_->public_handler()); !started) {
+      return started;
+    }
     api_->serve();
     loop_.start();
     loop_runs_ = true;
@@ -274,6 +296,8 @@ class HomeNode::Impl {
   HomeOptions options_;
   StopSource& stop_;
   HomeObserver observer_;
+  AddRoutes add_routes_;
+  std::stop_source ending_;
   HomeAddress address_;
   std::promise<void> loaded_;
   bool loop_runs_ = false;
@@ -287,10 +311,13 @@ class HomeNode::Impl {
   std::optional<home::Scanner> scanner_;
   std::unique_ptr<LanServices> lan_;
   std::unique_ptr<gateway::ApiServer> api_;
+  std::optional<HomeHttps> https_;
 };
 
-HomeNode::HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer)
-    : impl_(std::make_unique<Impl>(std::move(options), stop, std::move(observer))) {}
+HomeNode::HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer,
+                   AddRoutes add_routes)
+    : impl_(std::make_unique<Impl>(std::move(options), stop, std::move(observer),
+                                   std::move(add_routes))) {}
 
 HomeNode::~HomeNode() = default;
 

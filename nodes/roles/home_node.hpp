@@ -1,6 +1,8 @@
 #pragma once
 
 #include "actors/home/home_ports.hpp"
+#include "nodes/http/event_loop.hpp"
+#include "nodes/http/router.hpp"
 #include "nodes/roles/home_settings.hpp"
 #include "nodes/support/stop_signals.hpp"
 
@@ -40,8 +42,11 @@ struct HomeObserver {
 /// `hearth home` and libhearth-home both run it. Several may live in one process.
 class HomeNode final {
  public:
+  /// Adds routes to the local API, before the loop runs.
+  using AddRoutes = std::function<void(http::EventLoop&, http::Router&)>;
+
   /// `stop` must outlive the node.
-  HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer);
+  HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer, AddRoutes add_routes = {});
   HomeNode(const HomeNode&) = delete;
   HomeNode& operator=(const HomeNode&) = delete;
   /// Cuts all streams, ends all threads and child processes, and releases the data folder.

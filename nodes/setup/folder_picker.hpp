@@ -1,0 +1,60 @@
+#pragma once
+// Finds, lists and checks the folders that a person may choose. All functions that look at a disk
+// block for as long as that disk likes.
+
+#include "messages/base/result.hpp"
+#include "messages/base/user_folders.hpp"
+
+#include <cstddef>
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::setup {
+
+using Folders = std::vector<std::filesystem::path>;
+
+inline constexpr std::size_t chosen_folders_max = 64;
+inline constexpr std::size_t listed_folders_max = 1000;
+
+struct UserPlaces {
+  std::filesystem::path home;       ///< "/" for a user who has none.
+  std::filesystem::path user_dirs;  ///< The file of xdg-user-dirs.
+};
+
+[[nodiscard]] UserPlaces user_places(const VariableLookup& lookup = process_variable);
+
+/// The music, video and picture folders that `user_dirs`, the text of a user-dirs.dirs file, names.
+/// One that it does not name has its English name in `home`. It looks at no disk.
+[[nodiscard]] Folders user_media_folders(std::string_view user_dirs,
+                                         const std::filesystem::path& home);
+
+/// Those of the user's media folders that exist.
+[[nodiscard]] Folders suggested_folders(const UserPlaces& user);
+
+/// The absolute path of a readable folder. `typed` may have spaces or quotes around it, a shell's
+/// backslashes, `~`, `$HOME` or `file://`, and is relative to `home`. Error: `value_invalid`.
+[[nodiscard]] Result<std::filesystem::path> typed_folder(const std::string& typed,
+                                                         const std::filesystem::path& home);
+
+/// `typed_folder` of each, without repeats. Folders in `served` are not looked at, because their
+/// drives may be unplugged. Error: `value_invalid`, also for none or too many.
+[[nodiscard]] Result<Folders> chosen_folders(const std::vector<std::string>& typed,
+                                             const Folders& served,
+                                             const std::filesystem::path& home);
+
+/// `folder` in UTF-8, as `chosen_folders` recognises it.
+[[nodiscard]] std::string folder_text(const std::filesystem::path& folder);
+
+struct FolderListing {
+  std::filesystem::path path;
+  std::vector<std::string> names;  ///< Sorted. Hidden names and those not in UTF-8 are left out.
+  bool is_truncated = false;
+};
+
+/// The subfolders of `typed`, or of `home` if that is empty. Error: `value_invalid`.
+[[nodiscard]] Result<FolderListing> list_folders(const std::string& typed,
+                                                 const std::filesystem::path& home);
+
+}  // namespace hearth::setup
