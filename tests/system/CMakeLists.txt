@@ -51,3 +51,7 @@ set_tests_properties(system_drill_directories_test system_drill_network_test sys
   PROPERTIES PROCESSORS 2 COST 95)
 # They ask much of the machine.
 set_tests_properties(system_load_test system_page_test PROPERTIES RUN_SERIAL ON)
+# The tools of the browser tests, likewise installed by a fixture.
+add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
+set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
+set_property(TEST system_page_test APPEND PROPERTY FIXTURES_REQUIRED web_tools)
