@@ -113,7 +113,8 @@ Result<void> start(const Options& options) {
 }
 
 void name_node(std::string_view id) {
-  if (lines().is_started) {
+  // A home that restarts within its process is named already.
+  if (lines().is_started && (lines().constant.empty() || lines().constant.back().key != "node")) {
     lines().constant.push_back({"node", std::string(id.substr(0, node_digits))});
   }
 }
