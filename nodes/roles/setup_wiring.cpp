@@ -56,6 +56,10 @@ Error for_the_page(Error error, const setup::JoinWish& wish) {
         "this home with it",
         wish.new_account.value_or(""));
   }
+  if (error.code == ErrorCode::device_exists && wish.new_account) {
+    error.detail =
+        "this PC already manages an account of another name: give that name to add the home to it";
+  }
   if (constexpr std::string_view flag = ", and give it with --join"; error.detail.ends_with(flag)) {
     error.detail.resize(error.detail.size() - flag.size());
   }

@@ -108,7 +108,14 @@ Result<JoinWish> wish_in(const http::Request& request) {
   const auto invitation =
       body ? parse_invitation(body.value().value("invitation", "")) : body.error();
   if (!invitation) {
-    return invitation.error();
+    auto error = invitation.error();
+    // Unlike --join, the page reads no files.
+    constexpr std::string_view with_file =
+        "neither starts with hearth:// nor names a file that does";
+    if (const auto at = error.detail.find(with_file); at != std::string::npos) {
+      error.detail.replace(at, with_file.size(), "does not start with hearth://");
+    }
+    return error;
   }
   if (!body.value().contains("account")) {
     return JoinWish{invitation.value(), std::nullopt};

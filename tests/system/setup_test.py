@@ -188,10 +188,12 @@ class SetupTest(unittest.TestCase):
         old = self.serve()
         invitation = self.server.operate("invite", "--replace")
         page = self.start_home("--standalone", "--media", self.music)
-        for body in ({}, {"invitation": "hello"}, {"invitation": "/etc/hostname"},
+        for body in ({}, {"invitation": "/etc/hostname"},
                      {"invitation": invitation, "account": " "},
                      {"invitation": invitation, "acount": "ann"}):
             page.call("POST", "setup/join", body, 400)
+        refused = page.call("POST", "setup/join", {"invitation": "hello"}, 400)
+        self.assertIn("does not start with hearth://", refused["detail"])
         self.assertIn("was replaced", page.join(invitation=old, account="ann")["problem"])
         self.server.stop()
         self.assertEqual(page.join(invitation=invitation, account="ann")["problemCode"],
@@ -199,6 +201,13 @@ class SetupTest(unittest.TestCase):
         wait_for("the library", lambda: page.items("view=tracks"), 30)
         self.server.start("serve", until="Hearth serves")
         self.assertIn("recoveryKey", page.join(invitation=invitation, account="ann"))
+
+    def test_the_account_that_this_pc_manages_takes_the_home(self):
+        invitation = self.serve()
+        self.pc.run("account", "create", "ann", "--join", invitation, "--recovery-key-file", "key")
+        page = self.start_home("--standalone")
+        self.assertIn("already manages", page.join(invitation=invitation, account="bob")["problem"])
+        self.assertEqual(page.join(invitation=invitation, account="ann"), {"state": "done"})
 
     def test_bad_folders_change_nothing(self):
         page = self.start_home("--standalone")
