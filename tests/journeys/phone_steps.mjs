@@ -1,0 +1,128 @@
+// What the phone journey does in Chromium. Each step returns what it saw, and phone.py judges that.
+
+import { button, serveSteps, signIn } from "./chromium.mjs";
+
+const startingWith = (title) => new RegExp(`^${title}`);
+
+async function search(page, words) {
+  await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Search" }).tap();
+  await page.getByRole("searchbox", { name: "Search" }).fill(words);
+}
+
+async function findAndOpen(page, title, role = "link") {
+  await search(page, title);
+  await page.getByRole("main").getByRole(role, { name: startingWith(title) }).first().tap();
+}
+
+async function openAlbum(page, title) {
+  await findAndOpen(page, title);
+  await page.getByRole("heading", { level: 1, name: title }).waitFor();
+}
+
+/** Taps "Play", and from then on notes in `window.heard` how each track was played. */
+async function play(page) {
+  await page.evaluate(() => {
+    window.heard = [];
+    window.listening ??= setInterval(() => {
+      const audio = document.querySelector("audio[data-active]");
+      if (!audio || audio.paused || audio.currentTime === 0) return;
+      const nowS = performance.now() / 1000;
+      if (window.heard.at(-1)?.source !== audio.currentSrc) {
+        window.heard.push({ source: audio.currentSrc, beganS: nowS - audio.currentTime });
+      }
+      const track = window.heard.at(-1);
+      track.title = navigator.mediaSession.metadata?.title;
+      track.playedS = audio.currentTime;
+      track.stalledS = nowS - track.beganS - audio.currentTime;
+      track.decodedBytes = audio.webkitAudioDecodedByteCount;
+    }, 50);
+  });
+  await button(page.getByRole("main"), "Play").tap();
+}
+
+async function heardUntil(page, tracks, seconds) {
+  await page.waitForFunction(
+    ([count, least]) => window.heard[count - 1]?.playedS >= least,
+    [tracks, seconds],
+    { timeout: 90_000 },
+  );
+  return page.evaluate(() => window.heard);
+}
+
+/** The red, green and blue of the middle of a video or an image. */
+function colourOf(locator) {
+  return locator.evaluate((picture) => {
+    const canvas = new OffscreenCanvas(9, 9).getContext("2d");
+    canvas.drawImage(picture, 0, 0, 9, 9);
+    return [...canvas.getImageData(4, 4, 1, 1).data].slice(0, 3);
+  });
+}
+
+async function seekInFilm(page, title, seconds) {
+  await findAndOpen(page, title);
+  const video = page.locator("video");
+  const playsBeyond = (least) =>
+    page.waitForFunction((time) => document.querySelector("video")?.currentTime > time, least);
+  await playsBeyond(0.5);
+  const before = await colourOf(video);
+  const bufferedS = await video.evaluate((film, time) => {
+    const end = film.buffered.end(0);
+    film.currentTime = time;
+    return end;
+  }, seconds);
+  await playsBeyond(seconds + 1);
+  return { before, bufferedS, after: await colourOf(video) };
+}
+
+async function viewPhoto(page, title) {
+  await findAndOpen(page, title, "button");
+  const viewer = page.getByRole("dialog", { name: "Photo viewer" });
+  const photo = viewer.getByRole("img", { name: title });
+  const size = await photo.evaluate(async (image) => {
+    await image.decode();
+    return [image.naturalWidth, image.naturalHeight];
+  });
+  const colour = await colourOf(photo);
+  await page.keyboard.press("Escape");
+  await viewer.waitFor({ state: "hidden" });
+  return { size, colour };
+}
+
+async function shareAlbum(page, title) {
+  await openAlbum(page, title);
+  await button(page, `More for ${title}`).tap();
+  await button(page, "Share a link").tap();
+  await button(page, "Create link").tap();
+  const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+  await page.keyboard.press("Escape");
+  return link;
+}
+
+async function revokeLink(page, title) {
+  await page.goto(new URL("/#/settings/links", page.url()).href);
+  await button(page, `Revoke ${title}`).tap();
+  await button(page.getByRole("dialog"), "Revoke").tap();
+  await button(page, `Revoke ${title}`).waitFor({ state: "hidden" });
+}
+
+/** Returns the status of the page, once it shows `heading`. */
+async function openLink(page, link, heading) {
+  const response = await page.goto(link);
+  await page.getByRole("heading", { name: heading }).waitFor();
+  return response.status();
+}
+
+await serveSteps({
+  signIn,
+  openAlbum,
+  play,
+  heardUntil,
+  seekInFilm,
+  viewPhoto,
+  shareAlbum,
+  revokeLink,
+  openLink,
+  statusOf: (page, url) =>
+    page.evaluate(async (to) => (await fetch(to, { cache: "no-store" })).status, url),
+  failureAt: (page, url) => page.goto(url).then(() => "", String),
+});
