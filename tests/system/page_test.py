@@ -26,9 +26,9 @@ def make_library(folder, work):
     make(folder / "Odd/Windows Audio.wma", ["sine=r=16000:d=40"], "-b:a 32k")
     make(folder / "Odd/Uncompressed.wav", ["sine=r=44100:d=600"], "-ac 2")
     make(folder / f"Odd/{HOSTILE} {'W' * 80}.mp3", ["sine=d=1"])
-    make(folder / "Odd/Old Codec.avi", ["testsrc=s=160x90:r=10:d=60", "sine=r=32000:d=60"],
+    make(folder / "Odd/Old Codec.avi", ["testsrc=s=160x90:r=5:d=120", "sine=r=32000:d=120"],
          "-c:v mpeg4 -c:a ac3")
-    (folder / "Odd/Old Codec.en.srt").write_text("1\n00:00:00,000 --> 00:00:59,000\nHello\n")
+    (folder / "Odd/Old Codec.en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")
     (folder / "Odd/Damaged.mp3").write_bytes(b"not sound" * 100)
     frame = make(work / "frame.mp4", ["color=lime:s=96x64:r=1:d=1"],
                  "-c:v libx265 -x265-params log-level=none:info=0:pools=none -tag:v hvc1")
@@ -79,16 +79,32 @@ class PageTest(unittest.TestCase):
         run_steps("playing", login=self.login)
 
     def test_phone(self):
-        run_steps("phone", login=self.login, url=self.cluster.edge["url"])
+        token = (self.cluster.data / "home/token").read_text()
+        run_steps("phone", login=self.login, url=self.cluster.edge["url"],
+                  homeLogin=f"http://{self.cluster.one('home')['listen']}/login?token={token}")
 
-    def test_account(self):
+
+class AccountTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.cluster = Cluster([MEDIA], regions="eu")
+        self.addCleanup(self.cluster.close)
+        self.cluster.start().scanned(10)
+
+    def test_devices_shares_and_a_second_home(self):
         Person(self.cluster, self.work, "ben").create("ben", "pc")
         phone = Person(self.cluster, self.work, "phone")
         waiting = Waiting(phone.command("pair", "--new", "--name", "phone", "--page",
                                         self.cluster.ready["gateway"]),
                           phone.environment, self.work / "log")
         self.addCleanup(waiting.end)
-        run_steps("account", login=self.login, pairing=waiting.link, pairingLog=waiting.log)
+        barn = Person(self.cluster, self.work, "barn")
+        home = Waiting(barn.command("home", "--pair", "--name", "Barn", "--media", MEDIA / "Music",
+                                    "--http", f"127.0.0.1:{free_port()}", "--admin", "127.0.0.1:0"),
+                       barn.environment, self.work / "barn.log")
+        self.addCleanup(home.end)
+        run_steps("account", login=login_link(self.cluster), pairing=waiting.link,
+                  pairingLog=waiting.log, homeCode=home.code)
         self.assertEqual(waiting.process.wait(timeout=20), OK)
 
 

@@ -68,7 +68,8 @@ function Tab({
   class?: string;
 }) {
   const here = route.value.parts[0] ?? "";
-  const isBelow = name === "library" && places.some((place) => place.name === here);
+  const isBelow =
+    name === "library" && ["item", "watch", ...places.map(({ name }) => name)].includes(here);
   return (
     <a
       class={rest.class}

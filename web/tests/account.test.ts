@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { button, confirm, inspect, logIn, says, site, until } from "./browser";
+import { button, confirm, go, heading, inspect, logIn, says, site, until } from "./browser";
 
 const page = await logIn();
 
@@ -43,4 +43,21 @@ test("a folder is shared with another account, and taken back", async () => {
   await confirm(page, "Revoke");
   await says(page, "The share is revoked. Confirmed by");
   await says(page, "Nothing is shared.");
+});
+
+test("a second home is let in by its code, and can be chosen", async () => {
+  await page.getByLabel("Code or link").fill(site.homeCode);
+  await button(page, "Look it up").click();
+  await button(page, "Let it in").click();
+  await says(page, "Barn is in.");
+  await go(page, "#/films");
+  await page.reload();
+  const chooser = page.getByRole("combobox", { name: "Library" });
+  await chooser.selectOption({ label: "Demo home" });
+  await says(page, "Colours in Motion");
+  await chooser.selectOption({ label: "Barn" });
+  await says(page, "No film has been found");
+  await go(page, "#/");
+  await heading(page, "Barn");
+  await inspect(page, "two-homes");
 });

@@ -8,7 +8,8 @@ import { after, afterEach } from "node:test";
 import axe from "axe-core";
 import { chromium, type BrowserContext, type Locator, type Page } from "playwright-core";
 
-type SiteKey = "login" | "url" | "hostile" | "pairing" | "pairingLog" | "invitation";
+type SiteKey =
+  "login" | "homeLogin" | "homeCode" | "url" | "hostile" | "pairing" | "pairingLog" | "invitation";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
 
 export const phone = { width: 360, height: 740 };
@@ -36,7 +37,7 @@ async function serveFrom(context: BrowserContext, folder: string): Promise<void>
 /** A page in a profile of its own. The phone journey checks certificates; these tests do not. */
 export async function open(url: string, viewport = desktop): Promise<Page> {
   const context = await browser.newContext({ viewport, ignoreHTTPSErrors: true, locale: "en-GB" });
-  context.setDefaultTimeout(20_000);
+  context.setDefaultTimeout(15_000);
   if (process.env.HEARTH_WEB_DIST) await serveFrom(context, process.env.HEARTH_WEB_DIST);
   const page = await context.newPage();
   page.on("pageerror", (error) => faults.push(String(error.stack)));

@@ -114,3 +114,14 @@ test("signing out leads back to the sign-in screen", async () => {
   await heading(own, "Sign in to Hearth");
   await says(pc, "No phone or browser is signed in.");
 });
+
+test("the home's own page turns phone access off and on", async () => {
+  const home = await open(site.homeLogin);
+  await home.getByRole("link", { name: "Settings" }).click();
+  await home.getByRole("link", { name: "Phones and browsers" }).click();
+  await button(home, "Turn off").click();
+  await confirm(home, "Turn off");
+  await says(home, "Phone access is off.");
+  await button(home, "Turn on phone access").click();
+  assert.equal(await home.getByRole("textbox", { name: "Address" }).inputValue(), site.url);
+});

@@ -132,6 +132,16 @@ test("a film in an old codec plays by HLS, with subtitles", async () => {
   await inspect(page, "film");
 });
 
+test("a film keeps its place through a change of quality and a lost connection", async () => {
+  await page.route("**/media/**", (route) => route.abort());
+  await page.getByRole("combobox", { name: "Quality" }).selectOption("low");
+  await says(page, "Trying again");
+  const limited = page.waitForRequest(/segment\.ts.*maxHeight=480/);
+  await page.unroute("**/media/**");
+  await limited;
+  assert.ok((await plays(page, 0.1, "video")).time > 45);
+});
+
 test("photos turn by key and by swipe, and HEIC is shown upright", async () => {
   const size = (name: string) =>
     page.getByRole("img", { name }).evaluate(async (image: HTMLImageElement) => {

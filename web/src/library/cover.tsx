@@ -8,10 +8,9 @@ import {
   mdiPlaylistMusic,
   mdiTagOutline,
 } from "@mdi/js";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { pictureUrl } from "../api/library";
 import type { Item } from "../api/types";
-import { revision } from "../state/session";
 import { Icon } from "../ui/controls";
 
 const icons: Record<string, string> = {
@@ -25,23 +24,24 @@ const icons: Record<string, string> = {
   video: mdiMovieOpen,
 };
 
-/** The item's picture, or else a sign of its kind. A picture that failed is tried again later. */
+/** A picture may have failed for want of a connection, so it is tried again after these pauses. */
+const retryAfterMs = [3000, 15_000];
+
+/** The item's picture, or else a sign of its kind. */
 export function Cover({ item, size }: { item: Item; size: 128 | 320 | 800 }) {
-  const [failed, setFailed] = useState("");
   const url = pictureUrl(item, size);
+  const [failed, setFailed] = useState<string>();
+  const tries = useRef(0);
+  useEffect(() => {
+    const pause = failed && retryAfterMs[tries.current++];
+    const timer = pause ? setTimeout(() => setFailed(undefined), pause) : undefined;
+    return () => clearTimeout(timer);
+  }, [failed]);
   const kind = item.collection ?? item.kind;
-  const attempt = () => `${url} ${revision.value}`;
   return (
     <span class={`cover of-${kind}`}>
-      {url && (!failed || failed !== attempt()) ? (
-        <img
-          key={url}
-          src={url}
-          alt=""
-          loading="lazy"
-          decoding="async"
-          onError={() => setFailed(attempt())}
-        />
+      {url && url !== failed ? (
+        <img src={url} alt="" loading="lazy" decoding="async" onError={() => setFailed(url)} />
       ) : (
         <Icon path={icons[kind] ?? mdiFolder} />
       )}

@@ -11,6 +11,8 @@ export interface DeckEvents {
   changed(deck: Deck): void;
   ended(deck: Deck): void;
   failed(deck: Deck, error: Error): void;
+  /** Several tries to reconnect have failed. It goes on trying. */
+  delayed(error: Error): void;
   /** The browser wants a tap before this element may play. */
   blocked(deck: Deck): void;
 }
@@ -175,6 +177,7 @@ export class Deck {
     if ("error" in found) {
       this.enter(found.verdict === "wait" ? "reconnecting" : "paused");
       if (found.verdict === "failed") return this.events.failed(this, found.error);
+      if (this.tries === 3) this.events.delayed(found.error);
       this.timer = window.setTimeout(() => void this.recover(), retryDelay(this.tries++));
       return;
     }

@@ -9,7 +9,8 @@ import { diagnose, retryDelay } from "./diagnosis";
 
 export interface FilmStatus {
   isConverted: boolean;
-  isReconnecting?: boolean;
+  /** Why it waits, while it goes on trying. */
+  delay?: Error;
   error?: Error;
 }
 
@@ -129,7 +130,15 @@ export class Film {
   }
 
   private attach(Library: typeof Hls): void {
-    const hls = (this.hls = new Library({ startPosition: this.position, enableWorker: false }));
+    // Converting a segment can take a slow home longer than hls.js waits by default. Its own
+    // retries are kept short, because they neither tell the person nor renew a URL.
+    const retry = { maxNumRetry: 1, retryDelayMs: 500, maxRetryDelayMs: 500 };
+    const patience = { maxTimeToFirstByteMs: 60_000, maxLoadTimeMs: 120_000 };
+    const hls = (this.hls = new Library({
+      startPosition: this.position,
+      enableWorker: false,
+      fragLoadPolicy: { default: { ...patience, timeoutRetry: retry, errorRetry: retry } },
+    }));
     hls.on(Library.Events.ERROR, (_, { fatal, frag, type }) => {
       if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
     });
@@ -158,7 +167,7 @@ export class Film {
 
   /** hls.js has timeouts of its own. */
   private watch(): void {
-    if (this.hls || this.tries > 0) return;
+    if (this.hls || this.tries > 0 || this.video.paused) return;
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => void this.recover(false), silenceMs);
   }
@@ -175,7 +184,7 @@ export class Film {
     if (round !== this.round) return;
     if ("error" in found) {
       if (found.verdict === "failed") return this.fail(found.error);
-      this.report({ isConverted: this.isConverted, isReconnecting: true });
+      this.report({ isConverted: this.isConverted, delay: found.error });
       this.timer = window.setTimeout(() => void this.recover(false, url), retryDelay(this.tries++));
       return;
     }

@@ -5,7 +5,7 @@ import { batch, computed, signal } from "@preact/signals";
 import { ApiError } from "../api/client";
 import type { Item } from "../api/types";
 import { countPlay, savePosition } from "../library/changes";
-import { complain } from "../state/notices";
+import { complain, tell } from "../state/notices";
 import { volume } from "../state/preferences";
 import { Deck, limitedKbps, type DeckEvents, type DeckState } from "./deck";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "./queue";
@@ -61,6 +61,7 @@ const events: DeckEvents = {
     complain(`“${deck.item?.title}” cannot be played. ${error.message}`);
     if (!isRefused && index !== undefined && (failuresInRow += 1) < failuresInRowMax) jump(index);
   },
+  delayed: ({ message }) => tell(`The music is waiting. ${message}`),
   blocked() {
     if (!hasSwapped) return;
     maySwapDecks = hasSwapped = false;

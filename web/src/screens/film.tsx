@@ -98,7 +98,7 @@ export function FilmScreen(props: { item: Item }) {
           />
         ))}
       </video>
-      {status.isReconnecting && <Loading text="Connection lost. Trying again …" />}
+      {status.delay && <Loading text={`${status.delay.message} Trying again …`} />}
       {status.error && <Failure error={status.error} retry={play} />}
       {subtitleError && <Failure error={subtitleError} />}
       <Heading title={item.title} isTop>

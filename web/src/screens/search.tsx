@@ -20,14 +20,14 @@ function Results({ words }: { words: string }) {
   const files = useList({ home, words });
   const more = (view: string) => withQuery(`#/search/${view}`, { q: words });
   return (
-    <>
+    <div class="found">
       <Shelf title="Artists" list={artists} more={more("artists")} />
       <Shelf title="Albums" list={albums} more={more("albums")} />
-      {!!files.total && <h2 class="list-title">Tracks, films, photos and folders</h2>}
+      {!!files.total && <h2 class="list-title">Files and folders</h2>}
       {(files.total !== 0 || !(artists.total || albums.total)) && (
         <Items list={files} layout="rows" emptyIcon={mdiMagnify} emptyText={nothingFor(words)} />
-      )}
-    </>
+      )}{" "}
+    </div>
   );
 }
 
@@ -71,7 +71,7 @@ export function SearchScreen() {
           ref={input}
           type="search"
           aria-label="Search"
-          placeholder="Titles, artists, albums, file names"
+          placeholder="Titles, artists, albums"
           maxLength={200}
           value={typed}
           onInput={(event) => setTyped(event.currentTarget.value)}

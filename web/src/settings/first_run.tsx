@@ -54,7 +54,9 @@ export function FirstRun({ onDone }: { onDone: () => void }) {
       {step === 2 && recoveryKey && <RecoveryKey text={recoveryKey} onSaved={reload} />}
       {step === 2 && !recoveryKey && (
         <>
-          <p>A Hearth server connects your phone to this computer. It cannot read what you play.</p>
+          <p>
+            A Hearth server passes on the encrypted traffic between your phone and this computer.
+          </p>
           <Join setup={setup} reload={reload} />
           <div class="buttons">
             <Button onClick={() => setEditsFolders(true)}>Back</Button>

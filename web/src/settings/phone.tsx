@@ -165,7 +165,7 @@ export function PhonePage() {
     tell(`${name} is signed in.`);
     logins.reload();
   };
-  const hint = "Enter it only if you see the browser that shows it: it gets into your library.";
+  const hint = "Approve only a code on a screen that you see. That browser gets into your library.";
   return (
     <>
       {can("https") && <HttpsPanel />}

@@ -146,6 +146,7 @@ export function Form({ submit, onSubmit, children }: FormProps) {
   return (
     <form
       class="form"
+      onInput={() => state.error !== undefined && setState({})}
       onSubmit={(event) => {
         event.preventDefault();
         if (!state.isBusy) void run(event.currentTarget);
