@@ -91,6 +91,14 @@ TEST_F(ClientMachineTest, AQuestionWaitsForTheSession) {
   EXPECT_TRUE(answer_to(1)->ok());
 }
 
+TEST_F(ClientMachineTest, AHomeWithoutTheFeatureIsNotAskedAboutAccess) {
+  open_session();
+  ask_ui(1, AskHome{attic.id, home::ManageAccess{}});
+  EXPECT_FALSE(asked(MessageKind::manage_access));
+  ASSERT_NE(answer_to(1), nullptr);
+  EXPECT_EQ(answer_to(1)->error().code, ErrorCode::home_outdated);
+}
+
 TEST_F(ClientMachineTest, AQuestionThatABreakCutOffIsAskedAgain) {
   open_session();
   ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});

@@ -5,12 +5,14 @@ import http.client
 import json
 import pathlib
 import shutil
+import ssl
 import tempfile
 import time
 import unittest
 import urllib.parse
 
-from cluster import MEDIA, Cluster, free_port, media_files, padded_film, wait_for
+from cluster import (MEDIA, Cluster, EdgeCluster, free_port, https_connection, media_files,
+                     padded_film, wait_for)
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
 
 PUBLIC = "https://attic.test"
@@ -28,7 +30,22 @@ def rest(method, password, salt="c19b2d", **more):
     return f"/rest/{method}?" + urllib.parse.urlencode({**query, **more})
 
 
-class AccessTest(unittest.TestCase):
+class StreamTest(unittest.TestCase):
+    def assert_cut(self, stream, end):
+        """A player reads at 2 MB/s, and loses `stream` within 5 s after `end()` has returned."""
+        self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
+        end()
+        deadline = time.monotonic() + 5
+        try:
+            while stream.read(200_000):
+                self.assertLess(time.monotonic(), deadline, "the stream goes on")
+                time.sleep(0.1)
+        except (http.client.IncompleteRead, ConnectionError, ssl.SSLError):
+            return
+        self.assertGreater(stream.length, 0, "the whole film has arrived")
+
+
+class AccessTest(StreamTest):
     """Ann's home stands behind a reverse proxy, whose part the test plays. Bob is her friend."""
 
     @classmethod
@@ -90,19 +107,6 @@ class AccessTest(unittest.TestCase):
     def sign_in(self, person, name):
         return self.browser({"invitation": token_in(person.json("login", "invite")["url"]),
                              "name": name})
-
-    def assert_cut(self, stream, end):
-        """A player reads at 2 MB/s, and loses `stream` within 5 s after `end()` has returned."""
-        self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
-        end()
-        deadline = time.monotonic() + 5
-        try:
-            while stream.read(200_000):
-                self.assertLess(time.monotonic(), deadline, "the stream goes on")
-                time.sleep(0.1)
-        except (http.client.IncompleteRead, ConnectionError):
-            return
-        self.assertGreater(stream.length, 0, "the whole film has arrived")
 
     def test_a_stranger_sees_the_app_and_nothing_else(self):
         self.assertEqual(self.status("/"), 200)
@@ -174,8 +178,8 @@ class AccessTest(unittest.TestCase):
         self.assert_cut(self.open(link["mediaUrl"]), lambda: wait_for(
             "its end", lambda: self.status(link["url"]) == 410))
         for typed in ("0", "soon", "-1d", "99999d"):
-            self.assertEqual(self.ann.run("link", "create", self.big, "--expires", typed).returncode,
-                             USAGE)
+            refused = self.ann.run("link", "create", self.big, "--expires", typed)
+            self.assertEqual(refused.returncode, USAGE)
 
     def test_an_app_password_works_until_it_is_revoked(self):
         password = self.ann.json("app-password", "create", "Car")
@@ -183,7 +187,8 @@ class AccessTest(unittest.TestCase):
         self.assertNotIn(password["password"], json.dumps(self.ann.json("app-password", "ls")))
         self.assert_cut(self.open(rest("download", password, id=self.big)),
                         lambda: self.ann.json("app-password", "revoke", password["user"]))
-        self.assertEqual(self.json(rest("ping", password))["subsonic-response"]["error"]["code"], 40)
+        refused = self.json(rest("ping", password))["subsonic-response"]
+        self.assertEqual(refused["error"]["code"], 40)
 
     def test_a_guesser_is_slowed_down_and_locks_nobody_out(self):
         link = self.ann.json("link", "create", self.big)
@@ -227,6 +232,20 @@ class AccessTest(unittest.TestCase):
         self.assertEqual(self.cluster.api("session")["role"], "gateway")
         self.assertEqual(run("link", "revoke", link["url"]).returncode, OK)
         self.assertEqual(self.cluster.request(link["mediaUrl"])[0], 404)
+
+
+class ThroughTheEdgeTest(StreamTest):
+    def test_what_the_relays_have_buffered_does_not_outlast_a_revocation(self):
+        media = self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-access-"))
+        padded_film(pathlib.Path(media) / "Big.mp4", 96)
+        cluster = EdgeCluster([media])
+        self.addCleanup(cluster.close)
+        film = cluster.start().scanned(1).media_items()[0]["id"]
+        link = json.loads(cluster.run("link", "create", film, "--json").stdout)
+        connection = https_connection(**cluster.edge)
+        self.addCleanup(connection.close)
+        connection.request("GET", link["mediaUrl"].removeprefix(cluster.edge["url"]))
+        self.assert_cut(connection.getresponse(), lambda: cluster.run("link", "revoke", link["id"]))
 
 
 if __name__ == "__main__":
