@@ -10,8 +10,8 @@ const { chromium, devices } = createRequire(new URL("../../web/", import.meta.ur
 export const PATIENCE_MS = 30_000;
 
 /**
- * Starts Chromium with a clean profile and certificate checks on. Each line of stdin is a JSON array
- * of a step's name and arguments, and is answered by one line with its `result` or `error`.
+ * Starts Chromium with a clean profile and certificate checks on. Each line of stdin is a JSON
+ * array of a step's name and arguments, and is answered by one line with its `result` or `error`.
  */
 export async function serveSteps(steps, flags = []) {
   const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: flags });

@@ -21,7 +21,8 @@ from two_lans import on_host
 STEPS = Path(__file__).with_name("phone_steps.mjs")
 PLANTED = "Zanzibar"  # Every title begins with it.
 MARKER = b"hearth-media-marker-5e0c71"
-ALBUM, LONG_ALBUM, FILM, PHOTO = (f"{PLANTED} {word}" for word in ("Nights", "Live", "Ferry", "Bay"))
+ALBUM, LONG_ALBUM = f"{PLANTED} Nights", f"{PLANTED} Live"
+FILM, PHOTO = f"{PLANTED} Ferry", f"{PLANTED} Bay"
 TRACKS = [f"{PLANTED} {word}" for word in ("Sunset", "Dusk", "Night <&> Été")]
 TRACK_S, LONG_S, FILM_S, SEEK_S = 3, 40, 120, 100
 RED, GREEN, BLUE = range(3)
