@@ -68,7 +68,8 @@ class Visit:
     @step("A visit that shows everything says byebye at its end, and its URLs die")
     def show_everything_and_end(self):
         def is_scanned():
-            assert len(self.server.search('upnp:class derivedfrom "object.item"').objects) == 7
+            # Four tracks and two films. The cover is artwork, which is in no view.
+            assert len(self.server.search('upnp:class derivedfrom "object.item"').objects) == 6
 
         assert not upnp.discover(FRIENDS_LAN["tv"], patience=1.5), "DLNA is on without a visit"
         self.start("--allow", FRIENDS_LAN["tv"])

@@ -26,8 +26,8 @@ foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
     renderer_test.py visit_test.py
     addresses_test.py login_link_test.py content_test.py
     prober_test.py access_test.py edge_test.py setup_test.py
-    acme_test.py https_test.py  # They share https_site.py.
-    subsonic_test.py subsonic_clients_test.py  # They share subsonic_site.py.
+    acme_test.py https_test.py  # With https_site.py as their fixture.
+    subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
   cmake_path(GET file STEM stem)
   add_test(NAME system_${stem} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
@@ -40,8 +40,8 @@ set_tests_properties(system_accounts_test system_start_test system_hostile_test
   system_library_test system_membership_test system_quorum_loss_test system_shares_test
   system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
   system_serve_test system_edge_test system_acme_test PROPERTIES COST 90)
-# subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The tests
-# have no network, so a fixture installs the one from npm.
+# subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The
+# tests have no network, so a fixture installs the one from npm.
 add_test(NAME system_subsonic_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/subsonic_clients")
 set_tests_properties(system_subsonic_npm PROPERTIES LABELS system FIXTURES_SETUP subsonic_npm)
