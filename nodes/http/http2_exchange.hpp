@@ -4,7 +4,7 @@
 
 namespace hearth::http {
 
-/// The exchange on one stream of an HTTP/2 session. Aborting it resets only that stream.
+/// The exchange on one stream of an HTTP/2 session. See `Http2Session::abort`.
 class Http2Exchange final : public Exchange {
  public:
   Http2Exchange(std::shared_ptr<Http2Session> session, std::shared_ptr<Http2Stream> stream,

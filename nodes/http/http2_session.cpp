@@ -17,141 +17,15 @@ using StreamPhase = Http2Stream::Phase;
 constexpr std::uint32_t streams_max = 128;
 constexpr std::size_t bodies_bytes_max = 2U << 20U;  ///< Of the requests that are still arriving.
 constexpr std::size_t unsent_frames_max = 1024;      ///< For a client that asks and does not read.
-constexpr std::size_t frame_header_bytes = 9;
-/// With its header, a DATA frame fills one TLS record.
-constexpr std::size_t frame_payload_bytes = TlsTransport::record_bytes - frame_header_bytes;
 /// Large batches save system calls. On a slow path they would delay the next answer.
 constexpr std::size_t batch_bytes_min = 32U << 10U;
 constexpr std::size_t batch_bytes_max = 512U << 10U;
 constexpr Millis slow_flush{20};
+constexpr Millis abort_patience{2000};
 /// A body up to this size, such as JSON or a cover, is sent before larger ones.
 constexpr std::uint64_t small_body_bytes = 256U << 10U;
 
-std::string_view view_of(const std::uint8_t* bytes, std::size_t size) {
-  return {reinterpret_cast<const char*>(bytes), size};
-}
-
-/// nghttp2 copies the bytes and does not change them.
-std::uint8_t* bytes_for_nghttp2(const std::string& text) {
-  return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
-}
-
 }  // namespace
-
-/// What nghttp2 calls. Its signatures are longer than ours may be, hence the lambdas.
-struct Http2Session::Callbacks {
-  static Http2Session& of(void* session) { return *static_cast<Http2Session*>(session); }
-
-  static std::shared_ptr<Http2Stream> stream_in(StreamPhase phase, void* session, std::int32_t id) {
-    const auto found = of(session).streams_.find(id);
-    const bool is_there = found != of(session).streams_.end() && found->second->phase == phase;
-    return is_there ? found->second : nullptr;
-  }
-
-  static bool opens_request(const nghttp2_frame& frame) {
-    return frame.hd.type == NGHTTP2_HEADERS && frame.headers.cat == NGHTTP2_HCAT_REQUEST;
-  }
-
-  static int on_frame(nghttp2_session* /*nghttp2*/, const nghttp2_frame* frame, void* session) {
-    if (frame->hd.type == NGHTTP2_RST_STREAM) {
-      of(session).budget().count_reset();
-    }
-    const auto stream = stream_in(StreamPhase::receiving, session, frame->hd.stream_id);
-    const bool is_message = frame->hd.type == NGHTTP2_HEADERS || frame->hd.type == NGHTTP2_DATA;
-    if (stream && is_message &&
-        ((frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0 || stream->request.is_refused())) {
-      stream->phase = StreamPhase::answering;
-      stream->deadline.reset();
-      of(session).deferred_.emplace_back([session, stream] { of(session).dispatch(stream); });
-    }
-    return 0;
-  }
-
-  static void set_for_input(nghttp2_session_callbacks* callbacks) {
-    nghttp2_session_callbacks_set_on_begin_headers_callback(
-        callbacks, [](auto*, const nghttp2_frame* frame, void* session) {
-          if (opens_request(*frame)) {
-            of(session).open_stream(frame->hd.stream_id);
-          }
-          return 0;
-        });
-    nghttp2_session_callbacks_set_on_header_callback(
-        callbacks, [](auto*, const nghttp2_frame* frame, const auto* name, std::size_t name_size,
-                      const auto* value, std::size_t value_size, auto, void* session) {
-          const auto stream = stream_in(StreamPhase::receiving, session, frame->hd.stream_id);
-          if (stream && opens_request(*frame) && !stream->request.is_refused()) {
-            stream->request.add_field(view_of(name, name_size), view_of(value, value_size));
-            of(session).budget().count_decoded(sizeof(Field) + name_size + value_size);
-          }
-          return 0;
-        });
-    nghttp2_session_callbacks_set_on_data_chunk_recv_callback(
-        callbacks,
-        [](auto*, auto, std::int32_t id, const auto* bytes, std::size_t size, void* session) {
-          if (const auto stream = stream_in(StreamPhase::receiving, session, id)) {
-            of(session).receive_body(*stream, view_of(bytes, size));
-          }
-          return 0;
-        });
-    nghttp2_session_callbacks_set_on_frame_recv_callback(callbacks, &on_frame);
-    nghttp2_session_callbacks_set_on_stream_close_callback(
-        callbacks, [](auto*, std::int32_t id, auto, void* session) {
-          of(session).forget_stream(id);
-          return 0;
-        });
-  }
-
-  static void set_for_output(nghttp2_session_callbacks* callbacks) {
-    nghttp2_session_callbacks_set_send_data_callback(
-        callbacks,
-        [](auto*, nghttp2_frame* frame, const std::uint8_t* header, std::size_t size, auto*,
-           void* session) -> int {
-          auto& self = of(session);
-          const auto stream = stream_in(StreamPhase::answering, session, frame->hd.stream_id);
-          if (!stream) {
-            return NGHTTP2_ERR_TEMPORAL_CALLBACK_FAILURE;
-          }
-          self.send_frame(*stream, view_of(header, frame_header_bytes), size);
-          return self.transport_->queued() >= self.batch_bytes_ ? NGHTTP2_ERR_PAUSE : 0;
-        });
-  }
-
-  /// Says how long a stream's next DATA frame is. `send_frame` supplies its bytes.
-  static nghttp2_data_provider body_provider() {
-    return {{},
-            [](auto*, std::int32_t id, auto*, std::size_t room, std::uint32_t* flags, auto*,
-               void* session) -> ssize_t {
-              const auto stream = stream_in(StreamPhase::answering, session, id);
-              const auto left = stream ? stream->chunk.size() - stream->chunk_sent : 0;
-              if (!stream || (left == 0 && !stream->is_last_chunk)) {
-                return NGHTTP2_ERR_DEFERRED;
-              }
-              const auto size = std::min({left, room, frame_payload_bytes});
-              *flags |= NGHTTP2_DATA_FLAG_NO_COPY;
-              if (size == left && stream->is_last_chunk) {
-                *flags |= NGHTTP2_DATA_FLAG_EOF;
-              }
-              return static_cast<ssize_t>(size);
-            }};
-  }
-
-  static nghttp2_session* new_session(Http2Session& owner) {
-    nghttp2_session_callbacks* callbacks = nullptr;
-    nghttp2_option* option = nullptr;
-    nghttp2_session* session = nullptr;
-    if (nghttp2_session_callbacks_new(&callbacks) == 0 && nghttp2_option_new(&option) == 0) {
-      set_for_input(callbacks);
-      set_for_output(callbacks);
-      nghttp2_option_set_no_closed_streams(option, 1);
-      if (nghttp2_session_server_new2(&session, callbacks, &owner, option) != 0) {
-        session = nullptr;
-      }
-    }
-    nghttp2_option_del(option);
-    nghttp2_session_callbacks_del(callbacks);
-    return session;
-  }
-};
 
 Http2Session::Http2Session(std::shared_ptr<TlsTransport> transport,
                            std::shared_ptr<const SessionContext> context,
@@ -159,7 +33,7 @@ Http2Session::Http2Session(std::shared_ptr<TlsTransport> transport,
     : transport_(std::move(transport)),
       context_(std::move(context)),
       closed_(std::move(closed)),
-      nghttp2_(Callbacks::new_session(*this), &nghttp2_session_del),
+      nghttp2_(new_nghttp2_session(), &nghttp2_session_del),
       idle_until_(EventLoop::now() + context_->limits.head_deadline),
       batch_bytes_(batch_bytes_min) {}
 
@@ -174,6 +48,7 @@ void Http2Session::start() {
     close();
     return;
   }
+  ping();
   sweep();
   read_more();
 }
@@ -267,19 +142,11 @@ void Http2Session::send_head(Http2Stream& stream, const Fields& fields, std::uin
     return;
   }
   budget().count_response(body_bytes == length_unknown ? 0 : body_bytes);
-  std::vector<nghttp2_nv> pairs;
-  pairs.reserve(fields.all().size());
-  for (const auto& field : fields.all()) {
-    pairs.push_back({bytes_for_nghttp2(field.name), bytes_for_nghttp2(field.value),
-                     field.name.size(), field.value.size(), NGHTTP2_NV_FLAG_NONE});
-  }
   // Large bodies take turns, so that a download does not hold up a track.
-  const bool is_large = body_bytes > small_body_bytes;
-  const nghttp2_extpri priority{is_large ? 3U : 2U, is_large ? 1 : 0};
+  stream.is_large = body_bytes > small_body_bytes;
+  const nghttp2_extpri priority{stream.is_large ? 3U : 2U, stream.is_large ? 1 : 0};
   nghttp2_session_change_extpri_stream_priority(nghttp2_.get(), stream.id, &priority, 1);
-  const auto body = Callbacks::body_provider();
-  if (nghttp2_submit_response(nghttp2_.get(), stream.id, pairs.data(), pairs.size(),
-                              body_bytes == 0 ? nullptr : &body) != 0) {
+  if (!submit_response(stream.id, fields, body_bytes != 0)) {
     reset(stream, NGHTTP2_INTERNAL_ERROR);
   } else if (body_bytes == 0) {
     complete(stream);
@@ -314,6 +181,7 @@ void Http2Session::send_frame(Http2Stream& stream, std::string_view header, std:
     transport_->encrypt(header);
     transport_->encrypt(view_of(payload, bytes));
   }
+  window_.on_sent(bytes);
   stream.chunk_sent += bytes;
   if (stream.chunk_sent != stream.chunk.size()) {
     return;
@@ -324,6 +192,24 @@ void Http2Session::send_frame(Http2Stream& stream, std::string_view header, std:
   deferred_.push_back(std::exchange(stream.taken, nullptr));
   if (stream.is_last_chunk) {
     complete(stream);
+  }
+}
+
+std::uint64_t Http2Session::ping() {
+  const auto number = window_.on_ping(EventLoop::now());
+  nghttp2_submit_ping(nghttp2_.get(), NGHTTP2_FLAG_NONE,
+                      reinterpret_cast<const std::uint8_t*>(&number));
+  return number;
+}
+
+void Http2Session::on_ping_ack(std::uint64_t number) {
+  window_.on_ack(number, EventLoop::now());
+  // A window that has closed needs a PING behind its last byte to open again.
+  if (window_.wants_ping()) {
+    ping();
+  }
+  for (const auto& [id, stream] : streams_) {
+    nghttp2_session_resume_data(nghttp2_.get(), id);
   }
 }
 
@@ -396,10 +282,27 @@ void Http2Session::reset(Http2Stream& stream, std::uint32_t code) {
 
 void Http2Session::abort(Http2Stream& stream) {
   const auto gone = std::exchange(stream.gone, nullptr);
+  if (stream.phase == StreamPhase::answering && stream.is_large) {
+    const auto check = [weak = weak_from_this(), number = ping()] {
+      if (const auto self = weak.lock()) {
+        self->check_abort(number);
+      }
+    };
+    abort_timers_.push_back(context_->loop.after(abort_patience, check));
+  }
   reset(stream, NGHTTP2_INTERNAL_ERROR);
   wake();
   if (gone) {
     gone();
+  }
+}
+
+void Http2Session::check_abort(std::uint64_t ping_number) {
+  abort_timers_.pop_front();
+  if (!window_.is_acknowledged(ping_number)) {
+    boost::system::error_code ignored;
+    transport_->socket().set_option(Transport::Socket::linger(true, 0), ignored);
+    close();
   }
 }
 

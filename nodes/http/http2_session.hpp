@@ -1,9 +1,11 @@
 #pragma once
 
 #include "nodes/http/connection.hpp"
+#include "nodes/http/delivery_window.hpp"
 #include "nodes/http/http2_stream.hpp"
 #include "nodes/http/tls_transport.hpp"
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <memory>
@@ -32,12 +34,16 @@ class Http2Session final : public Connection, public std::enable_shared_from_thi
   // For exchanges. They do nothing on a stream that is over.
   void send_head(Http2Stream& stream, const Fields& fields, std::uint64_t body_bytes);
   void send_chunk(Http2Stream& stream, Bytes chunk, bool is_last, std::function<void()> taken);
+  /// Resets only this stream. But if the reset of a large body is still stuck behind buffered bytes
+  /// after two seconds, the connection is reset, so that a revoked listener does not play on.
   void abort(Http2Stream& stream);
   [[nodiscard]] const SessionContext& context() const { return *context_; }
   [[nodiscard]] ConnectionBudget& budget() const { return *transport_->budget(); }
 
  private:
   struct Callbacks;
+  [[nodiscard]] nghttp2_session* new_nghttp2_session();
+  [[nodiscard]] bool submit_response(std::int32_t id, const Fields& fields, bool has_body);
 
   void read_more();
   void receive(std::string_view bytes);
@@ -47,12 +53,15 @@ class Http2Session final : public Connection, public std::enable_shared_from_thi
 
   void wake();
   void pump();
+  std::uint64_t ping();
+  void on_ping_ack(std::uint64_t number);
   void on_flushed(bool is_ok);
   void send_frame(Http2Stream& stream, std::string_view header, std::size_t bytes);
 
   void complete(Http2Stream& stream);
   void abandon(Http2Stream& stream);
   void reset(Http2Stream& stream, std::uint32_t code);
+  void check_abort(std::uint64_t ping_number);
   void forget_stream(std::int32_t id);
   void run_deferred();
   void sweep();
@@ -64,7 +73,9 @@ class Http2Session final : public Connection, public std::enable_shared_from_thi
   std::unique_ptr<nghttp2_session, void (*)(nghttp2_session*)> nghttp2_;
   std::map<std::int32_t, std::shared_ptr<Http2Stream>> streams_;
   std::vector<std::function<void()>> deferred_;  ///< Run when nghttp2 has returned.
+  DeliveryWindow window_;
   std::shared_ptr<void> sweep_timer_;
+  std::deque<std::shared_ptr<void>> abort_timers_;
   Instant idle_until_;  ///< Counts while there is no stream.
   std::optional<Instant> flushing_since_;
   std::size_t batch_bytes_;

@@ -9,6 +9,10 @@
 
 namespace hearth::http {
 
+[[nodiscard]] inline std::string_view view_of(const std::uint8_t* bytes, std::size_t size) {
+  return {reinterpret_cast<const char*>(bytes), size};
+}
+
 /// Http2Request assembles a request from the fields and data of one stream. nghttp2 has checked
 /// them against RFC 9113 section 8.
 class Http2Request {
@@ -44,7 +48,8 @@ struct Http2Stream {
   std::optional<Instant> deadline = {};  ///< None while the handler is at work.
   Phase phase = Phase::receiving;
 
-  Bytes chunk = {};  ///< The part of the body that is being sent.
+  bool is_large = false;  ///< Its body takes turns with others, and obeys the delivery window.
+  Bytes chunk = {};       ///< The part of the body that is being sent.
   std::size_t chunk_sent = 0;
   bool is_last_chunk = false;
   std::function<void()> taken = {};

@@ -56,6 +56,9 @@ void SessionExchange::end() {
 }
 
 void SessionExchange::abort() {
+  if (left_ != 0 && request_.is_secure) {
+    session_->reset_on_close(true);  // Relays then discard what they have buffered.
+  }
   begun_ = true;
   left_ = 0;
   session_->close();

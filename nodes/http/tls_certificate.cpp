@@ -73,7 +73,6 @@ int select_protocol(SSL* /*ssl*/, const unsigned char** chosen, unsigned char* c
 bool configure(SSL_CTX* context) {
   SSL_CTX_set_options(context, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION |
                                    SSL_OP_CIPHER_SERVER_PREFERENCE | SSL_OP_PRIORITIZE_CHACHA);
-  SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_read_ahead(context, 1);
   // Sessions resume by tickets alone, so a stranger leaves no state behind.
   SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);

@@ -11,6 +11,7 @@
 #include <fcntl.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <utility>
 
 namespace hearth::https {
@@ -45,6 +46,17 @@ std::string unpadded_base64url(std::string key) {
 void remove_quietly(const std::filesystem::path& path) {
   std::error_code ignored;
   std::filesystem::remove_all(path, ignored);
+}
+
+/// lego 4.9 leaves the mode of its account key to the umask.
+void make_files_private(const std::filesystem::path& folder) {
+  std::error_code error;
+  for (std::filesystem::recursive_directory_iterator entry(folder, error), end; entry != end;
+       entry.increment(error)) {
+    if (entry->is_regular_file(error)) {
+      ::chmod(entry->path().c_str(), 0600);
+    }
+  }
 }
 
 }  // namespace
@@ -156,6 +168,7 @@ LegoRun::Outcome LegoRun::collect() {
   const auto key = read_text_file(stem + ".key", lego_file_bytes_max);
   const auto chain = read_text_file(stem + ".crt", lego_file_bytes_max);
   remove_quietly(folder_ / "certificates");
+  make_files_private(folder_);
   if (key && chain) {
     return key.value() + chain.value();
   }
