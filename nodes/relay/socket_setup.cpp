@@ -37,6 +37,20 @@ void allow_stalls(int socket) {
   set(socket, IPPROTO_TCP, TCP_USER_TIMEOUT, 0);
 }
 
+std::chrono::microseconds round_trip_of(int socket) {
+  tcp_info info{};
+  socklen_t size = sizeof info;
+  ::getsockopt(socket, IPPROTO_TCP, TCP_INFO, &info, &size);
+  return std::chrono::microseconds(info.tcpi_rtt);
+}
+
+void bound_buffers(int from, int to, std::size_t bytes) {
+  set(from, SOL_SOCKET, SO_RCVBUF, static_cast<int>(bytes));
+  // Linux derives the largest window from the buffer only while it tunes that buffer itself.
+  set(from, IPPROTO_TCP, TCP_WINDOW_CLAMP, static_cast<int>(2 * bytes));
+  set(to, IPPROTO_TCP, TCP_NOTSENT_LOWAT, static_cast<int>(bytes));
+}
+
 Result<void> listen_for_data(int listener, const SocketSetup& setup) {
   tune_data_socket(listener);
   if (setup.buffer_bytes != 0) {

@@ -4,6 +4,7 @@
 
 #include "messages/base/result.hpp"
 
+#include <chrono>
 #include <cstddef>
 #include <string>
 
@@ -25,6 +26,12 @@ void tune_data_socket(int socket);
 
 /// Lets the peer stop reading for any time. Linux counts a closed window against the user timeout.
 void allow_stalls(int socket);
+
+/// The kernel's estimate, or zero.
+[[nodiscard]] std::chrono::microseconds round_trip_of(int socket);
+
+/// Lets about `bytes` wait unread in `from`, and as many unsent in `to`.
+void bound_buffers(int from, int to, std::size_t bytes);
 
 /// Makes the next close(2) a reset: what is queued is dropped, the peer hears at once.
 void reset_on_close(int socket);

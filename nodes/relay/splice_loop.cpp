@@ -247,6 +247,8 @@ void SpliceLoop::perform(const relay::Join& effect) {
   if (effect.may_stall) {
     allow_stalls(client->fd.get());
     allow_stalls(home->fd.get());
+    home->window.emplace(round_trip_of(home->fd.get()), now_);
+    bound_buffers(home->fd.get(), client->fd.get(), home->window->bytes());
   }
   enqueue(*client);  // Edges that came before count.
   enqueue(*home);
@@ -346,6 +348,9 @@ void SpliceLoop::pump(Leg& from) {
   const auto result = pump_.run(from);
   if (result.moved > 0) {
     machine_.moved(id, result.moved);
+    if (from.window && from.window->moved(result.moved, now_)) {
+      bound_buffers(from.fd.get(), from.other->fd.get(), from.window->bytes());
+    }
     auto& counter = from.is_home ? counters_.bytes_to_clients : counters_.bytes_to_homes;
     counter.fetch_add(result.moved, std::memory_order_relaxed);
     if (result.copied > 0) {

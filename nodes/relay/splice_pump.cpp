@@ -65,8 +65,9 @@ SplicePump::Step SplicePump::next(Leg& from, PumpResult& result) {
 }
 
 SplicePump::Step SplicePump::fill(Leg& from) {
-  const auto count = ::splice(from.fd.get(), nullptr, from.pipe.write_end.get(), nullptr,
-                              from.pipe.bytes, splice_flags);
+  const auto wanted = from.window ? from.window->bytes() : from.pipe.bytes;
+  const auto count =
+      ::splice(from.fd.get(), nullptr, from.pipe.write_end.get(), nullptr, wanted, splice_flags);
   if (count > 0) {
     from.in_pipe = static_cast<std::size_t>(count);
     return Step::went_on;

@@ -4,11 +4,13 @@
 // the kernel says EAGAIN.
 
 #include "actors/relay/relay_ports.hpp"
+#include "nodes/relay/flow_window.hpp"
 #include "nodes/relay/pipe_pool.hpp"
 #include "nodes/support/unique_fd.hpp"
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 namespace hearth {
@@ -28,6 +30,8 @@ struct Leg {
   bool muted = false;       ///< What comes out of it has no taker any more.
   Pipe pipe;                ///< Held while `in_pipe` > 0.
   std::size_t in_pipe = 0;  ///< Came from here, not yet taken for `other`.
+  /// Of the direction from a home to a browser.
+  std::optional<FlowWindow> window;
 };
 
 enum class Pumped : std::uint8_t {

@@ -1,6 +1,7 @@
 hearth_test(nodes
   SOURCES
     nodes/splice_engine_test.cpp
+  ALONE nodes/flow_window_test.cpp
   LINKS hearth::node_relay)
 
 hearth_test(nodes_web

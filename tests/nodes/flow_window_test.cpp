@@ -1,0 +1,32 @@
+#include "nodes/relay/flow_window.hpp"
+
+#include <gtest/gtest.h>
+
+namespace hearth {
+namespace {
+
+using namespace std::chrono_literals;
+
+/// The window after ten seconds of a reader that takes `bytes_per_ms`, as far as the window allows.
+std::size_t window_for(std::chrono::microseconds round_trip, std::uint64_t bytes_per_ms) {
+  Instant now{1h};
+  FlowWindow window(round_trip, now);
+  for (int ms = 0; ms < 10'000; ++ms) {
+    const auto allowed = window.bytes() * 1000 / static_cast<std::uint64_t>(round_trip.count());
+    window.moved(std::min<std::uint64_t>(bytes_per_ms, allowed), now += 1ms);
+  }
+  return window.bytes();
+}
+
+TEST(FlowWindow, StaysSmallForAPhoneOnAMobileNetwork) {
+  EXPECT_EQ(window_for(500us, 2500), FlowWindow::bytes_min);
+  EXPECT_LE(window_for(20ms, 2500), 2 * FlowWindow::bytes_min);
+}
+
+TEST(FlowWindow, GrowsUntilItDoesNotLimitAFastReader) {
+  EXPECT_EQ(window_for(50us, 1'000'000), FlowWindow::bytes_max);
+  EXPECT_GE(window_for(40ms, 25'000), 40U * 25'000);
+}
+
+}  // namespace
+}  // namespace hearth
