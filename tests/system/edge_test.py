@@ -14,7 +14,8 @@ import tempfile
 import unittest
 import urllib.parse
 
-from cluster import PROGRAM, EdgeCluster, alive, free_port, https_connection, padded_film, wait_for
+from cluster import (MEDIA, PROGRAM, EdgeCluster, alive, free_port, https_connection, padded_film,
+                     wait_for)
 from serve_test import CONFLICT, NOT_FOUND, USAGE, Machine
 
 FILM_MIB = 8
@@ -262,6 +263,38 @@ class CommandsTest(unittest.TestCase):
             self.assertIsNone(self.serve(*flags)["edge"])
             self.assertRaises(ConnectionRefusedError, connect, f"127.0.0.1:{self.port}")
         self.assertEqual(len(self.wait_until_healthy(self.server)["nodes"]), 2)
+
+    def start_ca(self):
+        """Runs the CA of `hearth up --edge`. Returns its root's path and a home's flags for it."""
+        ca, port = self.machine("ca"), free_port()
+        ca.data.mkdir(parents=True)
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-subj",
+                        "/CN=a", "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout",
+                        "server.key", "-out", "server.pem"], cwd=ca.data, capture_output=True,
+                       check=True)
+        ca.start("test-ca", "--acme", port, "--management", free_port(), "--dns", free_port(),
+                 "--edge-host", "127.0.0.1", "--edge-port", self.port, "--ready-fd", 1,
+                 until="ready")
+        return ca.data / "current_root.pem", ("--acme-directory", f"https://127.0.0.1:{port}/dir",
+                                              "--acme-ca", ca.data / "server.pem")
+
+    def test_a_running_home_gets_its_name_when_the_server_gains_a_domain(self):
+        def ready():
+            status = json.loads(home.attempt("https", "status", "--json").stdout)
+            return status["state"] == "ready" and status
+
+        invitation = self.serve("--public", "127.0.0.1:21000")["invitation"]
+        root, acme = self.start_ca()
+        home = self.machine("home")
+        home.start("home", "--join", invitation, "--account", "ann", "--media", MEDIA, "--admin",
+                   "127.0.0.1:0", "--https", *acme, until="node.ready")
+        self.serve("--domain", f"homes.hearth.test:{self.port}")
+        url = wait_for("the certificate", ready, 90, 0.5)["url"]
+        self.assertRegex(url, rf"^https://[a-z2-7]{{26}}\.homes\.hearth\.test:{self.port}$")
+        self.assertTrue(json.loads(home.run("login", "invite", "--json"))["url"].startswith(url))
+        with contextlib.closing(https_connection(url, f"127.0.0.1:{self.port}", root)) as browser:
+            browser.request("GET", "/")
+            self.assertEqual(browser.getresponse().status, 200)
 
     def test_an_edge_is_permitted_by_hand_while_the_server_runs(self):
         self.serve("--public", "127.0.0.1:21000")
