@@ -11,6 +11,7 @@
 #include <sys/sendfile.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/uio.h>
 #include <unistd.h>
 #include <utility>
 #include <variant>
@@ -107,6 +108,21 @@ void FileContent::read(std::uint64_t offset, std::size_t bytes, OnRead done) {
           reply(self->read_now(offset, bytes));
         }
       });
+}
+
+void FileContent::read_cached(std::uint64_t offset, std::size_t bytes, OnRead done) {
+  if (reads_without_waiting_) {
+    Bytes chunk(bytes);
+    const iovec into{chunk.data(), bytes};
+    const auto got = ::preadv2(fd(), &into, 1, static_cast<off_t>(offset), RWF_NOWAIT);
+    // FUSE and network file systems, where fstat(2) may block too, refuse the flag.
+    reads_without_waiting_ = got >= 0 || errno == EAGAIN;
+    if (got == static_cast<ssize_t>(bytes) && check_unchanged()) {
+      done(std::move(chunk));
+      return;
+    }
+  }
+  read(offset, bytes, std::move(done));
 }
 
 Result<Bytes> FileContent::read_now(std::uint64_t offset, std::size_t bytes) const {

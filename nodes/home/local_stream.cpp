@@ -81,8 +81,13 @@ void LocalStream::read_more() {
   }
   is_reading_ = true;
   start_deadline();
-  content_->read(fetch_.offset, std::min(fetch_.end - fetch_.offset, local_chunk_bytes),
-                 mailbox_.to(weak_from_this(), &LocalStream::on_read));
+  const auto bytes = std::min(fetch_.end - fetch_.offset, local_chunk_bytes);
+  auto done = mailbox_.to(weak_from_this(), &LocalStream::on_read);
+  if (auto* file = dynamic_cast<FileContent*>(content_.get())) {
+    file->read_cached(fetch_.offset, bytes, std::move(done));
+  } else {
+    content_->read(fetch_.offset, bytes, std::move(done));
+  }
 }
 
 void LocalStream::on_read(Result<Bytes> bytes) {
