@@ -11,7 +11,7 @@ namespace hearth::http {
 namespace {
 
 namespace asio = boost::asio;
-using tcp = asio::ip::tcp;
+using Tcp = asio::ip::tcp;
 using ErrorCodeOf = boost::system::error_code;
 
 constexpr int backlog = 1024;
@@ -23,7 +23,7 @@ void close_on_exec(Socket& socket) {
   ::fcntl(socket.native_handle(), F_SETFD, FD_CLOEXEC);
 }
 
-std::string text_of(const tcp::endpoint& endpoint) {
+std::string text_of(const Tcp::endpoint& endpoint) {
   const auto address = endpoint.address().to_string();
   return endpoint.address().is_v6() ? fmt::format("[{}]:{}", address, endpoint.port())
                                     : fmt::format("{}:{}", address, endpoint.port());
@@ -46,9 +46,9 @@ Result<void> Listener::listen(const std::string& host, std::uint16_t port) {
 
 ErrorCodeOf Listener::listen_at_all(const std::string& host) {
   ErrorCodeOf error;
-  tcp::resolver resolver{loop_.context()};
+  Tcp::resolver resolver{loop_.context()};
   const auto found =
-      resolver.resolve(host, "0", tcp::resolver::passive | tcp::resolver::numeric_service, error);
+      resolver.resolve(host, "0", Tcp::resolver::passive | Tcp::resolver::numeric_service, error);
   if (error) {
     return error;
   }
@@ -68,15 +68,15 @@ ErrorCodeOf Listener::listen_at_all(const std::string& host) {
 
 ErrorCodeOf Listener::listen_at(const asio::ip::address& address) {
   ErrorCodeOf error;
-  tcp::acceptor acceptor{loop_.context()};
-  const tcp::endpoint endpoint{address, port_};
+  Tcp::acceptor acceptor{loop_.context()};
+  const Tcp::endpoint endpoint{address, port_};
   acceptor.open(endpoint.protocol(), error);
   if (error) {
     return error;
   }
   close_on_exec(acceptor);
   ErrorCodeOf ignored;
-  acceptor.set_option(tcp::acceptor::reuse_address(true), ignored);
+  acceptor.set_option(Tcp::acceptor::reuse_address(true), ignored);
   if (address.is_v6()) {
     // "::" stands for every address, IPv4 included.
     acceptor.set_option(asio::ip::v6_only(!address.is_unspecified()), ignored);
@@ -117,7 +117,7 @@ std::vector<std::string> Listener::listening() const {
 
 void Listener::accept(Acceptor& acceptor) {
   acceptor.async_accept(
-      [self = shared_from_this(), &acceptor](const ErrorCodeOf& error, tcp::socket socket) {
+      [self = shared_from_this(), &acceptor](const ErrorCodeOf& error, Tcp::socket socket) {
         if (!acceptor.is_open()) {
           return;
         }
@@ -127,7 +127,7 @@ void Listener::accept(Acceptor& acceptor) {
         }
         close_on_exec(socket);
         ErrorCodeOf ignored;
-        socket.set_option(tcp::no_delay(true), ignored);
+        socket.set_option(Tcp::no_delay(true), ignored);
         socket.set_option(asio::socket_base::keep_alive(true), ignored);
         self->welcome_(std::move(socket));
         self->accept(acceptor);

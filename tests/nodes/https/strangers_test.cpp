@@ -16,7 +16,7 @@ namespace {
 
 /// "/login" authenticates, "/hang" is never answered, and "/N" has N bytes.
 class Strangers : public testing::Test {
- protected:
+ public:
   ~Strangers() override {
     loop.stop();
     server.reset();
