@@ -83,3 +83,5 @@ hearth_fuzz(subsonic
   SOURCES fuzz_subsonic.cpp SEEDS fuzz/corpus/subsonic LINKS hearth::node_subsonic)
 target_include_directories(subsonic_fuzz PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_subsonic_internal")
+hearth_fuzz(public_site
+  SOURCES fuzz_public_site.cpp SEEDS fuzz/corpus/public_site LINKS hearth::node_https)
