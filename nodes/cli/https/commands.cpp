@@ -46,7 +46,8 @@ void print_status(const Json& status) {
 }
 
 /// Without a `choice` it only reads.
-Result<Json> ask_home(const ConnectionOptions& options, std::optional<bool> choice) {
+Result<Json> ask_home(ConnectionOptions options, std::optional<bool> choice) {
+  options.prefers_home = true;
   const auto connection = find_connection(options, process_environment);
   if (!connection) {
     return connection.error();
