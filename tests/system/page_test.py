@@ -6,6 +6,7 @@ import pathlib
 import shutil
 import subprocess
 import tempfile
+import tomllib
 import unittest
 
 from cluster import MEDIA, Cluster, EdgeCluster, free_port, wait_for
@@ -80,8 +81,10 @@ class PageTest(unittest.TestCase):
 
     def test_phone(self):
         token = (self.cluster.data / "home/token").read_text()
+        host = self.cluster.one("home")["admin"].rsplit(":", 1)[0]
+        ports = tomllib.loads((self.cluster.data / "ports.toml").read_text())
         run_steps("phone", login=self.login, url=self.cluster.edge["url"],
-                  homeLogin=f"http://{self.cluster.one('home')['listen']}/login?token={token}")
+                  homeLogin=f"http://{host}:{ports['home']['http']}/login?token={token}")
 
 
 class AccountTest(unittest.TestCase):

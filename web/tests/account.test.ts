@@ -51,8 +51,12 @@ test("a second home is let in by its code, and can be chosen", async () => {
   await button(page, "Let it in").click();
   await says(page, "Barn is in.");
   await go(page, "#/films");
-  await page.reload();
   const chooser = page.getByRole("combobox", { name: "Library" });
+  await until("the gateway lists the home", async () => {
+    await page.reload();
+    await heading(page, "Films");
+    return chooser.isVisible();
+  });
   await chooser.selectOption({ label: "Demo home" });
   await says(page, "Colours in Motion");
   await chooser.selectOption({ label: "Barn" });

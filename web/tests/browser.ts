@@ -19,7 +19,10 @@ const browser = await chromium.launch({
   executablePath: execFileSync("sh", ["-c", "command -v chromium"]).toString().trim(),
   args: ["--no-sandbox", "--disable-gpu", "--mute-audio"],
 });
-after(() => browser.close());
+after(async () => {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+  await browser.close();
+});
 
 const faults: string[] = [];
 afterEach(() => assert.deepEqual(faults.splice(0), [], "script errors or policy violations"));

@@ -27,6 +27,8 @@ test("the app is locked until the link is followed, also from another site", asy
   await stranger.evaluate((link) => void (location.href = link), site.login);
   await stranger.getByRole("navigation", { name: "Main" }).waitFor();
   assert.equal(await stranger.evaluate(async () => (await fetch("/api/v1/homes")).status), 401);
+  assert.equal(await stranger.evaluate(async () => (await fetch("/page.js")).status), 200);
+  assert.equal((await fetch(`${origin}/page.js`)).status, 401);
   await stranger.context().close();
 });
 
@@ -53,6 +55,7 @@ test("the first load is at most 150 kB, and its files are cached for good", asyn
 test("Chromium finds nothing wrong with the manifest and its icons", async () => {
   const tools = await page.context().newCDPSession(page);
   const { installabilityErrors } = await tools.send("Page.getInstallabilityErrors");
+  await tools.detach();
   assert.deepEqual(
     installabilityErrors.filter(({ errorId }) => errorId !== "in-incognito"),
     [],
@@ -96,14 +99,21 @@ test("a folder leads down and up again", async () => {
 test("a long list renders a screenful, reaches its end, and keeps its place", async () => {
   await find(page, "Long");
   await says(page, "Entry 1");
+  // The key scrolls smoothly, and that must be over before the place is chosen.
+  const atRest = page.evaluate(
+    () => new Promise((settle) => addEventListener("scrollend", () => settle(0))),
+  );
   await page.keyboard.press("End");
+  await atRest;
   await says(page, "Entry 450");
   assert.ok((await titles()).length < 40);
   await page.evaluate(() => scrollTo(0, 12_345));
+  await says(page, "Entry 205");
+  const place = await page.evaluate(() => scrollY);
   await page.getByRole("link", { name: "Albums" }).click();
   await heading(page, "Albums");
   await page.goBack();
-  await until("the place is restored", async () => (await page.evaluate(() => scrollY)) === 12_345);
+  await until("the place is restored", async () => (await page.evaluate(() => scrollY)) === place);
   await says(page, "Entry 205");
 });
 

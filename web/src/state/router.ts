@@ -23,7 +23,7 @@ let depth = enter(0);
 function restoreScroll(top: number): void {
   const inputs = ["wheel", "pointerdown", "keydown"];
   const observer = new ResizeObserver(() => scrollTo(0, top));
-  const timer = setTimeout(() => stopRestoring(), 4000);
+  const timer = setTimeout(() => stopRestoring(), 15_000);
   const stop = () => {
     observer.disconnect();
     clearTimeout(timer);
