@@ -121,14 +121,11 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
   }
 
   std::shared_ptr<ConnectionBudget> budget_for(std::uint64_t number) {
-    const auto holds_more = [&loop = context_->loop, check = bound(&Impl::limit_memory, number)] {
-      loop.post(check);
-    };
-    const auto reached = [context = context_](std::string_view reason) {
-      context->count_refusal(reason);
-    };
-    return std::make_shared<ConnectionBudget>(
-        limits_, ConnectionBudget::Ports{bound(&Impl::promote, number), holds_more, reached});
+    ConnectionBudget::Ports ports;
+    ports.lifted = bound(&Impl::promote, number);
+    ports.holds_more = bound(&Impl::limit_memory_soon, number);
+    ports.reached = [context = context_](std::string_view why) { context->count_refusal(why); };
+    return std::make_shared<ConnectionBudget>(limits_, std::move(ports));
   }
 
   void shake_hands(std::uint64_t number, const std::shared_ptr<TlsTransport>& transport) {
@@ -191,6 +188,10 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
       context_->count_refusal(idle != crowd->end() ? "evicted" : "connections_full");
       drop(idle != crowd->end() ? *idle : *crowd->rbegin());
     }
+  }
+
+  void limit_memory_soon(std::uint64_t number, Client& /*client*/) {
+    context_->loop.post(bound(&Impl::limit_memory, number));
   }
 
   void limit_memory(std::uint64_t /*number*/, Client& /*client*/) {
