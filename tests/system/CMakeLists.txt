@@ -55,5 +55,5 @@ set_tests_properties(system_load_test system_page_test PROPERTIES RUN_SERIAL ON)
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
 set_property(TEST system_page_test APPEND PROPERTY FIXTURES_REQUIRED web_tools)
-# It waits for several rounds of bills.
-set_tests_properties(system_edge_test PROPERTIES TIMEOUT 600)
+# One waits for several rounds of bills, and the other visits every screen.
+set_tests_properties(system_edge_test system_page_test PROPERTIES TIMEOUT 600)
