@@ -9,6 +9,8 @@ namespace {
 constexpr std::size_t marks_max = 256;
 constexpr std::uint64_t window_bytes_max = 32U << 20U;
 constexpr Millis queue_time{300};
+/// On a fast path a longer queue gains nothing, and pushes the buffers out of the CPU's cache.
+constexpr std::uint64_t queue_bytes_max = 2U << 20U;
 
 }  // namespace
 
@@ -35,11 +37,16 @@ void DeliveryWindow::on_ack(std::uint64_t number, Instant now) {
   last_acked_ = number;
   acks_.push_back({number, ping->bytes, now});
   pings_.erase(pings_.begin(), ping + 1);
-  const auto horizon = now - 2 * *round_trip_ - queue_time;
+  const auto span = 2 * *round_trip_ + queue_time;
+  const auto horizon = now - span;
   while (acks_.size() > marks_max || (acks_.size() > 1 && acks_[1].at <= horizon)) {
     acks_.pop_front();
   }
-  bytes_ = std::clamp(acks_.back().bytes - acks_.front().bytes, bytes_min, window_bytes_max);
+  const auto delivered = acks_.back().bytes - acks_.front().bytes;
+  const auto queued = delivered * static_cast<std::uint64_t>(queue_time.count()) /
+                      static_cast<std::uint64_t>(std::chrono::ceil<Millis>(span).count());
+  bytes_ = std::clamp(delivered - queued + std::min(queued, queue_bytes_max), bytes_min,
+                      window_bytes_max);
 }
 
 bool DeliveryWindow::is_open() const {

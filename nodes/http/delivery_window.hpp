@@ -12,7 +12,8 @@ namespace hearth::http {
 ///
 /// Relays between home and browser buffer megabytes, which TCP here cannot see and behind which a
 /// seek would wait. The client acknowledges a PING when it has read all that came before, so PINGs
-/// measure the whole path. The window is what arrived in the last two round trips plus 300 ms.
+/// measure the whole path. The window is what arrived in the last two round trips plus 300 ms,
+/// of which the 300 ms count for at most 2 MiB.
 class DeliveryWindow {
  public:
   static constexpr std::uint64_t bytes_min = 512U << 10U;
