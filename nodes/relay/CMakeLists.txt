@@ -2,7 +2,8 @@
 hearth_layer(node_relay FOLDER nodes/relay
   SOURCES pipe_pool.cpp socket_setup.cpp splice_engine.cpp splice_loop.cpp splice_pump.cpp
     splice_thread.cpp
-  HEADERS flow_window.hpp pipe_pool.hpp socket_setup.hpp splice_engine.hpp splice_thread.hpp
+  HEADERS flow_window.hpp pipe_pool.hpp read_batcher.hpp
+    socket_setup.hpp splice_engine.hpp splice_thread.hpp
   INTERNAL splice_loop.hpp splice_pump.hpp
   PUBLIC hearth::machines hearth::node_support
   PRIVATE hearth::node_socket)

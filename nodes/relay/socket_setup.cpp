@@ -51,6 +51,10 @@ void bound_buffers(int from, int to, std::size_t bytes) {
   set(to, IPPROTO_TCP, TCP_NOTSENT_LOWAT, static_cast<int>(bytes));
 }
 
+void wake_after_bytes(int socket, std::size_t bytes) {
+  set(socket, SOL_SOCKET, SO_RCVLOWAT, static_cast<int>(bytes));
+}
+
 Result<void> listen_for_data(int listener, const SocketSetup& setup) {
   tune_data_socket(listener);
   if (setup.buffer_bytes != 0) {

@@ -33,6 +33,9 @@ void allow_stalls(int socket);
 /// Lets about `bytes` wait unread in `from`, and as many unsent in `to`.
 void bound_buffers(int from, int to, std::size_t bytes);
 
+/// epoll reports the socket readable only when so much has arrived, or its buffer is full.
+void wake_after_bytes(int socket, std::size_t bytes);
+
 /// Makes the next close(2) a reset: what is queued is dropped, the peer hears at once.
 void reset_on_close(int socket);
 

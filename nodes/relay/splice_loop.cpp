@@ -18,6 +18,8 @@ namespace {
 
 constexpr int events_max = 512;
 constexpr int accepts_per_turn = 64;
+/// Linux lowers it to half of the receive buffer.
+constexpr std::size_t batch_bytes = 512U << 10U;
 constexpr std::uint64_t bell_tag = ~std::uint64_t{0};
 constexpr std::uint64_t listener_tag = std::uint64_t{1} << 63U;  ///< Above every connection id.
 
@@ -84,6 +86,7 @@ void SpliceLoop::run() {
       }
     }
     read_wanted();
+    read_batches();
     run_queue();
     if (const auto due = machine_.next_tick(); due && *due <= now_) {
       apply(machine_.tick(now_));
@@ -98,7 +101,10 @@ int SpliceLoop::wait_ms() const {
   if (!turns_.empty() || !wanted_.empty()) {
     return 0;
   }
-  const auto due = machine_.next_tick();
+  auto due = machine_.next_tick();
+  if (const auto batch = batcher_.due_at(); batch && (!due || *batch < *due)) {
+    due = batch;
+  }
   if (!due) {
     return -1;
   }
@@ -348,8 +354,8 @@ void SpliceLoop::pump(Leg& from) {
   const auto result = pump_.run(from);
   if (result.moved > 0) {
     machine_.moved(id, result.moved);
-    if (from.window && from.window->moved(result.moved, now_)) {
-      bound_buffers(from.fd.get(), from.other->fd.get(), from.window->bytes());
+    if (from.window) {
+      pace(from, result.moved);
     }
     auto& counter = from.is_home ? counters_.bytes_to_clients : counters_.bytes_to_homes;
     counter.fetch_add(result.moved, std::memory_order_relaxed);
@@ -364,6 +370,29 @@ void SpliceLoop::pump(Leg& from) {
     case Pumped::from_broken: return on_broken(id);
     case Pumped::to_broken: return on_broken(to);
     case Pumped::muted: return from.other->finished ? on_broken(to) : void();
+  }
+}
+
+void SpliceLoop::pace(Leg& from, std::uint64_t moved) {
+  if (from.window->moved(moved, now_)) {
+    bound_buffers(from.fd.get(), from.other->fd.get(), from.window->bytes());
+  }
+  if (batcher_.moved(from.id, moved, now_)) {
+    from.is_batched = true;
+    wake_after_bytes(from.fd.get(), batch_bytes);
+  }
+}
+
+void SpliceLoop::read_batches() {
+  for (const auto& [id, is_fast] : batcher_.due(now_)) {
+    if (auto* leg = find(id)) {
+      if (!is_fast) {
+        leg->is_batched = false;
+        wake_after_bytes(leg->fd.get(), 1);
+      }
+      leg->readable = true;
+      enqueue(*leg);
+    }
   }
 }
 

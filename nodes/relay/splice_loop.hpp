@@ -2,6 +2,7 @@
 // The engine's thread: waits for sockets, feeds the engine machine, carries out its effects.
 
 #include "nodes/relay/pipe_pool.hpp"
+#include "nodes/relay/read_batcher.hpp"
 #include "nodes/relay/splice_engine.hpp"
 #include "nodes/relay/splice_pump.hpp"
 #include "nodes/relay/splice_thread.hpp"
@@ -58,6 +59,8 @@ class SpliceLoop {
   void read_preface(Leg& leg);
   void read_wanted();
   void pump(Leg& from);
+  void pace(Leg& from, std::uint64_t moved);
+  void read_batches();
   void on_drained(Leg& leg);
   void on_broken(relay::ConnectionId id);
   void run_queue();
@@ -73,6 +76,7 @@ class SpliceLoop {
   SpliceCounters& counters_;
   PipePool pipes_;
   SplicePump pump_;
+  ReadBatcher batcher_;
   UniqueFd epoll_;
   UniqueFd spare_;  ///< Given up for a moment to refuse a connection when descriptors run out.
   Instant now_{};

@@ -1,5 +1,6 @@
 #include "nodes/relay/splice_pump.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <fcntl.h>
 #include <sys/socket.h>
@@ -65,11 +66,14 @@ SplicePump::Step SplicePump::next(Leg& from, PumpResult& result) {
 }
 
 SplicePump::Step SplicePump::fill(Leg& from) {
-  const auto wanted = from.window ? from.window->bytes() : from.pipe.bytes;
+  const auto wanted =
+      from.window ? std::min(from.window->bytes(), from.pipe.bytes) : from.pipe.bytes;
   const auto count =
       ::splice(from.fd.get(), nullptr, from.pipe.write_end.get(), nullptr, wanted, splice_flags);
   if (count > 0) {
     from.in_pipe = static_cast<std::size_t>(count);
+    // Reading on at once would only pick up the first segments of the next batch.
+    from.readable = !from.is_batched || from.hung_up || from.in_pipe >= wanted / 2;
     return Step::went_on;
   }
   if (count == 0) {

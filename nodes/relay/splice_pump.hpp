@@ -32,6 +32,7 @@ struct Leg {
   std::size_t in_pipe = 0;  ///< Came from here, not yet taken for `other`.
   /// Of the direction from a home to a browser.
   std::optional<FlowWindow> window;
+  bool is_batched = false;  ///< It is read again soon, even without an edge: see `ReadBatcher`.
 };
 
 enum class Pumped : std::uint8_t {

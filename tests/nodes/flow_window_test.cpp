@@ -1,5 +1,7 @@
 #include "nodes/relay/flow_window.hpp"
 
+#include "nodes/relay/read_batcher.hpp"
+
 #include <gtest/gtest.h>
 
 namespace hearth {
@@ -26,6 +28,19 @@ TEST(FlowWindow, StaysSmallForAPhoneOnAMobileNetwork) {
 TEST(FlowWindow, GrowsUntilItDoesNotLimitAFastReader) {
   EXPECT_EQ(window_for(50us, 1'000'000), FlowWindow::bytes_max);
   EXPECT_GE(window_for(40ms, 25'000), 40U * 25'000);
+}
+
+TEST(ReadBatcher, BatchesAStreamOnlyWhileItIsFastAndThenReadsItsTail) {
+  Instant now{1h};
+  ReadBatcher batcher;
+  EXPECT_FALSE(batcher.moved(1, 1500, now));
+  EXPECT_FALSE(batcher.due_at());
+  EXPECT_TRUE(batcher.moved(1, 65'536, now));
+  EXPECT_TRUE(batcher.due(now + 1ms).empty());
+  EXPECT_TRUE(batcher.due(now += 2ms).at(0).is_fast);
+  EXPECT_FALSE(batcher.moved(1, 1500, now));
+  EXPECT_FALSE(batcher.due(now += 2ms).at(0).is_fast);
+  EXPECT_FALSE(batcher.due_at());
 }
 
 }  // namespace
