@@ -1,17 +1,27 @@
+import { computed, effect } from "@preact/signals";
 import { render } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { get } from "./api/client";
 import { linkSecret } from "./api/library";
 import type { Setup } from "./api/types";
 import { useLoad } from "./lib/use_load";
 import { connectMediaSession, film } from "./player/media_session";
 import * as player from "./player/player";
+import { queueOf } from "./player/queue";
 import { keepQueueAtHome } from "./player/saved_queue";
 import { SharedPage } from "./screens/shared";
 import { LockedScreen, SignInScreen } from "./screens/sign_in";
 import { Shell } from "./shell";
 import { go, replace, route } from "./state/router";
-import { can, connectionError, isSignedIn, loadSession, session } from "./state/session";
+import {
+  can,
+  connectionError,
+  isSignedIn,
+  loadSession,
+  session,
+  signedIn,
+  watchLogin,
+} from "./state/session";
 import { closeDialogs, Overlays } from "./ui/dialog";
 import { Failure, lazy, Loading, Solo } from "./ui/states";
 import "./styles/base.css";
@@ -28,6 +38,8 @@ function SignedIn() {
   useEffect(
     () => () => {
       player.pause();
+      // Otherwise a media key could play the rest of the buffer.
+      if (session.peek() !== "locked") player.load(queueOf([]));
       closeDialogs();
     },
     [],
@@ -37,7 +49,6 @@ function SignedIn() {
 }
 
 function App() {
-  const wasSignedIn = useRef(false);
   const [name, secret] = route.value.parts;
   if (session.value === "locked") return <LockedScreen />;
   if (!session.value) {
@@ -48,14 +59,8 @@ function App() {
       </Solo>
     );
   }
-  wasSignedIn.current ||= isSignedIn.value;
   if (isSignedIn.value) return <SignedIn />;
-  return (
-    <SignInScreen
-      secret={name === "signin" ? secret : undefined}
-      wasSignedIn={wasSignedIn.current}
-    />
-  );
+  return <SignInScreen secret={name === "signin" ? secret : undefined} />;
 }
 
 /** The space bar pauses and resumes, and "/" goes to the search. */
@@ -73,6 +78,11 @@ function onKeyDown(event: KeyboardEvent): void {
   }
 }
 
+const playsWithLogin = computed(
+  () => !!signedIn()?.login && (player.isPlaying.value || !!film.value),
+);
+
+effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectMediaSession();
 if (!linkSecret) keepQueueAtHome();

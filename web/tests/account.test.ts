@@ -38,6 +38,7 @@ test("a folder is shared with another account, and taken back", async () => {
   await button(page, "Share").click();
   await confirm(page, "Share");
   await says(page, "With ben, without an end");
+  await says(page, "shared: Demo home with ben");
   await inspect(page, "account");
   await button(page, /^Revoke .*Music for ben$/).click();
   await confirm(page, "Revoke");

@@ -96,6 +96,15 @@ test("a folder leads down and up again", async () => {
   await heading(page, "Music");
 });
 
+test("only folders with music below them can be played", async () => {
+  await button(page, "Shuffle").waitFor();
+  await go(page, "#/folders");
+  await page.locator(".virtual a", { hasText: /^(Photos|Pictures)/ }).click();
+  await heading(page, /^(Photos|Pictures)$/);
+  await inspect(page, "photo-folder");
+  assert.equal(await button(page, /^(Play|Shuffle)$/).count(), 0);
+});
+
 test("a long list renders a screenful, reaches its end, and keeps its place", async () => {
   await find(page, "Long");
   await says(page, "Entry 1");

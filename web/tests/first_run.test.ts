@@ -23,6 +23,7 @@ test("the first run leads from the folders to the phone's QR code", async () => 
   await button(page, "Join").click();
   await heading(page, "Save your recovery key");
   await inspect(page, "first-run-key");
+  assert.equal(await page.locator(".code, input").count(), 1);
   await button(page, "I have saved the key").click();
 
   const link = await page.getByRole("textbox", { name: "Sign-in link" }).inputValue();

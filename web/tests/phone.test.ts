@@ -54,9 +54,12 @@ test("a short code is approved on the phone, and revoking it stops the music", a
   await button(own, "Revoke Tablet").click();
   await confirm(own, "Revoke");
   await says(own, "Tablet is revoked.");
-  await go(tablet, "#/albums");
   await says(tablet, "its login was revoked");
   assert.equal((await playback(tablet)).isPlaying, false);
+  assert.equal(await tablet.locator("audio[src]").count(), 0);
+  await tablet.reload();
+  await says(tablet, "its login was revoked");
+  await inspect(tablet, "revoked");
   await tablet.context().close();
 });
 
@@ -112,6 +115,7 @@ test("signing out leads back to the sign-in screen", async () => {
   await button(own, "Sign out").click();
   await confirm(own, "Sign out");
   await heading(own, "Sign in to Hearth");
+  assert.equal(await own.getByRole("alert").count(), 0);
   await says(pc, "No phone or browser is signed in.");
 });
 
@@ -122,6 +126,18 @@ test("the home's own page turns phone access off and on", async () => {
   await button(home, "Turn off").click();
   await confirm(home, "Turn off");
   await says(home, "Phone access is off.");
+  await says(home, /accepts the terms .* Certificate Transparency logs/);
   await button(home, "Turn on phone access").click();
   assert.equal(await home.getByRole("textbox", { name: "Address" }).inputValue(), site.url);
+  // The cluster's certificate authority does not fail on request, so the answer is made up.
+  const problem = "the authority cannot be reached (dial tcp (IPv4): refused)";
+  await home.route("**/api/v1/https", (route) =>
+    route.fulfill({ json: { enabled: true, mode: "edge", state: "failing", problem } }),
+  );
+  assert.equal(await home.getByRole("alert").innerText(), "The authority cannot be reached.");
+  const detail = home.getByText("dial tcp (IPv4): refused", { exact: true });
+  assert.ok(await detail.isHidden());
+  await home.getByText("Technical details").click();
+  await detail.waitFor();
+  await inspect(home, "https-failing");
 });

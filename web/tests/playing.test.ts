@@ -120,6 +120,7 @@ test("a film in an old codec plays by HLS, with subtitles", async () => {
   await find(page, "Old Codec");
   await heading(page, "Old Codec");
   assert.match((await plays(page, 0.1, "video")).source, /^blob:/);
+  await page.getByRole("option", { name: "Highest (converted)" }).waitFor({ state: "attached" });
   await page.getByRole("combobox", { name: "Subtitles" }).selectOption({ label: "English" });
   const video = page.locator("video");
   await video.evaluate((film: HTMLVideoElement) => (film.currentTime = 45));
@@ -163,4 +164,43 @@ test("photos turn by key and by swipe, and HEIC is shown upright", async () => {
   await page.keyboard.press("Escape");
   await find(page, "Lawn");
   assert.deepEqual(await size("Lawn"), [64, 96]);
+});
+
+test("Back closes one dialog at a time, skips closed ones, and starts no film", async () => {
+  const dialogs = (count: number) =>
+    until(
+      `${count} dialogs are open`,
+      async () => (await page.locator("dialog").count()) === count,
+    );
+  const back = () => page.evaluate(() => history.back());
+  await find(page, "Colours in Motion");
+  await plays(page, 0.1, "video");
+  await page.getByRole("link", { name: "Photos" }).click();
+  await page.getByRole("link", { name: "Photos" }).click();
+  await button(page, "IMG_0002").click();
+  await button(page, "More for IMG_0002").click();
+  await dialogs(2);
+  await back();
+  await dialogs(1);
+  await button(page, "More for IMG_0002").click();
+  await page.keyboard.press("Escape");
+  await dialogs(1);
+  await back();
+  await dialogs(0);
+  await bar.getByRole("button", { name: "Open the player" }).click();
+  await dialogs(1);
+  await back();
+  await dialogs(0);
+  assert.match(page.url(), /#\/photos$/);
+  await button(page, "IMG_0002").click();
+  await button(page, "Close").click();
+  await back();
+  await heading(page, "Colours in Motion");
+  const video = page.locator("video");
+  await until("the film is loaded", () =>
+    video.evaluate((film: HTMLVideoElement) => film.readyState > 0),
+  );
+  assert.ok(await video.evaluate((film: HTMLVideoElement) => film.paused));
+  await page.goForward();
+  await heading(page, "Photos");
 });

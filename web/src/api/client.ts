@@ -42,7 +42,7 @@ export function unreachable(): ApiError {
   return new ApiError(message, 0);
 }
 
-function sentence(text: string): string {
+export function sentence(text: string): string {
   const capital = text.replace(
     /^[a-z]+(?=[ ,:])/,
     (word) => word[0]?.toUpperCase() + word.slice(1),

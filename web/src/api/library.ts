@@ -72,6 +72,28 @@ export async function fetchFiles(
   return files.slice(0, most);
 }
 
+const searchedFoldersMax = 12;
+
+/**
+ * Whether there is music in or below a container. Of a large tree only the beginning is read, and
+ * it counts as music unless that has photos or films.
+ */
+export async function mayHoldMusic(container: Item): Promise<boolean> {
+  const waiting = [container];
+  let hasOtherFiles = false;
+  for (let searched = 0; searched < searchedFoldersMax; searched += 1) {
+    const folder = waiting.shift();
+    if (!folder) return false;
+    const { items } = await fetchPage(childrenOf(folder), { limit: 100 });
+    if (items.some(({ kind }) => kind === "audio")) return true;
+    const folders = items.filter(({ kind }) => kind === "container");
+    hasOtherFiles ||= folders.length < items.length;
+    // The order alternates, so that neither a wide tree nor a deep branch uses up the search.
+    waiting.splice(searched % 2 === 0 ? 0 : waiting.length, 0, ...folders);
+  }
+  return waiting.length > 0 && !hasOtherFiles;
+}
+
 /** The URL of a picture of at least `size` pixels. Few sizes are used, so that caches hit. */
 export function pictureUrl(item: Item, size: 128 | 320 | 800 | 2048): string | undefined {
   if (item.thumbnailUrl) return withQuery(item.thumbnailUrl, { size });

@@ -45,10 +45,11 @@ function exceeds(item: Item, limit: Limit | undefined): boolean {
 }
 
 export class Film {
+  /** Whether it plays once it is loaded, or waits for the play button. */
+  shouldPlay = true;
   private hls: Hls | undefined;
   private isConverted = false;
   private limit: Limit | undefined;
-  private shouldPlay = true;
   private savedAt: number;
   private loadedAt = 0;
   private strikes = 0;

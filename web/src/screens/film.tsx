@@ -6,6 +6,7 @@ import { Film, type FilmStatus } from "../player/film";
 import { film as filmOnScreen } from "../player/media_session";
 import * as player from "../player/player";
 import { limitNamed, qualityNames, qualityNow, subtitleLanguage } from "../state/preferences";
+import { isRevisited } from "../state/router";
 import { Button, Select } from "../ui/controls";
 import { Failure, Heading, Loading } from "../ui/states";
 
@@ -61,7 +62,8 @@ function useFilm(video: HTMLVideoElement | null, item: Item, quality: string) {
     if (!video) return;
     film.current = new Film(video, item, (item.positionMs ?? 0) / 1000, setStatus);
     filmOnScreen.value = item;
-    player.pause();
+    film.current.shouldPlay = !isRevisited();
+    if (film.current.shouldPlay) player.pause();
     const unsubscribe = player.isPlaying.subscribe((isOn) => isOn && video.pause());
     return () => {
       unsubscribe();
@@ -82,6 +84,8 @@ export function FilmScreen(props: { item: Item }) {
   const [quality, setQuality] = useState(qualityNow);
   const { status, play } = useFilm(video, item, quality);
   const size = item.width && `${item.width} × ${item.height}`;
+  const isOriginalLost = status.isConverted && quality === "original";
+  const qualities = { ...qualityNames, ...(isOriginalLost && { original: "Highest (converted)" }) };
   const onTrackError = () =>
     setSubtitleError("These subtitles could not be read. Choose others, or load the page again.");
   return (
@@ -118,7 +122,7 @@ export function FilmScreen(props: { item: Item }) {
         {item.hlsUrl && (
           <Select
             label="Quality"
-            options={Object.entries(qualityNames)}
+            options={Object.entries(qualities)}
             value={quality}
             onChange={setQuality}
           />

@@ -3,7 +3,7 @@
 import { mdiFolderOpenOutline, mdiPlay } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { childrenOf, fetchItem, linkSecret } from "../api/library";
+import { childrenOf, fetchItem, linkSecret, mayHoldMusic } from "../api/library";
 import type { Item } from "../api/types";
 import { about, count, facts, length, takenAt } from "../lib/format";
 import { useLoad } from "../lib/use_load";
@@ -103,11 +103,15 @@ function layoutOf(item: Item, children: Item[]): Layout {
 function Container({ item }: { item: Item }) {
   const list = useList(childrenOf(item));
   const children = firstOf(list);
-  const mayHoldMusic =
-    !list.at(0) || children.some(({ kind }) => kind === "audio" || kind === "container");
+  const isMusic =
+    ["album", "artist", "genre"].includes(item.collection ?? "") ||
+    children.some(({ kind }) => kind === "audio");
+  const mustSearch = !isMusic && children.some(({ kind }) => kind === "container");
+  const below = useLoad(async () => mustSearch && mayHoldMusic(item), `${mustSearch}`);
+  const canPlay = isMusic || below.value === true || below.error !== undefined;
   return (
     <>
-      <Hero item={item}>{mayHoldMusic && list.total !== 0 && <PlayButtons list={list} />}</Hero>
+      <Hero item={item}>{canPlay && list.total !== 0 && <PlayButtons list={list} />}</Hero>
       <Items
         list={list}
         layout={layoutOf(item, children)}

@@ -10,7 +10,7 @@ import { useList, type PagedList } from "../library/paged_list";
 import { playAll, shuffleAll } from "../player/commands";
 import { chosenHome } from "../state/preferences";
 import { replace, route } from "../state/router";
-import { home, homeId, homes } from "../state/session";
+import { home, homeId, homes, signedIn } from "../state/session";
 import { Button, Icon, Select } from "../ui/controls";
 import { askName } from "../ui/dialog";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
@@ -104,6 +104,9 @@ export function StartScreen() {
           <HomeChooser />
         </div>
       </Heading>
+      {(signedIn()?.kind === "guest" || home.value?.owner) && (
+        <p class="about">This library is shared with you. You see what its owner has chosen.</p>
+      )}
       {isOutdated && (
         <Empty icon={mdiFolder}>
           This home runs an older Hearth. Upgrade it, or <a href="#/folders">browse its folders</a>.

@@ -2,7 +2,7 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { ApiError, request, send } from "../api/client";
-
+import { lastLogin } from "../state/preferences";
 import { Field, Form } from "../ui/controls";
 import { Failure, Loading, Solo } from "../ui/states";
 
@@ -127,12 +127,21 @@ function Request() {
   );
 }
 
-export function SignInScreen({ secret, wasSignedIn }: { secret?: string; wasSignedIn: boolean }) {
+function Ended() {
+  const isGuest = lastLogin.value === "guest";
+  return (
+    <p role="alert">
+      This browser is no longer signed in, so nothing plays.{" "}
+      {isGuest ? "The share may have ended or been revoked; ask the home's owner. Or" : "Either"}{" "}
+      its login was revoked, it was unused for 180 days, or its cookies were cleared.
+    </p>
+  );
+}
+
+export function SignInScreen({ secret }: { secret?: string }) {
   return (
     <Solo title="Sign in to Hearth">
-      {wasSignedIn && (
-        <p role="alert">This browser has been signed out, or its login was revoked.</p>
-      )}
+      {lastLogin.value && !secret && <Ended />}
       {secret ? <Invitation secret={secret} /> : <Request />}
     </Solo>
   );

@@ -7,7 +7,7 @@ import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { DevicesPanel, PairingPanel } from "./devices";
-import { deviceName, fetchHousehold, type Household } from "./household";
+import { deviceName, fetchHousehold, friendName, type Household } from "./household";
 import { Join, RecoveryKey, useSetup } from "./join";
 import { SharesPanel } from "./shares";
 
@@ -18,6 +18,7 @@ interface AccountEvent {
   device?: string;
   name?: string;
   kind?: string;
+  account?: string;
   share?: number;
   by?: string;
 }
@@ -27,8 +28,10 @@ function Events({ household, cursor }: { household: Household; cursor?: string }
   const [showsMore, setShowsMore] = useState(false);
   const path = withQuery("/account/events", { limit: 10, cursor });
   const page = useLoad(() => get<{ events: AccountEvent[]; next?: string }>(path));
-  const entry = ({ number, at, what, device, name, kind, share, by }: AccountEvent) => {
-    const subject = share ? `share ${share}` : facts(name ?? deviceName(household, device), kind);
+  const entry = ({ number, at, what, device, name, kind, account, share, by }: AccountEvent) => {
+    const named = name ?? deviceName(household, device);
+    const told = account ? `${named} with ${friendName(household, account)}` : facts(named, kind);
+    const subject = share ? `share ${share}` : told;
     const signer = by ? deviceName(household, by) : "the recovery key";
     return (
       <Entry

@@ -14,7 +14,7 @@ export interface Device {
 
 export interface Share {
   number: number;
-  account: { name?: string; words: string };
+  account: { id: string; name?: string; words: string };
   home: string;
   folder?: string;
   expiresAt?: string;
@@ -43,6 +43,12 @@ export async function fetchHousehold(): Promise<Household> {
 
 export function deviceName({ devices }: Household, id = ""): string {
   return devices.find((device) => device.id === id)?.name ?? id.slice(0, 8);
+}
+
+/** Only an account that has a share now is known by name. */
+export function friendName({ shares }: Household, id: string): string {
+  const friend = shares.find(({ account }) => account.id === id)?.account;
+  return friend?.name ?? `account ${id.slice(0, 8)}`;
 }
 
 /** A home that is online hears of a change within five seconds. */

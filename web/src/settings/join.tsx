@@ -1,12 +1,13 @@
 // Joining a server with an invitation: as a new account, or as a home of an existing one.
 
+import { mdiContentCopy } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
 import { get, send } from "../api/client";
 import type { Setup } from "../api/types";
 import { useLoad, type Load } from "../lib/use_load";
 import { loadHomes, loadSession } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
-import { Copyable } from "../ui/secret";
+import { copy } from "../ui/secret";
 import { Failure, Loading } from "../ui/states";
 
 /** The home restarts while it joins, so a failure of this poll is expected then. */
@@ -25,7 +26,9 @@ export function RecoveryKey({ text, onSaved }: { text: string; onSaved: () => vo
         a password manager, or on paper.
       </p>
       <p class="code small">{text}</p>
-      <Copyable label="Recovery key" text={text} />
+      <Button icon={mdiContentCopy} onClick={() => copy("Recovery key", text)}>
+        Copy the key
+      </Button>
       <Button class="primary" onClick={() => send("DELETE", "/setup/recovery-key").then(onSaved)}>
         I have saved the key
       </Button>

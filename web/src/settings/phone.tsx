@@ -2,7 +2,7 @@
 
 import { mdiQrcode } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
-import { get, send } from "../api/client";
+import { get, send, sentence } from "../api/client";
 import { homePath } from "../api/library";
 import { facts, when } from "../lib/format";
 import { useLoad, type Load } from "../lib/use_load";
@@ -38,6 +38,22 @@ export const useHttps = () => useLoad(() => get<Https>("/https"), "", 1500);
 export const useLogins = () =>
   useLoad(() => get<{ logins: Login[]; publicUrl?: string }>(loginsPath()), homeId.value, 3000);
 
+/** The home appends what the certificate authority or the system has said, in parentheses. */
+function Problem({ problem, retryAt }: { problem: string; retryAt?: string }) {
+  const [, summary = problem, detail] = /^(.+?) \((.+)\)$/s.exec(problem) ?? [];
+  return (
+    <>
+      <Failure error={`${sentence(summary)}${retryAt ? ` Next try: ${when(retryAt)}.` : ""}`} />
+      {detail && (
+        <details>
+          <summary>Technical details</summary>
+          <p class="about">{detail}</p>
+        </details>
+      )}
+    </>
+  );
+}
+
 export function HttpsStatus({ https }: { https: Load<Https> }) {
   const turn = async (enabled: boolean) => {
     const warning = "Phones, Subsonic apps and share links stop working until it is on again.";
@@ -56,9 +72,16 @@ export function HttpsStatus({ https }: { https: Load<Https> }) {
       {state === "waiting" && <Loading text="Waiting for the server's edge …" />}
       {state === "requesting" && <Loading text="Requesting a certificate …" />}
       {state === "ready" && url && <Copyable label="Address" text={url} />}
-      {problem && <Failure error={`${problem}${retryAt ? ` Next try: ${when(retryAt)}.` : ""}`} />}
+      {problem && <Problem problem={problem} retryAt={retryAt} />}
       {enabled && expiresAt && (
         <p class="about">The certificate is valid until {when(expiresAt)}.</p>
+      )}
+      {mode === "edge" && !enabled && (
+        <p>
+          Turning it on accepts the terms of the home's certificate authority, which is Let's
+          Encrypt unless <code>home.acme_directory</code> names another. The home's host name, which
+          says nothing about you, is published in Certificate Transparency logs.
+        </p>
       )}
       {mode === "edge" && (
         <Button class={enabled ? "" : "primary"} onClick={() => turn(!enabled)}>

@@ -15,6 +15,8 @@ export const quality = preference("quality", "original");
 export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
 export const subtitleLanguage = preference("subtitles", "");
 export const chosenHome = preference("home", "");
+/** The kind of this browser's last login at the public origin. Signing out clears it. */
+export const lastLogin = preference("last-login", "");
 
 effect(() => {
   document.documentElement.dataset.theme = theme.value;

@@ -1,16 +1,28 @@
 // The address after "#" says which screen is shown. Going back restores the scroll position.
+//
+// Each open dialog has an entry in the history, so that Back closes it. The entry stays when the
+// dialog is closed in another way, and is reused or skipped later. Removing it would take an
+// asynchronous step back, which could undo a navigation that follows at once.
 
 import { signal } from "@preact/signals";
 import { parseRoute } from "../lib/route";
 
 export const route = signal(parseRoute(location.hash));
 
+interface Entry {
+  depth: number;
+  /** 0 or absent for a screen, and from 1 for the dialogs above it. */
+  level?: number;
+}
+
+const entry = () => history.state as Entry | null;
+
 const scrollPositions = new Map<number, number>();
 let stopRestoring = () => {};
 
-/** Numbers the entries of this tab's history, from 0 for the one that opened the app. */
+/** Numbers the screens in this tab's history, from 0 for the one that opened the app. */
 function enter(depthOfNew: number): number {
-  const known = (history.state as { depth?: number } | null)?.depth;
+  const known = entry()?.depth;
   if (known !== undefined) return known;
   history.replaceState({ depth: depthOfNew }, "");
   scrollPositions.delete(depthOfNew);
@@ -18,6 +30,14 @@ function enter(depthOfNew: number): number {
 }
 
 let depth = enter(0);
+let level = entry()?.level ?? 0;
+let address = location.href;
+let isRevisit = performance
+  .getEntriesByType("navigation")
+  .some((load) => (load as PerformanceNavigationTiming).type === "back_forward");
+
+/** Whether Back or Forward has led to this screen. */
+export const isRevisited = () => isRevisit;
 
 /** The page may still be growing, so this goes on until it fits or the person takes over. */
 function restoreScroll(top: number): void {
@@ -36,14 +56,38 @@ function restoreScroll(top: number): void {
 
 history.scrollRestoration = "manual";
 addEventListener("hashchange", () => {
+  if (entry()?.depth === depth) return;
   stopRestoring();
   scrollPositions.set(depth, scrollY);
+  isRevisit = entry() !== null;
   depth = enter(depth + 1);
+  level = entry()?.level ?? 0;
+  address = location.href;
   route.value = parseRoute(location.hash);
   const top = scrollPositions.get(depth);
   if (top) restoreScroll(top);
   else scrollTo(0, 0);
 });
+
+/** Makes sure that the history has an entry for each of `count` open dialogs. */
+export function enterDialogs(count: number): void {
+  while (level < count) history.pushState({ depth, level: (level += 1) }, "");
+}
+
+/** Has Back call `keep` with the number of dialogs that stay open. */
+export function closeDialogsOnBack(countOpen: () => number, keep: (count: number) => void): void {
+  addEventListener("popstate", () => {
+    // A link to the present address wipes the entry's state.
+    if (!entry() && location.href === address) return history.replaceState({ depth, level }, "");
+    if (entry()?.depth !== depth) return;
+    const [from, open] = [level, countOpen()];
+    level = entry()?.level ?? 0;
+    history.replaceState(history.state, "", address); // `replace` has changed only one entry.
+    if (level > from) history.forward();
+    else if (level < open) keep(level);
+    else if (level < from) history.go(open - 1 - level);
+  });
+}
 
 export function go(hash: string): void {
   location.hash = hash;
@@ -52,6 +96,7 @@ export function go(hash: string): void {
 /** Changes the address without a new entry in the history. */
 export function replace(hash: string): void {
   history.replaceState(history.state, "", hash);
+  address = location.href;
   route.value = parseRoute(hash);
 }
 

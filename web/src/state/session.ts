@@ -4,7 +4,7 @@ import { computed, effect, signal } from "@preact/signals";
 import { ApiError, get, refusals, withQuery } from "../api/client";
 import { linkSecret } from "../api/library";
 import type { Ability, Home, Item, Session } from "../api/types";
-import { chosenHome } from "./preferences";
+import { chosenHome, lastLogin } from "./preferences";
 import { route } from "./router";
 
 /** "locked": the local origin wants its login link. */
@@ -40,12 +40,26 @@ export function hrefOf(item: Pick<Item, "home" | "id">, screen = "item"): string
 
 export async function loadSession(): Promise<void> {
   try {
-    session.value = await get<Session>("/session");
+    const fresh = await get<Session>("/session");
+    if (fresh.login && fresh.kind) lastLogin.value = fresh.kind;
+    session.value = fresh;
     connectionError.value = undefined;
   } catch (error) {
     if (error instanceof ApiError && error.status === 401) session.value = "locked";
     else connectionError.value = error;
   }
+}
+
+const loginCheckMs = 2000;
+
+/** What is buffered plays on without a request, so only asking reveals that a login has ended. */
+export function watchLogin(): () => void {
+  const check = async () => {
+    const fresh = await get<Session>("/session").catch(() => undefined);
+    if (fresh && !fresh.signedIn) session.value = fresh;
+  };
+  const timer = setInterval(() => void check(), loginCheckMs);
+  return () => clearInterval(timer);
 }
 
 export async function loadHomes(): Promise<void> {

@@ -1,11 +1,12 @@
 // Modal dialogs, on the browser's <dialog>, which keeps the focus inside and closes on Escape.
+// The browser's Back closes the topmost one.
 
 import { mdiClose } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { createContext, type ComponentChildren } from "preact";
 import { useContext, useLayoutEffect, useRef } from "preact/hooks";
 import { notice } from "../state/notices";
-import { route } from "../state/router";
+import { closeDialogsOnBack, enterDialogs, route } from "../state/router";
 import { Button, Field, Form } from "./controls";
 
 interface Layer {
@@ -27,6 +28,7 @@ export function openDialog(render: (close: () => void) => ComponentChildren): Pr
       settle();
     };
     layers.value = [...layers.peek(), { key, close, content: render(close) }];
+    enterDialogs(layers.peek().length);
   });
 }
 
@@ -35,6 +37,10 @@ export function closeDialogs(): void {
 }
 
 route.subscribe(closeDialogs);
+closeDialogsOnBack(
+  () => layers.peek().length,
+  (count) => layers.peek().forEach((layer, at) => at >= count && layer.close()),
+);
 
 function Notices() {
   const shown = notice.value;

@@ -5,7 +5,7 @@ import { encode } from "uqr";
 import { tell } from "../state/notices";
 import { Button, Field } from "./controls";
 
-async function copy(label: string, text: string): Promise<void> {
+export async function copy(label: string, text: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
   } catch {
