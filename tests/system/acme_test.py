@@ -216,9 +216,13 @@ class AcmeTest(unittest.TestCase):
 
         def running_lego():
             tasks = pathlib.Path(f"/proc/{self.home.process.pid}/task").glob("*/children")
-            children = [pathlib.Path("/proc", pid) for task in tasks
-                        for pid in task.read_text().split()]
-            return [each for each in children if "--kid=kid-1" in (each / "cmdline").read_text()]
+            try:
+                children = [pathlib.Path("/proc", pid) for task in tasks
+                            for pid in task.read_text().split()]
+                return [each for each in children
+                        if "--kid=kid-1" in (each / "cmdline").read_text()]
+            except OSError:  # A thread or a prober has just ended.
+                return None
 
         (process,) = wait_for("lego", running_lego)
         self.assertNotIn("c2VjcmV0", (process / "cmdline").read_text())

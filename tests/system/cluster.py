@@ -5,6 +5,7 @@ HEARTH_PROGRAM names the program, HEARTH_MEDIA the demo library (made by deploy/
 
 import hashlib
 import http.client
+import itertools
 import json
 import os
 import pathlib
@@ -38,10 +39,14 @@ def wait_for(what, condition, patience=10.0, pause=0.05):
         time.sleep(pause)
 
 
+# Shuffled and not drawn, because a port that was handed out may not be bound yet.
+PORTS = itertools.cycle(random.sample(range(12000, 19000), 7000))
+
+
 def free_port():
     """A port that nobody uses, out of the way of those that Linux gives to clients."""
     while True:
-        port = random.randrange(12000, 19000)
+        port = next(PORTS)
         with socket.socket() as probe:
             try:
                 probe.bind(("127.0.0.1", port))
