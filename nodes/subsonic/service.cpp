@@ -36,6 +36,14 @@ void check_music_folder(Parameters& parameters) {
   }
 }
 
+Failure login_failure(FailureCode code) {
+  const std::string cause =
+      code == FailureCode::wrong_api_key ? "Wrong API key" : "Wrong user name or password";
+  return {code, cause +
+                    ", or the app password was revoked, or the share that it was for has ended. "
+                    "Use an app password, which `hearth app-password create NAME` makes."};
+}
+
 void authenticate_and_run(const ServiceState& service, const CallPtr& call, const Method& method) {
   auto credentials = call->parameters().credentials();
   credentials.peer = call->exchange()->request().peer;
@@ -48,9 +56,7 @@ void authenticate_and_run(const ServiceState& service, const CallPtr& call, cons
   call->watch_client();
   service.authenticate(credentials, [call, method, refusal](const Result<Caller>& caller) {
     if (!caller && caller.error().code == ErrorCode::login_failed) {
-      call->fail(Failure{refusal,
-                         "Wrong user name or password. Use an app password, which "
-                         "`hearth app-password create NAME` makes."});
+      call->fail(login_failure(refusal));
     } else if (!caller) {
       call->fail(caller.error());
     } else if (!call->is_over()) {

@@ -52,6 +52,31 @@ media::Reply<home::ScanShown> scan_reply(const CallPtr& call) {
   };
 }
 
+bool is_refused(const Result<home::ScanShown>& scan) {
+  return !scan && scan.error().code == ErrorCode::not_allowed;
+}
+
+/// A home tells friends nothing about its scans. Apps ask at start, so they hear that none runs.
+void get_scan_status(const CallPtr& call) {
+  call->caller().source->show_scan(
+      call->caller().home, [reply = scan_reply(call)](const Result<home::ScanShown>& scan) {
+        reply(is_refused(scan) ? Result<home::ScanShown>(home::ScanShown{}) : scan);
+      });
+}
+
+void start_scan(const CallPtr& call) {
+  call->caller().source->start_scan(
+      call->caller().home, [call, reply = scan_reply(call)](const Result<home::ScanShown>& scan) {
+        if (is_refused(scan)) {
+          call->fail(Failure{FailureCode::not_authorized,
+                             "Only the owner of this library can start a scan. New files in the "
+                             "share appear without one."});
+        } else {
+          reply(scan);
+        }
+      });
+}
+
 }  // namespace
 
 void get_extensions(const CallPtr& call) {
@@ -75,12 +100,8 @@ void add_system_methods(Methods& methods) {
   methods["getUsers"] = [](const CallPtr& call) {
     call->succeed("users", call->element().list(call->list("user").add(user_of(*call))));
   };
-  methods["getScanStatus"] = [](const CallPtr& call) {
-    call->caller().source->show_scan(call->caller().home, scan_reply(call));
-  };
-  methods["startScan"] = [](const CallPtr& call) {
-    call->caller().source->start_scan(call->caller().home, scan_reply(call));
-  };
+  methods["getScanStatus"] = get_scan_status;
+  methods["startScan"] = start_scan;
 }
 
 }  // namespace hearth::subsonic
