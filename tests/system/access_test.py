@@ -3,6 +3,7 @@
 import hashlib
 import http.client
 import json
+import os
 import pathlib
 import shutil
 import ssl
@@ -168,6 +169,44 @@ class AccessTest(StreamTest):
         self.assertEqual(self.status(f"{shared}/items/{self.big}"), 404)
         self.assertIn(link["url"], [each["url"] for each in self.ann.json("link", "ls")])
 
+    def refusal(self, code, *arguments):
+        done = self.ann.run(*arguments)
+        self.assertEqual((done.returncode, done.stdout), (code, b""), done.stderr)
+        return done.stderr.decode()
+
+    def test_a_link_needs_a_whole_name_of_something_that_can_be_linked(self):
+        before = self.ann.json("link", "ls")
+        self.assertRegex(self.refusal(USAGE, "link", "create", "Phot"), r"folder +Photos")
+        self.assertEqual(self.ann.json("link", "ls"), before)
+        for typed, title in (("photos", "Photos"), ("01 - dawn.mp3", "Dawn"),
+                             ("Films/Upright.mp4", "Upright"),
+                             ("The Test Tones", "The Test Tones")):
+            self.assertEqual(self.ann.json("link", "create", typed)["title"], title)
+
+    def test_a_path_on_disk_names_a_file_only_if_the_size_agrees(self):
+        film = self.work / "media" / "Films" / "Big.mp4"
+        for typed in (film, os.path.relpath(film)):
+            self.assertEqual(self.ann.json("link", "create", typed)["item"], self.big)
+        other = self.work / "other" / "Films" / "Big.mp4"
+        other.parent.mkdir(parents=True)
+        other.write_text("another film")
+        for typed in (other, other.parent, other.with_name("Upright.mp4")):
+            self.assertIn("inside the media folder",
+                          self.refusal(NOT_FOUND, "link", "create", typed))
+
+    def test_mistakes_name_their_remedy(self):
+        for typed in (["1y"], ["1 month"], ["2027-01-01"], ["2", "weeks"]):
+            self.assertRegex(self.refusal(USAGE, "link", "create", self.big, "--expires", *typed),
+                             "units are s, m .*quotes")
+        self.assertIn("hearth homes",
+                      self.refusal(NOT_FOUND, "login", "invite", "--home", "vm@ann"))
+        twins = [self.ann.json("app-password", "create", "Twin")["id"] for _ in range(2)]
+        refused = self.refusal(USAGE, "app-password", "revoke", "Twin")
+        for each in twins:
+            self.assertIn(each, refused)
+            self.ann.json("app-password", "revoke", each)
+        self.assertIn(b"hearth up --edge", self.cluster.run("https", "status").stderr)
+
     def test_a_link_loses_its_stream_when_it_is_revoked_or_expires(self):
         link = self.ann.json("link", "create", self.big)
         self.assert_cut(self.open(link["mediaUrl"]),
@@ -202,6 +241,13 @@ class AccessTest(StreamTest):
     def test_a_friend_sees_only_the_share_and_only_while_it_lasts(self):
         share = self.ann.json("share", "create", "Attic:Films", "--to", "bob", "--yes")
         wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, 60, 0.5)
+        for command in ("login", "app-password"):
+            self.assertIn(b"for your account", self.bob.run(command, "ls").stdout)
+        app = self.bob.json("app-password", "create", "Car")
+        scan = self.json(rest("getScanStatus", app))["subsonic-response"]
+        self.assertEqual(scan["scanStatus"], {"scanning": False, "count": 0})
+        refused = self.json(rest("startScan", app))["subsonic-response"]["error"]
+        self.assertEqual((refused["code"], refused["message"][:14]), (50, "Only the owner"))
         phone = self.sign_in(self.bob, "Bob's phone")
         self.assertEqual(self.json("/api/v1/session", phone)["kind"], "guest")
         self.assertEqual([item["title"] for item in self.json(self.base + "items", phone)["items"]],
@@ -214,6 +260,9 @@ class AccessTest(StreamTest):
         self.assert_cut(self.open(film, phone),
                         lambda: self.ann.json("share", "revoke", share["number"]))
         self.assertEqual(self.status(self.base + "items", phone), 401)
+        refused = self.json(f"/rest/ping?v=1.16.1&c=test&f=json&apiKey={app['password']}")
+        self.assertRegex(refused["subsonic-response"]["error"]["message"],
+                         "^Wrong API key.*revoked.*share.*ended")
 
     def test_without_a_public_url_a_gateway_serves_links_and_apps_also_after_a_restart(self):
         run = self.cluster.run
@@ -241,6 +290,8 @@ class ThroughTheEdgeTest(StreamTest):
         cluster = EdgeCluster([media])
         self.addCleanup(cluster.close)
         film = cluster.start().scanned(1).media_items()[0]["id"]
+        status = json.loads(cluster.run("https", "status", "--json").stdout)
+        self.assertEqual((status["state"], status["url"]), ("ready", cluster.edge["url"]))
         link = json.loads(cluster.run("link", "create", film, "--json").stdout)
         connection = https_connection(**cluster.edge)
         self.addCleanup(connection.close)

@@ -30,7 +30,10 @@ class GrantCommands {
                             const ApiClient& api, const LibraryOptions& options) -> Result<void> {
       const auto answer = request({api, options, noun, *flags});
       if (!answer) {
-        return answer.error();
+        const auto& error = answer.error();
+        return error.code == ErrorCode::home_unknown && !options.home.empty()
+                   ? Error{error.code, error.detail + ": see `hearth homes`"}
+                   : error;
       }
       print_grants(options, answer.value(), text(noun, answer.value()));
       return {};
@@ -57,8 +60,9 @@ void add_link_commands(CLI::App& app, Invocation& invocation) {
                       invocation, {"link", "link", "links", "links"});
   auto* create = links.add({"create", "Make a link to a file, folder, album or playlist"},
                            create_link, new_link_text);
-  create->add_option("item", links.flags().words, "Its title, path or id")->required();
-  create->add_option("--expires", links.flags().expires, "How long it works, such as 12h or 7d")
+  create->add_option("item", links.flags().words, "Its whole title, its path or its id")
+      ->required();
+  create->add_option("--expires", links.flags().expires, "How long it works, such as 12h, 7d or 2w")
       ->capture_default_str();
   links.add_ls_and_revoke("List the links that work", "End a link and whatever plays through it",
                           "Its id, title or URL");

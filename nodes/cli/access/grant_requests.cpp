@@ -1,6 +1,7 @@
 #include "nodes/cli/access/grant_requests.hpp"
 
 #include "messages/base/names.hpp"
+#include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/typed_duration.hpp"
 #include "nodes/support/terminal.hpp"
@@ -102,7 +103,7 @@ Result<Json> create_link(const GrantCall& call) {
     }
     body["expiresInS"] = seconds.value();
   }
-  const auto found = locate_item(call.api, call.options.home, typed_words(call));
+  const auto found = locate_item_to_link(call.api, call.options.home, typed_words(call));
   if (!found) {
     return found.error();
   }
@@ -166,8 +167,8 @@ Result<Json> revoke_grant(const GrantCall& call) {
   }
   if (found.size() > 1) {
     return Error{ErrorCode::value_invalid,
-                 fmt::format("\"{}\" matches {} {}s: give an id from `hearth {} ls`", typed,
-                             found.size(), call.noun.word, call.noun.command)};
+                 fmt::format("\"{}\" matches {} {}s: give one of these ids:{}", typed, found.size(),
+                             call.noun.word, id_lines(found))};
   }
   auto& grant = found.front();
   const auto path = grants_path(call, text_at(grant, "home"));

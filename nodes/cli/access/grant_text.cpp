@@ -5,6 +5,7 @@
 #include "nodes/support/terminal.hpp"
 
 #include <fmt/format.h>
+#include <string_view>
 #include <unistd.h>
 
 namespace hearth::cli {
@@ -25,6 +26,10 @@ std::string time_at(const Json& json, const char* name) {
 
 std::string label_of(const Json& grant) {
   return shown_at(grant, grant.contains("title") ? "title" : "name");
+}
+
+std::string user_note(const Json& grant) {
+  return grant.contains("user") ? " (user " + shown_at(grant, "user") + ")" : "";
 }
 
 std::string fields_text(const Json& json,
@@ -61,15 +66,19 @@ std::string approved_text(const GrantNoun& /*noun*/, const Json& login) {
 }
 
 std::string list_text(const GrantNoun& noun, const Json& grants) {
-  std::string text = grants.empty() ? fmt::format("There are no {}s.\n", noun.word) : "";
+  if (grants.empty()) {
+    // Only owners have links, while a friend's logins and app passwords are the friend's own.
+    return fmt::format("There are no {}s{}.\n", noun.word,
+                       std::string_view(noun.word) == "link" ? "" : " for your account");
+  }
+  std::string text;
   for (const auto& grant : grants) {
     if (grant.contains("url")) {
       text += fmt::format("{}  expires {:<20}  {}\n  {}\n", shown_at(grant, "id"),
                           time_at(grant, "expiresAt"), label_of(grant), shown_at(grant, "url"));
     } else {
       text += fmt::format("{}  last used {:<20}  {}{}\n", shown_at(grant, "id"),
-                          time_at(grant, "lastUsedAt"), label_of(grant),
-                          grant.contains("user") ? " (user " + shown_at(grant, "user") + ")" : "");
+                          time_at(grant, "lastUsedAt"), label_of(grant), user_note(grant));
     }
   }
   return text;
@@ -77,6 +86,15 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
 
 std::string revoked_text(const GrantNoun& noun, const Json& grant) {
   return fmt::format("The {} \"{}\" is revoked.\n", noun.word, label_of(grant));
+}
+
+std::string id_lines(const std::vector<Json>& grants) {
+  std::string text;
+  for (const auto& grant : grants) {
+    text += fmt::format("\n  {}  created {}  {}{}", shown_at(grant, "id"),
+                        time_at(grant, "createdAt"), label_of(grant), user_note(grant));
+  }
+  return text;
 }
 
 void print_grants(const LibraryOptions& options, const Json& json, const std::string& text) {

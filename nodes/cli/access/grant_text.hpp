@@ -4,6 +4,7 @@
 #include "nodes/cli/access/grant_requests.hpp"
 
 #include <string>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -13,6 +14,9 @@ namespace hearth::cli {
 [[nodiscard]] std::string approved_text(const GrantNoun& noun, const Json& login);
 [[nodiscard]] std::string list_text(const GrantNoun& noun, const Json& grants);
 [[nodiscard]] std::string revoked_text(const GrantNoun& noun, const Json& grant);
+
+/// A line for each of `grants` that tells it from its namesakes. Each begins with a line break.
+[[nodiscard]] std::string id_lines(const std::vector<Json>& grants);
 
 /// Prints `json` or `text`, as --json says.
 void print_grants(const LibraryOptions& options, const Json& json, const std::string& text);

@@ -2,6 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/cli/api_command.hpp"
+#include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/client/api_client.hpp"
 #include "nodes/support/terminal.hpp"
 
@@ -52,15 +53,16 @@ Result<Json> ask_home(ConnectionOptions options, std::optional<bool> choice) {
   if (!connection) {
     return connection.error();
   }
-  const ApiClient api(connection.value());
-  auto status = choice ? api.send("PUT", "/https", {{"enabled", *choice}}) : api.get("/https");
-  if (!status && status.error().code == ErrorCode::not_found) {
-    return Error{ErrorCode::not_found,
-                 connection.value().gateway +
-                     " is a gateway or an older home: run this on the home's machine, and name "
-                     "the home's page with --to"};
+  const auto ask = [choice](const Connection& with) {
+    const ApiClient api(with);
+    return choice ? api.send("PUT", "/https", {{"enabled", *choice}}) : api.get("/https");
+  };
+  auto status = ask(connection.value());
+  if (status || status.error().code != ErrorCode::not_found) {
+    return status;
   }
-  return status;
+  const auto home = up::home_behind(connection.value().gateway);
+  return home ? ask(home.value()) : home.error();
 }
 
 void run_https(Invocation& invocation, const HttpsFlags& flags, std::optional<bool> choice) {

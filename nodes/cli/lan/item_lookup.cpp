@@ -5,6 +5,7 @@
 #include "nodes/support/terminal.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <fmt/format.h>
 #include <future>
 #include <sstream>
@@ -68,18 +69,7 @@ Candidates with_title(const Candidates& all, const std::string& title) {
              : found;
 }
 
-Result<LocatedItem> only_candidate(const TypedPlace& place, const Candidates& found) {
-  if (found.size() == 1) {
-    return LocatedItem{place.home, text_at(found.front(), "id")};
-  }
-  if (found.empty()) {
-    return Error{
-        ErrorCode::item_unknown,
-        fmt::format("nothing is called \"{}\": see `hearth homes` and `hearth library ls -r`",
-                    place.rest)};
-  }
-  auto detail = fmt::format(
-      "\"{}\" matches several items; give an id or a path, or add the artist:", place.rest);
+Error choice_error(std::string detail, const Candidates& found) {
   for (std::size_t i = 0; i < std::min(found.size(), candidates_shown_max); ++i) {
     const auto artist = text_at(found[i], "artist");
     const auto file = text_at(found[i], "fileName");
@@ -90,6 +80,22 @@ Result<LocatedItem> only_candidate(const TypedPlace& place, const Candidates& fo
   }
   return Error{ErrorCode::value_invalid,
                detail + (found.size() > candidates_shown_max ? "\n  and more" : "")};
+}
+
+Result<LocatedItem> only_candidate(const TypedPlace& place, const Candidates& found) {
+  if (found.size() == 1) {
+    return LocatedItem{place.home, text_at(found.front(), "id")};
+  }
+  if (found.empty()) {
+    return Error{
+        ErrorCode::item_unknown,
+        fmt::format("nothing is called \"{}\": see `hearth homes` and `hearth library ls -r`",
+                    place.rest)};
+  }
+  return choice_error(
+      fmt::format("\"{}\" matches several items; give an id or a path, or add the artist:",
+                  place.rest),
+      found);
 }
 
 Result<Candidates> candidates_in(const Result<Json>& page) {
@@ -129,9 +135,12 @@ void mention_folders(const Json& chosen, const Candidates& namesakes) {
   }
 }
 
-/// A whole title beats words. An album, artist or playlist beats the folder and the tracks that
-/// carry its name.
-Result<Candidates> by_title(const ApiClient& api, const TypedPlace& place) {
+struct Matches {
+  Candidates lists;  ///< Albums, playlists and artists.
+  Candidates files;  ///< Files and folders.
+};
+
+Result<Matches> search_words(const ApiClient& api, const TypedPlace& place) {
   const auto path =
       fmt::format("/homes/{}/search?limit=500&q={}", place.home, url_encoded(place.rest));
   std::vector<std::future<Result<Json>>> searches;
@@ -147,20 +156,100 @@ Result<Candidates> by_title(const ApiClient& api, const TypedPlace& place) {
       auto& group = &search == &searches.back() ? files : lists;
       group.insert(group.end(), found.value().begin(), found.value().end());
     } else if (found.error().code != ErrorCode::home_outdated) {
-      return found;
+      return found.error();
     }
   }
-  const auto named_lists = with_title(lists, place.rest);
-  const auto named_files = with_title(files, place.rest);
+  return Matches{std::move(lists), std::move(files)};
+}
+
+/// An album, artist or playlist beats the folder and the tracks that carry its name.
+Candidates with_whole_title(const Matches& matches, const std::string& title) {
+  const auto named_lists = with_title(matches.lists, title);
+  const auto named_files = with_title(matches.files, title);
   if (named_lists.size() == 1) {
     mention_folders(named_lists.front(), named_files);
   }
-  for (const auto& tier : {named_lists, named_files, lists}) {
-    if (!tier.empty()) {
-      return tier;
+  return named_lists.empty() ? named_files : named_lists;
+}
+
+/// A whole title beats words.
+Result<Candidates> by_title(const ApiClient& api, const TypedPlace& place) {
+  const auto matches = search_words(api, place);
+  if (!matches) {
+    return matches.error();
+  }
+  const auto& all = matches.value();
+  const auto named = with_whole_title(all, place.rest);
+  if (!named.empty()) {
+    return named;
+  }
+  return all.lists.empty() ? all.files : all.lists;
+}
+
+/// The item whose path is the longest end of the path of a local file, if it has that file's name
+/// and size. A home does not tell where its media folders are.
+Result<Candidates> same_as_local_file(const ApiClient& api, const TypedPlace& place) {
+  std::error_code failure;
+  const auto file = std::filesystem::absolute(place.rest, failure).lexically_normal();
+  const Json size = std::filesystem::file_size(file, failure);
+  const auto path = failure ? std::string() : file.string();
+  for (auto at = path.find('/'); at != std::string::npos; at = path.find('/', at + 1)) {
+    auto found = at_path(api, {place.home, path.substr(at)}, false);
+    if (!found) {
+      return found;
+    }
+    if (!found.value().empty()) {
+      std::erase_if(found.value(), [&](const Json& each) {
+        return each.value("size", Json()) != size ||
+               name_key(text_at(each, "fileName")) != name_key(file.filename().string());
+      });
+      return found;
     }
   }
-  return files;
+  return Candidates{};
+}
+
+/// `matches` are those of the words in `place`.
+Result<Candidates> exactly_named(const ApiClient& api, const TypedPlace& place,
+                                 const Matches& matches) {
+  const bool looks_like_path = place.rest.find('/') != std::string::npos;
+  auto found = looks_like_path ? at_path(api, place, false)
+                               : Result<Candidates>(with_whole_title(matches, place.rest));
+  if (found && found.value().empty()) {
+    found = looks_like_path ? Result<Candidates>(with_whole_title(matches, place.rest))
+                            : at_path(api, place, false);
+  }
+  if (!found || found.value().size() == 1) {
+    return found;
+  }
+  const auto local = same_as_local_file(api, place);
+  return !local || local.value().size() == 1 ? local : found;
+}
+
+bool is_artist(const Json& item) {
+  return kind_word(item) == "artist";
+}
+
+Error no_exact_match(const std::string& typed, const Matches& matches) {
+  auto partial = matches.lists;
+  partial.insert(partial.end(), matches.files.begin(), matches.files.end());
+  if (!partial.empty()) {
+    return choice_error(fmt::format("nothing is called exactly \"{}\"; for a link, give the whole "
+                                    "title, the path or the id of one of these:",
+                                    typed),
+                        partial);
+  }
+  return Error{ErrorCode::item_unknown,
+               fmt::format("nothing is called \"{}\": see `hearth homes` and `hearth library ls "
+                           "-r`. Paths start inside the media folder, like Films/Holiday.mp4; a "
+                           "path on disk works only for a file that the home has scanned",
+                           typed)};
+}
+
+Result<TypedPlace> typed_place(const ApiClient& api, const std::string& home,
+                               const std::string& typed) {
+  const auto homes = api.get("/homes");
+  return homes ? split_place(list_at(homes.value(), "homes"), home, typed) : homes.error();
 }
 
 }  // namespace
@@ -196,9 +285,7 @@ Result<LocatedItem> locate_folder(const ApiClient& api, const Json& homes,
 
 Result<LocatedItem> locate_item(const ApiClient& api, const std::string& home,
                                 const std::string& typed) {
-  const auto homes = api.get("/homes");
-  const auto split =
-      homes ? split_place(list_at(homes.value(), "homes"), home, typed) : homes.error();
+  const auto split = typed_place(api, home, typed);
   if (!split) {
     return split.error();
   }
@@ -212,6 +299,42 @@ Result<LocatedItem> locate_item(const ApiClient& api, const std::string& home,
     found = looks_like_path ? by_title(api, place) : at_path(api, place, false);
   }
   return found ? only_candidate(place, found.value()) : found.error();
+}
+
+Result<LocatedItem> locate_item_to_link(const ApiClient& api, const std::string& home,
+                                        const std::string& typed) {
+  const auto split = typed_place(api, home, typed);
+  if (!split) {
+    return split.error();
+  }
+  const auto& place = split.value();
+  if (place.rest.empty() || ItemId::parse(place.rest)) {
+    return LocatedItem{place.home, place.rest};
+  }
+  auto matches = search_words(api, place);
+  if (!matches) {
+    return matches.error();
+  }
+  auto& lists = matches.value().lists;
+  const auto named = with_title(lists, place.rest);
+  const bool names_artist = std::any_of(named.begin(), named.end(), is_artist);
+  std::erase_if(lists, is_artist);
+  const auto found = exactly_named(api, place, matches.value());
+  if (!found) {
+    return found.error();
+  }
+  if (found.value().size() > 1) {
+    return choice_error(
+        fmt::format("\"{}\" matches several items; give an id or a path:", place.rest),
+        found.value());
+  }
+  if (!found.value().empty()) {
+    return only_candidate(place, found.value());
+  }
+  return names_artist ? Error{ErrorCode::value_invalid,
+                              "a link leads to a file, a folder, an album or a playlist: for an "
+                              "artist, make a playlist and share that"}
+                      : no_exact_match(place.rest, matches.value());
 }
 
 }  // namespace hearth::cli

@@ -23,4 +23,10 @@ struct LocatedItem {
 [[nodiscard]] Result<LocatedItem> locate_item(const ApiClient& api, const std::string& home,
                                               const std::string& typed);
 
+/// Finds an item to publish, so it never guesses: `typed` is an id, a path, a whole title or file
+/// name, or the path of a file on this machine. Errors: as `locate_item`; `value_invalid` also
+/// lists the items that match only in part.
+[[nodiscard]] Result<LocatedItem> locate_item_to_link(const ApiClient& api, const std::string& home,
+                                                      const std::string& typed);
+
 }  // namespace hearth::cli

@@ -41,7 +41,9 @@ Result<std::uint64_t> duration_seconds(const std::string& flag, const std::strin
     return std::min<std::uint64_t>(*total, std::numeric_limits<std::uint32_t>::max());
   }
   return Error{ErrorCode::value_invalid,
-               fmt::format("{} \"{}\" is not a valid duration: write it like 90m, 1h30m or 3d",
+               fmt::format("{} \"{}\" is not a valid duration: write it like 90m, 1h30m or 3d. "
+                           "The units are s, m (minutes), h, d and w, so a month is 30d and a year "
+                           "365d. A value with a space needs quotes: \"2 weeks\"",
                            flag, typed)};
 }
 

@@ -1,17 +1,21 @@
 #include "nodes/cli/up/edge_tasks.hpp"
 
+#include "nodes/cli/up/port_book.hpp"
 #include "nodes/cli/up/test_ca.hpp"
 #include "nodes/cli/up/tls_tools.hpp"
 #include "nodes/client/api_client.hpp"
+#include "nodes/process/running_nodes.hpp"
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/text_file.hpp"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <memory>
 #include <poll.h>
+#include <vector>
 
 namespace hearth::cli::up {
 namespace {
@@ -62,7 +66,53 @@ Result<void> look_at_home(const std::filesystem::path& data, const HttpsCheck& c
   return Error{ErrorCode::unreachable, problem.empty() ? "its state is " + state : problem};
 }
 
+std::vector<RunningNode> running(const char* role) {
+  const auto nodes = running_nodes(role);
+  return nodes ? nodes.value() : std::vector<RunningNode>();
+}
+
+bool runs_below(const std::filesystem::path& data, const char* role) {
+  const auto nodes = running(role);
+  return std::any_of(nodes.begin(), nodes.end(),
+                     [&](const RunningNode& each) { return each.data == data / role; });
+}
+
+Result<Connection> home_in(const std::filesystem::path& data, const std::string& gateway) {
+  const auto book = PortBook::load(data / "ports.toml");
+  const auto token =
+      book ? read_trimmed_file(data / "home" / "token", small_file_bytes_max) : book.error();
+  if (!token) {
+    return token.error();
+  }
+  const auto port = book.value().last_chosen("home", "http");
+  if (port == 0 || !runs_below(data, "edge")) {
+    return Error{ErrorCode::not_found,
+                 "the home of `hearth up` has HTTPS only while its edge runs: start it as "
+                 "`hearth up --edge`"};
+  }
+  if (!gateway.starts_with("http://127.")) {  // On an emulated network, the home is elsewhere too.
+    return Error{ErrorCode::not_found,
+                 "name the home of `hearth up` with --to http://HOST:" + std::to_string(port) +
+                     " --token-file " + (data / "home" / "token").string() +
+                     ", where HOST is that of its `admin` address in the ready file"};
+  }
+  return Connection{"http://127.0.0.1:" + std::to_string(port), token.value()};
+}
+
 }  // namespace
+
+Result<Connection> home_behind(const std::string& gateway) {
+  for (const auto& each : running("gateway")) {
+    const auto data = each.data.parent_path();
+    if (each.url == gateway && is_there(data / "ports.toml") && runs_below(data, "home")) {
+      return home_in(data, gateway);
+    }
+  }
+  return Error{ErrorCode::not_found,
+               gateway +
+                   " is a gateway or an older home: run this on the home's machine, and name "
+                   "the home's page with --to"};
+}
 
 Result<void> wait_for_https(const std::filesystem::path& data, const HttpsCheck& check) {
   ::signal(SIGPIPE, SIG_IGN);

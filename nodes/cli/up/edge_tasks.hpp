@@ -2,6 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/client/connection.hpp"
 
 #include <filesystem>
 #include <string>
@@ -19,6 +20,11 @@ struct HttpsCheck {
 /// Errors: `unreachable` with the last reason, after 30 s.
 [[nodiscard]] Result<void> wait_for_https(const std::filesystem::path& data,
                                           const HttpsCheck& check);
+
+/// The home of the `hearth up --edge` whose gateway has the URL `gateway`. That home does not
+/// announce its API, so that other commands go through the gateway.
+/// Errors: `not_found` if the gateway is another one, or `hearth up` runs without an edge.
+[[nodiscard]] Result<Connection> home_behind(const std::string& gateway);
 
 /// Adds the hidden command `test-ca`.
 void add_test_ca_task(CLI::App& app, Invocation& invocation);

@@ -160,14 +160,19 @@ Result<std::uint16_t> PortBook::choose(const std::string& process, const std::st
                fmt::format("no free port between {} and {}", first_port, first_port + ports_count)};
 }
 
-std::uint16_t PortBook::advertised(const std::string& process, const std::string& purpose,
-                                   std::uint16_t port) const {
+std::uint16_t PortBook::last_chosen(const std::string& process, const std::string& purpose) const {
   const auto ports = ports_by_process_.find(process);
   if (ports == ports_by_process_.end()) {
-    return port;
+    return 0;
   }
-  const auto found = ports->second.find("advertised_" + purpose);
-  return found == ports->second.end() ? port : found->second;
+  const auto found = ports->second.find(purpose);
+  return found == ports->second.end() ? std::uint16_t{0} : found->second;
+}
+
+std::uint16_t PortBook::advertised(const std::string& process, const std::string& purpose,
+                                   std::uint16_t port) const {
+  const auto other = last_chosen(process, "advertised_" + purpose);
+  return other == 0 ? port : other;
 }
 
 }  // namespace hearth::cli::up

@@ -33,6 +33,10 @@ class PortBook {
   [[nodiscard]] Result<std::uint16_t> choose(const std::string& process,
                                              const std::string& purpose);
 
+  /// The port that was last chosen, or 0.
+  [[nodiscard]] std::uint16_t last_chosen(const std::string& process,
+                                          const std::string& purpose) const;
+
   /// Where others find what listens at `port`.
   [[nodiscard]] std::uint16_t advertised(const std::string& process, const std::string& purpose,
                                          std::uint16_t port) const;
