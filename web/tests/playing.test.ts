@@ -120,7 +120,7 @@ test("a film in an old codec plays by HLS, with subtitles", async () => {
   await find(page, "Old Codec");
   await heading(page, "Old Codec");
   assert.match((await plays(page, 0.1, "video")).source, /^blob:/);
-  await page.getByRole("option", { name: "Highest (converted)" }).waitFor({ state: "attached" });
+  await page.getByRole("option", { name: "Highest" }).waitFor({ state: "attached" });
   await page.getByRole("combobox", { name: "Subtitles" }).selectOption({ label: "English" });
   const video = page.locator("video");
   await video.evaluate((film: HTMLVideoElement) => (film.currentTime = 45));

@@ -85,7 +85,7 @@ export function FilmScreen(props: { item: Item }) {
   const { status, play } = useFilm(video, item, quality);
   const size = item.width && `${item.width} × ${item.height}`;
   const isOriginalLost = status.isConverted && quality === "original";
-  const qualities = { ...qualityNames, ...(isOriginalLost && { original: "Highest (converted)" }) };
+  const qualities = { ...qualityNames, ...(isOriginalLost && { original: "Highest" }) };
   const onTrackError = () =>
     setSubtitleError("These subtitles could not be read. Choose others, or load the page again.");
   return (
