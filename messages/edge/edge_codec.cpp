@@ -53,7 +53,7 @@ template <>
 struct Codec<edge::EdgeDescribed> {
   using Wire = wire::EdgeDescribed;
   static void write(Wire::Builder to, const edge::EdgeDescribed& from) {
-    to.setDomain(from.service.domain);
+    to.setDomain(text_of(from.service.domain));
     to.setPort(from.service.port);
   }
   static edge::EdgeDescribed read(Wire::Reader from, FieldReader& in) {
@@ -70,7 +70,7 @@ struct Codec<edge::OrderBrowserDial> {
   using Wire = wire::OrderBrowserDial;
   static void write(Wire::Builder to, const edge::OrderBrowserDial& from) {
     to.setPair(from.pair);
-    to.setBrowser(from.browser);
+    to.setBrowser(text_of(from.browser));
     to.setIsAcme(from.is_acme);
   }
   static edge::OrderBrowserDial read(Wire::Reader from, FieldReader& in) {

@@ -87,7 +87,7 @@ struct Codec<OpenStream> {
     to.setTicket(data_of(from.ticket));
     to.setSealedRequest(data_of(from.sealed_request));
     if (!from.browser.empty()) {
-      to.setBrowser(from.browser);
+      to.setBrowser(text_of(from.browser));
     }
     to.setIsAcme(from.is_acme);
   }
