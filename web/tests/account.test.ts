@@ -56,7 +56,7 @@ test("a second home is let in by its code, and can be chosen", async () => {
   await until("the gateway lists the home", async () => {
     await page.reload();
     await heading(page, "Films");
-    return chooser.isVisible();
+    return (await chooser.getByRole("option", { name: "Barn", exact: true }).count()) === 1;
   });
   await chooser.selectOption({ label: "Demo home" });
   await says(page, "Colours in Motion");

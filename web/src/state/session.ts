@@ -82,8 +82,9 @@ function watchHomes(): () => void {
     if (!document.hidden || !homes.peek()) await loadHomes();
     const shown = home.peek();
     const isSettled = !connectionError.peek() && shown?.online && shown.scan.state === "idle";
+    const pause = homes.peek()?.every((one) => one.online) ? 15_000 : 5000;
     clearTimeout(timer);
-    if (!isOver) timer = window.setTimeout(wake, isSettled ? 15_000 : 2000);
+    if (!isOver) timer = window.setTimeout(wake, isSettled ? pause : 2000);
   };
   const wake = () => void poll();
   addEventListener("online", wake);
