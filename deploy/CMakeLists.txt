@@ -6,6 +6,7 @@ install(DIRECTORY "${PROJECT_SOURCE_DIR}/sim/drills" DESTINATION share/hearth CO
   FILES_MATCHING PATTERN "*.toml")
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION share/doc/hearth COMPONENT hearth)
 install(FILES "${PROJECT_SOURCE_DIR}/README.md" DESTINATION share/doc/hearth COMPONENT hearth)
+install(FILES drills/ssh-systemd.toml DESTINATION share/hearth/inventories COMPONENT hearth)
 
 install(TARGETS hearth-home LIBRARY DESTINATION lib
   COMPONENT libhearth-home1 NAMELINK_COMPONENT libhearth-home-dev)
@@ -30,6 +31,7 @@ foreach(kind IN ITEMS modules-load sysusers)
 endforeach()
 install(FILES systemd/hearth.default DESTINATION share/doc/hearth-server/examples
   COMPONENT hearth-server)
+install(PROGRAMS drills/hearth-fault DESTINATION sbin COMPONENT hearth-server)
 
 install(SCRIPT install_generated.cmake ALL_COMPONENTS)
 install(CODE "hearth_install_manual([[$<TARGET_FILE:hearth>]])"

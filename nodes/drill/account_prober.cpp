@@ -4,12 +4,14 @@
 #include "actors/client/manager_machine.hpp"
 #include "actors/runtime/placement.hpp"
 #include "actors/runtime/wiring.hpp"
+#include "messages/base/user_folders.hpp"
 #include "messages/directory/group_map.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/link/tcp_link.hpp"
 #include "nodes/process/actor_input.hpp"
 #include "nodes/process/actor_system.hpp"
 #include "nodes/process/system_clock.hpp"
+#include "nodes/support/invitation.hpp"
 
 #include <caf/send.hpp>
 
@@ -54,12 +56,29 @@ struct Draft {
   client::CreateAccount wish;
 };
 
-Draft draw_account() {
+Draft draw_account(const std::optional<seal::SignUpSecret>& secret) {
   Draft draft{seal::Identity::generate(), {}};
   draft.wish.name = "drill " + to_text(draft.owner.id).substr(0, 16);
   draft.wish.recovery = seal::Identity::generate().keys.signing;
   draft.wish.device = {draft.owner.keys, DeviceKind::manager, "0"};
+  if (secret) {
+    draft.wish.sign_up_proof = seal::prove_sign_up(*secret, draft.owner.id);
+  }
   return draft;
+}
+
+/// Nothing where anybody may sign up. `AccountWatch` sets the variable.
+Result<std::optional<seal::SignUpSecret>> sign_up_secret(const seal::NodeList& nodes) {
+  if (nodes.sign_up_key.is_zero()) {
+    return std::optional<seal::SignUpSecret>{};
+  }
+  const auto invitation = parse_invitation(process_variable("HEARTH_DRILL_INVITATION"));
+  if (!invitation) {
+    return Error{ErrorCode::not_allowed,
+                 "the drill's accounts need an invitation: start the test account's gateway once "
+                 "with --join, and name its data folder as `data` in the inventory"};
+  }
+  return std::optional(invitation.value().secret);
 }
 
 /// An account's id is the hash of its first event, which the manager will sign just so.
@@ -87,7 +106,8 @@ struct Account {
   std::vector<std::unique_ptr<Manager>> managers;
 };
 
-/// What waits for its answer. `kept`: for all events of the account; nothing: it is being opened.
+/// What waits for its answer. `kept`: for all events of the account; nothing: it is opened or
+/// closed.
 struct Waiting {
   std::optional<Kind> kind;
   std::size_t account = 0;
@@ -260,9 +280,14 @@ AccountProber::~AccountProber() {
 Result<void> AccountProber::open(Millis budget) {
   const auto deadline = now() + budget;
   const auto map = directory::founding_map(state_->groups);
+  const auto secret = sign_up_secret(state_->nodes);
+  if (!secret) {
+    return secret.error();
+  }
   std::set<GroupId> covered;
   while (covered.size() < std::min<std::size_t>(state_->groups, accounts_max)) {
-    if (const auto draft = draw_account(); covered.insert(group_of(draft, map)).second) {
+    if (const auto draft = draw_account(secret.value());
+        covered.insert(group_of(draft, map)).second) {
       state_->add(draft);
     }
   }
@@ -298,9 +323,16 @@ Result<void> AccountProber::read_all(Millis budget) {
     state_->send({Kind::kept, account, 0}, state_->begin_anew(state_->accounts[account]),
                  client::ListEvents{});
   }
-  return state_->wait(deadline, all_are_answered)
-             ? Result<void>()
-             : Error{ErrorCode::timed_out, "the directories did not tell what they have kept"};
+  if (!state_->wait(deadline, all_are_answered)) {
+    return Error{ErrorCode::timed_out, "the directories did not tell what they have kept"};
+  }
+  // A cluster in real use should not collect them. One that stays open harms no measurement.
+  for (std::size_t account = 0; account < state_->accounts.size(); ++account) {
+    state_->send({std::nullopt, account, 0}, *state_->accounts[account].managers.back(),
+                 client::CloseAccount{});
+  }
+  state_->wait(deadline, all_are_answered);
+  return {};
 }
 
 }  // namespace hearth::cli

@@ -33,8 +33,8 @@ class AccountProber final {
   /// Somebody renames or reads. Precondition: `open`.
   void ask();
   /// Waits for answers that are due, hears none of those that are late, and tells every event that
-  /// the directories have of every account. Blocks. Nobody may `ask` any more.
-  /// Error: `timed_out`: of some accounts not all was told.
+  /// the directories have of every account, which it then deletes. Blocks. Nobody may `ask` any
+  /// more. Error: `timed_out`: of some accounts not all was told.
   [[nodiscard]] Result<void> read_all(Millis budget);
 
  private:

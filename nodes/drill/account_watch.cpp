@@ -1,5 +1,7 @@
 #include "nodes/drill/account_watch.hpp"
 
+#include "nodes/support/invitation.hpp"
+
 #include <algorithm>
 #include <array>
 #include <cerrno>
@@ -59,14 +61,23 @@ Result<std::unique_ptr<AccountWatch>> AccountWatch::start(const fs::path& data,
     arguments.push_back(word.data());
   }
   arguments.push_back(nullptr);
+  // The invitation is a secret, which other users could read in the arguments.
+  const auto invitation = load_invitation(data);
+  auto variable = "HEARTH_DRILL_INVITATION=" +
+                  (invitation ? invitation_text(invitation.value()) : std::string{});
+  std::vector<char*> variables = {variable.data()};
+  for (char** inherited = environ; *inherited != nullptr; ++inherited) {
+    variables.push_back(*inherited);
+  }
+  variables.push_back(nullptr);
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
   ::posix_spawn_file_actions_adddup2(&actions, stdin_end.get(), STDIN_FILENO);
   ::posix_spawn_file_actions_adddup2(&actions, stdout_end.get(), STDOUT_FILENO);
   pid_t pid = 0;
   // Signals that are blocked here are blocked there: after Ctrl-C it still reads the accounts.
-  const int failed =
-      ::posix_spawnp(&pid, program().c_str(), &actions, nullptr, arguments.data(), environ);
+  const int failed = ::posix_spawnp(&pid, program().c_str(), &actions, nullptr, arguments.data(),
+                                    variables.data());
   ::posix_spawn_file_actions_destroy(&actions);
   if (failed != 0) {
     return Error{failed == ENOENT ? ErrorCode::not_found : ErrorCode::overloaded,

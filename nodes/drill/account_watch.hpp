@@ -17,9 +17,10 @@ namespace hearth::drill {
 /// One thread, but for the history.
 class AccountWatch final {
  public:
-  /// Commands the cluster of `hearth up` in `data` so often, and tells `history`, which outlives
-  /// the watch. The program is the one beside this one, else that on PATH.
-  /// Errors: `not_found` (no program), `overloaded` (no processes or descriptors left).
+  /// Commands the cluster whose cluster.toml, node_list and invitation (if it needs one) are in
+  /// `data` so often, and tells `history`, which outlives the watch. The program is the one beside
+  /// this one, else that on PATH. Errors: `not_found` (no program), `overloaded` (no processes or
+  /// descriptors left).
   [[nodiscard]] static Result<std::unique_ptr<AccountWatch>> start(
       const std::filesystem::path& data, double commands_per_s, AccountHistory& history);
   AccountWatch(const AccountWatch&) = delete;

@@ -29,6 +29,7 @@ struct ClusterStatus {
   std::uint64_t error_lines = 0;       ///< In all logs since it was started.
   bool network = false;                ///< Its processes talk through one that takes orders too.
   std::vector<LiveProcess> processes;  ///< Directories first.
+  bool is_deployed = false;            ///< An inventory describes it, so its logs are out of reach.
 
   [[nodiscard]] bool all_serve() const;
 };

@@ -118,12 +118,13 @@ Result<void> LiveDriver::release(const std::string& process) {
 
 // ---- choices ----
 
-/// Clients have none.
+/// Clients have none, and the roles of one server share theirs.
 std::vector<std::string> LiveDriver::processes_of(const std::vector<Node>& nodes) const {
   std::vector<std::string> processes;
   for (const auto& node : nodes) {
     if (const auto found = plan_.process_by_node.find(node.name);
-        found != plan_.process_by_node.end()) {
+        found != plan_.process_by_node.end() &&
+        std::find(processes.begin(), processes.end(), found->second) == processes.end()) {
       processes.push_back(found->second);
     }
   }
@@ -226,7 +227,9 @@ Result<void> LiveDriver::on(const KillRegion& fault, std::vector<Lasting>& lasti
   for (const auto& process : plan_.network ? processes : std::vector<std::string>{}) {
     cut = cut ? cut_off(process, lasting) : cut;
   }
-  return cut ? hold_all(fault.disks == Disks::wipe ? "wipe" : "kill", processes, lasting) : cut;
+  return cut ? hold_all(fault.disks == Disks::wipe ? "wipe" : plan_.region_order, processes,
+                        lasting)
+             : cut;
 }
 
 Result<void> LiveDriver::on(const RestoreRegion& fault, std::vector<Lasting>& /*lasting*/) {

@@ -40,9 +40,10 @@ Result<Topology> standing(const Topology& wanted, const ClusterStatus& cluster) 
     const auto super_peers = count_of(cluster, Role::super_peer, region);
     if (directories < wanted.directories_per_region || directories == 0 || super_peers == 0) {
       return refused(fmt::format(
-          "the drill wants directories and super-peers in {}: {} and {} are there, start the "
-          "cluster with other --regions or --directories",
-          region, directories, super_peers));
+          "the drill wants directories and super-peers in {}: {} and {} are there, {}", region,
+          directories, super_peers,
+          cluster.is_deployed ? "so add them to the inventory or change the drill's topology"
+                              : "start the cluster with other --regions or --directories"));
     }
     stands.directories_per_region = std::min(stands.directories_per_region, directories);
     stands.super_peers_per_region = std::min(stands.super_peers_per_region, super_peers);
@@ -146,10 +147,15 @@ Result<void> check_faults(const LivePlan& plan) {
   return {};
 }
 
-Result<void> check_probes(const Drill& drill) {
+bool can_measure(std::string_view probe, const Drill& drill, const ClusterStatus& cluster) {
+  return is_measured_live(probe, drill.workload) &&
+         !(cluster.is_deployed && probe == "error.lines");
+}
+
+Result<void> check_probes(const Drill& drill, const ClusterStatus& cluster) {
   const auto& bounds = drill.steady_state;
-  const auto is_measured = [&drill](const auto& each) {
-    return is_measured_live(each.probe, drill.workload);
+  const auto is_measured = [&drill, &cluster](const auto& each) {
+    return can_measure(each.probe, drill, cluster);
   };
   if (std::none_of(bounds.begin(), bounds.end(), is_measured)) {
     return refused("no probe of the drill's steady state can be measured from outside");
@@ -165,7 +171,7 @@ Result<void> check_probes(const Drill& drill) {
   return {};
 }
 
-std::vector<std::string> not_measured(const Drill& drill) {
+std::vector<std::string> not_measured(const Drill& drill, const ClusterStatus& cluster) {
   std::vector<std::string> names = {"presence_staleness"};
   if (drill.workload.commands_per_s == 0) {
     names.insert(names.begin(), "rpo_events");
@@ -174,6 +180,9 @@ std::vector<std::string> not_measured(const Drill& drill) {
     if (!is_measured_live(bound.probe, drill.workload)) {
       names.push_back(bound.probe);
     }
+  }
+  if (cluster.is_deployed) {
+    names.emplace_back("error.lines");
   }
   return names;
 }
@@ -230,17 +239,30 @@ Result<LivePlan> plan_live(const Drill& drill, const ClusterStatus& cluster) {
   plan.drill.topology = std::move(stands.value());
   plan.network = cluster.network;
   plan.process_by_node = match(plan.drill.topology, cluster);
-  plan.not_measured = not_measured(drill);
+  plan.not_measured = not_measured(drill, cluster);
   keep_live(plan.drill.method);
   keep_live(plan.drill.rollback);
   if (plan.drill.method.empty() && !drill.method.empty()) {
     return refused("the simulator alone can make the faults of this drill");
   }
-  for (const auto& checked : {check_faults(plan), check_probes(drill)}) {
+  for (const auto& checked : {check_faults(plan), check_probes(drill, cluster)}) {
     if (!checked) {
       return checked.error();
     }
   }
+  return plan;
+}
+
+Result<LivePlan> plan_observed(const Drill& drill, const ClusterStatus& cluster) {
+  if (const auto checked = check_probes(drill, cluster); !checked) {
+    return checked.error();
+  }
+  LivePlan plan;
+  plan.drill = drill;
+  plan.drill.sim = {};
+  plan.drill.live.repeats = 1;
+  plan.not_measured = not_measured(drill, cluster);
+  plan.is_observed = true;
   return plan;
 }
 

@@ -17,6 +17,8 @@ struct LivePlan {
   bool network = false;                                ///< As `ClusterStatus::network`.
   std::map<std::string, std::string> process_by_node;  ///< "eu/directory/1": "directory-eu".
   std::vector<std::string> not_measured;  ///< Objectives and probes that cannot be seen.
+  bool is_observed = false;               ///< The operator causes the faults, at any time.
+  std::string region_order = "kill";      ///< The order for a lost region that keeps its disks.
 };
 
 /// Probes that somebody outside can measure who does what `workload` says.
@@ -25,6 +27,9 @@ struct LivePlan {
 /// Errors: `value_invalid`, when the cluster has not what the drill needs, when nothing of its
 /// faults or of its steady state is left, or when nobody could watch what should abort it.
 [[nodiscard]] Result<LivePlan> plan_live(const Drill& drill, const ClusterStatus& cluster);
+
+/// For a run that only measures, so that every fault stays. Errors: as `plan_live`, of probes.
+[[nodiscard]] Result<LivePlan> plan_observed(const Drill& drill, const ClusterStatus& cluster);
 
 /// Null: the fault is not about links.
 [[nodiscard]] const LinkChoice* links_of(const FaultAction& action);

@@ -23,9 +23,32 @@ constexpr Millis start_patience{60'000};    ///< For all to serve, and for the s
 constexpr Millis start_window_max{10'000};  ///< A longer one would remember the start-up.
 constexpr Millis look_every{100};
 constexpr Millis renew_every_most{60'000};
+/// With fewer requests a second, an outage of 2 s could pass unseen.
+constexpr double requests_per_s_min = 4;
 
 Instant now() {
   return std::chrono::steady_clock::now();
+}
+
+/// When the outage began, if `reading` at the time `at` is outside `bound`. A request that hangs
+/// shows only at its deadline, so this errs on the early side by that much.
+std::optional<Millis> outage_onset(const SteadyState& bound, const Reading& reading, Millis at) {
+  if (!reading.judged || bound.holds(*reading.judged)) {
+    return std::nullopt;
+  }
+  Millis oldest{0};
+  for (const auto& one : reading.observations) {
+    oldest = bound.holds(one.value) ? oldest : std::max(oldest, one.age);
+  }
+  return std::max(at - oldest - ProbeMeter::deadline, Millis{0});
+}
+
+/// Precondition: `method` is not empty.
+void move_method(FaultPlan& method, Millis first) {
+  const auto shift = first - method.front().at;
+  for (auto& fault : method) {
+    fault.at += shift;
+  }
 }
 
 class LiveRun final {
@@ -36,7 +59,10 @@ class LiveRun final {
         driver_(setting.plan, setting.cluster, setting.seed),
         record_(drill_.steady_state),
         accounts_(drill_.steady_state),
-        moments_(moments_of(drill_.method)) {
+        moments_(is_observed() ? std::vector<Moment>{} : moments_of(drill_.method)) {
+    for (auto* rate : {&drill_.workload.browse_per_s, &drill_.workload.commands_per_s}) {
+      *rate = *rate > 0 ? std::max(*rate, requests_per_s_min) : 0;
+    }
     outcome_.seed = setting.seed;
     outcome_.not_measured = setting.plan.not_measured;
   }
@@ -51,10 +77,13 @@ class LiveRun final {
         disturb();
       }
     }
-    driver_.leave();
+    if (!is_observed()) {
+      driver_.leave();
+    }
     outcome_.sessions_resumed_ratio = record_.resumed_ratio();
     outcome_.counters = record_.counters();
     judge_accounts();
+    judge_workload();
     return std::move(outcome_);
   }
 
@@ -111,7 +140,27 @@ class LiveRun final {
     }
   }
 
+  void judge_workload() {
+    const auto count = [this](const char* name) {
+      const auto found = outcome_.counters.find(name);
+      return found == outcome_.counters.end() ? 0 : found->second;
+    };
+    const auto expect = [this](const char* key, bool is_wanted, bool happened) {
+      if (is_wanted && !happened && !outcome_.aborted) {
+        outcome_.idle_workload.emplace_back(key);
+      }
+    };
+    const auto& workload = drill_.workload;
+    expect("browse_per_s", workload.browse_per_s > 0, count("pages") > 0);
+    expect("streams", workload.streams > 0, count("bytes played") > 0);
+    expect("commands_per_s", workload.commands_per_s > 0,
+           count("account commands") > count("account commands without an answer"));
+  }
+
   [[nodiscard]] Reading read(std::string_view name, Instant at, std::optional<Millis> window = {}) {
+    if (!outcome_.measures(name)) {
+      return {};
+    }
     return name.starts_with("directory.") ? accounts_.read(name, at, window)
                                           : record_.read(name, at, window);
   }
@@ -131,12 +180,14 @@ class LiveRun final {
 
   /// Every bound that can be measured has a value, and keeps it.
   [[nodiscard]] bool holds(Instant at) {
-    return std::all_of(
-        drill_.steady_state.begin(), drill_.steady_state.end(),
-        [this, at](const SteadyState& bound) {
-          const auto value = read(bound.probe, at, std::min(bound.window, start_window_max)).judged;
-          return !is_measured_live(bound.probe, drill_.workload) || (value && bound.holds(*value));
-        });
+    return std::all_of(drill_.steady_state.begin(), drill_.steady_state.end(),
+                       [this, at](const SteadyState& bound) {
+                         const auto value =
+                             read(bound.probe, at, std::min(bound.window, start_window_max)).judged;
+                         // Healthy streams have no gaps, and so give that probe no value.
+                         return !outcome_.measures(bound.probe) ||
+                                (value ? bound.holds(*value) : bound.probe == "stream.gap_p95");
+                       });
   }
 
   void disturb() {
@@ -146,10 +197,13 @@ class LiveRun final {
     quiet_since_ = rollback_at(drill_);
     next_sample_ = sampled_.every;
     setting_.tell(Millis{0}, "the steady state is reached");
+    if (is_observed()) {
+      await_operator();
+    }
     while (!outcome_.aborted && !is_over() && rest()) {
       const auto at = since_zero();
       strike(at);
-      if (at >= rollback_at(drill_) && !std::exchange(rolled_back_, true)) {
+      if (!awaits_outage_ && at >= rollback_at(drill_) && !std::exchange(rolled_back_, true)) {
         roll_back();
       }
       watch();
@@ -159,6 +213,33 @@ class LiveRun final {
       }
     }
     finish();
+  }
+
+  void await_operator() {
+    awaits_outage_ = !drill_.method.empty();
+    setting_.tell(Millis{0},
+                  fmt::format("observing: cause the fault within {}", spoken(duration_of(drill_))));
+    for (const auto& fault : drill_.method) {
+      setting_.tell(Millis{0}, fmt::format("the drill expects {}{}", one_line(fault.action),
+                                           fault.lasts.count() > 0 ? " for " + spoken(fault.lasts)
+                                                                   : std::string{}));
+    }
+  }
+
+  /// Nobody tells when the operator strikes, so the method is moved to the first outage.
+  void look_for_outage(Millis at) {
+    auto onset = Millis::max();
+    for (const auto& bound : drill_.steady_state) {
+      onset = std::min(
+          onset,
+          outage_onset(bound, read(bound.probe, now(), bound.window), at).value_or(Millis::max()));
+    }
+    if (onset != Millis::max()) {
+      awaits_outage_ = false;
+      move_method(drill_.method, onset);
+      quiet_since_ = std::max(rollback_at(drill_), at);
+      setting_.tell(at, "an outage has begun");
+    }
   }
 
   /// All that should happen until `at`.
@@ -177,6 +258,9 @@ class LiveRun final {
   }
 
   void roll_back() {
+    if (is_observed()) {
+      return;
+    }
     for (std::size_t i = 0; i < drill_.rollback.size(); ++i) {
       give_up_on(driver_.begin(drill_.rollback[i], {Millis{0}, true, drill_.method.size() + i, 0}));
     }
@@ -189,6 +273,9 @@ class LiveRun final {
       return read(bound.probe, now(), bound.window);
     };
     const auto at = since_zero();
+    if (awaits_outage_) {
+      look_for_outage(at);
+    }
     watch_bounds(drill_, at, read_bound, sampled_);
     for (const auto& [bound, breach] : sampled_.breaches) {
       quiet_since_ = std::max(quiet_since_, breach.recovered ? breach.until : at);
@@ -241,6 +328,9 @@ class LiveRun final {
         outcome_.waiting_for.push_back(fmt::format("{} to serve", process.name));
       }
     }
+    if (awaits_outage_ && !outcome_.aborted) {
+      setting_.tell(sampled_.end, "no probe left its bound: the fault was masked, or not caused");
+    }
     judge_recovery(drill_, std::move(sampled_), outcome_);
   }
 
@@ -255,6 +345,7 @@ class LiveRun final {
     }
   }
 
+  [[nodiscard]] bool is_observed() const { return setting_.plan.is_observed; }
   [[nodiscard]] bool is_asked_to_stop() const { return setting_.is_asked_to_stop(); }
 
   /// False: somebody wants the run to end.
@@ -282,7 +373,7 @@ class LiveRun final {
   }
 
   const LiveSetting& setting_;
-  const Drill& drill_;
+  Drill drill_;  ///< An observed run moves its method.
   LiveDriver driver_;
   LiveRecord record_;
   AccountHistory accounts_;
@@ -295,6 +386,7 @@ class LiveRun final {
   Millis quiet_since_{0};  ///< No bound was left since; not before the rollback.
   bool rolled_back_ = false;
   bool all_serve_ = true;
+  bool awaits_outage_ = false;  ///< The run is observed, and no bound was left yet.
   Sampled sampled_;
   RunOutcome outcome_;
 };

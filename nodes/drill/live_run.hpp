@@ -16,7 +16,7 @@ namespace hearth::drill {
 struct LiveSetting {
   const LivePlan& plan;
   ClusterOrders cluster;
-  std::filesystem::path data;  ///< Of its `hearth up`.
+  std::filesystem::path data;  ///< Has the cluster's files: see `AccountWatch::start`.
   std::uint64_t seed = 1;      ///< Of the draws of `count` and `percent`.
   /// True: somebody wants it to end. Asked several times a second, from the calling thread.
   std::function<bool()> is_asked_to_stop;

@@ -63,13 +63,31 @@ std::string phase_lane(const RunOutcome& run, const Track& track) {
     bars += track.bar(span.begin, span.end, name, fmt::format("{}: {}", name, took));
     keys += fmt::format(R"(<li class="k{}">{} <b>{}</b></li>)", name, name, took);
   }
-  if (bars.empty()) {
+  // Injection and convergence alone would repeat the lane of the recovery.
+  const bool says_more = std::any_of(run.phases.begin(), run.phases.end(), [](const auto& span) {
+    return span.phase != Phase::inject && span.phase != Phase::converge;
+  });
+  if (!says_more) {
     return {};
   }
   return lane("<b>what the system did</b>", bars) +
          fmt::format(R"(<div class="lane phases"><div></div>{}</ul></div>
 )",
                      keys);
+}
+
+/// A lane for each probe that left a bound.
+std::string outage_lanes(const RunOutcome& run, const Track& track) {
+  std::string out;
+  for (const auto& outage : run.outages) {
+    const auto end = outage.end.value_or(track.length);
+    const auto span = outage.end ? fmt::format("{} to {}", spoken(outage.begin), spoken(end))
+                                 : fmt::format("from {} on", spoken(outage.begin));
+    out += lane(fmt::format(R"(<b>{}</b><br><span class="soft">out of bound {}</span>)",
+                            escaped(outage.probe), span),
+                track.bar(outage.begin, end, "detect", span));
+  }
+  return out;
 }
 
 std::string recovery_lane(const RunOutcome& run, const Track& track) {
@@ -90,8 +108,8 @@ std::string timeline(const RunOutcome& run) {
   const Track track{run.simulated};
   return fmt::format(R"(<section class="card">{}{}{}<div class="lane"><div></div>{}</div></section>
 )",
-                     fault_lanes(run, track), phase_lane(run, track), recovery_lane(run, track),
-                     time_axis(run.simulated));
+                     fault_lanes(run, track) + outage_lanes(run, track), phase_lane(run, track),
+                     recovery_lane(run, track), time_axis(run.simulated));
 }
 
 }  // namespace hearth::drill

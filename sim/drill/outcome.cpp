@@ -54,7 +54,21 @@ std::vector<std::string> never_sampled(const Drill& drill, const RunOutcome& out
   return missing;
 }
 
+/// Names only the first probe, so that `shrink` may remove the workload of the others.
+std::string slow_recovery(const Drill& drill, const RunOutcome& outcome) {
+  const auto late = std::find_if(outcome.outages.begin(), outcome.outages.end(),
+                                 [&drill](const Outage& one) { return misses_rto(drill, one); });
+  const std::string text = "recovery took longer than its objective";
+  return late == outcome.outages.end() ? text : fmt::format("{}: {}", text, late->probe);
+}
+
 }  // namespace
+
+bool misses_rto(const Drill& drill, const Outage& outage) {
+  const auto& rto = drill.objectives.rto;
+  return rto && !drill.method.empty() &&
+         (!outage.end || *outage.end > drill.method.front().at + *rto);
+}
 
 std::string_view name_of(Verdict verdict) {
   return verdict == Verdict::held ? "held" : "failed";
@@ -94,7 +108,7 @@ std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outco
   if (objectives.rto && !drill.method.empty() && !outcome.rto) {
     failures.emplace_back("steady state never restored");
   } else if (objectives.rto && outcome.rto && *outcome.rto > *objectives.rto) {
-    failures.emplace_back("recovery took longer than its objective");
+    failures.push_back(slow_recovery(drill, outcome));
   }
   if (objectives.presence_staleness && outcome.staleness &&
       *outcome.staleness > *objectives.presence_staleness) {
@@ -103,6 +117,9 @@ std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outco
   if (objectives.sessions_resumed_ratio && outcome.sessions_resumed_ratio &&
       *outcome.sessions_resumed_ratio < *objectives.sessions_resumed_ratio) {
     failures.emplace_back("fewer sessions resumed than the objective");
+  }
+  for (const auto& part : outcome.idle_workload) {
+    failures.push_back(fmt::format("the workload did not happen: {}", part));
   }
   return failures;
 }

@@ -64,6 +64,14 @@ struct FaultBand {
   std::optional<Millis> end;  ///< Nothing: to the end of the run.
 };
 
+/// Outage spans all violations of one bound of the steady state after the first fault.
+struct Outage {
+  std::string probe;
+  std::uint64_t bound = 0;    ///< Its index in the steady state.
+  Millis begin{0};            ///< When the probe first left the bound.
+  std::optional<Millis> end;  ///< The last time a user was served badly. Nothing: no recovery.
+};
+
 struct RunOutcome {
   std::uint64_t seed = 0;
   std::uint64_t trace_hash = 0;
@@ -92,6 +100,9 @@ struct RunOutcome {
   /// Whether it looked at that objective or probe at all.
   [[nodiscard]] bool measures(std::string_view name) const;
 
+  std::vector<Outage> outages;  ///< In the order of the steady state.
+  /// Keys of the workload, or faults that make load, of which nothing happened. Each fails the run.
+  std::vector<std::string> idle_workload;
   std::vector<ProbeSeries> probes;
   std::vector<Violation> violations;
   std::vector<std::string> waiting_for;  ///< Who waits for what, where the run did not converge.
@@ -104,6 +115,9 @@ struct RunOutcome {
 /// What `outcome` breaks, the gravest first, in words without numbers: two runs that fail for the
 /// same reason have the same ones. Empty: it held.
 [[nodiscard]] std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outcome);
+
+/// Whether the outage by itself misses the drill's objective `rto`.
+[[nodiscard]] bool misses_rto(const Drill& drill, const Outage& outage);
 
 [[nodiscard]] Verdict verdict_of(const Drill& drill, const RunOutcome& outcome);
 

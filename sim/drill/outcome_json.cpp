@@ -35,6 +35,13 @@ Json json_of(const PhaseSpan& span) {
       {"phase", name_of(span.phase)}, {"fromMs", span.begin.count()}, {"toMs", span.end.count()}};
 }
 
+Json json_of(const Outage& outage) {
+  return {{"probe", outage.probe},
+          {"bound", outage.bound},
+          {"fromMs", outage.begin.count()},
+          {"toMs", drill::json_of(outage.end)}};
+}
+
 template <class Items>
 Json list_of(const Items& items) {
   auto list = Json::array();
@@ -107,6 +114,22 @@ void read_losses(JsonReader& reader, RunOutcome& run) {
   });
 }
 
+/// Older reports have neither member.
+void read_outages(JsonReader& reader, RunOutcome& run) {
+  if (reader.find("outages") == nullptr) {
+    return;
+  }
+  reader.objects("outages", [&run](JsonReader entry) {
+    Outage outage;
+    entry.read("probe", outage.probe);
+    entry.read("bound", outage.bound);
+    entry.read("fromMs", outage.begin);
+    entry.read("toMs", outage.end);
+    run.outages.push_back(std::move(outage));
+  });
+  reader.read("idleWorkload", run.idle_workload);
+}
+
 void read_trace_hash(JsonReader& reader, std::uint64_t& hash) {
   std::string text;
   reader.read("traceHash", text);
@@ -167,6 +190,8 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["diverged"] = run.diverged ? Json(*run.diverged) : Json(nullptr);
   json["aborted"] = run.aborted ? Json(*run.aborted) : Json(nullptr);
   json["notMeasured"] = run.not_measured;
+  json["outages"] = list_of(run.outages);
+  json["idleWorkload"] = run.idle_workload;
   json["violations"] = list_of(run.violations);
   json["waitingFor"] = run.waiting_for;
   json["probes"] = json_of(run.probes, samples);
@@ -219,6 +244,7 @@ RunOutcome read_outcome(JsonReader& reader) {
   reader.read("simulatedMs", run.simulated);
   run.probes = read_probes(reader);
   read_losses(reader, run);
+  read_outages(reader, run);
   read_timeline(reader.object("timeline"), run);
   read_counters(reader.object("counters"), run);
   return run;

@@ -90,6 +90,12 @@ void judge_recovery(const Drill& drill, Sampled sampled, RunOutcome& outcome) {
   outcome.faults = planned_bands(drill.method);
   outcome.rto = rto_of(drill, sampled);
   outcome.commands_delay = longest_delay(drill, sampled);
+  outcome.outages.clear();
+  for (const auto& [bound, breach] : sampled.breaches) {
+    const bool is_over = breach.recovered && breach.until + drill.objectives.hold <= sampled.end;
+    outcome.outages.push_back({drill.steady_state[bound].probe, bound, breach.detected,
+                               is_over ? std::optional(breach.until) : std::nullopt});
+  }
   std::optional<Millis> restored;
   if (outcome.rto) {
     outcome.rto_from_detection = since_detection(sampled, first + *outcome.rto);

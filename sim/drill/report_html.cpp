@@ -1,6 +1,7 @@
 #include "sim/drill/html_charts.hpp"
 #include "sim/drill/html_text.hpp"
 #include "sim/drill/report.hpp"
+#include "sim/drill/summary.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -37,42 +38,35 @@ std::string speed_of(const ReportInput& input) {
                      simulated.count() / input.wall_time->count());
 }
 
-std::string seeds_of(const ReportInput& input) {
-  const auto first = input.runs.front().seed;
-  const auto last = input.runs.back().seed;
-  return first == last ? fmt::format("{}", first)
-                       : fmt::format("{} to {} ({} runs)", first, last, input.runs.size());
-}
-
-std::size_t failed_of_all(const Report& report) {
-  const auto& live = report.live_verdicts;
-  return report.failed_runs() +
-         static_cast<std::size_t>(std::count(live.begin(), live.end(), Verdict::failed));
-}
-
 std::string head(const Report& report) {
-  const auto& input = report.input;
+  const auto& drill = report.input.drill;
   const bool held = report.verdict == Verdict::held;
-  const auto all = input.runs.size() + input.live.size();
-  const auto small = held ? fmt::format("all {} runs", all)
-                          : fmt::format("{} of {} runs", failed_of_all(report), all);
-  const auto tolerance = input.drill.tolerance == Tolerance::within
-                             ? "within what is promised"
-                             : "beyond what is promised: must fail safe";
   return fmt::format(
-      R"(<header><div><div class="eyebrow">Hearth drill</div><h1>{}</h1><p class="lead">{}</p></div>
-<div class="verdict {}">{}<small>{}</small></div></header>
-<dl class="facts">{}{}{}{}{}{}</dl>
+      R"(<header><div><div class="eyebrow">Hearth drill, {}</div><h1>{}</h1>
+<p class="lead">{}</p></div><div class="verdict {}">{}<small>{}</small></div></header>
 )",
-      escaped(input.drill.name), escaped(input.drill.says), held ? "good" : "bad",
-      held ? "Held" : "Failed", small, fact("Seeds", seeds_of(input)), fact("Tolerance", tolerance),
-      fact("Simulated", speed_of(input)), fact("Service times", input.profile),
-      fact("Build", input.build), fact("Drill", report.drill_hash));
+      seeds_text(report), escaped(drill.name), escaped(drill.says), held ? "good" : "bad",
+      held ? "Held" : "Failed", tally_text(report));
+}
+
+std::string facts(const Report& report) {
+  const auto& input = report.input;
+  const auto* tolerance = input.drill.tolerance == Tolerance::within
+                              ? "within what is promised"
+                              : "beyond what is promised: must fail safe";
+  return fmt::format("<dl class=\"facts\">{}{}{}{}{}</dl>\n", fact("Tolerance", tolerance),
+                     fact("Simulated", speed_of(input)), fact("Service times", input.profile),
+                     fact("Build", input.build), fact("Drill", report.drill_hash));
 }
 
 std::string failures(const Report& report) {
-  if (report.failures.empty()) {
+  if (report.verdict == Verdict::held) {
     return {};
+  }
+  std::string content;
+  for (const auto& failed : failed_probes(report)) {
+    content +=
+        fmt::format("<p><b>{}</b> {}.</p>", escaped(failed.bound.probe), escaped(failed.text));
   }
   std::vector<std::vector<std::string>> rows;
   for (const auto& group : report.failures) {
@@ -80,7 +74,33 @@ std::string failures(const Report& report) {
                     fmt::format("{} of {}", group.seeds.size(), report.input.runs.size()),
                     some_seeds(group.seeds)});
   }
-  return section("What failed", "", table({"failure", "runs", "seeds"}, rows));
+  for (std::size_t i = 0; i < report.input.live.size(); ++i) {
+    for (const auto& failure : failures_of(report.input.drill, report.input.live[i])) {
+      rows.push_back({escaped(failure), fmt::format("live run {}", i + 1), "–"});
+    }
+  }
+  return section("What failed", "", content + table({"failure", "runs", "seeds"}, rows));
+}
+
+std::string opening_timeline(const Report& report) {
+  const auto featured = featured_run(report);
+  if (featured.run->faults.empty()) {
+    return {};
+  }
+  return section("Timeline of " + featured.name, "", timeline(*featured.run));
+}
+
+/// A histogram of one value says no more than the table above it.
+bool has_spread(const ObjectiveResult& result) {
+  const auto& values = result.predicted.values();
+  return !values.empty() && values.front() != values.back();
+}
+
+/// Whether the probe was measured and ever changed.
+bool has_course(const SteadyStateResult& result) {
+  return std::any_of(result.course.begin(), result.course.end(), [&result](const Spread& spread) {
+    return spread.least != spread.most || spread.least != result.course.front().least;
+  });
 }
 
 std::string objective_verdict(const ObjectiveResult& result) {
@@ -126,31 +146,55 @@ std::string objectives(const Report& report) {
             "numbers");
   std::string charts;
   for (const auto& result : report.objectives) {
-    if (result.name != "rto_from_detection" && result.predicted.runs() > 0) {
+    if (result.name != "rto_from_detection" && has_spread(result)) {
       charts += histogram(result);
     }
   }
   return section("Objectives",
                  "Predicted by the simulator, over the seeds. A recovery that never came counts as "
                  "worse than any; what no run met, such as a broken session, is not measured.",
-                 content + R"(<div class="grid" style="margin-top:16px">)" + charts + "</div>");
+                 charts.empty() ? content
+                                : content + R"(<div class="grid" style="margin-top:16px">)" +
+                                      charts + "</div>");
 }
 
+/// The charts of probes that failed come first. Probes that never changed get a row each.
 std::string steady_state(const Report& report) {
-  std::string charts;
+  const auto failed = failed_probes(report);
+  std::string first;
+  std::string others;
+  std::vector<std::vector<std::string>> flat;
   for (const auto& result : report.steady_state) {
-    charts += series_chart(report, result);
+    if (has_course(result)) {
+      const bool has_failed = std::any_of(failed.begin(), failed.end(), [&result](const auto& one) {
+        return one.bound == result.state;
+      });
+      (has_failed ? first : others) += series_chart(report, result);
+    } else {
+      flat.push_back({escaped(result.state.probe),
+                      result.course.empty() ? "not measured"
+                                            : shown(result.unit, result.course.front().least)});
+    }
   }
-  if (charts.empty()) {
-    return {};
+  std::string content;
+  if (!first.empty() || !others.empty()) {
+    content =
+        fmt::format(R"(<div><ul class="keys" style="margin:0 0 14px"><li class="kmid">median</li>)"
+                    R"(<li class="kband">P5 to P95</li><li class="kmax">worst run, seed {}</li>)"
+                    R"(<li class="kgoal">bound</li><li class="kfault">fault</li></ul>)"
+                    R"(<div class="grid">{}{}</div></div>)",
+                    report.worst_run().seed, first, others);
   }
-  return section(
-      "Steady state", "Medians before the first fault, during, and after recovery.",
-      fmt::format(R"(<ul class="keys" style="margin:0 0 14px"><li class="kmid">median</li>)"
-                  R"(<li class="kband">P5 to P95</li><li class="kmax">worst run, seed {}</li>)"
-                  R"(<li class="kgoal">bound</li><li class="kfault">fault</li></ul>)"
-                  R"(<div class="grid">{}</div>)",
-                  report.worst_run().seed, charts));
+  const auto* intro = content.empty()
+                          ? ""
+                          : "Medians before the first fault, during, and after recovery. "
+                            "A probe remembers an outage for the length of its window.";
+  if (!flat.empty()) {
+    content += table({"probe", "throughout every seed"}, flat);
+  }
+  return content.empty()
+             ? content
+             : section("Steady state", intro, "<div class=\"stack\">" + content + "</div>");
 }
 
 std::string counters(const RunOutcome& run) {
@@ -180,7 +224,9 @@ std::string worst_seed(const Report& report) {
       run.seed, pill(reasons.empty(), reasons.empty() ? "held" : "failed"), why,
       escaped(replay_command(report.input.source, run.seed)), waiting, counters(run),
       run.trace_hash);
-  return section("The worst seed", "", "<div class=\"stack\">" + card + timeline(run) + "</div>");
+  const bool is_shown = featured_run(report).run == &run || run.faults.empty();
+  return section("The worst seed", "",
+                 "<div class=\"stack\">" + card + (is_shown ? "" : timeline(run)) + "</div>");
 }
 
 std::string violations(const Report& report) {
@@ -273,9 +319,9 @@ std::string to_html(const Report& report) {
 <title>{}: {}</title><style>{}</style></head><body><main>
 )",
       escaped(report.input.drill.name), name_of(report.verdict), report_style());
-  out += head(report) + failures(report) + objectives(report);
-  out += steady_state(report) + worst_seed(report) + violations(report) + lost_events(report);
-  out += promises(report) + live_part(report) + coverage(report);
+  out += head(report) + failures(report) + opening_timeline(report) + steady_state(report);
+  out += objectives(report) + worst_seed(report) + violations(report) + lost_events(report);
+  out += promises(report) + live_part(report) + coverage(report) + facts(report);
   return out +
          "<footer>How to read this page: docs/drills/report.md. The same numbers for programs "
          "are in report.json beside it.</footer>\n</main></body></html>\n";

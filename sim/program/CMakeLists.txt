@@ -6,12 +6,12 @@ hearth_layer(sim_program FOLDER sim
     program/places.cpp program/progress.cpp program/report_text.cpp
     program/replay_command.cpp program/shrink_command.cpp
     program/swarm_command.cpp program/sync_times.cpp program/transcript.cpp program/work.cpp
-    program/worker.cpp program/workers.cpp
+    program/worker.cpp program/workers.cpp program/check_command.cpp program/seed_budget.cpp
   HEADERS
     program/calibration.hpp program/divergence.hpp program/drill_commands.hpp program/inputs.hpp
     program/message_times.hpp program/places.hpp program/progress.hpp
     program/report_text.hpp program/stop_signals.hpp program/sync_times.hpp program/transcript.hpp
-    program/worker.hpp program/workers.hpp
+    program/worker.hpp program/workers.hpp program/check_command.hpp program/seed_budget.hpp
   PUBLIC hearth::sim_run
   PRIVATE hearth::input hearth::sim_swarm fmt::fmt nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_sim_program REUSE_FROM hearth_actors)

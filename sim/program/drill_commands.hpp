@@ -30,8 +30,11 @@ struct RunSettings {
   std::string report;    ///< A folder; empty: none is written.
   bool check_determinism = false;
   bool json = false;
-  std::string on;    ///< The data folder of a `hearth up --drills`; empty: no live run.
-  bool yes = false;  ///< Approved beforehand.
+  /// An inventory, or the data folder of a `hearth up --drills`; empty: no live run.
+  std::string on;
+  bool yes = false;      ///< Approved beforehand.
+  std::string confirm;   ///< The name of the inventory's cluster, given beforehand.
+  bool observe = false;  ///< Only measure: the operator causes the faults.
 };
 
 struct SwarmSettings {

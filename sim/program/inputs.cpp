@@ -22,26 +22,40 @@ std::optional<std::string> read_file(const std::filesystem::path& file, std::siz
   return std::move(text.value());
 }
 
-std::optional<drill::Drill> load_drill(const std::string& name_or_file) {
+std::string why_not_runnable(const drill::Drill& drill) {
+  if (!drill.runnable()) {
+    return fmt::format("cannot run yet: it waits for {}", fmt::join(drill.waits_for, ", "));
+  }
+  for (const auto& fault : drill.method) {
+    if (!can_be_simulated(fault.action)) {
+      return fmt::format("cannot run yet: {} cannot be simulated", drill::name_of(fault.action));
+    }
+  }
+  if (drill.topology.clients == 0) {
+    return "cannot run without a client: set \"clients\" in [topology] to at least 1";
+  }
+  if (drill.topology.homes == 0 && drill.workload.browse_per_s + drill.workload.rescans_per_s > 0) {
+    return "cannot browse or rescan without a home: set \"homes\" in [topology] to at least 1";
+  }
+  return {};
+}
+
+Result<drill::Drill> read_runnable_drill(const std::string& name_or_file) {
   if (const auto seed = swarm_seed(name_or_file)) {
     return draw_swarm(*seed);
   }
   auto loaded = drill::load_drill(name_or_file, drill_folders());
+  if (const auto why = loaded ? why_not_runnable(loaded.value()) : ""; !why.empty()) {
+    return Error{ErrorCode::value_invalid, fmt::format("{} {}", name_or_file, why)};
+  }
+  return loaded;
+}
+
+std::optional<drill::Drill> load_drill(const std::string& name_or_file) {
+  auto loaded = read_runnable_drill(name_or_file);
   if (!loaded) {
     say(loaded.error().detail);
     return std::nullopt;
-  }
-  if (!loaded.value().runnable()) {
-    say(fmt::format("{} cannot run yet: it waits for {}", name_or_file,
-                    fmt::join(loaded.value().waits_for, ", ")));
-    return std::nullopt;
-  }
-  for (const auto& fault : loaded.value().method) {
-    if (!can_be_simulated(fault.action)) {
-      say(fmt::format("{} cannot run yet: {} cannot be simulated", name_or_file,
-                      drill::name_of(fault.action)));
-      return std::nullopt;
-    }
   }
   return std::move(loaded.value());
 }

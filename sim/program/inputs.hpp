@@ -1,6 +1,7 @@
 #pragma once
 // What the operator names, read. Nothing: it was said why.
 
+#include "messages/base/result.hpp"
 #include "sim/drill/plan.hpp"
 #include "sim/drill/profile.hpp"
 
@@ -10,7 +11,11 @@
 
 namespace hearth::sim {
 
-/// A drill that can run.
+/// Why the simulator cannot play the drill; empty if it can.
+[[nodiscard]] std::string why_not_runnable(const drill::Drill& drill);
+/// A drill that can run. Says nothing: the error has one problem a line.
+[[nodiscard]] Result<drill::Drill> read_runnable_drill(const std::string& name_or_file);
+/// The same, and says the problems.
 [[nodiscard]] std::optional<drill::Drill> load_drill(const std::string& name_or_file);
 /// Empty: the built-in one.
 [[nodiscard]] std::optional<drill::Profile> load_profile(const std::string& file);

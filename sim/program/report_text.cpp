@@ -1,5 +1,7 @@
 #include "sim/program/report_text.hpp"
 
+#include "messages/base/outside_text.hpp"
+#include "sim/drill/summary.hpp"
 #include "sim/drill/words.hpp"
 
 #include <algorithm>
@@ -12,6 +14,7 @@ namespace hearth::sim {
 namespace {
 
 constexpr std::size_t failures_told_max = 10;
+constexpr std::size_t events_told_max = 20;
 
 std::string measured_text(const drill::ObjectiveResult& result) {
   if (!result.measured) {
@@ -37,7 +40,7 @@ void tell_objectives(const drill::Report& report) {
                           text(result.objective))
             : std::string("-");
     if (result.predicted.runs() > 0) {
-      fmt::print("  {:<32} P50 {:<10} P95 {:<10} worst {:<10} goal {}{}\n", result.says,
+      fmt::print("    {:<32} P50 {:<10} P95 {:<10} worst {:<10} goal {}{}\n", result.says,
                  text(result.predicted.percentile(50)), text(result.predicted.percentile(95)),
                  text(result.predicted.worst()), goal, measured_text(result));
     }
@@ -65,21 +68,40 @@ void tell_live(const drill::Report& report) {
   }
 }
 
-std::string live_count(const drill::Report& report) {
-  const auto& verdicts = report.live_verdicts;
-  return verdicts.empty()
-             ? std::string{}
-             : fmt::format(", {} of {} live runs",
-                           std::count(verdicts.begin(), verdicts.end(), drill::Verdict::held),
-                           verdicts.size());
+/// Of a long timeline it prints the beginning and the end.
+void tell_timeline(const drill::Report& report) {
+  const auto featured = drill::featured_run(report);
+  const auto events = drill::timeline_events(*featured.run);
+  if (events.empty()) {
+    return;
+  }
+  fmt::print("  timeline of {}{}:\n", featured.name,
+             featured.run->outages.empty() ? " (no probe left its bound)" : "");
+  constexpr auto half = events_told_max / 2;
+  for (std::size_t i = 0; i < events.size(); ++i) {
+    if (i < half || i + half >= events.size()) {
+      fmt::print("    {:>10}  {}\n", drill::spoken(events[i].at), mask_controls(events[i].text));
+    } else if (i == half) {
+      fmt::print("    {:>10}  {} more\n", "...", events.size() - events_told_max);
+    }
+  }
 }
 
 }  // namespace
 
 void tell(const drill::Report& report) {
   const auto& runs = report.input.runs;
-  fmt::print("{}: {}, {} of {} seeds{}\n", report.input.drill.name, drill::name_of(report.verdict),
-             runs.size() - report.failed_runs(), runs.size(), live_count(report));
+  fmt::print("{}: {}{}\n", report.input.drill.name,
+             report.verdict == drill::Verdict::held ? "held, " : "", drill::tally_text(report));
+  const auto probes = drill::failed_probes(report);
+  for (const auto& failed : probes) {
+    fmt::print("  {} {}\n", failed.bound.probe, failed.text);
+  }
+  if (probes.empty() && !report.failures.empty()) {
+    fmt::print("  {}\n", report.failures.front().failure);
+  }
+  tell_timeline(report);
+  fmt::print("  objectives over {}:\n", drill::seeds_text(report));
   tell_objectives(report);
   tell_live(report);
   std::size_t told = 0;

@@ -21,7 +21,7 @@ class Trials final {
 
   std::optional<std::string> why_it_fails(const drill::Drill& drill) {
     progress_.show(played_, fmt::format("{} smaller", adopted_));
-    if (stopped_) {
+    if (stopped_ || !why_not_runnable(drill).empty()) {
       return std::nullopt;
     }
     const auto played = play(WorkOrder{drill, profile_, settings_.seed});

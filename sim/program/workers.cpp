@@ -14,8 +14,9 @@ constexpr int tick_ms = 500;
 class Pool final {
  public:
   Pool(const std::vector<WorkOrder>& orders, std::size_t jobs,
-       const std::function<void(std::size_t, WorkResult)>& done)
-      : orders_(orders), jobs_(jobs), done_(done) {}
+       const std::function<void(std::size_t, WorkResult)>& done,
+       const std::function<bool(std::size_t)>& may_begin)
+      : orders_(orders), jobs_(jobs), done_(done), may_begin_(may_begin) {}
 
   Result<void> play(const std::function<void()>& tick) {
     while (true) {
@@ -36,6 +37,10 @@ class Pool final {
  private:
   Result<void> fill() {
     while (running_.size() < jobs_ && next_ < orders_.size()) {
+      if (may_begin_ && !may_begin_(next_)) {
+        next_ = orders_.size();
+        break;
+      }
       auto worker = Worker::start(orders_[next_]);
       if (!worker) {
         return worker.error();
@@ -70,6 +75,7 @@ class Pool final {
   const std::vector<WorkOrder>& orders_;
   std::size_t jobs_;
   const std::function<void(std::size_t, WorkResult)>& done_;
+  const std::function<bool(std::size_t)>& may_begin_;
   StopSignals signals_;
   std::map<std::size_t, Worker> running_;  ///< By the place of its order.
   std::size_t next_ = 0;
@@ -79,8 +85,9 @@ class Pool final {
 
 Result<void> play(const std::vector<WorkOrder>& orders, std::size_t jobs,
                   const std::function<void(std::size_t, WorkResult)>& done,
-                  const std::function<void()>& tick) {
-  return Pool(orders, jobs, done).play(tick);
+                  const std::function<void()>& tick,
+                  const std::function<bool(std::size_t)>& may_begin) {
+  return Pool(orders, jobs, done, may_begin).play(tick);
 }
 
 Result<WorkResult> play(const WorkOrder& order) {

@@ -3,11 +3,13 @@
 #include "messages/base/probe.hpp"
 #include "sim/drill/recovery.hpp"
 #include "sim/run/aftermath.hpp"
+#include "sim/run/idle_workload.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 #include <utility>
 
 namespace hearth::sim {
@@ -83,6 +85,23 @@ std::vector<std::string> met_since(const std::vector<ProbeCount>& before) {
   return met;
 }
 
+/// The homes that `load.hot_item` strikes.
+std::set<std::string> stormed_homes(const drill::Drill& drill) {
+  std::set<std::string> homes;
+  for (const auto& fault : drill.method) {
+    if (const auto* storm = std::get_if<drill::HotItem>(&fault.action)) {
+      homes.insert(storm->home);
+    }
+  }
+  return homes;
+}
+
+/// Drills of the swarm have no steady state. They test promises only, so their work may be refused,
+/// and their storms come from strangers.
+bool measures_service(const drill::Drill& drill) {
+  return !drill.steady_state.empty();
+}
+
 /// One drill, once.
 class Run final {
  public:
@@ -100,7 +119,10 @@ class Run final {
     const auto& workload = drill_.workload;
     const std::size_t managers = workload.feuds + workload.thefts > 0 ? 2 : 1;
     if (town_.found(founding_patience, managers) && town_.everybody_browses(founding_patience)) {
+      share_stormed_albums();
+      const auto before = town_.record().counters();
       disturb();
+      judge_workload(before);
       finish();
     } else {
       town_.record().violate("steady state", "world", "was never reached");
@@ -124,11 +146,30 @@ class Run final {
     return std::chrono::duration_cast<Millis>(town_.world().engine().now() - town_.record().zero());
   }
 
+  void share_stormed_albums() {
+    if (measures_service(drill_)) {
+      for (const auto& home : stormed_homes(drill_)) {
+        town_.share_album(*town_.world().find(home));
+      }
+    }
+  }
+
+  void judge_workload(const Counters& before) {
+    if (!measures_service(drill_)) {
+      return;
+    }
+    outcome_.idle_workload = idle_workload(drill_, before, town_.record().counters());
+    if (!stormed_homes(drill_).empty() && !town_.did_all_join_storm()) {
+      outcome_.idle_workload.emplace_back(drill::HotItem::name);
+    }
+  }
+
   void disturb() {
     auto& engine = town_.world().engine();
     town_.record().set_bounds(drill_.steady_state);
     town_.record().begin(engine.now(), drill_.method, drill_.tolerance);
     town_.begin(drill_.workload);
+    town_.begin_probing(drill_);
     for (const auto& moment : drill::moments_of(drill_.method)) {
       engine.befall(moment.at, [this, moment] { on_moment(moment); });
     }
@@ -160,8 +201,14 @@ class Run final {
       town_.record().healed();
     }
     for (const auto& [client, home] : driver_.take_rush()) {
-      town_.play(*client, *home, std::get<drill::HotItem>(fault.action).rate_mbit);
+      const auto rate_mbit = std::get<drill::HotItem>(fault.action).rate_mbit;
+      if (measures_service(drill_)) {
+        town_.join_storm(*client, *home, rate_mbit, fault.lasts);
+      } else {
+        town_.play(*client, *home, rate_mbit);
+      }
     }
+    town_.probe_fault(drill_);
   }
 
   void roll_back() {
@@ -229,10 +276,8 @@ class Run final {
 std::vector<std::string> checked_promises(const drill::Drill& drill) {
   const auto& workload = drill.workload;
   const bool commands = workload.commands_per_s > 0 || workload.feuds + workload.thefts > 0;
-  const bool streams = drill.workload.streams > 0 ||
-                       std::any_of(drill.method.begin(), drill.method.end(), [](const auto& fault) {
-                         return std::holds_alternative<drill::HotItem>(fault.action);
-                       });
+  const bool has_storm = !stormed_homes(drill).empty();
+  const bool streams = workload.streams > 0 || has_storm;
   const std::pair<const char*, bool> looked_after[] = {
       {"P1", commands},
       {"P2", commands || drill.workload.profile_changes_per_s > 0},
@@ -243,7 +288,8 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
       {"P7", drill.verify.without_directories.count() > 0},
       {"P8", true},
       {"P9", streams},
-      {"P10", true}};
+      {"P10", true},
+      {"P13", workload.share_changes_per_s > 0 || has_storm}};
   std::vector<std::string> checked;
   for (const auto& [promise, is_looked_after] : looked_after) {
     if (is_looked_after) {

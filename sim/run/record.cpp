@@ -87,6 +87,13 @@ void Record::note(const NodeId& node, std::string_view kind, std::uint64_t numbe
                        [number] { return std::to_string(number); });
 }
 
+void Record::note(const NodeId& node, std::string_view kind, ErrorCode error) {
+  ++counters_[std::string(kind)];
+  world_->trace().note(
+      now(), scene_->name_of(node), "person", kind, static_cast<std::uint64_t>(error),
+      [error] { return error == ErrorCode::none ? "" : std::string(hearth::name_of(error)); });
+}
+
 bool Record::is_entitled(const NodeId& client, const NodeId& home) const {
   return scene_->are_of_one_household(client, home) && !scene_->is_revoked(client);
 }
@@ -119,7 +126,7 @@ void Record::asked_page(const NodeId& client, const NodeId& home, ErrorCode outc
     } else {
       meter_.dropped(wait);
     }
-    note(client, came ? "page of others" : "turned away", static_cast<std::uint64_t>(outcome));
+    note(client, came ? "page of others" : "turned away", outcome);
     return;
   }
   note(client, came ? "page" : "no page", static_cast<std::uint64_t>(took.count()));
@@ -150,6 +157,7 @@ void Record::playback_began(PlaybackId playback, Millis took) {
   auto& one = scene_->playing.at(playback);
   const auto opening = wait_of(one);
   one.began = true;
+  begun_.insert(playback);
   note(one.start.client, "first byte", static_cast<std::uint64_t>(took.count()));
   if (!scene_->are_of_one_household(one.start.client, one.start.home)) {
     ++counters_["first byte of others"];
@@ -168,7 +176,7 @@ void Record::bytes_played(PlaybackId playback, const ItemVersion& version, std::
 void Record::playback_broke(PlaybackId playback, const Error& error) {
   tell(&Checker::playback_broke, playback, error);
   auto& one = scene_->playing.at(playback);
-  note(one.start.client, "stream broke", static_cast<std::uint64_t>(error.code));
+  note(one.start.client, "stream broke", error.code);
   const bool is_own = scene_->are_of_one_household(one.start.client, one.start.home);
   if (is_own && one.began && !one.broken_since) {  // else it may have ended with a share
     one.broken_since = now();
@@ -212,7 +220,7 @@ void Record::playback_ended(PlaybackId playback) {
 void Record::playback_failed(PlaybackId playback, const Error& error) {
   tell(&Checker::playback_failed, playback, error);
   const auto& one = scene_->playing.at(playback);
-  note(one.start.client, "stream fails", static_cast<std::uint64_t>(error.code));
+  note(one.start.client, "stream fails", error.code);
   if (is_entitled(one.start.client, one.start.home)) {
     meter_.ended(wait_of(one), now(), std::nullopt);
   } else {  // A stream that ends with its client's access has run as far as it should.

@@ -13,6 +13,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -84,6 +85,11 @@ class Record final : public Observer {
   [[nodiscard]] std::vector<std::string> waiting() const;
   [[nodiscard]] const std::map<std::string, std::uint64_t>& counters() const { return counters_; }
 
+  /// Counts something that people did and that no observer hears of.
+  void count(const std::string& what) { ++counters_[what]; }
+  /// Whether the playback ever got its first byte.
+  [[nodiscard]] bool has_begun(PlaybackId playback) const { return begun_.contains(playback); }
+
  private:
   using Pair = std::pair<NodeId, NodeId>;
 
@@ -93,6 +99,7 @@ class Record final : public Observer {
   template <class... Parameters, class... Arguments>
   void tell(void (Checker::*heard)(Parameters...), Arguments&&... arguments);
   void note(const NodeId& node, std::string_view kind, std::uint64_t number);
+  void note(const NodeId& node, std::string_view kind, ErrorCode error);
   /// Whether the probes count what `client` asks of `home`: others may rightly be refused.
   [[nodiscard]] bool is_entitled(const NodeId& client, const NodeId& home) const;
   [[nodiscard]] std::uint64_t number_of(const NodeId& node);
@@ -105,6 +112,7 @@ class Record final : public Observer {
   std::map<Pair, ErrorCode> pages_by_pair_;  ///< Of a client and a home: the last asked.
   std::map<NodeId, std::uint64_t> numbers_;  ///< By which the meter knows nodes.
   std::map<std::string, std::uint64_t> counters_;
+  std::set<PlaybackId> begun_;
   std::uint64_t breaks_ = 0;
   std::uint64_t resumes_ = 0;
   std::size_t failures_ = 0;

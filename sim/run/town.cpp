@@ -299,6 +299,7 @@ void Town::revoke() {
     auto& manager = manager_of(household);
     if (&client != &manager && manager.client() != nullptr && !record_.is_revoked(client.id())) {
       command(manager, client::RevokeDevice{client.id()});
+      record_.count("revocations");
       return;
     }
   }
@@ -310,6 +311,7 @@ void Town::leave() {
   auto& manager = manager_of(*open.back());
   if (open.size() > 1 && manager.client() != nullptr) {
     command(manager, client::CloseAccount{});
+    record_.count("closings");
   }
 }
 
@@ -323,7 +325,11 @@ void Town::rescan() {
   home.media().add(world_.engine().now().time_since_epoch().count());
   record_.media_changed(home);
   client->client()->ask(client::AskHome{home.id(), home::StartRescan{}},
-                        [](const Result<client::Answer>&) {});
+                        [this](const Result<client::Answer>& answer) {
+                          if (answer) {
+                            record_.count("rescans");
+                          }
+                        });
 }
 
 void Town::top_up_streams(const drill::Workload& workload) {

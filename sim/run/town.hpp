@@ -52,6 +52,20 @@ class Town final {
   /// answered by `patience`.
   bool list_devices(Millis patience);
 
+  /// Adds the requests without which the steady state would see the end of an outage late, or not
+  /// at all: docs/drills/recovery.md. Call after `begin`. `drill` outlives the town.
+  void begin_probing(const drill::Drill& drill);
+  /// Sends a command and opens a stream, if the steady state watches them. Call when a fault has
+  /// begun: they then wait for as long as the outage lasts.
+  void probe_fault(const drill::Drill& drill);
+
+  /// Shares the first album of `home` with all other households. Time passes.
+  void share_album(SimNode& home);
+  /// `client` plays a track of that album: its last `lasts`, or all of it if that is 0.
+  void join_storm(SimNode& client, SimNode& home, double rate_mbit, Millis lasts);
+  /// Whether somebody joined a storm, and each who did got a first byte.
+  [[nodiscard]] bool did_all_join_storm() const;
+
  private:
   template <class Request>
   void command(SimNode& manager, Request request) {
@@ -66,6 +80,9 @@ class Town final {
   void covet_neighbours_devices();
   void every(double per_second, const std::function<void()>& act);
   void browse();
+  void probe_pages(std::size_t turn);
+  void probe_opening(const drill::Drill& drill);
+  void replace_failed_streams(const drill::Drill& drill, std::uint64_t failed_before);
   void manage();
   void rescan();
   void revoke();
@@ -94,6 +111,7 @@ class Town final {
   std::map<NodeId, std::vector<std::uint64_t>> renaming_;  ///< Commands, by founder.
   std::uint64_t account_name_last_ = 0;
   std::set<NodeId> renamed_;  ///< Of the spares: once is enough to tell old names from new ones.
+  std::vector<PlaybackId> storm_;
   std::shared_ptr<int> going_;
 };
 

@@ -88,6 +88,7 @@ hearth_test(nodes_drill
     nodes/drill/account_history_test.cpp
     nodes/drill/live_driver_test.cpp nodes/drill/live_plan_test.cpp
     nodes/drill/live_record_test.cpp
+    nodes/drill/inventory_test.cpp
   LINKS hearth::node_drill)
 
 # An emulated network between processes; the part with namespaces needs root.

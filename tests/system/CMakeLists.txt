@@ -24,6 +24,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
     dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
     renderer_test.py visit_test.py
+    drill_inventory_test.py drill_outage_test.py
     addresses_test.py login_link_test.py content_test.py
     prober_test.py access_test.py edge_test.py setup_test.py
     acme_test.py https_test.py  # With https_site.py as their fixture.
@@ -48,6 +49,7 @@ set_tests_properties(system_subsonic_npm PROPERTIES LABELS system FIXTURES_SETUP
 set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED subsonic_npm)
 # They measure what a fault does to clients, which two at a time bear, but no crowd.
 set_tests_properties(system_drill_directories_test system_drill_network_test system_drill_test
+  system_drill_inventory_test system_drill_outage_test
   PROPERTIES PROCESSORS 2 COST 95)
 # They ask much of the machine.
 set_tests_properties(system_load_test system_page_test PROPERTIES RUN_SERIAL ON)

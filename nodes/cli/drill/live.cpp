@@ -1,11 +1,15 @@
 #include "nodes/cli/drill/live.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "nodes/drill/deployed_cluster.hpp"
+#include "nodes/drill/deployed_plan.hpp"
 #include "nodes/drill/live_run.hpp"
+#include "nodes/support/terminal.hpp"
 #include "sim/drill/words.hpp"
 #include "sim/program/places.hpp"
 #include "sim/program/stop_signals.hpp"
 
+#include <algorithm>
 #include <cstdio>
 #include <fmt/format.h>
 #include <unistd.h>
@@ -45,28 +49,141 @@ void tell_size(const drill::Drill& drill, const drill::Topology& stands) {
   }
 }
 
+/// Neither `--yes` nor the drill's `approval` counts here: they do not say which cluster is meant.
+Result<void> confirm_name(const RunSettings& settings, const drill::Inventory& inventory,
+                          const drill::Drill& drill) {
+  const auto name = mask_controls(inventory.cluster);
+  auto given = settings.confirm;
+  if (given.empty()) {
+    fmt::print(stderr, "{} {} the cluster {}: {}\n", drill.name,
+               settings.observe ? "puts test load on" : "breaks", name, mask_controls(drill.says));
+    given = cli::typed_answer("Type the cluster's name to go on: ");
+    if (::isatty(STDIN_FILENO) == 0 || given.empty()) {
+      fmt::print(stderr, "\n");
+    }
+  }
+  if (normalize_typed(given) == inventory.cluster) {
+    return {};
+  }
+  return Error{ErrorCode::not_allowed,
+               fmt::format("nothing was done: the cluster of {} is called \"{}\"; type that name, "
+                           "or give it with --confirm in a script",
+                           settings.on, name)};
+}
+
+/// A fault on one role of a server strikes all of them, which the prediction does not know.
+void tell_shared_servers(const drill::LivePlan& plan, const drill::Inventory& inventory) {
+  const bool is_shared = std::any_of(inventory.servers.begin(), inventory.servers.end(),
+                                     [](const auto& server) { return server.roles.size() > 1; });
+  const auto& method = plan.drill.method;
+  if (is_shared && std::any_of(method.begin(), method.end(), [](const drill::Fault& fault) {
+        return drill::name_of(fault.action).starts_with("process.");
+      })) {
+    fmt::print(stderr, "a fault of one process strikes every role of its server\n");
+  }
+}
+
+/// So that a leader that cannot be found stops the drill before any fault, and not between two.
+Result<void> check_leaders(const LiveTarget& target) {
+  for (const auto& fault : target.plan.drill.method) {
+    const auto group = target.plan.is_observed ? std::nullopt : drill::led_group(fault.action);
+    if (const auto leader = group ? target.cluster.leader(*group) : std::string{}; !leader) {
+      return leader.error();
+    }
+  }
+  return {};
+}
+
+bool is_inventory(const std::filesystem::path& on) {
+  std::error_code ignored;
+  return !std::filesystem::is_directory(on, ignored) &&
+         (on.extension() == ".toml" || std::filesystem::exists(on, ignored));
+}
+
+Error cannot_run(const RunSettings& settings, const Error& why) {
+  return {why.code,
+          fmt::format("{} cannot run on {}: {}", settings.drill, settings.on, why.detail)};
+}
+
+Result<LiveTarget> deployed_target(const RunSettings& settings, const drill::Drill& drill) {
+  const auto inventory = drill::read_inventory(settings.on);
+  if (!inventory) {
+    return inventory.error();
+  }
+  auto plan = drill::plan_deployed(drill, inventory.value(), settings.observe);
+  if (!plan) {
+    return cannot_run(settings, plan.error());
+  }
+  if (!settings.observe) {
+    tell_shared_servers(plan.value(), inventory.value());
+  }
+  if (const auto confirmed = confirm_name(settings, inventory.value(), drill); !confirmed) {
+    return confirmed.error();
+  }
+  auto cluster = drill::connect_to(inventory.value(), !settings.observe, say);
+  if (!cluster) {
+    return cluster.error();
+  }
+  LiveTarget target{std::move(cluster.value()), std::move(plan.value()), inventory.value().data};
+  const auto checked = check_leaders(target);
+  return checked ? Result<LiveTarget>(std::move(target)) : cannot_run(settings, checked.error());
+}
+
+Result<drill::LivePlan> plan_local(const drill::Drill& drill, const drill::ClusterStatus& status,
+                                   bool observe) {
+  return observe ? drill::plan_observed(drill, status) : drill::plan_live(drill, status);
+}
+
+Result<LiveTarget> local_target(const RunSettings& settings, const drill::Drill& drill) {
+  if (!settings.confirm.empty()) {
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("--confirm goes with an inventory file, and {} is none: for the folder "
+                    "of `hearth up`, give --yes",
+                    settings.on)};
+  }
+  auto cluster = drill::orders_to(settings.on);
+  const auto status = drill::status_of(cluster);
+  if (!status) {
+    return status.error();
+  }
+  auto plan = plan_local(drill, status.value(), settings.observe);
+  if (!plan) {
+    return cannot_run(settings, plan.error());
+  }
+  return LiveTarget{std::move(cluster), std::move(plan.value()), settings.on};
+}
+
 }  // namespace
 
 std::optional<LiveTarget> live_target(const RunSettings& settings, const drill::Drill& drill) {
-  LiveTarget target;
-  target.data = settings.on;
-  target.cluster = drill::orders_to(settings.on);
-  const auto status = drill::status_of(target.cluster);
-  if (!status) {
-    say(status.error().detail);
+  const bool is_deployed = is_inventory(settings.on);
+  auto target = is_deployed ? deployed_target(settings, drill) : local_target(settings, drill);
+  if (!target) {
+    say(target.error().detail);
     return std::nullopt;
   }
-  auto plan = drill::plan_live(drill, status.value());
-  if (!plan) {
-    say(fmt::format("{} cannot run on {}: {}", settings.drill, settings.on, plan.error().detail));
+  if (!is_deployed && !settings.observe && !is_approved(settings, drill)) {
     return std::nullopt;
   }
-  target.plan = std::move(plan.value());
-  if (!is_approved(settings, drill)) {
-    return std::nullopt;
-  }
-  tell_size(drill, target.plan.drill.topology);
-  return target;
+  auto stands = target.value().plan.drill.topology;
+  // The test account has a home, whether or not the inventory lists it.
+  stands.homes = std::max(stands.homes, 1U);
+  tell_size(drill, stands);
+  return std::move(target.value());
+}
+
+Result<void> check_on(const std::string& on, const drill::Drill& drill, bool observe) {
+  const auto plan = [&]() -> Result<drill::LivePlan> {
+    if (is_inventory(on)) {
+      const auto inventory = drill::read_inventory(on);
+      return inventory ? drill::plan_deployed(drill, inventory.value(), observe)
+                       : inventory.error();
+    }
+    const auto status = drill::status_of(drill::orders_to(on));
+    return status ? plan_local(drill, status.value(), observe) : status.error();
+  }();
+  return plan ? Result<void>() : plan.error();
 }
 
 LiveRuns play_live(const LiveTarget& target) {

@@ -7,6 +7,7 @@
 
 #include <filesystem>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace hearth::sim {
@@ -26,6 +27,11 @@ struct LiveRuns {
 /// was said why not.
 [[nodiscard]] std::optional<LiveTarget> live_target(const RunSettings& settings,
                                                     const drill::Drill& drill);
+
+/// Whether `drill` could run on `on`. An inventory is only read, and the `hearth up` of a data
+/// folder is asked what it runs. Prints nothing.
+[[nodiscard]] Result<void> check_on(const std::string& on, const drill::Drill& drill,
+                                    bool observe = false);
 
 /// As often as the drill says; not again after a run that was aborted.
 [[nodiscard]] LiveRuns play_live(const LiveTarget& target);

@@ -1,5 +1,7 @@
 // hearth-drill: rehearses disasters on virtual time. docs/drills/README.md teaches it.
 
+#include "nodes/cli/drill/live.hpp"
+#include "sim/program/check_command.hpp"
 #include "sim/program/drill_commands.hpp"
 #include "sim/program/worker.hpp"
 
@@ -103,20 +105,47 @@ void add_list(CLI::App& app, Chosen& chosen) {
       [&chosen, json] { chosen = [json] { return static_cast<int>(list_drills(*json)); }; });
 }
 
+void add_check(CLI::App& app, Chosen& chosen) {
+  auto* check = app.add_subcommand("check", "Validate drills without running them");
+  auto settings = std::make_shared<CheckSettings>();
+  check->add_option("drill", settings->drills, "Names of the list, or files")->required();
+  check->add_flag("--json", settings->json, "The result as JSON");
+  auto observe = std::make_shared<bool>(false);
+  auto* live = check->add_option_function<std::string>(
+      "--on",
+      [&also = settings->also, observe](const std::string& cluster) {
+        also = [cluster, observe](const drill::Drill& drill) {
+          return check_on(cluster, drill, *observe);
+        };
+      },
+      "Also check that they fit this inventory, or the data folder of `hearth up --drills`");
+  check->add_flag("--observe", *observe, "Check them for `run --observe`")->needs(live);
+  on(check, chosen, settings, check_drills);
+}
+
 void add_run(CLI::App& app, Chosen& chosen) {
   auto* run = app.add_subcommand("run", "Play a drill with many seeds");
   auto settings = std::make_shared<RunSettings>();
   add_inputs(run, *settings);
-  add_seeds(run, settings, "N for 1 to N, or A..B (default: as the drill says)");
+  add_seeds(run, settings,
+            "N for 1 to N, or A..B (default: as the drill says; of the usual 100, those that begin "
+            "within a minute)");
   add_jobs(run, *settings);
   run->add_option("--report", settings->report, "Write report.json and report.html to this folder");
   run->add_flag("--check-determinism", settings->check_determinism,
                 "Play every seed twice and tell where the runs part");
   run->add_flag("--json", settings->json, "The report as JSON");
-  run->add_option("--on", settings->on,
-                  "Then play it on the cluster that `hearth up --drills` runs on this data folder, "
-                  "and measure (seeds to predict from: at most 10 by default)");
-  run->add_flag("--yes", settings->yes, "Break that cluster without being asked once more");
+  auto* live = run->add_option(
+      "--on", settings->on,
+      "Then play it on a running cluster, and measure: an inventory file, or the data folder of "
+      "`hearth up --drills` (seeds to predict from: at most 10 by default)");
+  run->add_flag("--yes", settings->yes, "Break the cluster of `hearth up` without being asked");
+  run->add_option("--confirm", settings->confirm,
+                  "The name of the inventory's cluster, instead of typing it")
+      ->needs(live);
+  run->add_flag("--observe", settings->observe,
+                "Inject nothing: measure while you cause the fault yourself")
+      ->needs(live);
   on(run, chosen, settings, run_drills);
 }
 
@@ -191,8 +220,8 @@ int run(int argc, char** argv) {
       "Exit codes: 0 held, 1 an objective or promise failed, 2 a wrong drill, file or "
       "option, 130 interrupted.");
   Chosen chosen;
-  for (const auto add : {add_list, add_run, add_replay, add_shrink, add_report, add_calibrate,
-                         add_swarm, add_work}) {
+  for (const auto add : {add_list, add_check, add_run, add_replay, add_shrink, add_report,
+                         add_calibrate, add_swarm, add_work}) {
     add(app, chosen);
   }
   try {

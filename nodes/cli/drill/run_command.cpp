@@ -7,6 +7,7 @@
 #include "sim/program/places.hpp"
 #include "sim/program/progress.hpp"
 #include "sim/program/report_text.hpp"
+#include "sim/program/seed_budget.hpp"
 #include "sim/program/workers.hpp"
 #include "sim/run/drill_run.hpp"
 
@@ -43,6 +44,7 @@ class Rehearsal final {
   /// Errors: as of `sim::play`; what ended before stays.
   Result<void> play() {
     const Progress progress("seeds", seeds());
+    const SeedBudget budget(settings_, drill_);
     const auto show = [this, &progress] {
       progress.show(ended_ / copies(), fmt::format("{} failed", failed_ / copies()));
     };
@@ -59,8 +61,14 @@ class Rehearsal final {
           [this, from](std::size_t order, WorkResult result) {
             keep(from + order, std::move(result));
           },
-          show);
+          show,
+          [this, from, &budget, &progress](std::size_t order) {
+            return (from + order) % copies() != 0 || budget.allows(progress.elapsed());
+          });
       from = end;
+    }
+    if (played) {
+      budget.tell(ended_ / copies(), seeds());
     }
     wall_time_ = progress.elapsed();
     return played;

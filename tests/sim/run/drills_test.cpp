@@ -53,7 +53,9 @@ TEST_P(ShippedDrill, Holds) {
     EXPECT_LE(run.outcome.rto_from_detection, run.outcome.rto);
     auto failures = drill::failures_of(drill.value(), run.outcome);
     if (is_known_to_miss_rto(GetParam())) {
-      std::erase(failures, "recovery took longer than its objective");
+      std::erase_if(failures, [](const std::string& failure) {
+        return failure.starts_with("recovery took longer than its objective");
+      });
     }
     for (const auto& failure : failures) {
       ADD_FAILURE() << failure << "\n  hearth drill replay " << GetParam() << " --seed " << seed;

@@ -1,0 +1,130 @@
+#include "sim/drill/summary.hpp"
+
+#include "sim/drill/words.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace hearth::drill {
+namespace {
+
+std::string bound_text(const SteadyState& bound) {
+  const auto* probe = find_probe(bound.probe);
+  return fmt::format("{} {} over {}", bound.side == Side::at_least ? "at least" : "at most",
+                     value_text(probe == nullptr ? ProbeUnit::count : probe->unit, bound.bound),
+                     spoken(bound.window));
+}
+
+/// LateRuns adds up the runs in which one bound missed the recovery objective.
+struct LateRuns {
+  std::size_t count = 0;
+  Millis latest{0};  ///< `Millis::max()` if one never recovered.
+
+  LateRuns(const Drill& drill, const std::vector<RunOutcome>& runs, std::size_t bound) {
+    for (const auto& run : runs) {
+      for (const auto& outage : run.outages) {
+        if (outage.bound == bound && misses_rto(drill, outage)) {
+          ++count;
+          latest = std::max(latest, outage.end.value_or(Millis::max()));
+        }
+      }
+    }
+  }
+};
+
+}  // namespace
+
+std::string tally_text(const Report& report) {
+  const bool held = report.verdict == Verdict::held;
+  const auto tally = [&report, held](const std::vector<Verdict>& verdicts, std::string_view what) {
+    return fmt::format("{} of {} {}{}",
+                       std::count(verdicts.begin(), verdicts.end(), report.verdict),
+                       verdicts.size(), what, held ? "" : " failed");
+  };
+  const auto seeds = tally(report.verdicts, "seeds");
+  return report.live_verdicts.empty() ? seeds
+                                      : seeds + ", " + tally(report.live_verdicts, "live runs");
+}
+
+std::string seeds_text(const Report& report) {
+  const auto& runs = report.input.runs;
+  std::vector<std::string> ranges;
+  for (std::size_t first = 0, last = 0; first < runs.size(); first = ++last) {
+    while (last + 1 < runs.size() && runs[last + 1].seed == runs[last].seed + 1) {
+      ++last;
+    }
+    ranges.push_back(first == last ? fmt::format("{}", runs[first].seed)
+                                   : fmt::format("{} to {}", runs[first].seed, runs[last].seed));
+  }
+  return fmt::format("{} {}", runs.size() == 1 ? "seed" : "seeds", fmt::join(ranges, ", "));
+}
+
+FeaturedRun featured_run(const Report& report) {
+  const auto& verdicts = report.live_verdicts;
+  const auto failed = std::find(verdicts.begin(), verdicts.end(), Verdict::failed);
+  if (failed == verdicts.end() && (verdicts.empty() || report.failed_runs() > 0)) {
+    return {fmt::format("seed {}", report.worst_run().seed), &report.worst_run()};
+  }
+  const auto index =
+      failed == verdicts.end() ? 0 : static_cast<std::size_t>(failed - verdicts.begin());
+  return {fmt::format("live run {}", index + 1), &report.input.live[index]};
+}
+
+std::vector<FailedProbe> failed_probes(const Report& report) {
+  const auto& input = report.input;
+  const auto& drill = input.drill;
+  std::vector<FailedProbe> failed;
+  for (std::size_t i = 0; i < drill.steady_state.size(); ++i) {
+    const LateRuns seeds(drill, input.runs, i);
+    const LateRuns live(drill, input.live, i);
+    if (seeds.count + live.count == 0) {
+      continue;
+    }
+    const auto latest = std::max(seeds.latest, live.latest);
+    const auto worst = latest == Millis::max()
+                           ? std::string("it never recovered")
+                           : "it recovered after " + spoken(latest - drill.method.front().at);
+    const auto of_live =
+        input.live.empty() ? std::string{}
+                           : fmt::format(" and {} of {} live runs", live.count, input.live.size());
+    failed.push_back(
+        {drill.steady_state[i],
+         fmt::format("({}) missed the recovery objective of {} in {} of {} seeds{}; at worst {}",
+                     bound_text(drill.steady_state[i]), spoken(*drill.objectives.rto), seeds.count,
+                     input.runs.size(), of_live, worst)});
+  }
+  return failed;
+}
+
+std::vector<TimelineEvent> timeline_events(const RunOutcome& run) {
+  std::vector<TimelineEvent> events;
+  for (const auto& band : run.faults) {
+    events.push_back({band.begin, "fault: " + band.label});
+    if (band.end && *band.end > band.begin) {
+      events.push_back({*band.end, "fault ends: " + band.label});
+    }
+  }
+  for (const auto& outage : run.outages) {
+    events.push_back({outage.begin, fmt::format("{} leaves its bound{}", outage.probe,
+                                                outage.end ? "" : " and does not recover")});
+    if (outage.end) {
+      events.push_back({std::max(*outage.end, outage.begin), outage.probe + " recovers"});
+    }
+  }
+  if (!run.violations.empty()) {
+    const auto& first = run.violations.front();
+    events.push_back(
+        {first.at, fmt::format("{} broken, {}: {}", first.promise, first.node, first.message)});
+  }
+  if (run.rto && !run.faults.empty() && !run.outages.empty()) {
+    events.push_back(
+        {run.faults.front().begin + *run.rto,
+         fmt::format("service is restored, {} after the first fault", spoken(*run.rto))});
+  }
+  std::stable_sort(events.begin(), events.end(),
+                   [](const auto& a, const auto& b) { return a.at < b.at; });
+  return events;
+}
+
+}  // namespace hearth::drill

@@ -1,0 +1,44 @@
+#pragma once
+// What a report opens with, in the same words for the terminal and the page.
+
+#include "sim/drill/report.hpp"
+
+#include <string>
+#include <vector>
+
+namespace hearth::drill {
+
+/// "3 of 3 seeds failed", or "3 of 3 seeds" of a drill that held; live runs follow after a comma.
+[[nodiscard]] std::string tally_text(const Report& report);
+
+/// "seeds 1 to 20", "seed 7", or "seeds 1 to 4, 6" after an interruption.
+[[nodiscard]] std::string seeds_text(const Report& report);
+
+/// FeaturedRun is the run whose timeline opens the report. It points into the report.
+struct FeaturedRun {
+  std::string name;  ///< "seed 7" or "live run 1"
+  const RunOutcome* run = nullptr;
+};
+
+/// The first live run that failed, else the worst seed if it failed, else the first live run, else
+/// the worst seed.
+[[nodiscard]] FeaturedRun featured_run(const Report& report);
+
+/// FailedProbe is a bound of the steady state that was restored too late, or never.
+struct FailedProbe {
+  SteadyState bound;
+  std::string text;  ///< The bound, in how many runs it failed, and the worst of them.
+};
+
+/// In the order of the drill's file.
+[[nodiscard]] std::vector<FailedProbe> failed_probes(const Report& report);
+
+struct TimelineEvent {
+  Millis at{0};
+  std::string text;
+};
+
+/// Faults, outages, the first broken promise and the recovery, in the order of time.
+[[nodiscard]] std::vector<TimelineEvent> timeline_events(const RunOutcome& run);
+
+}  // namespace hearth::drill

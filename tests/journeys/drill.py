@@ -1,0 +1,215 @@
+"""Rehearses the loss of a region on three installed servers, over ssh. See README.md beside it.
+
+    us, eu, ap (systemd, sshd, hearth-server) --- internet (a bridge) --- operator
+"""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import network
+from household import MEDIA
+from machine import SOURCE, Machine, eventually, run, step
+from systemd_server import USER, SystemdServer, control_group, make_key
+
+SERVERS = {"us": "192.0.2.1", "eu": "192.0.2.2", "ap": "192.0.2.3"}
+OPERATOR = "192.0.2.4"
+BUILD = Path(os.environ["HEARTH_PROGRAM"]).parent
+REPORT = BUILD.parent / "journey-drill"
+RUN = ("drill", "run", "--on", "cluster.toml", "--seeds", "2")
+
+
+def install(folder):
+    for component in ("hearth", "hearth-server"):
+        run("cmake", "--install", BUILD, "--prefix", "/usr", "--component", component,
+            env={**os.environ, "DESTDIR": str(folder)})
+
+
+def create_network():
+    run("mount", "--mkdir", "-t", "tmpfs", "tmpfs", "/run/netns")
+    network.add_host("internet")
+    network.ip("internet", "link add name switch up type bridge")
+    for host, address in {**SERVERS, "operator": OPERATOR}.items():
+        network.add_host(host)
+        network.ip("internet",
+                   f"link add name to-{host} up master switch type veth peer wan netns {host}")
+        network.configure(host, "wan", address)
+
+
+def drill_of_the_manual():
+    page = (SOURCE / "docs/drills/deployed.md").read_text()
+    return re.search(r"```toml\n(drill .*?)```", page, re.DOTALL)[1]
+
+
+class Rehearsal:
+    """A context manager that ends the operator's processes, and prints logs after a failure."""
+
+    def __init__(self, work):
+        self.work, self.installed = work, work / "installed"
+        self.servers = {}
+        # ssh finds its files by the user database, so the operator gets a user of their own.
+        (work / "passwd").write_text(f"operator:x:1000:1000::{work}/operator:/bin/sh\n")
+        as_user = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/passwd && exec "$@"',
+                   work / "passwd", "unshare", "--map-user=1000", "--map-group=1000"]
+        self.operator, self.home = (
+            Machine(work / name, enter=network.enter("operator") + as_user,
+                    path=f"{self.installed}/usr/bin:/usr/bin") for name in ("operator", "home"))
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, failure, *_):
+        for machine in (self.operator, self.home):
+            machine.close()
+        for log in self.work.glob("*/log") if failure else ():
+            print(f"\n--- {log}\n{log.read_text(errors='replace')[-1500:]}")
+        for server in self.servers.values() if failure else ():
+            print(f"\n--- {server.name}\n{server.journal()[-2500:] if server.init else ''}")
+
+    def boot_servers(self, group):
+        ssh = self.operator.folder / ".ssh"
+        ssh.mkdir()
+        key = make_key(ssh / "id_ed25519")
+        for name in SERVERS:
+            self.servers[name] = SystemdServer(name, self.work / name, self.installed, key)
+            self.servers[name].boot(group)
+        (ssh / "known_hosts").write_text("".join(
+            f"{SERVERS[name]} {server.host_key}" for name, server in self.servers.items()))
+        (ssh / "config").write_text(f"User {USER}\nControlMaster auto\nControlPersist 60\n"
+                                    "ControlPath ~/.ssh/%h\n")
+        for server in self.servers.values():
+            eventually(server.assert_booted)
+
+    def serve(self, name, *options):
+        server = self.servers[name]
+        words = " ".join(("--public", SERVERS[name], "--region", name, *options))
+        server.write("etc/default/hearth", f'HEARTH_SERVE_OPTIONS="{words}"\n')
+        server.run("systemctl", "start", "hearth-server")
+
+    def found_cluster(self):
+        first = self.servers["us"]
+        self.serve("us")
+        self.invitation = re.search(r"hearth://\S+", eventually(lambda: first.hearth("invite")))[0]
+        for name in ("eu", "ap"):
+            self.servers[name].write("etc/hearth-invitation", self.invitation)
+            self.serve(name, "--join", "/etc/hearth-invitation")
+
+        def request_of(server):
+            found = re.search(r"hearth cluster admit '([^']+)'", server.journal())
+            assert found, f"{server.name} did not ask to be admitted"
+            return found[1]
+
+        for name in ("eu", "ap"):
+            request = eventually(lambda name=name: request_of(self.servers[name]))
+            first.hearth("cluster", "admit", request)
+        # The root keys go offline, as the manual says.
+        for key in first.root.glob("var/lib/hearth/server/root-*.key"):
+            shutil.move(key, self.work)
+        eventually(self.assert_healthy)
+
+    def assert_healthy(self):
+        for server in self.servers.values():
+            server.run("hearth-fault", "status", "hearth-server")
+
+    def start_test_account(self):
+        join = ("--join", self.invitation)
+        self.home.start("home", *join, "--account", "drills", "--media", MEDIA)
+        code = self.operator.start("gateway", *join, until=r"code +(\S+)\n")[1]
+        self.home.hearth("pair", code, "--yes")
+        eventually(lambda: self.operator.hearth("library", "ls"))
+        inventory = (self.installed / "usr/share/hearth/inventories/ssh-systemd.toml").read_text()
+        for name, address in SERVERS.items():
+            inventory = inventory.replace(f"{name}.example.net", address)
+        assert "example.net" not in inventory
+        (self.operator.folder / "cluster.toml").write_text(inventory)
+        (self.operator.folder / "region-loss.toml").write_text(drill_of_the_manual())
+
+    def starts(self):
+        return {name: server.unit_property("InvocationID") for name, server in self.servers.items()}
+
+    def refuse_wrong_name(self):
+        before = self.starts()
+        self.operator.hearth(*RUN, "region-loss.toml", "--yes", "--confirm", "other", code=2)
+        assert self.starts() == before
+
+    def assert_us_leads(self):
+        status = json.loads(self.servers["eu"].hearth("cluster", "status", "--json"))
+        leads = {each["region"]: each["leads"] for each in status["directories"]}
+        assert leads["us"] > 0, leads
+        return leads
+
+    def lose_region(self):
+        print(f"\nGroups led: {eventually(self.assert_us_leads)}", end="")
+        before = self.starts()
+        ended = subprocess.run(self.operator.command(*RUN, "region-loss.toml", "--report", "out"),
+                               input="example\n", capture_output=True, text=True, check=False)
+        print(f"\n{ended.stderr}{ended.stdout}", end="")
+        shutil.copytree(self.operator.folder / "out", REPORT, dirs_exist_ok=True)
+        assert ended.returncode == 0
+        assert [name for name, start in self.starts().items() if start != before[name]] == ["us"]
+        assert "status=9/KILL" in self.servers["us"].journal()
+        report = json.loads((REPORT / "report.json").read_text())
+        objectives = {each["name"]: each for each in report["objectives"]}
+        for name in ("rto", "rpo_events"):
+            assert objectives[name]["predicted"]["runs"] == 2, objectives[name]
+            assert objectives[name]["measured"]["runs"] == 1, objectives[name]
+        assert objectives["rpo_events"]["measured"]["max"] == 0
+        assert objectives["rto"]["measured"]["max"] > 0, "the probes did not notice the loss"
+        counters = report["live"][0]["counters"]
+        assert min(counters["account commands"], counters["pages"]) > 50, counters
+        assert counters["bytes played"] > 1_000_000, counters
+
+    def kill_driver(self):
+        """One server is paused and another killed, so that both kinds of fault must end."""
+        head = drill_of_the_manual().split("[[method]]")[0].replace("within", "beyond")
+        (self.operator.folder / "careless.toml").write_text(
+            head.replace("commands_per_s", "# ").replace("directory.success", "browse.success")
+            + '[[method]]\nat = "1s"\nfault = "process.pause"\nleads = 0\nfor = "20s"\n'
+            + '[[method]]\nat = "1s"\nfault = "process.kill"\nnodes = ["ap/directory/1"]\n'
+            + 'for = "20s"\n'
+            + '[live]\nfault_ttl = "6s"\n')
+        with self.operator.log.open("ab") as log:
+            driver = subprocess.Popen(
+                self.operator.command(*RUN[:-1], "1", "careless.toml", "--confirm", "example"),
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+        def assert_struck():
+            assert self.servers["ap"].unit_property("MainPID") == "0"
+            assert any("T" in server.run("ps", "-u", "hearth", "-o", "state=")
+                       for server in (self.servers["us"], self.servers["eu"]))
+
+        eventually(assert_struck)
+        driver.kill()
+        driver.wait()
+        assert_struck()
+        eventually(self.assert_healthy)
+
+
+def main(work):
+    os.umask(0o022)
+    run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", work)
+    # systemd-nspawn keeps state in /run.
+    run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/run")
+    create_network()
+    with control_group(work.name) as group, Rehearsal(work) as rehearsal:
+        with step("Install Hearth on three servers, and boot systemd and sshd on each"):
+            install(rehearsal.installed)
+            rehearsal.boot_servers(group)
+        with step("The unit hearth-server founds a cluster, and two more servers join"):
+            rehearsal.found_cluster()
+        with step("The operator makes a test account, and copies the shipped inventory"):
+            rehearsal.start_test_account()
+        with step("A wrong name of the cluster breaks nothing"):
+            rehearsal.refuse_wrong_name()
+        with step("A region is lost: predicted and measured RTO and RPO"):
+            rehearsal.lose_region()
+        with step("systemd ends the faults of a drill that is killed"):
+            rehearsal.kill_driver()
+    print(f"The report is {REPORT}/report.html")
+
+
+if __name__ == "__main__":
+    network.run_isolated(main)

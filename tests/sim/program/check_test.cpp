@@ -1,0 +1,76 @@
+#include "sim/program/seed_budget.hpp"
+#include "tests/sim/program/shell.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+#include <string>
+
+namespace hearth::sim {
+namespace {
+
+using testing::HasSubstr;
+
+std::string small_drill_with(const std::string& from, const std::string& to) {
+  auto text = small_drill();
+  return text.replace(text.find(from), from.size(), to);
+}
+
+TEST(DrillCheck, AcceptsFilesAndShippedNamesWithoutRunningThem) {
+  const Shell shell;
+  shell.write("long.toml", small_drill_with("duration = \"30s\"", "duration = \"300d\""));
+  const auto ran = shell.run("hearth drill check long.toml region-loss-hard");
+  EXPECT_EQ(ran.exit_code, 0) << ran.err;
+  EXPECT_THAT(ran.out, testing::StartsWith("long.toml: valid (1 fault, 7200 h 0 min a run)\n"
+                                           "region-loss-hard: valid ("));
+  EXPECT_EQ(ran.err, "");
+}
+
+TEST(DrillCheck, RefusesWhatRunRefusesInTheSameWords) {
+  const Shell shell;
+  shell.write("typo.toml", small_drill_with("process.kill", "process.kil"));
+  auto empty = small_drill_with("streams = { count = 1, rate_mbit = 1 }", "");
+  shell.write("empty.toml", empty.erase(empty.find("clients = 2"), 11));
+  for (const std::string drill : {"typo.toml", "empty.toml", "none.toml", "blob-store-loss"}) {
+    const auto checked = shell.run("hearth drill check " + drill);
+    EXPECT_EQ(checked.exit_code, 2) << drill;
+    EXPECT_EQ(checked.out, "");
+    EXPECT_THAT(checked.err, HasSubstr(drill));
+    EXPECT_EQ(checked.err, shell.run("hearth drill run " + drill).err);
+  }
+}
+
+TEST(DrillCheck, ReportsEveryDrillAsJson) {
+  const Shell shell;
+  shell.write("typo.toml", small_drill_with("process.kill", "process.kil"));
+  shell.write("idle.toml", small_drill_with("browse_per_s = 2", ""));
+  const auto ran = shell.run("hearth drill check typo.toml idle.toml --json");
+  EXPECT_EQ(ran.exit_code, 2);
+  const auto result = nlohmann::json::parse(ran.out);
+  EXPECT_EQ(result.at("valid"), false);
+  const auto& drills = result.at("drills");
+  EXPECT_THAT(drills.at(0).at("problems").at(0).get<std::string>(), HasSubstr("did you mean"));
+  EXPECT_EQ(drills.at(1).at("valid"), true);
+  EXPECT_THAT(drills.at(1).at("warnings").at(0).get<std::string>(), HasSubstr("browse_per_s"));
+}
+
+TEST(SeedBudget, LimitsOnlyRunsForWhichNobodyChoseTheSeeds) {
+  const auto goes_on = [](const std::string& name, std::uint64_t in_file, std::uint64_t option) {
+    RunSettings settings;
+    settings.drill = name;
+    settings.seeds.last = option;
+    drill::Drill plan;
+    plan.sim.seeds = in_file;
+    const SeedBudget budget(settings, plan);
+    EXPECT_TRUE(budget.allows(SeedBudget::limit / 2));
+    return budget.allows(SeedBudget::limit);
+  };
+  EXPECT_FALSE(goes_on("my.toml", 100, 0));
+  EXPECT_FALSE(goes_on("operator-absent", 10, 0));
+  EXPECT_TRUE(goes_on("operator-absent", 10, 100));
+  EXPECT_TRUE(goes_on("my.toml", 500, 0));
+}
+
+}  // namespace
+}  // namespace hearth::sim
