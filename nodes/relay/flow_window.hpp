@@ -41,7 +41,7 @@ class FlowWindow {
   }
 
  private:
-  static constexpr std::size_t first_bytes_per_us = 8;  ///< 64 Mbit/s.
+  static constexpr std::size_t first_bytes_per_us = 25;  ///< 200 Mbit/s.
   /// Over several windows, the burst that first fills the next hop's buffers does not count much.
   static constexpr int spans_measured = 8;
 

@@ -20,14 +20,14 @@ std::size_t window_for(std::chrono::microseconds round_trip, std::uint64_t bytes
   return window.bytes();
 }
 
-TEST(FlowWindow, StaysSmallForAPhoneOnAMobileNetwork) {
+TEST(FlowWindow, DoesNotGrowForAPhoneOnAMobileNetwork) {
   EXPECT_EQ(window_for(500us, 2500), FlowWindow::bytes_min);
-  EXPECT_LE(window_for(20ms, 2500), 2 * FlowWindow::bytes_min);
+  EXPECT_EQ(window_for(20ms, 2500), FlowWindow(20ms, {}).bytes());
 }
 
 TEST(FlowWindow, GrowsUntilItDoesNotLimitAFastReader) {
   EXPECT_EQ(window_for(50us, 1'000'000), FlowWindow::bytes_max);
-  EXPECT_GE(window_for(40ms, 25'000), 40U * 25'000);
+  EXPECT_GE(window_for(20ms, 60'000), 20U * 60'000);
 }
 
 TEST(ReadBatcher, BatchesAStreamOnlyWhileItIsFastAndThenReadsItsTail) {
