@@ -34,22 +34,20 @@ void get_user(const CallPtr& call) {
 }
 
 /// The count is that of the files looked at during a scan, and otherwise that of the songs.
-media::Reply<home::ScanShown> scan_reply(const CallPtr& call) {
+void answer_scan(const CallPtr& call, const Result<home::ScanShown>& scan) {
   const auto answer = [call](bool is_scanning, std::uint64_t count) {
     call->succeed("scanStatus",
                   call->element().flag("scanning", is_scanning).number("count", count));
   };
-  return [call, answer](const Result<home::ScanShown>& scan) {
-    if (!scan) {
-      call->fail(scan.error());
-    } else if (const auto& shown = scan.value();
-               shown.progress.state == home::ScanState::scanning || shown.finished < shown.run) {
-      answer(true, shown.progress.done);
-    } else {
-      call->ask(page_question({home::view_id(home::View::tracks)}, {0, 1}),
-                [answer](const home::ItemsPage& page) { answer(false, page.total); });
-    }
-  };
+  if (!scan) {
+    call->fail(scan.error());
+  } else if (const auto& shown = scan.value();
+             shown.progress.state == home::ScanState::scanning || shown.finished < shown.run) {
+    answer(true, shown.progress.done);
+  } else {
+    call->ask(page_question({home::view_id(home::View::tracks)}, {0, 1}),
+              [answer](const home::ItemsPage& page) { answer(false, page.total); });
+  }
 }
 
 bool is_refused(const Result<home::ScanShown>& scan) {
@@ -59,20 +57,20 @@ bool is_refused(const Result<home::ScanShown>& scan) {
 /// A home tells friends nothing about its scans. Apps ask at start, so they hear that none runs.
 void get_scan_status(const CallPtr& call) {
   call->caller().source->show_scan(
-      call->caller().home, [reply = scan_reply(call)](const Result<home::ScanShown>& scan) {
-        reply(is_refused(scan) ? Result<home::ScanShown>(home::ScanShown{}) : scan);
+      call->caller().home, [call](const Result<home::ScanShown>& scan) {
+        answer_scan(call, is_refused(scan) ? Result<home::ScanShown>(home::ScanShown{}) : scan);
       });
 }
 
 void start_scan(const CallPtr& call) {
   call->caller().source->start_scan(
-      call->caller().home, [call, reply = scan_reply(call)](const Result<home::ScanShown>& scan) {
+      call->caller().home, [call](const Result<home::ScanShown>& scan) {
         if (is_refused(scan)) {
           call->fail(Failure{FailureCode::not_authorized,
                              "Only the owner of this library can start a scan. New files in the "
                              "share appear without one."});
         } else {
-          reply(scan);
+          answer_scan(call, scan);
         }
       });
 }

@@ -153,15 +153,18 @@ void SimSplicer::perform(const relay::ReadUpTo& effect) {
   if (auto* leg = find(effect.connection); leg != nullptr) {
     leg->wanted = effect.bytes;
     if (!leg->inbox.empty()) {
-      // Not from inside the machine's own step.
-      timers_.after(std::chrono::nanoseconds(1),
-                    [this, alive = std::weak_ptr(alive_), id = effect.connection] {
-                      if (!alive.expired()) {
-                        pump(id);
-                      }
-                    });
+      pump_later(effect.connection);
     }
   }
+}
+
+/// Not from inside the machine's own step.
+void SimSplicer::pump_later(relay::ConnectionId id) {
+  timers_.after(std::chrono::nanoseconds(1), [this, alive = std::weak_ptr(alive_), id] {
+    if (!alive.expired()) {
+      pump(id);
+    }
+  });
 }
 
 void SimSplicer::perform(const relay::SendBytes& effect) {
@@ -179,13 +182,8 @@ void SimSplicer::perform(const relay::Join& effect) {
   client->other = effect.home;
   home->other = effect.client;
   home->is_home = true;
-  for (const auto id : {effect.client, effect.home}) {
-    timers_.after(std::chrono::nanoseconds(1), [this, alive = std::weak_ptr(alive_), id] {
-      if (!alive.expired()) {
-        pump(id);
-      }
-    });
-  }
+  pump_later(effect.client);
+  pump_later(effect.home);
 }
 
 void SimSplicer::perform(const relay::ShutDown& effect) {

@@ -54,6 +54,7 @@ class SimSplicer final {
   void perform(const relay::Close& effect);
   static void perform(const std::function<void()>& effect) { effect(); }
   void pump(relay::ConnectionId id);
+  void pump_later(relay::ConnectionId id);
   relay::ConnectionId add_leg(SocketId socket);
   void broken(relay::ConnectionId id);
   void tick_when_due();
