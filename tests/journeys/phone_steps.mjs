@@ -21,6 +21,8 @@ async function openAlbum(page, title) {
 
 /** Taps "Play", and from then on notes in `window.heard` how each track was played. */
 async function play(page) {
+  // The end of the previous album must not count as the first track of this one.
+  await page.waitForFunction(() => document.querySelector("audio[data-active]")?.paused ?? true);
   await page.evaluate(() => {
     window.heard = [];
     window.listening ??= setInterval(() => {
