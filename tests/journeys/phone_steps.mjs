@@ -6,6 +6,7 @@ const startingWith = (title) => new RegExp(`^${title}`);
 
 async function search(page, words) {
   await page.getByRole("navigation", { name: "Main" }).getByRole("link", { name: "Search" }).tap();
+  await page.getByText("Type any words").waitFor(); // The tap clears an earlier search.
   await page.getByRole("searchbox", { name: "Search" }).fill(words);
 }
 
