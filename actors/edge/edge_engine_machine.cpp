@@ -29,9 +29,10 @@ bool looks_like_http(const Bytes& received) {
 
 }  // namespace
 
-EdgeEngineMachine::EdgeEngineMachine(std::string domain, const EdgeLimits& limits)
+EdgeEngineMachine::EdgeEngineMachine(std::string domain, const EdgeLimits& limits, SitePorts site)
     : domain_(std::move(domain)),
       limits_(limits),
+      site_(site),
       hellos_(limits.hellos_per_source_burst, limits.hello_interval) {}
 
 relay::EngineCounts EdgeEngineMachine::counts() const {
@@ -83,7 +84,7 @@ EdgeEffects EdgeEngineMachine::bytes(ConnectionId id, BytesView bytes, Instant n
   const auto* pending = owner == 0 ? nullptr : browsers_.at(owner).pending.get();
   if (pending != nullptr && owner != id) {
     read_preface(owner, bytes, now, out);
-  } else if (pending != nullptr && !pending->route) {
+  } else if (pending != nullptr && !pending->route && !pending->is_for_site) {
     read_hello(id, bytes, now, out);
   }
   return out;
@@ -94,6 +95,9 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   auto& browser = browsers_.at(id);
   auto& pending = *browser.pending;
   const auto hello = pending.reader.feed(bytes);
+  if (!hello && site_.plain != 0 && looks_like_http(pending.reader.received())) {
+    return pass_to_site(id, site_.plain, now, out);
+  }
   if (!hello) {
     return refuse(id, Refusal::not_tls, out);
   }
@@ -101,7 +105,11 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
     out.emplace_back(relay::ReadUpTo{id, pending.reader.room()});
     return;
   }
-  const auto label = label_in(hello.value()->server_name, domain_);
+  const auto& name = hello.value()->server_name;
+  if (site_.tls != 0 && (name == domain_ || name == "www." + domain_)) {
+    return pass_to_site(id, site_.tls, now, out);
+  }
+  const auto label = label_in(name, domain_);
   if (!label) {
     return refuse(id, Refusal::name_unknown, out);
   }
@@ -112,6 +120,25 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   pending.is_acme = hello.value()->is_acme;
   pending.gives_up_at = now + limits_.route_deadline;
   try_next(id, now, out);
+}
+
+void EdgeEngineMachine::pass_to_site(ConnectionId id, std::uint16_t port, Instant now,
+                                     EdgeEffects& out) {
+  auto& browser = browsers_.at(id);
+  if (!hellos_.take(browser.source, now)) {
+    return refuse(id, Refusal::too_many, out);
+  }
+  browser.pending->is_for_site = true;
+  browser.pending->gives_up_at = now;  // There is no second place to try.
+  set_deadline(id, now + limits_.first_attempt_deadline);
+  connect(id, {{"127.0.0.1", port}}, out);
+}
+
+void EdgeEngineMachine::connect(ConnectionId id, std::vector<seal::Endpoint> endpoints,
+                                EdgeEffects& out) {
+  browsers_.at(id).pending->attempt = ++last_attempt_;
+  browser_by_attempt_.emplace(last_attempt_, id);
+  out.emplace_back(Connect{last_attempt_, std::move(endpoints)});
 }
 
 // ---- super-peers ----
@@ -146,9 +173,7 @@ void EdgeEngineMachine::on(const RouteFound& route, Instant now, EdgeEffects& ou
   browser.super_peer = route.super_peer;
   pending.preface.emplace(route.key,
                           relay::OpenStream{route.home, {}, {}, browser.source, pending.is_acme});
-  pending.attempt = ++last_attempt_;
-  browser_by_attempt_.emplace(pending.attempt, route.browser);
-  out.emplace_back(Connect{pending.attempt, route.data});
+  connect(route.browser, route.data, out);
 }
 
 void EdgeEngineMachine::on(const NoRoute& none, Instant /*now*/, EdgeEffects& out) {
@@ -187,6 +212,10 @@ EdgeEffects EdgeEngineMachine::connected(std::uint64_t attempt,
   }
   browser.upstream = *upstream;
   browser_by_upstream_.emplace(*upstream, entry.mapped());
+  if (browser.pending->is_for_site) {
+    join(entry.mapped(), out);
+    return out;
+  }
   out.emplace_back(relay::SendBytes{*upstream, browser.pending->preface->first_flight()});
   out.emplace_back(relay::ReadUpTo{*upstream, browser.pending->preface->wants()});
   return out;
@@ -210,6 +239,11 @@ void EdgeEngineMachine::read_preface(ConnectionId id, BytesView bytes, Instant n
     out.emplace_back(relay::ReadUpTo{browser.upstream, preface.wants()});
     return;
   }
+  join(id, out);
+}
+
+void EdgeEngineMachine::join(ConnectionId id, EdgeEffects& out) {
+  auto& browser = browsers_.at(id);
   out.emplace_back(relay::SendBytes{browser.upstream, browser.pending->reader.received()});
   out.emplace_back(relay::Join{id, browser.upstream, true});
   browser.pending.reset();

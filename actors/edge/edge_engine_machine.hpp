@@ -37,6 +37,12 @@ struct EdgeLimits {
   Millis linger_deadline{30'000};       ///< From the home's end to the browser's.
 };
 
+/// The loopback ports at which the edge's own web site listens. 0: it does not.
+struct SitePorts {
+  std::uint16_t plain = 0;  ///< For every connection that speaks HTTP.
+  std::uint16_t tls = 0;    ///< For the domain itself and its `www`.
+};
+
 /// Why the edge closed a browser's connection.
 enum class Refusal : std::uint8_t {
   not_tls,
@@ -70,7 +76,7 @@ using EdgeEffects = std::vector<EdgeEffect>;
 /// `Close`, unless the driver reports it `broken`. One thread.
 class EdgeEngineMachine {
  public:
-  EdgeEngineMachine(std::string domain, const EdgeLimits& limits);
+  EdgeEngineMachine(std::string domain, const EdgeLimits& limits, SitePorts site = {});
 
   /// Connection ids grow, and the ones given to `connected` are from the same series.
   [[nodiscard]] EdgeEffects accepted(ConnectionId id, const std::string& source, Instant now);
@@ -97,6 +103,7 @@ class EdgeEngineMachine {
     Instant gives_up_at{};
     std::uint64_t attempt = 0;  ///< Not 0 while the driver connects.
     std::optional<link::DataInitiator> preface;
+    bool is_for_site = false;
   };
   struct Browser {
     std::string source;
@@ -109,6 +116,9 @@ class EdgeEngineMachine {
 
   [[nodiscard]] bool make_room(const std::string& source, EdgeEffects& out);
   void read_hello(ConnectionId id, BytesView bytes, Instant now, EdgeEffects& out);
+  void pass_to_site(ConnectionId id, std::uint16_t port, Instant now, EdgeEffects& out);
+  void connect(ConnectionId id, std::vector<seal::Endpoint> endpoints, EdgeEffects& out);
+  void join(ConnectionId id, EdgeEffects& out);
   void read_preface(ConnectionId id, BytesView bytes, Instant now, EdgeEffects& out);
   void on(const RouteFound& route, Instant now, EdgeEffects& out);
   void on(const NoRoute& none, Instant now, EdgeEffects& out);
@@ -125,6 +135,7 @@ class EdgeEngineMachine {
 
   std::string domain_;
   EdgeLimits limits_;
+  SitePorts site_;
   RateLimit hellos_;
   std::uint64_t last_attempt_ = 0;
   std::uint64_t refused_ = 0;

@@ -58,6 +58,7 @@ EdgeMachine::Effects EdgeMachine::step(const NodesListed& listed, Instant /*now*
       server->second.data = node.data;
     }
   }
+  show_status(out);
   return out;
 }
 
@@ -65,7 +66,8 @@ EdgeMachine::Effects EdgeMachine::step(const PeerUp& up, Instant now) {
   Effects out;
   const auto* listed = config_.nodes.find(up.peer.node);
   if (listed != nullptr && (up.peer.features & link::feature_edge) != 0) {
-    servers_.insert_or_assign(up.peer.node, Server{.info = up.peer, .data = listed->data});
+    servers_.insert_or_assign(
+        up.peer.node, Server{.info = up.peer, .data = listed->data, .region = listed->region});
     introduce(now, out);
     show_status(out);
   }
@@ -93,10 +95,12 @@ Header EdgeMachine::header_to(const PeerInfo& server) const {
   return header;
 }
 
-/// A server that has refused is asked again, because it may not have the newest node list yet.
+/// A server that has refused is asked again, because it may not have the newest node list yet. A
+/// super-peer is asked again in any case, and answers `stopping` while it drains.
 void EdgeMachine::introduce(Instant now, Effects& out) {
   for (auto& [id, server] : servers_) {
-    if (!server.is_ready && server.introduction == 0 && now >= server.introduce_at) {
+    const bool is_wanted = !server.is_ready || server.info.role == Role::super_peer;
+    if (is_wanted && server.introduction == 0 && now >= server.introduce_at) {
       server.introduction = ++last_token_;
       out.asks.push_back({.token = server.introduction,
                           .to = id,
@@ -120,9 +124,12 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
     if (server.introduction == answer.token) {
       server.introduction = 0;
       server.introduce_at = now + introduction_pause;
-      server.is_ready = answer.answer.ok();
-      server.is_refused =
-          !answer.answer && answer.answer.error().code == ErrorCode::certificate_invalid;
+      const auto is = [&answer](ErrorCode code) {
+        return !answer.answer && answer.answer.error().code == code;
+      };
+      server.is_refused = is(ErrorCode::certificate_invalid);
+      server.is_draining = is(ErrorCode::stopping) || (server.is_draining && !answer.answer);
+      server.is_ready = answer.answer.ok() || (server.is_ready && !server.is_refused);
     }
   }
   show_status(out);
@@ -131,10 +138,18 @@ void EdgeMachine::take_introduction(const Answered& answer, Instant now, Effects
 
 void EdgeMachine::show_status(Effects& out) {
   EdgeStatus status;
+  for (const auto& node : config_.nodes.nodes) {
+    ++status.regions[node.region].listed;
+  }
   for (const auto& [id, server] : servers_) {
     auto& count = server.info.role == Role::directory ? status.directories : status.super_peers;
     count += server.is_ready ? 1 : 0;
     status.is_refused = status.is_refused || server.is_refused;
+    auto& region = status.regions[server.region];
+    region.reached += server.is_ready ? 1 : 0;
+    if (server.is_ready && server.info.role == Role::super_peer) {
+      ++(server.is_draining ? region.super_peers_draining : region.super_peers_open);
+    }
   }
   status.is_refused = status.is_refused && status.directories + status.super_peers == 0;
   if (std::exchange(shown_, status) != status) {

@@ -15,11 +15,21 @@
 
 namespace hearth::edge {
 
+/// A region's servers, as far as this edge can tell.
+struct RegionStatus {
+  std::size_t listed = 0;
+  std::size_t reached = 0;
+  std::size_t super_peers_open = 0;  ///< Reached, and not draining.
+  std::size_t super_peers_draining = 0;
+  friend bool operator==(const RegionStatus&, const RegionStatus&) = default;
+};
+
 /// How many servers have accepted the edge's permit in their present session.
 struct EdgeStatus {
   std::size_t directories = 0;
   std::size_t super_peers = 0;
   bool is_refused = false;  ///< A server has refused the permit, and none has accepted it.
+  std::map<std::string, RegionStatus> regions = {};
   friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
 };
 
@@ -66,10 +76,12 @@ class EdgeMachine {
     PeerInfo info;
     bool is_ready = false;  ///< It has accepted the permit.
     bool is_refused = false;
+    bool is_draining = false;
     std::uint64_t introduction = 0;  ///< The token of the one under way.
     Instant introduce_at{};
     Instant failed_at{};  ///< Of a directory: when it last gave no answer, or knew no home.
     std::vector<seal::Endpoint> data = {};
+    std::string region = {};
   };
   struct Lookup {
     HomeLabel label;

@@ -276,7 +276,11 @@ Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now)
 }
 
 Result<void> RelayMachine::introduce_edge(const Delivered& message, Effects& out) {
+  const bool is_repeated = edges_.has(message.from, message.session);
   auto introduced = edges_.introduce(message, admission_.nodes());
+  if (introduced && is_repeated) {
+    return draining_ ? Error{ErrorCode::stopping, {}} : introduced;
+  }
   if (introduced) {
     const auto& peer = peers_.at(message.from).info;
     out.commands.emplace_back(

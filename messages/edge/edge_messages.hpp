@@ -17,8 +17,8 @@ namespace hearth::edge {
 /// The longest text of an IPv6 address.
 inline constexpr std::size_t address_bytes_max = 45;
 
-/// From an edge to a directory or super-peer, once in each session. Answer: `Accepted`.
-/// Refused: `certificate_invalid`.
+/// From an edge to a directory or super-peer, first in each session. Answer: `Accepted`.
+/// Refused: `certificate_invalid`. A super-peer that drains answers a repetition with `stopping`.
 struct IntroduceEdge {
   static constexpr MessageKind kind = MessageKind::introduce_edge;
   Bytes permit;

@@ -76,8 +76,8 @@ Result<std::unique_ptr<EdgeEngine>> EdgeEngine::start(std::vector<UniqueFd> list
   EdgeLimits limits;
   limits.browsers = std::min(limits.browsers, descriptors / 3);  // Each has two sockets.
   limits.pending = std::min(limits.pending, limits.browsers / 2);
-  auto rules =
-      std::make_unique<Rules>(EdgeEngineMachine(std::move(domain), limits), std::move(ports));
+  EdgeEngineMachine machine(std::move(domain), limits, ports.site);
+  auto rules = std::make_unique<Rules>(std::move(machine), std::move(ports));
   if (auto started = rules->start(std::move(listeners), options); !started) {
     return started.error();
   }

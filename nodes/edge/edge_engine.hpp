@@ -16,10 +16,11 @@ namespace hearth::edge {
 /// moves the bytes between them with the splice loop of the super-peers.
 class EdgeEngine final {
  public:
-  /// Both are called on the engine's thread, and must not block.
+  /// The functions are called on the engine's thread, and must not block.
   struct Ports {
     std::function<void(RouteWanted)> route_wanted;
     std::function<void(Refusal)> refused;
+    SitePorts site = {};
   };
 
   /// Listens on the bound `listeners`. The limits shrink to fit a process that may open

@@ -47,6 +47,9 @@ std::optional<Refusal> PublicSite::admit(Request& request) const {
   if (!asked || request.host.find_first_of("/#") != std::string::npos) {
     return Refusal{400, "request_malformed", "Host is no host."};
   }
+  if (is_open_to_all) {
+    return std::nullopt;
+  }
   if (asked.value() != url &&
       !(is_proxy(request.peer) && is_written_by_proxy(*this, asked.value()))) {
     return Refusal{421, "host_not_served",

@@ -16,6 +16,8 @@ struct PublicSite {
   std::vector<AddressRange> proxies = {};  ///< Their X-Forwarded-For is believed.
   /// Below this path no cookie counts, so pages of other origins may call it. Empty: nowhere.
   std::string cross_origin_path = {};
+  /// It has no credentials and no secrets, so it serves every host and origin.
+  bool is_open_to_all = false;
 
   /// Returns why `request` is not served. Otherwise it sets its `host`, `peer` and `is_secure`.
   [[nodiscard]] std::optional<Refusal> admit(Request& request) const;

@@ -125,6 +125,23 @@ TEST_F(EdgeEngine, RefusesOtherNamesWithAnAlertAndPlainHttpWithAPage) {
   EXPECT_TRUE(open.empty() && wanted.empty());
 }
 
+TEST_F(EdgeEngine, PassesPlainHttpAndTheBareDomainToItsSite) {
+  machine = edge::EdgeEngineMachine("homes.test", {}, {.plain = 80, .tls = 443});
+  for (const auto& first_bytes : {Bytes{'G', 'E', 'T'}, hello_with(name_extension("homes.test"))}) {
+    const auto browser = arrive();
+    apply(machine.bytes(browser, first_bytes, now));
+    open.insert(++last_id);
+    apply(machine.connected(attempt, last_id, now));
+    EXPECT_EQ(sent[last_id], first_bytes);
+    EXPECT_EQ(upstream_of[browser], last_id);
+  }
+  const auto unlucky = arrive();
+  apply(machine.bytes(unlucky, Bytes{'G'}, now));
+  apply(machine.connected(attempt, std::nullopt, now));
+  EXPECT_FALSE(open.contains(unlucky));
+  EXPECT_TRUE(wanted.empty());
+}
+
 TEST_F(EdgeEngine, GivesAHelloTenSecondsHoweverItTrickles) {
   const auto browser = arrive();
   pass(9s);

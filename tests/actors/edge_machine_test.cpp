@@ -114,6 +114,27 @@ TEST_F(EdgeRoutes, ShowsARefusedPermit) {
   EXPECT_TRUE(only<edge::EdgeStatus>(last.commands).at(0).is_refused);
 }
 
+TEST_F(EdgeRoutes, NoticesADrainAndStillRoutesThroughThatSuperPeer) {
+  connect(directory, Role::directory);
+  connect(self, Role::super_peer);
+  const auto region = [this] {
+    return only<edge::EdgeStatus>(last.commands).at(0).regions.at(nodes().find(self.id)->region);
+  };
+  const auto ask_again = [this] { return machine.step(TimerFired{1}, now += 2s).asks.at(0).token; };
+  EXPECT_EQ(region().super_peers_open, 1U);
+
+  last = machine.step(Answered{ask_again(), Error{ErrorCode::stopping, ""}}, now);
+  EXPECT_TRUE(region().super_peers_open == 0 && region().super_peers_draining == 1);
+  want();
+  locate();
+  EXPECT_EQ(ordered<edge::RouteFound>(), 1U);
+
+  last = machine.step(Answered{ask_again(), Error{ErrorCode::timed_out, ""}}, now);
+  EXPECT_TRUE(only<edge::EdgeStatus>(last.commands).empty()) << "a lost answer changes nothing";
+  last = machine.step(Answered{ask_again(), envelope(self, Accepted{})}, now);
+  EXPECT_EQ(region().super_peers_open, 1U);
+}
+
 TEST_F(EdgeRoutes, KeepsKnownRoutesWhenStrangersMakeUpNames) {
   edge::RouteCache cache;
   cache.heard(edge::label_of(home.id), edge::HomeLocated{home.id, {self.id}}, now);

@@ -134,7 +134,7 @@ class HelloTest(EdgeTest):
         for sent in (b"\xff" * 70_000, b"\x16\x03\x01\xff\xff" + bytes(70_000)):
             self.assertIn(first_answer(self.address, sent), (ALERT, None), sent[:9])
         with connect(self.address) as link:
-            link.sendall(b"GET / HTTP/1.1\r\nHost: a\r\n\r\n")
+            link.sendall(f"GET / HTTP/1.1\r\nHost: {self.name}\r\n\r\n".encode())
             self.assertRegex(link.recv(1000), b"^HTTP/1.. 400 ")
         self.assertTrue(self.plays(self.film_url()))
 
