@@ -93,6 +93,10 @@ void ChannelMachine::open(Bytes& out) {
 void ChannelMachine::feed(BytesView bytes) {
   inbox_.erase(inbox_.begin(), inbox_.begin() + static_cast<std::ptrdiff_t>(used_));
   used_ = 0;
+  if (inbox_.empty() && bytes.size() <= keep_alive_bytes_max &&
+      inbox_.capacity() > idle_buffer_bytes) {
+    inbox_ = Bytes();
+  }
   if (stage_ != Stage::failed) {
     append(inbox_, bytes);
   }

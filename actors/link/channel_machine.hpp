@@ -22,6 +22,12 @@
 
 namespace hearth::link {
 
+/// A sealed ping or pong is no longer than this.
+inline constexpr std::size_t keep_alive_bytes_max = 64;
+/// A server has thousands of idle sessions, so a buffer that has grown beyond this is freed when
+/// its session carries only keep-alives.
+inline constexpr std::size_t idle_buffer_bytes = 256;
+
 /// The peer has proven both its keys; frames follow.
 struct PeerProven {
   NodeId node;

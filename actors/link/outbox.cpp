@@ -31,7 +31,7 @@ void Outbox::push(OutFrame frame) {
 
 std::size_t Outbox::first_lane() const {
   const auto found = std::find_if(lanes_.begin(), lanes_.end(),
-                                  [](const std::deque<Waiting>& lane) { return !lane.empty(); });
+                                  [](const std::list<Waiting>& lane) { return !lane.empty(); });
   return static_cast<std::size_t>(found - lanes_.begin());
 }
 

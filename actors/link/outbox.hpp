@@ -4,7 +4,7 @@
 #include "messages/link/frame.hpp"
 
 #include <array>
-#include <deque>
+#include <list>
 #include <optional>
 
 namespace hearth::link {
@@ -49,7 +49,8 @@ class Outbox {
 
   [[nodiscard]] std::size_t first_lane() const;
 
-  std::array<std::deque<Waiting>, lanes> lanes_;
+  /// Lists, because an empty deque takes 600 bytes and most sessions are idle.
+  std::array<std::list<Waiting>, lanes> lanes_;
   std::size_t bytes_ = 0;
 };
 

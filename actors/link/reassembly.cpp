@@ -7,6 +7,7 @@
 namespace hearth::link {
 
 Result<std::optional<WholeFrame>> Reassembly::add(const FrameHeader& header, BytesView body) {
+  done_ = Bytes();  // Otherwise an idle session would keep up to a megabyte.
   auto& unfinished = by_class_[static_cast<std::size_t>(header.traffic)];
   const bool more = (header.flags & flag_more) != 0;
   if (!unfinished.header && !more) {

@@ -22,10 +22,11 @@ bool has_connected(int socket) {
 }  // namespace
 
 ConnectionRace::ConnectionRace(std::size_t endpoints, std::optional<std::uint32_t> rotation,
-                               Instant now)
+                               Instant now, const SocketAddress& source)
     : unresolved_(endpoints),
       rotation_(rotation),
-      next_start_(now + (rotation ? attempt_delay : resolution_delay)) {}
+      next_start_(now + (rotation ? attempt_delay : resolution_delay)),
+      source_(source) {}
 
 void ConnectionRace::resolved(std::size_t position, const std::vector<SocketAddress>& addresses) {
   for (std::size_t i = 0; i < addresses.size(); ++i) {
@@ -53,7 +54,7 @@ UniqueFd ConnectionRace::advance(const std::set<int>& ready, Instant now) {
   }
   while (now >= next_start()) {
     const auto address = take_candidate();
-    if (auto socket = start_connect(address)) {
+    if (auto socket = start_connect(address, source_)) {
       attempts_.push_back({std::move(socket.value()), address});
       next_start_ = now + attempt_delay;
     }

@@ -17,8 +17,9 @@ namespace hearth {
 /// endpoints, and `advance` after every poll(2), until that returns a socket or `has_failed`.
 class ConnectionRace {
  public:
-  /// `rotation` is that of `Connector::connect`.
-  ConnectionRace(std::size_t endpoints, std::optional<std::uint32_t> rotation, Instant now);
+  /// `rotation` is that of `Connector::connect`, and `source` that of `start_connect`.
+  ConnectionRace(std::size_t endpoints, std::optional<std::uint32_t> rotation, Instant now,
+                 const SocketAddress& source = {});
 
   /// Adds the addresses of the endpoint at `position` in the peer's list.
   void resolved(std::size_t position, const std::vector<SocketAddress>& addresses);
@@ -46,6 +47,7 @@ class ConnectionRace {
   std::size_t unresolved_;
   std::optional<std::uint32_t> rotation_;
   Instant next_start_;
+  SocketAddress source_;
   std::vector<Candidate> candidates_;  ///< Not tried yet, ordered by position.
   std::vector<Attempt> attempts_;
   sa_family_t last_family_ = AF_UNSPEC;

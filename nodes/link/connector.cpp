@@ -16,7 +16,8 @@ namespace hearth {
 
 class Connector::Impl {
  public:
-  explicit Impl(Resolver::LookUp look_up) : resolver_(std::move(look_up)) {}
+  Impl(Resolver::LookUp look_up, const SocketAddress& source)
+      : source_(source), resolver_(std::move(look_up)) {}
 
   Job connect(const std::vector<seal::Endpoint>& endpoints, Done done,
               std::optional<std::uint32_t> rotation) {
@@ -25,7 +26,7 @@ class Connector::Impl {
     if (stopped_) {
       return job;
     }
-    Pending pending{{endpoints.size(), rotation, now()}, std::move(done), {}};
+    Pending pending{{endpoints.size(), rotation, now(), source_}, std::move(done), {}};
     for (std::size_t i = 0; i < endpoints.size(); ++i) {
       if (const auto address = numeric_address(endpoints[i])) {
         pending.race.resolved(i, {*address});
@@ -147,6 +148,7 @@ class Connector::Impl {
     return ready;
   }
 
+  const SocketAddress source_;
   UniqueFd wake_{::eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)};
   // Lock order: `mutex_`, the resolver's own, `resolved_mutex_`.
   std::mutex mutex_;
@@ -159,8 +161,8 @@ class Connector::Impl {
   Resolver resolver_;
 };
 
-Connector::Connector(Resolver::LookUp look_up)
-    : impl_(std::make_unique<Impl>(std::move(look_up))) {}
+Connector::Connector(Resolver::LookUp look_up, const SocketAddress& source)
+    : impl_(std::make_unique<Impl>(std::move(look_up), source)) {}
 
 Connector::~Connector() {
   stop();

@@ -23,7 +23,8 @@ class Connector final {
   /// Gets a connected, non-blocking socket, or none if every address has failed.
   using Done = std::function<void(UniqueFd socket)>;
 
-  explicit Connector(Resolver::LookUp look_up = hearth::look_up);
+  /// `source` is the local address to connect from. By default the kernel chooses it.
+  explicit Connector(Resolver::LookUp look_up = hearth::look_up, const SocketAddress& source = {});
   Connector(const Connector&) = delete;
   Connector& operator=(const Connector&) = delete;
   ~Connector();

@@ -100,12 +100,19 @@ bool is_ipv6_socket(int fd) {
   return ::getsockopt(fd, SOL_SOCKET, SO_DOMAIN, &family, &size) == 0 && family == AF_INET6;
 }
 
-Result<UniqueFd> start_connect(const SocketAddress& address) {
+Result<UniqueFd> start_connect(const SocketAddress& address, const SocketAddress& source) {
   UniqueFd fd(::socket(address.bytes.ss_family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
   if (!fd) {
     return Error{code_of(errno), std::strerror(errno)};
   }
   tune_connection(fd.get());
+  if (source.bytes.ss_family == address.bytes.ss_family) {
+    // Leaves the port to connect(2), which can use one port for several destinations.
+    set_option(fd.get(), IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 1);
+    if (::bind(fd.get(), as_sockaddr(source), source.size) != 0) {
+      return Error{ErrorCode::unreachable, std::strerror(errno)};
+    }
+  }
   if (::connect(fd.get(), as_sockaddr(address), address.size) != 0 && errno != EINPROGRESS) {
     return Error{ErrorCode::unreachable, std::strerror(errno)};
   }

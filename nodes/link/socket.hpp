@@ -36,8 +36,10 @@ struct Listeners {
 [[nodiscard]] bool is_ipv6_socket(int fd);
 
 /// Begins to connect and returns at once; the multiplexer sees how it ends.
+/// It connects from `source` if that is of the same address family.
 /// Errors: `unreachable`, `limit_reached`.
-[[nodiscard]] Result<UniqueFd> start_connect(const SocketAddress& address);
+[[nodiscard]] Result<UniqueFd> start_connect(const SocketAddress& address,
+                                             const SocketAddress& source = {});
 
 /// For connections that carry small, urgent messages and must notice a dead peer.
 void tune_connection(int fd);

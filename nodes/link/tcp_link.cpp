@@ -20,7 +20,7 @@ namespace {
 struct TcpLink {
   TcpLink(caf::io::broker* self, TcpLinkOptions& options, std::function<void(const Error&)> failed)
       : counters(options.counters),
-        wire(self),
+        wire(self, options.connector ? options.connector : std::make_shared<Connector>()),
         shell({self, &wire, options.wall, counters.get(), std::move(failed)},
               std::move(options.link)) {
     wire.start(shell);

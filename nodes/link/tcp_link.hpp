@@ -14,12 +14,16 @@
 
 namespace hearth {
 
+class Connector;
+
 struct TcpLinkOptions {
   link::LinkOptions link;
   /// Listening sockets (`listen_on`), so that a port in use is found before anything starts.
   std::vector<UniqueFd> listeners;
   const WallClock* wall = nullptr;  ///< Outlives the actor system.
   std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
+  /// For a process with many links, which share its thread. Null: the link has its own.
+  std::shared_ptr<Connector> connector = {};
 };
 
 /// Spawns the link as a broker, linked to the root that is given. Use once.

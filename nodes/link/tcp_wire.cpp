@@ -14,18 +14,26 @@ using caf::io::receive_policy;
 
 /// Reads are paused with tokens, never with halt(), which can lose bytes that CAF has read.
 constexpr std::size_t read_tokens = 32;
-/// CAF keeps a buffer of this size for every connection; it grows for those that send much.
-constexpr std::size_t read_bytes_small = 4U << 10U;
+/// CAF keeps a buffer of this size for every connection; it grows while one sends much.
+constexpr std::size_t read_bytes_small = link::idle_buffer_bytes;
 constexpr std::size_t read_bytes_large = 16U << 10U;
 
 }  // namespace
 
-TcpWire::TcpWire(caf::io::broker* self) : self_(self) {}
+TcpWire::TcpWire(caf::io::broker* self, std::shared_ptr<Connector> connector)
+    : self_(self), connector_(std::move(connector)) {}
+
+/// The connector may outlive the wire.
+TcpWire::~TcpWire() {
+  for (const auto& [number, connection] : connections_) {
+    connector_->forget(connection.dial);
+  }
+}
 
 caf::message_handler TcpWire::handlers() {
   return {
       [this](const caf::io::new_connection_msg& m) { on_accept(m.handle); },
-      [this](const caf::io::new_data_msg& m) { on_data(m.handle, m.buf); },
+      [this](caf::io::new_data_msg& m) { on_data(m.handle, m.buf); },
       [this](const caf::io::connection_closed_msg& m) { on_closed(m.handle); },
       [this](const caf::io::connection_passivated_msg& m) { on_out_of_tokens(m.handle); },
       [this](const caf::io::data_transferred_msg& m) {
@@ -43,7 +51,7 @@ caf::message_handler TcpWire::handlers() {
 void TcpWire::dial(const link::OpenConnection& order) {
   auto endpoints = order.alternatives;
   endpoints.insert(endpoints.begin(), order.endpoint);
-  connections_[order.connection].dial = connector_.connect(
+  connections_[order.connection].dial = connector_->connect(
       endpoints,
       [this, number = order.connection](UniqueFd socket) {
         in_next_turn(DialEnded{number, std::make_shared<UniqueFd>(std::move(socket))});
@@ -86,15 +94,21 @@ void TcpWire::on_accept(Handle handle) {
   adopt(number, connections_[number], handle);
 }
 
-void TcpWire::on_data(Handle handle, const std::vector<char>& bytes) {
+void TcpWire::on_data(Handle handle, std::vector<char>& bytes) {
   const auto number = number_of(handle);
   if (!number) {
     return;
   }
   auto& connection = connections_.at(*number);
-  if (!connection.reads_much && bytes.size() == read_bytes_small) {
-    connection.reads_much = true;
-    self_->configure_read(handle, receive_policy::at_most(read_bytes_large));
+  const bool grows = !connection.reads_much && bytes.size() == read_bytes_small;
+  const bool shrinks = connection.reads_much && bytes.size() <= link::keep_alive_bytes_max;
+  if (grows || shrinks) {
+    connection.reads_much = grows;
+    self_->configure_read(handle,
+                          receive_policy::at_most(grows ? read_bytes_large : read_bytes_small));
+  }
+  if (shrinks) {
+    bytes = std::vector<char>(bytes);  // CAF takes this vector back as its read buffer.
   }
   shell_->received(*number,
                    BytesView(reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()));
@@ -135,6 +149,10 @@ void TcpWire::send(std::uint64_t number, BytesView bytes) {
     return;
   }
   auto& out = self_->wr_buf(*connection->handle);
+  if (out.empty() && bytes.size() <= link::keep_alive_bytes_max &&
+      out.capacity() > link::idle_buffer_bytes) {
+    out = std::vector<char>();
+  }
   const auto* data = reinterpret_cast<const char*>(bytes.data());
   out.insert(out.end(), data, data + bytes.size());
   self_->flush(*connection->handle);
@@ -146,7 +164,7 @@ void TcpWire::close(std::uint64_t number) {
     return;
   }
   const auto handle = found->second.handle;
-  connector_.forget(found->second.dial);
+  connector_->forget(found->second.dial);
   connections_.erase(found);
   if (handle) {
     numbers_.erase(*handle);

@@ -37,7 +37,8 @@ struct DialEnded {
 
 class TcpWire final : public link::Wire {
  public:
-  explicit TcpWire(caf::io::broker* self);
+  TcpWire(caf::io::broker* self, std::shared_ptr<Connector> connector);
+  ~TcpWire() override;
 
   /// Before anything else. `shell` must outlive the wire's last message.
   void start(link::LinkShell& shell) { shell_ = &shell; }
@@ -66,7 +67,7 @@ class TcpWire final : public link::Wire {
   [[nodiscard]] Connection* find(std::uint64_t number);
   [[nodiscard]] std::optional<std::uint64_t> number_of(Handle handle) const;
   void on_accept(Handle handle);
-  void on_data(Handle handle, const std::vector<char>& bytes);
+  void on_data(Handle handle, std::vector<char>& bytes);
   void on_closed(Handle handle);
   void on_out_of_tokens(Handle handle);
   void on_resume(std::uint64_t number);
@@ -82,7 +83,7 @@ class TcpWire final : public link::Wire {
   std::unordered_map<Handle, std::uint64_t> numbers_;
   std::unordered_map<Handle, std::uint64_t> closing_;  ///< Broken, and CAF not told yet.
   bool stopping_ = false;
-  Connector connector_;
+  std::shared_ptr<Connector> connector_;
 };
 
 }  // namespace hearth
