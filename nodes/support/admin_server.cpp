@@ -6,6 +6,7 @@
 #include "nodes/support/endpoint_text.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
+#include "nodes/support/process_metrics.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -34,6 +35,7 @@ class AdminServer::Impl {
         "hearth_build_info",
         {{"version", options_.version}, {"role", options_.role}, {"region", options_.region}}, 1);
     metrics_.describe("hearth_http_refused_total", "Requests and connections turned away.");
+    observe_process(metrics_);
     router_.add({"GET", "/healthz"}, [](const http::ExchangePtr& exchange, const auto&) {
       exchange->respond(text_response(200, "text/plain", "ok\n"));
     });
