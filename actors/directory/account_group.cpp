@@ -110,6 +110,7 @@ Effects<DerivePassword> AccountGroup::step(const Delivered& input, Instant now) 
   }
   // Who does not decide has nothing to wait for.
   effects.exact = decides_;
+  effects.events = std::exchange(emitted_, {});
   if (auto wanted = std::exchange(wanted_, std::nullopt); wanted && input.reply_to) {
     deriving_.emplace(wanted->id, input);
     effects.commands.push_back(std::move(*wanted));

@@ -208,6 +208,7 @@ class AccountGroup {
   // For the request that is decided now:
   std::optional<DerivePassword> wanted_;           ///< It has to wait for that.
   const Result<KeptPassword>* derived_ = nullptr;  ///< It has waited for that.
+  std::vector<TelemetryEvent> emitted_;
 };
 
 }  // namespace hearth::directory

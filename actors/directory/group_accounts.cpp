@@ -12,6 +12,7 @@
 #include "messages/seal/ticket.hpp"
 
 #include <algorithm>
+#include <array>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -24,6 +25,17 @@ namespace {
 const Device* enrolled_by(const ReadEvent& event) {
   const auto* enrolled = std::get_if<DeviceEnrolled>(&event.event.action);
   return enrolled == nullptr ? nullptr : &enrolled->device;
+}
+
+/// Only the leader decides, so the cluster has one such event for each change of a chain.
+TelemetryEvent telemetry_of(const ChainAction& action) {
+  static constexpr std::array names = {"open",  "enrol",   "revoke", "rename",
+                                       "share", "unshare", "close"};
+  static_assert(names.size() == std::variant_size_v<ChainAction>);
+  if (std::holds_alternative<AccountOpened>(action)) {
+    return {"signup"};
+  }
+  return {"account", {{"action", names.at(action.index())}}};
 }
 
 Error in_flight() {
@@ -166,6 +178,9 @@ Result<Envelope> AccountGroup::append(const Request& request, const AppendEvent&
       first_recorded(request.envelope, account.find(request.asker.node), read.value());
   take(*held.value(), {command.event, std::min(first.value_or(now_ms()), now_ms())}, read.value(),
        appends);
+  if (!first) {
+    emitted_.push_back(telemetry_of(read.value().event.action));
+  }
   return pack(head, answer);
 }
 
@@ -229,6 +244,7 @@ Result<EventAppended> AccountGroup::open_account(const Request& request, const S
   cache_.add(std::move(opened.value()), ++sequence_, append.rows);
   append.rows.push_back({event_key(state.account, 1), append.records.back()});
   appends.push_back(std::move(append));
+  emitted_.push_back(telemetry_of(read.event.action));
   return answer;
 }
 

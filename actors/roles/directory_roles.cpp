@@ -37,6 +37,7 @@ constexpr std::size_t log_bytes_kept = std::size_t{128} << 20U;
 /// What the actors of a directory share.
 struct Shared {
   PasswordPort passwords;
+  std::function<void(TelemetryEvent)> emit;
   std::map<GroupId, std::shared_ptr<GroupView>> views;
   caf::actor replicas;
 };
@@ -97,7 +98,7 @@ std::vector<caf::actor> spawn_groups(caf::event_based_actor* root, const NodePor
     const auto address = std::make_shared<caf::actor_addr>();
     MachinePorts<AccountGroup> borrowed{
         &view->reader, &view->door, shared.replicas, link, password_port(shared.passwords, address),
-        ports.failed};
+        ports.failed,  shared.emit};
     groups.push_back(root->spawn<caf::linked>(machine_actor<AccountGroup>, std::move(machine),
                                               std::move(borrowed)));
     *address = groups.back().address();  // before it decides anything: it has not joined
@@ -161,6 +162,7 @@ std::vector<NodeActor> directory_actors(const Membership& member, const WallCloc
                                         const DirectorySettings& settings) {
   const auto shared = std::make_shared<Shared>();
   shared->passwords = std::move(passwords);
+  shared->emit = door.emit;
   auto bounded = settings;
   bounded.group.bytes_kept = std::min(settings.group.bytes_kept, log_bytes_kept / member.groups);
   return {replicas_actor(member, std::move(door), bounded, shared),

@@ -56,6 +56,8 @@ struct OperatorDoor {
   std::function<void(replication::OperatorReply)> answer;  ///< Must not block.
   std::function<void(caf::actor)> spawned;                 ///< Takes `OperatorInput`.
   std::function<Millis()> clock_ahead;                     ///< See `PeerClocks::ahead`.
+  /// Takes the telemetry of what this directory has committed as a leader. Must not block.
+  std::function<void(TelemetryEvent)> emit = {};
 };
 
 /// Works on passwords outside of the actors. Must not block; calls back from any thread, or not at

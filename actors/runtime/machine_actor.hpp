@@ -41,6 +41,7 @@ struct MachinePorts {
   caf::actor link;
   std::function<void(typename M::Command)> command;  ///< Must not block.
   std::function<void(const Error&)> failed;          ///< Why the node is about to stop.
+  std::function<void(TelemetryEvent)> emit = {};     ///< May be empty; must not block.
 };
 
 template <class M>
@@ -111,6 +112,11 @@ void send_appends(MachineActor<M>* self, std::vector<storage::Append> appends) {
 template <class M>
 void let_out(MachineActor<M>* self, Effects<typename M::Command> effects) {
   auto& ports = self->state.ports;
+  if (ports.emit) {  // First, so that whoever has a reply finds its event.
+    for (auto& event : effects.events) {
+      ports.emit(std::move(event));
+    }
+  }
   for (auto& order : effects.link) {
     self->send(ports.link, std::move(order));
   }

@@ -3,6 +3,7 @@
 // shell (machine_actor) runs every machine: it feeds inputs, appends to the log, and lets effects
 // out only when everything that they may depend on is durable.
 
+#include "actors/runtime/telemetry_event.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
@@ -181,6 +182,7 @@ struct Effects {
   /// Of a machine that decides for a group, in a step without appends: the effects wait until a
   /// majority has confirmed that it still may, so that they show no state that has been overtaken.
   bool exact = false;
+  std::vector<TelemetryEvent> events = {};  ///< For the node's event dump, if it has one.
 };
 
 }  // namespace hearth

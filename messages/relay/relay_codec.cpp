@@ -90,12 +90,15 @@ struct Codec<OpenStream> {
       to.setBrowser(text_of(from.browser));
     }
     to.setIsAcme(from.is_acme);
+    to.setPurpose(static_cast<std::uint8_t>(from.purpose));
   }
   static OpenStream read(Wire::Reader from, FieldReader& in) {
     return {in.id<NodeId>(from.getHome(), "home"),
             in.bytes(from.getTicket(), limits::ticket_bytes_max, "ticket"),
             in.bytes(from.getSealedRequest(), limits::sealed_request_bytes_max, "sealed_request"),
-            in.text(from.getBrowser(), edge::address_bytes_max, "browser"), from.getIsAcme()};
+            in.text(from.getBrowser(), edge::address_bytes_max, "browser"),
+            from.getIsAcme(),
+            static_cast<StreamPurpose>(from.getPurpose())};
   }
 };
 

@@ -69,6 +69,15 @@ struct LeaveRelay {
 
 // ---- the one frame of a data connection, inside its NNpsk0 channel ----
 
+/// Why a client opens a stream. It decides only how the event dump counts it. A receiver keeps a
+/// number that it does not know.
+enum class StreamPurpose : std::uint8_t {
+  play = 0,    ///< Media from its beginning. Older clients send nothing else.
+  resume = 1,  ///< The rest of a stream that broke.
+  seek = 2,    ///< Media from a later offset or time.
+  extra = 3,   ///< A cover, a thumbnail or subtitles.
+};
+
 /// Client to super-peer.
 struct OpenStream {
   static constexpr MessageKind kind = MessageKind::open_stream;
@@ -78,6 +87,7 @@ struct OpenStream {
   /// Set by an edge, in place of ticket and request: the IP address of the browser it passes on.
   std::string browser = {};
   bool is_acme = false;  ///< That browser is a certificate authority that validates the home.
+  StreamPurpose purpose = StreamPurpose::play;
   friend bool operator==(const OpenStream&, const OpenStream&) = default;
 };
 

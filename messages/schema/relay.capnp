@@ -42,6 +42,7 @@ struct OpenStream {
   sealedRequest @2 :Data;  # For the home alone: docs/formats/stream.md. Opaque here.
   browser @3 :Text;        # Of an edge, in place of those two: the IP address of its browser.
   isAcme @4 :Bool;         # The browser offers the ALPN protocol acme-tls/1.
+  purpose @5 :UInt8;       # For the event dump: 0 play, 1 resume, 2 seek, 3 picture or subtitle.
 }
 
 struct AcceptStream {

@@ -20,8 +20,10 @@ using ErrorCodeOf = boost::system::error_code;
 constexpr Millis connect_deadline{3000};
 constexpr std::size_t input_bytes = 128U << 10U;
 
-link::DataInitiator preface_of(const client::StreamPlan& plan) {
-  return {plan.data_key, relay::OpenStream{plan.home, plan.ticket, plan.sealed_request}};
+link::DataInitiator preface_of(const client::StreamPlan& plan, relay::StreamPurpose purpose) {
+  relay::OpenStream open{plan.home, plan.ticket, plan.sealed_request};
+  open.purpose = purpose;
+  return {plan.data_key, open};
 }
 
 /// The state of one connection. Kept alive by operations under way; `closed_` ends them.
@@ -165,9 +167,10 @@ class PipeHandle final : public DataConnection {
 
 std::unique_ptr<DataConnection> connect_stream(http::EventLoop& loop, Connector& connector,
                                                client::StreamPlan plan,
+                                               relay::StreamPurpose purpose,
                                                DataConnection::OnEffects on_effects) {
   auto endpoints = plan.data;
-  auto preface = preface_of(plan);
+  auto preface = preface_of(plan, purpose);
   auto pipe = std::make_shared<Pipe>(
       loop, connector, std::move(endpoints),
       client::StreamReceiverMachine{std::move(plan), std::move(preface)}, std::move(on_effects));

@@ -32,6 +32,7 @@ class DataConnection {
 [[nodiscard]] std::unique_ptr<DataConnection> connect_stream(http::EventLoop& loop,
                                                              Connector& connector,
                                                              client::StreamPlan plan,
+                                                             relay::StreamPurpose purpose,
                                                              DataConnection::OnEffects on_effects);
 
 }  // namespace hearth::gateway

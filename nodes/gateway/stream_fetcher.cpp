@@ -16,6 +16,19 @@ constexpr auto full_bytes = client::credit_min / 2;
 /// A transcode resumes at once, because its home keeps the job only for seconds after a break.
 constexpr auto transcode_full_bytes = 2 * client::credit_max;
 
+relay::StreamPurpose purpose_of(const media::Fetch& fetch, bool has_begun) {
+  const auto format = fetch.rendition.format;
+  const bool is_media = format == home::RenditionFormat::original || media::is_transcoded(format);
+  if (fetch.part != home::StreamPart::media || !is_media) {
+    return relay::StreamPurpose::extra;
+  }
+  if (has_begun) {
+    return relay::StreamPurpose::resume;
+  }
+  return fetch.offset == 0 && fetch.rendition.start_ms == 0 ? relay::StreamPurpose::play
+                                                            : relay::StreamPurpose::seek;
+}
+
 }  // namespace
 
 StreamFetcher::StreamFetcher(http::EventLoop& loop, Connector& connector, LibraryClient& library,
@@ -60,12 +73,13 @@ void StreamFetcher::on_plan(Result<client::Answer> answer) {
     fail({ErrorCode::message_malformed, "the client session answered something else"});
     return;
   }
-  connection_ = connect_stream(loop_, connector_, std::move(*plan),
-                               [weak = weak_from_this()](client::ReceiverEffects effects) {
-                                 if (const auto self = weak.lock()) {
-                                   self->on_effects(std::move(effects));
-                                 }
-                               });
+  connection_ =
+      connect_stream(loop_, connector_, std::move(*plan), purpose_of(fetch_, header_told_),
+                     [weak = weak_from_this()](client::ReceiverEffects effects) {
+                       if (const auto self = weak.lock()) {
+                         self->on_effects(std::move(effects));
+                       }
+                     });
 }
 
 void StreamFetcher::on_effects(client::ReceiverEffects effects) {

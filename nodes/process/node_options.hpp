@@ -5,12 +5,20 @@
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 
+#include <cstdint>
 #include <filesystem>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace hearth::cli {
+
+/// The section `events` of a server's settings.
+struct EventOptions {
+  Millis retention{0};
+  Millis flush_interval{0};
+  std::uint64_t spool_bytes = 0;
+};
 
 /// What every role is started with.
 struct NodeOptions {
@@ -22,6 +30,7 @@ struct NodeOptions {
   int ready_fd = -1;                ///< For `announce_ready`.
   /// Further names of `admin`.
   std::vector<std::string> admin_hosts;
+  EventOptions events;          ///< Of a server.
   bool admin_may_move = false;  ///< If the admin port is taken, any free one will do.
   bool is_standalone = false;   ///< It runs without a cluster, and reads neither of its files.
   bool is_embedded = false;     ///< The process belongs to another program.

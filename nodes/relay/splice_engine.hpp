@@ -30,6 +30,9 @@ struct SpliceEngineOptions {
   std::size_t buffer_bytes = std::size_t{2} << 20U;
   /// Taken where the kernel offers it; empty: the kernel's default.
   std::string congestion_control = "bbr";
+  /// Told of each client's connection that is joined to its home, on the engine's thread. May be
+  /// empty; must not block.
+  std::function<void(relay::ConnectionId)> on_join = {};
 };
 
 /// `options` for a process that may have `descriptors` open: at most three eighths of them become

@@ -58,6 +58,7 @@ SpliceLoop::SpliceLoop(std::vector<UniqueFd> listeners, const SpliceEngineOption
       machine_(machine),
       queue_(queue),
       counters_(counters),
+      on_join_(options.on_join),
       pipes_(options.pipes),
       pump_(pipes_) {}
 
@@ -250,6 +251,9 @@ void SpliceLoop::perform(const relay::Join& effect) {
   client->other = home;
   home->other = client;
   home->is_home = true;
+  if (on_join_) {
+    on_join_(effect.client);
+  }
   if (effect.may_stall) {
     allow_stalls(client->fd.get());
     allow_stalls(home->fd.get());

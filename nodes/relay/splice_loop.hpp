@@ -74,6 +74,7 @@ class SpliceLoop {
   SpliceRules& machine_;
   OrderQueue& queue_;
   SpliceCounters& counters_;
+  std::function<void(relay::ConnectionId)> on_join_;
   PipePool pipes_;
   SplicePump pump_;
   ReadBatcher batcher_;

@@ -7,6 +7,7 @@
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <memory>
+#include <mutex>
 #include <spdlog/sinks/stdout_sinks.h>
 #include <spdlog/spdlog.h>
 #include <unistd.h>
@@ -26,6 +27,16 @@ struct Lines {
 Lines& lines() {
   static Lines lines;
   return lines;
+}
+
+struct Listener {
+  std::mutex mutex;
+  std::function<void(Level, std::string_view)> tell;
+};
+
+Listener& the_listener() {
+  static Listener listener;
+  return listener;
 }
 
 std::string_view name_of(Level level) {
@@ -119,9 +130,20 @@ void name_node(std::string_view id) {
   }
 }
 
+void listen(std::function<void(Level, std::string_view)> listener) {
+  const std::lock_guard lock(the_listener().mutex);
+  the_listener().tell = std::move(listener);
+}
+
 void write(Level level, std::string_view event, std::string_view message,
            std::initializer_list<Field> fields) {
   auto* logger = lines().is_started ? spdlog::default_logger_raw() : nullptr;
+  if (logger != nullptr && level >= Level::warning) {
+    const std::lock_guard lock(the_listener().mutex);
+    if (the_listener().tell) {
+      the_listener().tell(level, event);
+    }
+  }
   if (logger == nullptr || !logger->should_log(spdlog_level(level))) {
     return;
   }

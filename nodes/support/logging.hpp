@@ -5,6 +5,7 @@
 
 #include "messages/base/result.hpp"
 
+#include <functional>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -38,6 +39,11 @@ struct Field {
 /// `event` is the stable name that operators search for, as "link.rejected". Any thread.
 void write(Level level, std::string_view event, std::string_view message,
            std::initializer_list<Field> fields = {});
+
+/// Tells `listener` the name of every warning and error, whatever the log's level, on the thread
+/// that writes it. It must not block or log. An empty one ends that, and no call is under way when
+/// this returns. Only in a process that has called `start`.
+void listen(std::function<void(Level, std::string_view event)> listener);
 
 inline void debug(std::string_view event, std::string_view message,
                   std::initializer_list<Field> fields = {}) {
