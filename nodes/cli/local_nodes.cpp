@@ -2,6 +2,7 @@
 
 #include "nodes/account/own_device.hpp"
 #include "nodes/cli/role_settings.hpp"
+#include "nodes/cluster/list_signing.hpp"
 #include "nodes/process/running_nodes.hpp"
 #include "nodes/roles/home_folder.hpp"
 #include "nodes/support/data_folder.hpp"
@@ -141,6 +142,21 @@ Result<FetchedCluster> newest_list_of(const LocalNode& node) {
     list = refresh_node_list(list, cluster.value(), node.cluster_file.parent_path());
   }
   return FetchedCluster{cluster.value(), std::move(list)};
+}
+
+Result<FetchedCluster> newest_list_at(const std::string& place, const std::string& cluster_file) {
+  const auto path = account::place_of(place, "node_list");
+  LocalNode holder{{}, {}, path.parent_path() / trust::cluster_file, path};
+  if (std::error_code ignored; place.empty() || fs::is_directory(place, ignored)) {
+    const auto found = find_local_nodes(place);
+    if (found && !found.value().empty() && is_there(found.value().front().node_list)) {
+      holder = found.value().front();
+    }
+  }
+  if (!cluster_file.empty()) {
+    holder.cluster_file = cluster_file;
+  }
+  return newest_list_of(holder);
 }
 
 Result<fs::path> configured_folder(const std::string& role) {

@@ -28,6 +28,11 @@ struct LocalNode {
 /// behind. Blocks for at most 2 s. Errors: those of `load_cluster` and `load_node_list`.
 [[nodiscard]] Result<FetchedCluster> newest_list_of(const LocalNode& node);
 
+/// Likewise for what a person names: `place` is a list's file, a data folder, or empty for the list
+/// that this machine follows. `cluster_file` is empty for the one that belongs to it.
+[[nodiscard]] Result<FetchedCluster> newest_list_at(const std::string& place,
+                                                    const std::string& cluster_file);
+
 /// The data folder that `hearth ROLE` would use. Errors: those of its settings.
 [[nodiscard]] Result<std::filesystem::path> configured_folder(const std::string& role);
 

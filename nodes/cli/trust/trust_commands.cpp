@@ -190,26 +190,8 @@ Result<ExitCode> sign(const TrustFlags& given) {
 
 // ---- nodes ----
 
-/// A file is shown as it is; without one, the list that a node of this machine follows.
-Result<LocalNode> list_holder(const TrustFlags& flags) {
-  std::error_code ignored;
-  const bool is_folder = fs::is_directory(flags.nodes, ignored);
-  if (flags.nodes.empty() || is_folder) {
-    const auto found = find_local_nodes(flags.nodes);
-    if (found && !found.value().empty() && is_there(found.value().front().node_list)) {
-      return found.value().front();
-    }
-  }
-  const auto path = account::place_of(flags.nodes, "node_list");
-  return LocalNode{{}, {}, path.parent_path() / trust::cluster_file, path};
-}
-
 Result<ExitCode> nodes(const TrustFlags& flags) {
-  auto holder = list_holder(flags);
-  if (holder && !flags.cluster.empty()) {
-    holder.value().cluster_file = flags.cluster;
-  }
-  const auto known = holder ? newest_list_of(holder.value()) : holder.error();
+  const auto known = newest_list_at(flags.nodes, flags.cluster);
   if (!known) {
     return known.error();
   }
