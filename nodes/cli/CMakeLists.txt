@@ -51,7 +51,8 @@ hearth_alone(account/pair_commands.cpp account/leaving_commands.cpp account/reco
 target_compile_definitions(hearth_cli PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 
 add_executable(hearth main.cpp)
-target_link_libraries(hearth PRIVATE hearth::cli hearth::cli_access hearth::cli_https)
+target_link_libraries(hearth PRIVATE hearth::cli hearth::cli_access hearth::cli_https
+  hearth::cli_service)
 add_dependencies(hearth hearth-prober)  # it stands beside and is started by `hearth home`
 set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 
@@ -67,3 +68,4 @@ hearth_layer(cli_library FOLDER nodes/cli/library
 add_subdirectory(access)
 add_subdirectory(drill)
 add_subdirectory(https)
+add_subdirectory(service)

@@ -5,6 +5,7 @@
 #include "nodes/cli/doctor/doctor_command.hpp"
 #include "nodes/cli/https/commands.hpp"
 #include "nodes/cli/lan/commands.hpp"
+#include "nodes/cli/service/commands.hpp"
 #include "nodes/cli/version.hpp"
 
 #include <CLI/Config.hpp>
@@ -53,6 +54,7 @@ int run(int argc, char** argv) {
   cli::add_doctor_command(app, invocation);
   cli::add_node_commands(app, invocation);
   cli::add_cluster_commands(app, invocation);
+  cli::add_service_commands(app, invocation);
   cli::add_config_commands(app, invocation);
   cli::add_drill_command(app, invocation);
   cli::add_version_command(app, invocation);

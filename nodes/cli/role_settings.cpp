@@ -47,6 +47,20 @@ Schema edge_schema() {
                     {""},
                     "File from `hearth cluster permit-edge`; default: `permit` in its data folder",
                     /*is_path=*/true});
+  schema.push_back({"site",
+                    "certificate",
+                    "site-certificate",
+                    false,
+                    {""},
+                    "PEM chain for HTTPS on the bare domain",
+                    /*is_path=*/true});
+  schema.push_back({"site",
+                    "key",
+                    "site-key",
+                    false,
+                    {""},
+                    "Its key, if that is in another file",
+                    /*is_path=*/true});
   return schema;
 }
 
@@ -177,7 +191,8 @@ Result<EdgeOptions> edge_options(const Settings& settings) {
   }
   const fs::path permit = settings.text("edge.permit");
   return EdgeOptions{node.value(), listen.value(),
-                     permit.empty() ? node.value().data / edge_permit_file : permit};
+                     permit.empty() ? node.value().data / edge_permit_file : permit,
+                     settings.text("site.certificate"), settings.text("site.key")};
 }
 
 Result<GatewayOptions> gateway_options(const Settings& settings) {

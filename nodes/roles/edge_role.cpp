@@ -6,6 +6,7 @@
 #include "nodes/edge/edge_engine.hpp"
 #include "nodes/link/socket.hpp"
 #include "nodes/process/node_process.hpp"
+#include "nodes/roles/edge_site.hpp"
 #include "nodes/support/descriptors.hpp"
 #include "nodes/support/files.hpp"
 
@@ -65,10 +66,11 @@ void show_edge_traffic(Metrics& metrics, const SpliceCounters& counters) {
 }
 
 Result<void> serve_edge(NodeProcess& process, const EdgeOptions& options, Bytes permit,
-                        const std::string& domain) {
+                        const edge::EdgeService& service) {
   auto listeners = listen_on_all(options.listen);
-  if (!listeners) {
-    return listeners.error();
+  const auto site = listeners ? start_edge_site(process, options, service) : listeners.error();
+  if (!site) {
+    return site.error();
   }
   ActorInput<edge::EdgeMachine> input;
   const auto count_refusal = [&metrics = process.metrics()](edge::Refusal why) {
@@ -76,8 +78,9 @@ Result<void> serve_edge(NodeProcess& process, const EdgeOptions& options, Bytes 
     metrics.count("hearth_edge_refused_total", {{"reason", std::string(reason)}});
   };
   const auto started_engine = edge::EdgeEngine::start(
-      std::move(listeners.value().sockets), domain, descriptor_limit(),
-      {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal});
+      std::move(listeners.value().sockets), service.domain, descriptor_limit(),
+      {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal,
+       site.value()->ports()});
   if (!started_engine) {
     return started_engine.error();
   }
@@ -86,11 +89,12 @@ Result<void> serve_edge(NodeProcess& process, const EdgeOptions& options, Bytes 
       [&engine](Metrics& metrics) { show_edge_traffic(metrics, engine.counters()); });
   const auto health = std::make_shared<EdgeHealth>();
   process.watch(health);
-  const auto command = [&engine, health](edge::EdgeMachine::Command order) {
+  const auto command = [&engine, &site, health](edge::EdgeMachine::Command order) {
     if (auto* for_engine = std::get_if<edge::EdgeCommand>(&order)) {
       engine.order(std::move(*for_engine));
     } else {
       health->take(std::get<edge::EdgeStatus>(order));
+      site.value()->show(std::get<edge::EdgeStatus>(order).regions);
     }
   };
   auto machine = std::make_shared<edge::EdgeMachine>(edge::EdgeMachine::Config{
@@ -122,7 +126,7 @@ Result<void> run_edge(const EdgeOptions& options, StopSignals& stop) {
     return Error{verified.error().code, fmt::format("{}: {}; {}", options.permit.string(),
                                                     verified.error().detail, permit_remedy)};
   }
-  return serve_edge(process, options, std::move(permit.value()), verified.value().service.domain);
+  return serve_edge(process, options, std::move(permit.value()), verified.value().service);
 }
 
 }  // namespace hearth::cli

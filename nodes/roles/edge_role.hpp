@@ -14,6 +14,8 @@ struct EdgeOptions {
   NodeOptions node;                    ///< Its data folder has the role "edge".
   std::vector<seal::Endpoint> listen;  ///< For browsers.
   std::filesystem::path permit;        ///< Holds what `seal::sign_edge_permit` returned.
+  std::filesystem::path site_certificate = {};
+  std::filesystem::path site_key = {};
 };
 
 /// Runs an edge until it is asked to stop. Errors: see roles.hpp; `certificate_invalid`.

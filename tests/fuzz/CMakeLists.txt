@@ -85,3 +85,5 @@ target_include_directories(subsonic_fuzz PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_subsonic_internal")
 hearth_fuzz(public_site
   SOURCES fuzz_public_site.cpp SEEDS fuzz/corpus/public_site LINKS hearth::node_https)
+hearth_fuzz(apt_index
+  SOURCES fuzz_apt_index.cpp SEEDS fuzz/corpus/apt_index LINKS hearth::node_site)

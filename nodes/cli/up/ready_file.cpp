@@ -40,8 +40,10 @@ std::string ready_text(const std::vector<Running>& running, std::string_view tok
             {"token", token},
             {"processes", std::move(processes)}};
   if (edge) {
-    json["edge"] = {
-        {"url", edge->url}, {"address", to_text(edge->address)}, {"ca", edge->ca.string()}};
+    json["edge"] = {{"url", edge->url},
+                    {"address", to_text(edge->address)},
+                    {"ca", edge->ca.string()},
+                    {"site", "http://" + to_text(edge->address) + "/"}};
   }
   return json.dump() + "\n";
 }

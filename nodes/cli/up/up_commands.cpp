@@ -163,8 +163,9 @@ std::string up_summary(const up::Options& options, const up::ClusterPlan& plan,
   if (plan.edge) {
     text += fmt::format(
         "\nThrough the edge, the home is at {}\nLet the browser trust the throw-away CA in {}\n"
-        "and open the sign-in link that `hearth login invite` prints.\n",
-        plan.edge->url, plan.edge->ca.string());
+        "and open the sign-in link that `hearth login invite` prints.\n"
+        "The service's own site is http://{}/\n",
+        plan.edge->url, plan.edge->ca.string(), to_text(plan.edge->address));
   }
   if (!options.is_quiet) {
     return text;

@@ -1,0 +1,160 @@
+#include "nodes/cli/service/commands.hpp"
+
+#include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/service/apt_publisher.hpp"
+#include "nodes/cli/service/gdnsd_config.hpp"
+#include "nodes/cli/store_lookup.hpp"
+#include "nodes/support/files.hpp"
+#include "nodes/support/json_text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <memory>
+
+namespace hearth::cli {
+namespace {
+
+struct PublishFlags {
+  PublishOrder order;
+  std::string store;
+  bool json = false;
+};
+
+Result<void> run_publish(const PublishFlags& flags) {
+  const auto store = find_store(flags.store);
+  const auto done = store ? publish_packages(*store.value(), flags.order) : store.error();
+  if (!done) {
+    return done.error();
+  }
+  std::string lines;
+  std::vector<std::string> entries;
+  for (const auto& package : done.value().added) {
+    lines += fmt::format("  {} {} ({})\n", package.name, package.version, package.architecture);
+    entries.push_back(json_object({{"name", json_text(package.name)},
+                                   {"version", json_text(package.version)},
+                                   {"architecture", json_text(package.architecture)},
+                                   {"path", json_text("/apt/" + package.file.path)}}));
+  }
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"store", json_text(store.value()->location())},
+                                    {"fingerprint", json_text(done.value().fingerprint)},
+                                    {"published", json_array(entries)},
+                                    {"packages", std::to_string(done.value().packages)}}));
+    return {};
+  }
+  fmt::print("Published to {}, signed by {}:\n{}Every edge serves them within a few seconds.\n",
+             store.value()->location(), done.value().fingerprint, lines);
+  return {};
+}
+
+void add_release_commands(CLI::App& app, Invocation& invocation) {
+  auto* group = app.add_subcommand("release", "Offer packages on the service's site");
+  group->require_subcommand(1);
+  auto* command =
+      group->add_subcommand("publish", "Add packages to the signed apt repository in the store");
+  const auto flags = std::make_shared<PublishFlags>();
+  command->add_option("packages", flags->order.packages, ".deb files, or a folder of them")
+      ->required();
+  command->add_option("--key", flags->order.key, "Name or fingerprint of a gpg key [the only one]");
+  command->add_option("--store", flags->store, "A folder or s3://BUCKET/PREFIX [this machine's]");
+  command->add_option("--keep", flags->order.versions_kept, "Versions of each package to keep [3]")
+      ->check(CLI::Range(1, 100));
+  command->add_flag("--replace", flags->order.replaces_repository,
+                    "Discard the repository that is there, as after a change of key");
+  command->add_flag("--json", flags->json, "Print JSON");
+  command->callback([flags, &invocation] { report(invocation, run_publish(*flags)); });
+}
+
+struct GenerateFlags {
+  DnsFlags dns;
+  std::string nodes;
+  std::string cluster;
+  std::string out;
+  bool json = false;
+};
+
+/// gdnsd runs as a user of its own, which must be able to read these.
+Result<void> write_dns_files(const std::filesystem::path& out, const DnsPlan& plan) {
+  if (const auto old = read_file(out / "config", 1U << 24U);
+      old && std::string(old.value().begin(), old.value().end()).find("`hearth dns generate`") ==
+                 std::string::npos) {
+    return Error{ErrorCode::already_exists,
+                 fmt::format("{} is somebody else's: move it away, or give another --out",
+                             (out / "config").string())};
+  }
+  std::error_code error;
+  std::filesystem::create_directories(out / "zones", error);
+  const auto done = error ? file_error(error.value(), out / "zones", "cannot make")
+                          : write_file(out / "zones" / plan.domain, gdnsd_zone(plan), 0644);
+  return done ? write_file(out / "config", gdnsd_config(plan), 0644) : done;
+}
+
+void print_dns_plan(const DnsPlan& plan, const GenerateFlags& flags) {
+  std::string lines;
+  std::vector<std::string> entries;
+  for (const auto& region : plan.regions) {
+    lines += fmt::format("  {:16} {}\n", region.name, fmt::join(region.addresses, " "));
+    std::vector<std::string> addresses(region.addresses.size());
+    std::transform(region.addresses.begin(), region.addresses.end(), addresses.begin(), json_text);
+    entries.push_back(
+        json_object({{"name", json_text(region.name)}, {"addresses", json_array(addresses)}}));
+  }
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"domain", json_text(plan.domain)},
+                                    {"folder", json_text(flags.out)},
+                                    {"regions", json_array(entries)}}));
+    return;
+  }
+  fmt::print("Wrote gdnsd's configuration to {}. These edges answer for {}:\n{}", flags.out,
+             plan.domain, lines);
+  fmt::print("Restart gdnsd, and delegate the domain to {}.\n", fmt::join(plan.nameservers, ", "));
+  if (plan.regions.size() > 1 && plan.geoip.empty() && flags.dns.networks.empty()) {
+    fmt::print("Without --geoip or --network, everybody gets {} while it is healthy.\n",
+               plan.regions.front().name);
+  }
+}
+
+Result<void> run_generate(const GenerateFlags& flags) {
+  const auto known = newest_list_at(flags.nodes, flags.cluster);
+  const auto plan = known ? plan_dns(known.value().nodes.list, flags.dns) : known.error();
+  auto written = plan ? write_dns_files(flags.out, plan.value()) : plan.error();
+  if (written) {
+    print_dns_plan(plan.value(), flags);
+  }
+  return written;
+}
+
+void add_dns_commands(CLI::App& app, Invocation& invocation) {
+  auto* group = app.add_subcommand("dns", "Lead browsers to the nearest healthy region");
+  group->require_subcommand(1);
+  auto* command = group->add_subcommand("generate", "Write gdnsd's configuration and zone");
+  const auto flags = std::make_shared<GenerateFlags>();
+  auto& dns = flags->dns;
+  command->add_option("node_list,--data", flags->nodes,
+                      "The node list, or a data folder [the list that this machine follows]");
+  command->add_option("--cluster", flags->cluster, "[cluster.toml beside the list]");
+  command->add_option("--domain", dns.domain, "The edges' DOMAIN, or DOMAIN:PORT")->required();
+  command->add_option("--out", flags->out, "gdnsd's configuration folder")->required();
+  const auto repeatable = [command](const char* name, auto& values, const char* help) {
+    command->add_option(name, values, help)->allow_extra_args(false);
+  };
+  repeatable("--edge", dns.edges, "REGION=IP of an edge or its load balancer [its super-peers']");
+  repeatable("--location", dns.locations, "REGION=LATITUDE,LONGITUDE");
+  repeatable("--network", dns.networks, "REGION=CIDR of clients that are nearest to that region");
+  repeatable("--nameserver", dns.nameservers, "Name of a machine with gdnsd [ns1.PARENT-DOMAIN]");
+  repeatable("--listen", dns.listen, "IP or IP:PORT for gdnsd [port 53 of every address]");
+  command->add_option("--geoip", dns.geoip, "City database (.mmdb) that locates clients");
+  command->add_option("--run-dir", dns.run_folder, "For a gdnsd that cannot write to /run/gdnsd");
+  command->add_flag("--json", flags->json, "Print JSON");
+  command->callback([flags, &invocation] { report(invocation, run_generate(*flags)); });
+}
+
+}  // namespace
+
+void add_service_commands(CLI::App& app, Invocation& invocation) {
+  add_release_commands(app, invocation);
+  add_dns_commands(app, invocation);
+}
+
+}  // namespace hearth::cli
