@@ -31,6 +31,8 @@ foreach(kind IN ITEMS modules-load sysusers)
 endforeach()
 install(FILES systemd/hearth.default DESTINATION share/doc/hearth-server/examples
   COMPONENT hearth-server)
+install(FILES monitoring/alerts.yml monitoring/dashboard.json
+  DESTINATION share/hearth/monitoring COMPONENT hearth-server)
 install(PROGRAMS drills/hearth-fault DESTINATION sbin COMPONENT hearth-server)
 
 install(SCRIPT install_generated.cmake ALL_COMPONENTS)

@@ -1,0 +1,115 @@
+# Prometheus alerting rules. docs/operating/alerts.md has the runbook.
+groups:
+  - name: hearth
+    rules:
+      - alert: HearthRegionDown
+        expr: |
+          count by (environment, region)
+            (max_over_time(hearth_build_info{role=~"directory|super-peer"}[6h]))
+          unless count by (environment, region) (hearth_build_info{role=~"directory|super-peer"})
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "No server of region {{ $labels.region }} answers."
+          runbook: docs/operating/alerts.md#hearthregiondown
+
+      - alert: HearthQuorumLost
+        expr: |
+          max by (environment) (hearth_raft_groups_with_quorum)
+          < max by (environment) (hearth_raft_groups)
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: "Some accounts cannot be changed, because their directories have no majority."
+          runbook: docs/operating/alerts.md#hearthquorumlost
+
+      - alert: HearthServerDown
+        expr: up{job=~"(.*/)?hearth.*"} == 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer."
+          runbook: docs/operating/alerts.md#hearthserverdown
+
+      - alert: HearthNoSpareDirectory
+        expr: |
+          hearth_raft_failure_tolerance < 1
+          and on (instance) hearth_servers_listed{role="directory"} >= 2
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The loss of one more directory would stop account changes."
+          runbook: docs/operating/alerts.md#hearthnosparedirectory
+
+      - alert: HearthLeadersUnstable
+        expr: increase(hearth_raft_leader_changes_total[10m]) > 10 * hearth_raft_groups
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The directories keep electing new leaders."
+          runbook: docs/operating/alerts.md#hearthleadersunstable
+
+      - alert: HearthNodeListExpiring
+        expr: hearth_health_check_ok{check="node_list"} == 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "The node list of {{ $labels.instance }} expires soon, or omits it."
+          runbook: docs/operating/alerts.md#hearthnodelistexpiring
+
+      - alert: HearthCheckFailing
+        expr: hearth_health_check_ok{check!~"node_list|quorum|events"} == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The check {{ $labels.check }} fails on {{ $labels.instance }}."
+          runbook: docs/operating/alerts.md#hearthcheckfailing
+
+      - alert: HearthClockOff
+        expr: abs(hearth_clock_ahead_seconds) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is wrong."
+          runbook: docs/operating/alerts.md#hearthclockoff
+
+      - alert: HearthStoreFailing
+        expr: |
+          count by (environment) (
+            hearth_events_store_up == 0
+            or increase(hearth_store_requests_total{result="failed"}[5m]) > 3
+          )
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "The object store is down, slow or full, or refuses the credentials."
+          runbook: docs/operating/alerts.md#hearthstorefailing
+
+      - alert: HearthObjectDamaged
+        expr: increase(hearth_store_requests_total{result="damaged"}[1h]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has read a damaged object."
+          runbook: docs/operating/alerts.md#hearthobjectdamaged
+
+      - alert: HearthEventsRefused
+        expr: increase(hearth_events_refused_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The event spool of {{ $labels.instance }} is full, so it refuses new events."
+          runbook: docs/operating/alerts.md#heartheventsrefused
+
+      - alert: HearthDescriptorsLow
+        expr: process_open_fds > 0.7 * process_max_fds and on (instance) hearth_build_info
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is running out of file descriptors."
+          runbook: docs/operating/alerts.md#hearthdescriptorslow
+
+      - alert: HearthRestarting
+        expr: changes(process_start_time_seconds[30m]) > 3 and on (instance) hearth_build_info
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps restarting."
+          runbook: docs/operating/alerts.md#hearthrestarting

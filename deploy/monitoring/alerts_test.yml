@@ -1,0 +1,223 @@
+# `promtool test rules alerts_test.yml`. Each alert is silent at first, and then fires.
+rule_files: [alerts.yml]
+evaluation_interval: 30s
+tests:
+  - interval: 1m
+    input_series:
+      - series: hearth_build_info{instance="a",role="directory",region="eu"}
+        values: "1x4 stale"
+      - series: hearth_build_info{instance="b",role="super-peer",region="us"}
+        values: "1x4 stale"
+      - series: hearth_build_info{instance="c",role="directory",region="us"}
+        values: "1x30"
+    alert_rule_test:
+      - {alertname: HearthRegionDown, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthRegionDown
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, region: eu}
+            exp_annotations:
+              summary: "No server of region eu answers."
+              runbook: docs/operating/alerts.md#hearthregiondown
+
+  - interval: 1m
+    input_series:
+      - series: hearth_raft_groups{instance="a"}
+        values: "16x30"
+      - series: hearth_raft_groups_with_quorum{instance="a"}
+        values: "0x30"
+      - series: hearth_raft_groups_with_quorum{instance="b"}
+        values: "16x4 15x25"
+    alert_rule_test:
+      - {alertname: HearthQuorumLost, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthQuorumLost
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Some accounts cannot be changed, because their directories have no majority."
+              runbook: docs/operating/alerts.md#hearthquorumlost
+
+  - interval: 1m
+    input_series:
+      - series: up{job="hearth",instance="a"}
+        values: "1x4 0x25"
+      - series: up{job="node",instance="b"}
+        values: "0x30"
+    alert_rule_test:
+      - {alertname: HearthServerDown, eval_time: 6m, exp_alerts: []}
+      - alertname: HearthServerDown
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: hearth, instance: a}
+            exp_annotations:
+              summary: "a does not answer."
+              runbook: docs/operating/alerts.md#hearthserverdown
+
+  - interval: 1m
+    input_series:
+      - series: hearth_raft_failure_tolerance{instance="a"}
+        values: "1x4 0x25"
+      - series: hearth_servers_listed{instance="a",role="directory"}
+        values: "2x30"
+      - series: hearth_raft_failure_tolerance{instance="alone"}
+        values: "0x30"
+      - series: hearth_servers_listed{instance="alone",role="directory"}
+        values: "0x30"
+    alert_rule_test:
+      - {alertname: HearthNoSpareDirectory, eval_time: 12m, exp_alerts: []}
+      - alertname: HearthNoSpareDirectory
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The loss of one more directory would stop account changes."
+              runbook: docs/operating/alerts.md#hearthnosparedirectory
+
+  - interval: 1m
+    input_series:
+      - series: hearth_raft_leader_changes_total{instance="a"}
+        values: "0+32x30"
+      - series: hearth_raft_groups{instance="a"}
+        values: "16x30"
+      - series: hearth_raft_leader_changes_total{instance="b"}
+        values: "0x4 32x25"
+      - series: hearth_raft_groups{instance="b"}
+        values: "16x30"
+    alert_rule_test:
+      - {alertname: HearthLeadersUnstable, eval_time: 6m, exp_alerts: []}
+      - alertname: HearthLeadersUnstable
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The directories keep electing new leaders."
+              runbook: docs/operating/alerts.md#hearthleadersunstable
+
+  - interval: 1m
+    input_series:
+      - series: hearth_health_check_ok{instance="a",check="node_list"}
+        values: "1x4 0x25"
+    alert_rule_test:
+      - {alertname: HearthNodeListExpiring, eval_time: 12m, exp_alerts: []}
+      - alertname: HearthNodeListExpiring
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a, check: node_list}
+            exp_annotations:
+              summary: "The node list of a expires soon, or omits it."
+              runbook: docs/operating/alerts.md#hearthnodelistexpiring
+
+  - interval: 1m
+    input_series:
+      - series: hearth_health_check_ok{instance="a",check="site"}
+        values: "1x4 0x25"
+      - series: hearth_health_check_ok{instance="a",check="quorum"}
+        values: "0x30"
+    alert_rule_test:
+      - {alertname: HearthCheckFailing, eval_time: 8m, exp_alerts: []}
+      - alertname: HearthCheckFailing
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, check: site}
+            exp_annotations:
+              summary: "The check site fails on a."
+              runbook: docs/operating/alerts.md#hearthcheckfailing
+
+  - interval: 1m
+    input_series:
+      - series: hearth_clock_ahead_seconds{instance="a"}
+        values: "0x4 -3x25"
+      - series: hearth_clock_ahead_seconds{instance="b"}
+        values: "0.5x30"
+    alert_rule_test:
+      - {alertname: HearthClockOff, eval_time: 8m, exp_alerts: []}
+      - alertname: HearthClockOff
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The clock of a is wrong."
+              runbook: docs/operating/alerts.md#hearthclockoff
+
+  - interval: 1m
+    input_series:
+      - series: hearth_events_store_up{instance="a"}
+        values: "1x4 0x25"
+      - series: hearth_store_requests_total{instance="a",result="failed"}
+        values: "0 1x29"
+    alert_rule_test:
+      - {alertname: HearthStoreFailing, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthStoreFailing
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations:
+              summary: "The object store is down, slow or full, or refuses the credentials."
+              runbook: docs/operating/alerts.md#hearthstorefailing
+
+  - interval: 1m
+    input_series:
+      - series: hearth_store_requests_total{instance="a",result="damaged"}
+        values: "0x4 1x25"
+    alert_rule_test:
+      - {alertname: HearthObjectDamaged, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthObjectDamaged
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, result: damaged}
+            exp_annotations:
+              summary: "a has read a damaged object."
+              runbook: docs/operating/alerts.md#hearthobjectdamaged
+
+  - interval: 1m
+    input_series:
+      - series: hearth_events_refused_total{instance="a"}
+        values: "0x4 0+5x25"
+    alert_rule_test:
+      - {alertname: HearthEventsRefused, eval_time: 4m, exp_alerts: []}
+      - alertname: HearthEventsRefused
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "The event spool of a is full, so it refuses new events."
+              runbook: docs/operating/alerts.md#heartheventsrefused
+
+  - interval: 1m
+    input_series:
+      - series: process_open_fds{instance="a"}
+        values: "100x4 800x25"
+      - series: process_max_fds{instance="a"}
+        values: "1000x30"
+      - series: hearth_build_info{instance="a"}
+        values: "1x30"
+      - series: process_open_fds{instance="other"}
+        values: "999x30"
+      - series: process_max_fds{instance="other"}
+        values: "1000x30"
+    alert_rule_test:
+      - {alertname: HearthDescriptorsLow, eval_time: 8m, exp_alerts: []}
+      - alertname: HearthDescriptorsLow
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a is running out of file descriptors."
+              runbook: docs/operating/alerts.md#hearthdescriptorslow
+
+  - interval: 1m
+    input_series:
+      - series: process_start_time_seconds{instance="a"}
+        values: "0+60x30"
+      - series: hearth_build_info{instance="a"}
+        values: "1x30"
+    alert_rule_test:
+      - {alertname: HearthRestarting, eval_time: 2m, exp_alerts: []}
+      - alertname: HearthRestarting
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a keeps restarting."
+              runbook: docs/operating/alerts.md#hearthrestarting
