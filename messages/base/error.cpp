@@ -44,6 +44,9 @@ std::string_view name_of(ErrorCode code) {
     case ErrorCode::home_outdated: return "home_outdated";
     case ErrorCode::not_convertible: return "not_convertible";
     case ErrorCode::converter_missing: return "converter_missing";
+    case ErrorCode::account_suspended: return "account_suspended";
+    case ErrorCode::object_damaged: return "object_damaged";
+    case ErrorCode::store_unavailable: return "store_unavailable";
     case ErrorCode::timed_out: return "timed_out";
     case ErrorCode::unreachable: return "unreachable";
     case ErrorCode::overloaded: return "overloaded";
@@ -97,10 +100,23 @@ std::string_view library_explanation_of(ErrorCode code) {
   }
 }
 
+/// Empty for a code that is not about the operated service.
+std::string_view service_explanation_of(ErrorCode code) {
+  switch (code) {
+    case ErrorCode::account_suspended:
+      return "the account of this device or of the home is suspended: contact the operator of the "
+             "service; at home everything plays on";
+    case ErrorCode::object_damaged: return "the stored copy is damaged: upload it again";
+    case ErrorCode::store_unavailable:
+      return "the service's store is not available: try again later";
+    default: return library_explanation_of(code);
+  }
+}
+
 }  // namespace
 
 std::string_view explanation_of(ErrorCode code) {
-  if (const auto text = library_explanation_of(code); !text.empty()) {
+  if (const auto text = service_explanation_of(code); !text.empty()) {
     return text;
   }
   switch (code) {

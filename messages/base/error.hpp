@@ -52,6 +52,9 @@ enum class ErrorCode : std::uint16_t {
   home_outdated = 136,       ///< The home runs a version without this feature.
   not_convertible = 137,     ///< The item has no such rendition.
   converter_missing = 138,   ///< The home cannot run FFmpeg.
+  account_suspended = 139,   ///< An operator has cut the account off.
+  object_damaged = 140,      ///< An object in the store does not match its hash.
+  store_unavailable = 141,   ///< Not retried by machines, so that nothing waits behind it.
 
   timed_out = 200,
   unreachable = 201,

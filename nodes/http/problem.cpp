@@ -37,6 +37,7 @@ unsigned status_of(ErrorCode error) {
     case ErrorCode::cursor_invalid: return 400;
     case ErrorCode::range_invalid: return 416;
     case ErrorCode::login_needed: return 401;
+    case ErrorCode::account_suspended:
     case ErrorCode::not_allowed: return 403;
     case ErrorCode::too_many_attempts:
     case ErrorCode::quota_exceeded:
@@ -44,7 +45,9 @@ unsigned status_of(ErrorCode error) {
     case ErrorCode::not_convertible: return 422;
     case ErrorCode::home_outdated:
     case ErrorCode::converter_missing: return 501;
+    case ErrorCode::store_unavailable:
     case ErrorCode::item_unavailable: return 503;
+    case ErrorCode::object_damaged:
     case ErrorCode::chain_forked: return 502;
     case ErrorCode::timed_out: return 504;
     default: break;

@@ -7,9 +7,14 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <vector>
+
+namespace hearth::store {
+class ObjectStore;
+}  // namespace hearth::store
 
 namespace hearth::cli {
 
@@ -34,6 +39,7 @@ struct NodeOptions {
   bool admin_may_move = false;  ///< If the admin port is taken, any free one will do.
   bool is_standalone = false;   ///< It runs without a cluster, and reads neither of its files.
   bool is_embedded = false;     ///< The process belongs to another program.
+  std::shared_ptr<store::ObjectStore> store = {};  ///< Of a server. Homes and gateways have none.
 };
 
 /// Makes what a data folder of a role begins with: an empty event log, and then the keys, which

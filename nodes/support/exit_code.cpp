@@ -30,6 +30,7 @@ ExitCode exit_code_of(ErrorCode code) {
     case ErrorCode::account_closed:
     case ErrorCode::pairing_refused:
     case ErrorCode::quota_exceeded:
+    case ErrorCode::account_suspended:
     case ErrorCode::login_failed:
     case ErrorCode::login_needed:
     case ErrorCode::identity_unknown:
@@ -39,6 +40,7 @@ ExitCode exit_code_of(ErrorCode code) {
     case ErrorCode::unreachable:
     case ErrorCode::home_offline: return ExitCode::unreachable;
     case ErrorCode::item_unavailable:
+    case ErrorCode::store_unavailable:
     case ErrorCode::overloaded:
     case ErrorCode::outcome_unknown:
     case ErrorCode::no_quorum:

@@ -19,6 +19,7 @@ struct ServeFlags {
   std::optional<std::string> domain;  ///< Of the edge, as typed, or "off". Nothing: as remembered.
   std::uint16_t edge_port = 0;        ///< 0: that of `domain`.
   std::string edge_listen;
+  std::string store;  ///< Empty: as configured, or the folder `store` in `data`.
 };
 
 /// Founds or joins a cluster at the first start, then supervises a directory, a super-peer and,

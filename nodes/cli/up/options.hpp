@@ -29,6 +29,7 @@ struct Options {
   std::string sweep_period = {};  ///< As typed. The home checks it.
   LanOptions lan = {};            ///< Of the gateway.
   bool has_edge = false;          ///< With a throw-away CA, and HTTPS at the home.
+  std::string store = {};         ///< The location that all servers share.
 };
 
 }  // namespace hearth::cli::up
