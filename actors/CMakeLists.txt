@@ -68,6 +68,8 @@ hearth_layer(machines FOLDER actors
     library/linked_item.cpp
     directory/edge_requests.cpp relay/browser_pairs.cpp runtime/edge_sessions.cpp
     runtime/source_table.cpp
+    directory/avatar_machine.cpp directory/recent_view.cpp relay/relay_suspension.cpp
+    relay/suspension_list.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
@@ -131,6 +133,8 @@ hearth_layer(machines FOLDER actors
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
     runtime/source_table.hpp relay/splice_rules.hpp
+    directory/avatar_machine.hpp directory/avatar_port.hpp directory/recent_view.hpp
+    directory/suspension_book.hpp relay/suspension_list.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE

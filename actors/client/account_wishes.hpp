@@ -3,6 +3,7 @@
 // this device signs, or to what the verified chain says.
 
 #include "messages/directory/account_page_messages.hpp"
+#include "messages/directory/avatar_messages.hpp"
 #include "messages/directory/directory_messages.hpp"
 #include "messages/directory/pairing_messages.hpp"
 #include "messages/directory/share_messages.hpp"
@@ -75,7 +76,8 @@ using DirectoryQuestion =
     std::variant<directory::OfferPairing, directory::ShowPairing, directory::RefusePairing,
                  directory::FindAccount, directory::FetchChain, directory::ListHomes,
                  directory::AccountQuota, directory::LogIn, directory::LogOut,
-                 directory::ShowAccount, directory::ChangeAccount>;
+                 directory::ShowAccount, directory::ChangeAccount, directory::PutAvatar,
+                 directory::FetchAvatar>;
 
 using Wish =
     std::variant<CreateAccount, RecoverAccount, EnrolDevice, RevokeDevice, RenameDevice,
@@ -103,7 +105,8 @@ using AccountReply =
     std::variant<directory::EventAppended, DevicesListed, EventsListed, directory::PairingOffered,
                  directory::PairingShown, directory::AccountFound, directory::ChainPage,
                  directory::HomesListed, directory::UsageShown, directory::LoggedIn,
-                 directory::AccountShown, Accepted>;
+                 directory::AccountShown, Accepted, directory::AvatarStored,
+                 directory::AvatarFetched>;
 
 /// What `reply` has to be. Errors: its own, or `message_malformed`: it is something else.
 template <class Answer>

@@ -369,7 +369,8 @@ void ClientMachine::on_home_answer(const Answered& input, Instant now, ClientEff
 Error ClientMachine::why_unanswered(const Waiting& waiting) {
   const auto* session = session_of(home_of(waiting.question.question));
   const bool is_there = session != nullptr && session->attached();
-  if (is_there && session->refusal() == ErrorCode::quota_exceeded) {
+  if (is_there && (session->refusal() == ErrorCode::quota_exceeded ||
+                   session->refusal() == ErrorCode::account_suspended)) {
     return Error{session->refusal(), std::string(explanation_of(session->refusal()))};
   }
   if (session == nullptr || !session->up()) {

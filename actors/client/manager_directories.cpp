@@ -43,6 +43,11 @@ ManagerMachine::Effects ManagerMachine::step(const NodesListed& input, Instant /
 /// The nearest is back: the others are further off for no reason any more.
 ManagerMachine::Effects ManagerMachine::step(const PeerUp& input, Instant /*now*/) {
   connected_.insert_or_assign(input.peer.node, input.peer.session);
+  if (input.peer.role == Role::directory && (input.peer.features & link::feature_service) != 0) {
+    serving_avatars_.insert(input.peer.node);
+  } else {
+    serving_avatars_.erase(input.peer.node);
+  }
   if (!directories_.empty() && input.peer.node == directories_.front()) {
     directory_ = 0;
   }
@@ -54,6 +59,7 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
   const auto lost = connected_.find(input.node);
   if (lost != connected_.end() && lost->second == input.session) {
     connected_.erase(lost);
+    serving_avatars_.erase(input.node);
     if (directory() == input.node) {
       leave(directory_);
     }

@@ -49,6 +49,7 @@ Effects<DerivePassword> AccountGroup::step(const LeadershipChanged& input, Insta
   read = read ? shares_.reset(*log_) : read;
   read = read ? erasures_.reset(*log_) : read;
   read = read ? usage_.reset(*log_) : read;
+  read = read ? suspensions_.reset(*log_) : read;
   read = read ? pages_.reset(*log_) : read;
   if (read && config_.group == map_group) {
     read = pairings_.reset(*log_);
@@ -76,6 +77,7 @@ Effects<DerivePassword> AccountGroup::step(const TimerFired& /*input*/, Instant 
     claims_.forget_durable();
     shares_.forget_durable();
     usage_.forget_durable();
+    suspensions_.forget_durable();
     pages_.forget_durable();
     wrong_passwords_.expire(now);
     pairings_.expire(clock_.now(), now, effects.appends);
@@ -90,9 +92,9 @@ Effects<DerivePassword> AccountGroup::step(const TimerFired& /*input*/, Instant 
 void AccountGroup::look_after(Effects<Command>& effects) {
   const bool is_busy =
       cache_.index_rows() > 0 || cache_.accounts() > config_.accounts_held ||
-      (decides_ &&
-       (!claims_.is_idle() || !shares_.is_idle() || !pairings_.is_idle() || !erasures_.is_idle() ||
-        !usage_.is_idle() || !pages_.is_idle() || !wrong_passwords_.is_idle()));
+      (decides_ && (!claims_.is_idle() || !shares_.is_idle() || !pairings_.is_idle() ||
+                    !erasures_.is_idle() || !usage_.is_idle() || !suspensions_.is_idle() ||
+                    !pages_.is_idle() || !wrong_passwords_.is_idle()));
   if (is_busy && !std::exchange(is_timed_, true)) {
     effects.timers.push_back({expiry_timer, expiry_period});
   }

@@ -13,6 +13,7 @@
 #include "actors/directory/pairing_book.hpp"
 #include "actors/directory/password_port.hpp"
 #include "actors/directory/share_book.hpp"
+#include "actors/directory/suspension_book.hpp"
 #include "actors/directory/usage_book.hpp"
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/step.hpp"
@@ -149,6 +150,7 @@ class AccountGroup {
   Result<UsageShown> change_quota(const Request& request, const AccountQuota& wanted,
                                   Appends& appends);
   Result<UsageShown> show_usage(const Request& request, const AccountQuota& question);
+  [[nodiscard]] Result<UsageShown> standing_of(const AccountUsage& usage) const;
 
   // ---- pages; an empty envelope: the answer waits for a password's key ----
 
@@ -198,6 +200,7 @@ class AccountGroup {
   ShareBook shares_;                         ///< While we decide.
   ErasureBook erasures_;                     ///< While we decide.
   UsageBook usage_;                          ///< While we decide.
+  SuspensionBook suspensions_;               ///< While we decide.
   AccountPages pages_;                       ///< While we decide.
   std::map<std::uint64_t, Claim> asked_;     ///< By token: those that are being settled.
   std::map<std::uint64_t, ShareNews> told_;  ///< Likewise: news under way.

@@ -3,6 +3,7 @@
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/chain_rows.hpp"
 #include "actors/directory/directory_machine.hpp"
+#include "actors/directory/recent_view.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/mutant.hpp"
@@ -56,6 +57,14 @@ bool DirectoryMachine::signs(const AccountId& account, const SigningKey& key, In
 
 std::optional<Result<Envelope>> DirectoryMachine::answer_recent(const Question& question,
                                                                 Instant now) {
+  if (question.header.kind == MessageKind::list_suspended) {
+    const auto request = question.asker.role == Role::super_peer
+                             ? unpack<ListSuspended>(question.envelope)
+                             : Error{ErrorCode::not_allowed, "only super-peers may ask"};
+    return answer_envelope(
+        question.header, request ? RecentView(config_, known_, now).suspended(request.value().after)
+                                 : request.error());
+  }
   const auto& device = question.asker.node;
   const auto map = config_.map->get();
   if (!may_be_recent(question) || !is_recent(map->group_of(bucket_of(device.view())), now)) {
@@ -146,7 +155,13 @@ Result<TicketIssued> DirectoryMachine::issue_ticket(const chain::AccountChain& a
   if (!shared.value() && (home == nullptr || home->kind != DeviceKind::home)) {
     return Error{ErrorCode::home_unknown, "no such home in this account"};
   }
-  if (auto allowed = check_quota(request.home); !allowed) {
+  RecentView view(config_, known_, now);
+  auto allowed = view.require_unsuspended(account.state().account);
+  if (allowed && shared.value()) {
+    const auto owner = view.account_of(request.home);
+    allowed = owner ? view.require_unsuspended(owner.value()->state().account) : owner.error();
+  }
+  if (allowed = allowed ? check_quota(request.home) : allowed; !allowed) {
     return allowed.error();
   }
   auto super_peers = presence_.super_peers_of(request.home);

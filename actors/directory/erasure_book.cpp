@@ -5,6 +5,7 @@
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/chain_rows.hpp"
 #include "actors/directory/share_book.hpp"
+#include "actors/directory/suspension_book.hpp"
 #include "actors/directory/usage_book.hpp"
 #include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
@@ -18,6 +19,7 @@ std::vector<RowRange> erased_with(const AccountId& account) {
           {AccountGroup::stream, event_key(account)},
           {ShareBook::stream, heard_news_key(account)},
           {UsageBook::stream, usage_key(account)},
+          {SuspensionBook::stream, suspension_key(account)},
           {AccountPages::stream, page_key(account)}};
 }
 

@@ -49,7 +49,12 @@ Result<Accepted> AccountGroup::take_bill(const Request& request, const UsageBill
   if (count_bill(request.asker.node, bill, usage) && !HEARTH_MUTANT("usage-that-nobody-counts")) {
     usage_.write(usage, appends);
   }
-  if (shown_at(clock_.now(), config_.quota_bytes, usage).is_used_up()) {
+  const auto standing = standing_of(usage);
+  if (!standing) {
+    return standing.error();
+  }
+  // Older super-peers know no suspension. On this answer they at least refuse new streams.
+  if (standing.value().is_used_up() || standing.value().is_suspended) {
     HEARTH_PROBE(true, "directory: an account has used up its quota");
     return Error{ErrorCode::quota_exceeded, "the account has used up its quota"};
   }
@@ -64,11 +69,23 @@ Result<UsageShown> AccountGroup::change_quota(const Request& request, const Acco
     return found ? Error{ErrorCode::account_unknown, "no account has this name"} : found.error();
   }
   auto& usage = *found.value();
-  if (wanted.order != QuotaOrder::show) {
+  if (wanted.order == QuotaOrder::suspend || wanted.order == QuotaOrder::unsuspend) {
+    suspensions_.write({usage.account, wanted.order == QuotaOrder::suspend}, appends);
+  } else if (wanted.order != QuotaOrder::show) {
     usage.quota = wanted.order == QuotaOrder::set ? std::optional(wanted.bytes) : std::nullopt;
     usage_.write(usage, appends);
   }
-  return shown_at(clock_.now(), config_.quota_bytes, usage);
+  return standing_of(usage);
+}
+
+Result<UsageShown> AccountGroup::standing_of(const AccountUsage& usage) const {
+  const auto suspension = suspensions_.find(usage.account);
+  if (!suspension) {
+    return suspension.error();
+  }
+  auto standing = shown_at(clock_.now(), config_.quota_bytes, usage);
+  standing.is_suspended = suspension.value().is_suspended;
+  return standing;
 }
 
 /// To a device of the account.
@@ -81,8 +98,7 @@ Result<UsageShown> AccountGroup::show_usage(const Request& request, const Accoun
     return own.error();
   }
   const auto usage = usage_.find(own.value()->account.state().account);
-  return usage ? Result<UsageShown>(shown_at(clock_.now(), config_.quota_bytes, usage.value()))
-               : usage.error();
+  return usage ? standing_of(usage.value()) : usage.error();
 }
 
 }  // namespace hearth::directory

@@ -227,8 +227,9 @@ void EdgeEngineMachine::read_preface(ConnectionId id, BytesView bytes, Instant n
   auto& preface = *browser.pending->preface;
   auto answer = preface.feed(bytes);
   if (!answer) {
-    // Another super-peer may not have heard yet that the quota is used up.
-    return answer.error().code == ErrorCode::quota_exceeded
+    // Another super-peer may not have heard yet of a used-up quota or of a suspension.
+    const auto code = answer.error().code;
+    return code == ErrorCode::quota_exceeded || code == ErrorCode::account_suspended
                ? refuse(id, Refusal::quota_exceeded, out)
                : try_next(id, now, out);
   }

@@ -9,6 +9,7 @@ namespace {
 
 constexpr std::string_view accounts = "accounts";  // of a directory
 constexpr std::string_view replicas = "replicas";  // likewise
+constexpr std::string_view avatars = "avatars";    // likewise
 constexpr std::string_view relay = "relay";        // of a super-peer
 constexpr std::string_view home = "home";          // of a home
 constexpr std::string_view client = "client";      // of a client
@@ -28,12 +29,15 @@ constexpr std::array table{
     Permission{Role::client, accounts, MessageKind::log_out},
     Permission{Role::client, accounts, MessageKind::show_account},
     Permission{Role::client, accounts, MessageKind::change_account},
+    Permission{Role::client, avatars, MessageKind::put_avatar},
+    Permission{Role::client, avatars, MessageKind::fetch_avatar},
     Permission{Role::home, accounts, MessageKind::register_home},
     Permission{Role::home, accounts, MessageKind::offer_pairing},
     Permission{Role::home, accounts, MessageKind::append_event},
     Permission{Role::home, accounts, MessageKind::fetch_chain},
     Permission{Role::super_peer, accounts, MessageKind::report_presence},
     Permission{Role::super_peer, accounts, MessageKind::report_usage},
+    Permission{Role::super_peer, accounts, MessageKind::list_suspended},
     Permission{Role::directory, accounts, MessageKind::forwarded},
     Permission{Role::directory, replicas, MessageKind::replication_frame},
     Permission{Role::directory, replicas, MessageKind::describe_replica},

@@ -23,7 +23,7 @@ LinkMachine::LinkMachine(LinkOptions options)
       requests_(limits_),
       tunnels_(limits_),
       plan_(options.seed) {
-  self_.features = feature_time | feature_views | feature_edge | feature_access |
+  self_.features = feature_time | feature_views | feature_edge | feature_access | feature_service |
                    (signed_list().empty() ? 0 : feature_node_lists);
 }
 

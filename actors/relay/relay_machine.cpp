@@ -97,6 +97,7 @@ RelayMachine::Effects RelayMachine::step(const TimerFired&, Instant now) {
   report_presence(now, out);
   write_bills(out);  // also of streams that ended since the last tick
   tell_bills(now, out);
+  ask_for_suspensions(now, out);
   return out;
 }
 
@@ -311,6 +312,9 @@ Result<RelayMachine::Standing*> RelayMachine::extend_standing(const PeerInfo& cl
   const auto until = admission_.check_ticket(ticket, client, home, home_keys);
   if (!until) {
     return until.error();
+  }
+  if (const auto allowed = check_suspension(client, home); !allowed) {
+    return allowed.error();
   }
   // The check tolerates clocks that differ; a standing never begins in its own past.
   const Instant ends = now + (until.value() - clock_.now());

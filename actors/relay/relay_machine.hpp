@@ -9,6 +9,7 @@
 #include "actors/relay/browser_pairs.hpp"
 #include "actors/relay/presence_reporter.hpp"
 #include "actors/relay/relay_ports.hpp"
+#include "actors/relay/suspension_list.hpp"
 #include "actors/relay/usage_outbox.hpp"
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/edge_sessions.hpp"
@@ -111,7 +112,8 @@ class RelayMachine {
     directory::UsageBill bill;
     NodeId to;
   };
-  using Pending = std::variant<TunnelOffer, DialOrder, PresenceReport, BillTold>;
+  struct SuspensionsAsked {};
+  using Pending = std::variant<TunnelOffer, DialOrder, PresenceReport, BillTold, SuspensionsAsked>;
   struct Stream {
     ClientAndHome parties;
     AccountId account;  ///< That pays.
@@ -171,6 +173,14 @@ class RelayMachine {
   void write_bills(Effects& out);
   void tell_bills(Instant now, Effects& out);
 
+  // ---- suspension ----
+
+  void ask_for_suspensions(Instant now, Effects& out);
+  void on(const SuspensionsAsked& asked, const Answered& answer, Instant now, Effects& out);
+  [[nodiscard]] Result<void> check_suspension(const PeerInfo& client, const NodeId& home) const;
+  [[nodiscard]] bool is_suspended(const ClientAndHome& parties) const;
+  void cut_suspended(Effects& out);
+
   [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
   void ask(Pending pending, Ask request, Effects& out);
 
@@ -195,6 +205,7 @@ class RelayMachine {
   BrowserPairs browsers_;
   std::map<std::uint64_t, Pending> pending_;
   UsageOutbox usage_;
+  SuspensionList suspended_;
   std::size_t bills_refused_ = 0;
   struct Closed {
     WallTime until;  ///< When the last certificate of its homes is over.

@@ -79,6 +79,9 @@ Result<void> RelayMachine::admit_browser(const OpenWanted& wanted, Effects& out)
     return Error{ErrorCode::not_allowed, "only an edge passes browsers on"};
   }
   const auto& open = wanted.open;
+  if (auto allowed = check_suspension(client->second.info, open.home); !allowed) {
+    return allowed;
+  }
   const auto home = payer_for(open.home);
   if (!home) {
     return home.error();

@@ -125,6 +125,12 @@ bool UsageOutbox::has_used_up(const AccountId& account, UsageMonth month) const 
   return found != bills_.end() && found->second.is_used_up;
 }
 
+void UsageOutbox::forget_used_up(const AccountId& account, UsageMonth month) {
+  if (const auto found = bills_.find({account, month}); found != bills_.end()) {
+    found->second.is_used_up = false;
+  }
+}
+
 std::size_t UsageOutbox::open_bills() const {
   const auto is_open = [](const auto& each) {
     return each.second.counted != each.second.bill.bytes;

@@ -46,6 +46,8 @@ class UsageOutbox {
   [[nodiscard]] bool has_room_for(const AccountId& account, directory::UsageMonth month) const;
   /// Its group has said so when it was asked last.
   [[nodiscard]] bool has_used_up(const AccountId& account, directory::UsageMonth month) const;
+  /// Its group says so again with the next bill, if it is still true.
+  void forget_used_up(const AccountId& account, directory::UsageMonth month);
   /// Nobody owes anything that is written.
   [[nodiscard]] bool empty() const { return bills_.empty(); }
   /// That no group has counted to their end.

@@ -1,3 +1,4 @@
+#include "actors/directory/avatar_machine.hpp"
 #include "actors/replication/founding_members.hpp"
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
@@ -40,6 +41,7 @@ struct Shared {
   std::function<void(TelemetryEvent)> emit;
   std::map<GroupId, std::shared_ptr<GroupView>> views;
   caf::actor replicas;
+  std::shared_ptr<directory::MapView> map;
 };
 
 void open_groups(const Membership& member, const storage::LogReader& log, Shared& shared,
@@ -135,6 +137,7 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
        shared = std::move(shared)](caf::event_based_actor* root, const NodePorts& ports,
                                    const caf::actor& /*writer*/, const caf::actor& link) mutable {
         const auto views = shared->views;
+        shared->map = config.map;
         config.leader_of = [views](GroupId group) {
           const auto view = views.find(group);
           return view == views.end() ? NodeId{} : view->second->leader();
@@ -155,6 +158,31 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
       }};
 }
 
+/// Spawned after the accounts actor, whose map it shares.
+NodeActor avatars_actor(const WallClock& clock, directory::AvatarPort port,
+                        std::shared_ptr<Shared> shared) {
+  using directory::AvatarMachine;
+  return {AvatarMachine::name, [&clock, port = std::move(port), shared = std::move(shared)](
+                                   caf::event_based_actor* root, const NodePorts& ports,
+                                   const caf::actor& /*writer*/, const caf::actor& link) {
+            const auto address = std::make_shared<caf::actor_addr>();
+            const auto ask_store = [port, address](directory::AvatarStoreRequest request) {
+              port(std::move(request), [address](directory::AvatarStoreAnswer answer) {
+                if (const auto actor = caf::actor_cast<caf::actor>(*address)) {
+                  caf::anon_send(actor, ExternalInput<AvatarMachine::External>{std::move(answer)});
+                }
+              });
+            };
+            auto actor = root->spawn<caf::linked>(
+                machine_actor<AvatarMachine>,
+                std::make_shared<AvatarMachine>(
+                    DirectoryMachine::Config{{}, {}, shared->map, ports_of(*shared)}, clock),
+                MachinePorts<AvatarMachine>{nullptr, nullptr, {}, link, ask_store, ports.failed});
+            *address = actor.address();  // Its first request to the store follows a timer.
+            return actor;
+          }};
+}
+
 }  // namespace
 
 std::vector<NodeActor> directory_actors(const Membership& member, const WallClock& clock,
@@ -165,8 +193,12 @@ std::vector<NodeActor> directory_actors(const Membership& member, const WallCloc
   shared->emit = door.emit;
   auto bounded = settings;
   bounded.group.bytes_kept = std::min(settings.group.bytes_kept, log_bytes_kept / member.groups);
-  return {replicas_actor(member, std::move(door), bounded, shared),
-          accounts_actor(member, clock, settings, shared)};
+  std::vector actors{replicas_actor(member, std::move(door), bounded, shared),
+                     accounts_actor(member, clock, settings, shared)};
+  if (settings.avatars) {
+    actors.push_back(avatars_actor(clock, settings.avatars, shared));
+  }
+  return actors;
 }
 
 }  // namespace hearth

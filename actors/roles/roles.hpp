@@ -3,6 +3,7 @@
 // these, and differ in ports only.
 
 #include "actors/client/client_machine.hpp"
+#include "actors/directory/avatar_port.hpp"
 #include "actors/directory/directory_machine.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/relay/relay_machine.hpp"
@@ -49,6 +50,7 @@ struct MachineDoor {
 struct DirectorySettings {
   std::size_t accounts_held = directory::AccountGroup::accounts_max;
   replication::GroupOptions group = {};
+  directory::AvatarPort avatars = {};  ///< Empty: the directory has no store.
 };
 
 /// The operator's way to a directory's replicas and back.

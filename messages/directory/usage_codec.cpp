@@ -29,7 +29,7 @@ void Codec<AccountQuota>::write(Wire::Builder to, const AccountQuota& from) {
 
 AccountQuota Codec<AccountQuota>::read(Wire::Reader from, FieldReader& in) {
   return {in.text(from.getName(), limits::name_bytes_max, "name"),
-          in.enumeration(from.getOrder(), QuotaOrder::reset, "order"), from.getBytes()};
+          in.enumeration(from.getOrder(), QuotaOrder::unsuspend, "order"), from.getBytes()};
 }
 
 void Codec<UsageShown>::write(Wire::Builder to, const UsageShown& from) {
@@ -40,6 +40,7 @@ void Codec<UsageShown>::write(Wire::Builder to, const UsageShown& from) {
   to.setMonthBefore(from.month_before);
   to.setToClientsBefore(from.used_before.to_clients);
   to.setToHomesBefore(from.used_before.to_homes);
+  to.setSuspended(from.is_suspended);
 }
 
 UsageShown Codec<UsageShown>::read(Wire::Reader from, FieldReader& /*in*/) {
@@ -47,7 +48,8 @@ UsageShown Codec<UsageShown>::read(Wire::Reader from, FieldReader& /*in*/) {
           {from.getToClients(), from.getToHomes()},
           from.getQuota(),
           from.getMonthBefore(),
-          {from.getToClientsBefore(), from.getToHomesBefore()}};
+          {from.getToClientsBefore(), from.getToHomesBefore()},
+          from.getSuspended()};
 }
 
 template <>

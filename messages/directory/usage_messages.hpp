@@ -64,9 +64,11 @@ struct ReportUsage {
 
 /// Numbers travel: append only.
 enum class QuotaOrder : std::uint8_t {
-  show = 0,   ///< Leave it as it is.
-  set = 1,    ///< To `AccountQuota::bytes`.
-  reset = 2,  ///< To what all accounts have for which nothing else was said.
+  show = 0,     ///< Leave it as it is.
+  set = 1,      ///< To `AccountQuota::bytes`.
+  reset = 2,    ///< To what all accounts have for which nothing else was said.
+  suspend = 3,  ///< Cut the account off. Its quota stays as it is.
+  unsuspend = 4,
 };
 
 /// By a directory to itself, for its operator; by a device about its own account, which it may only
@@ -88,6 +90,7 @@ struct UsageShown {
   /// The last month before in which something was used; 0: none is kept.
   UsageMonth month_before = 0;
   UsageBytes used_before;
+  bool is_suspended = false;
 
   [[nodiscard]] bool is_used_up() const {
     return quota != 0 && (used.to_clients >= quota || used.to_homes >= quota - used.to_clients);

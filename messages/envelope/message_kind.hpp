@@ -53,6 +53,14 @@ enum class MessageKind : std::uint16_t {
   share_news = 148,
   account_quota = 149,  ///< Also asked for by devices.
 
+  // avatars and suspension
+  put_avatar = 150,
+  avatar_stored = 151,
+  fetch_avatar = 152,
+  avatar_fetched = 153,
+  list_suspended = 154,
+  suspended_listed = 155,
+
   // relay
   attach_home = 200,
   open_tunnel = 201,

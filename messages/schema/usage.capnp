@@ -21,6 +21,8 @@ enum QuotaOrder {
   show @0;
   set @1;
   reset @2;  # To the cluster's own.
+  suspend @3;
+  unsuspend @4;
 }
 
 struct AccountQuota {
@@ -37,6 +39,7 @@ struct UsageShown {
   monthBefore @4 :UInt32;      # The last one before in which something was used. 0: none is kept.
   toClientsBefore @5 :UInt64;  # Of that month.
   toHomesBefore @6 :UInt64;
+  suspended @7 :Bool;
 }
 
 # ---- a row of an account's group, and its log record ----

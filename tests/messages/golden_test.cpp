@@ -82,6 +82,7 @@ TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {
   expect_golden("news_taken", ShareEvent{usual<directory::NewsTaken>()});
   expect_golden("news_heard", ShareEvent{usual<directory::NewsHeard>()});
   expect_golden("account_usage", usual<directory::AccountUsage>());
+  expect_golden("account_suspension", usual<directory::AccountSuspension>());
   using relay::RelayEvent;
   expect_golden("usage_bill", RelayEvent{usual<directory::UsageBill>()});
   expect_golden("epoch_begun", RelayEvent{usual<relay::EpochBegun>()});

@@ -2,6 +2,7 @@
 // Values of what is said of an account's page, and kept: message_samples.hpp.
 
 #include "messages/directory/account_page_messages.hpp"
+#include "messages/directory/avatar_messages.hpp"
 #include "tests/support/filler.hpp"
 
 namespace hearth::test {
@@ -64,6 +65,24 @@ inline void fill(Filler& f, directory::AccountPage& to) {
   f.id(password.salt);
   f.id(password.key);
   f.list(to.sessions, limits::account_sessions_max);
+}
+
+inline void fill(Filler& f, directory::PutAvatar& to) {
+  f.bytes(to.image, directory::avatar_bytes_max);
+}
+
+inline void fill(Filler& f, directory::AvatarStored& to) {
+  f.id(to.id);
+}
+
+inline void fill(Filler& f, directory::FetchAvatar& to) {
+  f.id(to.account);
+  f.id(to.id);
+}
+
+inline void fill(Filler& f, directory::AvatarFetched& to) {
+  f.id(to.id);
+  f.bytes(to.image, directory::avatar_bytes_max);
 }
 
 }  // namespace hearth::test

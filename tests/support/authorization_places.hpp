@@ -135,6 +135,7 @@ class Directory {
       case MessageKind::change_account: return in_session(directory::ChangeAccount{"us", {}, {}});
       case MessageKind::register_home: return made(directory::RegisterHome{});
       case MessageKind::report_presence: return made(arrival());
+      case MessageKind::list_suspended: return made(directory::ListSuspended{});
       case MessageKind::report_usage:
         return made(
             directory::ReportUsage{{household_, directory::month_of(test::noon), 1, {7, 1}}});

@@ -91,6 +91,9 @@ struct Leave {
       {Role::home, "accounts", register_home, {home}},
       {Role::super_peer, "accounts", report_presence, {super_peer}},
       {Role::super_peer, "accounts", report_usage, {super_peer}},
+      {Role::super_peer, "accounts", list_suspended, {super_peer}},
+      {Role::client, "avatars", put_avatar, {manager, neighbour}},
+      {Role::client, "avatars", fetch_avatar, enrolled},
       {Role::directory, "accounts", forwarded, {directory}},
 
       {Role::directory, "replicas", replication_frame, {directory}},
@@ -142,7 +145,8 @@ inline const std::vector<MessageKind> never_sent{
     MessageKind::replica_described, MessageKind::members_proposed, MessageKind::account_found,
     MessageKind::folder_found, MessageKind::logged_in, MessageKind::account_shown,
     MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
-    MessageKind::edge_described,
+    MessageKind::edge_described, MessageKind::avatar_stored, MessageKind::avatar_fetched,
+    MessageKind::suspended_listed,
     // Between groups, within `forwarded`.
     MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
     MessageKind::settle_claim, MessageKind::share_news,

@@ -3,11 +3,13 @@
 
 #include "messages/client/client_messages.hpp"
 #include "messages/directory/account_page_messages.hpp"
+#include "messages/directory/avatar_messages.hpp"
 #include "messages/directory/claim_messages.hpp"
 #include "messages/directory/directory_messages.hpp"
 #include "messages/directory/pairing_messages.hpp"
 #include "messages/directory/presence_messages.hpp"
 #include "messages/directory/share_messages.hpp"
+#include "messages/directory/suspension_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
@@ -42,9 +44,11 @@ using Messages = TypeList<
     home::StreamHeader, replication::ReplicationFrame, replication::DescribeReplica,
     replication::ReplicaDescribed, replication::ChangeMembers, replication::MembersProposed,
     directory::RefusePairing, directory::ReportUsage, directory::AccountQuota,
-    directory::UsageShown, home::ChangePersonal, home::ManageAccess, home::AccessShown,
-    edge::IntroduceEdge, edge::LocateHome, edge::HomeLocated, edge::DescribeEdge,
-    edge::EdgeDescribed, edge::OrderBrowserDial, edge::VouchForPair>;
+    directory::UsageShown, directory::PutAvatar, directory::AvatarStored, directory::FetchAvatar,
+    directory::AvatarFetched, directory::ListSuspended, directory::SuspendedListed,
+    home::ChangePersonal, home::ManageAccess, home::AccessShown, edge::IntroduceEdge,
+    edge::LocateHome, edge::HomeLocated, edge::DescribeEdge, edge::EdgeDescribed,
+    edge::OrderBrowserDial, edge::VouchForPair>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =
@@ -53,6 +57,6 @@ using Records =
              directory::GroupMap, directory::Share, directory::ShareEvent, directory::AccountPage,
              relay::RelayEvent, home::CatalogueEvent, home::CatalogueSnapshot, home::TrustEvent,
              client::ClientEvent, replication::GroupEvents, replication::OperatorOrder,
-             replication::OperatorAnswer, directory::AccountUsage>;
+             replication::OperatorAnswer, directory::AccountUsage, directory::AccountSuspension>;
 
 }  // namespace hearth::test

@@ -1,6 +1,7 @@
 #pragma once
 // Values of what super-peers, groups and operators say of usage: message_samples.hpp.
 
+#include "messages/directory/suspension_messages.hpp"
 #include "messages/directory/usage_messages.hpp"
 #include "tests/support/filler.hpp"
 
@@ -24,7 +25,7 @@ inline void fill(Filler& f, directory::ReportUsage& to) {
 
 inline void fill(Filler& f, directory::AccountQuota& to) {
   f.text(to.name, limits::name_bytes_max);
-  to.order = f.largest() ? directory::QuotaOrder::reset : directory::QuotaOrder::set;
+  to.order = f.largest() ? directory::QuotaOrder::unsuspend : directory::QuotaOrder::set;
   f.number(to.bytes);
 }
 
@@ -34,6 +35,7 @@ inline void fill(Filler& f, directory::UsageShown& to) {
   f.number(to.quota);
   f.number(to.month_before);
   fill(f, to.used_before);
+  to.is_suspended = f.largest();
 }
 
 inline void fill(Filler& f, directory::CountedBill& to) {
@@ -52,6 +54,21 @@ inline void fill(Filler& f, directory::AccountUsage& to) {
   f.id(to.account);
   f.list(to.months, limits::usage_months_max);
   f.number(to.quota.emplace());
+}
+
+inline void fill(Filler& f, directory::ListSuspended& to) {
+  f.id(to.after);
+}
+
+inline void fill(Filler& f, directory::SuspendedListed& to) {
+  f.list(to.accounts, directory::suspended_page_ids_max);
+  f.list(to.devices, directory::suspended_page_ids_max);
+  f.id(to.next);
+}
+
+inline void fill(Filler& f, directory::AccountSuspension& to) {
+  f.id(to.account);
+  to.is_suspended = true;
 }
 
 }  // namespace hearth::test

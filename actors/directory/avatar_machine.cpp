@@ -1,0 +1,206 @@
+#include "actors/directory/avatar_machine.hpp"
+
+#include "actors/runtime/answer_header.hpp"
+#include "messages/directory/avatar_image.hpp"
+
+#include <algorithm>
+
+namespace hearth::directory {
+namespace {
+
+using Verb = AvatarStoreRequest::Verb;
+
+constexpr Timer avatar_tick{1, Millis{1000}};
+
+Error no_avatar() {
+  return {ErrorCode::not_found, "the account has no avatar"};
+}
+
+bool shares_with(const chain::AccountChain& granter, const chain::AccountChain& grantee,
+                 WallTime now) {
+  return std::any_of(granter.shares().begin(), granter.shares().end(), [&](const Share& share) {
+    return share.granted.grantee == grantee.state().account && chain::is_live(share.granted, now);
+  });
+}
+
+Result<Envelope> avatar_answer(const Header& request, const BlobId& id,
+                               const AvatarStoreAnswer& stored) {
+  const bool is_put = request.kind == MessageKind::put_avatar;
+  if (stored.error != ErrorCode::none) {
+    const bool is_about_object =
+        stored.error == ErrorCode::not_found || stored.error == ErrorCode::object_damaged;
+    return Error{is_about_object && !is_put ? stored.error : ErrorCode::store_unavailable, {}};
+  }
+  if (is_put) {
+    return pack(answer_header(request), AvatarStored{id});
+  }
+  if (!is_avatar_with_id(stored.image, id)) {
+    return Error{ErrorCode::object_damaged, {}};
+  }
+  return pack(answer_header(request), AvatarFetched{id, stored.image});
+}
+
+}  // namespace
+
+AvatarMachine::Effects AvatarMachine::start(Instant /*now*/) {
+  Effects effects;
+  effects.timers.push_back(avatar_tick);
+  return effects;
+}
+
+AvatarMachine::Effects AvatarMachine::step(const Delivered& input, Instant now) {
+  Effects effects;
+  const auto header = header_of(input.envelope);
+  if (!input.reply_to) {
+    return effects;
+  }
+  auto request = header ? decide(input, header.value(), now) : header.error();
+  if (!request) {
+    // A replica that cannot be read stops the node by itself, and another directory can answer.
+    const bool is_fatal = kind_of(request.error().code) == ErrorKind::fatal;
+    effects.replies.push_back(
+        {*input.reply_to, is_fatal ? Error{ErrorCode::stopping, {}} : request.error()});
+    return effects;
+  }
+  request.value().token = ++token_last_;
+  under_way_.emplace(token_last_,
+                     UnderWay{*input.reply_to, header.value(), request.value().keys.front().id});
+  effects.commands.push_back(std::move(request.value()));
+  return effects;
+}
+
+Result<AvatarStoreRequest> AvatarMachine::decide(const Delivered& input, const Header& header,
+                                                 Instant now) {
+  const bool is_store_ready = !is_store_down_ && under_way_.size() < under_way_max;
+  const Error unavailable{ErrorCode::store_unavailable, "the store is down or busy"};
+  if (header.kind == MessageKind::put_avatar) {
+    auto request = is_store_ready ? unpack<PutAvatar>(input.envelope) : unavailable;
+    return request ? put(input.from, std::move(request.value()), now) : request.error();
+  }
+  const auto request = unpack<FetchAvatar>(input.envelope);
+  auto wanted = request ? fetch(input.from, request.value(), now) : request.error();
+  return wanted && !is_store_ready ? unavailable : std::move(wanted);
+}
+
+Result<AvatarStoreRequest> AvatarMachine::put(const NodeId& device, PutAvatar request,
+                                              Instant now) {
+  RecentView view(config_, known_, now);
+  const auto account = view.account_of(device);
+  if (!account) {
+    return account.error();
+  }
+  const auto& id = account.value()->state().account;
+  auto allowed = account.value()->require_manager(device);
+  allowed = allowed ? view.require_unsuspended(id) : allowed;
+  allowed = allowed ? check_avatar(request.image) : allowed;
+  if (!allowed) {
+    return allowed.error();
+  }
+  if (!uploads_.may_guess(id, now)) {
+    return Error{ErrorCode::too_many_attempts, "too many uploads: try again in ten minutes"};
+  }
+  uploads_.was_wrong(id, now);
+  const AvatarKey key{id, new_avatar_id(request.image)};
+  return Command{0, Verb::put, {key}, std::move(request.image)};
+}
+
+Result<AvatarStoreRequest> AvatarMachine::fetch(const NodeId& device, const FetchAvatar& request,
+                                                Instant now) {
+  RecentView view(config_, known_, now);
+  const auto own = view.account_of(device);
+  if (!own) {
+    return own.error();
+  }
+  AvatarKey key{own.value()->state().account, request.id};
+  if (!request.account.is_zero() && request.account != key.account) {
+    const auto other = view.account(request.account);
+    if (!other) {
+      return other.error();
+    }
+    const auto time = clock_.now();
+    const bool is_visible = other.value() && other.value()->require_open() &&
+                            (shares_with(*own.value(), *other.value(), time) ||
+                             shares_with(*other.value(), *own.value(), time)) &&
+                            view.require_unsuspended(request.account);
+    if (!is_visible) {
+      return no_avatar();
+    }
+    key = {request.account, {}};
+  }
+  const auto id = key.id.is_zero() ? view.avatar_of(key.account) : key.id;
+  if (!id || id.value().is_zero()) {
+    return id ? no_avatar() : id.error();
+  }
+  return Command{0, Verb::get, {{key.account, id.value()}}};
+}
+
+AvatarMachine::Effects AvatarMachine::step(const AvatarStoreAnswer& input, Instant now) {
+  Effects effects;
+  if (input.error == ErrorCode::timed_out || input.error == ErrorCode::unreachable) {
+    is_store_down_ = true;
+    sweep_due_ = std::min(sweep_due_, now + page_pause);
+  }
+  if (const auto asked = under_way_.extract(input.token)) {
+    const auto& [asker, request, id] = asked.mapped();
+    effects.replies.push_back({asker, avatar_answer(request, id, input)});
+  } else if (input.token == sweep_token_) {
+    sweep_token_ = 0;
+    if (!std::exchange(is_removing_, false)) {
+      on_listed(input, now, effects);
+    }
+  }
+  return effects;
+}
+
+AvatarMachine::Effects AvatarMachine::step(const TimerFired& /*input*/, Instant now) {
+  Effects effects;
+  effects.timers.push_back(avatar_tick);
+  uploads_.expire(now);
+  if (sweep_token_ == 0 && now >= sweep_due_) {
+    sweep_token_ = ++token_last_;
+    effects.commands.push_back({sweep_token_, Verb::list, {}, {}, cursor_});
+  }
+  return effects;
+}
+
+/// A removal that fails is repeated by the next sweep.
+void AvatarMachine::on_listed(const AvatarStoreAnswer& page, Instant now, Effects& effects) {
+  sweep_due_ = now + page_pause;
+  if (page.error != ErrorCode::none) {
+    if (kind_of(page.error) != ErrorKind::transient) {
+      cursor_.clear();  // The store may no longer accept it.
+    }
+    return;
+  }
+  is_store_down_ = false;
+  cursor_ = page.cursor;
+  if (cursor_.empty()) {
+    sweep_due_ = now + sweep_pause;
+  }
+  Command removal{0, Verb::remove};
+  for (const auto& stored : page.listed) {
+    if (is_garbage(stored, now)) {
+      removal.keys.push_back(stored.key);
+    }
+  }
+  if (!removal.keys.empty()) {
+    is_removing_ = true;
+    removal.token = sweep_token_ = ++token_last_;
+    effects.commands.push_back(std::move(removal));
+  }
+}
+
+/// The pictures of unknown accounts stay: a cluster that is about to be restored knows none.
+bool AvatarMachine::is_garbage(const StoredAvatar& stored, Instant now) {
+  RecentView view(config_, known_, now);
+  const auto named = view.avatar_of(stored.key.account);
+  const auto account = view.account(stored.key.account);
+  if (!named || !account || !account.value()) {
+    return false;
+  }
+  return account.value()->state().is_closed() ||
+         (named.value() != stored.key.id && clock_.trusted() &&
+          clock_.now() - stored.modified >= unnamed_grace);
+}
+
+}  // namespace hearth::directory

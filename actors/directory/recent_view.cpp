@@ -1,0 +1,112 @@
+#include "actors/directory/recent_view.hpp"
+
+#include "actors/directory/account_pages.hpp"
+#include "actors/directory/account_rows.hpp"
+#include "actors/directory/suspension_book.hpp"
+#include "messages/base/limits.hpp"
+
+#include <algorithm>
+
+namespace hearth::directory {
+
+GroupId RecentView::group_of(BytesView id) const {
+  return config_.map->get()->group_of(bucket_of(id));
+}
+
+Result<const GroupPort*> RecentView::replica(GroupId group) const {
+  const auto port = config_.groups.find(group);
+  const auto since = port == config_.groups.end() ? Instant{} : port->second.recent_since();
+  if (since == Instant{} || now_ - since > DirectoryMachine::recent) {
+    return Error{ErrorCode::no_quorum, "this directory has not heard of a leader for too long"};
+  }
+  return &port->second;
+}
+
+Result<RecentView::Account> RecentView::account(const AccountId& id) {
+  const auto port = replica(group_of(id.view()));
+  return port ? cache_.account({*port.value()->rows, port.value()->applied()}, id) : port.error();
+}
+
+Result<RecentView::Account> RecentView::account_of(const NodeId& device) {
+  const Error unknown{ErrorCode::device_unknown, "the device is enrolled in no account"};
+  const auto port = replica(group_of(device.view()));
+  const auto claim =
+      port ? cache_.claim(*port.value()->rows, claim_on_device(device)) : port.error();
+  if (!claim || !claim.value()) {
+    return claim ? unknown : claim.error();
+  }
+  auto found = account(claim.value()->account);
+  if (!found || !found.value()) {
+    return found ? unknown : found.error();
+  }
+  if (const auto open = found.value()->require_open(); !open) {
+    return open.error();
+  }
+  return found.value()->find(device) == nullptr ? unknown : std::move(found);
+}
+
+Result<BlobId> RecentView::avatar_of(const AccountId& id) const {
+  const auto port = replica(group_of(id.view()));
+  const auto page = port ? AccountPages::read(*port.value()->rows, id) : port.error();
+  return page ? Result<BlobId>(page.value().profile.avatar) : page.error();
+}
+
+Result<void> RecentView::require_unsuspended(const AccountId& id) const {
+  const auto port = replica(group_of(id.view()));
+  const auto row = port ? SuspensionBook::read(*port.value()->rows, id) : port.error();
+  if (!row || row.value().is_suspended) {
+    return row ? Error{ErrorCode::account_suspended, "the account is suspended"} : row.error();
+  }
+  return {};
+}
+
+Result<std::vector<AccountId>> RecentView::suspended_in(GroupId group) const {
+  std::vector<AccountId> accounts;
+  const auto take = [&accounts](std::string_view /*key*/, BytesView value) -> Result<void> {
+    const auto row = decode<AccountSuspension>(value);
+    if (!row) {
+      return Error{ErrorCode::log_corrupt, "the row of a suspension cannot be read"};
+    }
+    if (row.value().is_suspended) {
+      accounts.push_back(row.value().account);
+    }
+    return {};
+  };
+  const auto port = replica(group);
+  const auto read =
+      port ? port.value()->rows->rows(SuspensionBook::stream, {&suspension_prefix, 1}, take)
+           : port.error();
+  return read ? Result<std::vector<AccountId>>(std::move(accounts)) : read.error();
+}
+
+Result<SuspendedListed> RecentView::suspended(const AccountId& after) {
+  constexpr auto full = suspended_page_ids_max - limits::devices_per_account_max;
+  const auto first = after.is_zero() ? GroupId{} : group_of(after.view());
+  SuspendedListed page;
+  for (auto at = config_.groups.lower_bound(first); at != config_.groups.end(); ++at) {
+    auto ids = suspended_in(at->first);
+    if (!ids) {
+      return ids.error();
+    }
+    std::erase_if(ids.value(), [&](const auto& id) { return at->first == first && id <= after; });
+    for (const auto& id : ids.value()) {
+      const auto found = account(id);
+      if (!found) {
+        return found.error();
+      }
+      page.accounts.push_back(id);
+      if (found.value()) {
+        const auto& members = found.value()->members();
+        std::transform(members.begin(), members.end(), std::back_inserter(page.devices),
+                       [](const auto& member) { return member.id; });
+      }
+      if (page.accounts.size() + page.devices.size() >= full) {
+        page.next = id;
+        return page;
+      }
+    }
+  }
+  return page;
+}
+
+}  // namespace hearth::directory

@@ -1,0 +1,20 @@
+#pragma once
+// Which accounts of a group an operator has suspended. The key is `y<account id>`, with no bucket
+// before it, so that all of them are one range.
+
+#include "actors/directory/rows_by_account.hpp"
+#include "messages/directory/suspension_messages.hpp"
+
+#include <string>
+
+namespace hearth::directory {
+
+inline constexpr char suspension_prefix = 'y';
+
+[[nodiscard]] inline std::string suspension_key(const AccountId& account) {
+  return suspension_prefix + std::string(account.bytes.begin(), account.bytes.end());
+}
+
+using SuspensionBook = RowsByAccount<AccountSuspension, 10, suspension_key>;
+
+}  // namespace hearth::directory

@@ -1,0 +1,75 @@
+// How the relay machine enforces suspensions. It goes by the parties of a stream and not by their
+// ticket, so a ticket that a home issues itself is no way around it.
+
+#include "actors/relay/relay_machine.hpp"
+#include "messages/envelope/codec.hpp"
+
+#include <iterator>
+#include <utility>
+
+namespace hearth::relay {
+
+void RelayMachine::ask_for_suspensions(Instant now, Effects& out) {
+  std::vector<NodeId> directories;
+  for (const auto& id : presence_.directories()) {
+    const auto peer = peers_.find(id);
+    if (peer != peers_.end() && (peer->second.info.features & link::feature_service) != 0) {
+      directories.push_back(id);
+    }
+  }
+  if (const auto request = directories.empty() ? std::nullopt : suspended_.due(now)) {
+    const auto& to = directories[suspended_.failures() % directories.size()];
+    ask(SuspensionsAsked{},
+        {.to = to, .budget = Millis{4000}, .envelope = pack(header_to(to, "accounts"), *request)},
+        out);
+  }
+}
+
+void RelayMachine::on(const SuspensionsAsked& /*asked*/, const Answered& answer, Instant now,
+                      Effects& out) {
+  const auto page = answer.answer ? unpack<directory::SuspendedListed>(answer.answer.value())
+                                  : answer.answer.error();
+  for (const auto& account : suspended_.answered(page, now)) {
+    usage_.forget_used_up(account, this_month());  // Its bills were refused for the suspension.
+  }
+  if (page && !suspended_.empty()) {
+    cut_suspended(out);
+  }
+  ask_for_suspensions(now, out);
+}
+
+Result<void> RelayMachine::check_suspension(const PeerInfo& client, const NodeId& home) const {
+  if (!is_suspended({client.node, home})) {
+    return {};
+  }
+  const bool knows_code = (client.features & link::feature_service) != 0;
+  return Error{knows_code ? ErrorCode::account_suspended : ErrorCode::not_allowed,
+               "the account is suspended"};
+}
+
+/// A revoked home is no longer a device of its account, but its certificate still names it.
+bool RelayMachine::is_suspended(const ClientAndHome& parties) const {
+  const auto* home = attached(parties.home);
+  return suspended_.has(parties.client) || suspended_.has(parties.home) ||
+         (home != nullptr && suspended_.has(home->account));
+}
+
+/// Homes stay attached, so that service resumes as soon as the suspension ends.
+void RelayMachine::cut_suspended(Effects& out) {
+  std::vector<PairId> pairs;
+  for (const auto& [pair, each] : pairs_) {
+    if (suspended_.has(each.account) || is_suspended(each.parties)) {
+      pairs.push_back(pair);
+    }
+  }
+  cut(std::move(pairs), ErrorCode::account_suspended, out);
+  for (auto at = standings_.begin(); at != standings_.end();) {
+    const bool ends = is_suspended(at->first);
+    if (ends) {
+      end_tunnels(at->first, at->second, 0, out);
+    }
+    at = ends ? standings_.erase(at) : std::next(at);
+  }
+}
+
+}  // namespace hearth::relay

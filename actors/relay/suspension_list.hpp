@@ -1,0 +1,49 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
+#include "messages/directory/suspension_messages.hpp"
+
+#include <cstddef>
+#include <optional>
+#include <set>
+#include <vector>
+
+namespace hearth::relay {
+
+/// SuspensionList is a super-peer's copy of the suspended accounts and their devices. It is fetched
+/// page by page, and the last copy stays in force while no directory answers.
+///
+/// Call `due` regularly, and `answered` once for each request that it returns.
+class SuspensionList {
+ public:
+  static constexpr Millis refresh_every{5'000};
+  static constexpr Millis retry_after{1'000};
+  static constexpr std::size_t ids_max = 1'000'000;  ///< Accounts and devices together.
+
+  [[nodiscard]] std::optional<directory::ListSuspended> due(Instant now);
+  /// Returns the accounts whose suspension has ended.
+  std::vector<AccountId> answered(const Result<directory::SuspendedListed>& page, Instant now);
+
+  [[nodiscard]] bool has(const AccountId& id) const { return current_.accounts.contains(id); }
+  [[nodiscard]] bool has(const NodeId& id) const { return current_.devices.contains(id); }
+  [[nodiscard]] bool empty() const { return current_.accounts.empty(); }
+  /// Rises with each failure, so that the caller can turn to another directory.
+  [[nodiscard]] std::size_t failures() const { return failures_; }
+
+ private:
+  struct Ids {
+    std::set<AccountId> accounts;
+    std::set<NodeId> devices;
+
+    void add(const directory::SuspendedListed& page);
+  };
+
+  Ids current_;
+  Ids arriving_;  ///< The pages of this round so far.
+  AccountId after_;
+  Instant due_at_ = {};  ///< `Instant::max()` while a request is under way.
+  std::size_t failures_ = 0;
+};
+
+}  // namespace hearth::relay
