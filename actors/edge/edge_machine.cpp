@@ -38,6 +38,14 @@ EdgeMachine::Effects EdgeMachine::step(const TimerFired& /*fired*/, Instant now)
   return out;
 }
 
+EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
+  if (const auto* wanted = std::get_if<RouteWanted>(&input)) {
+    return step(*wanted, now);
+  }
+  config_.permit = std::get<NewPermit>(input).permit;
+  return {};
+}
+
 // ---- servers ----
 
 std::vector<NodeId> EdgeMachine::listed_nodes() const {

@@ -33,12 +33,17 @@ struct EdgeStatus {
   friend bool operator==(const EdgeStatus&, const EdgeStatus&) = default;
 };
 
+/// Replaces a permit whose signer has left the node list.
+struct NewPermit {
+  Bytes permit;
+};
+
 /// EdgeMachine is the actor "edge". It keeps a session with every directory and super-peer, shows
 /// them its permit, and tells the engine through which super-peer a home can be reached. It stores
 /// nothing.
 class EdgeMachine {
  public:
-  using External = RouteWanted;
+  using External = std::variant<RouteWanted, NewPermit>;
   using Command = std::variant<EdgeCommand, EdgeStatus>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edge";
@@ -62,6 +67,7 @@ class EdgeMachine {
 
   [[nodiscard]] static Result<void> recover(const storage::LogReader& /*log*/) { return {}; }
   [[nodiscard]] Effects start(Instant now);
+  [[nodiscard]] Effects step(const External& input, Instant now);
   [[nodiscard]] Effects step(const RouteWanted& wanted, Instant now);
   [[nodiscard]] Effects step(const Answered& answer, Instant now);
   [[nodiscard]] Effects step(const PeerUp& up, Instant now);

@@ -23,9 +23,11 @@
 
 #include <caf/scoped_actor.hpp>
 
+#include <algorithm>
 #include <atomic>
 #include <chrono>
 #include <functional>
+#include <mutex>
 #include <optional>
 #include <utility>
 
@@ -105,6 +107,8 @@ struct NodeProcess::State {
   LogDoor door;
   SystemConfig config;
   std::optional<caf::actor_system> system;
+  Bytes first_list;       ///< The one that the link started with.
+  std::mutex root_mutex;  ///< For changes of `root`, and for other threads that read it.
   caf::actor root;
   std::atomic<bool> serving{false};
   std::unique_ptr<AdminServer> admin;
@@ -191,7 +195,8 @@ LinkMaker NodeProcess::State::link_maker() {
   }
   if (lists) {
     tcp.link.nodes = lists->current().list;
-    tcp.link.signed_list = lists->current().bytes;
+    first_list = lists->current().bytes;
+    tcp.link.signed_list = first_list;
     tcp.link.roots = lists->cluster().roots;
   }
   tcp.link.seed = seal::random_u64();
@@ -285,6 +290,33 @@ Millis NodeProcess::clock_ahead() const {
 const SigningKey& NodeProcess::root_key() const {
   return state_->lists->cluster().roots.front();
 }
+const std::vector<SigningKey>& NodeProcess::roots() const {
+  return state_->lists->cluster().roots;
+}
+Bytes NodeProcess::signed_list() const {
+  const auto adopted = state_->counters->node_list.load();
+  return adopted ? *adopted : state_->first_list;
+}
+void NodeProcess::offer_list(Bytes signed_list) {
+  const std::lock_guard lock(state_->root_mutex);
+  if (state_->root) {
+    caf::anon_send(state_->root, link::OfferNodeList{std::move(signed_list)});
+  }
+}
+bool NodeProcess::has_directory() const {
+  const auto servers = state_->counters->servers.load();
+  return std::any_of(servers->begin(), servers->end(),
+                     [](const auto& each) { return each.second == Role::directory; });
+}
+bool NodeProcess::is_ready() const {
+  if (!state_->serving) {
+    return false;
+  }
+  const auto checks = state_->health.checks();
+  return std::none_of(checks.begin(), checks.end(), [](const HealthCheck& check) {
+    return check.gates_readiness && !check.problems.empty();
+  });
+}
 Metrics& NodeProcess::metrics() {
   return state_->metrics;
 }
@@ -335,7 +367,10 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   ports.log = state.log.get();
   ports.door = &state.door;
   ports.failed = [&stop = state.stop](const Error& error) { stop.fail(error); };
-  state.root = spawn_node(*state.system, std::move(ports), std::move(actors));
+  {
+    const std::lock_guard lock(state.root_mutex);
+    state.root = spawn_node(*state.system, std::move(ports), std::move(actors));
+  }
   // A node whose actors are gone is no node, whatever ended them.
   state.root->attach_functor([&stop = state.stop] {
     stop.fail({ErrorCode::stopping, "the node's actors have ended"});
@@ -389,7 +424,10 @@ void NodeProcess::stop() {
     caf::anon_send_exit(state.root, caf::exit_reason::user_shutdown);
     self->wait_for(state.root);
   }
-  state.root = nullptr;
+  {
+    const std::lock_guard lock(state.root_mutex);
+    state.root = nullptr;
+  }
   state.system->await_all_actors_done();
   state.system.reset();
 }

@@ -50,6 +50,17 @@ class NodeProcess final {
   [[nodiscard]] Millis clock_ahead() const;
   /// One key of the cluster's trust root, which tells clusters apart. Not if standalone.
   [[nodiscard]] const SigningKey& root_key() const;
+  /// The keys that may sign its node list. Not if standalone.
+  [[nodiscard]] const std::vector<SigningKey>& roots() const;
+  /// The link's node list, which may be newer than that of `membership`. Any thread, after `start`
+  /// has been called.
+  [[nodiscard]] Bytes signed_list() const;
+  /// Hands the link a list, which it adopts and spreads if it is newer. Any thread.
+  void offer_list(Bytes signed_list);
+  /// Whether the link has a session with a directory. Any thread.
+  [[nodiscard]] bool has_directory() const;
+  /// Whether /readyz would answer 200. Any thread.
+  [[nodiscard]] bool is_ready() const;
   [[nodiscard]] Metrics& metrics();
   /// Adds the checks and metrics of a role to those of the link. Call it before `start`.
   void watch(std::shared_ptr<HealthSource> source);
