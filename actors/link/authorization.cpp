@@ -70,6 +70,9 @@ constexpr std::array table{
     Permission{Role::home, accounts, MessageKind::describe_edge},
     Permission{Role::home, relay, MessageKind::vouch_for_pair},
     Permission{Role::super_peer, browsers, MessageKind::order_browser_dial},
+
+    // A super-peer or edge that joins by token is a client until then. The machine checks it.
+    Permission{Role::client, "fleet", MessageKind::change_fleet},
 };
 
 }  // namespace

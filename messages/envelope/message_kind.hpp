@@ -106,6 +106,10 @@ enum class MessageKind : std::uint16_t {
   edge_described = 504,
   order_browser_dial = 505,
   vouch_for_pair = 506,
+
+  // fleet
+  change_fleet = 600,
+  fleet_changed = 601,
 };
 
 /// Stable name of `kind`, empty for a number that is not one of ours.

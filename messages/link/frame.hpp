@@ -40,6 +40,7 @@ inline constexpr std::uint64_t feature_time = 2;        ///< `time_request` and 
 inline constexpr std::uint64_t feature_views = 4;       ///< See `home::needs_views`.
 inline constexpr std::uint64_t feature_edge = 8;        ///< The messages of `messages/edge`.
 inline constexpr std::uint64_t feature_access = 16;     ///< `home::ManageAccess`.
+inline constexpr std::uint64_t feature_fleet = 32;      ///< `fleet::ChangeFleet`.
 inline constexpr std::uint64_t feature_service = 64;    ///< Avatars and suspended accounts.
 
 /// Consensus is never refused; commands have credit; bulk has at most half of it.

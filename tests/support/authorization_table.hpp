@@ -129,6 +129,8 @@ struct Leave {
       {Role::home, "accounts", describe_edge, everybody},
       {Role::home, "relay", vouch_for_pair, everybody},
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
+      // Whoever proves a join token: fleet_machine_test.cpp.
+      {Role::client, "fleet", change_fleet, everybody},
   };
   return table;
 }
@@ -145,8 +147,8 @@ inline const std::vector<MessageKind> never_sent{
     MessageKind::replica_described, MessageKind::members_proposed, MessageKind::account_found,
     MessageKind::folder_found, MessageKind::logged_in, MessageKind::account_shown,
     MessageKind::usage_shown, MessageKind::access_shown, MessageKind::home_located,
-    MessageKind::edge_described, MessageKind::avatar_stored, MessageKind::avatar_fetched,
-    MessageKind::suspended_listed,
+    MessageKind::edge_described, MessageKind::fleet_changed, MessageKind::avatar_stored,
+    MessageKind::avatar_fetched, MessageKind::suspended_listed,
     // Between groups, within `forwarded`.
     MessageKind::reserve_claim, MessageKind::find_claim, MessageKind::end_claim,
     MessageKind::settle_claim, MessageKind::share_news,

@@ -7,6 +7,7 @@
 #include "tests/support/account_page_samples.hpp"
 #include "tests/support/browser_samples.hpp"
 #include "tests/support/filler.hpp"
+#include "tests/support/fleet_samples.hpp"
 #include "tests/support/group_samples.hpp"
 #include "tests/support/message_types.hpp"
 #include "tests/support/replication_samples.hpp"

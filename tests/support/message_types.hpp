@@ -13,6 +13,7 @@
 #include "messages/directory/usage_messages.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/fleet/fleet_messages.hpp"
 #include "messages/home/access_messages.hpp"
 #include "messages/home/catalogue_events.hpp"
 #include "messages/home/home_messages.hpp"
@@ -48,7 +49,7 @@ using Messages = TypeList<
     directory::AvatarFetched, directory::ListSuspended, directory::SuspendedListed,
     home::ChangePersonal, home::ManageAccess, home::AccessShown, edge::IntroduceEdge,
     edge::LocateHome, edge::HomeLocated, edge::DescribeEdge, edge::EdgeDescribed,
-    edge::OrderBrowserDial, edge::VouchForPair>;
+    edge::OrderBrowserDial, edge::VouchForPair, fleet::ChangeFleet, fleet::FleetChanged>;
 
 /// What log records and snapshots hold, and what is said on sockets of the same machine.
 using Records =
