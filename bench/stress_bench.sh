@@ -1,0 +1,16 @@
+#!/usr/bin/env bash
+# `hearth stress` against a directory and a super-peer; stress_bench.py says what is measured. It
+# runs on a loopback of its own, which needs root or user namespaces.
+#
+#   stress_bench.sh [idle|soak|both [HOMES [DURATION]]]    default: both, 5,000 homes, 1h
+#
+# The reports of `hearth stress` and the servers' log go to $HEARTH_BENCH_OUTPUT, by default the
+# folder stress-bench in the build folder.
+set -euo pipefail
+
+here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
+build="${HEARTH_BUILD:-$here/../build/release}"
+export HEARTH_PROGRAM="$build/hearth" PYTHONDONTWRITEBYTECODE=1
+export HEARTH_BENCH_OUTPUT="${HEARTH_BENCH_OUTPUT:-$build/stress-bench}"
+export HEARTH_MEDIA="$HEARTH_BENCH_OUTPUT/media" PYTHONPATH="$here/../tests/system"
+exec "$here/../tests/system/own_loopback.sh" python3 "$here/stress_bench.py" "$@"
