@@ -29,14 +29,14 @@ Lines& lines() {
   return lines;
 }
 
-struct Listener {
+struct Listening {
   std::mutex mutex;
-  std::function<void(Level, std::string_view)> tell;
+  Listener tell;
 };
 
-Listener& the_listener() {
-  static Listener listener;
-  return listener;
+Listening& listening() {
+  static Listening listening;
+  return listening;
 }
 
 std::string_view name_of(Level level) {
@@ -130,18 +130,18 @@ void name_node(std::string_view id) {
   }
 }
 
-void listen(std::function<void(Level, std::string_view)> listener) {
-  const std::lock_guard lock(the_listener().mutex);
-  the_listener().tell = std::move(listener);
+void listen(Listener listener) {
+  const std::lock_guard lock(listening().mutex);
+  listening().tell = std::move(listener);
 }
 
 void write(Level level, std::string_view event, std::string_view message,
            std::initializer_list<Field> fields) {
   auto* logger = lines().is_started ? spdlog::default_logger_raw() : nullptr;
   if (logger != nullptr && level >= Level::warning) {
-    const std::lock_guard lock(the_listener().mutex);
-    if (the_listener().tell) {
-      the_listener().tell(level, event);
+    const std::lock_guard lock(listening().mutex);
+    if (listening().tell) {
+      listening().tell(level, event, fields);
     }
   }
   if (logger == nullptr || !logger->should_log(spdlog_level(level))) {

@@ -40,10 +40,12 @@ struct Field {
 void write(Level level, std::string_view event, std::string_view message,
            std::initializer_list<Field> fields = {});
 
-/// Tells `listener` the name of every warning and error, whatever the log's level, on the thread
+using Listener = std::function<void(Level, std::string_view event, std::initializer_list<Field>)>;
+
+/// Tells `listener` of every warning and error, whatever the log's level, on the thread
 /// that writes it. It must not block or log. An empty one ends that, and no call is under way when
 /// this returns. Only in a process that has called `start`.
-void listen(std::function<void(Level, std::string_view event)> listener);
+void listen(Listener listener);
 
 inline void debug(std::string_view event, std::string_view message,
                   std::initializer_list<Field> fields = {}) {
