@@ -7,6 +7,7 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <fmt/format.h>
 #include <map>
@@ -62,7 +63,7 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
 /// Says how to get a permit, where an edge has keys but none.
 Result<EdgeOptions> permitted_edge_options(const Settings& settings) {
   auto options = edge_options(settings);
-  if (!options || is_there(options.value().permit)) {
+  if (!options || is_there(options.value().permit) || options.value().member.tokens.is_set()) {
     return options;
   }
   const auto keys = load_identity(options.value().node.data / "identity");
@@ -95,6 +96,9 @@ Result<void> run_role(const std::string& role, const RoleFlags& flags, const Set
 }
 
 Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
+  if (flags.isolated) {
+    ::unsetenv(join_token_variable);
+  }
   const auto settings = settings_of(role, flags);
   if (!settings) {
     return settings.error();

@@ -3,6 +3,7 @@
 #include "messages/base/check.hpp"
 #include "nodes/account/own_device.hpp"
 #include "nodes/account/page_signer.hpp"
+#include "nodes/cli/fleet_settings.hpp"
 #include "nodes/cluster/edge_domain.hpp"
 #include "nodes/roles/api_login.hpp"
 #include "nodes/support/endpoint_text.hpp"
@@ -47,6 +48,7 @@ Schema edge_schema() {
                     {""},
                     "File from `hearth cluster permit-edge`; default: `permit` in its data folder",
                     /*is_path=*/true});
+  add_fleet_settings(schema, "edge");
   schema.push_back({"site",
                     "certificate",
                     "site-certificate",
@@ -80,6 +82,7 @@ Schema schema_of(const std::string& role) {
                       true,
                       {"[::]:24374"},
                       "HOST:PORT for other nodes and devices"});
+    add_fleet_settings(schema, role);
     return schema;
   }
   if (role == "super-peer") {
@@ -96,6 +99,7 @@ Schema schema_of(const std::string& role) {
                       true,
                       {"[::]:24373"},
                       "HOST:PORT of data connections"});
+    add_fleet_settings(schema, role);
     return schema;
   }
   if (role == "edge") {
@@ -166,6 +170,11 @@ Result<DirectoryOptions> directory_options(const Settings& settings) {
   }
   options.node = node.value();
   options.listen = listen.value();
+  const auto admission = admission_options(settings);
+  if (!admission) {
+    return admission.error();
+  }
+  options.admission = admission.value();
   return options;
 }
 
@@ -180,6 +189,12 @@ Result<SuperPeerOptions> super_peer_options(const Settings& settings) {
   options.node = node.value();
   options.listen = listen.value();
   options.data_listen = data_listen.value();
+  const auto member = super_peer_member_options(settings, options.listen.front().port,
+                                                options.data_listen.front().port);
+  if (!member) {
+    return member.error();
+  }
+  options.member = member.value();
   return options;
 }
 
@@ -189,10 +204,19 @@ Result<EdgeOptions> edge_options(const Settings& settings) {
   if (!node || !listen) {
     return node ? listen.error() : node.error();
   }
-  const fs::path permit = settings.text("edge.permit");
-  return EdgeOptions{node.value(), listen.value(),
-                     permit.empty() ? node.value().data / edge_permit_file : permit,
-                     settings.text("site.certificate"), settings.text("site.key")};
+  auto member = edge_member_options(settings);
+  if (!member) {
+    return member.error();
+  }
+  const fs::path given = settings.text("edge.permit");
+  const auto permit = given.empty() ? node.value().data / edge_permit_file : given;
+  member.value().permit = permit;
+  return EdgeOptions{node.value(),
+                     listen.value(),
+                     permit,
+                     settings.text("site.certificate"),
+                     settings.text("site.key"),
+                     member.value()};
 }
 
 Result<GatewayOptions> gateway_options(const Settings& settings) {

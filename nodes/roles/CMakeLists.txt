@@ -15,7 +15,7 @@ hearth_layer(node_roles FOLDER nodes/roles
     edge_role.hpp home_https.hpp https_settings.hpp
     home_account.hpp home_join.hpp setup_wiring.hpp
     edge_site.hpp
-  PUBLIC hearth::node_account hearth::node_process
+  PUBLIC hearth::node_account hearth::node_fleet hearth::node_process
     hearth::node_api hearth::node_renderer hearth::node_visit hearth::node_https
     hearth::node_setup hearth::node_site
   PRIVATE

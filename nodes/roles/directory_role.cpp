@@ -1,5 +1,6 @@
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
+#include "nodes/fleet/admission.hpp"
 #include "nodes/process/log_copy.hpp"
 #include "nodes/process/node_process.hpp"
 #include "nodes/process/operator_socket.hpp"
@@ -59,13 +60,19 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   const auto answer = [&socket, health](const replication::OperatorReply& reply) {
     reply.id == ReplicaHealth::request_id ? health->take(reply.answer) : socket.answer(reply);
   };
+  auto admission = admission_actors(process, options.admission);
+  if (!admission) {
+    return admission.error();
+  }
   PasswordWorkers passwords;
-  auto served = process.start(
+  auto actors =
       directory_actors(process.membership(), process.clock(),
                        {answer, input.spawned(), [&process] { return process.clock_ahead(); }},
                        [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
                          passwords.work(std::move(wanted), std::move(done));
-                       }));
+                       });
+  actors.insert(actors.end(), admission.value().begin(), admission.value().end());
+  auto served = process.start(std::move(actors));
   if (served) {
     served = process.serve({});
   }

@@ -4,6 +4,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "nodes/edge/edge_engine.hpp"
+#include "nodes/fleet/member.hpp"
 #include "nodes/link/socket.hpp"
 #include "nodes/process/node_process.hpp"
 #include "nodes/roles/edge_site.hpp"
@@ -65,8 +66,8 @@ void show_edge_traffic(Metrics& metrics, const SpliceCounters& counters) {
                       static_cast<double>(counters.bytes_to_homes.load()));
 }
 
-Result<void> serve_edge(NodeProcess& process, const EdgeOptions& options, Bytes permit,
-                        const edge::EdgeService& service) {
+Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOptions& options,
+                        Bytes permit, const edge::EdgeService& service) {
   auto listeners = listen_on_all(options.listen);
   const auto site = listeners ? start_edge_site(process, options, service) : listeners.error();
   if (!site) {
@@ -99,11 +100,16 @@ Result<void> serve_edge(NodeProcess& process, const EdgeOptions& options, Bytes 
   };
   auto machine = std::make_shared<edge::EdgeMachine>(edge::EdgeMachine::Config{
       process.identity().id, std::move(permit), process.membership().nodes});
+  const auto is_idle = [&engine] { return engine.counters().connections == 0; };
+  member.attach(process, {is_idle, [&input](Bytes renewed) {
+                            input.post(edge::NewPermit{std::move(renewed)});
+                          }});
   auto outcome =
       process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned())});
   if (outcome) {
     outcome = process.serve(listeners.value().bound);
   }
+  member.detach();
   engine.stop();
   input.close();
   process.stop();
@@ -114,7 +120,11 @@ Result<void> serve_edge(NodeProcess& process, const EdgeOptions& options, Bytes 
 }  // namespace
 
 Result<void> run_edge(const EdgeOptions& options, StopSignals& stop) {
-  const auto opened = NodeProcess::open(options.node, Role::client, "edge", {}, stop);
+  FleetMember member(options.node, options.member, Role::client, stop);
+  if (const auto joined = member.join(); !joined || !joined.value()) {
+    return joined ? Result<void>() : joined.error();
+  }
+  const auto opened = NodeProcess::open(member.node(), Role::client, "edge", {}, member);
   auto permit = opened ? read_file(options.permit, limits::ticket_bytes_max) : opened.error();
   if (!permit) {
     return permit.error();
@@ -126,7 +136,7 @@ Result<void> run_edge(const EdgeOptions& options, StopSignals& stop) {
     return Error{verified.error().code, fmt::format("{}: {}; {}", options.permit.string(),
                                                     verified.error().detail, permit_remedy)};
   }
-  return serve_edge(process, options, std::move(permit.value()), verified.value().service);
+  return serve_edge(process, member, options, std::move(permit.value()), verified.value().service);
 }
 
 }  // namespace hearth::cli

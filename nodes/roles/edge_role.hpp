@@ -2,6 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
+#include "nodes/fleet/fleet_options.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/support/stop_signals.hpp"
 
@@ -16,6 +17,7 @@ struct EdgeOptions {
   std::filesystem::path permit;        ///< Holds what `seal::sign_edge_permit` returned.
   std::filesystem::path site_certificate = {};
   std::filesystem::path site_key = {};
+  MemberOptions member = {};
 };
 
 /// Runs an edge until it is asked to stop. Errors: see roles.hpp; `certificate_invalid`.

@@ -12,6 +12,7 @@
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/account/page_signer.hpp"
+#include "nodes/fleet/fleet_options.hpp"
 #include "nodes/process/node_options.hpp"
 #include "nodes/roles/home_settings.hpp"
 #include "nodes/roles/lan_options.hpp"
@@ -28,12 +29,14 @@ namespace hearth::cli {
 struct DirectoryOptions {
   NodeOptions node;
   std::vector<seal::Endpoint> listen;
+  AdmissionOptions admission;
 };
 
 struct SuperPeerOptions {
   NodeOptions node;
   std::vector<seal::Endpoint> listen;
   std::vector<seal::Endpoint> data_listen;
+  MemberOptions member;
 };
 
 struct GatewayOptions {

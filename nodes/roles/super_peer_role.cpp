@@ -1,4 +1,5 @@
 #include "actors/roles/roles.hpp"
+#include "nodes/fleet/member.hpp"
 #include "nodes/link/socket.hpp"
 #include "nodes/process/drain_socket.hpp"
 #include "nodes/process/node_process.hpp"
@@ -36,11 +37,9 @@ relay::RelayLimits fitting_limits(std::size_t descriptors) {
   return limits;
 }
 
-}  // namespace
-
-Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) {
+Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& member) {
   auto opened =
-      NodeProcess::open(options.node, Role::super_peer, "super-peer", options.listen, stop);
+      NodeProcess::open(member.node(), Role::super_peer, "super-peer", options.listen, member);
   if (!opened) {
     return opened.error();
   }
@@ -63,6 +62,7 @@ Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) 
   if (!orders) {
     return orders.error();
   }
+  member.attach(process);
   auto started = process.start({super_peer_actor(
       process.membership(), process.clock(),
       {[&splice = *engine.value(), &desk = *orders.value()](relay::RelayCommand order) {
@@ -77,10 +77,23 @@ Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) 
   if (started) {
     started = process.serve(listeners.value().bound);
   }
+  member.detach();
   engine.value()->stop();
   process.stop();
   process.metrics().stop_observing();
   return started;
+}
+
+}  // namespace
+
+Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) {
+  FleetMember member(options.node, options.member, Role::super_peer, stop);
+  if (const auto joined = member.join(); !joined || !joined.value()) {
+    return joined ? Result<void>() : joined.error();
+  }
+  auto served = serve_super_peer(options, member);
+  member.leave();
+  return served;
 }
 
 }  // namespace hearth::cli

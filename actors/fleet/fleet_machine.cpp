@@ -1,0 +1,171 @@
+#include "actors/fleet/fleet_machine.hpp"
+
+#include "actors/fleet/list_changes.hpp"
+#include "actors/link/link_self.hpp"
+#include "actors/runtime/answer_header.hpp"
+#include "messages/envelope/codec.hpp"
+#include "messages/seal/edge_permit.hpp"
+#include "messages/seal/join_token.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hearth::fleet {
+namespace {
+
+constexpr Timer absence_tick{1, Millis{1000}};
+
+}  // namespace
+
+FleetMachine::FleetMachine(Config config) : config_(std::move(config)) {}
+
+FleetMachine::Effects FleetMachine::start(Instant /*now*/) {
+  adopt(config_.signed_list());
+  Effects out;
+  out.timers.push_back(absence_tick);
+  return out;
+}
+
+FleetMachine::Effects FleetMachine::step(const AcceptedTokens& tokens, Instant /*now*/) {
+  config_.tokens = tokens;
+  return {};
+}
+
+FleetMachine::Effects FleetMachine::step(const NodesListed& /*listed*/, Instant /*now*/) {
+  adopt(config_.signed_list());
+  return {};
+}
+
+/// The link's list may be older than an amendment that is still on its way there.
+void FleetMachine::adopt(Bytes signed_list) {
+  auto list = seal::verify_node_list(signed_list, config_.roots, WallTime{});
+  if (list && list.value().version() > list_.version()) {
+    list_ = std::move(list.value());
+    signed_list_ = std::move(signed_list);
+    root_list_ = seal::root_list_of(signed_list_);
+    members_ = members_of(list_, root_list_);
+  }
+}
+
+FleetMachine::Effects FleetMachine::step(const PeerUp& up, Instant /*now*/) {
+  if (link::is_listed(up.peer.role)) {
+    servers_[up.peer.node] = {up.peer.role, up.peer.session};
+    absent_since_.erase(up.peer.node);
+  }
+  return {};
+}
+
+FleetMachine::Effects FleetMachine::step(const PeerDown& down, Instant /*now*/) {
+  const auto server = servers_.find(down.node);
+  if (server != servers_.end() && server->second.session == down.session) {
+    servers_.erase(server);
+  }
+  return {};
+}
+
+FleetMachine::Effects FleetMachine::step(const Delivered& request, Instant /*now*/) {
+  Effects out;
+  const auto header = header_of(request.envelope);
+  if (!request.reply_to || !header) {
+    return out;
+  }
+  const auto change = unpack<ChangeFleet>(request.envelope);
+  const auto done = change ? decide(change.value(), request.from, out) : change.error();
+  if (done) {
+    out.replies.push_back({*request.reply_to, pack(answer_header(header.value()), done.value())});
+  } else {
+    out.replies.push_back({*request.reply_to, done.error()});
+    out.commands.push_back({Outcome::refused});
+  }
+  return out;
+}
+
+/// A member may leave although its token has been replaced.
+bool FleetMachine::is_proven(const ChangeFleet& change, const NodeId& client) const {
+  const auto& keys = config_.tokens.keys;
+  const bool has_token = std::any_of(keys.begin(), keys.end(), [&](const auto& key) {
+    return seal::verify_token(key, client, change.token_proof);
+  });
+  return (has_token || change.action == Action::remove_super_peer) &&
+         seal::verify_member(change.keys.signing, client, change.key_proof);
+}
+
+Result<FleetChanged> FleetMachine::decide(const ChangeFleet& change, const NodeId& client,
+                                          Effects& out) {
+  if (!is_proven(change, client)) {
+    return Error{ErrorCode::not_allowed, "the join token or the member's key is not proven"};
+  }
+  const auto id = seal::node_id_of(change.keys.signing);
+  if (change.action == Action::permit_edge) {
+    if (!edge::is_domain(change.service.domain) || change.service.port == 0) {
+      return Error{ErrorCode::value_invalid, "an edge needs a domain and a port"};
+    }
+    out.commands.push_back({Outcome::permitted, {id}});
+    return FleetChanged{signed_list_, seal::sign_edge_permit(id, change.service, config_.self)};
+  }
+  const seal::ListedNode member{change.keys, Role::super_peer, change.region, change.control,
+                                change.data};
+  const auto is_connected = [this](const NodeId& node) { return servers_.contains(node); };
+  const auto amended =
+      change.action == Action::add_super_peer
+          ? amend(with_member(list_, root_list_, member, is_connected), {Outcome::added, {id}}, out)
+          : amend(without_members(list_, root_list_, {id}), {Outcome::removed, {id}}, out);
+  if (!amended) {
+    return amended.error();
+  }
+  return FleetChanged{signed_list_, {}};
+}
+
+Result<void> FleetMachine::amend(const Result<seal::NodeList>& changed, FleetNews news,
+                                 Effects& out) {
+  if (!changed || changed.value() == list_) {
+    return changed ? Result<void>() : changed.error();
+  }
+  auto signed_list = seal::amend_node_list(
+      signed_list_, next_revision(changed.value(), config_.self.id), config_.self);
+  if (!signed_list) {
+    const auto& error = signed_list.error();
+    return error.code == ErrorCode::not_allowed ? Error{ErrorCode::wrong_role, error.detail}
+                                                : error;
+  }
+  news.signed_list = signed_list.value();
+  adopt(std::move(signed_list.value()));
+  out.commands.push_back(std::move(news));
+  return {};
+}
+
+bool FleetMachine::hears_majority() const {
+  const auto is_directory = [](const auto& node) { return node.role == Role::directory; };
+  const auto heard = std::count_if(servers_.begin(), servers_.end(),
+                                   [&](const auto& each) { return is_directory(each.second); });
+  return 2 * (heard + 1) > std::count_if(list_.nodes.begin(), list_.nodes.end(), is_directory);
+}
+
+FleetMachine::Effects FleetMachine::step(const TimerFired& /*fired*/, Instant now) {
+  Effects out;
+  out.timers.push_back(absence_tick);
+  const auto before = std::exchange(absent_since_, {});
+  if (!hears_majority()) {
+    return out;
+  }
+  std::vector<NodeId> vanished;
+  for (const auto& id : members_) {
+    const auto known = before.find(id);
+    const auto since = known == before.end() ? now : known->second;
+    if (servers_.contains(id)) {
+      continue;
+    }
+    if (now - since >= config_.strike_after) {
+      vanished.push_back(id);
+    } else {
+      absent_since_.emplace(id, since);
+    }
+  }
+  if (!vanished.empty()) {
+    // It fails only where this directory has been struck itself.
+    (void)amend(without_members(list_, root_list_, vanished), {Outcome::struck, vanished}, out);
+  }
+  return out;
+}
+
+}  // namespace hearth::fleet

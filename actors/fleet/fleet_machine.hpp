@@ -1,0 +1,86 @@
+#pragma once
+
+#include "actors/runtime/step.hpp"
+#include "messages/fleet/fleet_messages.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <vector>
+
+namespace hearth::fleet {
+
+/// The keys of the join tokens that a directory accepts.
+struct AcceptedTokens {
+  std::vector<seal::SecretKey> keys;
+};
+
+enum class Outcome : std::uint8_t { added, removed, struck, permitted, refused };
+
+/// What a directory has done, for its link, its log and its metrics.
+struct FleetNews {
+  Outcome outcome = Outcome::refused;
+  std::vector<NodeId> members = {};
+  Bytes signed_list = {};  ///< The amendment that the link is to spread. Empty: no change.
+};
+
+/// FleetMachine is the actor "fleet" of a directory that accepts join tokens. It amends the
+/// delegated node list for super-peers that join and leave, strikes those that have vanished, and
+/// signs the permits of edges.
+///
+/// It stores nothing and needs no quorum. Of two concurrent amendments one is lost; the super-peer
+/// that it added finds itself refused and joins again.
+class FleetMachine {
+ public:
+  using External = AcceptedTokens;
+  using Command = FleetNews;
+  using Effects = hearth::Effects<Command>;
+  static constexpr const char* name = "fleet";
+
+  struct Config {
+    seal::Identity self;
+    std::vector<SigningKey> roots;
+    std::function<Bytes()> signed_list;  ///< Returns the link's current list.
+    AcceptedTokens tokens;
+    /// A member is struck after this long without a session, while a majority of the directories
+    /// has one. A directory that is cut off therefore strikes nobody.
+    Millis strike_after{0};
+  };
+
+  explicit FleetMachine(Config config);
+
+  [[nodiscard]] static Result<void> recover(const storage::LogReader& /*log*/) { return {}; }
+  [[nodiscard]] Effects start(Instant now);
+  [[nodiscard]] Effects step(const Delivered& request, Instant now);
+  [[nodiscard]] Effects step(const AcceptedTokens& tokens, Instant now);
+  [[nodiscard]] Effects step(const NodesListed& listed, Instant now);
+  [[nodiscard]] Effects step(const PeerUp& up, Instant now);
+  [[nodiscard]] Effects step(const PeerDown& down, Instant now);
+  [[nodiscard]] Effects step(const TimerFired& fired, Instant now);
+  /// It asks nothing.
+  [[nodiscard]] static Effects step(const Answered& /*answer*/, Instant /*now*/) { return {}; }
+
+ private:
+  struct Server {
+    Role role = Role::none;
+    std::uint64_t session = 0;
+  };
+
+  void adopt(Bytes signed_list);
+  [[nodiscard]] Result<FleetChanged> decide(const ChangeFleet& change, const NodeId& client,
+                                            Effects& out);
+  [[nodiscard]] bool is_proven(const ChangeFleet& change, const NodeId& client) const;
+  [[nodiscard]] Result<void> amend(const Result<seal::NodeList>& changed, FleetNews news,
+                                   Effects& out);
+  [[nodiscard]] bool hears_majority() const;
+
+  Config config_;
+  Bytes signed_list_;
+  seal::NodeList list_;
+  seal::NodeList root_list_;
+  std::vector<NodeId> members_;
+  std::map<NodeId, Server> servers_;        ///< Those with a session.
+  std::map<NodeId, Instant> absent_since_;  ///< Of members.
+};
+
+}  // namespace hearth::fleet

@@ -1,0 +1,39 @@
+#pragma once
+// When a super-peer or edge that has joined by token asks again, and when it may exit. Pure.
+
+#include "messages/base/types.hpp"
+
+#include <optional>
+
+namespace hearth::fleet {
+
+/// RejoinTimer spaces the attempts of a member that seems to have lost its place.
+class RejoinTimer {
+ public:
+  static constexpr Millis pause_min{2000};
+  static constexpr Millis pause_max{8000};
+
+  /// Call it about every second. Returns true when an attempt is to start.
+  [[nodiscard]] bool is_due(bool has_place, Instant now);
+
+ private:
+  std::optional<Instant> due_;
+  Millis pause_ = pause_min;
+};
+
+/// Departure decides when a member that was asked to stop may exit: as soon as it is idle, but not
+/// before `least` has passed, and after `most` in any case.
+class Departure {
+ public:
+  Departure(Millis least, Millis most, Instant now) : earliest_(now + least), latest_(now + most) {}
+
+  [[nodiscard]] bool is_over(bool is_idle, Instant now) const {
+    return now >= latest_ || (is_idle && now >= earliest_);
+  }
+
+ private:
+  Instant earliest_;
+  Instant latest_;
+};
+
+}  // namespace hearth::fleet
