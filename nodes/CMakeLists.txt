@@ -2,6 +2,6 @@
 foreach(folder IN ITEMS
     http support link network sandbox store process client account scan media subsonic api dlna transcode
     visit renderer https setup relay site home gateway edge fleet roles
-    cluster drill cli embed)
+    cluster drill stress cli embed)
   add_subdirectory(${folder})
 endforeach()

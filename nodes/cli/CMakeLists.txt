@@ -52,7 +52,7 @@ target_compile_definitions(hearth_cli PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION
 
 add_executable(hearth main.cpp)
 target_link_libraries(hearth PRIVATE hearth::cli hearth::cli_access hearth::cli_https
-  hearth::cli_service)
+  hearth::cli_service hearth::cli_stress)
 add_dependencies(hearth hearth-prober)  # it stands beside and is started by `hearth home`
 set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 
@@ -69,3 +69,4 @@ add_subdirectory(access)
 add_subdirectory(drill)
 add_subdirectory(https)
 add_subdirectory(service)
+add_subdirectory(stress)

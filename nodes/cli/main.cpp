@@ -6,6 +6,7 @@
 #include "nodes/cli/https/commands.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/service/commands.hpp"
+#include "nodes/cli/stress/command.hpp"
 #include "nodes/cli/version.hpp"
 
 #include <CLI/Config.hpp>
@@ -57,6 +58,7 @@ int run(int argc, char** argv) {
   cli::add_service_commands(app, invocation);
   cli::add_config_commands(app, invocation);
   cli::add_drill_command(app, invocation);
+  cli::add_stress_command(app, invocation);
   cli::add_version_command(app, invocation);
   try {
     app.parse(argc, argv);
