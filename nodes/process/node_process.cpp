@@ -48,6 +48,8 @@ storage::RocksOptions log_options(const std::filesystem::path& data, std::string
 
 /// How often the node list is looked at.
 constexpr Millis list_period{1000};
+/// Room for the 20,000 homes that a super-peer takes, and for their clients.
+constexpr std::size_t server_sessions_max = 32'768;
 
 }  // namespace
 
@@ -198,6 +200,9 @@ LinkMaker NodeProcess::State::link_maker() {
     first_list = lists->current().bytes;
     tcp.link.signed_list = first_list;
     tcp.link.roots = lists->cluster().roots;
+  }
+  if (link::is_listed(role)) {
+    tcp.link.limits.sessions = server_sessions_max;
   }
   tcp.link.seed = seal::random_u64();
   tcp.listeners = std::move(listeners);
