@@ -25,6 +25,7 @@ hearth_layer(cli FOLDER nodes/cli
     lan/item_lookup.cpp lan/lan_command.cpp lan/play_commands.cpp lan/visit_commands.cpp
     edge_commands.cpp serve/server_edge.cpp up/edge_tasks.cpp up/test_ca.cpp up/tls_tools.cpp
     lan/typed_duration.cpp fleet_settings.cpp
+    event_settings.cpp store_lookup.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
     account/recovery_key_io.hpp account/secret_input.hpp cluster_text.hpp command.hpp
@@ -40,6 +41,7 @@ hearth_layer(cli FOLDER nodes/cli
     api_command.hpp
     lan/commands.hpp lan/item_lookup.hpp lan/lan_command.hpp lan/typed_duration.hpp
     serve/server_edge.hpp up/edge_tasks.hpp up/test_ca.hpp up/tls_tools.hpp fleet_settings.hpp
+    event_settings.hpp store_lookup.hpp
   PUBLIC
     hearth::cli_library hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
@@ -52,7 +54,7 @@ target_compile_definitions(hearth_cli PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION
 
 add_executable(hearth main.cpp)
 target_link_libraries(hearth PRIVATE hearth::cli hearth::cli_access hearth::cli_https
-  hearth::cli_service hearth::cli_stress)
+  hearth::cli_events hearth::cli_service hearth::cli_stress)
 add_dependencies(hearth hearth-prober)  # it stands beside and is started by `hearth home`
 set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
 
@@ -67,6 +69,7 @@ hearth_layer(cli_library FOLDER nodes/cli/library
 
 add_subdirectory(access)
 add_subdirectory(drill)
+add_subdirectory(events)
 add_subdirectory(https)
 add_subdirectory(service)
 add_subdirectory(stress)

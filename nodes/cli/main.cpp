@@ -3,6 +3,7 @@
 #include "nodes/cli/access/commands.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/doctor/doctor_command.hpp"
+#include "nodes/cli/events/commands.hpp"
 #include "nodes/cli/https/commands.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/service/commands.hpp"
@@ -56,6 +57,7 @@ int run(int argc, char** argv) {
   cli::add_node_commands(app, invocation);
   cli::add_cluster_commands(app, invocation);
   cli::add_service_commands(app, invocation);
+  cli::add_event_commands(app, invocation);
   cli::add_config_commands(app, invocation);
   cli::add_drill_command(app, invocation);
   cli::add_stress_command(app, invocation);

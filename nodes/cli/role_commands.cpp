@@ -1,4 +1,5 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/event_settings.hpp"
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/support/data_folder.hpp"
@@ -36,6 +37,9 @@ Result<void> run_with(Result<Options> options, int ready_fd, StopSignals& stop,
 
 Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
   auto sources = flags.isolated ? ConfigSources{} : sources_of(role);
+  if (flags.isolated && role != "home" && role != "gateway") {
+    sources.environment = event_variables();
+  }
   if (!flags.config.empty()) {
     sources.files.emplace_back(flags.config);
   }

@@ -3,6 +3,7 @@
 #include "messages/base/check.hpp"
 #include "nodes/account/own_device.hpp"
 #include "nodes/account/page_signer.hpp"
+#include "nodes/cli/event_settings.hpp"
 #include "nodes/cli/fleet_settings.hpp"
 #include "nodes/cluster/edge_domain.hpp"
 #include "nodes/roles/api_login.hpp"
@@ -38,6 +39,17 @@ Result<std::vector<seal::Endpoint>> endpoints(const Settings& settings, const st
   return found;
 }
 
+/// What directories, super-peers and edges have in common.
+Result<NodeOptions> server_options(const Settings& settings) {
+  auto options = node_options(settings);
+  const auto events = options ? event_options(settings) : options.error();
+  if (!events) {
+    return events.error();
+  }
+  options.value().events = events.value();
+  return options;
+}
+
 Schema edge_schema() {
   auto schema = common_schema("edge", "24384");
   schema.push_back({"edge", "listen", "listen", true, {"[::]:24375"}, "HOST:PORT for browsers"});
@@ -49,6 +61,7 @@ Schema edge_schema() {
                     "File from `hearth cluster permit-edge`; default: `permit` in its data folder",
                     /*is_path=*/true});
   add_fleet_settings(schema, "edge");
+  add_event_settings(schema);
   schema.push_back({"site",
                     "certificate",
                     "site-certificate",
@@ -83,6 +96,7 @@ Schema schema_of(const std::string& role) {
                       {"[::]:24374"},
                       "HOST:PORT for other nodes and devices"});
     add_fleet_settings(schema, role);
+    add_event_settings(schema);
     return schema;
   }
   if (role == "super-peer") {
@@ -100,6 +114,7 @@ Schema schema_of(const std::string& role) {
                       {"[::]:24373"},
                       "HOST:PORT of data connections"});
     add_fleet_settings(schema, role);
+    add_event_settings(schema);
     return schema;
   }
   if (role == "edge") {
@@ -140,6 +155,9 @@ ConfigSources sources_of(const std::string& role) {
       sources.foreign_sections.push_back(other);
     }
   }
+  if (role == "home" || role == "gateway") {
+    sources.foreign_sections.emplace_back("events");
+  }
   return sources;
 }
 
@@ -163,7 +181,7 @@ Result<Settings> load_role_settings(const std::string& role, const ConfigSources
 
 Result<DirectoryOptions> directory_options(const Settings& settings) {
   DirectoryOptions options;
-  auto node = node_options(settings);
+  auto node = server_options(settings);
   auto listen = endpoints(settings, "directory.listen");
   if (!node || !listen) {
     return node ? listen.error() : node.error();
@@ -180,7 +198,7 @@ Result<DirectoryOptions> directory_options(const Settings& settings) {
 
 Result<SuperPeerOptions> super_peer_options(const Settings& settings) {
   SuperPeerOptions options;
-  auto node = node_options(settings);
+  auto node = server_options(settings);
   auto listen = endpoints(settings, "super-peer.listen");
   auto data_listen = endpoints(settings, "super-peer.data_listen");
   if (!node || !listen || !data_listen) {
@@ -199,7 +217,7 @@ Result<SuperPeerOptions> super_peer_options(const Settings& settings) {
 }
 
 Result<EdgeOptions> edge_options(const Settings& settings) {
-  auto node = node_options(settings);
+  auto node = server_options(settings);
   auto listen = endpoints(settings, "edge.listen");
   if (!node || !listen) {
     return node ? listen.error() : node.error();

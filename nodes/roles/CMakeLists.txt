@@ -17,7 +17,7 @@ hearth_layer(node_roles FOLDER nodes/roles
     edge_site.hpp
   PUBLIC hearth::node_account hearth::node_fleet hearth::node_process
     hearth::node_api hearth::node_renderer hearth::node_visit hearth::node_https
-    hearth::node_setup hearth::node_site
+    hearth::node_setup hearth::node_site hearth::node_events
   PRIVATE
     hearth::node_storage hearth::storage_rocks hearth::node_edge
     hearth::node_gateway hearth::node_home hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json)

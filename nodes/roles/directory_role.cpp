@@ -1,5 +1,6 @@
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
+#include "nodes/events/event_dump.hpp"
 #include "nodes/fleet/admission.hpp"
 #include "nodes/process/log_copy.hpp"
 #include "nodes/process/node_process.hpp"
@@ -45,6 +46,13 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   }
   auto& process = *opened.value();
   LogCopy::clear_left_over(process.data());
+  const auto dump = EventDump::open(process, options.node, "directory");
+  if (!dump) {
+    return dump.error();
+  }
+  const auto emit = [events = dump.value()](TelemetryEvent event) {
+    events->emit(std::move(event));
+  };
   ActorInput<replication::OperatorInput> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
   auto listening = OperatorSocket::serve(
@@ -55,7 +63,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     return listening.error();
   }
   auto& socket = *listening.value();
-  const auto health = std::make_shared<ReplicaHealth>(process.membership().groups, post);
+  const auto health = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
   process.watch(health);
   const auto answer = [&socket, health](const replication::OperatorReply& reply) {
     reply.id == ReplicaHealth::request_id ? health->take(reply.answer) : socket.answer(reply);
@@ -65,18 +73,20 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     return admission.error();
   }
   PasswordWorkers passwords;
-  auto actors =
-      directory_actors(process.membership(), process.clock(),
-                       {answer, input.spawned(), [&process] { return process.clock_ahead(); }},
-                       [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
-                         passwords.work(std::move(wanted), std::move(done));
-                       });
+  auto actors = directory_actors(
+      process.membership(), process.clock(),
+      {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit},
+      [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
+        passwords.work(std::move(wanted), std::move(done));
+      });
   actors.insert(actors.end(), admission.value().begin(), admission.value().end());
+  actors.push_back(dump.value()->actor());
   auto served = process.start(std::move(actors));
   if (served) {
     served = process.serve({});
   }
   passwords.stop();
+  dump.value()->finish(served);
   process.stop();
   return served ? served : Result<void>(with_way_back(served.error(), options));
 }

@@ -4,6 +4,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "nodes/edge/edge_engine.hpp"
+#include "nodes/events/event_dump.hpp"
 #include "nodes/fleet/member.hpp"
 #include "nodes/link/socket.hpp"
 #include "nodes/process/node_process.hpp"
@@ -70,13 +71,16 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
                         Bytes permit, const edge::EdgeService& service) {
   auto listeners = listen_on_all(options.listen);
   const auto site = listeners ? start_edge_site(process, options, service) : listeners.error();
-  if (!site) {
-    return site.error();
+  const auto dump = site ? EventDump::open(process, options.node, "edge") : site.error();
+  if (!dump) {
+    return dump.error();
   }
+  auto& events = *dump.value();
   ActorInput<edge::EdgeMachine> input;
-  const auto count_refusal = [&metrics = process.metrics()](edge::Refusal why) {
+  const auto count_refusal = [&metrics = process.metrics(), &events](edge::Refusal why) {
     const auto reason = edge::refusal_names.at(static_cast<std::size_t>(why));
     metrics.count("hearth_edge_refused_total", {{"reason", std::string(reason)}});
+    events.tally({"refused", {{"kind", "browser"}, {"reason", std::string(reason)}}});
   };
   const auto started_engine = edge::EdgeEngine::start(
       std::move(listeners.value().sockets), service.domain, descriptor_limit(),
@@ -105,13 +109,15 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
                             input.post(edge::NewPermit{std::move(renewed)});
                           }});
   auto outcome =
-      process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned())});
+      process.start({node_actor<edge::EdgeMachine>(std::move(machine), command, input.spawned()),
+                     events.actor()});
   if (outcome) {
     outcome = process.serve(listeners.value().bound);
   }
   member.detach();
   engine.stop();
   input.close();
+  events.finish(outcome);
   process.stop();
   process.metrics().stop_observing();
   return outcome;

@@ -9,8 +9,8 @@
 
 namespace hearth::cli {
 
-ReplicaHealth::ReplicaHealth(std::uint32_t groups, Post post)
-    : groups_(groups), post_(std::move(post)) {}
+ReplicaHealth::ReplicaHealth(std::uint32_t groups, Post post, Emit emit)
+    : groups_(groups), post_(std::move(post)), emit_(std::move(emit)) {}
 
 void ReplicaHealth::poll(Instant now) {
   const std::lock_guard lock(mutex_);
@@ -38,6 +38,10 @@ void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
     const auto before = std::exchange(leaders_[current_.surveyed], leader);
     current_.new_leaders += !before.is_zero() && before != leader ? 1U : 0U;
     current_.led_here += leader == survey.self ? 1U : 0U;
+    const bool is_lost = std::any_of(group.each.begin(), group.each.end(), [&](const auto& each) {
+      return each.report->node == before && !each.lives;
+    });
+    current_.taken_over += leader == survey.self && before != leader && is_lost ? 1U : 0U;
   }
 }
 
@@ -54,6 +58,9 @@ void ReplicaHealth::take(const replication::OperatorAnswer& answer) {
   is_surveying_ = false;
   had_quorum_ = had_quorum_ || finished_.with_quorum == groups_;
   leader_changes_ += finished_.new_leaders;
+  if (emit_ && finished_.taken_over > 0) {
+    emit_({"failover", {{"kind", "leader"}, {"count", std::int64_t{finished_.taken_over}}}});
+  }
   if (finished_.new_leaders > 0) {
     logs::info("raft.leader_changed", "groups have a new leader; `hearth cluster status` names it",
                {{"groups", std::to_string(finished_.new_leaders)},

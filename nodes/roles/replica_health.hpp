@@ -26,7 +26,9 @@ class ReplicaHealth final : public HealthSource {
 
   /// Hands a request to the replicas, which answer later.
   using Post = std::function<void(replication::OperatorRequest)>;
-  ReplicaHealth(std::uint32_t groups, Post post);
+  /// Gets a `failover` event when this directory has taken groups over from one that is lost.
+  using Emit = std::function<void(TelemetryEvent)>;
+  ReplicaHealth(std::uint32_t groups, Post post, Emit emit = {});
 
   /// Takes the survey of one group, and asks for the next. Any thread.
   void take(const replication::OperatorAnswer& answer);
@@ -41,6 +43,7 @@ class ReplicaHealth final : public HealthSource {
     std::uint32_t with_quorum = 0;
     std::uint32_t led_here = 0;
     std::uint32_t new_leaders = 0;
+    std::uint32_t taken_over = 0;
     std::size_t may_fail = 0;  ///< Voters, in the weakest group.
     std::uint64_t lag = 0;     ///< Entries, of the member that is furthest behind.
     std::set<std::string> findings;
@@ -50,6 +53,7 @@ class ReplicaHealth final : public HealthSource {
 
   std::uint32_t groups_;
   Post post_;
+  Emit emit_;
   mutable std::mutex mutex_;
   Round current_;
   Round finished_;

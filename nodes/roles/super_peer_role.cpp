@@ -1,4 +1,6 @@
 #include "actors/roles/roles.hpp"
+#include "nodes/events/event_dump.hpp"
+#include "nodes/events/stream_events.hpp"
 #include "nodes/fleet/member.hpp"
 #include "nodes/link/socket.hpp"
 #include "nodes/process/drain_socket.hpp"
@@ -8,6 +10,7 @@
 #include "nodes/support/descriptors.hpp"
 
 #include <algorithm>
+#include <chrono>
 
 namespace hearth::cli {
 
@@ -37,6 +40,20 @@ relay::RelayLimits fitting_limits(std::size_t descriptors) {
   return limits;
 }
 
+Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listeners,
+                                                   ActorInput<relay::RelayMachine>& input,
+                                                   events::StreamEvents& streams) {
+  auto options = fitting({}, descriptor_limit());
+  options.on_join = [&streams](relay::ConnectionId client) {
+    streams.joined(client, std::chrono::steady_clock::now());
+  };
+  return SpliceEngine::start(std::move(listeners), options,
+                             [&input, &streams](relay::RelayExternal event) {
+                               streams.see(event, std::chrono::steady_clock::now());
+                               input.post(std::move(event));
+                             });
+}
+
 Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& member) {
   auto opened =
       NodeProcess::open(member.node(), Role::super_peer, "super-peer", options.listen, member);
@@ -45,13 +62,16 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
   }
   auto& process = *opened.value();
   auto listeners = listen_on_all(options.data_listen);
-  if (!listeners) {
-    return listeners.error();
+  const auto opened_dump =
+      listeners ? EventDump::open(process, options.node, "super-peer") : listeners.error();
+  if (!opened_dump) {
+    return opened_dump.error();
   }
+  auto& dump = *opened_dump.value();
+  events::StreamEvents streams([&dump](TelemetryEvent event) { dump.emit(std::move(event)); },
+                               [&dump](TelemetryEvent event) { dump.tally(std::move(event)); });
   ActorInput<relay::RelayMachine> input;
-  auto engine =
-      SpliceEngine::start(std::move(listeners.value().sockets), fitting({}, descriptor_limit()),
-                          [&input](relay::RelayExternal event) { input.post(std::move(event)); });
+  auto engine = start_engine(std::move(listeners.value().sockets), input, streams);
   if (!engine) {
     return engine.error();
   }
@@ -63,22 +83,28 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
     return orders.error();
   }
   member.attach(process);
-  auto started = process.start({super_peer_actor(
-      process.membership(), process.clock(),
-      {[&splice = *engine.value(), &desk = *orders.value()](relay::RelayCommand order) {
-         if (const auto* shown = std::get_if<relay::DrainShown>(&order)) {
-           desk.answer(*shown);
-         } else {
-           splice.order(std::move(order));
-         }
-       },
-       input.spawned()},
-      fitting_limits(descriptor_limit()))});
+  const auto command = [&splice = *engine.value(), &desk = *orders.value(), &dump,
+                        &streams](relay::RelayCommand order) {
+    if (const auto* shown = std::get_if<relay::DrainShown>(&order)) {
+      if (shown->draining && shown->counts.streams == 0) {
+        dump.begin_flush();
+      }
+      desk.answer(*shown);
+    } else {
+      streams.see(order);
+      splice.order(std::move(order));
+    }
+  };
+  auto started = process.start(
+      {super_peer_actor(process.membership(), process.clock(), {command, input.spawned()},
+                        fitting_limits(descriptor_limit())),
+       dump.actor()});
   if (started) {
     started = process.serve(listeners.value().bound);
   }
   member.detach();
   engine.value()->stop();
+  dump.finish(started);
   process.stop();
   process.metrics().stop_observing();
   return started;

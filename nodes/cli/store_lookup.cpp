@@ -1,0 +1,90 @@
+#include "nodes/cli/store_lookup.hpp"
+
+#include "messages/base/user_folders.hpp"
+#include "nodes/cli/local_nodes.hpp"
+#include "nodes/cli/role_settings.hpp"
+#include "nodes/events/event_dump.hpp"
+#include "nodes/process/running_nodes.hpp"
+#include "nodes/store/open_store.hpp"
+#include "nodes/support/data_folder.hpp"
+#include "nodes/support/files.hpp"
+
+#include <fmt/format.h>
+#include <set>
+
+namespace hearth::cli {
+namespace {
+
+bool uses_a_store(const LocalNode& node) {
+  return is_server_role(node.role) || node.role == "edge";
+}
+
+/// The store that a server would use if it were started as usual.
+std::string store_of_stopped(const LocalNode& node) {
+  const auto data = absolute_path(node.data.string() + "/.");
+  const auto own = data ? data.value() : node.data;
+  const auto above = (own / "..").lexically_normal();
+  const auto holder = role_of_folder(above);
+  if (holder && (holder.value() == "server" || holder.value() == "up")) {
+    return (above / "store").string();
+  }
+  const auto settings = load_role_settings(node.role, sources_of(node.role));
+  const auto configured = settings ? settings.value().text("store.location") : std::string();
+  return configured.empty() ? (own / "store").string() : configured;
+}
+
+Result<std::string> store_of_machine(const std::string& data) {
+  std::set<std::string> stores;
+  for (const auto& server : running_servers(data)) {
+    stores.insert(server.store);
+  }
+  if (stores.size() > 1) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("the servers on this machine have different stores ({}): choose one "
+                             "with --store",
+                             fmt::join(stores, ", "))};
+  }
+  if (!stores.empty()) {
+    return *stores.begin();
+  }
+  const auto nodes = find_local_nodes(data);
+  if (!nodes && !data.empty()) {
+    return nodes.error();
+  }
+  for (const auto& node : nodes ? nodes.value() : std::vector<LocalNode>()) {
+    if (uses_a_store(node)) {
+      return store_of_stopped(node);
+    }
+  }
+  if (const auto of_up = user_folder(UserFolder::data) / "up/store";
+      data.empty() && is_there(of_up)) {
+    return of_up.string();
+  }
+  return nodes ? Error{ErrorCode::not_found,
+                       "no server was found on this machine: name the store with --store FOLDER or "
+                       "--store s3://BUCKET/PREFIX"}
+               : nodes.error();
+}
+
+}  // namespace
+
+std::vector<RunningServer> running_servers(const std::string& data) {
+  std::vector<RunningServer> servers;
+  const auto nodes = find_local_nodes(data);
+  for (const auto& node : nodes ? nodes.value() : std::vector<LocalNode>()) {
+    if (const auto store = uses_a_store(node) ? ask_event_store(node.data) : Error{}) {
+      servers.push_back({node.data, store.value()});
+    }
+  }
+  return servers;
+}
+
+Result<std::shared_ptr<store::ObjectStore>> find_store(const std::string& flag,
+                                                       const std::string& data) {
+  const auto named =
+      flag.empty() && data.empty() ? process_variable("HEARTH_STORE__LOCATION") : flag;
+  const auto location = named.empty() ? store_of_machine(data) : expand_home(named);
+  return location ? store::open_store(location.value()) : location.error();
+}
+
+}  // namespace hearth::cli
