@@ -43,3 +43,7 @@ hearth_test(edge
     actors/edge_hello_test.cpp actors/edge_engine_machine_test.cpp actors/edge_machine_test.cpp
     actors/relay_browsers_test.cpp support/golden_file.cpp
   LINKS hearth::edge_machines)
+
+hearth_test(fleet
+  SOURCES actors/fleet_machine_test.cpp
+  LINKS hearth::fleet_machines)

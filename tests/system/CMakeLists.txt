@@ -30,6 +30,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
     prober_test.py access_test.py edge_test.py setup_test.py site_test.py
     acme_test.py https_test.py  # With https_site.py as their fixture.
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
+    fleet_test.py  # With household.py.
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
   cmake_path(GET file STEM stem)
   add_test(NAME system_${stem} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
@@ -59,4 +60,4 @@ add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
 set_property(TEST system_page_test APPEND PROPERTY FIXTURES_REQUIRED web_tools)
 # One waits for several rounds of bills, and the other visits every screen.
-set_tests_properties(system_edge_test system_page_test PROPERTIES TIMEOUT 600)
+set_tests_properties(system_edge_test system_fleet_test system_page_test PROPERTIES TIMEOUT 600)
