@@ -6,7 +6,8 @@ install(DIRECTORY "${PROJECT_SOURCE_DIR}/sim/drills" DESTINATION share/hearth CO
   FILES_MATCHING PATTERN "*.toml")
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION share/doc/hearth COMPONENT hearth)
 install(FILES "${PROJECT_SOURCE_DIR}/README.md" DESTINATION share/doc/hearth COMPONENT hearth)
-install(FILES drills/ssh-systemd.toml DESTINATION share/hearth/inventories COMPONENT hearth)
+install(FILES drills/ssh-systemd.toml drills/kubectl.toml DESTINATION share/hearth/inventories
+  COMPONENT hearth)
 
 install(TARGETS hearth-home LIBRARY DESTINATION lib
   COMPONENT libhearth-home1 NAMELINK_COMPONENT libhearth-home-dev)

@@ -1,0 +1,27 @@
+#!/bin/sh
+# The init container of a directory. It makes the keys, prints the pod's block for nodes.toml, and
+# waits until a root key has signed it into the node list. All other output is a TOML comment.
+#
+#   enrol.sh HOST:PORT
+set -eu
+data=/var/lib/hearth/directory
+cluster=/etc/hearth-cluster
+trap 'exit 1' TERM
+
+[ -e "$data/identity" ] || hearth node init directory --data "$data" >/dev/null
+# Kubernetes may have opened the volume's files to the pod's group, which Hearth refuses.
+chmod 0600 "$data/identity"
+block="$(hearth node show --data "$data" --control-address "$1")"
+id="$(echo "$block" | sed -n 's/^id *= *"\([0-9a-f]*\)".*/\1/p')"
+echo "$block"
+
+is_listed() {
+  hearth cluster nodes "$cluster/node_list" --json 2>/dev/null | grep -q "\"$id\""
+}
+
+told=
+while [ -e "$cluster/hold" ] || ! is_listed; do
+  [ -n "$told" ] || echo "# Waiting for a node list with this directory, and no key 'hold' beside it."
+  told=yes
+  sleep 2
+done

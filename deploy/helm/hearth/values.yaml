@@ -1,0 +1,101 @@
+# One release is one region. Install it with the file of an environment, and a file of your own for
+# the region: docs/operating/kubernetes.md. Addresses and `edge.domain` may use Helm templates.
+
+# 1 to 16 of a-z, 0-9 and '-'.
+region: eu
+# A label on every object. The files of the environments set it.
+environment: dev
+
+image:
+  repository: hearth
+  tag: ""      # The default is the chart's appVersion.
+  digest: ""   # sha256:...; it wins over the tag.
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+
+# You create these objects, so that no secret is in a values file or in Helm's history.
+clusterConfigMap: hearth-cluster  # cluster.toml, node_list and exports.key.pub
+joinSecret: hearth-join           # the key `token`
+
+logLevel: info
+
+store:
+  location: ""  # s3://BUCKET/PREFIX. Without it, each pod has a folder of its own.
+  endpoint: ""  # The URL of an S3 service other than Amazon's.
+  region: ""
+  secret: hearth-store  # the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+
+events:
+  retention: 90d
+  flushInterval: 60s
+  spoolSize: 1GiB
+
+# A container beside the first directory exports the accounts to the store.
+export:
+  enabled: false
+  intervalSeconds: 900
+  offsetSeconds: 0  # Give each region another one, so that their exports take turns.
+
+monitoring:
+  annotations: true  # prometheus.io/scrape and prometheus.io/port
+  podMonitor:        # Needs the Prometheus Operator.
+    enabled: false
+    labels: {}
+
+# Lets deploy/drills/kubectl.toml freeze and kill directories and super-peers.
+drills:
+  enabled: false
+
+directory:
+  replicas: 1
+  # The host under which other regions and households reach the Service of each pod.
+  publicAddress: $(POD_NAME).$(POD_NAMESPACE).svc
+  strikeAfter: 2m
+  service:
+    type: ClusterIP
+    annotations: {}
+  storage:
+    size: 10Gi
+    className: ""
+  resources:
+    requests: {cpu: 250m, memory: 512Mi}
+    limits: {memory: 2Gi}
+  nodeSelector: {}
+  tolerations: []
+
+superPeer:
+  # The host under which homes reach this one pod. It may use $(HOST_IP), $(NODE_NAME), $(POD_IP)
+  # and $(POD_NAME).
+  publicAddress: $(HOST_IP)
+  # Opens the ports 24372 and 24373 on the node, which then runs at most one super-peer.
+  hostPorts: true
+  drainSeconds: 120
+  autoscaling:
+    minReplicas: 2
+    maxReplicas: 10
+    cpuPercent: 60
+    extraMetrics: []  # Further entries of the autoscaler's `metrics`.
+  resources:
+    requests: {cpu: 500m, memory: 512Mi, ephemeral-storage: 2Gi}
+    limits: {memory: 2Gi}
+  nodeSelector: {}
+  tolerations: []
+
+edge:
+  domain: homes.example.net
+  # A kubernetes.io/tls Secret for the bare domain. Without it, the web site has plain HTTP only.
+  tlsSecret: ""
+  drainSeconds: 60
+  service:
+    type: ClusterIP
+    annotations: {}
+  autoscaling:
+    minReplicas: 2
+    maxReplicas: 10
+    cpuPercent: 60
+    extraMetrics: []
+  resources:
+    requests: {cpu: 250m, memory: 256Mi, ephemeral-storage: 2Gi}
+    limits: {memory: 1Gi}
+  nodeSelector: {}
+  tolerations: []
