@@ -1,5 +1,6 @@
 // cluster init|sign|nodes
 
+#include "messages/seal/random.hpp"
 #include "nodes/account/own_device.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
@@ -8,6 +9,7 @@
 #include "nodes/cluster/nodes_file.hpp"
 #include "nodes/link/list_fetch.hpp"
 #include "nodes/support/files.hpp"
+#include "nodes/support/invitation.hpp"
 #include "nodes/support/json_text.hpp"
 #include "nodes/support/node_list_file.hpp"
 #include "nodes/support/terminal.hpp"
@@ -40,6 +42,7 @@ struct TrustFlags {
   std::string cluster;
   std::int64_t days = trust::node_list_life.count();
   std::optional<bool> delegates;
+  std::string invite_file;
   bool json = false;
 };
 
@@ -160,6 +163,41 @@ TrustFlags with_default_files(TrustFlags flags) {
   return flags;
 }
 
+/// Writes the invitation to the directories of `nodes`, with the secret that the file has or a new
+/// one, and returns its sign-up key. It comes before the list, which must not demand a lost secret.
+Result<std::optional<SigningKey>> write_invite_file(const TrustFlags& flags, const Nodes& nodes) {
+  if (flags.invite_file.empty()) {
+    return std::optional<SigningKey>();
+  }
+  const auto cluster = load_cluster(flags.cluster);
+  auto invitation =
+      !cluster ? cluster.error()
+      : is_there(flags.invite_file)
+          ? read_invitation(flags.invite_file)
+          : Invitation{
+                {}, fingerprint_of(cluster.value().roots), seal::random_id<seal::SignUpSecret>()};
+  if (!invitation) {
+    return invitation.error();
+  }
+  auto& [addresses, roots, secret] = invitation.value();
+  if (roots != fingerprint_of(cluster.value().roots)) {
+    return Error{
+        ErrorCode::already_exists,
+        fmt::format("{} invites to other root keys: name another file", flags.invite_file)};
+  }
+  addresses.clear();
+  for (const auto& node : nodes) {
+    if (node.role == Role::directory && addresses.size() < Invitation::addresses_max) {
+      addresses.push_back(node.control.front());
+    }
+  }
+  const auto written =
+      addresses.empty()
+          ? Result<void>()
+          : write_file(flags.invite_file, invitation_text(invitation.value()) + "\n", 0600);
+  return written ? Result(std::optional(seal::sign_up_key_of(secret))) : written.error();
+}
+
 Result<ExitCode> sign(const TrustFlags& given) {
   const auto flags = with_default_files(given);
   auto file = trust::read_nodes_file(flags.nodes);
@@ -178,9 +216,14 @@ Result<ExitCode> sign(const TrustFlags& given) {
   for (const auto& doubt : trust::doubts_about(file.value().nodes)) {
     write_stderr("warning: " + doubt + "\n");
   }
-  const auto done = trust::sign_nodes(
-      {flags.cluster, flags.root, flags.out, std::chrono::days(flags.days), flags.delegates},
-      std::move(file.value().nodes), wall_now());
+  const auto sign_up_key = write_invite_file(flags, file.value().nodes);
+  if (!sign_up_key) {
+    return sign_up_key.error();
+  }
+  const auto done =
+      trust::sign_nodes({flags.cluster, flags.root, flags.out, std::chrono::days(flags.days),
+                         flags.delegates, sign_up_key.value()},
+                        std::move(file.value().nodes), wall_now());
   if (!done) {
     return done.error();
   }
@@ -235,6 +278,8 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
   sign_command->add_flag(
       "--delegate,!--no-delegate", order->delegates,
       "Let the directories renew the list by themselves [as in the list before]");
+  sign_command->add_option("--invite-file", order->invite_file,
+                           "New accounts need the invitation in this file, made if it is missing");
   sign_command->add_option("--days", order->days, "How long it shall be good [30]")
       ->check(CLI::Range(std::int64_t{1}, std::int64_t{node_list_life_max.count()}));
 
