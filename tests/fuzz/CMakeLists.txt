@@ -87,3 +87,5 @@ hearth_fuzz(public_site
   SOURCES fuzz_public_site.cpp SEEDS fuzz/corpus/public_site LINKS hearth::node_https)
 hearth_fuzz(apt_index
   SOURCES fuzz_apt_index.cpp SEEDS fuzz/corpus/apt_index LINKS hearth::node_site)
+hearth_fuzz(event_object
+  SOURCES fuzz_event_object.cpp SEEDS fuzz/corpus/event_object LINKS hearth::node_events)
