@@ -3,6 +3,7 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/role_settings.hpp"
+#include "nodes/cli/store_settings.hpp"
 #include "nodes/events/event_dump.hpp"
 #include "nodes/process/running_nodes.hpp"
 #include "nodes/store/open_store.hpp"
@@ -20,13 +21,13 @@ bool uses_a_store(const LocalNode& node) {
 }
 
 /// The store that a server would use if it were started as usual.
-std::string store_of_stopped(const LocalNode& node) {
+Result<std::string> store_of_stopped(const LocalNode& node) {
   const auto data = absolute_path(node.data.string() + "/.");
   const auto own = data ? data.value() : node.data;
   const auto above = (own / "..").lexically_normal();
   const auto holder = role_of_folder(above);
   if (holder && (holder.value() == "server" || holder.value() == "up")) {
-    return (above / "store").string();
+    return shared_store_location(above, {});
   }
   const auto settings = load_role_settings(node.role, sources_of(node.role));
   const auto configured = settings ? settings.value().text("store.location") : std::string();
@@ -56,9 +57,8 @@ Result<std::string> store_of_machine(const std::string& data) {
       return store_of_stopped(node);
     }
   }
-  if (const auto of_up = user_folder(UserFolder::data) / "up/store";
-      data.empty() && is_there(of_up)) {
-    return of_up.string();
+  if (const auto of_up = user_folder(UserFolder::data) / "up"; data.empty() && is_there(of_up)) {
+    return shared_store_location(of_up, {});
   }
   return nodes ? Error{ErrorCode::not_found,
                        "no server was found on this machine: name the store with --store FOLDER or "
