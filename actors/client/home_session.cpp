@@ -31,6 +31,12 @@ Header header_to(const NodeId& self, const NodeId& node, const char* actor) {
   return header;
 }
 
+bool share_a_region(const seal::NodeList& nodes, const NodeId& one, const NodeId& other) {
+  const auto* first = nodes.find(one);
+  const auto* second = nodes.find(other);
+  return first != nullptr && second != nullptr && first->region == second->region;
+}
+
 }  // namespace
 
 HomeSession::HomeSession(NodeId self, PublicKeys home_keys, NewNumber new_number)
@@ -273,6 +279,11 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
   auto candidates = usable(super_peers);
   std::stable_partition(candidates.begin(), candidates.end(),
                         [this](const auto* super_peer) { return super_peer->node == via_; });
+  // Where super-peers join by token, one that came after the tunnel is there to relieve its region.
+  std::stable_partition(candidates.begin(), candidates.end(), [&](const auto* super_peer) {
+    return nodes.revision > 0 && super_peer->session > peer_->session &&
+           share_a_region(nodes, super_peer->node, via_);
+  });
   if (candidates.empty()) {
     HEARTH_PROBE(true, "client: a stream finds no super-peer");
     return Error{ErrorCode::unreachable, "no super-peer of the home is connected"};
