@@ -58,11 +58,12 @@ Result<std::uint64_t> read_quota(std::string_view text) {
 std::string usage_text(const directory::UsageShown& shown) {
   const auto quota = shown.quota == 0 ? std::string("no limit") : bytes_text(shown.quota);
   return fmt::format(
-      "used      {}\n{}quota     {}{}\n", used_text(shown.used, shown.month),
+      "used      {}\n{}quota     {}{}\n{}", used_text(shown.used, shown.month),
       shown.month_before == 0
           ? std::string()
           : fmt::format("before    {}\n", used_text(shown.used_before, shown.month_before)),
-      quota, shown.is_used_up() ? ", used up" : "");
+      quota, shown.is_used_up() ? ", used up" : "",
+      shown.is_suspended ? "suspended by the operator of the service\n" : "");
 }
 
 std::string usage_json(const directory::UsageShown& shown) {
@@ -71,6 +72,7 @@ std::string usage_json(const directory::UsageShown& shown) {
                       {"toHomes", std::to_string(shown.used.to_homes)},
                       {"quota", shown.quota == 0 ? "null" : std::to_string(shown.quota)},
                       {"usedUp", json_bool(shown.is_used_up())},
+                      {"suspended", json_bool(shown.is_suspended)},
                       {"before", before_json(shown)}});
 }
 

@@ -18,7 +18,7 @@ hearth_layer(node_api FOLDER nodes/api
     json_body.cpp library_arguments.cpp personal_routes.cpp
     rendition_query.cpp
     credential_check.cpp grant_api.cpp grant_front.cpp grant_routes.cpp guess_pacer.cpp
-    session_routes.cpp shared_routes.cpp
+    session_routes.cpp shared_routes.cpp avatar_routes.cpp
   HEADERS
     access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
     capability.hpp embedded_files.hpp item_json.hpp
@@ -29,7 +29,7 @@ hearth_layer(node_api FOLDER nodes/api
     page_routes.hpp
     credential_check.hpp grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp
   PUBLIC hearth::node_http hearth::node_media hearth::node_support
-  PRIVATE hearth::account_text hearth::node_page hearth::node_subsonic
+  PRIVATE hearth::account_text hearth::node_page hearth::node_scan hearth::node_subsonic
     fmt::fmt nlohmann_json::nlohmann_json)
 target_compile_definitions(hearth_node_api PRIVATE "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 target_sources(hearth_node_api PRIVATE "${embedded_source}")

@@ -39,6 +39,7 @@ struct AccountRoute {
 [[nodiscard]] std::span<const AccountRoute> leaving_routes();
 [[nodiscard]] std::span<const AccountRoute> share_routes();
 [[nodiscard]] std::span<const AccountRoute> pairing_routes();
+[[nodiscard]] std::span<const AccountRoute> avatar_routes();
 
 // ---- asking ----
 

@@ -55,6 +55,9 @@ Json profile_json(const directory::AccountShown& account) {
 Json usage_json(const directory::UsageShown& usage) {
   auto json = month_json(usage.month, usage.used);
   json["usedUp"] = usage.is_used_up();
+  if (usage.is_suspended) {
+    json["suspended"] = true;
+  }
   if (usage.quota != 0) {
     json["quota"] = usage.quota;
   }

@@ -135,7 +135,7 @@ void add(http::Router& router, const AccountContext& context, const AccountRoute
 
 void add_account_routes(http::Router& router, const AccountContext& context) {
   for (const auto& routes : {std::span<const AccountRoute>(all_about_the_account), profile_routes(),
-                             leaving_routes(), share_routes(), pairing_routes()}) {
+                             leaving_routes(), share_routes(), pairing_routes(), avatar_routes()}) {
     for (const auto& route : routes) {
       add(router, context, route);
     }

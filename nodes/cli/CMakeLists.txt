@@ -24,7 +24,7 @@ hearth_layer(cli FOLDER nodes/cli
     api_command.cpp
     lan/item_lookup.cpp lan/lan_command.cpp lan/play_commands.cpp lan/visit_commands.cpp
     edge_commands.cpp serve/server_edge.cpp up/edge_tasks.cpp up/test_ca.cpp up/tls_tools.cpp
-    lan/typed_duration.cpp fleet_settings.cpp
+    lan/typed_duration.cpp fleet_settings.cpp store_settings.cpp
     event_settings.cpp store_lookup.cpp
   HEADERS
     account/commands.hpp account/joining.hpp account/page_text.hpp account/qr_text.hpp
@@ -40,13 +40,13 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
     api_command.hpp
     lan/commands.hpp lan/item_lookup.hpp lan/lan_command.hpp lan/typed_duration.hpp
-    serve/server_edge.hpp up/edge_tasks.hpp up/test_ca.hpp up/tls_tools.hpp fleet_settings.hpp
+    serve/server_edge.hpp up/edge_tasks.hpp up/test_ca.hpp up/tls_tools.hpp fleet_settings.hpp store_settings.hpp
     event_settings.hpp store_lookup.hpp
   PUBLIC
     hearth::cli_library hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11
   PRIVATE
     hearth::account_prober fmt::fmt nlohmann_json::nlohmann_json
-    hearth::node_http OpenSSL::SSL PkgConfig::QRENCODE PkgConfig::TOMLPLUSPLUS)
+    hearth::node_store hearth::node_http OpenSSL::SSL PkgConfig::QRENCODE PkgConfig::TOMLPLUSPLUS)
 hearth_alone(account/pair_commands.cpp account/leaving_commands.cpp account/recover_command.cpp
   ready_probe.cpp export/export_command.cpp export/restore_command.cpp
   recovery/recover_command.cpp up/drill_tasks.cpp)

@@ -131,6 +131,7 @@ void add_account_commands(CLI::App& app, Invocation& invocation) {
       account::show_usage);
 
   add_page_commands(*group, invocation, flags);
+  add_suspend_commands(*group, invocation);
 
   auto* devices = app.add_subcommand("device", "Look after the devices of the account");
   devices->require_subcommand(1);

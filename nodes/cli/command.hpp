@@ -49,6 +49,8 @@ void add_export_commands(CLI::App& cluster, Invocation& invocation);
 void add_restore_command(CLI::App& cluster, Invocation& invocation);
 /// quota of the group `cluster`. In quota_command.cpp.
 void add_quota_command(CLI::App& cluster, Invocation& invocation);
+/// suspend|unsuspend of the group `account`. In quota_command.cpp.
+void add_suspend_commands(CLI::App& account, Invocation& invocation);
 /// init|sign|nodes of the group `cluster`. In trust/trust_commands.cpp.
 void add_trust_commands(CLI::App& cluster, Invocation& invocation);
 /// serve and invite. In serve/server_commands.cpp.

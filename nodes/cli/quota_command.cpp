@@ -1,3 +1,5 @@
+#include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/account/usage_text.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cluster/cluster_client.hpp"
@@ -48,7 +50,55 @@ Result<void> quota(const QuotaFlags& flags) {
   return {};
 }
 
+Result<void> set_suspended(const QuotaFlags& flags, bool is_suspended) {
+  using directory::QuotaOrder;
+  const directory::AccountQuota order{
+      flags.account, is_suspended ? QuotaOrder::suspend : QuotaOrder::unsuspend, 0};
+  if (flags.account.empty() || flags.account.size() > limits::name_bytes_max ||
+      !is_utf8(flags.account)) {
+    return Error{ErrorCode::value_invalid,
+                 "give the account's name, of at most 256 bytes of UTF-8"};
+  }
+  const auto client = ClusterClient::find(flags.data);
+  const auto shown = client ? client.value().change(order) : client.error();
+  if (!shown) {
+    const auto& [code, detail] = shown.error();
+    if (kind_of(code) == ErrorKind::malformed) {
+      return Error{ErrorCode::version_unsupported,
+                   "nothing has changed: this directory, or the one that leads the account's "
+                   "group, runs an older version of Hearth. Upgrade it; until then `hearth cluster "
+                   "quota NAME 1B` stops new streams"};
+    }
+    return Error{code, detail.empty() ? std::string(explanation_of(code)) : detail};
+  }
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"account", json_text(flags.account)},
+                                    {"suspended", json_bool(shown.value().is_suspended)}}));
+  } else {
+    fmt::print("{} is {}\n", mask_controls(flags.account),
+               is_suspended ? "suspended: its streams and connections end within a minute"
+                            : "not suspended: it is served again within a minute");
+  }
+  return {};
+}
+
 }  // namespace
+
+void add_suspend_commands(CLI::App& account, Invocation& invocation) {
+  for (const bool suspends : {true, false}) {
+    auto* command = account.add_subcommand(
+        suspends ? "suspend" : "unsuspend",
+        suspends ? "For operators: cut an abusive account off from super-peers and edges"
+                 : "For operators: serve a suspended account again");
+    const auto flags = std::make_shared<QuotaFlags>();
+    command->add_option("account", flags->account, "Its name")->required();
+    command->add_option("--data", flags->data,
+                        "Data folder of a directory of this machine [one of yours that runs]");
+    command->add_flag("--json", flags->json, "Print JSON");
+    command->callback(
+        [flags, suspends, &invocation] { report(invocation, set_suspended(*flags, suspends)); });
+  }
+}
 
 void add_quota_command(CLI::App& cluster, Invocation& invocation) {
   auto* command = cluster.add_subcommand(

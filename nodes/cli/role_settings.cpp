@@ -5,6 +5,7 @@
 #include "nodes/account/page_signer.hpp"
 #include "nodes/cli/event_settings.hpp"
 #include "nodes/cli/fleet_settings.hpp"
+#include "nodes/cli/store_settings.hpp"
 #include "nodes/cluster/edge_domain.hpp"
 #include "nodes/roles/api_login.hpp"
 #include "nodes/support/endpoint_text.hpp"
@@ -41,7 +42,7 @@ Result<std::vector<seal::Endpoint>> endpoints(const Settings& settings, const st
 
 /// What directories, super-peers and edges have in common.
 Result<NodeOptions> server_options(const Settings& settings) {
-  auto options = node_options(settings);
+  auto options = server_node_options(settings);
   const auto events = options ? event_options(settings) : options.error();
   if (!events) {
     return events.error();
@@ -52,6 +53,7 @@ Result<NodeOptions> server_options(const Settings& settings) {
 
 Schema edge_schema() {
   auto schema = common_schema("edge", "24384");
+  schema.push_back(store_setting());
   schema.push_back({"edge", "listen", "listen", true, {"[::]:24375"}, "HOST:PORT for browsers"});
   schema.push_back({"edge",
                     "permit",
@@ -89,6 +91,7 @@ const std::vector<std::string>& role_names() {
 Schema schema_of(const std::string& role) {
   if (role == "directory") {
     auto schema = common_schema(role, "24382");
+    schema.push_back(store_setting());
     schema.push_back({"directory",
                       "listen",
                       "listen",
@@ -101,6 +104,7 @@ Schema schema_of(const std::string& role) {
   }
   if (role == "super-peer") {
     auto schema = common_schema(role, "24381");
+    schema.push_back(store_setting());
     schema.push_back({"super-peer",
                       "listen",
                       "listen",
@@ -157,6 +161,7 @@ ConfigSources sources_of(const std::string& role) {
   }
   if (role == "home" || role == "gateway") {
     sources.foreign_sections.emplace_back("events");
+    sources.foreign_sections.emplace_back("store");
   }
   return sources;
 }

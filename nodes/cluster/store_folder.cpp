@@ -1,14 +1,15 @@
 #include "nodes/cluster/store_folder.hpp"
 
 #include "messages/base/little_endian.hpp"
+#include "nodes/store/open_store.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/unique_fd.hpp"
 
 #include <algorithm>
 #include <cerrno>
 #include <cstdint>
+#include <cstdlib>
 #include <fcntl.h>
-#include <sys/stat.h>
 #include <system_error>
 #include <unistd.h>
 
@@ -25,11 +26,6 @@ class Reader {
       : path_(path),
         file_(::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)),
         open_error_(file_ ? 0 : errno) {}
-
-  [[nodiscard]] std::uint64_t size() const {
-    struct stat status {};
-    return ::fstat(file_.get(), &status) == 0 ? static_cast<std::uint64_t>(status.st_size) : 0;
-  }
 
   /// Errors: `message_malformed` where the file ends before, or it would have more than
   /// `bytes_max`; those of opening it.
@@ -69,10 +65,26 @@ class Reader {
   int open_error_;
 };
 
-Result<StoredFile> read_header(const fs::path& folder, const std::string& file,
+Result<Bytes> header_bytes(store::ObjectStore& folder, const std::string& file) {
+  constexpr auto length_bytes = sizeof(std::uint32_t);
+  auto start = folder.peek(file, length_bytes + replication::export_header_bytes_max, {});
+  if (!start) {
+    return start;
+  }
+  const BytesView bytes = start.value();
+  const std::size_t size = bytes.size() < length_bytes ? 0 : get_le<std::uint32_t>(bytes.data());
+  if (length_bytes + size > bytes.size()) {
+    return Error{ErrorCode::message_malformed,
+                 size > replication::export_header_bytes_max ? "it is damaged" : "it is cut short"};
+  }
+  const auto header = bytes.subspan(length_bytes, size);
+  return Bytes(header.begin(), header.end());
+}
+
+Result<StoredFile> read_header(store::ObjectStore& folder, const store::ObjectInfo& object,
                                const seal::NodeList& list, const ExchangeKey& reader) {
-  Reader content(folder / file);
-  const auto bytes = content.next(replication::export_header_bytes_max);
+  const auto& file = object.key;
+  const auto bytes = header_bytes(folder, file);
   auto header = bytes ? replication::verify_export_header(bytes.value(), list) : bytes.error();
   if (!header) {
     return header.error();
@@ -83,46 +95,99 @@ Result<StoredFile> read_header(const fs::path& folder, const std::string& file,
   if (header.value().reader != reader) {
     return Error{ErrorCode::decryption_failed, "it is sealed to another key"};
   }
-  return StoredFile{content.size(), std::move(header.value())};
+  return StoredFile{object.bytes, std::move(header.value())};
 }
 
-/// Of all that is in it, in order.
-Result<std::vector<std::string>> names_in(const fs::path& folder) {
-  std::vector<std::string> names;
-  std::error_code error;
-  for (fs::directory_iterator file(folder, error), end; !error && file != end;
-       file.increment(error)) {
-    names.push_back(file->path().filename().string());
-  }
-  if (error) {
-    return file_error(error.value(), folder, "cannot read");
-  }
-  std::sort(names.begin(), names.end());
-  return names;
+/// A trouble with TMPDIR must not be taken for a damaged export.
+Error scratch_error(int error_number, const fs::path& folder) {
+  return {ErrorCode::disk_full, file_error(error_number, folder, "cannot write in").detail +
+                                    ": set TMPDIR to a folder with room for one export"};
 }
 
+fs::path scratch_folder() {
+  const auto named = process_variable("TMPDIR");
+  return named.empty() ? "/tmp" : named;
+}
+
+constexpr std::size_t stored_list_bytes_max = std::size_t{1} << 20U;
 constexpr std::string_view list_prefix = "node_list-";
 
 }  // namespace
+
+Result<std::shared_ptr<store::ObjectStore>> open_exports(const std::string& location,
+                                                         const std::string& cluster) {
+  auto whole = store::open_store(location.empty() ? "." : location);
+  return whole ? store::open_store(whole.value()->location() + "/" + cluster,
+                                   {.objects_verify_themselves = true})
+               : std::move(whole);
+}
+
+bool is_outage(const Error& error) {
+  return kind_of(error.code) == ErrorKind::transient || error.code == ErrorCode::not_allowed ||
+         error.code == ErrorCode::disk_full;
+}
+
+Result<ScratchFile> ScratchFile::create() {
+  auto name = (scratch_folder() / "hearth-XXXXXX").string();
+  UniqueFd file(::mkostemp(name.data(), O_CLOEXEC));
+  if (!file) {
+    return scratch_error(errno, scratch_folder());
+  }
+  ::unlink(name.c_str());
+  return ScratchFile(std::move(file));
+}
+
+Result<ScratchFile> ScratchFile::fetch(store::ObjectStore& folder, const std::string& key) {
+  auto name = (scratch_folder() / "hearth-XXXXXX").string();
+  if (::mkdtemp(name.data()) == nullptr) {
+    return scratch_error(errno, scratch_folder());
+  }
+  const auto copy = fs::path(name) / "export";
+  const auto fetched = folder.get_file(key, copy, {transfer_timeout});
+  UniqueFd file(::open(copy.c_str(), O_RDONLY | O_CLOEXEC));
+  const int open_error = errno;
+  std::error_code ignored;
+  fs::remove_all(name, ignored);
+  if (!fetched || !file) {
+    return fetched ? scratch_error(open_error, name) : fetched.error();
+  }
+  return ScratchFile(std::move(file));
+}
+
+Result<void> ScratchFile::append(BytesView bytes) {
+  while (!bytes.empty()) {
+    const auto count = ::write(file_.get(), bytes.data(), bytes.size());
+    if (count < 0 && errno != EINTR) {
+      return scratch_error(errno, scratch_folder());
+    }
+    bytes = bytes.subspan(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
+  }
+  return {};
+}
+
+fs::path ScratchFile::path() const {
+  return "/proc/self/fd/" + std::to_string(file_.get());
+}
 
 std::string list_name(const seal::NodeList& list) {
   return std::string(list_prefix) + std::to_string(list.serial);
 }
 
-Result<std::vector<SignedList>> load_lists(const fs::path& folder, const Cluster& cluster) {
-  const auto names = names_in(folder);
-  if (!names) {
-    return names.error();
+Result<std::vector<SignedList>> load_lists(store::ObjectStore& folder, const Cluster& cluster) {
+  const auto objects = store::list_all(folder, std::string(list_prefix), {});
+  if (!objects) {
+    return objects.error();
   }
   std::vector<SignedList> lists;
-  for (const auto& name : names.value()) {
-    // A FIFO that somebody has put into the store must not be waited for.
-    std::error_code unknown;
-    const bool is_list =
-        name.starts_with(list_prefix) && fs::is_regular_file(folder / name, unknown);
-    auto list = is_list ? load_node_list(folder / name, cluster) : Error{ErrorCode::not_found, ""};
-    if (list && list_name(list.value().list) == name) {
-      lists.push_back(std::move(list.value()));
+  for (const auto& object : objects.value()) {
+    auto bytes = folder.get(object.key, stored_list_bytes_max, {});
+    if (!bytes && is_outage(bytes.error())) {
+      return bytes.error();
+    }
+    auto list =
+        bytes ? seal::verify_node_list(bytes.value(), cluster.roots, WallTime{}) : bytes.error();
+    if (list && list_name(list.value()) == object.key) {
+      lists.push_back({std::move(bytes.value()), std::move(list.value())});
     }
   }
   std::sort(lists.begin(), lists.end(), [](const SignedList& one, const SignedList& other) {
@@ -131,34 +196,47 @@ Result<std::vector<SignedList>> load_lists(const fs::path& folder, const Cluster
   return lists;
 }
 
-Result<std::vector<std::string>> list_files(const fs::path& folder) {
-  auto names = names_in(folder);
-  if (names) {
-    std::erase_if(names.value(), [](const auto& name) { return export_of(name).empty(); });
+Result<std::vector<store::ObjectInfo>> list_files(store::ObjectStore& folder) {
+  auto objects = store::list_all(folder, "", {});
+  if (objects) {
+    std::erase_if(objects.value(), [](const auto& file) { return export_of(file.key).empty(); });
   }
+  return objects;
+}
+
+std::vector<std::string> file_names(const std::vector<store::ObjectInfo>& files) {
+  std::vector<std::string> names(files.size());
+  std::transform(files.begin(), files.end(), names.begin(),
+                 [](const auto& file) { return file.key; });
   return names;
 }
 
-Store read_headers(const fs::path& folder, const std::vector<std::string>& files,
-                   const seal::NodeList& list, const ExchangeKey& reader) {
-  Store store;
+Result<Store> read_headers(store::ObjectStore& folder, const std::vector<store::ObjectInfo>& files,
+                           const seal::NodeList& list, const ExchangeKey& reader) {
+  Store found;
   for (const auto& file : files) {
-    if (is_unfinished(file)) {
+    if (is_unfinished(file.key)) {
       continue;
     }
     auto header = read_header(folder, file, list, reader);
     if (header) {
-      store.files.push_back(std::move(header.value()));
+      found.files.push_back(std::move(header.value()));
+    } else if (is_outage(header.error())) {
+      return header.error();
     } else {
-      store.bad.push_back({file, header.error().detail});
+      found.bad.push_back({file.key, header.error().detail});
     }
   }
-  return store;
+  return found;
 }
 
-Result<void> read_pieces(const fs::path& folder, const StoredFile& file, const seal::Identity& key,
-                         const replication::PieceVisitor& visit) {
-  Reader reader(folder / file_name(file.header));
+Result<void> read_pieces(store::ObjectStore& folder, const StoredFile& file,
+                         const seal::Identity& key, const replication::PieceVisitor& visit) {
+  const auto copy = ScratchFile::fetch(folder, file_name(file.header));
+  if (!copy) {
+    return copy.error();
+  }
+  Reader reader(copy.value().path());
   const auto header = reader.next(replication::export_header_bytes_max);
   auto content = header ? replication::ExportOpener::open(file.header, key)
                         : Result<replication::ExportOpener>(header.error());

@@ -11,6 +11,7 @@
 #include "nodes/process/node_list_keeper.hpp"
 #include "nodes/process/runtime_door.hpp"
 #include "nodes/process/system_clock.hpp"
+#include "nodes/store/object_store.hpp"
 #include "nodes/support/admin_server.hpp"
 #include "nodes/support/commit_thread.hpp"
 #include "nodes/support/daily_purge.hpp"
@@ -271,6 +272,17 @@ Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& option
     state->health.add(state->link_health);
   }
   state->metrics.observe([&health = state->health](Metrics& metrics) { health.publish(metrics); });
+  if (options.store) {
+    state->metrics.describe("hearth_store_requests_total", "Calls to the object store.");
+    state->metrics.observe([store = options.store](Metrics& metrics) {
+      const auto counts = store->counts();
+      for (const auto& [result, count] :
+           {std::pair{"ok", counts.ok}, {"failed", counts.failed}, {"damaged", counts.damaged}}) {
+        metrics.set_counter("hearth_store_requests_total", {{"result", result}},
+                            static_cast<double>(count));
+      }
+    });
+  }
   return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(state)));
 }
 

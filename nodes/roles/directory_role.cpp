@@ -2,6 +2,7 @@
 #include "actors/roles/roles.hpp"
 #include "nodes/events/event_dump.hpp"
 #include "nodes/fleet/admission.hpp"
+#include "nodes/process/avatar_workers.hpp"
 #include "nodes/process/log_copy.hpp"
 #include "nodes/process/node_process.hpp"
 #include "nodes/process/operator_socket.hpp"
@@ -73,12 +74,14 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     return admission.error();
   }
   PasswordWorkers passwords;
+  AvatarWorkers avatars(options.node.store);
   auto actors = directory_actors(
       process.membership(), process.clock(),
       {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit},
       [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
         passwords.work(std::move(wanted), std::move(done));
-      });
+      },
+      {.avatars = options.node.store ? avatars.port() : nullptr});
   actors.insert(actors.end(), admission.value().begin(), admission.value().end());
   actors.push_back(dump.value()->actor());
   auto served = process.start(std::move(actors));
@@ -86,6 +89,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
     served = process.serve({});
   }
   passwords.stop();
+  avatars.stop();
   dump.value()->finish(served);
   process.stop();
   return served ? served : Result<void>(with_way_back(served.error(), options));

@@ -49,12 +49,13 @@ class ExportStore : public ::testing::Test {
   }
   std::filesystem::path path(const std::string& file) const { return folder_.path() / file; }
   Store store() const {
-    return read_headers(folder_.path(), list_files(folder_.path()).value(), directories_of({1, 2}),
-                        identity_of(9).keys.exchange);
+    return read_headers(*objects_, list_files(*objects_).value(), directories_of({1, 2}),
+                        identity_of(9).keys.exchange)
+        .value();
   }
   std::string newest() const { return restorable(store()).chain.back().header.name; }
   Result<void> read(const std::string& name, std::uint8_t key = 9) const {
-    return read_pieces(folder_.path(), chain_to(store(), name).value().back(), identity_of(key),
+    return read_pieces(*objects_, chain_to(store(), name).value().back(), identity_of(key),
                        [](const ExportPiece&) { return Result<void>(); });
   }
   void change(const std::string& file, const std::function<void(Bytes&)>& how) const {
@@ -63,7 +64,11 @@ class ExportStore : public ::testing::Test {
     ASSERT_TRUE(write_file(path(file), bytes, 0600));
   }
 
+  std::vector<std::string> names() const { return file_names(list_files(*objects_).value()); }
+
   test::TempFolder folder_;
+  std::shared_ptr<hearth::store::ObjectStore> objects_ =
+      open_exports(folder_.path().parent_path(), folder_.path().filename()).value();
 };
 
 TEST_F(ExportStore, IsRestoredUpToTheNewest) {
@@ -73,11 +78,11 @@ TEST_F(ExportStore, IsRestoredUpToTheNewest) {
   EXPECT_EQ(found.chain.back().header.name, named(3));
   EXPECT_TRUE(found.missing.empty());
   std::string first;
-  ASSERT_TRUE(read_pieces(folder_.path(), found.chain[1], identity_of(9),
-                          [&first](const ExportPiece& piece) {
-                            first += test::text(piece.bytes) + " ";
-                            return Result<void>();
-                          }));
+  ASSERT_TRUE(
+      read_pieces(*objects_, found.chain[1], identity_of(9), [&first](const ExportPiece& piece) {
+        first += test::text(piece.bytes) + " ";
+        return Result<void>();
+      }));
   EXPECT_EQ(first, named(2) + " other ");
 }
 
@@ -156,21 +161,22 @@ TEST_F(ExportStore, CountsOnFromFilesThatAreNoGoodButFromNoneThatIsMadeUp) {
 }
 
 TEST_F(ExportStore, LooksAtNoFileOfAnotherForm) {
-  const auto before = list_files(folder_.path()).value();
+  const auto before = names();
   for (const auto& name : {std::string("00000009-\x1b[2J.whole"), named(9) + ".whole\n.part",
                            named(9) + "0.whole", std::string("99999998-a.whole"), named(9)}) {
     ASSERT_TRUE(write_file(path(name), std::string_view(), 0600));
   }
-  EXPECT_EQ(list_files(folder_.path()).value(), before);
+  EXPECT_EQ(names(), before);
 }
 
 TEST_F(ExportStore, KeepsOlderNodeListsForWhatOnlyTheyVouchFor) {
   EXPECT_FALSE(needs_older_lists(store(), {}));
-  const auto newer = read_headers(folder_.path(), list_files(folder_.path()).value(),
-                                  directories_of({2}), identity_of(9).keys.exchange);
+  const auto newer = read_headers(*objects_, list_files(*objects_).value(), directories_of({2}),
+                                  identity_of(9).keys.exchange)
+                         .value();
   ASSERT_EQ(newer.bad.size(), 3U);
   EXPECT_TRUE(needs_older_lists(newer, {newer.bad[0].file, newer.bad[1].file}));
-  EXPECT_FALSE(needs_older_lists(newer, list_files(folder_.path()).value()));
+  EXPECT_FALSE(needs_older_lists(newer, names()));
 }
 
 TEST_F(ExportStore, HasTheNodeListsThatARootHasSigned) {
@@ -186,7 +192,7 @@ TEST_F(ExportStore, HasTheNodeListsThatARootHasSigned) {
   sign(10, "node_list-10", root);
   sign(9, "node_list-11", root);
   sign(12, "node_list-12", identity_of(8));
-  const auto lists = load_lists(folder_.path(), cluster).value();
+  const auto lists = load_lists(*objects_, cluster).value();
   ASSERT_EQ(lists.size(), 2U);
   EXPECT_EQ(lists[0].list.serial, 10U);
   EXPECT_EQ(lists[1].list.serial, 9U);
@@ -219,7 +225,7 @@ TEST_F(ExportStore, DropsWhatAnOldWholeStateStandsFor) {
   ASSERT_TRUE(write_file(path(named(1) + ".changes.part"), std::string_view("x"), 0600));
   ASSERT_TRUE(write_file(path("notes"), std::string_view("x"), 0600));
   const auto gone = [this](WallTime now) {
-    return outdated(store(), list_files(folder_.path()).value(), identity_of(1).id, now);
+    return outdated(store(), names(), identity_of(1).id, now);
   };
   EXPECT_TRUE(gone(some_day + outdated_after + day - Millis(1)).empty());
   EXPECT_EQ(gone(some_day + outdated_after + day),
@@ -233,7 +239,7 @@ TEST_F(ExportStore, DropsWhatItsExporterLeftUnfinished) {
   ASSERT_TRUE(write_file(path(own), std::string_view("x"), 0600));
   ASSERT_TRUE(write_file(path("00000004-20270115T080000Z-00000000.whole.part"),
                          std::string_view("x"), 0600));
-  EXPECT_EQ(outdated(store(), list_files(folder_.path()).value(), identity_of(1).id, some_day),
+  EXPECT_EQ(outdated(store(), names(), identity_of(1).id, some_day),
             (std::vector<std::string>{own}));
   EXPECT_EQ(newest(), named(3));
 }

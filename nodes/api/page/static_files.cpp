@@ -23,9 +23,11 @@ http::Response response_with_policy(std::string_view type, const char* caching) 
   http::Response response;
   response.fields.add("content-type", std::string{type});
   response.fields.add("cache-control", caching);
-  // hls.js hands its MediaSource to the video element as a blob: URL.
+  // hls.js hands its MediaSource to the video element as a blob: URL. Avatars are blobs too,
+  // because fetching one needs a header.
   response.fields.add("content-security-policy",
                       "default-src 'self'; media-src 'self' blob:; object-src 'none'; "
+                      "img-src 'self' blob:; "
                       "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
   response.fields.add("referrer-policy", "no-referrer");
   response.fields.add("cross-origin-opener-policy", "same-origin");

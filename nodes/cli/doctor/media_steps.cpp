@@ -239,6 +239,9 @@ Verdict MediaSteps::first_byte() const {
     return {Status::ok, "a byte of media came from the home"};
   }
   const auto error = head ? error_of_problem(head.value().status, body) : head.error();
+  if (error.code == ErrorCode::account_suspended) {
+    return {Status::broken, error.detail, "ask the operator to run `hearth account unsuspend`"};
+  }
   if (error.code == ErrorCode::quota_exceeded) {
     return {Status::broken, error.detail,
             "ask the operator to raise it with `hearth cluster quota`"};

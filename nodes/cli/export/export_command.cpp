@@ -3,13 +3,13 @@
 #include "actors/replication/group_export.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/export/export_text.hpp"
-#include "nodes/cli/library/output_file.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
 #include "nodes/cluster/catching_up.hpp"
 #include "nodes/cluster/key_file.hpp"
 #include "nodes/cluster/store_folder.hpp"
 #include "nodes/process/log_copy.hpp"
 #include "nodes/process/running_nodes.hpp"
+#include "nodes/store/open_store.hpp"
 #include "nodes/support/data_folder.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/node_list_file.hpp"
@@ -43,7 +43,7 @@ struct Exporter {
   seal::Identity identity;
   ExchangeKey key;
   fs::path data;
-  fs::path folder;  ///< In the store, of the cluster.
+  std::shared_ptr<store::ObjectStore> folder;  ///< In the store, of the cluster.
   Cluster cluster;
   SignedList nodes;                ///< The newest: its own, or that of another exporter.
   std::vector<std::string> older;  ///< Files of older ones in the store.
@@ -54,18 +54,22 @@ WallTime wall_now() {
 }
 
 /// The store itself has to be there: else a mount that is missing would be taken for an empty one.
-Result<fs::path> folder_in(const std::string& store, const std::string& cluster) {
-  if (!is_there(store)) {
-    return Error{ErrorCode::not_found, store + " is not there: make it, or mount it"};
+Result<std::shared_ptr<store::ObjectStore>> folder_in(const std::string& location,
+                                                      const std::string& cluster) {
+  auto folder = exports::open_exports(location, cluster);
+  if (!folder || store::is_s3(location)) {
+    return folder;
   }
-  const auto folder = fs::path(store) / cluster;
-  const auto made = make_folder(folder);
-  return made ? Result<fs::path>(folder) : made.error();
+  if (!is_there(expand_home(location))) {
+    return Error{ErrorCode::not_found, location + " is not there: make it, or mount it"};
+  }
+  const auto made = make_folder(folder.value()->location());
+  return made ? std::move(folder) : made.error();
 }
 
 /// What a restore will go by: with a newer list than its own the exporter may have been struck.
 Result<void> follow_store(Exporter& exporter) {
-  auto lists = exports::load_lists(exporter.folder, exporter.cluster);
+  auto lists = exports::load_lists(*exporter.folder, exporter.cluster);
   if (!lists) {
     return lists.error();
   }
@@ -129,14 +133,14 @@ Result<ExportHeader> plan_file(const storage::EventLog& log, const NextExport& n
 /// Of a file that did not get whole nothing is left.
 Result<WrittenFile> write_file_of(const Exporter& exporter, const storage::EventLog& log,
                                   ExportHeader header) {
-  auto file = OutputFile::replace(exporter.folder / exports::file_name(header));
+  auto file = exports::ScratchFile::create();
   if (!file) {
     return file.error();
   }
   WrittenFile written{header, 0, std::vector<std::uint64_t>(header.groups.size())};
   const auto write = [&](const Bytes& bytes) {
     written.bytes += bytes.size();
-    return file.value().write(bytes);
+    return file.value().append(bytes);
   };
   replication::ExportSealer sealer(std::move(header), exporter.identity, exporter.key);
   auto done = write(sealer.begin());
@@ -148,7 +152,9 @@ Result<WrittenFile> write_file_of(const Exporter& exporter, const storage::Event
     written.group_bytes[number] = written.bytes - before;
   }
   done = done ? write(sealer.end()) : done;
-  done = done ? file.value().finish() : done;
+  done = done ? exporter.folder->put_file(exports::file_name(written.header), file.value().path(),
+                                          {exports::transfer_timeout})
+              : done;
   return done ? Result<WrittenFile>(std::move(written)) : done.error();
 }
 
@@ -175,11 +181,8 @@ Result<std::vector<WrittenFile>> write_files(const Exporter& exporter, const sto
 }
 
 /// What can be deleted is told, not what cannot: the next export tries again.
-std::vector<std::string> delete_all(const fs::path& folder, std::vector<std::string> files) {
-  std::erase_if(files, [&folder](const std::string& file) {
-    std::error_code error;
-    return !fs::remove(folder / file, error);
-  });
+std::vector<std::string> delete_all(store::ObjectStore& folder, std::vector<std::string> files) {
+  std::erase_if(files, [&folder](const std::string& file) { return !folder.remove(file, {}); });
   return files;
 }
 
@@ -188,28 +191,31 @@ Result<ExportReport> export_cluster(const Exporter& exporter) {
   const auto client = ClusterClient::find(exporter.data);
   const auto recent = client ? exports::catch_up(client.value()) : Result<void>(client.error());
   const auto copy = recent ? LogCopy::order(exporter.data) : recent.error();
-  const auto names = copy ? exports::list_files(exporter.folder) : copy.error();
-  if (!names) {
-    return names.error();
+  const auto names = copy ? exports::list_files(*exporter.folder) : copy.error();
+  const auto headers = names ? exports::read_headers(*exporter.folder, names.value(),
+                                                     exporter.nodes.list, exporter.key)
+                             : names.error();
+  if (!headers) {
+    return headers.error();
   }
   const auto& self = exporter.identity.id;
-  const auto store =
-      exports::read_headers(exporter.folder, names.value(), exporter.nodes.list, exporter.key);
+  const auto& store = headers.value();
   // First: there may be no room for more.
-  auto deleted = delete_all(exporter.folder, exports::outdated(store, names.value(), self, time));
+  auto deleted = delete_all(
+      *exporter.folder, exports::outdated(store, exports::file_names(names.value()), self, time));
   const auto next = exports::next_export(store, exporter.cluster.groups, self, time);
   // Before the files: who restores checks by it who made them.
-  const auto listed = write_file(exporter.folder / exports::list_name(exporter.nodes.list),
-                                 exporter.nodes.bytes, 0644);
+  const auto listed =
+      exporter.folder->put(exports::list_name(exporter.nodes.list), exporter.nodes.bytes, {});
   auto files = listed ? write_files(exporter, copy.value()->log(), next, time) : listed.error();
   if (!files) {
     return files.error();
   }
   if (!exports::needs_older_lists(store, deleted)) {
-    const auto lists = delete_all(exporter.folder, exporter.older);
+    const auto lists = delete_all(*exporter.folder, exporter.older);
     deleted.insert(deleted.end(), lists.begin(), lists.end());
   }
-  return ExportReport{exporter.cluster.name, exporter.folder, std::move(files.value()),
+  return ExportReport{exporter.cluster.name, exporter.folder->location(), std::move(files.value()),
                       std::move(deleted)};
 }
 
@@ -259,7 +265,7 @@ void add_export_commands(CLI::App& cluster, Invocation& invocation) {
       ->add_option("--data", flags->folder.data,
                    "Data folder of a directory or server that runs on this machine")
       ->required();
-  command->add_option("--to", flags->to, "Folder of the store, which is there")->required();
+  command->add_option("--to", flags->to, "Folder that is there, or s3://BUCKET/PREFIX")->required();
   command->add_option("--key", flags->key, "Public key, FILE.pub of `export-key`")->required();
   command->add_option("--cluster", flags->folder.cluster, "[that of the directory's settings]");
   command->add_option("--node-list", flags->folder.node_list, "[likewise]");

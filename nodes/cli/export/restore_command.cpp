@@ -22,7 +22,6 @@
 namespace hearth::cli {
 namespace {
 
-namespace fs = std::filesystem;
 using exports::NewDirectory;
 using exports::Restorable;
 using exports::RestoreReport;
@@ -55,6 +54,7 @@ struct Scene {
   Target target;
   bool was_done = false;
   RestoreReport report;
+  std::shared_ptr<store::ObjectStore> folder = {};
 };
 
 WallTime wall_now() {
@@ -62,7 +62,8 @@ WallTime wall_now() {
 }
 
 /// Reads `file` to its end, as a restore would.
-Result<void> read_all(const fs::path& folder, const StoredFile& file, const seal::Identity& key) {
+Result<void> read_all(store::ObjectStore& folder, const StoredFile& file,
+                      const seal::Identity& key) {
   const auto& groups = file.header.groups;
   std::vector<SnapshotId> reached;
   std::transform(groups.begin(), groups.end(), std::back_inserter(reached),
@@ -81,23 +82,30 @@ Result<void> read_all(const fs::path& folder, const StoredFile& file, const seal
 }
 
 /// Takes `file` out of `store` if it is damaged.
-void check_content(const fs::path& folder, const StoredFile& file, const seal::Identity& key,
-                   Store& store) {
-  if (const auto read = read_all(folder, file, key); !read) {
+/// An outage is an error: otherwise an older export would be restored in its place.
+Result<void> check_content(store::ObjectStore& folder, const StoredFile& file,
+                           const seal::Identity& key, Store& store) {
+  if (auto read = read_all(folder, file, key); !read) {
+    if (exports::is_outage(read.error())) {
+      return read;
+    }
     store.bad.push_back({exports::file_name(file.header), read.error().detail});
     std::erase_if(store.files, [&file](const auto& other) { return other.header == file.header; });
   }
+  return {};
 }
 
 /// What can be restored, all of which has been read: what is damaged is no part of it.
-exports::Restorable find_whole(const fs::path& folder, Store store, const seal::Identity& key) {
+Result<Restorable> find_whole(store::ObjectStore& folder, Store store, const seal::Identity& key) {
   std::set<std::string> checked;
   while (true) {
     auto found = exports::restorable(store);
     const auto bad_before = store.bad.size();
     for (const auto& file : found.chain) {
-      if (checked.insert(exports::file_name(file.header)).second) {
-        check_content(folder, file, key, store);
+      const bool is_new = checked.insert(exports::file_name(file.header)).second;
+      if (const auto read = is_new ? check_content(folder, file, key, store) : Result<void>();
+          !read) {
+        return read.error();
       }
     }
     if (store.bad.size() == bad_before) {
@@ -107,7 +115,7 @@ exports::Restorable find_whole(const fs::path& folder, Store store, const seal::
 }
 
 /// What is whole by the newest of `lists` by which anything is, and that one's serial.
-Result<std::pair<Restorable, std::uint64_t>> read_store(const fs::path& folder,
+Result<std::pair<Restorable, std::uint64_t>> read_store(store::ObjectStore& folder,
                                                         const Cluster& cluster,
                                                         const std::vector<SignedList>& lists,
                                                         const seal::Identity& key) {
@@ -117,8 +125,12 @@ Result<std::pair<Restorable, std::uint64_t>> read_store(const fs::path& folder,
   }
   std::string why;
   for (const auto& [bytes, list] : lists) {
-    auto found = find_whole(
-        folder, exports::read_headers(folder, names.value(), list, key.keys.exchange), key);
+    auto headers = exports::read_headers(folder, names.value(), list, key.keys.exchange);
+    auto whole = headers ? find_whole(folder, std::move(headers.value()), key) : headers.error();
+    if (!whole) {
+      return whole.error();
+    }
+    auto& found = whole.value();
     if (found.chain.empty()) {
       why = why.empty() && !found.missing.empty()
                 ? fmt::format(": {}: {}", found.missing.back().file, found.missing.back().why)
@@ -134,18 +146,18 @@ Result<std::pair<Restorable, std::uint64_t>> read_store(const fs::path& folder,
                                    groups, cluster.groups)};
   }
   return Error{ErrorCode::not_found,
-               fmt::format("{} has no export that is whole{}", folder.string(), why)};
+               fmt::format("{} has no export that is whole{}", folder.location(), why)};
 }
 
 /// The node lists of before the loss, newest first.
-Result<std::vector<SignedList>> lists_of(const RestoreFlags& flags, const fs::path& folder,
+Result<std::vector<SignedList>> lists_of(const RestoreFlags& flags, store::ObjectStore& folder,
                                          const Cluster& cluster) {
   if (flags.exported_under.empty()) {
     auto lists = exports::load_lists(folder, cluster);
     return lists && lists.value().empty()
                ? Error{ErrorCode::not_found,
                        fmt::format("{} has no node list that a root key of {} has signed",
-                                   folder.string(), cluster.name)}
+                                   folder.location(), cluster.name)}
                : std::move(lists);
   }
   auto list = load_node_list(flags.exported_under, cluster);
@@ -217,10 +229,12 @@ Result<Scene> look(const RestoreFlags& flags) {
   auto cluster = options ? load_cluster(options.value().cluster) : options.error();
   auto key = cluster ? load_identity(flags.key) : cluster.error();
   auto target = key ? target_of(flags, options.value(), cluster.value()) : key.error();
-  if (!target) {
-    return target.error();
+  const auto opened =
+      target ? exports::open_exports(flags.from, cluster.value().name) : target.error();
+  if (!opened) {
+    return opened.error();
   }
-  const auto folder = fs::path(flags.from) / cluster.value().name;
+  auto& folder = *opened.value();
   const auto lists = lists_of(flags, folder, cluster.value());
   auto found =
       lists ? read_store(folder, cluster.value(), lists.value(), key.value()) : lists.error();
@@ -229,7 +243,8 @@ Result<Scene> look(const RestoreFlags& flags) {
   }
   auto& [restorable, serial] = found.value();
   Scene scene{std::move(cluster.value()), key.value(), std::move(target.value()), false, {}};
-  scene.report = {scene.cluster.name, {}, folder, serial, std::move(restorable), {}};
+  scene.report = {scene.cluster.name, {}, folder.location(), serial, std::move(restorable), {}};
+  scene.folder = opened.value();
   if (const auto& directory = scene.target.directory) {
     const auto done = is_done(*directory, scene.report.found.chain.back().header.groups);
     if (!done) {
@@ -257,7 +272,7 @@ Result<void> bring_rows(const Scene& scene) {
       }
       return scene.target.directory->write({std::move(*append.value())});
     };
-    if (auto read = exports::read_pieces(scene.report.folder, file, scene.key, take); !read) {
+    if (auto read = exports::read_pieces(*scene.folder, file, scene.key, take); !read) {
       return Error{read.error().code, exports::file_name(file.header) + ": " + read.error().detail};
     }
   }
@@ -329,7 +344,8 @@ void add_restore_command(CLI::App& cluster, Invocation& invocation) {
   add_stopped_folder_options(*command, flags->folder);
   command->get_option("--data")->required(false)->description(
       "Data folder of the new directory, which is stopped [--dry-run goes without]");
-  command->add_option("--from", flags->from, "Folder of the store")->required();
+  command->add_option("--from", flags->from, "Folder of the store, or s3://BUCKET/PREFIX")
+      ->required();
   command->add_option("--key", flags->key, "Secret key, FILE of `export-key`")->required();
   command->add_option("--exported-under", flags->exported_under,
                       "The node list of before the loss [the newest in the store]");

@@ -1,6 +1,7 @@
 #include "nodes/cli/serve/serve.hpp"
 
 #include "nodes/cli/serve/server_edge.hpp"
+#include "nodes/cli/store_settings.hpp"
 #include "nodes/cli/up/supervisor.hpp"
 #include "nodes/cluster/edge_domain.hpp"
 #include "nodes/cluster/server_folder.hpp"
@@ -209,7 +210,8 @@ Result<int> serve(const ServeFlags& flags) {
   if (entry && flags.address.empty() && !ServerFolder::is_set_up(flags.data)) {
     return needs_address();
   }
-  const auto chosen = entry ? ServerEdge::choose(flags) : entry.error();
+  const auto store = entry ? shared_store_location(flags.data, flags.store) : entry.error();
+  const auto chosen = store ? ServerEdge::choose(flags) : store.error();
   up::Supervisor::block_signals();
   const auto lock = chosen ? DataFolder::open(flags.data, ServerFolder::role) : chosen.error();
   if (const auto free = lock ? chosen.value().check_port() : lock.error(); !free) {
@@ -224,7 +226,8 @@ Result<int> serve(const ServeFlags& flags) {
   if (!admitted || !admitted.value()) {
     return admitted ? Result(static_cast<int>(ExitCode::ok)) : admitted.error();
   }
-  if (const auto prepared = edge.prepare(data); !prepared) {
+  auto prepared = flags.store.empty() ? Result<void>() : remember_store(data, store.value());
+  if (prepared = prepared ? edge.prepare(data) : prepared; !prepared) {
     return prepared.error();
   }
   up::SupervisorOptions options;
@@ -233,6 +236,9 @@ Result<int> serve(const ServeFlags& flags) {
                           process_of("super-peer", data, self, flags, edge)};
   if (edge.is_on()) {
     options.plan.service.push_back(process_of("edge", data, self, flags, edge));
+  }
+  for (auto& process : options.plan.service) {
+    process.arguments.insert(process.arguments.end(), {"--store", store.value()});
   }
   options.all_ready = [&, is_first = true](const auto& /*running*/) mutable {
     return std::exchange(is_first, false) ? announce_server(folder.value(), self, flags, edge)

@@ -107,6 +107,9 @@ void add_serve_commands(CLI::App& app, Invocation& invocation) {
                       "PORT or IP:PORT where the edge listens [--edge-port]. Remembered");
   command->add_option("--data", flags->data, "Folder of its keys and accounts")
       ->capture_default_str();
+  command->add_option("--store", flags->store,
+                      "Folder or s3://BUCKET/PREFIX for avatars, packages and events [`store` in "
+                      "its data folder]. Remembered");
   command->add_option("--invite-file", flags->invite_file,
                       "File to write the invitation to, once it serves");
   command->add_option(

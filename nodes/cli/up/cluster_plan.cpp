@@ -100,6 +100,9 @@ Result<Planner::Started> Planner::begin(const std::string& role, const std::stri
                             "--cluster",   (folder_.path() / "cluster.toml").string(),
                             "--node-list", (folder_.path() / "node_list").string(),
                             "--log-level", options_.log_level};
+  if (role != "home" && role != "gateway" && !options_.store.empty()) {
+    started.plan.arguments.insert(started.plan.arguments.end(), {"--store", options_.store});
+  }
   if (!region.empty()) {
     started.plan.arguments.insert(started.plan.arguments.end(), {"--region", region});
   }

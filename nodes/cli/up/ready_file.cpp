@@ -20,7 +20,7 @@ std::string gateway_url(const std::vector<Running>& running) {
 }
 
 std::string ready_text(const std::vector<Running>& running, std::string_view token,
-                       const std::optional<EdgePlan>& edge) {
+                       const std::optional<EdgePlan>& edge, const std::string& store) {
   auto processes = Json::array();
   for (const auto& [plan, pid, ready] : running) {
     auto listen = Json::array();
@@ -34,11 +34,8 @@ std::string ready_text(const std::vector<Running>& running, std::string_view tok
                          {"admin", to_text(ready.admin)},
                          {"data", plan->data.string()}});
   }
-  Json json{{"version", version},
-            {"status", "ready"},
-            {"gateway", gateway_url(running)},
-            {"token", token},
-            {"processes", std::move(processes)}};
+  Json json{{"version", version}, {"status", "ready"}, {"gateway", gateway_url(running)},
+            {"token", token},     {"store", store},    {"processes", std::move(processes)}};
   if (edge) {
     json["edge"] = {{"url", edge->url},
                     {"address", to_text(edge->address)},

@@ -15,6 +15,7 @@ namespace hearth::cli::up {
 
 /// What programs read to find a cluster: one JSON object. docs/configuration.md has its fields.
 [[nodiscard]] std::string ready_text(const std::vector<Running>& running, std::string_view token,
-                                     const std::optional<EdgePlan>& edge = {});
+                                     const std::optional<EdgePlan>& edge,
+                                     const std::string& store = {});
 
 }  // namespace hearth::cli::up

@@ -3,6 +3,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/ready_probe.hpp"
 #include "nodes/cli/role_settings.hpp"
+#include "nodes/cli/store_settings.hpp"
 #include "nodes/cli/up/cluster_plan.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/cli/up/order.hpp"
@@ -57,6 +58,7 @@ struct UpFlags {
   bool follow_symlinks = false;
   std::string sweep_period;
   bool edge = false;
+  std::string store;
 };
 
 WallTime wall_now() {
@@ -188,7 +190,7 @@ std::string up_summary(const up::Options& options, const up::ClusterPlan& plan,
 /// Tells people and programs that everything serves.
 Result<void> announce(const up::Options& options, const up::ClusterPlan& plan, bool& is_first,
                       const std::vector<up::Running>& running) {
-  const auto text = up::ready_text(running, plan.token, plan.edge);
+  const auto text = up::ready_text(running, plan.token, plan.edge, options.store);
   if (!options.ready_file.empty()) {
     if (auto written = write_file(options.ready_file, text, 0600); !written) {
       return written;
@@ -261,6 +263,11 @@ Result<int> run_up(const UpFlags& flags) {
   if (!options) {
     return options.error();
   }
+  const auto store = shared_store_location(options.value().data, flags.store);
+  if (!store) {
+    return store.error();
+  }
+  options.value().store = store.value();
   up::Supervisor::block_signals();
   auto folder = DataFolder::open(options.value().data, "up");
   if (!folder) {
@@ -270,7 +277,10 @@ Result<int> run_up(const UpFlags& flags) {
   if (auto free = up::check_free(options.value().http); !free && !options.value().subnet) {
     return free.error();
   }
-  auto plan = up::prepare_cluster(options.value(), *folder.value(), wall_now());
+  const auto remembered =
+      flags.store.empty() ? Result<void>() : remember_store(options.value().data, store.value());
+  auto plan = remembered ? up::prepare_cluster(options.value(), *folder.value(), wall_now())
+                         : remembered.error();
   if (!plan) {
     return plan.error();
   }
@@ -358,6 +368,9 @@ void add_up_command(CLI::App& app, Invocation& invocation) {
   command->add_option("--http", flags->http, "HOST:PORT of the gateway")->capture_default_str();
   command->add_flag("--edge", flags->edge,
                     "Also run an edge and a throw-away CA, and serve the home over HTTPS");
+  command->add_option(
+      "--store", flags->store,
+      "Folder or s3://BUCKET/PREFIX of the servers [`store` in --data]. Remembered");
   command->add_option("--dlna", flags->dlna, "Serve every TV and radio on INTERFACE, or auto");
   command->add_option("--dlna-profiles", flags->dlna_profiles, "File with further device profiles");
   command->add_flag("--follow-symlinks", flags->follow_symlinks, "Also serve symlinked folders");

@@ -25,6 +25,8 @@ export const refusals = signal(0);
 const patienceMs = 30_000;
 
 const remedies: Record<string, string> = {
+  account_suspended:
+    "The account of this device or of the home is suspended. Contact the server's operator.",
   capability_invalid: "The address of this file is no longer valid. Load the page again.",
   converter_missing: "The home cannot convert this file. Install FFmpeg on the home's computer.",
   home_offline: "The home is offline. Check that its computer is on and connected.",
@@ -64,6 +66,8 @@ export function messageOf(error: unknown): string {
 interface Options {
   method?: string;
   body?: unknown;
+  /** Sent as it is, in place of a JSON body. */
+  file?: Blob;
   headers?: Record<string, string>;
 }
 
@@ -74,7 +78,7 @@ export async function request(path: string, options: Options = {}): Promise<Resp
   const timer = setTimeout(() => abort.abort(), patienceMs);
   const response = await fetch(`/api/v1${path}`, {
     method: options.method,
-    body,
+    body: options.file ?? body,
     signal: abort.signal,
     // A change made while the tab closes must still arrive. Browsers allow that up to 64 KiB.
     keepalive: document.hidden && body !== undefined && body.length < 60_000,

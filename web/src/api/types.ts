@@ -66,7 +66,7 @@ export interface Home {
   online: boolean;
   scan: Progress;
   accountEvents?: number;
-  owner?: { name: string };
+  owner?: { account: string; name: string };
 }
 
 export type Ability =

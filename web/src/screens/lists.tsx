@@ -11,6 +11,7 @@ import { playAll, shuffleAll } from "../player/commands";
 import { chosenHome } from "../state/preferences";
 import { replace, route } from "../state/router";
 import { home, homeId, homes, signedIn } from "../state/session";
+import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { askName } from "../ui/dialog";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
@@ -96,6 +97,7 @@ export function StartScreen() {
   const isLoading = !error && lists.some(({ list }) => list.total === undefined);
   const isOutdated =
     error instanceof ApiError && ["home_outdated", "item_unknown"].includes(error.code);
+  const owner = home.value?.owner;
   const retry = () => lists.forEach(({ list }) => list.refresh());
   return (
     <>
@@ -104,8 +106,11 @@ export function StartScreen() {
           <HomeChooser />
         </div>
       </Heading>
-      {(signedIn()?.kind === "guest" || home.value?.owner) && (
-        <p class="about">This library is shared with you. You see what its owner has chosen.</p>
+      {(signedIn()?.kind === "guest" || owner) && (
+        <p class="about with-avatar">
+          {owner && <Avatar name={owner.name} path={`/avatars/${owner.account}`} />}
+          This library is shared with you. You see what its owner has chosen.
+        </p>
       )}
       {isOutdated && (
         <Empty icon={mdiFolder}>

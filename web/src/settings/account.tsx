@@ -6,6 +6,7 @@ import { can } from "../state/session";
 import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { OwnAvatar } from "./avatar";
 import { DevicesPanel, PairingPanel } from "./devices";
 import { deviceName, fetchHousehold, friendName, type Household } from "./household";
 import { Join, RecoveryKey, useSetup } from "./join";
@@ -56,12 +57,24 @@ function Events({ household, cursor }: { household: Household; cursor?: string }
   );
 }
 
+interface MonthUsage {
+  toPlayers: number;
+  toHomes: number;
+  quota?: number;
+  usedUp: boolean;
+  suspended?: boolean;
+}
+
 /** Shows nothing where the usage is not available, as on a device that only looks. */
 function Usage() {
-  const { value } = useLoad(() =>
-    get<{ toPlayers: number; toHomes: number; quota?: number; usedUp: boolean }>("/account/usage"),
-  );
+  const { value } = useLoad(() => get<MonthUsage>("/account/usage"));
   if (!value) return null;
+  if (value.suspended)
+    return (
+      <p class="problem">
+        This account is suspended, so it plays only at home. Contact the server's operator.
+      </p>
+    );
   return (
     <p class={value.usedUp ? "problem" : undefined}>
       Relayed this month: {bytes(value.toPlayers + value.toHomes)}
@@ -79,6 +92,7 @@ function Account() {
     return (
       <>
         <Panel title={name}>
+          <OwnAvatar {...household.account} />
           <p>
             All devices of this account show these words: <strong>{words}</strong>
           </p>

@@ -4,6 +4,7 @@ import { get, send, withQuery } from "../api/client";
 import { when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
+import { Avatar } from "../ui/avatar";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
@@ -28,6 +29,7 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
   return (
     <Entry
       title={what}
+      picture={<Avatar name={grantee} path={`/avatars/${account.id}`} />}
       about={`With ${grantee}, ${expiresAt ? `until ${when(expiresAt)}` : "without an end"}`}
     >
       {household.account.manages && (

@@ -12,13 +12,15 @@ export function Panel({ title, children }: { title: string; children: ComponentC
 interface EntryProps {
   title: string;
   about?: string;
+  picture?: ComponentChildren;
   children?: ComponentChildren;
 }
 
 /** A line of a short list, such as a device with its buttons. It belongs in a `ul.entries`. */
-export function Entry({ title, about, children }: EntryProps) {
+export function Entry({ title, about, picture, children }: EntryProps) {
   return (
     <li>
+      {picture}
       <span class="words">
         <span class="title">{title}</span>
         {about && <span class="about">{about}</span>}

@@ -1,0 +1,86 @@
+// The account's picture: shown, chosen and removed.
+
+import { useRef, useState } from "preact/hooks";
+import { get, request, send } from "../api/client";
+import { useLoad } from "../lib/use_load";
+import { complain, tell } from "../state/notices";
+import { Avatar } from "../ui/avatar";
+import { Button } from "../ui/controls";
+import type { Household } from "./household";
+
+const fileBytesMax = 50_000_000;
+/** The API's limit for a request. */
+const uploadBytesMax = 65_536;
+const sidePixels = 256;
+
+/** Cuts the middle square out of a picture and scales it down, so that a photo fits a request. */
+async function shrink(file: File): Promise<Blob> {
+  if (file.size > fileBytesMax) throw new Error("This file is over 50 MB. Choose a smaller one.");
+  const picture = await createImageBitmap(file).catch(() => undefined);
+  const canvas = document.createElement("canvas");
+  const context = canvas.getContext("2d");
+  if (picture && context) {
+    const side = Math.min(picture.width, picture.height);
+    const [left, top] = [(picture.width - side) / 2, (picture.height - side) / 2];
+    canvas.width = canvas.height = sidePixels;
+    context.fillStyle = "white";
+    context.fillRect(0, 0, sidePixels, sidePixels);
+    context.imageSmoothingQuality = "high";
+    context.drawImage(picture, left, top, side, side, 0, 0, sidePixels, sidePixels);
+    picture.close();
+    for (const quality of [0.95, 0.7]) {
+      const jpeg = await new Promise<Blob | null>((made) =>
+        canvas.toBlob(made, "image/jpeg", quality),
+      );
+      if (jpeg && jpeg.size <= uploadBytesMax) return jpeg;
+    }
+  }
+  throw new Error("This is not a picture that can be read. Choose a JPEG, PNG, WebP or GIF.");
+}
+
+export function OwnAvatar({ name, manages }: Household["account"]) {
+  const profile = useLoad(() => get<{ avatar?: string }>("/account/profile"));
+  const chooser = useRef<HTMLInputElement>(null);
+  const [isBusy, setBusy] = useState(false);
+  const id = profile.value?.avatar;
+  const upload = async (file: File) => {
+    await request("/account/avatar", { method: "PUT", file: await shrink(file) });
+    tell("The picture is saved.");
+    profile.reload();
+  };
+  const onChosen = (input: HTMLInputElement) => {
+    const file = input.files?.[0];
+    input.value = "";
+    if (!file) return;
+    setBusy(true);
+    upload(file)
+      .catch(complain)
+      .finally(() => setBusy(false));
+  };
+  const remove = async () => {
+    await send("DELETE", "/account/avatar");
+    tell("The picture is removed.");
+    profile.reload();
+  };
+  return (
+    <div class="with-avatar">
+      <Avatar name={name} path={id && "/account/avatar"} version={id} isLarge />
+      {manages && (
+        <>
+          <input
+            ref={chooser}
+            type="file"
+            accept="image/*"
+            aria-label="Avatar"
+            hidden
+            onChange={(event) => onChosen(event.currentTarget)}
+          />
+          <Button disabled={isBusy} onClick={() => chooser.current?.click()}>
+            {id ? "Change picture" : "Add a picture"}
+          </Button>
+          {id && <Button onClick={remove}>Remove picture</Button>}
+        </>
+      )}
+    </div>
+  );
+}
