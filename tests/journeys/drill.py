@@ -12,7 +12,7 @@ from pathlib import Path
 
 import network
 from household import MEDIA
-from machine import SOURCE, Machine, eventually, run, step
+from machine import AS_USER, SOURCE, Machine, eventually, run, step
 from systemd_server import USER, SystemdServer, control_group, make_key
 
 SERVERS = {"us": "192.0.2.1", "eu": "192.0.2.2", "ap": "192.0.2.3"}
@@ -53,7 +53,7 @@ class Rehearsal:
         # ssh finds its files by the user database, so the operator gets a user of their own.
         (work / "passwd").write_text(f"operator:x:1000:1000::{work}/operator:/bin/sh\n")
         as_user = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/passwd && exec "$@"',
-                   work / "passwd", "unshare", "--map-user=1000", "--map-group=1000"]
+                   work / "passwd", *AS_USER]
         self.operator, self.home = (
             Machine(work / name, enter=network.enter("operator") + as_user,
                     path=f"{self.installed}/usr/bin:/usr/bin") for name in ("operator", "home"))

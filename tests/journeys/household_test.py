@@ -10,7 +10,7 @@ from pathlib import Path
 
 from cluster import free_port
 from household import Household, digest, stored_list
-from machine import PATIENCE_S, Machine, eventually, run, step
+from machine import AS_USER, PATIENCE_S, Machine, eventually, run, step
 
 SLEEP_S = 5
 DRIFT_S = 60  # Longer than a ticket lasts, so none is valid until the home corrects its time.
@@ -21,7 +21,7 @@ class HouseholdTest(unittest.TestCase):
         work = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         programs = Path(os.environ["HEARTH_PROGRAM"]).parent
         # Root's data folders are in /var/lib, so root appears to the program as an ordinary user.
-        enter = ["unshare", "--map-user=1000", "--map-group=1000"] if os.geteuid() == 0 else []
+        enter = AS_USER if os.geteuid() == 0 else []
         with Household(*(Machine(work / name, enter=enter, path=programs)
                          for name in ("server", "home", "laptop", "friend"))) as household:
             self.go_through(household)

@@ -11,6 +11,8 @@ from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
 PATIENCE_S = 60
+# Root keeps its data in /var/lib/hearth, which the machines of a journey would share.
+AS_USER = ["unshare", "--map-user=1000", "--map-group=1000"]
 
 
 def run(*command, code=0, **options):

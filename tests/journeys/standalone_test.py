@@ -8,7 +8,7 @@ from pathlib import Path
 
 from home_api import HomeApi
 from household import TRACK, digest, fetch
-from machine import Machine, eventually
+from machine import AS_USER, Machine, eventually
 
 LINK = r"Open (http://\S+)\n"
 USAGE, CONFLICT, UNREACHABLE = 2, 4, 6
@@ -26,7 +26,7 @@ class StandaloneTest(unittest.TestCase):
 
     def machine(self, name):
         # Root's data folders are in /var/lib, so root appears to the program as an ordinary user.
-        enter = ["unshare", "--map-user=1000", "--map-group=1000"] if os.geteuid() == 0 else []
+        enter = AS_USER if os.geteuid() == 0 else []
         machine = Machine(self.work / name, enter=enter,
                           path=Path(os.environ["HEARTH_PROGRAM"]).parent)
         self.addCleanup(machine.close)

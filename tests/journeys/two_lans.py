@@ -11,7 +11,7 @@ import os
 from pathlib import Path
 
 import network
-from machine import Machine, eventually, run
+from machine import AS_USER, Machine, eventually, run
 
 FRIENDS_ROUTER = "192.168.2.1"
 FRIENDS_LAN = {"guest": "192.168.2.2", "tv": "192.168.2.3", "radio": "192.168.2.4",
@@ -70,10 +70,9 @@ class Site:
             print(f"\n--- {log}\n{log.read_text(errors='replace')[-2000:]}")
 
     def machine(self, name, host):
-        as_user = ["unshare", "--map-user=1000", "--map-group=1000"]
         path = f"{Path(os.environ['HEARTH_PROGRAM']).parent}:/usr/bin"
         self.machines.append(
-            Machine(self.work / name, enter=network.enter(host) + as_user, path=path))
+            Machine(self.work / name, enter=network.enter(host) + AS_USER, path=path))
         return self.machines[-1]
 
     def start_servers(self):

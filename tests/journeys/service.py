@@ -1,0 +1,43 @@
+"""Runs the service in three regions with its real engines. See README.md beside it.
+
+The parts are `engines`, `regions` and `upgrade`. Without an argument all of them run.
+"""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import network
+from machine import SOURCE, run, step
+from service_regions import run_regions
+from service_upgrade import run_upgrade
+
+
+def run_engine_tests(_work):
+    for test in sorted((SOURCE / "tests/service").glob("*_test.py")):
+        with step(f"tests/service/{test.name}"):
+            ended = subprocess.run([SOURCE / "tests/system/own_loopback.sh", sys.executable, "-B",
+                                    test], capture_output=True, text=True, check=False)
+            assert ended.returncode == 0, ended.stdout + ended.stderr
+
+
+PARTS = {"engines": run_engine_tests, "regions": run_regions, "upgrade": run_upgrade}
+
+
+def main(work):
+    os.umask(0o022)
+    work.chmod(0o755)
+    Path("/proc/sys/net/ipv4/ip_forward").write_text("1")
+    run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/run")
+    for name in os.environ["HEARTH_JOURNEY_PARTS"].split():
+        (work / name).mkdir()
+        PARTS[name](work / name)
+
+
+if __name__ == "__main__":
+    if sys.argv[1:2] != ["--inside"]:
+        if not PARTS.keys() >= set(sys.argv[1:]):
+            sys.exit(f"choose from: {' '.join(PARTS)}")
+        os.environ["HEARTH_JOURNEY_PARTS"] = " ".join(sys.argv[1:] or PARTS)
+    network.run_isolated(main)
