@@ -13,7 +13,7 @@ import urllib.request
 
 from cluster import in_background, padded_film, wait_for
 from founding_test import AUTH, CONFLICT, USAGE, Site
-from household import Household
+from paired_household import Household
 
 
 class FleetCase(unittest.TestCase):
@@ -184,7 +184,7 @@ class StreamTest(FleetCase):
         old = self.join("old").ready()
         media = self.site.work / "media"
         media.mkdir()
-        film = padded_film(media / "Long.mp4", 128)
+        film = padded_film(media / "Long.mp4", 192)
         household = Household(self.site.work / "ann", self.site.root, media)
         self.addCleanup(household.close)
         household.join()
@@ -203,8 +203,6 @@ class StreamTest(FleetCase):
         wait_for("the stream", lambda: old.metric("hearth_splice_active") == 1)
         began = time.monotonic()
         new = self.join("new").ready()
-        old.process.terminate()
-        wait_for("the old one to be unready", lambda: readiness(old) == 503, 3)
 
         def carries():
             with household.open(item) as answer:
@@ -212,6 +210,8 @@ class StreamTest(FleetCase):
             return new.metric("hearth_splice_bytes_total") > 0
 
         wait_for("a stream through the new one", carries, 30 - (time.monotonic() - began), 1)
+        old.process.terminate()
+        wait_for("the old one to be unready", lambda: readiness(old) == 503, 3)
         carried = []
 
         def has_exited():

@@ -1,0 +1,166 @@
+"""The Helm chart against a real kube-apiserver over etcd. No pod runs here: see pods_test.py."""
+
+import json
+import os
+import secrets
+import subprocess
+import tempfile
+import tomllib
+import unittest
+from pathlib import Path
+
+from cluster import PROGRAM, free_port, wait_for
+from pods import CHART, render, run
+
+ENVIRONMENTS = ("dev", "integration", "test", "stage", "production")
+
+
+def of_kind(objects, *kinds):
+    return [each for each in objects if each["kind"] in kinds]
+
+
+def workloads(objects):
+    return of_kind(objects, "StatefulSet", "Deployment")
+
+
+class ApiServerTest(unittest.TestCase):
+    @classmethod
+    def start(cls, *command):
+        with (cls.work / f"{command[0]}.log").open("wb") as log:
+            process = subprocess.Popen([*map(str, command)], stdout=log, stderr=log)
+        cls.addClassCleanup(process.wait)
+        cls.addClassCleanup(process.kill)
+        return process
+
+    @classmethod
+    def setUpClass(cls):
+        cls.work = work = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        etcd, peer, port = (f"http://127.0.0.1:{free_port()}", f"http://127.0.0.1:{free_port()}",
+                            free_port())
+        token = secrets.token_hex(16)
+        (work / "tokens").write_text(f"{token},admin,1,system:masters\n")
+        run("openssl", "genrsa", "-out", work / "accounts.key", "2048")
+        cls.start("etcd", f"--data-dir={work}/etcd", f"--listen-client-urls={etcd}",
+                  f"--advertise-client-urls={etcd}", f"--listen-peer-urls={peer}")
+        server = cls.start(
+            "kube-apiserver", f"--etcd-servers={etcd}", f"--secure-port={port}",
+            "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", f"--cert-dir={work}",
+            "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",
+            f"--token-auth-file={work}/tokens", "--service-account-issuer=https://hearth.test",
+            f"--service-account-key-file={work}/accounts.key",
+            f"--service-account-signing-key-file={work}/accounts.key")
+        (work / "config").touch(0o600)
+        (work / "config").write_text(json.dumps({
+            "apiVersion": "v1", "kind": "Config", "current-context": "test",
+            "clusters": [{"name": "test", "cluster": {
+                "server": f"https://127.0.0.1:{port}",
+                "certificate-authority": f"{work}/apiserver.crt"}}],
+            "users": [{"name": "test", "user": {"token": token}}],
+            "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}))
+        cls.environment = {"PATH": os.environ["PATH"], "HOME": str(work),
+                           "KUBECONFIG": str(work / "config")}
+        wait_for("the API server", lambda: server.poll() is not None or cls.call(
+            "kubectl", "get", "--raw", "/readyz").returncode == 0, 120, 1)
+        if server.poll() is not None:
+            raise AssertionError((work / "kube-apiserver.log").read_text()[-2000:])
+
+    @classmethod
+    def call(cls, *command, objects=None):
+        listed = json.dumps({"apiVersion": "v1", "kind": "List", "items": objects})
+        return subprocess.run([*map(str, command)], env=cls.environment, input=listed, text=True,
+                              capture_output=True, timeout=120, check=False)
+
+    def create(self, namespace, objects, *flags):
+        return self.call("kubectl", "create", "-n", namespace, "--validate=strict", "-f", "-",
+                         *flags, objects=objects)
+
+    def make_namespace(self, name, level):
+        labels = {"pod-security.kubernetes.io/enforce": level}
+        made = self.create(name, [
+            {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": labels}},
+            {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "default"}}])
+        self.assertEqual(made.returncode, 0, made.stderr)
+
+    def test_it_accepts_all_five_environments(self):
+        for name in ENVIRONMENTS:
+            with self.subTest(name):
+                self.make_namespace(name, "privileged")
+                made = self.create(name, render(name, namespace=name))
+                self.assertEqual((made.returncode, made.stderr), (0, ""))
+
+    def test_helm_installs_and_upgrades_a_region(self):
+        for tag in ("one", "two"):
+            done = self.call("helm", "upgrade", "--install", "hearth", CHART, "-n", "us",
+                             "--create-namespace", "-f", CHART / "values-production.yaml",
+                             "--set", f"region=us,image.tag={tag},edge.tlsSecret=site")
+            self.assertEqual(done.returncode, 0, done.stderr)
+        shown = self.call("kubectl", "get", "-n", "us", "statefulsets,deployments", "-o", "json")
+        self.assertEqual([each["spec"]["template"]["spec"]["containers"][0]["image"]
+                          for each in json.loads(shown.stdout)["items"]], ["hearth:two"] * 3)
+
+    def test_only_host_ports_keep_its_pods_from_the_restricted_standard(self):
+        self.make_namespace("restricted", "restricted")
+
+        def create_pods(values):
+            pods = []
+            for each in workloads(render("production", values)):
+                template = each["spec"]["template"]
+                template["metadata"]["name"] = each["metadata"]["name"]
+                template["spec"]["volumes"] += [
+                    {"name": claim["metadata"]["name"], "persistentVolumeClaim": {"claimName": "a"}}
+                    for claim in each["spec"].get("volumeClaimTemplates", [])]
+                pods.append({"apiVersion": "v1", "kind": "Pod", **template})
+            return self.create("restricted", pods, "--dry-run=server")
+
+        self.assertEqual(create_pods({"superPeer": {"hostPorts": False}}).stderr, "")
+        self.assertIn("hostPort", create_pods({}).stderr)
+
+
+class RenderingTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.rendered = {name: render(name) for name in ENVIRONMENTS}
+
+    def test_all_environments_run_one_image_and_hold_no_secret(self):
+        objects = [each for rendered in self.rendered.values() for each in rendered]
+        self.assertEqual(of_kind(objects, "Secret"), [])
+        self.assertEqual(len({container["image"] for each in workloads(objects) for container in
+                              each["spec"]["template"]["spec"]["containers"]}), 1)
+
+    def test_hearth_accepts_every_configuration(self):
+        work = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for name, objects in self.rendered.items():
+            for each in of_kind(objects, "ConfigMap"):
+                role = each["metadata"]["labels"]["app.kubernetes.io/component"]
+                with self.subTest(name, role=role):
+                    (work / "role.toml").write_text(each["data"][f"{role}.toml"])
+                    run(PROGRAM, "config", "check", role, "--file", work / "role.toml",
+                        env={"HOME": str(work), "HEARTH_SUPER_PEER__PUBLIC": "192.0.2.1"})
+
+    def test_a_drain_fits_into_the_grace_period(self):
+        for objects in self.rendered.values():
+            maps = {each["metadata"]["name"]: each["data"]
+                    for each in of_kind(objects, "ConfigMap")}
+            for each in of_kind(objects, "Deployment"):
+                name = each["metadata"]["name"]
+                role = name.removeprefix("hearth-")
+                drain = tomllib.loads(maps[name][f"{role}.toml"])[role]["drain_time"]
+                grace = each["spec"]["template"]["spec"]["terminationGracePeriodSeconds"]
+                self.assertGreater(grace, int(drain.removesuffix("s")) + 30)
+                self.assertNotIn("replicas", each["spec"], "an upgrade would undo the autoscaler")
+
+    def test_production_cannot_be_drilled_by_accident(self):
+        self.assertNotIn("fault.sh", json.dumps(self.rendered["production"]))
+
+    def test_bad_values_are_refused(self):
+        for values, words in [({"region": "Europe West"}, "region"),
+                              ({"superpeer": {}}, "superpeer"),
+                              ({"store": {"location": "/srv/store"}}, "location"),
+                              ({"store": {"location": ""}}, "needs store.location"),
+                              ({"edge": {"autoscaling": {"minReplicas": 99}}}, "maxReplicas")]:
+            with self.assertRaisesRegex(AssertionError, f"Error(?s:.*){words}"):
+                render("production", values)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,106 @@
+"""One region of the chart, run from the image's files as docs/operating/kubernetes.md says.
+
+HEARTH_IMAGE names the OCI layout [build/image]. HEARTH_ROOTFS may name an unpacked copy, and
+HEARTH_FRESH a folder with newer programs.
+"""
+
+import os
+import shutil
+import tempfile
+import unittest
+from pathlib import Path
+
+from chart_cluster import Operator, Region
+from cluster import wait_for
+from paired_household import Household
+from pods import CHART, Image, Lan
+from seaweed import Seaweed
+
+FAULT = ("sh", "/etc/hearth/fault.sh")
+
+
+class PodsTest(unittest.TestCase):
+    def setUp(self):
+        work = Path(tempfile.mkdtemp(prefix="hearth-pods-"))
+        self.addCleanup(shutil.rmtree, work)
+        image = Image(os.environ.get("HEARTH_IMAGE", CHART.parents[2] / "build" / "image"),
+                      os.environ.get("HEARTH_ROOTFS", work / "rootfs"),
+                      os.environ.get("HEARTH_FRESH"))
+        lan = Lan("10.77.1")
+        self.addCleanup(lan.close)
+        store = self.enterContext(Seaweed(work / "s3", host=lan.address))
+        self.region = Region("eu", work, image, lan, store, values={
+            "directory": {"replicas": 2}, "export": {"intervalSeconds": 5},
+            "edge": {"drainSeconds": 2}})
+        self.addCleanup(self.region.close)
+        self.operator = Operator(work, [self.region]).found(groups=2)
+        self.household = Household(work / "household", self.operator.root)
+        self.addCleanup(self.household.close)
+
+    def test_a_region_is_founded_scaled_drilled_and_restored(self):
+        self.check_confinement()
+        self.household.join()
+        self.household.wait_until_it_plays()
+        self.check_scaling()
+        self.check_faults()
+        self.check_restore()
+        for pod in reversed(self.region.all_pods()[:2] + self.region.pods["edge"]):
+            self.assertEqual(self.region.remove(pod), 0, pod.log())
+
+    def check_confinement(self):
+        for pod in self.region.all_pods():
+            self.assertEqual(pod.exec("id", "-un").stdout, b"hearth\n")
+            self.assertIn(b"Read-only", pod.exec("touch", "/var/tmp/x", check=False).stderr)
+            self.assertTrue(pod.probe("startupProbe") and pod.probe("livenessProbe"))
+            self.assertTrue(pod.address("admin").endswith(
+                pod.metadata["annotations"]["prometheus.io/port"]))
+            self.assertIn("hearth_build_info", pod.get("/metrics")[1])
+        self.assertEqual(self.region.pods["edge"][0].get("/healthz?region=eu", "web")[0], 200)
+
+    def check_scaling(self):
+        def listed():
+            return {node["control"][0] for node in self.operator.listed("super-peer")}
+
+        first, second = self.region.pods["super-peer"]
+        third = self.region.add("super-peer").wait_ready(30)
+        wait_for("three", lambda: listed() == {
+            pod.address("control") for pod in (first, second, third)}, 10, 0.5)
+        self.assertEqual(self.region.remove(first), 0)
+        wait_for("two", lambda: listed() == {pod.address("control") for pod in (second, third)},
+                 10, 0.5)
+        self.household.wait_until_it_plays()
+
+    def check_faults(self):
+        """The commands of deploy/drills/kubectl.toml. Nobody ends these faults."""
+        pod = self.region.pods["super-peer"][0]
+        directory = self.operator.directories()[0]
+        directory.exec(*FAULT, "survey")
+        directory.exec("hearth", "cluster", "status")
+        pod.exec(*FAULT, "status")
+        pod.exec(*FAULT, "pause", "4")
+        self.assertIn(b"under a fault", pod.exec(*FAULT, "status", check=False).stderr)
+        self.assertFalse(pod.probe("livenessProbe"))
+        pod.wait_ready(15).exec(*FAULT, "status")
+        pod.exec(*FAULT, "lose", "1")
+        wait_for("the frozen process to be killed", pod.exit_code, 15)
+        pod.start_container()
+        pod.wait_ready().exec(*FAULT, "end")
+
+    def check_restore(self):
+        first = self.operator.directories()[0]
+        exported = first.log("export")
+        wait_for("another export", lambda: first.log("export") != exported, 30, 0.5)
+        self.assertNotIn("export.failed", first.log("export").removeprefix(exported))
+        self.operator.lose_directories()
+        self.operator.restore()
+        wait_for("the super-peers to join again",
+                 lambda: len(self.operator.listed("super-peer")) == 2, 60, 1)
+        edge = self.region.pods["edge"][0]
+        wait_for("the edge to get a new permit",
+                 lambda: "\nhearth_edge_directories 2" in edge.get("/metrics")[1], 60, 1)
+        self.household.wait_until_it_plays(90)
+        self.assertEqual(len(self.household.devices()), 3)
+
+
+if __name__ == "__main__":
+    unittest.main()
