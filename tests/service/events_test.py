@@ -57,7 +57,7 @@ class QueryTest(unittest.TestCase):
         os.kill(leader["pid"], signal.SIGSTOP)
         self.addCleanup(subprocess.run, ["kill", "-CONT", str(leader["pid"])], check=False,
                         capture_output=True)
-        store = ("--store", cluster.ready["store"])
+        store = ("--store", cluster.data / "store")
         elsewhere = {"XDG_RUNTIME_DIR": str(self.work / "run")}  # So as not to wait for the leader.
         for question in (QUESTIONS[6], QUESTIONS[8]):
             wait_for("the events of a lost directory",

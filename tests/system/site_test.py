@@ -43,7 +43,7 @@ class SiteTest(unittest.TestCase):
                                        HEARTH_SITE__KEY=str(cls.work / "site.key"))
         cls.cluster.start()
         cls.address = cls.cluster.edge["address"]
-        cls.store = pathlib.Path(cls.cluster.ready["store"]) / "apt"
+        cls.store = cls.cluster.data / "store/apt"
 
     @classmethod
     def make_certificate(cls, name):

@@ -34,8 +34,14 @@ std::string ready_text(const std::vector<Running>& running, std::string_view tok
                          {"admin", to_text(ready.admin)},
                          {"data", plan->data.string()}});
   }
-  Json json{{"version", version}, {"status", "ready"}, {"gateway", gateway_url(running)},
-            {"token", token},     {"store", store},    {"processes", std::move(processes)}};
+  Json json{{"version", version},
+            {"status", "ready"},
+            {"gateway", gateway_url(running)},
+            {"token", token},
+            {"processes", std::move(processes)}};
+  if (!store.empty()) {
+    json["store"] = store;
+  }
   if (edge) {
     json["edge"] = {{"url", edge->url},
                     {"address", to_text(edge->address)},

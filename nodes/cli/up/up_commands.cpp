@@ -190,7 +190,9 @@ std::string up_summary(const up::Options& options, const up::ClusterPlan& plan,
 /// Tells people and programs that everything serves.
 Result<void> announce(const up::Options& options, const up::ClusterPlan& plan, bool& is_first,
                       const std::vector<up::Running>& running) {
-  const auto text = up::ready_text(running, plan.token, plan.edge, options.store);
+  const bool has_usual_store = options.store == options.data / "store";
+  const auto text =
+      up::ready_text(running, plan.token, plan.edge, has_usual_store ? "" : options.store);
   if (!options.ready_file.empty()) {
     if (auto written = write_file(options.ready_file, text, 0600); !written) {
       return written;
