@@ -49,7 +49,7 @@ Result<std::string> metrics_url(const std::string& typed) {
       path == host || url.find_first_of("@ ") != std::string::npos || cli::printable(url) != url) {
     return Error{ErrorCode::value_invalid,
                  "--metrics wants a server's admin address without a password, such as "
-                 "http://10.0.0.5:24380/metrics"};
+                 "http://10.0.0.5:24382/metrics"};
   }
   return path == std::string::npos || path + 1 == url.size() ? url.substr(0, path) + "/metrics"
                                                              : url;
