@@ -22,7 +22,7 @@ namespace {
 using namespace std::chrono_literals;
 
 seal::Identity keys_numbered(std::uint8_t number) {
-  return seal::Identity::from_secrets(seal::SecretKey({number, 1}), seal::SecretKey({number, 2}));
+  return seal::Identity::from_secrets(seal::SecretKey({1, number}), seal::SecretKey({2, number}));
 }
 
 const auto root = keys_numbered(1);
