@@ -1,3 +1,4 @@
+#include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/account/usage_text.hpp"
