@@ -25,8 +25,9 @@ XmlDocument parse_xml(BytesView xml, std::string_view root) {
     xml = xml.subspan(1);  // S3 sends spaces to keep a slow request alive.
   }
   XmlDocument document(
-      xmlReadMemory(reinterpret_cast<const char*>(xml.data()), static_cast<int>(xml.size()),
-                    nullptr, nullptr, XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING),
+      xmlReadMemory(
+          reinterpret_cast<const char*>(xml.data()), static_cast<int>(xml.size()), nullptr, "UTF-8",
+          XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING | XML_PARSE_IGNORE_ENC),
       xmlFreeDoc);
   const auto* top = document ? xmlDocGetRootElement(document.get()) : nullptr;
   if (top == nullptr || xml_text(top->name) != root || document->intSubset != nullptr) {

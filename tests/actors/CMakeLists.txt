@@ -38,6 +38,8 @@ hearth_test(library
     actors/personal_views_test.cpp actors/personal_log_test.cpp
   LINKS hearth::machines)
 
+hearth_test(avatars SOURCES actors/avatar_test.cpp LINKS hearth::machines)
+
 hearth_test(edge
   SOURCES
     actors/edge_hello_test.cpp actors/edge_engine_machine_test.cpp actors/edge_machine_test.cpp

@@ -20,7 +20,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     transcode_test.py  # with ffmpeg_tools.py
     drill_network_test.py drill_test.py events_test.py export_test.py input_test.py tour_test.py
-    health_test.py disk_test.py
+    health_test.py disk_test.py avatar_test.py suspension_test.py
     dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
     renderer_test.py visit_test.py

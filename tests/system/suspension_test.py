@@ -1,0 +1,136 @@
+"""`hearth account suspend` cuts an account off while it streams, and leaves others alone."""
+
+import contextlib
+import http.client
+import json
+import pathlib
+import tempfile
+import threading
+import time
+import unittest
+import urllib.parse
+
+from cluster import Cluster, EdgeCluster, https_connection, padded_film, wait_for
+from people import AUTH, NOT_FOUND, OK, Person, Waiting
+
+FILM_MIB = 96
+BOUND_S = 60
+
+
+class Viewer:
+    """Reads a film at 640 kB/s, or at full speed after `hurry`, until it ends or breaks."""
+
+    def __init__(self, connection, path, headers=None):
+        connection.request("GET", path, headers=headers or {})
+        self.answer = connection.getresponse()
+        assert self.answer.status == 200, self.answer.read(300)
+        self.connection, self.received, self.hurry = connection, 0, threading.Event()
+        self.thread = threading.Thread(target=self.read, daemon=True)
+        self.thread.start()
+
+    def read(self):
+        with (contextlib.closing(self.connection),
+              contextlib.suppress(OSError, http.client.HTTPException)):
+            while chunk := self.answer.read(1 << 16):
+                self.received += len(chunk)
+                self.hurry.wait(0.1)
+
+    def gets_all(self):
+        self.hurry.set()
+        self.thread.join(120)
+        assert not self.thread.is_alive()
+        return self.received >= FILM_MIB << 20
+
+
+class SuspensionTest(unittest.TestCase):
+    """The account demo has the home, a gateway and a browser. Bob's gateway is its guest."""
+
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+        (self.work / "media").mkdir()
+        padded_film(self.work / "media/Big.mp4", FILM_MIB)
+        self.cluster = cluster = EdgeCluster([self.work / "media"])
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(1)
+        self.home, self.item = cluster.home()["id"], cluster.media_items()[0]
+        self.browser = cluster.sign_in()
+        bob = Person(cluster, self.work, "bob")
+        bob.create("bob", "laptop")
+        self.guest = Cluster([])
+        self.addCleanup(self.guest.close)
+        gateway = Person(cluster, self.work, "gateway")
+        waiting = Waiting(gateway.command("gateway", "--pair", "--admin", "127.0.0.1:0", "--http",
+                                          f"127.0.0.1:{self.guest.port}"),
+                          self.guest.environment, self.work / "gateway.log")
+        self.addCleanup(waiting.end)
+        bob.json("pair", waiting.code, "--yes")
+        wait_for("Bob's gateway", lambda: "node.ready" in waiting.log.read_text(), 30)
+        self.guest.ready_file.write_text(
+            json.dumps({"token": (gateway.data / "token").read_text().strip()}))
+        share = {"home": self.home, "account": cluster.api("accounts/bob")["id"]}
+        self.assertLess(cluster.request("/api/v1/shares", method="POST", body=json.dumps(share))[0],
+                        300)
+        wait_for("the share", lambda: self.browses(self.guest) == 200, 60, 0.5)
+
+    def operator(self, command, name, code=OK):
+        ended = self.cluster.run("account", command, name, "--json")
+        self.assertEqual(ended.returncode, code, ended.stderr)
+        return json.loads(ended.stdout)["suspended"] if code == OK else None
+
+    def browses(self, gateway):
+        """200, or the problem's code."""
+        status, _, body = gateway.request(f"/api/v1/homes/{self.home}/items/{self.item['id']}")
+        return status if status == 200 else json.loads(body)["code"]
+
+    def viewer_at(self, gateway):
+        url = gateway.api(f"homes/{self.home}/items/{self.item['id']}")["mediaUrl"]
+        return Viewer(gateway.connection(120), urllib.parse.urlsplit(url)._replace(
+            scheme="", netloc="").geturl())
+
+    def edge_url(self):
+        """The film's URL for the browser, or None if the edge lets nobody through."""
+        with contextlib.suppress(OSError):
+            path = f"/api/v1/homes/{self.home}/items/{self.item['id']}"
+            url = json.loads(self.cluster.https(path, self.browser)[2])["mediaUrl"]
+            return url.removeprefix(self.cluster.edge["url"])
+        return None
+
+    def streams(self):
+        return sum(self.cluster.metrics(each)["hearth_splice_active"]
+                   for each in self.cluster.ready["processes"] if each["role"] == "super-peer")
+
+    def test_streams_tunnels_and_edge_connections_end_within_a_minute(self):
+        self.operator("suspend", "nobody", NOT_FOUND)
+        own, guests = self.viewer_at(self.cluster), self.viewer_at(self.guest)
+        browsers = Viewer(https_connection(**self.cluster.edge), self.edge_url(), self.browser)
+        wait_for("three streams", lambda: self.streams() == 3, 20, 0.2)
+
+        # Bob's tickets come from the home of another account, which knows of no suspension.
+        self.assertTrue(self.operator("suspend", "Bob"))
+        wait_for("the end of Bob's stream", lambda: self.streams() == 2, BOUND_S, 0.2)
+        self.assertEqual(self.browses(self.guest), "account_suspended")
+        self.assertEqual(self.browses(self.cluster), 200)
+        self.assertTrue(own.thread.is_alive() and browsers.thread.is_alive())
+
+        began = time.monotonic()
+        self.assertTrue(self.operator("suspend", "demo"))
+        wait_for("the end of all streams", lambda: self.streams() == 0, BOUND_S, 0.2)
+        print(f"cut off after {time.monotonic() - began:.1f} s")
+        self.assertIsNone(self.edge_url())
+        refused = self.cluster.run("get", self.item["id"], "-o", self.work / "film")
+        self.assertEqual(refused.returncode, AUTH, refused.stderr)
+        self.assertIn(b"suspended", refused.stderr)
+        self.assertTrue(self.cluster.api("account/usage")["suspended"])
+        for viewer in (own, guests, browsers):
+            viewer.hurry.set()
+        self.assertFalse(any(viewer.gets_all() for viewer in (own, guests, browsers)))
+
+        self.assertFalse(self.operator("unsuspend", "demo"))
+        wait_for("the browser", self.edge_url, BOUND_S, 0.5)
+        wait_for("the gateway", lambda: self.browses(self.cluster) == 200, BOUND_S, 0.5)
+        self.assertTrue(self.viewer_at(self.cluster).gets_all())
+        self.assertEqual(self.browses(self.guest), "account_suspended")
+
+
+if __name__ == "__main__":
+    unittest.main()
