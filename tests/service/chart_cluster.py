@@ -97,7 +97,7 @@ def block_of(directory):
 
 
 class Operator:
-    """The operator's machine. Households need `root / "cluster.toml"` and `root / "node_list"`."""
+    """The operator's machine. Households join with the file `root / "invitation"`."""
 
     def __init__(self, work, regions, name="service"):
         self.root = Path(work) / "root"
@@ -131,7 +131,7 @@ class Operator:
         """Signs a list of the directories, which are all new."""
         (self.root / "nodes.toml").write_text("".join(map(block_of, self.directories())))
         run(PROGRAM, "cluster", "sign", "nodes.toml", "--root", "root-1.key", "--delegate",
-            cwd=self.root)
+            "--invite-file", "invitation", cwd=self.root)
 
     def publish(self, hold=False):
         files = {name: (self.root / name).read_bytes()

@@ -135,7 +135,9 @@ class RenderingTest(unittest.TestCase):
                 with self.subTest(name, role=role):
                     (work / "role.toml").write_text(each["data"][f"{role}.toml"])
                     run(PROGRAM, "config", "check", role, "--file", work / "role.toml",
-                        env={"HOME": str(work), "HEARTH_SUPER_PEER__PUBLIC": "192.0.2.1"})
+                        env={"HOME": str(work), "HEARTH_SUPER_PEER__PUBLIC": "192.0.2.1",
+                             "AWS_ENDPOINT_URL": "http://127.0.0.1:9", "AWS_ACCESS_KEY_ID": "key",
+                             "AWS_SECRET_ACCESS_KEY": "secret"})
 
     def test_a_drain_fits_into_the_grace_period(self):
         for objects in self.rendered.values():

@@ -256,9 +256,9 @@ class Pod:
                       f"--groups={user['fsGroup']}", "env", "-C", image.config["WorkingDir"],
                       *command])
         script = " && ".join(shlex.join(map(str, step)) for step in steps)
-        return ["/usr/bin/nsenter", f"--net={self.machine.namespace}",
+        return ["/usr/bin/nsenter", "--no-fork", f"--net={self.machine.namespace}",
                 f"--pid=/proc/{self.sandbox.pid}/ns/pid_for_children",
-                "unshare", "--mount", "sh", "-c", script]
+                "unshare", "--mount", "--fork", "sh", "-c", script]
 
     def start_container(self, name=None):
         """Starts a container, or starts it again after it has ended."""
@@ -367,7 +367,6 @@ class Pod:
         self.sandbox.stdin.close()
         self.starter.join()
         for process in self.processes.values():
-            process.send_signal(signal.SIGCONT)  # nsenter stops when its child does.
             process.wait()
         self.sandbox.wait()
         self.sandbox.stdout.close()

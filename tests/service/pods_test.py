@@ -50,7 +50,7 @@ class PodsTest(unittest.TestCase):
     def check_confinement(self):
         for pod in self.region.all_pods():
             self.assertEqual(pod.exec("id", "-un").stdout, b"hearth\n")
-            self.assertIn(b"Read-only", pod.exec("touch", "/var/tmp/x", check=False).stderr)
+            self.assertIn(b"Read-only", pod.exec("touch", "/run/lock/x", check=False).stderr)
             self.assertTrue(pod.probe("startupProbe") and pod.probe("livenessProbe"))
             self.assertTrue(pod.address("admin").endswith(
                 pod.metadata["annotations"]["prometheus.io/port"]))

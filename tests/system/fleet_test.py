@@ -3,6 +3,8 @@
 import contextlib
 import hashlib
 import json
+import pathlib
+import re
 import secrets
 import socket
 import subprocess
@@ -44,7 +46,8 @@ class FleetCase(unittest.TestCase):
     def sign(self, *flags):
         nodes = self.site.root / "nodes.toml"
         nodes.write_text("\n".join(self.blocks))
-        self.site.run("cluster", "sign", nodes, "--root", self.site.root / "root-1.key", *flags)
+        self.site.run("cluster", "sign", nodes, "--root", self.site.root / "root-1.key",
+                      "--invite-file", self.site.root / "invitation", *flags)
 
     def member(self, name, token=None, role="super-peer"):
         node = self.site.node(role, name, "eu")
@@ -227,6 +230,27 @@ class StreamTest(FleetCase):
         self.assertGreaterEqual(used["toPlayers"] + used["toHomes"], max(carried))
         self.wait_listed([new], 5)
         self.assertEqual(watched(), hashlib.sha256(film.read_bytes()).hexdigest())
+
+        # A root's new list strikes the only super-peer under a running stream.
+        with household.open(item) as answer:
+            first = answer.read(1 << 20)
+            self.sign()
+            self.directories[0].take_files()
+            wait_for("the strike",
+                     lambda: self.directories[0].metric("hearth_node_list_serial") == 2)
+            self.assertTrue(first + answer.read() == film.read_bytes())
+
+
+class InventoryTest(unittest.TestCase):
+    def test_the_inventory_for_kubectl_can_run_the_drill_of_the_manual(self):
+        source = pathlib.Path(__file__).resolve().parents[2]
+        site = Site()
+        self.addCleanup(site.close)
+        drill = site.work / "region-loss.toml"
+        manual = (source / "docs/drills/deployed.md").read_text()
+        drill.write_text(re.search(r"```toml\n(.*?)```", manual, re.DOTALL)[1])
+        checked = site.run("drill", "check", drill, "--on", source / "deploy/drills/kubectl.toml")
+        self.assertIn("valid", checked.stdout)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""An account with a home and a gateway, on a cluster whose two files are in the folder `root`."""
+"""An account with a home and a gateway, which join with the invitation in the folder `root`."""
 
 import json
 import os
@@ -14,7 +14,7 @@ class Household:
     def __init__(self, work, root, media=MEDIA):
         self.work = work
         self.media = media
-        self.files = ["--cluster", root / "cluster.toml", "--node-list", root / "node_list"]
+        self.files = ["--join", root / "invitation"]
         self.environment = {**os.environ, "XDG_RUNTIME_DIR": str(work / "run"),
                             "XDG_CONFIG_HOME": str(work / "config")}
         self.http = f"127.0.0.1:{free_port()}"
@@ -41,7 +41,7 @@ class Household:
         log_file = self.work / f"{role}.log"
         with log_file.open("wb") as log:
             self.processes[role] = subprocess.Popen(
-                [PROGRAM, role, "--pair", "--admin", "127.0.0.1:0",
+                [PROGRAM, role, "--admin", "127.0.0.1:0",
                  *map(str, ["--data", self.work / role, *self.files, *more])],
                 env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         code = wait_for("a code", lambda: re.search(r"code +(\S+)\n", log_file.read_text()), 30)

@@ -57,11 +57,10 @@ volumes:
   - name: join
     secret: {secretName: {{ quote $all.joinSecret }}, defaultMode: 288}  # 0440
   - name: tmp
-    emptyDir: {medium: Memory, sizeLimit: 256Mi}
-  {{- if ne .role "directory" }}
-  - name: data
+    emptyDir: {medium: Memory, sizeLimit: 64Mi}
+  {{- /* An export on its way to or from the store may be too big for memory. */}}
+  - name: {{ if eq .role "directory" }}scratch{{ else }}data{{ end }}
     emptyDir: {}
-  {{- end }}
   {{- with .values.tlsSecret }}
   - name: tls
     secret: {secretName: {{ quote . }}, defaultMode: 288}
@@ -86,6 +85,9 @@ env:
   - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
   - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
   - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
+  {{- if eq .role "directory" }}
+  - {name: TMPDIR, value: /var/tmp}
+  {{- end }}
   {{- if $all.store.location }}
   {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
   - name: {{ . }}
@@ -104,6 +106,9 @@ volumeMounts:
   - {name: config, mountPath: /etc/hearth, readOnly: true}
   - {name: cluster, mountPath: /etc/hearth-cluster, readOnly: true}
   - {name: join, mountPath: /etc/hearth-join, readOnly: true}
+  {{- if eq .role "directory" }}
+  - {name: scratch, mountPath: /var/tmp}
+  {{- end }}
   {{- if .values.tlsSecret }}
   - {name: tls, mountPath: /etc/hearth-tls, readOnly: true}
   {{- end }}
