@@ -47,10 +47,11 @@ class QueryTest(unittest.TestCase):
         photos = cluster.media_items()
         for photo in photos:
             cluster.fetch(photo)
-        cluster.https("/")
+        way = (cluster.edge["address"], cluster.edge["ca"])
+        https_connection(cluster.edge["url"], *way).close()
         self.assertEqual(self.rows(STREAMS), [{"n": len(photos)}])
         with self.assertRaises(OSError):
-            https_connection("https://nobody.test", cluster.edge["address"], cluster.edge["ca"])
+            https_connection("https://nobody.test", *way)
 
         leader = max((each for each in cluster.ready["processes"] if each["role"] == "directory"),
                      key=lambda each: cluster.metrics(each)["hearth_raft_groups_led"])
@@ -135,7 +136,8 @@ class QueryTest(unittest.TestCase):
                              **s3.environment())
         photo = cluster.media_items()[0]
         cluster.fetch(photo)
-        self.assertEqual(self.rows(STREAMS), [{"n": 1}])
+        # A new SeaweedFS holds some puts for 15 s.
+        wait_for("the first stream", lambda: self.rows(STREAMS) == [{"n": 1}], 60, 1)
         s3.stop()
         for _ in range(4):
             cluster.fetch(photo)

@@ -15,6 +15,7 @@ import unittest
 import urllib.request
 
 from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
+from people import Person
 
 KEY = re.compile(r"day=(\d{4}-\d\d-\d\d)/region=([a-z]+)/([0-9a-f]{16})-(\d+)-(\d+)-(\d+)-"
                  r"([0-9a-f]{32})\.ndjson\.gz")
@@ -83,7 +84,7 @@ class EventsTest(unittest.TestCase):
         for _ in range(3):
             self.cluster.fetch(self.photo)
         self.cluster.fetch(self.film, {"Range": "bytes=1000-1999"})
-        self.assertEqual(self.cluster.request(self.photo["artUrl"])[0], 200)
+        self.assertEqual(self.cluster.request(self.photo["thumbnailUrl"])[0], 200)
         with urllib.request.urlopen(self.film["mediaUrl"], timeout=60) as playing:
             played = len(playing.read(1000))
             relay = self.relay_of_the_stream()
@@ -116,12 +117,13 @@ class EventsTest(unittest.TestCase):
         self.assertEqual(self.cluster.metrics(relay)["hearth_events_store_up"], 0)
         with urllib.request.urlopen(f"http://{relay['admin']}/readyz", timeout=10) as ready:
             self.assertIn(b"events wait in the spool", ready.read())
-        self.assertEqual(self.cluster.run("device", "ls").returncode, 0)
+        Person(self.cluster, self.cluster.work, "ann").create("ann", "desk")
 
         os.kill(relay["pid"], signal.SIGKILL)
         self.store.unlink()
         aside.rename(self.store)
         wait_for("the killed super-peer's spool", lambda: self.counts()["stream"] == 5, 30, 0.5)
+        self.assertEqual(self.counts()["signup"], 2)
 
     def test_a_server_ships_when_it_stops_and_old_days_expire(self):
         self.start("eu", HEARTH_EVENTS__FLUSH_INTERVAL="1h", HEARTH_EVENTS__RETENTION="2 days")
