@@ -5,7 +5,6 @@
 #include "nodes/support/quantity.hpp"
 
 #include <chrono>
-#include <unistd.h>
 
 namespace hearth::cli {
 namespace {
@@ -51,16 +50,6 @@ Result<EventOptions> event_options(const Settings& settings) {
                          "write a size of at least 1 kB, such as 500MB or 4GiB");
   }
   return EventOptions{retention.value(), interval.value(), *bytes};
-}
-
-std::vector<std::string> event_variables() {
-  std::vector<std::string> variables;
-  for (char** entry = environ; *entry != nullptr; ++entry) {
-    if (std::string_view(*entry).starts_with("HEARTH_EVENTS__")) {
-      variables.emplace_back(*entry);
-    }
-  }
-  return variables;
 }
 
 }  // namespace hearth::cli

@@ -14,8 +14,4 @@ void add_event_settings(Schema& schema);
 /// Errors: `value_invalid`.
 [[nodiscard]] Result<EventOptions> event_options(const Settings& settings);
 
-/// The section's variables in this process's environment. They also reach the servers of
-/// `hearth serve` and `hearth up`, which read no other settings but their flags.
-[[nodiscard]] std::vector<std::string> event_variables();
-
 }  // namespace hearth::cli

@@ -1,5 +1,4 @@
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/event_settings.hpp"
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/support/data_folder.hpp"
@@ -36,9 +35,12 @@ Result<void> run_with(Result<Options> options, int ready_fd, StopSignals& stop,
 }
 
 Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
-  auto sources = flags.isolated ? ConfigSources{} : sources_of(role);
-  if (flags.isolated && role != "home" && role != "gateway") {
-    sources.environment = event_variables();
+  auto sources = sources_of(role);
+  if (flags.isolated) {  // A child of `serve` or `up` takes only the settings that they lack.
+    sources.files.clear();
+    std::erase_if(sources.environment, [](const std::string& variable) {
+      return !variable.starts_with("HEARTH_EVENTS__") && !variable.starts_with("HEARTH_SITE__");
+    });
   }
   if (!flags.config.empty()) {
     sources.files.emplace_back(flags.config);

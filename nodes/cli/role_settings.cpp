@@ -163,6 +163,9 @@ ConfigSources sources_of(const std::string& role) {
     sources.foreign_sections.emplace_back("events");
     sources.foreign_sections.emplace_back("store");
   }
+  if (role != "edge") {
+    sources.foreign_sections.emplace_back("site");
+  }
   return sources;
 }
 
