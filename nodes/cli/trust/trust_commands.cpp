@@ -275,8 +275,10 @@ void add_trust_commands(CLI::App& cluster, Invocation& invocation) {
   sign_command->add_option("--cluster", order->cluster,
                            "[cluster.toml here, or else beside nodes.toml]");
   sign_command->add_option("--out", order->out, "List to replace by the new one [node_list]");
-  sign_command->add_flag(
-      "--delegate,!--no-delegate", order->delegates,
+  // CLI11 would give an optional a value even without the flag.
+  sign_command->add_flag_function(
+      "--delegate,!--no-delegate",
+      [flags = order](std::int64_t count) { flags->delegates = count > 0; },
       "Let the directories renew the list by themselves [as in the list before]");
   sign_command->add_option("--invite-file", order->invite_file,
                            "New accounts need the invitation in this file, made if it is missing");
