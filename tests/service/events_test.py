@@ -1,6 +1,8 @@
 """`hearth event query` with the real DuckDB, over a folder and over SeaweedFS."""
 
 import csv
+import gzip
+import hashlib
 import io
 import json
 import os
@@ -83,6 +85,19 @@ class QueryTest(unittest.TestCase):
             self.assertEqual(self.rows(question, "--store", self.work), [])
         header = self.query("select type, day from events;", "--csv", "--store", self.work)
         self.assertEqual(header.stdout, "type,day\n")
+
+    def test_events_that_a_restored_server_ships_again_count_once(self):
+        for last in (2, 3):
+            text = "".join(f'{{"type":"stream","node":"aa","boot":1,"number":{number}}}\n'
+                           for number in range(1, last + 1)).encode()
+            digest = hashlib.blake2b(text, digest_size=16).hexdigest()
+            key = f"events/day=2026-01-01/region=eu/aa-1-1-{last}-{digest}.ndjson.gz"
+            member = gzip.compress(text)
+            for path, content in ((key, member),
+                                  (f".sha256/{key}", hashlib.sha256(member).hexdigest().encode())):
+                (self.work / path).parent.mkdir(parents=True, exist_ok=True)
+                (self.work / path).write_bytes(content + (b"" if path == key else b"\n"))
+        self.assertEqual(self.rows(STREAMS, "--store", self.work), [{"n": 3}])
 
     def test_cells_stay_what_they_are(self):
         sql = """select '=1+1' as "@a", -3 as n, 0/0 as nan, 'it''s\n.quit\n"x"' as t, null as z"""
