@@ -43,10 +43,9 @@ std::string ready_text(const std::vector<Running>& running, std::string_view tok
     json["store"] = store;
   }
   if (edge) {
-    json["edge"] = {{"url", edge->url},
-                    {"address", to_text(edge->address)},
-                    {"ca", edge->ca.string()},
-                    {"site", "http://" + to_text(edge->address) + "/"}};
+    json["edge"] = {
+        {"url", edge->url}, {"address", to_text(edge->address)}, {"ca", edge->ca.string()}};
+    json["site"] = "http://" + to_text(edge->address) + "/";
   }
   return json.dump() + "\n";
 }
