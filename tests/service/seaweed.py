@@ -120,8 +120,10 @@ class Seaweed:
         while time.monotonic() < deadline and self.process.poll() is None:
             has_bucket = self.request("PUT", "")[0] in (200, 409)
             if has_bucket and self.request("PUT", "/ready", b"x")[0] == 200:
-                self.request("DELETE", "/ready")
-                return
+                # The second write waits until the bucket's volumes have grown.
+                if self.request("PUT", "/ready", b"y")[0] == 200:
+                    self.request("DELETE", "/ready")
+                    return
             time.sleep(0.25)
         log = (self.folder / "weed.log").read_text(errors="replace")
         raise RuntimeError(f"SeaweedFS did not start:\n{log[-2000:]}")

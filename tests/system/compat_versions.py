@@ -67,6 +67,33 @@ class MixedVersionsTest(unittest.TestCase):
     def test_new_households_use_old_servers(self):
         self.play(old=SERVERS)
 
+    def test_a_suspension_reaches_old_households_and_survives_an_old_directory(self):
+        site, content = self.play(old=["home", "gateway", "super-peer"])
+        item = next(each for each in content["ann"]["library"]["items"] if "sha256" in each)
+
+        def plays():
+            return site.through("ann-gateway", "get", item["id"], "-o", "-", check=False)
+
+        def restart(server, program):
+            site.stop(server)
+            site.programs[server] = program
+            site.start(server)
+
+        def order(command):
+            return site.run("client", "account", command, "ann", "--data", "directory")
+
+        order("suspend")
+        wait_for("the old super-peer's refusal", lambda: not plays(), 60, 1)
+        restart("directory", OLD_PROGRAM)
+        with self.assertRaisesRegex(AssertionError, "runs an older version"):
+            order("unsuspend")
+        restart("directory", PROGRAM)
+        restart("super-peer", PROGRAM)
+        self.assertTrue(site.person("ann", "account", "usage")["suspended"])
+        wait_for("the new super-peer's refusal", lambda: not plays(), 60, 1)
+        order("unsuspend")
+        wait_for("the old gateway", plays, 60, 1)
+
     def test_servers_are_upgraded_one_by_one_under_old_households(self):
         site, before = self.play(old=ROLES)
         for server in SERVERS:

@@ -29,6 +29,21 @@ test("a device is let in by its link, renamed and revoked", async () => {
   await button(page, "Revoke Ann's phone").waitFor({ state: "hidden" });
 });
 
+test("a picture is chosen, shown and removed", async () => {
+  const choose = (name: string, buffer: Buffer) =>
+    page.locator("input[type=file]").setInputFiles({ name, mimeType: "image/png", buffer });
+  await choose("notes.png", Buffer.from("not a picture"));
+  await says(page, "This is not a picture that can be read.");
+  await choose("me.png", await page.screenshot());
+  await says(page, "The picture is saved.");
+  const picture = page.getByRole("img", { name: /^Picture of / });
+  const width = () => picture.evaluate((image: HTMLImageElement) => image.naturalWidth);
+  await until("the picture is decoded", async () => (await width()) === 256);
+  await inspect(page, "avatar");
+  await button(page, "Remove picture").click();
+  await picture.waitFor({ state: "hidden" });
+});
+
 test("a folder is shared with another account, and taken back", async () => {
   await page.getByLabel("Folder", { exact: true }).fill("Music");
   await page.getByLabel("Name of the other account").fill("nobody");
