@@ -2,6 +2,28 @@
 
 namespace hearth {
 
+namespace {
+
+/// The names of the malformed and fatal codes. Empty for any other number.
+std::string_view failure_name_of(ErrorCode code) {
+  switch (code) {
+    case ErrorCode::message_malformed: return "message_malformed";
+    case ErrorCode::handshake_failed: return "handshake_failed";
+    case ErrorCode::frame_oversized: return "frame_oversized";
+    case ErrorCode::version_unsupported: return "version_unsupported";
+    case ErrorCode::decryption_failed: return "decryption_failed";
+    case ErrorCode::log_corrupt: return "log_corrupt";
+    case ErrorCode::log_lost: return "log_lost";
+    case ErrorCode::disk_failed: return "disk_failed";
+    case ErrorCode::disk_full: return "disk_full";
+    case ErrorCode::format_newer: return "format_newer";
+    case ErrorCode::wrong_role: return "wrong_role";
+    default: return {};
+  }
+}
+
+}  // namespace
+
 std::string_view name_of(ErrorCode code) {
   switch (code) {
     case ErrorCode::none: return "none";
@@ -61,19 +83,8 @@ std::string_view name_of(ErrorCode code) {
     case ErrorCode::learner_behind: return "learner_behind";
     case ErrorCode::clock_wrong: return "clock_wrong";
     case ErrorCode::claim_under_way: return "claim_under_way";
-    case ErrorCode::message_malformed: return "message_malformed";
-    case ErrorCode::handshake_failed: return "handshake_failed";
-    case ErrorCode::frame_oversized: return "frame_oversized";
-    case ErrorCode::version_unsupported: return "version_unsupported";
-    case ErrorCode::decryption_failed: return "decryption_failed";
-    case ErrorCode::log_corrupt: return "log_corrupt";
-    case ErrorCode::log_lost: return "log_lost";
-    case ErrorCode::disk_failed: return "disk_failed";
-    case ErrorCode::disk_full: return "disk_full";
-    case ErrorCode::format_newer: return "format_newer";
-    case ErrorCode::wrong_role: return "wrong_role";
+    default: return failure_name_of(code);
   }
-  return {};
 }
 
 namespace {
