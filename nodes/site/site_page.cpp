@@ -3,7 +3,6 @@
 #include "nodes/support/json_text.hpp"
 
 #include <fmt/format.h>
-#include <set>
 #include <utility>
 
 namespace hearth::site {
@@ -24,9 +23,9 @@ a { color: var(--accent) }
 nav a, td a { display: inline-block; padding: .6rem 1.2rem .6rem 0 }
 pre { padding: .8rem; border-radius: .5rem; background: var(--sunken); font-size: .85rem;
   white-space: pre-wrap }
-table { width: 100%; border-collapse: collapse }
+table { width: 100%; border-collapse: collapse; font-size: .9rem }
 th, td { padding: .3rem .5rem .3rem 0; border-bottom: 1px solid var(--sunken); text-align: left }
-th { white-space: nowrap }
+th, td:first-child, td:last-child { white-space: nowrap }
 .up { color: var(--good) }
 .down { color: var(--bad); font-weight: bold }
 )";
@@ -84,13 +83,14 @@ std::string downloads(std::string_view origin, const std::vector<Package>& packa
   if (packages.empty()) {
     return "<p>The operator has not published any packages yet.</p>";
   }
-  std::string rows;
-  std::set<std::pair<std::string, std::string>> shown;
+  std::map<std::pair<std::string, std::string>, const Package*> newest;
   for (const auto& package : packages) {
-    if (shown.emplace(package.name, package.architecture).second) {
-      rows += fmt::format("<tr><td><a href=\"/apt/{}\">{}</a></td><td>{}</td><td>{}</td></tr>\n",
-                          package.file.path, package.name, package.version, package.architecture);
-    }
+    newest.try_emplace({package.name, package.architecture}, &package);
+  }
+  std::string rows;
+  for (const auto& [key, package] : newest) {
+    rows += fmt::format("<tr><td><a href=\"/apt/{}\">{}</a></td><td>{}</td><td>{}</td></tr>\n",
+                        package->file.path, package->name, package->version, package->architecture);
   }
   const auto* caution = origin.starts_with("https:")
                             ? ""
