@@ -65,7 +65,7 @@ root="$work/bundle/rootfs"
 cp -a "$base" "$image"
 umoci unpack --image "$image:base" "$work/bundle"
 dpkg --root="$root" --log=/dev/null --install "$package" >/dev/null
-echo "hearth:x:$user_id:$user_id:Hearth server:/var/lib/hearth:/usr/sbin/nologin" >>"$root/etc/passwd"
+echo "hearth:x:$user_id:$user_id:Hearth:/var/lib/hearth:/usr/sbin/nologin" >>"$root/etc/passwd"
 echo "hearth:x:$user_id:" >>"$root/etc/group"
 install -d -o "$user_id" -g "$user_id" "$root/var/lib/hearth"
 umoci repack --image "$image:$tag" --history.created_by "dpkg --install" "$work/bundle"

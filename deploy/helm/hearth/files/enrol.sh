@@ -21,7 +21,7 @@ is_listed() {
 
 told=
 while [ -e "$cluster/hold" ] || ! is_listed; do
-  [ -n "$told" ] || echo "# Waiting for a node list with this directory, and no key 'hold' beside it."
+  [ -n "$told" ] || echo "# Waiting for a node list with this directory and without 'hold'."
   told=yes
   sleep 2
 done
