@@ -66,6 +66,12 @@ class HomeMachine {
   [[nodiscard]] const chain::ChainFollower& history() const { return trust_.chain(); }
   /// Whether `client` would be let in now: a device of its account, or a guest's.
   [[nodiscard]] bool may_come_in(const NodeId& client, Instant now) const;
+  /// What `client` would be shown now.
+  [[nodiscard]] LibraryScope scope_of(const NodeId& client, Instant now) const;
+  /// How many events it knows of an account that it is shared with.
+  [[nodiscard]] std::uint64_t length_of(const AccountId& grantee) const {
+    return trust_.length_of(grantee);
+  }
   /// It was told something about its account that it cannot verify, or that contradicts the rest.
   [[nodiscard]] bool has_raised_alarm() const { return !alarm_.empty(); }
 
@@ -140,7 +146,6 @@ class HomeMachine {
   void cut_guests(const AccountId& grantee, Instant now, HomeEffects& effects);
   void cut_moved(const std::vector<ItemId>& moved, Instant now, HomeEffects& effects) const;
   [[nodiscard]] std::vector<FolderId> folders_for(const NodeId& client, Instant now) const;
-  [[nodiscard]] LibraryScope scope_of(const NodeId& client, Instant now) const;
   void ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects);
   bool take_grantee(const Answered& input, Instant now, HomeEffects& effects);
   void hasten_grantees();
@@ -186,8 +191,9 @@ class HomeMachine {
   Instant devices_due_{};
   Instant used_at_{};  ///< When somebody last asked for something.
   Instant certificate_due_{};
-  std::string alarm_;     ///< The last that was raised.
-  unsigned unheard_ = 0;  ///< Questions to directories that failed, one after the other.
+  std::string alarm_;               ///< The last that was raised.
+  unsigned unheard_ = 0;            ///< Questions to directories that failed, one after the other.
+  std::size_t directory_turn_ = 0;  ///< Which of the connected directories is asked.
   std::uint64_t token_last_ = 0;
 };
 

@@ -121,6 +121,10 @@ class Parser final {
     reader.number("share_changes_per_s", workload.share_changes_per_s, {0, 1e6});
     reader.number("rescans_per_s", workload.rescans_per_s, {0, 1e6});
     reader.number("profile_changes_per_s", workload.profile_changes_per_s, {0, 1e6});
+    reader.integer("films", workload.films, {0, 100'000});
+    reader.number("grant_changes_per_s", workload.grant_changes_per_s, {0, 1e6});
+    reader.integer("visits", workload.visits, {0, 100'000});
+    reader.number("browsers_per_s", workload.browsers_per_s, {0, 1e6});
     const auto& topology = drill_.topology;
     if (workload.streams > 0 && (topology.homes == 0 || topology.clients == 0)) {
       reader.problem(entry->place, "streams need a home and a client, and the topology lacks one");
@@ -189,6 +193,15 @@ class Parser final {
     reader.integer("accounts_held", drill_.sim.accounts_held, {0, 1e6});
     reader.integer("snapshot_after", drill_.sim.snapshot_after, {0, 1e6});
     reader.integer("bills", drill_.sim.bills, {0, 1e6});
+    reader.duration("offline_grace", drill_.sim.offline_grace, {1ms, 7 * day});
+    reader.integer("quota_bytes", drill_.sim.quota_bytes, {0, 4e9});
+    reader.integer("folders", drill_.sim.folders, {0, 100});
+    reader.integer("households", drill_.sim.households, {0, 100'000});
+    if (drill_.sim.households > 0 && drill_.workload.feuds + drill_.workload.thefts > 0) {
+      reader.problem(reader.place(),
+                     "drawn \"households\" may have one client, and \"feuds\" and \"thefts\" need "
+                     "two: leave one of these keys out");
+    }
   }
 
   void read_live(TableReader& reader) {

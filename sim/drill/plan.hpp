@@ -42,6 +42,10 @@ struct Workload {
   std::uint32_t thefts = 0;        ///< Of a manager's device and the recovery key, likewise.
   /// Changes of what accounts show of themselves, and looks at that.
   double profile_changes_per_s = 0;
+  std::uint32_t films = 0;         ///< Streams that outlast the run, of owners and guests.
+  double grant_changes_per_s = 0;  ///< Changes and uses of logins, links and app passwords.
+  std::uint32_t visits = 0;        ///< Running at any time.
+  double browsers_per_s = 0;       ///< Connections through an edge, which the world then has.
 
   friend bool operator==(const Workload&, const Workload&) = default;
 };
@@ -109,6 +113,10 @@ struct SimSettings {
   std::uint32_t accounts_held = 0;   ///< In the memory of a directory.
   std::uint32_t snapshot_after = 0;  ///< Records, of super-peers and homes.
   std::uint32_t bills = 0;           ///< That a super-peer keeps for accounts' groups.
+  Millis offline_grace{0};           ///< Of every home.
+  std::uint32_t quota_bytes = 0;     ///< Of every account. The operator lifts it after the run.
+  std::uint32_t folders = 0;         ///< Of each home's drawn tree. 0: two flat albums.
+  std::uint32_t households = 0;      ///< With drawn members. 0: as many as possible, all alike.
 
   friend bool operator==(const SimSettings&, const SimSettings&) = default;
 };

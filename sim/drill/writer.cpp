@@ -188,7 +188,9 @@ Pairs workload_of(const Workload& workload) {
                                   {"commands_per_s", workload.commands_per_s},
                                   {"share_changes_per_s", workload.share_changes_per_s},
                                   {"rescans_per_s", workload.rescans_per_s},
-                                  {"profile_changes_per_s", workload.profile_changes_per_s}}) {
+                                  {"profile_changes_per_s", workload.profile_changes_per_s},
+                                  {"grant_changes_per_s", workload.grant_changes_per_s},
+                                  {"browsers_per_s", workload.browsers_per_s}}) {
     if (rate > 0) {
       pairs.emplace_back(key, number_text(rate));
     }
@@ -196,7 +198,9 @@ Pairs workload_of(const Workload& workload) {
   for (const auto& [key, count] : {std::pair{"revocations", workload.revocations},
                                    {"closings", workload.closings},
                                    {"feuds", workload.feuds},
-                                   {"thefts", workload.thefts}}) {
+                                   {"thefts", workload.thefts},
+                                   {"films", workload.films},
+                                   {"visits", workload.visits}}) {
     if (count > 0) {
       pairs.emplace_back(key, std::to_string(count));
     }
@@ -250,13 +254,19 @@ Pairs sim_of(const SimSettings& sim) {
   if (sim.duration.count() > 0) {
     pairs.emplace_back("duration", quoted(sim.duration));
   }
+  if (sim.offline_grace.count() > 0) {
+    pairs.emplace_back("offline_grace", quoted(sim.offline_grace));
+  }
   const std::pair<const char*, std::uint32_t> limits[] = {{"link_credit", sim.link_credit},
                                                           {"link_queue", sim.link_queue},
                                                           {"link_backlog", sim.link_backlog},
                                                           {"link_strangers", sim.link_strangers},
                                                           {"accounts_held", sim.accounts_held},
                                                           {"snapshot_after", sim.snapshot_after},
-                                                          {"bills", sim.bills}};
+                                                          {"bills", sim.bills},
+                                                          {"quota_bytes", sim.quota_bytes},
+                                                          {"folders", sim.folders},
+                                                          {"households", sim.households}};
   for (const auto& [key, limit] : limits) {
     if (limit > 0) {
       pairs.emplace_back(key, std::to_string(limit));

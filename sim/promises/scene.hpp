@@ -10,11 +10,15 @@
 #include "sim/world/world.hpp"
 
 #include <map>
+#include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace hearth::sim {
+
+class Entitlements;
 
 struct Playback {
   PlaybackStart start;
@@ -28,7 +32,8 @@ struct Playback {
 class Scene final {
  public:
   /// `world` outlives the scene's last use.
-  explicit Scene(World& world) : world_(world) {}
+  explicit Scene(World& world);
+  ~Scene();
   Scene(const Scene&) = delete;
   Scene& operator=(const Scene&) = delete;
 
@@ -47,11 +52,10 @@ class Scene final {
   /// not.
   [[nodiscard]] Instant closed_at(const NodeId& node) const;
 
-  /// Whether `client` may see `folder` of a home of others, or any if none is given: something is
-  /// shared with its household, or was until so lately that the home need not have heard it.
-  [[nodiscard]] bool is_shared(const NodeId& client, const NodeId& home,
-                               const std::optional<FolderId>& folder = {}) const;
-  /// The last moment at which somebody may be served whose leave ended at `ended`.
+  /// Who may have what of which home, and until when.
+  [[nodiscard]] Entitlements& entitlements() { return *entitlements_; }
+  /// The last moment at which something may arrive for somebody whose leave ended at `ended`,
+  /// whatever the faults were. Homes are held to the earlier deadlines of `Entitlements`.
   [[nodiscard]] Instant bound_after(Instant ended) const;
 
   /// At most so many are kept.
@@ -66,9 +70,11 @@ class Scene final {
   AccountRecord accounts;
   ShareRecord shares;
   std::map<PlaybackId, Playback> playing;
+  std::set<NodeId> homes_with_logins;  ///< Those to which a browser has shown a credential.
 
  private:
   World& world_;
+  std::unique_ptr<Entitlements> entitlements_;
   std::vector<drill::Violation> violations_;
 };
 

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <memory>
+#include <set>
 #include <vector>
 
 namespace hearth::sim {
@@ -114,6 +116,35 @@ void expect_bills_to_be_counted(Town& town) {
   if (owes()) {
     town.record().violate("P9", "world", "a super-peer keeps bills that nobody counts");
   }
+}
+
+void lift_quotas(Town& town) {
+  auto& world = town.world();
+  if (world.limits().quota_bytes == 0) {
+    return;
+  }
+  const auto directories = nodes_of(world, drill::Role::directory);
+  const auto limited = std::make_shared<std::set<std::string>>();
+  for (const auto* household : town.open_households()) {
+    limited->insert(household->account);
+  }
+  const auto end = world.engine().now() + patience;
+  for (std::size_t turn = 0; !limited->empty() && world.engine().now() < end; ++turn) {
+    for (const auto& name : *limited) {
+      directories[turn % directories.size()]->order(
+          {directory::AccountQuota{name, directory::QuotaOrder::set, 0}},
+          [limited, name](const replication::OperatorAnswer& answer) {
+            if (std::holds_alternative<directory::UsageShown>(answer.what)) {
+              limited->erase(name);
+            }
+          });
+    }
+    world.run_for(1s);
+  }
+  if (!limited->empty()) {
+    town.record().violate("P9", "world", "the operator cannot lift a quota");
+  }
+  world.run_for(patience);
 }
 
 void restart_everybody(Town& town) {

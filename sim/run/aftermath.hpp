@@ -19,4 +19,7 @@ void expect_bills_to_be_counted(Town& town);
 /// P10: what nodes answer about what they hold is the same after all of them were restarted.
 void restart_everybody(Town& town);
 
+/// The operator lifts every account's quota, if there is one, and waits for service to resume.
+void lift_quotas(Town& town);
+
 }  // namespace hearth::sim

@@ -60,6 +60,10 @@ void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
   if (sim.bills > 0) {
     limits.relay.bills = sim.bills;
   }
+  if (sim.offline_grace.count() > 0) {
+    limits.offline_grace = sim.offline_grace;
+  }
+  limits.quota_bytes = sim.quota_bytes;
 }
 
 WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
@@ -70,6 +74,9 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
   options.topology = drill.topology;
   options.bytes_per_file = static_cast<std::uint64_t>(std::max(drill.workload.rate_mbit, 0.1) *
                                                       125'000 * seconds_per_file);
+  options.folders = drill.sim.folders;
+  options.households = drill.sim.households;
+  options.has_edge = drill.workload.browsers_per_s > 0;
   set_limits(drill.sim, options.limits);
   return options;
 }
@@ -233,6 +240,7 @@ class Run final {
 
   void finish() {
     town_.stop();
+    lift_quotas(town_);
     auto& record = town_.record();
     town_.world().run_for(5s);
     if (!town_.everybody_browses(30s)) {
@@ -277,7 +285,7 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
   const auto& workload = drill.workload;
   const bool commands = workload.commands_per_s > 0 || workload.feuds + workload.thefts > 0;
   const bool has_storm = !stormed_homes(drill).empty();
-  const bool streams = workload.streams > 0 || has_storm;
+  const bool streams = workload.streams + workload.films > 0 || has_storm;
   const std::pair<const char*, bool> looked_after[] = {
       {"P1", commands},
       {"P2", commands || drill.workload.profile_changes_per_s > 0},
@@ -289,7 +297,8 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
       {"P8", true},
       {"P9", streams},
       {"P10", true},
-      {"P13", workload.share_changes_per_s > 0 || has_storm}};
+      {"P13", workload.share_changes_per_s + workload.grant_changes_per_s > 0 ||
+                  workload.visits > 0 || has_storm}};
   std::vector<std::string> checked;
   for (const auto& [promise, is_looked_after] : looked_after) {
     if (is_looked_after) {

@@ -70,6 +70,7 @@ class Record final : public Observer {
   [[nodiscard]] const std::vector<drill::Violation>& violations() const {
     return scene_->violations();
   }
+  [[nodiscard]] Scene& scene() { return *scene_; }
   [[nodiscard]] AccountRecord& accounts() { return scene_->accounts; }
   [[nodiscard]] const ShareRecord& shares() const { return scene_->shares; }
   [[nodiscard]] bool is_revoked(const NodeId& client) const { return scene_->is_revoked(client); }

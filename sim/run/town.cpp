@@ -200,7 +200,7 @@ void Town::begin(const drill::Workload& workload) {
   every(workload.browse_per_s, [this] { browse(); });
   every(workload.commands_per_s, [this] { manage(); });
   every(workload.rescans_per_s, [this] { rescan(); });
-  every(workload.share_changes_per_s, [this] { change_shares(); });
+  begin_access(workload);
   every(workload.profile_changes_per_s, [this] { change_profile(); });
   const auto strike = [this](std::uint32_t times, const std::function<void(std::uint32_t)>& act) {
     for (std::uint32_t i = 0; i < times; ++i) {

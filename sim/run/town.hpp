@@ -92,9 +92,8 @@ class Town final {
   void recover(const Household& household, SimNode& device, const SimNode& rival);
   void give_up(const Household& household);
   void later(std::uint64_t least_s, std::uint64_t most_s, const std::function<void()>& act);
-  void change_shares();
-  void share(const Household& owners, SimNode& home, const AccountId& grantee);
-  void look_next_door(SimNode& guest, SimNode& home);
+  /// Starts what people do with shares, films, grants, visits and browsers.
+  void begin_access(const drill::Workload& workload);
   void change_profile();
   void rename_account(const Household& household);
   void top_up_streams(const drill::Workload& workload);

@@ -7,14 +7,14 @@ hearth_layer(sim_world FOLDER sim
     world/node.cpp world/player.cpp world/route.cpp world/served_stream.cpp world/sim_client.cpp
     world/sim_home.cpp world/sim_link.cpp world/sim_relay_engine.cpp world/sim_socket.cpp
     world/trace.cpp world/world.cpp
-    world/sim_passwords.cpp world/sim_site.cpp world/sim_splicer.cpp
+    world/sim_passwords.cpp world/sim_site.cpp world/sim_splicer.cpp world/folder_tree.cpp
   HEADERS
     world/clock.hpp world/engine.hpp world/entropy.hpp world/light_arithmetic.hpp
     world/light_seal.hpp world/media.hpp world/member_operator.hpp world/message_filters.hpp
     world/network.hpp world/node.hpp world/observer.hpp world/player.hpp world/post.hpp
     world/route.hpp world/served_stream.hpp world/sim_client.hpp world/sim_home.hpp
     world/sim_link.hpp world/sim_relay_engine.hpp world/sim_socket.hpp world/trace.hpp
-    world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp
+    world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp world/folder_tree.hpp
   INTERNAL world/sim_passwords.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
   PRIVATE fmt::fmt PkgConfig::SODIUM ${CMAKE_DL_LIBS})

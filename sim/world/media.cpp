@@ -4,12 +4,16 @@
 #include <array>
 #include <cstring>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::sim {
 
 namespace {
 
 constexpr std::uint64_t files_per_album = 10;
+constexpr std::uint64_t film_bytes = std::uint64_t{1} << 30U;
+constexpr std::size_t files_backed_up = 5;
+constexpr std::size_t playlist_files = 2;
 /// A block is the marker and filler that follows from its number: a window of 64 bytes tells where
 /// it is.
 constexpr std::size_t block_bytes = 64;
@@ -56,13 +60,66 @@ void visit_blocks(std::uint64_t inode, std::uint64_t offset, std::size_t bytes_c
   }
 }
 
+/// Tags and covers cross the borders of folders, as they do in a real library.
+void place_in_tree(const std::vector<std::string>& tree, std::uint64_t number, MediaFile& file) {
+  const auto pick = [&file](std::uint64_t salt, std::uint64_t bound) {
+    return mixed(file.inode * 8 + salt) % bound;
+  };
+  const auto at = number % (tree.size() + 1);
+  const auto directory = at == tree.size() ? std::string() : tree[at] + '/';
+  file.is_film = pick(0, 3) == 0;
+  file.size = file.is_film ? film_bytes : file.size;
+  file.path = fmt::format("{}{} {:05}.{}", directory, plaintext_marker, number,
+                          file.is_film ? "mkv" : "flac");
+  const auto album = pick(1, 6);
+  file.album = fmt::format("Opus {}", album);
+  file.artist = fmt::format("Band {}", album / 2);
+  if (const auto above = folders_above(file.path); !above.empty() && pick(2, 2) == 0) {
+    file.cover =
+        above[above.size() - std::min<std::size_t>(above.size(), 1 + pick(3, 2))] + "/cover.jpg";
+  }
+}
+
 }  // namespace
 
-Media::Media(std::uint64_t household, std::size_t files, std::uint64_t bytes_each)
-    : bytes_each_(bytes_each), inode_last_(household << 32U) {
+Media::Media(std::uint64_t household, std::size_t files, std::uint64_t bytes_each,
+             std::vector<std::string> tree)
+    : tree_(std::move(tree)), bytes_each_(bytes_each), inode_last_(household << 32U) {
   for (std::size_t i = 0; i < files; ++i) {
     add(0);
   }
+  if (tree_.empty() || files_.empty()) {
+    return;
+  }
+  std::vector<std::string> listed;
+  for (const auto& [path, file] : files_) {
+    listed.push_back(fmt::format("{}/{}", folder, path));
+    if (file.inode - (household << 32U) <= files_backed_up) {
+      backed_up_.push_back(path);
+    }
+  }
+  for (std::size_t i = 0; i < std::min(playlist_files, tree_.size()); ++i) {
+    playlists_.push_back(
+        {.path = tree_[i] + "/mix.m3u", .size = 1, .inode = ++inode_last_, .playlist = listed});
+  }
+}
+
+std::vector<std::string> Media::roots() const {
+  std::vector<std::string> all{folder};
+  if (!backed_up_.empty()) {
+    all.emplace_back(backup_folder);
+  }
+  return all;
+}
+
+std::vector<MediaFile> Media::files_in(std::string_view root) const {
+  auto found = root == folder ? playlists_ : std::vector<MediaFile>{};
+  for (const auto& [path, file] : files_) {
+    if (root == folder || std::ranges::count(backed_up_, path) != 0) {
+      found.push_back(file);
+    }
+  }
+  return found;
 }
 
 const MediaFile* Media::find(const std::string& path) const {
@@ -75,7 +132,12 @@ void Media::add(std::int64_t now_ns) {
   const auto path = fmt::format("{} Album {}/{} {:05}.flac", plaintext_marker,
                                 number / files_per_album, plaintext_marker, number);
   const auto inode = ++inode_last_;
-  files_[path] = {path, bytes_each_ + mixed(inode) % (bytes_each_ / 4 + 1), now_ns, inode};
+  MediaFile file{path, bytes_each_ + mixed(inode) % (bytes_each_ / 4 + 1), now_ns, inode};
+  file.artist = fmt::format("{} Artist", plaintext_marker);
+  if (!tree_.empty()) {
+    place_in_tree(tree_, number, file);
+  }
+  files_[file.path] = file;
 }
 
 void Media::change(const std::string& path, std::int64_t now_ns) {
@@ -106,6 +168,14 @@ std::optional<std::uint64_t> first_difference(std::uint64_t inode, std::uint64_t
   return found;
 }
 
+std::vector<std::string> folders_above(const std::string& path) {
+  std::vector<std::string> above;
+  for (auto at = path.find('/'); at != std::string::npos; at = path.find('/', at + 1)) {
+    above.push_back(path.substr(0, at));
+  }
+  return above;
+}
+
 home::FileSeen seen(const MediaFile& file) {
   home::FileSeen seen;
   seen.folder = Media::folder;
@@ -120,14 +190,22 @@ home::FileProbed probed(const MediaFile& file) {
   home::FileProbed probed;
   probed.file = seen(file);
   auto& item = probed.item;
-  item.kind = home::ItemKind::audio;
   const auto name = file.path.substr(file.path.rfind('/') + 1);
   item.title = name.substr(0, name.rfind('.'));
-  item.artist = fmt::format("{} Artist", plaintext_marker);
-  item.duration_ms = 1000 + file.size / 16;
   item.size = file.size;
-  item.mime = "audio/flac";
-  item.extension = "flac";
+  item.extension = name.substr(name.rfind('.') + 1);
+  if (!file.playlist.empty()) {
+    item.collection = home::Collection::playlist_file;
+    probed.playlist = file.playlist;
+    return probed;
+  }
+  item.kind = file.is_film ? home::ItemKind::video : home::ItemKind::audio;
+  item.artist = file.artist;
+  item.album = file.album;
+  item.duration_ms = 1000 + file.size / 16;
+  item.mime = file.is_film ? "video/x-matroska" : "audio/flac";
+  item.art_extension = file.cover.empty() ? "" : "jpg";
+  probed.art_path = file.cover;
   return probed;
 }
 

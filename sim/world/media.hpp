@@ -24,6 +24,11 @@ struct MediaFile {
   std::uint64_t size = 0;
   std::int64_t mtime_ns = 0;
   std::uint64_t inode = 0;  ///< Another one for other bytes.
+  std::string artist = {};
+  std::string album = {};
+  std::string cover = {};  ///< The path of a picture in its folder or the one above. Empty: none.
+  bool is_film = false;
+  std::vector<std::string> playlist = {};  ///< The absolute paths that a playlist file lists.
 };
 
 /// One household's folder. Changes are seen by the next scan.
@@ -31,8 +36,18 @@ class Media final {
  public:
   static constexpr const char* folder = "/media";
 
-  /// `files` tracks in albums of ten, of about `bytes_each`.
-  Media(std::uint64_t household, std::size_t files, std::uint64_t bytes_each);
+  /// A second media folder, with copies of a few files under the same paths.
+  static constexpr const char* backup_folder = "/media 2";
+
+  /// `files` tracks of about `bytes_each`, in albums of ten. With a `tree` of folders they are
+  /// spread over it, some are films, and there are covers, playlists and a backup folder.
+  Media(std::uint64_t household, std::size_t files, std::uint64_t bytes_each,
+        std::vector<std::string> tree = {});
+
+  /// The media folders.
+  [[nodiscard]] std::vector<std::string> roots() const;
+  /// What a scan of that media folder finds, playlist files included.
+  [[nodiscard]] std::vector<MediaFile> files_in(std::string_view root) const;
 
   [[nodiscard]] const std::map<std::string, MediaFile>& files() const { return files_; }
   [[nodiscard]] const MediaFile* find(const std::string& path) const;
@@ -44,6 +59,9 @@ class Media final {
 
  private:
   std::map<std::string, MediaFile> files_;
+  std::vector<std::string> tree_;
+  std::vector<MediaFile> playlists_;
+  std::vector<std::string> backed_up_;  ///< Paths.
   std::uint64_t bytes_each_;
   std::uint64_t number_last_ = 0;
   std::uint64_t inode_last_;
@@ -54,6 +72,9 @@ void fill_media(std::uint64_t inode, std::uint64_t offset, std::span<std::uint8_
 /// Where `bytes` differ from what `inode` has at `offset`; nothing: nowhere.
 [[nodiscard]] std::optional<std::uint64_t> first_difference(std::uint64_t inode,
                                                             std::uint64_t offset, BytesView bytes);
+
+/// The folders that `path` is in, from the outermost on. The media folder itself is not among them.
+[[nodiscard]] std::vector<std::string> folders_above(const std::string& path);
 
 [[nodiscard]] home::FileSeen seen(const MediaFile& file);
 /// What a prober would find in it.

@@ -44,6 +44,8 @@ struct NodeLimits {
   DirectorySettings directory;
   relay::RelayLimits relay;
   home::LibraryLimits library = {};
+  Millis offline_grace = HomeSettings().offline_grace;
+  std::uint64_t quota_bytes = 0;
 };
 
 /// What a node is part of. Outlives it.

@@ -22,6 +22,9 @@ class ServedStream final {
 
   [[nodiscard]] const NodeId& client() const { return order_.client; }
   [[nodiscard]] const home::StreamSource& source() const { return order_.source; }
+  [[nodiscard]] const std::string& super_peer() const { return order_.data.front().host; }
+  /// Whether it may still send media.
+  [[nodiscard]] bool is_open() const { return !over_ && !closing_ && order_.header.error == 0; }
   void end();
 
  private:

@@ -29,11 +29,11 @@ bool is_same(const home::KnownFile& known, const MediaFile& file) {
          known.inode == file.inode;
 }
 
-home::FileProbed folder_found(const std::string& path) {
+home::FileProbed folder_found(const std::string& root, const std::string& path) {
   home::FileProbed found;
-  found.file = {Media::folder, path, true, 0, 0, 0};
+  found.file = {root, path, true, 0, 0, 0};
   found.item.kind = home::ItemKind::container;
-  found.item.title = path;
+  found.item.title = path.empty() ? root.substr(1) : path.substr(path.rfind('/') + 1);
   return found;
 }
 
@@ -60,42 +60,47 @@ void SimHome::order(home::HomeCommand command) {
 // ---- scans ----
 
 void SimHome::on(home::StartScan order) {
-  scan_ = std::make_unique<Scan>();
-  scan_->order = std::move(order);
-  for (const auto& [path, file] : media_.files()) {
-    scan_->files.push_back(file);
-  }
-  next_batch();
+  auto& scan = scans_[order.scope.folder];
+  scan = std::make_unique<Scan>();
+  scan->files = media_.files_in(order.scope.folder);
+  scan->order = std::move(order);
+  next_batch(*scan);
 }
 
 void SimHome::on(const home::ContinueScan& order) {
-  if (scan_ && scan_->order.run == order.run) {
-    next_batch();
+  for (const auto& [root, scan] : scans_) {
+    if (scan->order.run == order.run) {
+      return next_batch(*scan);
+    }
   }
 }
 
-void SimHome::next_batch() {
-  auto& scan = *scan_;
+void SimHome::next_batch(Scan& scan) {
+  const auto root = scan.order.scope.folder;
   home::ScanBatch batch;
   batch.run = scan.order.run;
   std::chrono::nanoseconds takes{0};
   while (scan.next < scan.files.size() && batch.probed.size() < batch_files) {
     const auto& file = scan.files[scan.next++];
-    const auto album = file.path.substr(0, file.path.rfind('/'));
-    const auto album_id = home::item_id_of(Media::folder, album);
-    if (scan.folders.insert(album).second) {
-      scan.seen.push_back(album_id);
-      if (find(scan.order, album_id) == nullptr) {
-        batch.probed.push_back(folder_found(album));
+    auto above = folders_above(file.path);
+    if (scan.order.lists_root) {
+      above.insert(above.begin(), "");
+    }
+    std::erase_if(above, [&scan](const auto& each) { return !scan.folders.insert(each).second; });
+    for (const auto& folder : above) {
+      scan.seen.push_back(home::item_id_of(root, folder));
+      if (find(scan.order, scan.seen.back()) == nullptr) {
+        batch.probed.push_back(folder_found(root, folder));
       }
     }
-    const auto id = home::item_id_of(Media::folder, file.path);
+    const auto id = home::item_id_of(root, file.path);
     scan.seen.push_back(id);
     const auto* known = find(scan.order, id);
     const bool same = known != nullptr && is_same(*known, file);
     takes += same ? look_time : probe_time;
     if (!same) {
       batch.probed.push_back(probed(file));
+      batch.probed.back().file.folder = root;
     }
   }
   const bool over = scan.next == scan.files.size() && batch.probed.empty();
@@ -105,7 +110,7 @@ void SimHome::next_batch() {
   if (over) {
     std::sort(scan.seen.begin(), scan.seen.end());
     found = home::ScanFinished{scan.order.run, progress, std::move(scan.seen), {}, {}, 0};
-    scan_.reset();
+    scans_.erase(root);
   } else {
     batch.progress = progress;
     found = std::move(batch);
@@ -117,7 +122,43 @@ void SimHome::next_batch() {
   });
 }
 
+// ---- questions from inside the process ----
+
+void SimHome::ask(home::LibraryQuestion question, const home::GrantId& grant,
+                  std::function<void(const Result<home::LibraryAnswer>&)> answered) {
+  asked_[++question_last_] = [tell = std::move(answered)](const home::HomeCommand& command) {
+    tell(std::get<home::LocalAnswer>(command).answer);
+  };
+  machine(home::LocalQuestion{question_last_, std::move(question), grant});
+}
+
+void SimHome::locate(home::StreamRequest request, const home::GrantId& grant,
+                     std::function<void(const home::StreamLocated&)> located) {
+  asked_[++question_last_] = [tell = std::move(located)](const home::HomeCommand& command) {
+    tell(std::get<home::StreamLocated>(command));
+  };
+  machine(home::LocateStream{question_last_, std::move(request), grant});
+}
+
+void SimHome::on(const home::LocalAnswer& answer) {
+  asked_.extract(answer.id).mapped()(answer);
+}
+
+void SimHome::on(const home::StreamLocated& answer) {
+  asked_.extract(answer.id).mapped()(answer);
+}
+
 // ---- streams ----
+
+std::vector<SimHome::OpenStream> SimHome::open_streams() const {
+  std::vector<OpenStream> open;
+  for (const auto& [number, stream] : streams_) {
+    if (stream->is_open()) {
+      open.push_back({number, stream->client(), stream->source().item.id, stream->super_peer()});
+    }
+  }
+  return open;
+}
 
 void SimHome::on(home::ServeStream order) {
   if (streams_.size() >= streams_max) {
@@ -138,8 +179,7 @@ void SimHome::on(home::ServeStream order) {
 
 void SimHome::on(const home::EndStreams& order) {
   for (auto& [number, stream] : streams_) {
-    const auto& source = stream->source();
-    if (stream->client() == order.client && !order.still.contains(source.folder, source.path)) {
+    if (stream->client() == order.client && order.ends(stream->source())) {
       stream->end();
     }
   }

@@ -8,8 +8,11 @@
 #include "sim/world/post.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
+#include <string>
+#include <vector>
 
 namespace hearth::sim {
 
@@ -28,25 +31,42 @@ class SimHome final {
 
   [[nodiscard]] std::size_t streams() const { return streams_.size(); }
 
+  /// A stream that the machine has granted, and that has not ended.
+  struct OpenStream {
+    std::uint64_t number = 0;  ///< Grows within one life.
+    NodeId client;
+    ItemId item;
+    std::string super_peer;  ///< Its host name.
+  };
+  [[nodiscard]] std::vector<OpenStream> open_streams() const;
+
+  /// These ask as the home's HTTPS server does for the holder of `grant`, or for the owner if that
+  /// is zero. No answer comes if the process dies.
+  void ask(home::LibraryQuestion question, const home::GrantId& grant,
+           std::function<void(const Result<home::LibraryAnswer>&)> answered);
+  void locate(home::StreamRequest request, const home::GrantId& grant,
+              std::function<void(const home::StreamLocated&)> located);
+
  private:
+  struct Scan;
   void on(home::StartScan order);
-  // Nobody asks a simulated home from inside its process.
-  static void on(const home::LocalAnswer& /*answer*/) {}
-  static void on(const home::StreamLocated& /*answer*/) {}
+  void on(const home::LocalAnswer& answer);
+  void on(const home::StreamLocated& answer);
   static void on(const home::ForgetFolder& /*order*/) {}
   static void on(const home::LibraryNotice& /*notice*/) {}
   void on(const home::ContinueScan& order);
   void on(home::ServeStream order);
   void on(const home::EndStreams& order);
   void on(const home::RaiseAlarm& /*order*/) {}
-  void next_batch();
+  void next_batch(Scan& scan);
 
   Network& network_;
   Timers& timers_;
   HostId host_;
   const Media& media_;
-  struct Scan;
-  std::unique_ptr<Scan> scan_;
+  std::map<std::string, std::unique_ptr<Scan>> scans_;  ///< By media folder.
+  std::map<std::uint64_t, std::function<void(const home::HomeCommand&)>> asked_;
+  std::uint64_t question_last_ = 0;
   std::map<std::uint64_t, std::unique_ptr<ServedStream>> streams_;
   std::uint64_t stream_last_ = 0;
   std::shared_ptr<int> alive_ = std::make_shared<int>();

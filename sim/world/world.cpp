@@ -4,6 +4,7 @@
 #include "messages/seal/edge_permit.hpp"
 #include "sim/disk/memory_node_disk.hpp"
 #include "sim/disk/rocks_node_disk.hpp"
+#include "sim/world/folder_tree.hpp"
 #include "sim/world/sim_edge.hpp"
 #include "storage/rocks_event_log.hpp"
 
@@ -131,6 +132,7 @@ void World::add_nodes() {
     parts.spec = spec;
     parts.host = network_.add_host(host_name_of(spec), spec.region, !is_service(spec.role));
     parts.member = {identities[i], list_, spec.region, directories, options_.groups};
+    parts.member.quota_bytes = options_.limits.quota_bytes;
     parts.link_seed = random_.fork("link", i).next();
     auto disk = random_.fork("disk", i);
     const bool rocks = is_service(spec.role) ||
@@ -143,7 +145,8 @@ void World::add_nodes() {
     }
     if (spec.role == Place::home) {
       parts.media =
-          std::make_unique<Media>(++homes, options_.files_per_home, options_.bytes_per_file);
+          std::make_unique<Media>(++homes, options_.files_per_home, options_.bytes_per_file,
+                                  draw_folder_tree(random_.fork("folders", i), options_.folders));
     }
     network_.set_service(parts.host, service_times());
     parts.disk->faults().set(disk_times());
@@ -173,20 +176,27 @@ void World::add_edge() {
 }
 
 /// As many households as there are clients and homes for: client and home number n are of
-/// household n modulo their count.
+/// household n modulo their count. If the options give a count, each household gets one home and
+/// one client, and the others are drawn.
 void World::found_households() {
   const auto& topology = options_.topology;
-  const auto count = std::max(1U, std::min(topology.homes, topology.clients));
+  const auto most = std::max(1U, std::min(topology.homes, topology.clients));
+  const bool is_drawn = options_.households > 0;
+  const auto count = is_drawn ? std::min(options_.households, most) : most;
+  auto random = random_.fork("households");
+  const auto household_for = [&](std::size_t number) {
+    return is_drawn && number >= count ? random.below(count) : number % count;
+  };
   households_.resize(count);
   std::size_t homes = 0;
   std::size_t clients = 0;
   for (auto& node : nodes_) {
     if (node->spec().role == Place::home) {
-      household_by_node_[node.get()] = homes % count;
-      households_[homes++ % count].homes.push_back(node.get());
+      household_by_node_[node.get()] = household_for(homes++);
+      households_[household_by_node_[node.get()]].homes.push_back(node.get());
     } else if (!is_service(node->spec().role)) {
-      household_by_node_[node.get()] = clients % count;
-      households_[clients++ % count].clients.push_back(node.get());
+      household_by_node_[node.get()] = household_for(clients++);
+      households_[household_by_node_[node.get()]].clients.push_back(node.get());
     }
   }
   for (std::size_t i = 0; i < count; ++i) {

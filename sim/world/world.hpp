@@ -43,6 +43,8 @@ struct WorldOptions {
   /// With an edge, "edge" in the first region, whose permit the first directory has signed. All
   /// homes then serve browsers.
   bool has_edge = false;
+  std::uint32_t folders = 0;  ///< As in `drill::SimSettings`, and so is the next.
+  std::uint32_t households = 0;
 };
 
 /// A family: its clients, the first of which opens its account, and its homes.
@@ -68,6 +70,7 @@ class World final {
   [[nodiscard]] MessageFilters& filters() { return filters_; }
   [[nodiscard]] Trace& trace() { return trace_; }
   [[nodiscard]] const drill::Topology& topology() const { return options_.topology; }
+  [[nodiscard]] const NodeLimits& limits() const { return options_.limits; }
   [[nodiscard]] std::uint32_t groups() const { return options_.groups; }
   /// Of a machine without faults.
   [[nodiscard]] ServiceTimes service_times() const;
