@@ -90,6 +90,7 @@ class HomeMachine {
     Instant asked{};
     std::vector<directory::Share> shares;  ///< That its devices see.
     std::uint64_t token = 0;               ///< Of the question under way; 0: none.
+    NodeId directory = {};                 ///< That was asked last.
   };
   /// Who asks, as the link has proven it.
   struct Asker {
@@ -124,6 +125,7 @@ class HomeMachine {
   void on_use(Instant now, HomeEffects& effects);
   void rest(Instant now, HomeEffects& effects);
   void ask_directory(Instant now, HomeEffects& effects);
+  void turn_from(const NodeId& directory);
   void ask_later(Purpose purpose, Instant now);
   void attach(const NodeId& super_peer, HomeEffects& effects);
   void on_attached(const NodeId& super_peer, HomeEffects& effects);
@@ -193,7 +195,7 @@ class HomeMachine {
   Instant certificate_due_{};
   std::string alarm_;               ///< The last that was raised.
   unsigned unheard_ = 0;            ///< Questions to directories that failed, one after the other.
-  std::size_t directory_turn_ = 0;  ///< Which of the connected directories is asked.
+  std::size_t directory_turn_ = 0;  ///< In `directories_`: the one to ask if it is connected.
   std::uint64_t token_last_ = 0;
 };
 

@@ -16,6 +16,8 @@
 
 namespace hearth::sim {
 
+class AccessWorkloads;
+
 /// Calls from outside of actors only.
 class Town final {
  public:
@@ -92,14 +94,13 @@ class Town final {
   void recover(const Household& household, SimNode& device, const SimNode& rival);
   void give_up(const Household& household);
   void later(std::uint64_t least_s, std::uint64_t most_s, const std::function<void()>& act);
-  /// Starts what people do with shares, films, grants, visits and browsers.
-  void begin_access(const drill::Workload& workload);
   void change_profile();
   void rename_account(const Household& household);
   void top_up_streams(const drill::Workload& workload);
   [[nodiscard]] SimNode* drawn_client();
 
-  Record record_;  // outlives the world, which tells it
+  std::shared_ptr<AccessWorkloads> access_;  // The world answers them until it ends.
+  Record record_;                            // outlives the world, which tells it
   World world_;
   Random random_;
   std::size_t managers_ = 1;  ///< Of each household.
