@@ -54,6 +54,11 @@ class DiskFaults final {
   /// No sync ends within the next `duration`.
   void stall_for(std::chrono::nanoseconds duration);
 
+  /// For negative controls: from now on the disk acknowledges the syncs of commits without doing
+  /// them. `clear` does not end this.
+  void skip_syncs() { skips_syncs_ = true; }
+  [[nodiscard]] bool skips_syncs() const { return skips_syncs_; }
+
   /// No errors and no stall from now on.
   void clear();
 
@@ -76,6 +81,7 @@ class DiskFaults final {
   DiskTimes times_;
   PowerLossOptions power_loss_;
   std::optional<Instant> stalled_until_;
+  bool skips_syncs_ = false;
   std::uint64_t operations_ = 0;  // since the errors were set
 };
 

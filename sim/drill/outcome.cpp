@@ -51,6 +51,14 @@ std::vector<std::string> never_sampled(const Drill& drill, const RunOutcome& out
       missing.push_back(state.probe);
     }
   }
+  const auto& goals = drill.objectives;
+  if (goals.commands_success_ratio && !outcome.commands_success_ratio &&
+      outcome.measures("commands_success_ratio")) {
+    missing.emplace_back("commands_success_ratio");
+  }
+  if (goals.commands_delay && !outcome.commands_delay && outcome.measures("commands_delay")) {
+    missing.emplace_back("commands_delay");
+  }
   return missing;
 }
 
@@ -62,7 +70,66 @@ std::string slow_recovery(const Drill& drill, const RunOutcome& outcome) {
   return late == outcome.outages.end() ? text : fmt::format("{}: {}", text, late->probe);
 }
 
+/// Judgement is what a run comes to by one objective that the drill sets.
+struct Judgement {
+  std::string_view key;
+  std::string_view failure;
+  bool missed = false;
+};
+
+std::vector<Judgement> judgements_of(const Drill& drill, const RunOutcome& run) {
+  const auto& goals = drill.objectives;
+  std::vector<Judgement> all;
+  if (goals.rpo_events) {
+    all.push_back(
+        {"rpo_events", "acknowledged events lost", run.lost_events.size() > *goals.rpo_events});
+  }
+  all.push_back({"converge_within", "did not converge", !run.waiting_for.empty()});
+  if (goals.presence_staleness) {
+    all.push_back({"presence_staleness", "presence older than its objective",
+                   run.staleness > goals.presence_staleness});
+  }
+  if (goals.sessions_resumed_ratio) {
+    all.push_back({"sessions_resumed_ratio", "fewer sessions resumed than the objective",
+                   run.sessions_resumed_ratio.value_or(1) < *goals.sessions_resumed_ratio});
+  }
+  if (goals.commands_success_ratio) {
+    all.push_back({"commands_success_ratio",
+                   "fewer commands succeeded during the fault than the objective",
+                   run.commands_success_ratio.value_or(1) < *goals.commands_success_ratio});
+  }
+  if (goals.commands_delay) {
+    all.push_back({"commands_delay", "a command was delayed longer than the objective",
+                   run.commands_delay > goals.commands_delay});
+  }
+  return all;
+}
+
 }  // namespace
+
+std::vector<std::string> judged_objectives(const Drill& drill) {
+  std::vector<std::string> keys;
+  for (const auto& one : judgements_of(drill, {})) {
+    keys.emplace_back(one.key);
+  }
+  return keys;
+}
+
+bool misses_objective(const Drill& drill, const RunOutcome& outcome, std::string_view key) {
+  const auto all = judgements_of(drill, outcome);
+  return std::any_of(all.begin(), all.end(),
+                     [key](const Judgement& one) { return one.key == key && one.missed; });
+}
+
+bool is_at_worst_slow(const Drill& drill, const RunOutcome& outcome) {
+  auto patient = drill;
+  auto& goals = patient.objectives;
+  for (auto* time : {&goals.rto, &goals.presence_staleness, &goals.commands_delay}) {
+    *time = *time ? std::optional(Millis::max()) : std::nullopt;
+  }
+  goals.commands_success_ratio = goals.commands_success_ratio ? std::optional(0.0) : std::nullopt;
+  return failures_of(patient, outcome).empty();
+}
 
 bool misses_rto(const Drill& drill, const Outage& outage) {
   const auto& rto = drill.objectives.rto;
@@ -96,12 +163,15 @@ std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outco
     failures.push_back(fmt::format("aborted: {}", *outcome.aborted));
   }
   const auto& objectives = drill.objectives;
-  if (objectives.rpo_events && outcome.lost_events.size() > *objectives.rpo_events) {
-    failures.emplace_back("acknowledged events lost");
-  }
-  if (!outcome.waiting_for.empty()) {
-    failures.emplace_back("did not converge");
-  }
+  const auto judgements = judgements_of(drill, outcome);
+  const auto add_missed = [&judgements, &failures](bool grave) {
+    for (const auto& one : judgements) {
+      if (one.missed && grave == (one.key == "rpo_events" || one.key == "converge_within")) {
+        failures.emplace_back(one.failure);
+      }
+    }
+  };
+  add_missed(true);
   for (const auto& probe : never_sampled(drill, outcome)) {
     failures.push_back(fmt::format("{} was never measured", probe));
   }
@@ -110,14 +180,7 @@ std::vector<std::string> failures_of(const Drill& drill, const RunOutcome& outco
   } else if (objectives.rto && outcome.rto && *outcome.rto > *objectives.rto) {
     failures.push_back(slow_recovery(drill, outcome));
   }
-  if (objectives.presence_staleness && outcome.staleness &&
-      *outcome.staleness > *objectives.presence_staleness) {
-    failures.emplace_back("presence older than its objective");
-  }
-  if (objectives.sessions_resumed_ratio && outcome.sessions_resumed_ratio &&
-      *outcome.sessions_resumed_ratio < *objectives.sessions_resumed_ratio) {
-    failures.emplace_back("fewer sessions resumed than the objective");
-  }
+  add_missed(false);
   for (const auto& part : outcome.idle_workload) {
     failures.push_back(fmt::format("the workload did not happen: {}", part));
   }
@@ -144,6 +207,14 @@ std::vector<FaultBand> planned_bands(const FaultPlan& method) {
     bands.push_back(std::move(band));
   }
   return bands;
+}
+
+Millis faults_end(const Drill& drill) {
+  Millis end{0};
+  for (const auto& band : planned_bands(drill.method)) {
+    end = std::max(end, band.end.value_or(rollback_at(drill)));
+  }
+  return end;
 }
 
 void split_series(ProbeSeries& series, Millis first_fault, std::optional<Millis> restored) {

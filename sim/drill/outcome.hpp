@@ -96,6 +96,8 @@ struct RunOutcome {
   /// How much longer than any before the first fault an account's command took after it. Nothing:
   /// none was sent.
   std::optional<Millis> commands_delay;
+  /// Commands answered in time while the faults lasted. Nothing: no fault lasted, or none was sent.
+  std::optional<double> commands_success_ratio;
 
   /// Whether it looked at that objective or probe at all.
   [[nodiscard]] bool measures(std::string_view name) const;
@@ -119,6 +121,14 @@ struct RunOutcome {
 /// Whether the outage by itself misses the drill's objective `rto`.
 [[nodiscard]] bool misses_rto(const Drill& drill, const Outage& outage);
 
+/// The keys of all that the drill judges by one number of a run; `rto` is judged by its probes.
+[[nodiscard]] std::vector<std::string> judged_objectives(const Drill& drill);
+[[nodiscard]] bool misses_objective(const Drill& drill, const RunOutcome& outcome,
+                                    std::string_view key);
+
+/// Whether the run holds but for objectives of time, which `Objectives::percentile` may excuse.
+[[nodiscard]] bool is_at_worst_slow(const Drill& drill, const RunOutcome& outcome);
+
 [[nodiscard]] Verdict verdict_of(const Drill& drill, const RunOutcome& outcome);
 
 /// All of a run, samples included, and back. Errors: `value_invalid`, with the member that is
@@ -128,6 +138,9 @@ struct RunOutcome {
 
 /// The bands of a method as planned; a driver that draws nodes labels them better.
 [[nodiscard]] std::vector<FaultBand> planned_bands(const FaultPlan& method);
+
+/// When the last fault is over, by itself, by a remedy or by the rollback.
+[[nodiscard]] Millis faults_end(const Drill& drill);
 
 /// Fills `before`, `during` and `after` from the samples.
 void split_series(ProbeSeries& series, Millis first_fault, std::optional<Millis> restored);

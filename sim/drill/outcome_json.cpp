@@ -186,6 +186,7 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["stalenessMs"] = json_of(run.staleness);
   json["sessionsResumedRatio"] = json_of(run.sessions_resumed_ratio);
   json["commandsDelayMs"] = json_of(run.commands_delay);
+  json["commandsSuccessRatio"] = json_of(run.commands_success_ratio);
   json["crashed"] = run.crashed ? Json(*run.crashed) : Json(nullptr);
   json["diverged"] = run.diverged ? Json(*run.diverged) : Json(nullptr);
   json["aborted"] = run.aborted ? Json(*run.aborted) : Json(nullptr);
@@ -228,6 +229,9 @@ RunOutcome read_outcome(JsonReader& reader) {
   reader.read("sessionsResumedRatio", run.sessions_resumed_ratio);
   if (reader.find("commandsDelayMs") != nullptr) {
     reader.read("commandsDelayMs", run.commands_delay);
+  }
+  if (reader.find("commandsSuccessRatio") != nullptr) {
+    reader.read("commandsSuccessRatio", run.commands_success_ratio);
   }
   reader.read("crashed", run.crashed);
   if (reader.find("diverged") != nullptr) {

@@ -1,8 +1,10 @@
 #include "sim/drill/parser.hpp"
 
 #include "sim/drill/atlas.hpp"
+#include "sim/drill/control.hpp"
 #include "sim/drill/fault_reader.hpp"
 #include "sim/drill/words.hpp"
+#include "sim/drill/writer.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -15,7 +17,6 @@ using namespace std::chrono_literals;
 
 constexpr Millis day = 24h;
 constexpr std::size_t regions_max = 16;
-constexpr int promises_count = 14;
 
 bool is_name(const std::string& text, std::size_t bytes_max) {
   return !text.empty() && text.size() <= bytes_max &&
@@ -31,7 +32,10 @@ class Parser final {
 
   Drill read() {
     read_head();
-    read_section("topology", true, [this](TableReader& reader) { read_topology(reader); });
+    read_section("topology", true, [this](TableReader& reader) {
+      reader.need("regions");
+      read_topology(reader, drill_.topology);
+    });
     read_section("workload", false, [this](TableReader& reader) { read_workload(reader); });
     read_section("objectives", false, [this](TableReader& reader) { read_objectives(reader); });
     read_section("verify", false, [this](TableReader& reader) { read_verify(reader); });
@@ -40,10 +44,12 @@ class Parser final {
     for (const auto* entry : root_.tables("steady_state")) {
       read_steady_state(*entry);
     }
-    read_faults("method", drill_.method, true);
-    read_faults("rollback", drill_.rollback, false);
+    drill_.method = read_faults(root_.tables("method"), drill_.topology, &places_);
+    drill_.rollback = read_faults(root_.tables("rollback"), drill_.topology, nullptr);
+    read_section("control", false, [this](TableReader& reader) { read_control(reader); });
     root_.finish();
     check_sense();
+    check_control();
     return std::move(drill_);
   }
 
@@ -74,9 +80,8 @@ class Parser final {
     root_.texts("waits_for", drill_.waits_for);
   }
 
-  void read_topology(TableReader& reader) {
-    auto& topology = drill_.topology;
-    if (reader.need("regions") != nullptr && reader.texts("regions", topology.regions)) {
+  static void read_topology(TableReader& reader, Topology& topology) {
+    if (reader.texts("regions", topology.regions)) {
       check_regions(reader, topology.regions);
     }
     reader.integer("directories_per_region", topology.directories_per_region, {0, 16});
@@ -157,6 +162,13 @@ class Parser final {
     if (reader.number("sessions_resumed_ratio", resumed, {0, 1})) {
       objectives.sessions_resumed_ratio = resumed;
     }
+    if (double ratio = 0; reader.number("commands_success_ratio", ratio, {0, 1})) {
+      objectives.commands_success_ratio = ratio;
+    }
+    if (Millis delay{0}; reader.duration("commands_delay", delay, {1ms, day})) {
+      objectives.commands_delay = delay;
+    }
+    reader.integer("percentile", objectives.percentile, {50, 100});
   }
 
   void read_verify(TableReader& reader) {
@@ -185,6 +197,7 @@ class Parser final {
   void read_sim(TableReader& reader) {
     reader.integer("seeds", drill_.sim.seeds, {1, 1e9});
     reader.text("profile", drill_.sim.profile);
+    read_without(reader, drill_.sim.without);
     reader.duration("duration", drill_.sim.duration, {1ms, 365 * day});
     reader.integer("link_credit", drill_.sim.link_credit, {0, 65'536});
     reader.integer("link_queue", drill_.sim.link_queue, {0, 65'536});
@@ -201,6 +214,66 @@ class Parser final {
       reader.problem(reader.place(),
                      "drawn \"households\" may have one client, and \"feuds\" and \"thefts\" need "
                      "two: leave one of these keys out");
+    }
+  }
+
+  static void read_without(TableReader& reader, std::vector<std::string>& without) {
+    static constexpr std::string_view all[] = {mechanism::signatures,
+                                               mechanism::stream_authentication, mechanism::syncs};
+    reader.texts("without", without);
+    for (const auto& word : without) {
+      if (std::find(std::begin(all), std::end(all), word) == std::end(all)) {
+        reader.problem(reader.find("without")->value.place,
+                       "no such mechanism " + not_one_of(word, strings(all)));
+      }
+    }
+  }
+
+  void read_control(TableReader& reader) {
+    auto& control = drill_.control.emplace();
+    control_place_ = reader.place();
+    reader.text("says", control.says, true);
+    const auto known = possible_failures(drill_);
+    if (reader.text("fails", control.fails, true) &&
+        std::find(known.begin(), known.end(), control.fails) == known.end()) {
+      reader.problem(reader.find("fails")->value.place,
+                     "the drill judges no " + not_one_of(control.fails, known));
+    }
+    read_without(reader, control.without);
+    auto topology = drill_.topology;
+    if (const auto* table = reader.table("topology")) {
+      TableReader inner(*table, reader.find("topology")->place, "[control.topology]", problems_);
+      read_topology(inner, topology);
+      inner.finish();
+    }
+    if (topology != drill_.topology) {
+      control.topology = topology;
+    }
+    std::vector<Place> places;
+    control.also = read_faults(reader.tables("also"), topology, &places);
+    control.method = read_faults(reader.tables("method"), topology, &places);
+    const auto& method = control.method.empty() ? drill_.method : control.method;
+    if (!control.also.empty() && !method.empty() && control.also.front().at < method.front().at) {
+      reader.problem(places.front(),
+                     fmt::format("the recovery time counts from the first fault: \"at\" must not "
+                                 "be before {}",
+                                 duration_text(method.front().at)));
+    }
+    if (control.without.empty() && !control.topology && control.also.empty() &&
+        method == drill_.method) {
+      reader.problem(reader.place(),
+                     "[control] takes nothing away: give it \"without\", [control.topology], "
+                     "[[control.also]] or [[control.method]]");
+    }
+  }
+
+  /// The control must be a valid drill itself: its topology may lack a node that the method names.
+  void check_control() {
+    if (!problems_.empty() || !drill_.control) {
+      return;
+    }
+    for (const auto& problem : parse_drill(to_toml(control_of(drill_)), "").problems) {
+      root_.problem(control_place_, "in the control," + problem.substr(problem.find(' ')));
     }
   }
 
@@ -269,11 +342,15 @@ class Parser final {
     return low ? Side::at_least : Side::at_most;
   }
 
-  void read_faults(std::string_view key, FaultPlan& plan, bool timed) {
-    for (const auto* entry : root_.tables(key)) {
+  /// Faults have a time unless `places`, which gets the place of each, is null.
+  FaultPlan read_faults(const std::vector<const TomlValue*>& entries, const Topology& topology,
+                        std::vector<Place>* places) {
+    const bool timed = places != nullptr;
+    FaultPlan plan;
+    for (const auto* entry : entries) {
       const auto& table = std::get<TomlTable>(entry->content);
       TableReader reader(table, entry->place, name_of_fault(table), problems_);
-      const auto fault = read_fault(reader, drill_.topology, timed);
+      const auto fault = read_fault(reader, topology, timed);
       if (!fault) {
         continue;
       }
@@ -284,10 +361,11 @@ class Parser final {
                                    duration_text(fault->at), duration_text(plan.back().at)));
       }
       if (timed) {
-        places_.push_back(entry->place);
+        places->push_back(entry->place);
       }
       plan.push_back(*fault);
     }
+    return plan;
   }
 
   static std::string name_of_fault(const TomlTable& table) {
@@ -323,6 +401,7 @@ class Parser final {
   Drill drill_;
   std::vector<Problem> problems_;
   std::vector<Place> places_;  ///< Of the faults in the method.
+  Place control_place_;
   TableReader root_;
 };
 

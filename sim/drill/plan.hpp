@@ -87,9 +87,16 @@ struct Objectives {
   std::optional<std::uint64_t> rpo_events;  ///< Acknowledged events that may be lost.
   std::optional<Millis> presence_staleness;
   std::optional<double> sessions_resumed_ratio;
+  /// Commands answered in time, from the first fault to the end of the last.
+  std::optional<double> commands_success_ratio;
+  std::optional<Millis> commands_delay;  ///< As `RunOutcome::commands_delay`.
+  /// The percentage of the seeds that must meet the objectives of time.
+  std::uint32_t percentile = 100;
 
   friend bool operator==(const Objectives&, const Objectives&) = default;
 };
+
+inline constexpr int promises_count = 14;
 
 /// After the run.
 struct Verification {
@@ -99,6 +106,13 @@ struct Verification {
 
   friend bool operator==(const Verification&, const Verification&) = default;
 };
+
+/// The mechanisms that the simulated world can switch off. The product has no such switches.
+namespace mechanism {
+inline constexpr std::string_view signatures = "signatures";
+inline constexpr std::string_view stream_authentication = "stream_authentication";
+inline constexpr std::string_view syncs = "syncs";
+}  // namespace mechanism
 
 struct SimSettings {
   std::uint64_t seeds = 100;           ///< 1 to that.
@@ -117,6 +131,7 @@ struct SimSettings {
   std::uint32_t quota_bytes = 0;     ///< Of every account. The operator lifts it after the run.
   std::uint32_t folders = 0;         ///< Of each home's drawn tree. 0: two flat albums.
   std::uint32_t households = 0;      ///< With drawn members. 0: as many as possible, all alike.
+  std::vector<std::string> without;  ///< Of `mechanism`: off once the steady state is reached.
 
   friend bool operator==(const SimSettings&, const SimSettings&) = default;
 };
@@ -144,6 +159,18 @@ struct LiveSettings {
 /// lists exactly what was lost.
 enum class Tolerance : std::uint8_t { within, beyond };
 
+/// Control is a drill's negative control: what to take away so that the drill must fail.
+struct Control {
+  std::string says;
+  std::string fails;                 ///< The probe, promise or objective that fails then.
+  std::vector<std::string> without;  ///< Of `mechanism`.
+  std::optional<Topology> topology;  ///< Replaces the drill's.
+  FaultPlan method;                  ///< Replaces the drill's, unless it is empty.
+  FaultPlan also;                    ///< Added to the method.
+
+  friend bool operator==(const Control&, const Control&) = default;
+};
+
 struct Drill {
   std::string name;  ///< Lower case, digits, hyphens.
   std::string says;
@@ -158,6 +185,7 @@ struct Drill {
   Verification verify;
   SimSettings sim;
   LiveSettings live;
+  std::optional<Control> control;
 
   [[nodiscard]] bool runnable() const { return waits_for.empty(); }
   friend bool operator==(const Drill&, const Drill&) = default;

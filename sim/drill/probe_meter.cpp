@@ -97,7 +97,12 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
       return std::chrono::abs(a.second - since) < std::chrono::abs(b.second - since);
     }));
   }
-  add(durations_[wait.kind], at, took ? as_value(*took) : Observation::failed);
+  const auto value = took ? as_value(*took) : Observation::failed;
+  if (wait.kind == Kind::command) {
+    durations_[wait.kind].emplace_back(at, value);  // An objective spans all faults, however long.
+  } else {
+    add(durations_[wait.kind], at, value);
+  }
   if (wait.kind == Kind::page) {
     pages_by_home_[wait.subject] = pages_by_client_[wait.client] = {at, took ? 1.0 : 0.0};
   } else if (wait.kind == Kind::opening && took) {

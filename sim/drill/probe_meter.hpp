@@ -29,7 +29,7 @@ struct Wait {
 
 /// ProbeMeter turns what users experience into the probes, for simulated and live runs alike. Each
 /// `began` is followed by `ended` or `dropped`. It keeps observations for the longest window of the
-/// bounds, and for at least a minute. It is not thread-safe.
+/// bounds, for at least a minute, and those of commands for the whole run. It is not thread-safe.
 class ProbeMeter final {
  public:
   /// A longer wait for a page or for bytes is a failure. docs/drills/recovery.md has all deadlines.

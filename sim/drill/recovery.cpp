@@ -59,12 +59,26 @@ std::optional<Millis> longest_delay(const Drill& drill, const Sampled& sampled) 
   return Millis(std::llround(std::max(longest - usual, 0.0)));
 }
 
+void watch_commands(const Drill& drill, Millis at,
+                    const std::function<Reading(const SteadyState&)>& read, Sampled& sampled) {
+  const auto end = faults_end(drill);
+  if (end == first_fault(drill) || drill.workload.commands_per_s == 0) {
+    sampled.commands_during_faults = Reading{};
+  } else if (at >= end) {
+    sampled.commands_during_faults =
+        read({"directory.success_ratio", Side::at_least, 0, at - first_fault(drill)});
+  }
+}
+
 }  // namespace
 
 void watch_bounds(const Drill& drill, Millis at,
                   const std::function<Reading(const SteadyState&)>& read, Sampled& sampled) {
   if (at <= first_fault(drill)) {
     return;
+  }
+  if (!sampled.commands_during_faults && at >= last_moment(drill.method)) {
+    watch_commands(drill, at, read, sampled);
   }
   for (std::size_t i = 0; i < drill.steady_state.size(); ++i) {
     const auto& bound = drill.steady_state[i];
@@ -90,6 +104,7 @@ void judge_recovery(const Drill& drill, Sampled sampled, RunOutcome& outcome) {
   outcome.faults = planned_bands(drill.method);
   outcome.rto = rto_of(drill, sampled);
   outcome.commands_delay = longest_delay(drill, sampled);
+  outcome.commands_success_ratio = sampled.commands_during_faults.value_or(Reading{}).judged;
   outcome.outages.clear();
   for (const auto& [bound, breach] : sampled.breaches) {
     const bool is_over = breach.recovered && breach.until + drill.objectives.hold <= sampled.end;

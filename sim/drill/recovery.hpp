@@ -25,6 +25,8 @@ struct Sampled {
   Millis every{1000};
   Millis end{0};                           ///< Of the run.
   std::map<std::size_t, Breach> breaches;  ///< By the index of the bound in the steady state.
+  /// Set when the faults are over: `directory.success_ratio` over all their time.
+  std::optional<Reading> commands_during_faults = {};
 };
 
 /// Updates the breaches at the time `at` of the run. `read` gives a bound's probe over the bound's

@@ -133,8 +133,13 @@ std::vector<ObjectiveResult> objectives_of(const ReportInput& input) {
   results.push_back(objective(
       input,
       {"commands_delay", "Longest delay of a command", ProbeUnit::duration_ms, Side::at_most,
-       std::nullopt, none, std::nullopt, 0},
+       number(goals.commands_delay), none, std::nullopt, 0},
       [](const RunOutcome& run) { return number(run.commands_delay); }, false));
+  results.push_back(objective(
+      input,
+      {"commands_success_ratio", "Commands in time during faults", ProbeUnit::ratio, Side::at_least,
+       goals.commands_success_ratio, none, std::nullopt, 0},
+      [](const RunOutcome& run) { return run.commands_success_ratio; }, false));
   std::erase_if(results, [](const ObjectiveResult& result) {
     return result.predicted.runs() == 0 && !result.objective;
   });
@@ -265,6 +270,16 @@ bool all_held(const std::vector<Verdict>& verdicts) {
   return std::count(verdicts.begin(), verdicts.end(), Verdict::failed) == 0;
 }
 
+/// The seeds beyond the drill's percentile may be slow. Nothing else is excused.
+bool seeds_hold(const Report& report) {
+  const auto& drill = report.input.drill;
+  const auto& runs = report.input.runs;
+  const auto excused = runs.size() * (100 - drill.objectives.percentile) / 100;
+  return report.failed_runs() <= excused &&
+         std::all_of(runs.begin(), runs.end(),
+                     [&drill](const RunOutcome& run) { return is_at_worst_slow(drill, run); });
+}
+
 }  // namespace
 
 std::size_t ObjectiveResult::as_predicted() const {
@@ -306,9 +321,12 @@ Report make_report(ReportInput input) {
     report.live_verdicts.push_back(verdict_of(report.input.drill, run));
   }
   report.verdict =
-      report.failed_runs() == 0 && all_held(report.live_verdicts) ? Verdict::held : Verdict::failed;
+      seeds_hold(report) && all_held(report.live_verdicts) ? Verdict::held : Verdict::failed;
   report.drill_hash = hash_of(report.input.drill);
   report.objectives = objectives_of(report.input);
+  for (auto& result : report.objectives) {
+    result.held = result.failed_runs == 0 || report.verdict == Verdict::held;
+  }
   report.steady_state = steady_state_of(report);
   report.promises = promises_of(report.input);
   report.failures = failures_of(report.input);

@@ -28,8 +28,8 @@ struct ReportInput {
 
 /// One objective against what the runs came to. All values in the unit of `unit`.
 struct ObjectiveResult {
-  /// "rto", "rto_from_detection", "rpo_events", "presence_staleness", "sessions_resumed_ratio" or
-  /// "commands_delay".
+  /// "rto", "rto_from_detection", "rpo_events", "presence_staleness", "sessions_resumed_ratio",
+  /// "commands_delay" or "commands_success_ratio".
   std::string name;
   std::string says;
   ProbeUnit unit = ProbeUnit::duration_ms;
@@ -38,6 +38,7 @@ struct ObjectiveResult {
   Distribution predicted;
   std::optional<Distribution> measured;
   std::size_t failed_runs = 0;  ///< Predicted and live.
+  bool held = true;             ///< No run failed it, or the drill's percentile excuses them.
 
   /// Live runs that came to something between P5 and P95 of those predicted, which may be "never".
   [[nodiscard]] std::size_t as_predicted() const;
@@ -78,7 +79,8 @@ struct FailureGroup {
 
 struct Report {
   ReportInput input;
-  Verdict verdict = Verdict::held;  ///< Held: every run did, predicted and live.
+  /// Held: every run did, predicted and live, but for seeds that `Objectives::percentile` excuses.
+  Verdict verdict = Verdict::held;
   std::string drill_hash;  ///< BLAKE2b of the drill's canonical text: says which drill this was.
   std::vector<Verdict> verdicts;       ///< As `input.runs`.
   std::vector<Verdict> live_verdicts;  ///< As `input.live`.

@@ -110,7 +110,7 @@ std::string objective_verdict(const ObjectiveResult& result) {
   if (result.predicted.runs() == 0) {
     return R"(<span class="pill plain">not measured</span>)";
   }
-  return pill(result.failed_runs == 0, result.failed_runs == 0 ? "held" : "failed");
+  return pill(result.held, result.held ? "held" : "failed");
 }
 
 std::string measured_text(const ObjectiveResult& result) {

@@ -72,7 +72,7 @@ Json json_of(const ObjectiveResult& result) {
           {"unit", name_of(result.unit)},
           {"side", name_of(result.side)},
           {"objective", json_of(result.objective)},
-          {"held", result.objective ? Json(result.failed_runs == 0) : Json(nullptr)},
+          {"held", result.objective ? Json(result.held) : Json(nullptr)},
           {"failedRuns", result.failed_runs},
           {"predicted", json_of(result.predicted)},
           {"measured", measured_of(result)}};

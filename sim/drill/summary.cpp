@@ -42,7 +42,10 @@ std::string tally_text(const Report& report) {
                        std::count(verdicts.begin(), verdicts.end(), report.verdict),
                        verdicts.size(), what, held ? "" : " failed");
   };
-  const auto seeds = tally(report.verdicts, "seeds");
+  auto seeds = tally(report.verdicts, "seeds");
+  if (held && report.failed_runs() > 0) {
+    seeds += fmt::format(" (times are judged at P{})", report.input.drill.objectives.percentile);
+  }
   return report.live_verdicts.empty() ? seeds
                                       : seeds + ", " + tally(report.live_verdicts, "live runs");
 }

@@ -237,6 +237,15 @@ Pairs objectives_of(const Objectives& objectives) {
   if (objectives.sessions_resumed_ratio) {
     pairs.emplace_back("sessions_resumed_ratio", number_text(*objectives.sessions_resumed_ratio));
   }
+  if (objectives.commands_success_ratio) {
+    pairs.emplace_back("commands_success_ratio", number_text(*objectives.commands_success_ratio));
+  }
+  if (objectives.commands_delay) {
+    pairs.emplace_back("commands_delay", quoted(*objectives.commands_delay));
+  }
+  if (objectives.percentile != Objectives{}.percentile) {
+    pairs.emplace_back("percentile", std::to_string(objectives.percentile));
+  }
   return pairs;
 }
 
@@ -251,6 +260,9 @@ Pairs verify_of(const Verification& verify) {
 
 Pairs sim_of(const SimSettings& sim) {
   Pairs pairs = {{"seeds", std::to_string(sim.seeds)}, {"profile", quoted(sim.profile)}};
+  if (!sim.without.empty()) {
+    pairs.emplace_back("without", list_of(sim.without));
+  }
   if (sim.duration.count() > 0) {
     pairs.emplace_back("duration", quoted(sim.duration));
   }
@@ -310,6 +322,32 @@ Pairs fault_of(const Fault& fault, bool timed) {
   return pairs;
 }
 
+std::string control_sections(const Control& control) {
+  Pairs head = {{"says", quoted(control.says)}, {"fails", quoted(control.fails)}};
+  if (!control.without.empty()) {
+    head.emplace_back("without", list_of(control.without));
+  }
+  auto out = section("[control]", head);
+  if (control.topology) {
+    // A key that is left out would keep the drill's value, so the zeros are written too.
+    auto pairs = topology_of(*control.topology);
+    for (const auto& [key, count] : {std::pair{"gateways", control.topology->gateways},
+                                     {"rocks_homes", control.topology->rocks_homes}}) {
+      if (count == 0) {
+        pairs.emplace_back(key, "0");
+      }
+    }
+    out += section("[control.topology]", pairs);
+  }
+  for (const auto& fault : control.method) {
+    out += section("[[control.method]]", fault_of(fault, true));
+  }
+  for (const auto& fault : control.also) {
+    out += section("[[control.also]]", fault_of(fault, true));
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string to_toml(const Drill& drill) {
@@ -328,7 +366,8 @@ std::string to_toml(const Drill& drill) {
   out += section("[objectives]", objectives_of(drill.objectives));
   out += section("[verify]", verify_of(drill.verify));
   out += section("[sim]", sim_of(drill.sim));
-  return out + section("[live]", live_of(drill.live));
+  out += section("[live]", live_of(drill.live));
+  return drill.control ? out + control_sections(*drill.control) : out;
 }
 
 std::string one_line(const FaultAction& action) {

@@ -1,6 +1,7 @@
 #include "sim/program/check_command.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "sim/drill/control.hpp"
 #include "sim/drill/words.hpp"
 #include "sim/program/inputs.hpp"
 #include "sim/program/places.hpp"
@@ -67,6 +68,13 @@ CheckedDrill check_one(const std::string& source, const CheckSettings& settings)
       checked.warnings.push_back(fmt::format("{}: {} has nothing to measure; add {} to [workload]",
                                              source, bound.probe, key));
     }
+  }
+  if (const auto why = drill::why_rto_is_too_long(plan); !why.empty()) {
+    checked.warnings.push_back(fmt::format("{}: {}", source, why));
+  }
+  if (const auto why = plan.control ? why_not_runnable(drill::control_of(plan)) : "";
+      !why.empty()) {
+    checked.problems.push_back(fmt::format("the control of {} {}", source, why));
   }
   checked.summary =
       fmt::format("{} {}, {} a run", plan.method.size(),

@@ -28,6 +28,7 @@ struct RunSettings {
   SeedRange seeds;
   std::size_t jobs = 2;  ///< Processes at a time.
   std::string report;    ///< A folder; empty: none is written.
+  bool control = false;  ///< Play the negative control instead.
   bool check_determinism = false;
   bool json = false;
   /// An inventory, or the data folder of a `hearth up --drills`; empty: no live run.
@@ -47,6 +48,7 @@ struct SwarmSettings {
 struct ReplaySettings {
   std::string drill;
   std::string profile;
+  bool control = false;
   std::uint64_t seed = 1;
   std::string node;  ///< Whole parts of a node's name, such as "eu", "home", "home/3"; empty: all.
   std::string kind;  ///< Only events whose kind contains this.
@@ -55,6 +57,7 @@ struct ReplaySettings {
 struct ShrinkSettings {
   std::string drill;
   std::string profile;
+  bool control = false;
   std::uint64_t seed = 1;
   std::size_t trials = 200;  ///< Runs at most.
   std::string output;        ///< A file; empty: stdout.

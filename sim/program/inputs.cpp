@@ -1,6 +1,7 @@
 #include "sim/program/inputs.hpp"
 
 #include "sim/drill/catalogue.hpp"
+#include "sim/drill/control.hpp"
 #include "sim/program/places.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/swarm/swarm.hpp"
@@ -51,13 +52,30 @@ Result<drill::Drill> read_runnable_drill(const std::string& name_or_file) {
   return loaded;
 }
 
-std::optional<drill::Drill> load_drill(const std::string& name_or_file) {
+std::optional<drill::Drill> load_drill(const std::string& name_or_file, bool needs_control) {
   auto loaded = read_runnable_drill(name_or_file);
   if (!loaded) {
     say(loaded.error().detail);
     return std::nullopt;
   }
+  if (needs_control && !loaded.value().control) {
+    say(fmt::format("{} has no negative control; add a [control] section", name_or_file));
+    return std::nullopt;
+  }
+  const auto why = needs_control ? why_not_runnable(drill::control_of(loaded.value())) : "";
+  if (!why.empty()) {
+    say(fmt::format("the control of {} {}", name_or_file, why));
+    return std::nullopt;
+  }
   return std::move(loaded.value());
+}
+
+drill::Drill part_to_play(drill::Drill drill, bool control) {
+  if (control) {
+    return drill::control_of(drill);
+  }
+  drill.control.reset();
+  return drill;
 }
 
 std::optional<drill::Profile> load_profile(const std::string& file) {

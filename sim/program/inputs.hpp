@@ -15,8 +15,11 @@ namespace hearth::sim {
 [[nodiscard]] std::string why_not_runnable(const drill::Drill& drill);
 /// A drill that can run. Says nothing: the error has one problem a line.
 [[nodiscard]] Result<drill::Drill> read_runnable_drill(const std::string& name_or_file);
-/// The same, and says the problems.
-[[nodiscard]] std::optional<drill::Drill> load_drill(const std::string& name_or_file);
+/// The same, and says the problems. With `needs_control`, a drill that has none is a problem.
+[[nodiscard]] std::optional<drill::Drill> load_drill(const std::string& name_or_file,
+                                                     bool needs_control);
+/// What is played of a drill that `load_drill` gave: its control, or all but its control.
+[[nodiscard]] drill::Drill part_to_play(drill::Drill drill, bool control);
 /// Empty: the built-in one.
 [[nodiscard]] std::optional<drill::Profile> load_profile(const std::string& file);
 [[nodiscard]] std::optional<std::string> read_file(const std::filesystem::path& file,

@@ -23,11 +23,12 @@ bool names(const std::string& part, std::string_view node) {
 }  // namespace
 
 DrillExit replay_drill(const ReplaySettings& settings) {
-  const auto drill = load_drill(settings.drill);
+  const auto file = load_drill(settings.drill, settings.control);
   const auto profile = load_profile(settings.profile);
-  if (!drill || !profile) {
+  if (!file || !profile) {
     return DrillExit::usage;
   }
+  const auto drill = part_to_play(*file, settings.control);
   // A run that aborts takes with it what was not written yet.
   std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
   fmt::print("{}\n", transcript_head());
@@ -44,7 +45,7 @@ DrillExit replay_drill(const ReplaySettings& settings) {
       ++shown;
     }
   };
-  const auto run = run_drill(*drill, settings.seed, *profile, print);
+  const auto run = run_drill(drill, settings.seed, *profile, print);
   if (!node_fits) {
     say(fmt::format("no node is \"{}\": there are {}", settings.node, fmt::join(nodes, ", ")));
     return DrillExit::usage;
@@ -53,7 +54,7 @@ DrillExit replay_drill(const ReplaySettings& settings) {
     say(fmt::format("no event is of a kind with \"{}\" in its name", settings.kind));
     return DrillExit::usage;
   }
-  const auto failures = drill::failures_of(*drill, run.outcome);
+  const auto failures = drill::failures_of(drill, run.outcome);
   say(fmt::format("seed {} {}; {} events shown, trace hash {:016x}", settings.seed,
                   failures.empty() ? "held" : fmt::format("failed: {}", fmt::join(failures, "; ")),
                   shown, run.outcome.trace_hash));

@@ -58,7 +58,7 @@ std::string file_of(const drill::Shrunk& shrunk, const ShrinkSettings& settings)
 }  // namespace
 
 DrillExit shrink_drill(const ShrinkSettings& settings) {
-  const auto drill = load_drill(settings.drill);
+  const auto drill = load_drill(settings.drill, settings.control);
   const auto profile = load_profile(settings.profile);
   // Before hours of runs, not after them.
   if (!drill || !profile || !(settings.output.empty() || can_write(settings.output))) {
@@ -69,7 +69,8 @@ DrillExit shrink_drill(const ShrinkSettings& settings) {
   options.trials_max = settings.trials;
   options.on_progress = [&trials](const drill::Drill&, std::size_t) { trials->adopted(); };
   const auto shrunk = drill::shrink(
-      *drill, [&trials](const drill::Drill& one) { return trials->why_it_fails(one); }, options);
+      part_to_play(*drill, settings.control),
+      [&trials](const drill::Drill& one) { return trials->why_it_fails(one); }, options);
   const auto stopped = trials->stopped();
   trials.reset();  // Takes the progress line away.
   if (stopped) {

@@ -1,6 +1,7 @@
 #include "sim/run/drill_run.hpp"
 
 #include "messages/base/probe.hpp"
+#include "sim/drill/control.hpp"
 #include "sim/drill/recovery.hpp"
 #include "sim/run/aftermath.hpp"
 #include "sim/run/idle_workload.hpp"
@@ -78,6 +79,9 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
   options.households = drill.sim.households;
   options.has_edge = drill.workload.browsers_per_s > 0;
   set_limits(drill.sim, options.limits);
+  if (!drill.sim.without.empty()) {
+    options.real_seal = false;  // The checks of libsodium cannot be switched off.
+  }
   return options;
 }
 
@@ -119,6 +123,9 @@ class Run final {
     outcome_.seed = seed;
   }
 
+  /// Ends the run as soon as it has failed by that probe or promise.
+  void stop_at(std::string failure) { stop_at_ = std::move(failure); }
+
   DrillRun play(const Trace::Reader& reader, std::uint64_t read_from) {
     auto& trace = town_.world().trace();
     trace.read(reader, read_from);
@@ -128,9 +135,11 @@ class Run final {
     if (town_.found(founding_patience, managers) && town_.everybody_browses(founding_patience)) {
       share_stormed_albums();
       const auto before = town_.record().counters();
-      disturb();
-      judge_workload(before);
-      finish();
+      switch_off_mechanisms();
+      if (disturb()) {
+        judge_workload(before);
+        finish();
+      }
     } else {
       town_.record().violate("steady state", "world", "was never reached");
     }
@@ -171,7 +180,44 @@ class Run final {
     }
   }
 
-  void disturb() {
+  void switch_off_mechanisms() {
+    for (const auto& name : drill_.sim.without) {
+      if (name == drill::mechanism::signatures) {
+        LightSeal::accept_any_signature();
+      } else if (name == drill::mechanism::stream_authentication) {
+        LightSeal::accept_any_stream_frame();
+      } else {
+        for (const auto& node : town_.world().nodes()) {
+          node->disk().faults().skip_syncs();
+        }
+      }
+    }
+  }
+
+  /// If the run has failed by `stop_at_` for good, this judges what was measured so far.
+  bool stops_early() {
+    if (stop_at_.empty()) {
+      return false;
+    }
+    // With this end an outage is late only by its bad observations, not by a hold that is cut off.
+    auto so_far = sampled_;
+    so_far.end = Millis::max();
+    for (auto& [bound, breach] : so_far.breaches) {
+      breach.recovered = true;
+    }
+    drill::RunOutcome judged;
+    drill::judge_recovery(drill_, std::move(so_far), judged);
+    judged.violations = town_.record().violations();
+    if (!drill::fails_by(drill_, judged, stop_at_)) {
+      return false;
+    }
+    judged.seed = outcome_.seed;
+    outcome_ = std::move(judged);
+    return true;
+  }
+
+  /// False: the run stopped early.
+  bool disturb() {
     auto& engine = town_.world().engine();
     town_.record().set_bounds(drill_.steady_state);
     town_.record().begin(engine.now(), drill_.method, drill_.tolerance);
@@ -191,7 +237,11 @@ class Run final {
         drill::watch_bounds(drill_, since_zero(), read, sampled_);
       }
       sample();
+      if (stops_early()) {
+        return false;
+      }
     }
+    return true;
   }
 
   void on_moment(const drill::Moment& moment) {
@@ -277,6 +327,7 @@ class Run final {
   SimDriver driver_;
   drill::Sampled sampled_;
   drill::RunOutcome outcome_;
+  std::string stop_at_;
 };
 
 }  // namespace
@@ -311,6 +362,13 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
 DrillRun run_drill(const drill::Drill& drill, std::uint64_t seed, const drill::Profile& profile,
                    const Trace::Reader& reader, std::uint64_t read_from) {
   return Run(drill, seed, profile).play(reader, read_from);
+}
+
+drill::RunOutcome run_until_failure(const drill::Drill& drill, std::uint64_t seed,
+                                    const std::string& failure) {
+  Run run(drill, seed, {});
+  run.stop_at(failure);
+  return run.play({}, 0).outcome;
 }
 
 }  // namespace hearth::sim

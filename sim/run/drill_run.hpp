@@ -25,4 +25,9 @@ struct DrillRun {
                                  const drill::Profile& profile = {},
                                  const Trace::Reader& reader = {}, std::uint64_t read_from = 0);
 
+/// As `run_drill`, but it ends as soon as `drill::fails_by` holds for `failure`. The outcome of
+/// such a run has only the probes, outages and violations up to then.
+[[nodiscard]] drill::RunOutcome run_until_failure(const drill::Drill& drill, std::uint64_t seed,
+                                                  const std::string& failure);
+
 }  // namespace hearth::sim

@@ -25,6 +25,8 @@ static_assert(1 + tag_bytes == crypto_secretstream_xchacha20poly1305_ABYTES);
 static_assert(sizeof(Sum) <= sizeof(HashState) && std::is_trivially_destructible_v<Sum>);
 
 bool is_light = false;
+bool checks_signatures = true;
+bool checks_stream_frames = true;
 
 /// libsodium's own definition, which ours stands before.
 template <class Function>
@@ -84,6 +86,17 @@ LightSeal::LightSeal() {
 
 LightSeal::~LightSeal() {
   is_light = false;
+  checks_signatures = checks_stream_frames = true;
+}
+
+void LightSeal::accept_any_signature() {
+  HEARTH_CHECK(is_light);
+  checks_signatures = false;
+}
+
+void LightSeal::accept_any_stream_frame() {
+  HEARTH_CHECK(is_light);
+  checks_stream_frames = false;
 }
 
 }  // namespace hearth::sim
@@ -135,7 +148,7 @@ int crypto_sign_ed25519_verify_detached(const unsigned char* sig, const unsigned
   HEARTH_UNLESS_LIGHT(crypto_sign_ed25519_verify_detached, sig, m, mlen, pk)
   std::array<unsigned char, crypto_sign_ed25519_BYTES> right{};
   sign(right.data(), octets(m, mlen), pk);
-  return std::equal(right.begin(), right.end(), sig) ? 0 : -1;
+  return !checks_signatures || std::equal(right.begin(), right.end(), sig) ? 0 : -1;
 }
 
 // ---- hashes ----
@@ -234,7 +247,7 @@ int crypto_secretstream_xchacha20poly1305_pull(StreamState* state, unsigned char
   unsigned char kind = 0;
   frame.open(&kind, octets(in, 1));
   frame.open(m, octets(in + 1, size));
-  if (!frame.has_tag(in + 1 + size)) {
+  if (checks_stream_frames && !frame.has_tag(in + 1 + size)) {
     return -1;
   }
   go_on(*state, in + 1 + size);

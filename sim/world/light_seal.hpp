@@ -17,6 +17,11 @@ class LightSeal final {
   LightSeal(const LightSeal&) = delete;
   LightSeal& operator=(const LightSeal&) = delete;
   ~LightSeal();
+
+  /// For negative controls: every signature verifies until the seal in force is destroyed.
+  static void accept_any_signature();
+  /// Likewise, a frame of a stream opens whatever was done to it.
+  static void accept_any_stream_frame();
 };
 
 }  // namespace hearth::sim

@@ -60,6 +60,8 @@ void add_inputs(CLI::App* command, Settings& settings) {
   command->add_option("drill", settings.drill, "A name of the list, or a file")->required();
   command->add_option("--profile", settings.profile,
                       "Service times that `calibrate` measured (default: built in)");
+  command->add_flag("--control", settings.control,
+                    "Play the drill's negative control, which should fail");
 }
 
 template <class Settings>
@@ -139,6 +141,7 @@ void add_run(CLI::App& app, Chosen& chosen) {
       "--on", settings->on,
       "Then play it on a running cluster, and measure: an inventory file, or the data folder of "
       "`hearth up --drills` (seeds to predict from: at most 10 by default)");
+  live->excludes("--control");
   run->add_flag("--yes", settings->yes, "Break the cluster of `hearth up` without being asked");
   run->add_option("--confirm", settings->confirm,
                   "The name of the inventory's cluster, instead of typing it")

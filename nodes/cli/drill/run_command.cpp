@@ -1,5 +1,6 @@
 #include "messages/base/probe.hpp"
 #include "nodes/cli/drill/live.hpp"
+#include "sim/drill/control.hpp"
 #include "sim/drill/report.hpp"
 #include "sim/program/divergence.hpp"
 #include "sim/program/drill_commands.hpp"
@@ -12,6 +13,7 @@
 #include "sim/run/drill_run.hpp"
 
 #include <algorithm>
+#include <cstdio>
 #include <fmt/format.h>
 #include <optional>
 #include <utility>
@@ -91,6 +93,7 @@ class Rehearsal final {
     if (!settings_.profile.empty()) {
       input.source += " --profile " + drill::quoted(settings_.profile);
     }
+    input.source += settings_.control ? " --control" : "";
     input.build = HEARTH_VERSION;
     input.profile = profile_.name;
     input.checked = checked_promises(drill_);
@@ -141,6 +144,18 @@ class Rehearsal final {
   std::chrono::milliseconds wall_time_{0};
 };
 
+void tell_control(const drill::Report& report, const std::string& expected) {
+  const auto& runs = report.input.runs;
+  const auto count = std::count_if(runs.begin(), runs.end(), [&](const auto& run) {
+    return drill::fails_by(report.input.drill, run, expected);
+  });
+  std::fflush(stdout);
+  say(fmt::format("the control failed by {} in {} of {} seeds{}", expected, count, runs.size(),
+                  std::cmp_equal(count, runs.size())
+                      ? ", as it should"
+                      : ", but should in all: the drill may hold without what it tests"));
+}
+
 bool can_write_report(const std::filesystem::path& folder) {
   return can_write(folder / "report.json") && can_write(folder / "report.html");
 }
@@ -153,17 +168,18 @@ bool write_report(const drill::Report& report, const std::filesystem::path& fold
 }  // namespace
 
 DrillExit run_drills(const RunSettings& settings) {
-  auto drill = load_drill(settings.drill);
+  const auto file = load_drill(settings.drill, settings.control);
   auto profile = load_profile(settings.profile);
   // Before hours of runs, not after them.
-  if (!drill || !profile || !(settings.report.empty() || can_write_report(settings.report))) {
+  if (!file || !profile || !(settings.report.empty() || can_write_report(settings.report))) {
     return DrillExit::usage;
   }
-  const auto target = settings.on.empty() ? std::nullopt : live_target(settings, *drill);
+  auto drill = part_to_play(*file, settings.control);
+  const auto target = settings.on.empty() ? std::nullopt : live_target(settings, drill);
   if (!settings.on.empty() && !target) {
     return DrillExit::usage;
   }
-  Rehearsal rehearsal(settings, std::move(*drill), std::move(*profile));
+  Rehearsal rehearsal(settings, std::move(drill), std::move(*profile));
   const auto played = rehearsal.play();
   LiveRuns live;
   if (played && target) {
@@ -179,6 +195,9 @@ DrillExit run_drills(const RunSettings& settings) {
   if (report) {
     settings.json ? fmt::print("{}\n", drill::to_json(*report)) : tell(*report);
     written = settings.report.empty() || write_report(*report, settings.report);
+    if (settings.control && file->control) {
+      tell_control(*report, file->control->fails);
+    }
   }
   if (live.interrupted || (!played && played.error().code == ErrorCode::stopping)) {
     return DrillExit::interrupted;
