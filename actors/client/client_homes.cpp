@@ -39,6 +39,17 @@ void ClientMachine::rest(bool is_at_rest, ClientEffects& effects) {
   }
 }
 
+ClientEffects ClientMachine::step(const PeerHealth& input, Instant now) {
+  ClientEffects effects;
+  if (input.is_silent ? silent_.insert(input.node).second : silent_.erase(input.node) > 0) {
+    for (auto& [id, home] : homes_) {
+      home.session->set_silent(input.node, input.is_silent);
+    }
+    advance(now, effects);
+  }
+  return effects;
+}
+
 void ClientMachine::poll_homes(Instant now, ClientEffects& effects) {
   const auto to = directory();
   if (homes_token_ != 0 || !to || now < homes_due_) {

@@ -162,6 +162,7 @@ ClientEffects ClientMachine::step(const PeerDown& input, Instant now) {
     const auto found = peers.find(input.node);
     if (found != peers.end() && found->second.session == input.session) {
       peers.erase(found);
+      silent_.erase(input.node);
     }
   };
   forget(directories_up_);
@@ -236,6 +237,7 @@ void ClientMachine::advance(Instant now, ClientEffects& effects) {
   const bool is_at_rest = lists_come_ && directory() && is_idle(now);
   for (auto& [id, home] : homes_) {
     home.session->advance(directory(), super_peers_up_, is_at_rest, now, effects);
+    home.session->reroute(super_peers_up_, question_by_token_.empty(), now, effects);
   }
   rest(is_at_rest, effects);
   connect_super_peers(effects);
@@ -468,6 +470,8 @@ std::vector<NodeId> ClientMachine::directories_here() const {
   std::vector<NodeId> here;
   std::copy_if(directories_.begin(), directories_.end(), std::back_inserter(here),
                [this](const auto& id) { return directories_up_.contains(id); });
+  std::stable_partition(here.begin(), here.end(),
+                        [this](const auto& id) { return !silent_.contains(id); });
   return here;
 }
 

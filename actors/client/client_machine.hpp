@@ -52,6 +52,7 @@ class ClientMachine {
   [[nodiscard]] ClientEffects step(const PeerDown& input, Instant now);
   [[nodiscard]] ClientEffects step(const TimerFired& input, Instant now);
   [[nodiscard]] ClientEffects step(const PeerTime& input, Instant now);
+  [[nodiscard]] ClientEffects step(const PeerHealth& input, Instant now);
   [[nodiscard]] ClientEffects step(const NodesListed& input, Instant now);
   [[nodiscard]] ClientEffects step(const UiQuestion& input, Instant now);
 
@@ -119,7 +120,7 @@ class ClientMachine {
   [[nodiscard]] bool is_over(const Survey& survey, Instant now) const;
   void answer(std::uint64_t id, Result<Answer> answer, ClientEffects& effects);
   HomeSession* session_of(const NodeId& home);
-  /// That can be asked now, the nearest first.
+  /// That can be asked now, the nearest first and silent ones last.
   [[nodiscard]] std::vector<NodeId> directories_here() const;
   [[nodiscard]] std::optional<NodeId> directory() const;
 
@@ -130,6 +131,7 @@ class ClientMachine {
   std::vector<NodeId> directories_;  ///< Nearest first.
   std::map<NodeId, Remembered> homes_;
   std::map<NodeId, PeerInfo> directories_up_;
+  std::set<NodeId> silent_;  ///< Servers that are connected and answer no pings.
   HedgedReads reads_;
   SuperPeersUp super_peers_up_;
   std::set<NodeId> super_peers_wanted_;

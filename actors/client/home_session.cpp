@@ -21,6 +21,10 @@ constexpr Millis rest_first{100};
 constexpr Millis rest_most{2000};
 constexpr Millis ask_budget{3000};
 constexpr Millis renewal_period{1000};
+/// A tunnel over a super-peer with a shorter round trip is not worth moving.
+constexpr Millis detour_least{40};
+/// By then a home no longer names a super-peer whose old connection has died.
+constexpr Millis return_patience{6000};
 /// Longer than films. One that is longer yet goes on with another ticket after a short break.
 constexpr std::chrono::hours stream_longest{6};
 
@@ -128,7 +132,12 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
     return;
   }
   // After a failure the next one of the ticket has its turn.
-  const auto& super_peer = *candidates[failures_ % candidates.size()];
+  const auto move = std::exchange(move_, std::nullopt);
+  const auto target = std::find_if(candidates.begin(), candidates.end(), [&](const auto* each) {
+    return move && move->has_begun && each->node == move->to;
+  });
+  const auto& super_peer =
+      target != candidates.end() ? **target : *candidates[failures_ % candidates.size()];
   via_ = super_peer.node;
   via_session_ = super_peer.session;
   tunnel_ = new_number_();
@@ -139,13 +148,15 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   enter(Phase::opening, now);
 }
 
-/// Those of the ticket that are in contact, in its order; one that drains only without another.
+/// Those of the ticket that are in contact, in its order; one that drains or is silent only without
+/// another.
 std::vector<const PeerInfo*> HomeSession::usable(const SuperPeersUp& super_peers) const {
   std::vector<const PeerInfo*> staying;
   std::vector<const PeerInfo*> draining;
   for (const auto& id : ticket_super_peers_) {
     if (const auto found = super_peers.find(id); found != super_peers.end()) {
-      (leaving_.contains(id) ? draining : staying).push_back(&found->second);
+      (leaving_.contains(id) || silent_.contains(id) ? draining : staying)
+          .push_back(&found->second);
     }
   }
   return staying.empty() ? draining : staying;
@@ -175,6 +186,11 @@ void HomeSession::take_ticket(Bytes ticket, Instant now) {
 }
 
 bool HomeSession::answered(const Answered& input, Instant now) {
+  if (move_ && input.token != 0 && input.token == move_->token) {
+    move_->token = 0;
+    move_->has_answered = input.answer.ok();
+    return true;
+  }
   if (input.token == 0 || input.token != pending_) {
     return false;
   }
@@ -215,6 +231,7 @@ void HomeSession::on_tunnel_opened(const Answered& input, Instant now) {
 
 void HomeSession::peer_up(const PeerInfo& peer) {
   peer_ = peer;
+  move_.reset();
   phase_ = Phase::up;
   HEARTH_PROBE(pending_ != 0, "client: a session is up before its answer");
   pending_ = 0;  // what was asked for on the way here is no longer needed
@@ -226,6 +243,7 @@ void HomeSession::peer_up(const PeerInfo& peer) {
 
 void HomeSession::peer_down(const PeerDown& down, Instant now) {
   leaving_.erase(down.node);
+  silent_.erase(down.node);
   if (peer_ && peer_->session == down.session) {
     peer_.reset();
     rest(now);
@@ -260,6 +278,55 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
   }
 }
 
+void HomeSession::set_silent(const NodeId& super_peer, bool is_silent) {
+  if (is_silent) {
+    silent_.insert(super_peer);
+  } else {
+    silent_.erase(super_peer);
+  }
+}
+
+/// Only one that was unavailable when the tunnel opened, so that the tunnel never swings between a
+/// super-peer that refuses it and the next.
+bool HomeSession::has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers) const {
+  const auto via = super_peers.find(via_);
+  const bool was_away = nearer.session > peer_->session || nearer.node == left_for_silence_;
+  return was_away && via != super_peers.end() &&
+         via->second.round_trip >= std::max(4 * nearer.round_trip, detour_least);
+}
+
+void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instant now,
+                          ClientEffects& effects) {
+  if (phase_ != Phase::up || (move_ && move_->has_begun)) {
+    return;
+  }
+  const bool flees = silent_.contains(via_);
+  const auto candidates = usable(super_peers);
+  const auto* best = candidates.empty() ? nullptr : candidates.front();
+  if (best == nullptr || best->node == via_ || silent_.contains(best->node) ||
+      now - ticket_since_ >= limits::ticket_life || (!flees && !has_returned(*best, super_peers))) {
+    move_.reset();
+    return;
+  }
+  if (!move_ || move_->to != best->node) {
+    // If the device's own line is down this gets no answer either, and the tunnel stays.
+    move_ = Move{best->node, now, new_number_(), false, false};
+    effects.asks.push_back(
+        {move_->token, best->node, ask_budget, link::TrafficClass::command,
+         pack(header_to(self_, best->node, "relay"), relay::PresentTicket{home_, ticket_})});
+    if (!flees) {
+      renewal_due_ = std::min<Instant>(renewal_due_, now + return_patience);
+    }
+  }
+  // A newer ticket shows that the home is attached there again.
+  if (move_->has_answered && (flees || (is_quiet && ticket_since_ > move_->since))) {
+    HEARTH_PROBE(flees, "client: a tunnel leaves a silent super-peer");
+    move_->has_begun = true;
+    left_for_silence_ = flees ? via_ : NodeId{};
+    effects.link.emplace_back(DropPeer{home_, peer_->session});
+  }
+}
+
 Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeersUp& super_peers,
                                      const seal::NodeList& nodes, Instant now) {
   if (!peer_) {
@@ -277,7 +344,12 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
     HEARTH_PROBE(true, "client: a stream finds no super-peer");
     return Error{ErrorCode::unreachable, "no super-peer of the home is connected"};
   }
-  const auto& super_peer = *candidates[question.attempt % candidates.size()];
+  std::vector<NodeId> ids;
+  for (const auto* candidate : candidates) {
+    ids.push_back(candidate->node);
+  }
+  const auto route = relays_.choose(std::move(ids), question, now);
+  const auto& super_peer = super_peers.at(route.super_peer);
   if (question.attempt >= candidates.size()) {
     HEARTH_PROBE(true, "client: a stream has tried every super-peer of its ticket");
     renewal_due_ = std::min(renewal_due_, now);  // the home may be at others by now
@@ -296,7 +368,8 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
                     std::move(sealed.bytes),
                     std::move(context),
                     std::move(sealed.grants),
-                    question.request};
+                    question.request,
+                    route};
 }
 
 }  // namespace hearth::client

@@ -4,6 +4,7 @@
 // tickets from the home itself. Pure; part of the client machine.
 
 #include "actors/client/client_ports.hpp"
+#include "actors/client/relay_choice.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/directory/directory_messages.hpp"
 
@@ -46,6 +47,11 @@ class HomeSession {
   void peer_down(const PeerDown& down, Instant now);
   /// That super-peer drains: what begins now takes another one, where there is one.
   void leave(const NodeId& super_peer) { leaving_.insert(super_peer); }
+  /// A silent super-peer is avoided like one that drains.
+  void set_silent(const NodeId& super_peer, bool is_silent);
+  /// Moves the tunnel from a silent super-peer to one that answers, and back to a much nearer one
+  /// that has returned. Call after `advance`. `is_quiet`: no question to a home is under way.
+  void reroute(const SuperPeersUp& super_peers, bool is_quiet, Instant now, ClientEffects& effects);
 
   [[nodiscard]] bool up() const { return peer_.has_value(); }
   /// What the home announced. Zero while the session is down.
@@ -61,7 +67,7 @@ class HomeSession {
   void add_wanted(std::set<NodeId>& super_peers) const;
 
   /// Leave and keys for one stream through a super-peer that is up: the one of the tunnel first,
-  /// turning to the others with `attempt`. Uses up a stream number.
+  /// unless it was slow, turning to the others with `attempt`. Uses up a stream number.
   ///
   /// Errors: `home_offline`, `unreachable`, `ticket_invalid`: the next one is on its way.
   [[nodiscard]] Result<StreamPlan> plan(const PlanStream& question, const SuperPeersUp& super_peers,
@@ -87,6 +93,7 @@ class HomeSession {
   void open_tunnel(const SuperPeersUp& super_peers, Instant now, ClientEffects& effects);
   void take_ticket(Bytes ticket, Instant now);
   void renew(const SuperPeersUp& super_peers, Instant now, ClientEffects& effects);
+  [[nodiscard]] bool has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers) const;
   void on_tunnel_opened(const Answered& input, Instant now);
 
   NodeId self_;
@@ -115,12 +122,25 @@ class HomeSession {
   std::set<NodeId> leaving_;             ///< Super-peers that drain, in their present session.
   std::map<NodeId, Instant> presented_;  ///< Since when each super-peer has the present ticket.
 
+  /// A move of the tunnel to another super-peer.
+  struct Move {
+    NodeId to;
+    Instant since;
+    std::uint64_t token = 0;  ///< Of the request that shows whether `to` answers; 0: none is open.
+    bool has_answered = false;
+    bool has_begun = false;  ///< The old tunnel is being closed.
+  };
+  std::optional<Move> move_;
+  std::set<NodeId> silent_;
+  NodeId left_for_silence_;  ///< The super-peer that the tunnel last moved away from.
+
   NodeId via_;
   std::uint64_t via_session_ = 0;
   std::uint64_t tunnel_ = 0;
   bool attach_due_ = false;
   std::optional<PeerInfo> peer_;
   std::uint64_t stream_last_ = 0;
+  RelayChoice relays_;
 };
 
 }  // namespace hearth::client

@@ -5,6 +5,8 @@
 
 #include <range/v3/algorithm/find.hpp>
 
+#include <algorithm>
+
 namespace hearth::client {
 
 namespace {
@@ -43,6 +45,7 @@ ManagerMachine::Effects ManagerMachine::step(const NodesListed& input, Instant /
 /// The nearest is back: the others are further off for no reason any more.
 ManagerMachine::Effects ManagerMachine::step(const PeerUp& input, Instant /*now*/) {
   connected_.insert_or_assign(input.peer.node, input.peer.session);
+  silent_.erase(input.peer.node);
   if (!directories_.empty() && input.peer.node == directories_.front()) {
     directory_ = 0;
   }
@@ -54,6 +57,7 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
   const auto lost = connected_.find(input.node);
   if (lost != connected_.end() && lost->second == input.session) {
     connected_.erase(lost);
+    silent_.erase(input.node);
     if (directory() == input.node) {
       leave(directory_);
     }
@@ -61,12 +65,58 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
   return {};
 }
 
-NodeId ManagerMachine::directory() const {
-  return directories_.empty() ? NodeId() : directories_[directory_ % directories_.size()];
+/// What waits for a silent directory is sent to another one. That is a retry like any other: events
+/// are the same and changes keep their request ids, so neither is applied twice.
+ManagerMachine::Effects ManagerMachine::step(const PeerHealth& input, Instant /*now*/) {
+  Effects effects;
+  if (!input.is_silent) {
+    silent_.erase(input.node);
+  } else if (connected_.contains(input.node)) {
+    silent_.insert(input.node);
+  }
+  const auto usable = [this](const NodeId& id) { return is_usable(id); };
+  if (std::none_of(directories_.begin(), directories_.end(), usable)) {
+    return effects;  // The device's own line may be down, and the answers may still come.
+  }
+  if (silent_.contains(directory())) {
+    leave(directory_);
+  }
+  for (const auto& node : silent_) {
+    for (const auto token : tokens_at(node)) {
+      on_answer({token, Error{ErrorCode::timed_out, "the directory is silent"}}, effects);
+    }
+  }
+  return effects;
+}
+
+std::vector<std::uint64_t> ManagerMachine::tokens_at(const NodeId& directory) const {
+  std::vector<std::uint64_t> tokens;
+  if (fetch_token_ != 0 && directory_at(fetch_directory_) == directory) {
+    tokens.push_back(fetch_token_);
+  }
+  for (const auto& waiting : wishes_) {
+    if (waiting.token != 0 && directory_at(waiting.directory) == directory) {
+      tokens.push_back(waiting.token);
+    }
+  }
+  for (const auto& [token, question] : questions_) {
+    if (!question.is_due && directory_at(question.directory) == directory) {
+      tokens.push_back(token);
+    }
+  }
+  return tokens;
+}
+
+NodeId ManagerMachine::directory_at(std::size_t turn) const {
+  return directories_.empty() ? NodeId() : directories_[turn % directories_.size()];
+}
+
+bool ManagerMachine::is_usable(const NodeId& directory) const {
+  return connected_.contains(directory) && !silent_.contains(directory);
 }
 
 void ManagerMachine::prefer_nearest(Instant now) {
-  if (directory_ == 0 || directories_.empty() || !connected_.contains(directories_.front())) {
+  if (directory_ == 0 || directories_.empty() || !is_usable(directories_.front())) {
     nearest_at_ = now;
   } else if (now - nearest_at_ >= nearest_again_after) {
     directory_ = 0;
@@ -80,7 +130,7 @@ void ManagerMachine::leave(std::size_t directory) {
   refusals_ = 0;
   const auto count = directories_.size();
   std::size_t steps = 1;
-  while (steps <= count && !connected_.contains(directories_[(directory_ + steps) % count])) {
+  while (steps <= count && !is_usable(directory_at(directory_ + steps))) {
     ++steps;
   }
   directory_ += steps <= count ? steps : 1;

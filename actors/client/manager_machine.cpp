@@ -14,13 +14,21 @@ namespace {
 constexpr std::uint32_t retry_timer = 1;
 constexpr std::uint32_t look_timer = 2;  ///< Of what is late.
 constexpr Millis retry_period{200};
-/// A directory that says nothing for so long is left for the next one: the first time as soon as it
-/// would have said that a leader fell silent and another was elected, then with patience, as all
-/// may have much to do.
+/// The first retries, one for each directory, follow almost at once.
+constexpr Millis quick_retry_period{10};
+/// A directory that is not connected after so long is left for the next one: the first time early,
+/// then with patience, as all may have much to do.
 constexpr Millis first_budget{2300};
 constexpr Millis ask_budget{3000};
-/// Who says that it cannot now, as while a leader is elected, is asked again before the next one.
+/// Likewise for a connected one. The link reports when it falls silent, so these only have to catch
+/// one that answers pings and nothing else, and can allow for four round trips on a lossy line.
+constexpr Millis first_budget_connected{8000};
+constexpr Millis ask_budget_connected{15'000};
+/// A directory that reaches a leader but cannot act now is asked so often before the next one.
 constexpr unsigned refusals_max = 5;
+/// Only fetches advance the pin, so the draft may lead the verified chain by at most so many
+/// events.
+constexpr std::uint64_t draft_lead_max = 16;
 
 bool is_transient(const Result<Envelope>& answer) {
   return !answer && kind_of(answer.error().code) == ErrorKind::transient;
@@ -104,7 +112,10 @@ Header ManagerMachine::header() const {
 }
 
 void ManagerMachine::ask(std::uint64_t token, Envelope envelope, Effects& effects) {
-  effects.asks.push_back({token, directory(), is_patient_ ? ask_budget : first_budget,
+  const bool is_watched = is_usable(directory());
+  const auto first = is_watched ? first_budget_connected : first_budget;
+  const auto later = is_watched ? ask_budget_connected : ask_budget;
+  effects.asks.push_back({token, directory(), is_patient_ ? later : first,
                           link::TrafficClass::command, std::move(envelope)});
 }
 
@@ -147,6 +158,7 @@ ManagerMachine::Effects ManagerMachine::step(const Answered& input, Instant now)
 void ManagerMachine::on_answer(const Answered& input, Effects& effects) {
   is_patient_ = is_transient(input.answer);
   refusals_ = is_patient_ ? refusals_ : 0;
+  retries_ = is_patient_ ? retries_ : 0;
   const auto waiting = std::find_if(wishes_.begin(), wishes_.end(), [&](const auto& each) {
     return input.token != 0 && each.token == input.token;
   });
@@ -177,6 +189,7 @@ void ManagerMachine::try_again(Effects& effects) {
   has_timer_ = false;
   is_resting_ = false;
   ++refusals_;
+  ++retries_;
   // Another actor of this node may have let go of it.
   effects.link.emplace_back(Dial{directory()});
   for (auto& [token, question] : questions_) {
@@ -201,6 +214,7 @@ void ManagerMachine::end_late(Instant now, Effects& effects) {
   }
   for (auto& [id, why] : late) {
     HEARTH_PROBE(true, "client: a command ends unanswered");
+    draft_.reset();
     finish(id, std::move(why), effects);
   }
   const auto ends = [&](const Question& question, bool is_under_way) {
@@ -238,17 +252,18 @@ void ManagerMachine::hedge_reads(Instant now, Effects& effects) {
   }
 }
 
-void ManagerMachine::rest(Effects& effects) {
+void ManagerMachine::rest(Millis pause, Effects& effects) {
   if (!std::exchange(has_timer_, true)) {
-    effects.timers.push_back({retry_timer, retry_period});
+    effects.timers.push_back({retry_timer, pause});
   }
 }
 
 void ManagerMachine::rest(std::size_t directory, const Error& why, Effects& effects) {
-  if (is_silence(why.code) || refusals_ >= refusals_max) {
+  if (is_silence(why.code) || why.code == ErrorCode::no_quorum || refusals_ >= refusals_max) {
     leave(directory);
   }
-  rest(effects);
+  const bool is_quick = why.code != ErrorCode::overloaded && retries_ < directories_asked;
+  rest(is_quick ? quick_retry_period : retry_period, effects);
 }
 
 // ---- questions to a directory ----
@@ -291,7 +306,34 @@ void ManagerMachine::on_question(std::uint64_t token, const Answered& input, Eff
 
 // ---- wishes ----
 
+/// Signs changes on top of the draft without fetching first, which saves two round trips. The
+/// directory checks that each event follows its chain, and answers `chain_moved` if not. Reads and
+/// refusals need a chain that is newer than the wish, so they and all behind them wait for a round.
+void ManagerMachine::extend_draft(Effects& effects) {
+  if (fetch_token_ != 0 || has_timer_) {
+    return;
+  }
+  for (auto& waiting : wishes_) {
+    if (waiting.event) {
+      continue;
+    }
+    if (!draft_ || draft_->length() >= known_.length() + draft_lead_max || is_read(waiting.wish) ||
+        is_recovery(waiting.wish)) {
+      return;
+    }
+    auto decision = decide(waiting.wish, *draft_, self_);
+    auto* event = std::get_if<directory::AppendEvent>(&decision);
+    if (event == nullptr || !draft_->apply({{event->event, 0}})) {
+      return;
+    }
+    waiting.in_round = true;
+    waiting.event = std::move(*event);
+    append(waiting, effects);
+  }
+}
+
 void ManagerMachine::advance(Effects& effects) {
+  extend_draft(effects);
   const bool is_round_under_way =
       fetch_token_ != 0 || std::any_of(wishes_.begin(), wishes_.end(),
                                        [](const auto& each) { return each.event.has_value(); });
@@ -314,6 +356,7 @@ void ManagerMachine::fetch(Effects& effects) {
     request.recovery = seal::signing_key_of(recover->seed);
     request.proof = directory::sign_recovery_request(self_.id, recover->seed);
   }
+  draft_.reset();
   fetch_token_ = ++token_last_;
   fetch_directory_ = directory_;
   ask(fetch_token_, pack(header(), request), effects);
@@ -360,7 +403,7 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
     if (is_withheld) {
       leave(fetch_directory_);
     }
-    rest(effects);
+    rest(retry_period, effects);
   } else if (page.length > known_.length()) {
     fetch(effects);
   } else {
@@ -372,6 +415,7 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
 void ManagerMachine::decide_round(Effects& effects) {
   auto draft = known_;
   bool is_ahead = false;
+  bool is_whole = known_.chain() != nullptr && !known_.is_behind_pin();
   const bool takes_late = may_take_late();
   for (auto at = wishes_.begin(); at != wishes_.end() && (at->in_round || takes_late);) {
     auto& waiting = *at++;
@@ -389,7 +433,11 @@ void ManagerMachine::decide_round(Effects& effects) {
     waiting.in_round = true;
     waiting.event = std::move(std::get<directory::AppendEvent>(decision));
     is_ahead = draft.apply({{waiting.event->event, 0}}).ok();
+    is_whole = is_whole && is_ahead && !is_recovery(waiting.wish);
     append(waiting, effects);
+  }
+  if (is_whole) {
+    draft_ = std::move(draft);
   }
 }
 
@@ -415,6 +463,9 @@ void ManagerMachine::on_appended(Waiting& waiting, const Result<Envelope>& answe
     waiting.trial.hindered_by(answer.error(), true);
     rest(waiting.directory, answer.error(), effects);  // the same event again: it is applied once
     return;
+  }
+  if (!answer) {
+    draft_.reset();
   }
   if (!answer && answer.error().code == ErrorCode::chain_moved) {
     HEARTH_PROBE(true, "client: the account has changed meanwhile");

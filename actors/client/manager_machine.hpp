@@ -17,6 +17,7 @@
 #include <list>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -63,6 +64,7 @@ class ManagerMachine {
   [[nodiscard]] Effects step(const NodesListed& input, Instant now);
   [[nodiscard]] Effects step(const PeerUp& input, Instant now);
   [[nodiscard]] Effects step(const PeerDown& input, Instant now);
+  [[nodiscard]] Effects step(const PeerHealth& input, Instant now);
 
  private:
   /// How long a command is tried, and what has kept it so far.
@@ -88,7 +90,7 @@ class ManagerMachine {
   };
   /// Wishes are granted in rounds: the chain is fetched to its end once for all that wait then, and
   /// their events go out together, each following the one before. Changes that are wished for
-  /// meanwhile go with them.
+  /// meanwhile go with them, and later ones follow the draft without another fetch.
   struct Waiting {
     std::uint64_t id = 0;
     Wish wish;
@@ -109,7 +111,12 @@ class ManagerMachine {
   void end_late(Instant now, Effects& effects);
   void hedge_reads(Instant now, Effects& effects);
   /// To be asked now. Zero, whom nobody can reach, where the node list has none.
-  [[nodiscard]] NodeId directory() const;
+  [[nodiscard]] NodeId directory() const { return directory_at(directory_); }
+  [[nodiscard]] NodeId directory_at(std::size_t turn) const;
+  /// Connected, and not silent.
+  [[nodiscard]] bool is_usable(const NodeId& directory) const;
+  /// The tokens of what waits for an answer from `directory`.
+  [[nodiscard]] std::vector<std::uint64_t> tokens_at(const NodeId& directory) const;
   /// That one first.
   [[nodiscard]] std::vector<NodeId> directories_in_turn() const;
 
@@ -121,6 +128,7 @@ class ManagerMachine {
 
   /// Begins a round, if none is under way.
   void advance(Effects& effects);
+  void extend_draft(Effects& effects);
   void fetch(Effects& effects);
   void on_fetched(const Result<Envelope>& answer, Effects& effects);
   void take(const directory::ChainPage& page, Effects& effects);
@@ -134,7 +142,7 @@ class ManagerMachine {
   /// Asks the next one that is connected from now on, if `directory` is the one that is asked.
   void leave(std::size_t directory);
   /// Tries again when the timer fires.
-  void rest(Effects& effects);
+  void rest(Millis pause, Effects& effects);
   /// Likewise; elsewhere, if nothing better is to be had of `directory`.
   void rest(std::size_t directory, const Error& why, Effects& effects);
 
@@ -145,7 +153,11 @@ class ManagerMachine {
   Instant nearest_at_{};                       ///< When a command last had the nearest before it.
   bool is_patient_ = false;                    ///< The last answer was none.
   unsigned refusals_ = 0;                      ///< Rounds without one, of the directory asked now.
+  unsigned retries_ = 0;                       ///< Likewise, of any directory.
+  std::set<NodeId> silent_;                    ///< Connected, and answering no pings.
   chain::ChainFollower known_;
+  /// `known_` and the events signed since. Empty before a fetch, and after one of them failed.
+  std::optional<chain::ChainFollower> draft_;
   std::list<Waiting> wishes_;  ///< In the order in which they came.
   std::uint64_t fetch_token_ = 0;
   std::size_t fetch_directory_ = 0;        ///< That was asked.

@@ -17,9 +17,8 @@ namespace {
 
 constexpr std::uint32_t expiry_timer = 1;
 constexpr Millis expiry_period{1000};
-constexpr std::uint32_t watch_timer = 2;
-constexpr Millis watch_period{100};
-constexpr Millis order_budget{5000};
+/// Long enough for two round trips over a lossy line. Orders to a silent leader end much sooner.
+constexpr Millis order_budget{10'000};
 constexpr std::size_t line_max = 64;
 /// Maps that are newer each time: more often than that something is wrong.
 constexpr unsigned redirects_max = 4;
@@ -81,8 +80,8 @@ Effects<ToGroup> DirectoryMachine::start(Instant /*now*/) {
 }
 
 Effects<ToGroup> DirectoryMachine::step(const TimerFired& input, Instant now) {
-  if (input.timer == watch_timer) {
-    return watch_leaders();
+  if (input.timer == watch_timer || input.timer == election_timer) {
+    return watch_leaders(input.timer);
   }
   presence_.expire(now);
   wrong_by_device_.expire(now);
@@ -116,71 +115,14 @@ Effects<ToGroup> DirectoryMachine::step(const PeerUp& input, Instant /*now*/) {
   }
   if (input.peer.role == Role::directory) {
     sessions_.insert_or_assign(input.peer.node, input.peer.session);
+    silent_.erase(input.peer.node);
   }
   return {};
-}
-
-/// What was asked after the connection broke would wait in the link for the next one: nobody shall
-/// wait for a leader that may never come back.
-Effects<ToGroup> DirectoryMachine::step(const PeerDown& input, Instant /*now*/) {
-  edges_.forget(input.node, input.session);
-  const auto found = sources_.find(input.node);
-  if (found != sources_.end() && found->second.session == input.session) {
-    sources_.erase(found);
-  }
-  Effects<Command> effects;
-  const auto session = sessions_.find(input.node);
-  if (session == sessions_.end() || session->second != input.session) {
-    return effects;
-  }
-  session->second = 0;
-  end_errands([&input](const UnderWay& errand) { return errand.asked == input.node; }, effects);
-  return effects;
-}
-
-/// Of a leader that fell silent nobody hears but by the next one: its connections stand. Who only
-/// hands over still answers, and has until the next look to do so.
-Effects<ToGroup> DirectoryMachine::watch_leaders() {
-  Effects<Command> effects;
-  is_watching_ = false;
-  end_errands(
-      [this](UnderWay& errand) {
-        const bool is_led = errand.asked == leader_of(errand.last.order.group);
-        return std::exchange(errand.is_leaderless, !is_led) && !is_led;
-      },
-      effects);
-  watch(effects);
-  return effects;
-}
-
-void DirectoryMachine::watch(Effects<Command>& effects) {
-  if (!errands_.empty() && !std::exchange(is_watching_, true)) {
-    effects.timers.push_back({watch_timer, watch_period});
-  }
-}
-
-template <class IsLost>
-void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effects) {
-  std::vector<std::uint64_t> lost;
-  for (auto& [token, errand] : errands_) {
-    if (is_lost(errand)) {
-      lost.push_back(token);
-    }
-  }
-  for (const auto token : lost) {
-    const Error unknown{ErrorCode::outcome_unknown, "the directory that led is gone: ask again"};
-    on_answer({token, unknown}, effects);
-  }
 }
 
 NodeId DirectoryMachine::leader_of(GroupId group) const {
   const auto port = config_.groups.find(group);
   return port == config_.groups.end() ? NodeId{} : port->second.leader();
-}
-
-bool DirectoryMachine::is_gone(const NodeId& directory) const {
-  const auto session = sessions_.find(directory);
-  return session != sessions_.end() && session->second == 0;
 }
 
 std::string DirectoryMachine::source_of(const NodeId& peer) const {
@@ -341,12 +283,15 @@ void DirectoryMachine::serve_lines(Effects<Command>& effects) {
     if (line == lines_.end() || !line->second.begin()->second) {
       continue;  // the first will come by itself
     }
-    auto first = std::move(*line->second.begin()->second);
-    const auto asker = first.asker;
-    auto result = send(std::move(first), effects);
-    if (!result || result.value()) {
-      effects.replies.push_back({asker, std::move(result)});
-    }
+    resume(*std::exchange(line->second.begin()->second, std::nullopt), effects);
+  }
+}
+
+void DirectoryMachine::resume(UnderWay errand, Effects<Command>& effects) {
+  const auto asker = errand.asker;
+  auto result = send(std::move(errand), effects);
+  if (!result || result.value()) {
+    effects.replies.push_back({asker, std::move(result)});
   }
 }
 
@@ -377,6 +322,12 @@ Result<Envelope> DirectoryMachine::send(UnderWay errand, Effects<Command>& effec
   HEARTH_PROBE(is_gone(leader), "directory: a leader is gone, and nobody has said so yet");
   if (leader.is_zero() || is_gone(leader)) {
     HEARTH_PROBE(leader.is_zero(), "directory: no leader is known");
+    if (elections_awaited_ > 0) {
+      HEARTH_PROBE(true, "directory: a request waits for an election");
+      parked_.push_back(std::move(errand));
+      watch(effects);
+      return Envelope{};
+    }
     refund_password(errand.errand.question());
     leave_line(errand);
     return no_quorum();

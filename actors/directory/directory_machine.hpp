@@ -22,6 +22,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -78,6 +79,7 @@ class DirectoryMachine {
   [[nodiscard]] Effects<Command> step(const Answered& input, Instant now);
   [[nodiscard]] Effects<Command> step(const PeerUp& input, Instant now);
   [[nodiscard]] Effects<Command> step(const PeerDown& input, Instant now);
+  [[nodiscard]] Effects<Command> step(const PeerHealth& input, Instant now);
   [[nodiscard]] Effects<Command> step(const NodesListed& input, Instant now);
   [[nodiscard]] Effects<Command> step(const External&, Instant) { return {}; }
 
@@ -86,6 +88,9 @@ class DirectoryMachine {
   [[nodiscard]] NodeId leader_of(GroupId group) const;
 
  private:
+  static constexpr std::uint32_t watch_timer = 2;
+  static constexpr std::uint32_t election_timer = 3;
+
   struct Source {
     std::string address;
     std::uint64_t session = 0;
@@ -122,8 +127,10 @@ class DirectoryMachine {
   Result<Envelope> send(UnderWay errand, Effects<Command>& effects);
   void on_answer(const Answered& input, Effects<Command>& effects);
   void tell_ended(Errand& errand, Effects<Command>& effects);
-  /// Ends those whose leader leads no more.
-  [[nodiscard]] Effects<Command> watch_leaders();
+  /// Sends one that has waited, and answers it if that fails.
+  void resume(UnderWay errand, Effects<Command>& effects);
+  /// Ends those whose leader leads no more, and resumes those that wait for a leader.
+  [[nodiscard]] Effects<Command> watch_leaders(std::uint32_t timer);
   void watch(Effects<Command>& effects);
   template <class IsLost>
   void end_errands(const IsLost& is_lost, Effects<Command>& effects);
@@ -173,6 +180,10 @@ class DirectoryMachine {
   std::map<NodeId, Source> sources_;  ///< Of peers that have dialled us.
   /// Of directories that were linked to us; zero: no longer.
   std::map<NodeId, std::uint64_t> sessions_;
+  std::set<NodeId> silent_;  ///< Directories that are connected and answer no pings.
+  /// Directories that fell silent so recently that their groups may still be electing.
+  unsigned elections_awaited_ = 0;
+  std::vector<UnderWay> parked_;  ///< Unsent errands that wait for those elections, oldest first.
   PresenceTable presence_;
   EdgeSessions edges_;
   RecentAccounts known_;

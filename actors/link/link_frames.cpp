@@ -230,6 +230,10 @@ void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {
 }
 
 void LinkMachine::on_pong(LinkSession& session, std::uint64_t correlation, const LinkTime& at) {
+  if (const auto probe = probes_.find(session.number); probe != probes_.end()) {
+    probe->second.answered(correlation, at.now);
+    report_health(session, probe->second, at.now);
+  }
   if (session.asked == correlation) {
     return judge_twins(session, at);
   }

@@ -53,6 +53,12 @@ struct LinkLimits {
   Millis crossing_window{3000};
   /// A process that runs answers within this, when another one comes with its keys.
   Millis twin_patience{1000};
+
+  // Probes, which report a silent peer long before its session is closed (`PeerHealth`).
+  Millis probe_period{400};
+  Millis probe_after_use{30'000};  ///< How long a client probes a server after a request.
+  Millis client_patience{500};     ///< For a pong, on top of three round trips.
+  Millis directory_patience{700};  ///< Likewise, between directories.
 };
 
 }  // namespace hearth::link

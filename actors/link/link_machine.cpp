@@ -65,6 +65,7 @@ void LinkMachine::pump(const NodeId& peer, Instant now) {
     return;
   }
   while (auto departure = requests_.depart(peer, session->number, now)) {
+    note_use(*session, departure->header.traffic, now);
     push(*session, OutFrame{departure->header, std::move(departure->envelope), {}});
   }
   flush(*session);
@@ -252,14 +253,15 @@ void LinkMachine::sweep(const LinkTime& at) {
   sweep_twins(at);
   sweep_strangers(at);
   sweep_sessions(at);
+  sweep_probes(at.now);
   send_gossip(at.now);
   ask_time(at);
   dial_due(at);
 }
 
 std::optional<Instant> LinkMachine::wake_at(Instant now) const {
-  auto wake = std::min(
-      {plan_.next().value_or(Instant::max()), requests_.next_deadline(), gossip_.wake_at()});
+  auto wake = std::min({plan_.next().value_or(Instant::max()), requests_.next_deadline(),
+                        gossip_.wake_at(), probes_wake_at()});
   if (!strangers_.empty() || !expected_.empty()) {
     wake = std::min(wake, now + sweep_period);
   }

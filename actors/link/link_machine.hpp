@@ -12,6 +12,7 @@
 #include "actors/link/link_output.hpp"
 #include "actors/link/link_session.hpp"
 #include "actors/link/node_list_gossip.hpp"
+#include "actors/link/peer_probe.hpp"
 #include "actors/link/request_table.hpp"
 #include "actors/link/time_sync.hpp"
 #include "actors/link/tunnel_table.hpp"
@@ -166,6 +167,16 @@ class LinkMachine final {
   [[nodiscard]] Instant check_due(const LinkSession& session, const Watch& watch,
                                   Instant now) const;
 
+  // link_health.cpp: round trips and overdue pongs
+  void start_probing(const LinkSession& session);
+  void note_use(LinkSession& session, TrafficClass traffic, Instant now);
+  [[nodiscard]] Instant probe_due(const LinkSession& session, const PeerProbe& probe) const;
+  [[nodiscard]] Instant silent_at(const LinkSession& session, const PeerProbe& probe) const;
+  void ping(LinkSession& session, Instant now);
+  void report_health(const LinkSession& session, PeerProbe& probe, Instant now);
+  void sweep_probes(Instant now);
+  [[nodiscard]] Instant probes_wake_at() const;
+
   // link_twins.cpp: processes with the same keys
   [[nodiscard]] bool is_twin(const LinkSession& fresh, const NodeId& peer);
   void hold(LinkSession& fresh, const PeerProven& proven, const LinkTime& at);
@@ -218,6 +229,7 @@ class LinkMachine final {
   std::map<std::string, std::size_t> strangers_by_source_;
   std::map<std::string, std::size_t> sessions_by_source_;  ///< Proven ones.
   std::map<NodeId, std::uint64_t> session_by_peer_;
+  std::map<std::uint64_t, PeerProbe> probes_;  ///< By session.
   RequestTable requests_;
   TunnelTable tunnels_;
   DialPlan plan_;

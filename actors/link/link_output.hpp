@@ -83,6 +83,6 @@ struct Rejected {
 
 using LinkOutput = std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading,
                                 ResumeReading, DeliverTo, AnswerAsker, PeerUp, PeerDown, PeerTime,
-                                NodesListed, IdentityTaken, Counted, Rejected>;
+                                PeerHealth, NodesListed, IdentityTaken, Counted, Rejected>;
 
 }  // namespace hearth::link

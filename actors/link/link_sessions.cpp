@@ -164,6 +164,7 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   next_check_ = std::min(next_check_, at.now + look_period(limits_));
   session_by_peer_[proven.node] = number;
   plan_.came(proven.node, at.now);
+  start_probing(session);
   count(LinkCount::proven);
   outputs_.emplace_back(PeerUp{*session.peer});
   session.tells_time = is_listed(proven.role) && (proven.features & feature_time) != 0;
@@ -237,6 +238,7 @@ void LinkMachine::forget(std::uint64_t number, bool tell_far_end, const LinkTime
   sessions_.erase(found);
   session_by_number_.erase(number);
   gossip_.remove(number);
+  probes_.erase(number);
   if (session.awaits_keep_alive && limits_.ping_at_rest / 2 >= limits_.ping_at_rest_min) {
     limits_.ping_at_rest /= 2;  // A router on the way may forget idle connections sooner.
   }
@@ -410,8 +412,7 @@ void LinkMachine::sweep_sessions(const LinkTime& at) {
       next_check_ = std::min(next_check_, check_due(session, watch, at.now));
       if (silent >= watch.ping_after) {
         session.awaits_keep_alive = watch.ping_after > limits_.silence_max;
-        push_frame(session, FrameKind::ping, session.sent, TrafficClass::command);
-        flush(session);
+        ping(session, at.now);
       }
     }
   }

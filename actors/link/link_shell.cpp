@@ -205,6 +205,12 @@ void LinkShell::announce(const PeerTime& time) {
   }
 }
 
+void LinkShell::announce(const PeerHealth& health) {
+  for (const auto& watcher : watchers_) {
+    caf::anon_send(watcher, health);
+  }
+}
+
 void LinkShell::announce(const NodesListed& listed) {
   parts_.counters->node_list = std::make_shared<const Bytes>(machine_.signed_list());
   for (const auto& watcher : watchers_) {

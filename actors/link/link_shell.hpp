@@ -58,6 +58,7 @@ class LinkShell final {
   void announce(const PeerUp& up);
   void announce(const PeerDown& down);
   void announce(const PeerTime& time);
+  void announce(const PeerHealth& health);
   void announce(const NodesListed& listed);
   void publish_server(const PeerInfo& peer, bool is_up) const;
 

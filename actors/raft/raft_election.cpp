@@ -169,6 +169,8 @@ void RaftMachine::lead(Instant now) {
   for (auto& peer : peers_) {
     peer.progress = Progress(reign_.no_op);
     peer.heard_at = now;
+    peer.awaited = reign_.no_op;
+    peer.awaited_since = now;
     peer.round = 0;
     peer.stamp = {};
     peer.ledger = {};

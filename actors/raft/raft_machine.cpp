@@ -27,6 +27,7 @@ RaftMachine::RaftMachine(NodeId self, Recovered recovered, RaftOptions options, 
                          Instant now)
     : self_(self),
       options_(options),
+      election_timeout_least_(options.election_timeout),
       random_(std::move(random)),
       hard_state_(recovered.hard_state),
       written_hard_state_(recovered.hard_state),
@@ -168,6 +169,22 @@ void RaftMachine::disconnected(const NodeId& peer, Instant now) {
     HEARTH_PROBE(true, "raft: a follower forgets its leader");
     leader_ = {};
     stand(now);
+  }
+}
+
+void RaftMachine::set_round_trip(Millis round_trip) {
+  const auto wanted =
+      std::min(round_trip * options_.election_round_trips, options_.election_timeout_max);
+  const auto timeout = std::max(wanted, election_timeout_least_);
+  election_at_ += timeout - options_.election_timeout;
+  options_.election_timeout = timeout;
+}
+
+void RaftMachine::avoid(const NodeId& node, Instant until) {
+  if (node == self_) {
+    avoided_until_ = std::max(avoided_until_, until);
+  } else if (auto* peer = find(node)) {
+    peer->avoided_until = std::max(peer->avoided_until, until);
   }
 }
 

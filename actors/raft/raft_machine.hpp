@@ -56,6 +56,11 @@ struct Peer {
   StampLedger ledger;
   RecallReply seen;          ///< What it has shown us to be on its disk, whoever led.
   Instant snapshot_after{};  ///< None before.
+  Index awaited = 0;         ///< The entry whose acknowledgement is being timed.
+  Instant awaited_since{};
+  /// When it last answered heartbeats but had owed an acknowledgement for an election timeout.
+  std::optional<Instant> lagged_at = {};
+  Instant avoided_until{};  ///< Leadership is not transferred to it before.
 };
 
 class RaftMachine final {
@@ -77,6 +82,12 @@ class RaftMachine final {
   void applied(Index index);
   /// Messages under way may be lost. Who loses its leader like this does not wait for silence.
   void disconnected(const NodeId& peer, Instant now);
+  /// Sets the election timeout from the round trip to the most distant replica. It affects only
+  /// when elections begin, never who may win them.
+  void set_round_trip(Millis round_trip);
+  /// The disk of `node` is slow, as another group found. Until then leadership is not transferred
+  /// to that node; if it is this one, a leader hands over.
+  void avoid(const NodeId& node, Instant until);
 
   /// Appends entries, decided by the group's machines and never refused for load: the door before
   /// them asks `uncommitted_bytes`. They are committed if `Effects::committed` has them.
@@ -117,6 +128,8 @@ class RaftMachine final {
   /// The snapshot that comes in, or came last; no chunks: none since the last one was installed.
   [[nodiscard]] const Staged& staged() const { return staged_; }
   [[nodiscard]] const std::vector<Peer>& peers() const { return peers_; }
+  [[nodiscard]] Millis election_timeout() const { return options_.election_timeout; }
+  [[nodiscard]] bool is_disk_slow(Instant now) const;
 
  private:
   struct Transfer {
@@ -156,7 +169,6 @@ class RaftMachine final {
   void stop(ErrorCode code, std::string detail);
   [[nodiscard]] Peer* find(const NodeId& node);
   [[nodiscard]] bool must_write() const;
-  [[nodiscard]] bool is_disk_slow(Instant now) const;
   void commit_up_to(Index index);
 
   // raft_receive.cpp: which messages count
@@ -215,6 +227,7 @@ class RaftMachine final {
   // raft_reign.cpp: how long a leader leads
   void reign(Instant now);
   void keep_watch(Instant now);
+  void time_acknowledgements(Instant now);
   void hand_over(Instant now);
   [[nodiscard]] bool is_leaving() const;
   void push_transfer();
@@ -224,7 +237,8 @@ class RaftMachine final {
   [[nodiscard]] const Peer* heir(Instant now, int priority_above) const;
 
   NodeId self_;
-  RaftOptions options_;
+  RaftOptions options_;  // with the election timeout that is in force
+  Millis election_timeout_least_;
   RandomPort random_;
 
   // durable, as soon as writes_ says so
@@ -241,6 +255,7 @@ class RaftMachine final {
   Instant leader_heard_at_{};
   Instant election_at_{};
   Instant heartbeat_at_{};
+  Instant avoided_until_{};
   Index commit_;
   Index delivered_;  // in Effects::committed
   Index applied_;

@@ -13,12 +13,15 @@ namespace hearth::replication {
 /// Chance, from outside: 64 even bits a call.
 using RandomPort = std::function<std::uint64_t()>;
 
-/// For round trips of up to 150 ms and disks whose slowest syncs take 60 ms (99.9 %): heartbeats
-/// do not wait for disks, elections do.
+/// For disks whose slowest syncs take 60 ms (99.9 %): heartbeats do not wait for disks, elections
+/// do.
 struct RaftOptions {
   Millis heartbeat_interval{200};
   /// How long silence is no sign of death. A follower waits up to half longer.
   Millis election_timeout{1000};
+  /// On slow lines the election timeout grows to so many round trips, up to the maximum.
+  int election_round_trips = 4;
+  Millis election_timeout_max{8000};
   /// Who leads although a healthy voter of higher priority is there hands over after this.
   Millis return_delay{5000};
   /// A disk whose oldest sync takes longer is no disk for a leader or an elector.

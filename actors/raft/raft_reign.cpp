@@ -19,6 +19,7 @@ void RaftMachine::reign(Instant now) {
     HEARTH_PROBE(true, "raft: a transfer takes too long");
     reign_.transfer.reset();
   }
+  time_acknowledgements(now);
   if (!reign_.transfer) {
     hand_over(now);
   }
@@ -67,13 +68,29 @@ void RaftMachine::keep_watch(Instant now) {
   }
 }
 
+/// Heartbeats do not wait for a disk and acknowledgements do, so a follower that sends only the
+/// former has a slow one.
+void RaftMachine::time_acknowledgements(Instant now) {
+  for (auto& peer : peers_) {
+    const bool is_timed = peer.progress.match() < peer.awaited &&
+                          peer.progress.state() != Progress::State::snapshot &&
+                          now - peer.heard_at < options_.election_timeout / 2;
+    if (!is_timed) {
+      peer.awaited = log_.last_index();
+      peer.awaited_since = now;
+    } else if (now - peer.awaited_since > options_.election_timeout) {
+      peer.lagged_at = now;
+    }
+  }
+}
+
 /// The healthiest voter: of the highest priority above `priority_above`, then with most of the log.
 const Peer* RaftMachine::heir(Instant now, int priority_above) const {
   const Peer* best = nullptr;
   for (const auto& peer : peers_) {
     const bool healthy = now - peer.heard_at < options_.election_timeout &&
                          peer.progress.state() == Progress::State::replicate &&
-                         peer.progress.match() >= commit_;
+                         peer.progress.match() >= commit_ && now >= peer.avoided_until;
     if (!peer.member.votes || !healthy || peer.member.priority <= priority_above) {
       continue;
     }
@@ -88,7 +105,7 @@ const Peer* RaftMachine::heir(Instant now, int priority_above) const {
 
 void RaftMachine::hand_over(Instant now) {
   const Peer* to = nullptr;
-  if (is_disk_slow(now)) {
+  if (is_disk_slow(now) || now < avoided_until_) {
     HEARTH_PROBE(true, "raft: a leader's disk is slow");
     to = heir(now, -1);
   } else if (now >= reign_.return_at) {

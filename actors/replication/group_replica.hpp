@@ -64,6 +64,8 @@ class GroupReplica final {
   /// Errors: `message_malformed`; the peer is broken, and nothing has changed.
   [[nodiscard]] Result<void> receive(const NodeId& from, GroupMessage message, Instant now);
   void disconnected(const NodeId& peer, Instant now) { raft_.disconnected(peer, now); }
+  void set_round_trip(Millis round_trip) { raft_.set_round_trip(round_trip); }
+  void avoid(const NodeId& node, Instant until) { raft_.avoid(node, until); }
 
   /// Whether no leader speaks to us: there is none, or we are no member. Then others may tell.
   [[nodiscard]] bool seeks_leader() const;

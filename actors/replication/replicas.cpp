@@ -181,8 +181,13 @@ void on_alarm(Replicas* self, std::uint64_t alarm) {
   }
   self->state.armed_for.reset();
   const auto now = self->clock().now();
+  auto& health = self->state.health;
+  for (const auto& [group, member] : self->state.groups) {
+    health.learn_from(self->state.ports.self, member.replica->raft(), now);
+  }
   for (auto& [group, member] : self->state.groups) {
     if (member.replica->wake_at() <= now) {
+      health.inform(*member.replica);
       member.replica->tick(now);
       end_turn_soon(self, member);
     }
@@ -343,7 +348,15 @@ void on_delivered(Replicas* self, const Delivered& input) {
   self->send(self->state.ports.link, Reply{*input.reply_to, answer(self, input)});
 }
 
+void on_health(Replicas* self, const PeerHealth& report) {
+  self->state.health.set_round_trip(report.node, report.round_trip);
+  for_all(self, [self](GroupReplica& replica) { self->state.health.inform(replica); });
+}
+
 void on_peer_down(Replicas* self, const NodeId& node) {
+  if (self->state.health.forget(node)) {
+    for_all(self, [self](GroupReplica& replica) { self->state.health.inform(replica); });
+  }
   for (auto& [group, member] : self->state.groups) {
     const auto& peers = member.replica->raft().peers();
     if (std::any_of(peers.begin(), peers.end(),
@@ -445,6 +458,7 @@ caf::behavior replicas(Replicas* self, std::shared_ptr<ReplicasPorts> ports) {
       [self](const ExternalInput<OperatorInput::External>& input) { on_told(self, input.value); },
       [self](const NodesListed& listed) { on_listed(self, listed); },
       [](const PeerUp&) {},
+      [self](const PeerHealth& report) { on_health(self, report); },
       [self](const PeerDown& down) { on_peer_down(self, down.node); },
       [self](const EndTurn&) { end_turn(self); },
       [self](const Wake& wake) { on_alarm(self, wake.alarm); },

@@ -11,6 +11,7 @@
 // Whatever waits in the mailbox is one turn: proposals share entries, entries a write, reads a
 // round of heartbeats.
 
+#include "actors/replication/directory_health.hpp"
 #include "actors/replication/group_replica.hpp"
 #include "actors/replication/operator_desk.hpp"
 #include "actors/runtime/caf_protocol.hpp"
@@ -104,6 +105,7 @@ struct ReplicasState {
   ReplicasPorts ports;
   std::map<GroupId, Member> groups;
   OperatorDesk desk;
+  DirectoryHealth health;
   bool turn_due = false;
   std::optional<Instant> armed_for;
   std::uint64_t alarm_last = 0;

@@ -245,6 +245,7 @@ caf::behavior machine_actor(caf::stateful_actor<MachineActorState<M>>* self,
       [step](const TimerFired& input) { step(input); },
       [self](const NodesListed& input) { detail::step_if_wanted(self, input); },
       [self](const PeerTime& input) { detail::step_if_wanted(self, input); },
+      [self](const PeerHealth& input) { detail::step_if_wanted(self, input); },
       [step](const ExternalInput<typename M::External>& input) { step(input.value); },
       [self](const Durable&) {
         self->state.queue.durable();

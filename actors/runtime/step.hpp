@@ -75,6 +75,15 @@ struct PeerTime {
   std::uint64_t session = 0;
   WallTime wall;
 };
+/// The link's pings found that a session's round trip has changed, or that the peer has stopped or
+/// resumed answering. A silent session stays open. Directories get this about each other, and
+/// clients about their servers. For machines that have a `step` for it.
+struct PeerHealth {
+  NodeId node;
+  std::uint64_t session = 0;
+  Millis round_trip{0};
+  bool is_silent = false;
+};
 struct TimerFired {
   std::uint32_t timer = 0;
 };

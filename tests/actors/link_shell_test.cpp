@@ -38,6 +38,7 @@ caf::behavior listener(caf::event_based_actor* self, Heard* heard) {
       [heard](const PeerUp& m) { heard->ups.push_back(m.peer); },
       [heard](const PeerDown& m) { heard->downs.push_back(m); },
       [](const PeerTime&) {},
+      [](const PeerHealth&) {},
       [heard](const Answered& m) { heard->answered.push_back(m); },
       [self, heard](const Delivered& m) {
         heard->delivered.push_back(m);

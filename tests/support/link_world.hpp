@@ -35,6 +35,7 @@ struct LinkNode {
   link::LinkMachine machine;
   std::map<NodeId, PeerInfo> up;
   std::vector<PeerDown> downs;
+  std::map<NodeId, PeerHealth> health;      ///< The last report about each peer.
   std::map<std::uint64_t, WallTime> times;  ///< The last that a server repeated, by session.
   std::uint64_t list_told = 0;  ///< Serial of the newest node list that actors have heard of.
   std::vector<std::pair<std::string, Delivered>> delivered;
@@ -202,6 +203,8 @@ class LinkWorld {
       node.list_told = listed->nodes.serial;
     } else if (const auto* time = std::get_if<PeerTime>(&output)) {
       node.times[time->session] = time->wall;
+    } else if (const auto* health = std::get_if<PeerHealth>(&output)) {
+      node.health.insert_or_assign(health->node, *health);
     } else if (const auto* counted = std::get_if<link::Counted>(&output)) {
       ++node.counted[counted->what];
     } else if (auto* taken = std::get_if<link::IdentityTaken>(&output)) {

@@ -1,0 +1,98 @@
+// DirectoryMachine: what happens to requests when the leader of their group is lost.
+
+#include "actors/directory/directory_machine.hpp"
+
+#include <utility>
+
+namespace hearth::directory {
+
+namespace {
+
+constexpr Millis watch_period{100};
+/// How long after a directory falls silent requests wait for new leaders. After that they are
+/// refused at once, so that clients try a directory on the other side of a partition.
+constexpr Millis election_wait{1200};
+
+}  // namespace
+
+/// Orders sent after the connection broke would wait in the link for a leader that may never
+/// come back.
+Effects<ToGroup> DirectoryMachine::step(const PeerDown& input, Instant /*now*/) {
+  edges_.forget(input.node, input.session);
+  const auto found = sources_.find(input.node);
+  if (found != sources_.end() && found->second.session == input.session) {
+    sources_.erase(found);
+  }
+  Effects<Command> effects;
+  const auto session = sessions_.find(input.node);
+  if (session == sessions_.end() || session->second != input.session) {
+    return effects;
+  }
+  session->second = 0;
+  end_errands([&input](const UnderWay& errand) { return errand.asked == input.node; }, effects);
+  return effects;
+}
+
+/// An order that was sent is never repeated here, because only its client knows whether that is
+/// safe. The client asks again, and that request waits for the new leader.
+Effects<ToGroup> DirectoryMachine::step(const PeerHealth& input, Instant /*now*/) {
+  Effects<Command> effects;
+  if (!input.is_silent) {
+    silent_.erase(input.node);
+  } else if (silent_.insert(input.node).second) {
+    ++elections_awaited_;
+    effects.timers.push_back({election_timer, election_wait});
+    end_errands([&input](const UnderWay& errand) { return errand.asked == input.node; }, effects);
+  }
+  return effects;
+}
+
+/// A leader that only hands over still answers, and has until the next look to do so.
+Effects<ToGroup> DirectoryMachine::watch_leaders(std::uint32_t timer) {
+  Effects<Command> effects;
+  if (timer == election_timer) {
+    --elections_awaited_;
+  } else {
+    is_watching_ = false;
+    end_errands(
+        [this](UnderWay& errand) {
+          const bool is_led = errand.asked == leader_of(errand.last.order.group);
+          return std::exchange(errand.is_leaderless, !is_led) && !is_led;
+        },
+        effects);
+  }
+  for (auto& errand : std::exchange(parked_, {})) {
+    resume(std::move(errand), effects);
+  }
+  serve_lines(effects);
+  watch(effects);
+  return effects;
+}
+
+void DirectoryMachine::watch(Effects<Command>& effects) {
+  const bool has_work = !errands_.empty() || !parked_.empty();
+  if (has_work && !std::exchange(is_watching_, true)) {
+    effects.timers.push_back({watch_timer, watch_period});
+  }
+}
+
+template <class IsLost>
+void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effects) {
+  std::vector<std::uint64_t> lost;
+  for (auto& [token, errand] : errands_) {
+    if (is_lost(errand)) {
+      lost.push_back(token);
+    }
+  }
+  for (const auto token : lost) {
+    const Error unknown{ErrorCode::outcome_unknown, "the directory that led is gone: ask again"};
+    on_answer({token, unknown}, effects);
+  }
+}
+
+bool DirectoryMachine::is_gone(const NodeId& directory) const {
+  const auto session = sessions_.find(directory);
+  return (session != sessions_.end() && session->second == 0) || silent_.contains(directory);
+}
+
+}  // namespace hearth::directory
