@@ -45,6 +45,7 @@ hearth_layer(messages FOLDER messages
     base/legacy_text.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp
     home/access_codec.cpp seal/md5.cpp
+    seal/node_list_rules.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -61,7 +62,7 @@ hearth_layer(messages FOLDER messages
     replication/operator_messages.hpp replication/raft_messages.hpp replication/raft_types.hpp
     replication/replication_messages.hpp
     seal/digest.hpp seal/folder_id.hpp seal/identity.hpp seal/init.hpp seal/key_words.hpp
-    seal/node_list.hpp
+    seal/node_list.hpp seal/node_list_rules.hpp
     seal/noise.hpp seal/random.hpp seal/recovery_key.hpp seal/short_hash.hpp
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
     directory/account_page_messages.hpp seal/password.hpp

@@ -65,6 +65,17 @@ struct Fields {
   void operator()(OnlyLinks auto& f) const { v.links(f.links); }
   void operator()(OnlyRegion auto& f) const { v.region("region", f.region); }
   void operator()(HealAll&) const {}
+  void operator()(RenewNodeList&) const {}
+  void operator()(RestoreExport&) const {}
+  void operator()(RecoverQuorum& f) const { v.node("survivor", f.survivor, Role::directory); }
+  void operator()(SleepHome& f) const { v.nodes(f.nodes, homes); }
+  void operator()(FailDns& f) const { v.nodes_or_all(f.nodes); }
+  void operator()(WrongNodeList& f) const {
+    static constexpr std::array<std::string_view, 4> words = {"omit", "address", "expired",
+                                                              "foreign"};
+    v.nodes(f.nodes, services);
+    word(v, "how", f.how, words, false);
+  }
 
   void operator()(SlowProcess& f) const {
     v.nodes(f.nodes, any_role);
@@ -204,7 +215,7 @@ bool is_momentary(const FaultAction& action) {
       RestartProcess::name, ResetProcess::name,  RestoreRegion::name, ReplaceNode::name,
       StrikeNode::name,     HalfOpenLinks::name, RebindNat::name,     RotBits::name,
       StepClock::name,      LeapInTime::name,    ReconnectHerd::name, PoisonEvent::name,
-      HealAll::name};
+      RenewNodeList::name,  RecoverQuorum::name, RestoreExport::name, HealAll::name};
   for (const auto name : names) {
     if (name == name_of(action)) {
       return true;

@@ -34,6 +34,8 @@ class FieldVisitor {
 
   /// The keys `nodes`, `role`, `region`, `count`, `percent`, `leads` of the fault itself.
   virtual void nodes(NodeChoice& choice, Roles allowed) = 0;
+  /// The same keys, all of which may be left out to choose everybody.
+  virtual void nodes_or_all(NodeChoice& choice) { nodes(choice, {}); }
   /// The keys `from`, `to`, `one_way`.
   virtual void links(LinkChoice& choice) = 0;
   /// A table or a word.

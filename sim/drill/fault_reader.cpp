@@ -46,6 +46,11 @@ class FieldReader final : public FieldVisitor {
     }
   }
 
+  void nodes_or_all(NodeChoice& choice) override {
+    read_choice(reader_, choice, {});
+    check_meets_somebody(reader_, choice);
+  }
+
   void links(LinkChoice& choice) override {
     part("from", choice.from, {});
     part("to", choice.to, {});

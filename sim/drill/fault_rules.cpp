@@ -42,6 +42,12 @@ struct Rules {
     const bool lost = may_strike(f.nodes, topology, {Role::home});
     return lost ? std::string(only_copy) : std::string{};
   }
+  std::string operator()(const RecoverQuorum&) const {
+    return "changes that the survivor lacks are lost (P1)";
+  }
+  std::string operator()(const RestoreExport&) const {
+    return "changes since the last export are lost (P1)";
+  }
   std::string operator()(const PoisonEvent& f) const {
     const bool single = may_strike(f.nodes, topology, {Role::directory});
     return single ? "all replicas of a directory apply the same events: none could go on without it"
@@ -58,9 +64,10 @@ struct Rules {
 };
 
 template <class T>
-concept StopsNodes = std::same_as<T, KillProcess> || std::same_as<T, PauseProcess> ||
-    std::same_as<T, PowerLoss> || std::same_as<T, WipeDisk> || std::same_as<T, TamperSplice> ||
-    std::same_as<T, FailDisk> || std::same_as<T, FillDisk> || std::same_as<T, StrikeNode>;
+concept StopsNodes =
+    std::same_as<T, KillProcess> || std::same_as<T, PauseProcess> || std::same_as<T, PowerLoss> ||
+    std::same_as<T, WipeDisk> || std::same_as<T, TamperSplice> || std::same_as<T, FailDisk> ||
+    std::same_as<T, FillDisk> || std::same_as<T, StrikeNode> || std::same_as<T, WrongNodeList>;
 
 template <class T>
 concept EmptiesARegion = std::same_as<T, KillRegion> || std::same_as<T, DrainRegion>;

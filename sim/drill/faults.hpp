@@ -63,6 +63,14 @@ struct SlowProcess {
   friend bool operator==(const SlowProcess&, const SlowProcess&) = default;
 };
 
+/// The machine is suspended: its steady clock stands still and its wall clock does not. It wakes
+/// when the fault ends.
+struct SleepHome {
+  static constexpr std::string_view name = "home.sleep";
+  NodeChoice nodes;
+  friend bool operator==(const SleepHome&, const SleepHome&) = default;
+};
+
 // ---- regions ----
 
 enum class Disks : std::uint8_t { keep, wipe };
@@ -106,7 +114,44 @@ struct StrikeNode {
   friend bool operator==(const StrikeNode&, const StrikeNode&) = default;
 };
 
+enum class ListMistake : std::uint8_t { omit, address, expired, foreign };
+
+/// The operator rolls out a wrong node list, and a correct one when the fault ends. It omits
+/// `nodes`, or gives them addresses that do not exist; or only they are given a list, which has
+/// expired or belongs to another cluster.
+struct WrongNodeList {
+  static constexpr std::string_view name = "node_list.wrong";
+  NodeChoice nodes;
+  ListMistake how = ListMistake::omit;
+  friend bool operator==(const WrongNodeList&, const WrongNodeList&) = default;
+};
+/// The operator signs the node list again and rolls it out.
+struct RenewNodeList {
+  static constexpr std::string_view name = "node_list.renew";
+  friend bool operator==(const RenewNodeList&, const RenewNodeList&) = default;
+};
+/// The operator follows docs/operating/quorum_loss.md: `survivor` becomes the only voter, and new
+/// machines replace all other directories.
+struct RecoverQuorum {
+  static constexpr std::string_view name = "cluster.recover";
+  std::string survivor;  ///< A directory's name.
+  friend bool operator==(const RecoverQuorum&, const RecoverQuorum&) = default;
+};
+/// The operator follows docs/operating/export.md: new machines replace all directories, and the
+/// first is restored from the exports.
+struct RestoreExport {
+  static constexpr std::string_view name = "cluster.restore";
+  friend bool operator==(const RestoreExport&, const RestoreExport&) = default;
+};
+
 // ---- network ----
+
+/// The name lookups of these nodes, or of all if none is chosen, get no answer.
+struct FailDns {
+  static constexpr std::string_view name = "dns.fail";
+  NodeChoice nodes;
+  friend bool operator==(const FailDns&, const FailDns&) = default;
+};
 
 /// Nothing gets through. Connections stay open until their owners give up.
 struct PartitionLinks {
@@ -259,7 +304,7 @@ struct StallDisk {
   friend bool operator==(const StallDisk&, const StallDisk&) = default;
 };
 
-// ---- clocks (wall clocks; the steady ones only drift) ----
+// ---- clocks ----
 
 /// The wall clock is off by `by` until the fault ends.
 struct OffsetClock {
@@ -268,7 +313,7 @@ struct OffsetClock {
   Millis by{0};
   friend bool operator==(const OffsetClock&, const OffsetClock&) = default;
 };
-/// Both clocks run that much fast (negative: slow).
+/// The wall clock runs that much fast (negative: slow). In a household the steady one does too.
 struct DriftClock {
   static constexpr std::string_view name = "clock.drift";
   NodeChoice nodes;
@@ -325,10 +370,11 @@ using FaultAction =
     std::variant<KillProcess, RestartProcess, ResetProcess, PauseProcess, SlowProcess,  //
                  KillRegion, RestoreRegion, DrainRegion, ReplaceNode, StrikeNode,       //
                  PartitionLinks, DelayLinks, LoseFrames, DuplicateFrames, ReorderFrames,
-                 LimitBandwidth, ClogLinks, FilterMessages, HalfOpenLinks, RebindNat,  //
-                 TamperSplice, LieToHomes,                                             //
-                 PowerLoss, WipeDisk, RotBits, FillDisk, FailDisk, StallDisk,          //
-                 OffsetClock, DriftClock, StepClock, LeapInTime,                       //
+                 LimitBandwidth, ClogLinks, FilterMessages, HalfOpenLinks, RebindNat,             //
+                 TamperSplice, LieToHomes,                                                        //
+                 PowerLoss, WipeDisk, RotBits, FillDisk, FailDisk, StallDisk,                     //
+                 OffsetClock, DriftClock, StepClock, LeapInTime,                                  //
+                 SleepHome, FailDns, WrongNodeList, RenewNodeList, RecoverQuorum, RestoreExport,  //
                  ReconnectHerd, HotItem, PoisonEvent, HealAll>;
 
 /// "link.partition" and so on: what the file says after `fault =`.

@@ -315,6 +315,16 @@ std::optional<client::DevicesListed> AccountRecord::last_list(const NodeId& foun
   return std::nullopt;
 }
 
+std::vector<AccountRecord::Acknowledged> AccountRecord::acknowledged() const {
+  std::vector<Acknowledged> all;
+  for (const auto& [id, sent] : commands_) {
+    if (sent.answered_at && sent.answer) {
+      all.push_back({sent.founder, sent.command, *sent.answered_at});
+    }
+  }
+  return all;
+}
+
 std::string AccountRecord::linearizability() const {
   using Model = DeviceModel;
   if (!no_list_.empty()) {

@@ -47,6 +47,14 @@ class AccountRecord final {
   /// Acknowledged and not there, as the lists showed.
   [[nodiscard]] const std::vector<drill::LostEvent>& lost() const { return lost_; }
 
+  struct Acknowledged {
+    NodeId founder;
+    client::AccountCommand command;
+    Instant at;
+  };
+  /// The commands that have succeeded, reads included.
+  [[nodiscard]] std::vector<Acknowledged> acknowledged() const;
+
   /// Empty: the commands and lists of every account could have been done one after the other.
   [[nodiscard]] std::string linearizability() const;
 

@@ -4,6 +4,21 @@
 
 namespace hearth::sim {
 
+std::unique_ptr<replication::ReplicatedReader> copy_in(const storage::EventLog& log,
+                                                       GroupId group) {
+  const auto row = log.row(replication::log_stream(group), replication::base_key);
+  if (!row || !row.value()) {
+    return nullptr;
+  }
+  const auto base = replication::decode_base(*row.value());
+  if (!base) {
+    return nullptr;
+  }
+  auto copy = std::make_unique<replication::ReplicatedReader>(group, log);
+  copy->show(base.value().generation);
+  return copy;
+}
+
 std::unique_ptr<replication::ReplicatedReader> newest_copy(World& world, GroupId group) {
   std::unique_ptr<replication::ReplicatedReader> newest;
   replication::Index index = 0;
@@ -13,14 +28,12 @@ std::unique_ptr<replication::ReplicatedReader> newest_copy(World& world, GroupId
     }
     const auto& log = *node->log();
     const auto applied = replication::read_applied(log, group);
-    const auto base = log.row(replication::log_stream(group), replication::base_key);
-    if (!applied || !applied.value() || !base || !base.value() || applied.value()->index <= index) {
+    if (!applied || !applied.value() || applied.value()->index <= index) {
       continue;
     }
-    if (const auto decoded = replication::decode_base(*base.value())) {
+    if (auto copy = copy_in(log, group)) {
       index = applied.value()->index;
-      newest = std::make_unique<replication::ReplicatedReader>(group, log);
-      newest->show(decoded.value().generation);
+      newest = std::move(copy);
     }
   }
   return newest;

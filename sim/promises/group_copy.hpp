@@ -8,6 +8,10 @@
 
 namespace hearth::sim {
 
+/// The rows that `log` has of `group`. Null: it has no replica, or one that cannot be read.
+[[nodiscard]] std::unique_ptr<replication::ReplicatedReader> copy_in(const storage::EventLog& log,
+                                                                     GroupId group);
+
 /// The rows of the directory that has applied most of `group`, of those that are up. Null: none has
 /// any, or what it has cannot be read, which is for the checker of error lines. Valid until the
 /// world goes on.

@@ -2,6 +2,7 @@
 
 #include "sim/disk/sim_disk.hpp"
 #include "sim/run/record.hpp"
+#include "sim/run/recovery_operator.hpp"
 
 #include <algorithm>
 
@@ -37,6 +38,8 @@ PowerLossOptions options_of(drill::LostTail tail) {
 
 SimDriver::SimDriver(World& world, Record& record, Random random)
     : world_(world), record_(record), random_(std::move(random)) {}
+
+SimDriver::~SimDriver() = default;
 
 bool can_be_simulated(const FaultAction& action) {
   return std::visit([](const auto& each) { return is_supported(each); }, action);
@@ -325,8 +328,8 @@ void SimDriver::on(const drill::OffsetClock& fault, Undo& undo) {
 
 void SimDriver::on(const drill::DriftClock& fault, Undo& undo) {
   for (auto* node : chosen(fault.nodes)) {
-    node->clock().set_drift(fault.ppm);
-    undo.push_back([node] { node->clock().set_drift(0); });
+    node->set_drift(fault.ppm);
+    undo.push_back([node] { node->set_drift(0); });
   }
 }
 

@@ -7,6 +7,7 @@
 
 #include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <string>
 #include <utility>
@@ -15,6 +16,7 @@
 namespace hearth::sim {
 
 class Record;
+class RecoveryOperator;
 
 /// False: a drill with this fault cannot run yet.
 [[nodiscard]] bool can_be_simulated(const drill::FaultAction& action);
@@ -24,6 +26,12 @@ class SimDriver final : public drill::FaultDriver {
  public:
   /// The others outlive the driver.
   SimDriver(World& world, Record& record, Random random);
+  ~SimDriver() override;
+
+  /// Starts what `drill` needs before its faults: the exports that it restores.
+  void prepare(const drill::Drill& drill);
+  /// Null unless the method recovers a majority or restores an export.
+  [[nodiscard]] RecoveryOperator* recovery() { return recovery_.get(); }
 
   [[nodiscard]] bool supports(const drill::FaultAction& action) const override;
   Result<void> begin(const drill::Fault& fault, const drill::Moment& moment) override;
@@ -89,6 +97,12 @@ class SimDriver final : public drill::FaultDriver {
   void on(const drill::DrainRegion& fault, Undo& undo);
   void on(const drill::ReplaceNode& fault, Undo& undo);
   void on(const drill::StrikeNode& fault, Undo& undo);
+  void on(const drill::SleepHome& fault, Undo& undo);
+  void on(const drill::FailDns& fault, Undo& undo);
+  void on(const drill::WrongNodeList& fault, Undo& undo);
+  void on(const drill::RenewNodeList& fault, Undo& undo);
+  void on(const drill::RecoverQuorum& fault, Undo& undo);
+  void on(const drill::RestoreExport& fault, Undo& undo);
 
   World& world_;
   Record& record_;
@@ -98,6 +112,7 @@ class SimDriver final : public drill::FaultDriver {
   std::map<std::string, Nodes> dead_by_region_;
   Nodes to_undrain_;  ///< Super-peers that were down then.
   std::vector<std::pair<SimNode*, SimNode*>> rush_;
+  std::unique_ptr<RecoveryOperator> recovery_;
 };
 
 }  // namespace hearth::sim

@@ -8,6 +8,7 @@ hearth_layer(sim_world FOLDER sim
     world/sim_home.cpp world/sim_link.cpp world/sim_relay_engine.cpp world/sim_socket.cpp
     world/trace.cpp world/world.cpp
     world/sim_passwords.cpp world/sim_site.cpp world/sim_splicer.cpp world/folder_tree.cpp
+    world/list_keeper.cpp world/paced_clock.cpp world/world_operator.cpp
   HEADERS
     world/clock.hpp world/engine.hpp world/entropy.hpp world/light_arithmetic.hpp
     world/light_seal.hpp world/media.hpp world/member_operator.hpp world/message_filters.hpp
@@ -15,7 +16,7 @@ hearth_layer(sim_world FOLDER sim
     world/route.hpp world/served_stream.hpp world/sim_client.hpp world/sim_home.hpp
     world/sim_link.hpp world/sim_relay_engine.hpp world/sim_socket.hpp world/trace.hpp
     world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp world/folder_tree.hpp
-  INTERNAL world/sim_passwords.hpp
+  INTERNAL world/sim_passwords.hpp world/list_keeper.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
   PRIVATE fmt::fmt PkgConfig::SODIUM ${CMAKE_DL_LIBS})
 target_precompile_headers(hearth_sim_world REUSE_FROM hearth_actors)

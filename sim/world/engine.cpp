@@ -2,6 +2,7 @@
 
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/header.hpp"
+#include "sim/world/paced_clock.hpp"
 
 #include <caf/detail/pretty_type_name.hpp>
 #include <caf/scheduled_actor.hpp>
@@ -51,17 +52,29 @@ std::optional<MessageKind> kind_of_next(caf::scheduled_actor& actor) {
   return header ? std::optional(header.value().kind) : std::nullopt;
 }
 
+class PacedCoordinator final : public caf::scheduler::test_coordinator {
+ public:
+  using test_coordinator::test_coordinator;
+  PacedClock& clock() noexcept override { return paced_; }
+
+ private:
+  PacedClock paced_;
+};
+
 }  // namespace
 
 EngineConfig::EngineConfig() {
   set("scheduler.policy", caf::atom("testing"));
+  module_factories.emplace_back([](caf::actor_system& system) -> caf::actor_system::module* {
+    return std::make_unique<PacedCoordinator>(system).release();
+  });
 }
 
 Engine::Engine(Random order)
     : order_(std::move(order)),
       system_(config_),
       scheduler_(dynamic_cast<caf::scheduler::test_coordinator&>(system_.scheduler())),
-      clock_(scheduler_.clock()) {
+      clock_(dynamic_cast<PacedClock&>(scheduler_.clock())) {
   system_.await_actors_before_shutdown(false);
 }
 
@@ -132,11 +145,18 @@ void Engine::run_one() {
 
 void Engine::run_message(const Step& step) {
   auto& job = *scheduler_.jobs[0];
+  auto* actor = actor_of(job);
+  const auto runs = actor == nullptr ? 0 : actor->id();
+  const auto* pace = owner_of(runs).pace.get();
+  if (pace != nullptr && pace->rate == 0) {
+    suspended_.push_back(&job);
+    scheduler_.jobs.pop_front();
+    return;
+  }
   if (watch) {
     watch(step, [this, &job] { return text_of(job); });
   }
-  auto* actor = actor_of(job);
-  const auto runs = actor == nullptr ? 0 : actor->id();
+  clock_.running = pace;
   const auto kind = actor == nullptr ? std::nullopt : kind_of_next(*actor);
   if (kind) {
     owner_of(runs).handles(*kind);
@@ -146,6 +166,7 @@ void Engine::run_message(const Step& step) {
   } else {
     scheduler_.try_run_once();
   }
+  clock_.running = nullptr;
   if (const auto latest = system_.latest_actor_id(); latest >= owner_by_id_.size()) {
     owner_by_id_.resize(latest + 1, &owner_of(runs));  // Whom it spawned is of its node.
   }
@@ -184,14 +205,26 @@ void Engine::leap(std::chrono::nanoseconds by) {
 }
 
 void Engine::name_tree(const caf::actor& root, const std::string& node, Handles handles) {
-  owners_.push_back({node, std::move(handles)});
+  owners_.push_back({node, std::move(handles), std::make_shared<SteadyPace>()});
   owner_by_id_.resize(system_.latest_actor_id() + 1);
   std::fill(owner_by_id_.begin() + static_cast<std::ptrdiff_t>(root.id()), owner_by_id_.end(),
             &owners_.back());
 }
 
+void Engine::set_pace(const caf::actor& root, double rate) {
+  const auto& owner = owner_of(root.id());
+  clock_.set_rate(*owner.pace, rate, [&](auto actor) { return &owner_of(actor) == &owner; });
+  // Jobs of the processes that are still suspended come back when they are drawn.
+  scheduler_.jobs.insert(scheduler_.jobs.end(), suspended_.begin(), suspended_.end());
+  suspended_.clear();
+}
+
+Instant Engine::steady_now(const caf::actor& root) const {
+  return owner_of(root.id()).pace->own_time(now());
+}
+
 const Engine::Owner& Engine::owner_of(std::uint64_t actor) const {
-  static const Owner world{"world", [](MessageKind) {}};
+  static const Owner world{"world", [](MessageKind) {}, nullptr};
   const bool is_known = actor < owner_by_id_.size() && owner_by_id_[actor] != nullptr;
   return is_known ? *owner_by_id_[actor] : world;
 }

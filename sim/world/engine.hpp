@@ -25,11 +25,11 @@ class resumable;
 namespace caf::scheduler {
 class test_coordinator;
 }
-namespace caf::detail {
-class test_actor_clock;
-}
 
 namespace hearth::sim {
+
+class PacedClock;
+struct SteadyPace;
 
 struct EngineConfig : caf::actor_system_config {
   EngineConfig();
@@ -84,6 +84,11 @@ class Engine final : public Timers {
   /// `root` and all that it spawns, and so on, are of `node`, as `watch` tells them. `handles` is
   /// told of every message of another node that one of them is about to handle.
   void name_tree(const caf::actor& root, const std::string& node, Handles handles);
+  /// From now on the steady clock of the process of `root` runs at `rate` times the world's. At 0
+  /// the process is suspended: its messages and timers wait.
+  void set_pace(const caf::actor& root, double rate);
+  /// What the steady clock of that process shows.
+  [[nodiscard]] Instant steady_now(const caf::actor& root) const;
   /// If set, runs every step that handles such a message: for who wants to know how long it takes.
   std::function<void(MessageKind kind, const Task& step)> clock_in;
 
@@ -107,6 +112,7 @@ class Engine final : public Timers {
   struct Owner {
     std::string node;
     Handles handles;
+    std::shared_ptr<SteadyPace> pace;
   };
   [[nodiscard]] const Owner& owner_of(std::uint64_t actor) const;
 
@@ -114,8 +120,9 @@ class Engine final : public Timers {
   EngineConfig config_;
   caf::actor_system system_;
   caf::scheduler::test_coordinator& scheduler_;
-  caf::detail::test_actor_clock& clock_;
-  std::vector<Timer> timers_;  ///< A heap.
+  PacedClock& clock_;
+  std::vector<caf::resumable*> suspended_;  ///< Jobs of processes that are.
+  std::vector<Timer> timers_;               ///< A heap.
   std::uint64_t timer_last_ = 0;
   std::vector<Task> tasks_;
   std::vector<std::uint32_t> free_tasks_;

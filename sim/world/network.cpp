@@ -14,6 +14,8 @@ using namespace std::chrono_literals;
 constexpr std::chrono::nanoseconds syn_retry = 1s;
 constexpr std::uint32_t syn_tries_max = 6;
 constexpr std::chrono::nanoseconds user_timeout = 30s;
+/// Source: resolv.conf(5): two attempts of 5 s.
+constexpr std::chrono::nanoseconds lookup_timeout = 10s;
 /// Progress is told to a sender in steps of this: what TCP_NOTSENT_LOWAT is for.
 constexpr std::size_t room_step = std::size_t{64} << 10U;
 
@@ -63,6 +65,7 @@ std::vector<SocketId> Network::sockets_of(HostId host) const {
 
 void Network::abandon(HostId host, bool tell_peers) {
   hosts_[index_of(host)].listeners.clear();
+  hosts_[index_of(host)].names = {};
   for (const auto socket : sockets_of(host)) {
     auto* end = end_of(socket);
     end->open = false;
@@ -112,6 +115,15 @@ void Network::half_open(HostId a, HostId b) {
   }
 }
 
+void Network::fail_dns(HostId host, bool fails) {
+  hosts_[index_of(host)].dns_faults += fails ? 1 : -1;
+}
+
+bool Network::resolves(HostId from, std::string_view name) const {
+  const auto& asker = hosts_[index_of(from)];
+  return asker.dns_faults > 0 ? !asker.names.recall(name).empty() : host_by_name_.contains(name);
+}
+
 void Network::routes_changed() {
   for (SocketId socket = 0; socket / 2 < pipes_.size(); socket += 2) {
     auto* pipe = pipe_of(socket);
@@ -155,7 +167,14 @@ SocketId Network::dial(HostId from, const seal::Endpoint& to, SocketSink sink) {
   pipe->port = to.port;
   pipe->ends[0].host = from;
   pipe->ends[0].sink = std::move(sink);
-  const auto found = host_by_name_.find(to.host);
+  auto& asker = hosts_[index_of(from)];
+  const auto found = resolves(from, to.host) ? host_by_name_.find(to.host) : host_by_name_.end();
+  if (asker.dns_faults > 0) {
+    const auto waits = found == host_by_name_.end() ? lookup_timeout : link::name_lookup_patience;
+    pipe->ends[0].line_free = timers_.now() + waits;
+  } else if (found != host_by_name_.end()) {
+    asker.names.remember(to.host, {found->second});
+  }
   pipe->ends[1].host = found == host_by_name_.end() ? from : found->second;
   pipe->ends[1].open = false;
   for (const std::size_t side : {0U, 1U}) {
@@ -163,7 +182,7 @@ SocketId Network::dial(HostId from, const seal::Endpoint& to, SocketSink sink) {
   }
   pipes_.push_back(std::move(pipe));
   if (found == host_by_name_.end()) {
-    fail(socket, 1ms);
+    fail(socket, asker.dns_faults > 0 ? lookup_timeout : 1ms);
   } else {
     transmit(socket, {SocketEvent::Kind::accepted, peer_of(socket)});
   }

@@ -6,6 +6,7 @@
 //
 // Source of the timing: RFC 6298 (retransmission), Linux tcp(7) (SYN retries, TCP_USER_TIMEOUT).
 
+#include "actors/link/name_history.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
 #include "sim/random.hpp"
@@ -89,6 +90,10 @@ class Network final {
   void reset(HostId a, HostId b);
   /// As `reset`, but only `b` hears of it; `a` hears silence.
   void half_open(HostId a, HostId b);
+  /// While more calls have said `true` than `false`, the host's name lookups get no answer.
+  void fail_dns(HostId host, bool fails);
+  /// Whether the process on `from` gets an address for `name`, from DNS or from its history.
+  [[nodiscard]] bool resolves(HostId from, std::string_view name) const;
   /// Call after every change of `routes()`.
   void routes_changed();
   /// What handling costs the host's processor: what it sends leaves when that is done.
@@ -134,6 +139,8 @@ class Network final {
     std::set<SocketId> sockets;  ///< Ends of pipes that are kept, in the order of dialling.
     ServiceTimes service{};
     Instant busy_until{};
+    int dns_faults = 0;
+    link::NameHistory<HostId> names{};  ///< Of the process that runs.
   };
   struct End {
     HostId host{};

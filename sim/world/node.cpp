@@ -5,6 +5,7 @@
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
+#include "sim/world/list_keeper.hpp"
 #include "sim/world/post.hpp"
 #include "sim/world/sim_edge.hpp"
 #include "sim/world/sim_link.hpp"
@@ -62,7 +63,12 @@ SimNode::SimNode(NodeWorld& world, NodeParts parts)
     : world_(world),
       parts_(std::move(parts)),
       clock_(*world.engine),
-      compared_(clock_, counters_->clocks, [&world] { return world.engine->now(); }) {}
+      compared_(clock_, counters_->clocks, [&world] { return world.engine->now(); }),
+      lists_(std::make_unique<ListKeeper>(
+          world.roots, link_role(parts_.spec.role), compared_,
+          [this](const seal::NodeList& known) { return world_.download(parts_.host, known); })) {
+  lists_->write_file(parts_.signed_list);
+}
 
 SimNode::~SimNode() {
   if (up()) {
@@ -115,13 +121,15 @@ void SimNode::boot() {
     return;
   }
   world_.network->power_back(parts_.host);
-  auto log = parts_.disk->boot();
+  const auto listed = lists_->load(parts_.member.self);
+  auto log = listed ? parts_.disk->boot() : listed.error();
   world_.trace->note(world_.engine->now(), name(), "node", log ? "starts" : "cannot start",
                      log ? lives_ : static_cast<std::uint64_t>(log.error().code));
   if (!log) {
     world_.failed(name(), log.error());
     return;
   }
+  parts_.member.nodes = lists_->current().list;
   start(log.value());
 }
 
@@ -147,26 +155,54 @@ void SimNode::start(storage::EventLog* log) {
   ports.link = link_maker();
   ports.log = log;
   ports.door = &life->door;
-  ports.failed = [this, weak = std::weak_ptr(life)](const Error& why) {
-    const auto same = weak.lock();
-    if (!same || same->dead) {
-      return;
-    }
-    world_.trace->note(world_.engine->now(), name(), "node", "stops itself",
-                       static_cast<std::uint64_t>(why.code));
-    // A process that cannot go on ends; not from inside one of its own actors.
-    world_.engine->befall(std::chrono::nanoseconds(0), [this, weak, why] {
-      if (const auto alive = weak.lock(); alive && !alive->dead) {
-        die(false);
-        world_.failed(name(), why);
-      }
-    });
-  };
+  ports.failed = [this, weak = std::weak_ptr(life)](const Error& why) { stop_itself(weak, why); };
   life->root = spawn_node(world_.engine->system(), std::move(ports), std::move(built));
   world_.engine->name_tree(life->root, name(), [this](MessageKind kind) {
     world_.network->charge(parts_.host, std::chrono::nanoseconds(world_.profile->cost_ns(kind)));
   });
   life_ = std::move(life);
+  if (steady_rate_ != 1) {
+    apply_pace();
+  }
+  poll_list_every_second(life_);
+}
+
+void SimNode::stop_itself(const std::weak_ptr<Life>& life, const Error& why) {
+  const auto same = life.lock();
+  if (!same || same->dead) {
+    return;
+  }
+  world_.trace->note(world_.engine->now(), name(), "node", "stops itself",
+                     static_cast<std::uint64_t>(why.code));
+  // A process that cannot go on ends; not from inside one of its own actors.
+  world_.engine->befall(std::chrono::nanoseconds(0), [this, life, why] {
+    if (const auto alive = life.lock(); alive && !alive->dead) {
+      die(false);
+      world_.failed(name(), why);
+    }
+  });
+}
+
+void SimNode::poll_list_every_second(const std::weak_ptr<Life>& life) {
+  world_.engine->after(std::chrono::seconds(1), [this, life] {
+    if (const auto same = life.lock(); same && !same->dead) {
+      poll_list();
+      poll_list_every_second(life);
+    }
+  });
+}
+
+void SimNode::poll_list() {
+  const auto changed =
+      is_asleep_ ? Result<bool>(false) : lists_->poll(*counters_, world_.engine->now());
+  if (!changed) {
+    stop_itself(life_, changed.error());
+  } else if (changed.value()) {
+    parts_.member.nodes = lists_->current().list;
+    world_.trace->note(world_.engine->now(), name(), "node", "takes a node list",
+                       parts_.member.nodes.serial);
+    caf::anon_send(life_->root, link::OfferNodeList{signed_list()});
+  }
 }
 
 LinkMaker SimNode::link_maker() {
@@ -186,6 +222,7 @@ LinkMaker SimNode::link_maker() {
     link.link.self.started = world_.engine->now();
   }
   link.link.nodes = parts_.member.nodes;
+  link.link.signed_list = signed_list();
   link.link.roots = world_.roots;
   link.link.limits = world_.limits.link;
   link.link.seed = parts_.link_seed + lives_;
@@ -291,17 +328,40 @@ NodeActor SimNode::site_actor(const std::shared_ptr<Life>& life) {
 
 void SimNode::renew(const seal::Identity& identity) {
   parts_.disk->wipe();
+  lists_->wipe();
   parts_.member.self = identity;
 }
 
-void SimNode::take_list(const seal::NodeList& list, const Bytes& signed_list) {
-  if (list.serial <= parts_.member.nodes.serial) {
-    return;  // a newer one has come before it
-  }
-  parts_.member.nodes = list;
+void SimNode::take_list(const Bytes& signed_list) {
+  lists_->write_file(signed_list);
   if (up()) {
-    caf::anon_send(life_->root, link::OfferNodeList{signed_list});
+    poll_list();
   }
+}
+
+const Bytes& SimNode::signed_list() const {
+  return lists_->current().bytes;
+}
+
+void SimNode::set_drift(double ppm) {
+  clock_.set_drift(ppm);
+  steady_rate_ = is_service(parts_.spec.role) ? 1 : 1 + ppm / 1e6;
+  apply_pace();
+}
+
+void SimNode::set_asleep(bool is_asleep) {
+  is_asleep_ = is_asleep && up();
+  apply_pace();
+}
+
+void SimNode::apply_pace() {
+  if (up()) {
+    world_.engine->set_pace(life_->root, is_asleep_ ? 0 : steady_rate_);
+  }
+}
+
+Instant SimNode::steady_now() const {
+  return up() ? world_.engine->steady_now(life_->root) : world_.engine->now();
 }
 
 bool SimNode::order(const replication::OperatorOrder& order,
@@ -331,6 +391,9 @@ void SimNode::lose_power() {
 void SimNode::die(bool power_lost) {
   world_.trace->note(world_.engine->now(), name(), "node", power_lost ? "loses power" : "dies");
   world_.observer->node_died(id());
+  if (is_asleep_) {
+    set_asleep(false);
+  }
   const auto life = std::move(life_);
   life_ = nullptr;
   life->dead = true;

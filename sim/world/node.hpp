@@ -32,6 +32,7 @@
 
 namespace hearth::sim {
 
+class ListKeeper;
 class SimEdge;
 class SimSite;
 
@@ -60,6 +61,8 @@ struct NodeWorld {
   std::vector<SigningKey> roots;  ///< Whose node lists count.
   /// A process could not start, or ended by itself.
   std::function<void(const std::string& node, const Error& why)> failed;
+  /// The newest node list that the servers of `known` hand out to `host`; empty if none answers.
+  std::function<Bytes(HostId host, const seal::NodeList& known)> download = {};
 };
 
 struct NodeParts {
@@ -71,6 +74,7 @@ struct NodeParts {
   bool manages = false;          ///< A client that is its household's manager.
   std::uint64_t link_seed = 0;
   bool serves_browsers = false;  ///< A home whose owner has turned HTTPS on.
+  Bytes signed_list = {};        ///< The file of `member.nodes`.
   Bytes edge_permit = {};        ///< With one, a client is an edge.
 };
 
@@ -92,14 +96,24 @@ class SimNode final {
   [[nodiscard]] SimClock& clock() { return clock_; }
   [[nodiscard]] bool up() const { return life_ != nullptr; }
 
-  /// Starts the process. Where its log does not open, it stays down and `failed` is told.
+  /// Starts the process. Where its node list or its log is refused, it stays down and `failed` is
+  /// told.
   void boot();
   /// The process dies in this instant, and its ports with it, before any actor is told.
   void crash();
   /// A new machine in its place, with an empty disk and keys of its own. Precondition: `!up()`.
   void renew(const seal::Identity& identity);
-  /// Somebody copies a newer node list to its machine.
-  void take_list(const seal::NodeList& list, const Bytes& signed_list);
+  /// Somebody replaces the node list file of its machine.
+  void take_list(const Bytes& signed_list);
+  /// The node list that its process has, or had last, as it was signed.
+  [[nodiscard]] const Bytes& signed_list() const;
+  /// Its wall clock runs `ppm` fast from now on; in a household its steady clock does too.
+  void set_drift(double ppm);
+  /// The machine is suspended, or wakes. A process that dies wakes it.
+  void set_asleep(bool is_asleep);
+  [[nodiscard]] bool is_asleep() const { return is_asleep_; }
+  /// The time that its machines are given.
+  [[nodiscard]] Instant steady_now() const;
   /// As `crash`, and the machine loses power: nobody is told, unsynced data may be lost.
   void lose_power();
 
@@ -132,6 +146,11 @@ class SimNode final {
   [[nodiscard]] NodeActor edge_actor(const std::shared_ptr<Life>& life);
   [[nodiscard]] NodeActor site_actor(const std::shared_ptr<Life>& life);
   void die(bool power_lost);
+  /// Ends the process `life` by its own decision, after the current message.
+  void stop_itself(const std::weak_ptr<Life>& life, const Error& why);
+  void poll_list();
+  void poll_list_every_second(const std::weak_ptr<Life>& life);
+  void apply_pace();
   [[nodiscard]] LinkMaker link_maker();
   /// Of the process that runs now, but for its link and log-writer.
   [[nodiscard]] const std::vector<caf::actor>& running() const;
@@ -142,6 +161,9 @@ class SimNode final {
   MovedBytes moved_;
   std::shared_ptr<link::LinkCounters> counters_ = std::make_shared<link::LinkCounters>();
   ComparedClock compared_;
+  std::unique_ptr<ListKeeper> lists_;
+  double steady_rate_ = 1;
+  bool is_asleep_ = false;
   std::uint64_t lives_ = 0;
   std::shared_ptr<Life> life_;
 };

@@ -21,9 +21,6 @@ using Place = drill::Role;
 constexpr Millis restart_first{200};
 constexpr unsigned doublings_max = 5;
 constexpr double real_seals = 0.1;
-constexpr std::uint64_t list_copied_within = 1000;  // ms
-/// It is copied everywhere, and homes have certificates of directories that it lists.
-constexpr Millis list_settles_within{5000};
 
 seal::SecretKey drawn_secret(Random& random) {
   std::array<std::uint8_t, 32> bytes{};
@@ -55,6 +52,8 @@ std::string host_name_of(const drill::Node& node) {
   return name;
 }
 
+}  // namespace
+
 seal::ListedNode listed(const drill::Node& node, const seal::Identity& identity) {
   seal::ListedNode entry;
   entry.keys = identity.keys;
@@ -67,8 +66,6 @@ seal::ListedNode listed(const drill::Node& node, const seal::Identity& identity)
   entry.issues_tickets = node.role == Place::directory;
   return entry;
 }
-
-}  // namespace
 
 World::World(const WorldOptions& options, Observer& observer)
     : options_(options),
@@ -86,7 +83,11 @@ World::World(const WorldOptions& options, Observer& observer)
       operator_(
           engine_, options.groups,
           [this](const auto& wanted, auto answered) { return order(wanted, std::move(answered)); },
-          [this](const replication::MemberGoal& goal) { strike(goal.leaves); }) {
+          [this](const replication::MemberGoal& goal) {
+            if (goal.kind == replication::GoalKind::replace) {
+              strike(goal.leaves);
+            }
+          }) {
   if (!options.real_seal.value_or(random_.fork("seal").chance(real_seals))) {
     light_seal_.emplace();
   }
@@ -95,6 +96,9 @@ World::World(const WorldOptions& options, Observer& observer)
     trace_.step(engine_.now(), step.drawn, step.ready, text);
   };
   node_world_.failed = [this](const std::string& node, const Error& why) { on_failed(node, why); };
+  node_world_.download = [this](HostId from, const seal::NodeList& known) {
+    return download_list(from, known);
+  };
   add_nodes();
   found_households();
   if (options.has_edge) {
@@ -113,14 +117,14 @@ World::~World() {
 void World::add_nodes() {
   const auto specs = drill::nodes_of(options_.topology);
   std::vector<seal::Identity> identities;
-  list_.serial = 1;
-  list_.not_after = end_of_list();
+  list_.lease = options_.list_lease;
   for (const auto& spec : specs) {
     identities.push_back(draw_identity());
     if (is_service(spec.role)) {
       list_.nodes.push_back(listed(spec, identities.back()));
     }
   }
+  signed_list_ = sign_list(list_);
   std::vector<NodeId> directories;
   for (const auto& directory : replication::listed_directories(list_)) {
     directories.push_back(directory.node);
@@ -133,6 +137,7 @@ void World::add_nodes() {
     parts.host = network_.add_host(host_name_of(spec), spec.region, !is_service(spec.role));
     parts.member = {identities[i], list_, spec.region, directories, options_.groups};
     parts.member.quota_bytes = options_.limits.quota_bytes;
+    parts.signed_list = signed_list_;
     parts.link_seed = random_.fork("link", i).next();
     auto disk = random_.fork("disk", i);
     const bool rocks = is_service(spec.role) ||
@@ -164,6 +169,7 @@ void World::add_edge() {
   parts.spec = {"edge", Place::gateway, issuer.region};
   parts.host = network_.add_host(parts.spec.name, parts.spec.region, false);
   parts.member = issuer;
+  parts.signed_list = signed_list_;
   parts.member.self = draw_identity();
   parts.link_seed = random_.fork("edge link").next();
   parts.disk = std::make_unique<MemoryNodeDisk>(engine_, random_.fork("edge disk"));
@@ -259,7 +265,8 @@ void World::boot_all() {
 
 WallTime World::end_of_list() const {
   const auto passed = std::chrono::duration_cast<Millis>(engine_.now().time_since_epoch());
-  return SimClock::beginning + passed + std::chrono::hours(24 * 30);
+  return SimClock::beginning + passed +
+         (list_.is_delegated() ? list_.lease : std::chrono::days(30));
 }
 
 seal::Identity World::draw_identity() {
@@ -273,68 +280,6 @@ void World::begin_afresh(SimNode& client) {
   client.renew(identity);
   by_id_.emplace(identity.id, &client);
   client.boot();
-}
-
-// ---- what operators do ----
-
-/// Somebody copies it to one machine after the other; whoever is struck would not take it.
-void World::publish_list() {
-  ++list_.serial;
-  list_.not_after = end_of_list();
-  listed_at_ = engine_.now();
-  const auto signed_list = seal::sign_node_list(list_, root_);
-  for (const auto& node : nodes_) {
-    if (struck_.contains(node.get())) {
-      continue;
-    }
-    engine_.befall(Millis(keys_.below(list_copied_within)),
-                   [&node, list = list_, signed_list] { node->take_list(list, signed_list); });
-  }
-}
-
-void World::replace(SimNode& node) {
-  const auto old = node.id();
-  const auto identity = draw_identity();
-  node.renew(identity);
-  struck_.erase(&node);
-  by_id_.emplace(identity.id, &node);
-  list_.nodes.push_back(listed(node.spec(), identity));
-  publish_list();
-  node.take_list(list_, {});  // it begins with the newest
-  let_start(node);
-  node.boot();
-  if (node.spec().role == Place::directory) {
-    operator_.pursue({replication::GoalKind::replace, identity.id, old});
-  } else {
-    strike(old);
-  }
-}
-
-bool World::operator_finishes(Millis patience) {
-  const bool finishes = run_until(engine_.now() + patience, [this] { return operator_.is_idle(); });
-  run_until(listed_at_ + list_settles_within, [] { return false; });
-  return finishes;
-}
-
-void World::strike(const SimNode& node) {
-  struck_.emplace(&node, engine_.now());
-  strike(node.id());
-}
-
-void World::strike(const NodeId& id) {
-  std::erase_if(list_.nodes, [&id](const auto& node) { return node.id() == id; });
-  publish_list();
-}
-
-/// To the next directory that runs.
-bool World::order(const replication::OperatorOrder& wanted, MemberOperator::Answered answered) {
-  for (std::size_t i = 0; i < nodes_.size(); ++i) {
-    asked_last_ = (asked_last_ + 1) % nodes_.size();
-    if (nodes_[asked_last_]->order(wanted, answered)) {
-      return true;
-    }
-  }
-  return false;
 }
 
 void World::on_failed(const std::string& name, const Error& why) {

@@ -43,9 +43,14 @@ struct WorldOptions {
   /// With an edge, "edge" in the first region, whose permit the first directory has signed. All
   /// homes then serve browsers.
   bool has_edge = false;
+  /// Above zero, the node list is delegated and the directories renew it for this long.
+  Millis list_lease{0};
   std::uint32_t folders = 0;  ///< As in `drill::SimSettings`, and so is the next.
   std::uint32_t households = 0;
 };
+
+/// The entry of the node list for a directory or super-peer.
+[[nodiscard]] seal::ListedNode listed(const drill::Node& node, const seal::Identity& identity);
 
 /// A family: its clients, the first of which opens its account, and its homes.
 struct Household {
@@ -97,6 +102,20 @@ class World final {
   void begin_afresh(SimNode& client);
   /// The operator strikes a node from the node list; its process goes on.
   void strike(const SimNode& node);
+  /// The node list as it should be.
+  [[nodiscard]] const seal::NodeList& list() const { return list_; }
+  /// The operator signs `list` with the next serial. It is good for its usual time, plus `longer`.
+  [[nodiscard]] Bytes sign_list(seal::NodeList list, Millis longer = Millis{0});
+  /// The operator copies `signed_list` to one server after the other, within a second.
+  void roll_out(const Bytes& signed_list);
+  /// The operator signs `list()` again and rolls it out.
+  void publish_list();
+  /// The operator stops all directories and lists new machines in the place of all but `survivor`,
+  /// which may be null. They stay down. What was acknowledged may be lost from here on.
+  void replace_directories(const SimNode* survivor);
+  /// Starts the directories after `replace_directories`, and adds the others to `voter`'s groups.
+  void rebuild_directories(const SimNode& voter);
+  [[nodiscard]] bool has_lost_history() const { return has_lost_history_; }
   /// Since when.
   [[nodiscard]] const std::map<const SimNode*, Instant>& struck() const { return struck_; }
   /// As the machine's supervisor does: a node whose process ended by itself starts again after a
@@ -122,7 +141,9 @@ class World final {
   void add_edge();
   void on_failed(const std::string& node, const Error& why);
   [[nodiscard]] seal::Identity draw_identity();
-  void publish_list();
+  /// Makes `node` a new machine with new keys, and adds these to `list_`.
+  void enlist_anew(SimNode& node);
+  [[nodiscard]] Bytes download_list(HostId from, const seal::NodeList& known);
   /// Of a list that is signed now.
   [[nodiscard]] WallTime end_of_list() const;
   void strike(const NodeId& id);
@@ -140,6 +161,8 @@ class World final {
   Random keys_;
   seal::SecretKey root_;
   seal::NodeList list_;
+  Bytes signed_list_;  ///< The one that was rolled out last.
+  bool has_lost_history_ = false;
   Instant listed_at_{};  ///< When the list was signed last.
   std::map<const SimNode*, Instant> struck_;
   MemberOperator operator_;

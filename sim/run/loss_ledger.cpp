@@ -1,0 +1,250 @@
+#include "sim/run/loss_ledger.hpp"
+
+#include "actors/directory/account_group.hpp"
+#include "actors/directory/account_pages.hpp"
+#include "actors/directory/chain_rows.hpp"
+#include "messages/seal/identity.hpp"
+#include "sim/promises/group_copy.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+
+namespace hearth::sim {
+
+namespace {
+
+using Acknowledged = AccountRecord::Acknowledged;
+using Action = std::optional<directory::ChainAction>;
+
+/// The event of the chain that a wish asks for.
+struct WishedAction {
+  Action operator()(const client::EnrolDevice& wish) const {
+    return directory::DeviceEnrolled{wish.device};
+  }
+  Action operator()(const client::ApprovePairing& wish) const {
+    return directory::DeviceEnrolled{wish.device};
+  }
+  Action operator()(const client::RecoverAccount& wish) const {
+    return directory::DeviceEnrolled{wish.device};
+  }
+  Action operator()(const client::RevokeDevice& wish) const {
+    return directory::DeviceRevoked{wish.device};
+  }
+  Action operator()(const client::RenameDevice& wish) const {
+    return directory::DeviceRenamed{wish.device, wish.name};
+  }
+  Action operator()(const client::GrantShare& wish) const { return wish.share; }
+  Action operator()(const client::RevokeShare& wish) const {
+    return directory::ShareRevoked{wish.share};
+  }
+  Action operator()(const client::CloseAccount& /*wish*/) const {
+    return directory::AccountClosed{};
+  }
+  /// Reads change nothing, and all accounts are opened before the first fault or export.
+  Action operator()(const auto& /*wish*/) const { return std::nullopt; }
+};
+
+Action action_of(const Acknowledged& change) {
+  const auto* wish = std::get_if<client::Wish>(&change.command.request);
+  return wish == nullptr ? std::nullopt : std::visit(WishedAction{}, *wish);
+}
+
+const directory::ChangeAccount* profile_change_of(const Acknowledged& change) {
+  const auto* question = std::get_if<client::DirectoryQuestion>(&change.command.request);
+  return question == nullptr ? nullptr : std::get_if<directory::ChangeAccount>(question);
+}
+
+/// What a directory has of one account.
+struct StoredAccount {
+  bool is_closed = false;  ///< Everything else was then erased on purpose.
+  std::vector<directory::ChainAction> actions;
+  std::string display_name;
+};
+
+StoredAccount read_account(const storage::LogReader& rows, const AccountId& account) {
+  constexpr auto stream = directory::AccountGroup::stream;
+  StoredAccount stored;
+  const auto state = directory::read_state(rows, stream, account);
+  stored.is_closed = state && state.value().is_closed();
+  for (std::uint64_t number = 1; state && number <= state.value().length; ++number) {
+    const auto kept = directory::read_chain_event(rows, stream, account, number);
+    if (!kept || !kept.value()) {
+      continue;
+    }
+    if (const auto read = directory::read_event(kept.value()->event)) {
+      stored.actions.push_back(read.value().event.action);
+    }
+  }
+  if (const auto page = directory::AccountPages::read(rows, account)) {
+    stored.display_name = page.value().profile.display_name;
+  }
+  return stored;
+}
+
+/// The workload numbers display names in the order of its commands, and never repeats one. A change
+/// is there if the account has its name or a later one.
+bool has_name_or_later(const StoredAccount& stored, const std::string& name) {
+  const auto& shown = stored.display_name;
+  return shown.size() != name.size() ? shown.size() > name.size() : shown >= name;
+}
+
+/// Nothing for a command that changes nothing.
+std::optional<bool> is_kept(const Acknowledged& change, const StoredAccount& stored) {
+  if (const auto* profile = profile_change_of(change)) {
+    return stored.is_closed || has_name_or_later(stored, profile->display_name.value_or(""));
+  }
+  const auto action = action_of(change);
+  if (!action) {
+    return std::nullopt;
+  }
+  return stored.is_closed ||
+         std::find(stored.actions.begin(), stored.actions.end(), *action) != stored.actions.end();
+}
+
+std::string short_id(const NodeId& id) {
+  constexpr std::size_t digits = 12;
+  return to_text(id).substr(0, digits);
+}
+
+/// Fills in the kind, the id and the text of a lost event.
+struct ActionText {
+  const std::map<NodeId, std::string>& device_names;
+
+  [[nodiscard]] drill::LostEvent of_device(const char* kind, const NodeId& device,
+                                           const std::string& what) const {
+    const auto name = device_names.find(device);
+    return {{},
+            kind,
+            short_id(device),
+            {},
+            fmt::format("\"{}\" was {}", name == device_names.end() ? "?" : name->second, what)};
+  }
+  drill::LostEvent operator()(const directory::DeviceEnrolled& event) const {
+    return of_device("device_enrolled", seal::node_id_of(event.device.keys.signing), "enrolled");
+  }
+  drill::LostEvent operator()(const directory::DeviceRevoked& event) const {
+    return of_device("device_revoked", event.device, "revoked");
+  }
+  drill::LostEvent operator()(const directory::DeviceRenamed& event) const {
+    return of_device("device_renamed", event.device, fmt::format("renamed to \"{}\"", event.name));
+  }
+  drill::LostEvent operator()(const directory::ShareGranted& event) const {
+    return of_device("share_granted", event.home, "shared with another account");
+  }
+  drill::LostEvent operator()(const directory::ShareRevoked& event) const {
+    return {{}, "share_revoked", std::to_string(event.share), {}, "a share was revoked"};
+  }
+  drill::LostEvent operator()(const auto& /*event*/) const {
+    return {{}, "account_closed", "-", {}, "the account was deleted"};
+  }
+};
+
+}  // namespace
+
+LossLedger::Comparison LossLedger::compare(GroupId group, const storage::LogReader& rows) const {
+  const auto map = directory::founding_map(world_.groups());
+  std::map<AccountId, StoredAccount> accounts;
+  Comparison comparison;
+  for (const auto& change : record_.accounts().acknowledged()) {
+    const auto account = record_.shares().account_of(change.founder);
+    if (!account || map.group_of(directory::bucket_of(account->view())) != group) {
+      continue;
+    }
+    if (!accounts.contains(*account)) {
+      accounts.emplace(*account, read_account(rows, *account));
+    }
+    if (const auto kept = is_kept(change, accounts.at(*account))) {
+      (*kept ? comparison.kept : comparison.missing).push_back(change);
+    }
+  }
+  return comparison;
+}
+
+void LossLedger::secure(const storage::EventLog& log) {
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    if (const auto rows = copy_in(log, GroupId{number})) {
+      for (const auto& change : compare(GroupId{number}, *rows).kept) {
+        secured_.insert(change.command.id);
+      }
+    }
+  }
+}
+
+void LossLedger::recovered(GroupId group, const storage::EventLog& log) {
+  const auto rows = copy_in(log, group);
+  for (const auto& change : rows ? compare(group, *rows).missing : std::vector<Change>{}) {
+    missing_.insert(change.command.id);
+    record_.count("changes missing after the recovery");
+    if (secured_.contains(change.command.id)) {
+      report_unexcused(change);
+    }
+  }
+}
+
+std::vector<drill::LostEvent> LossLedger::finish() {
+  std::map<std::uint64_t, drill::LostEvent> lost;
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    const auto rows = newest_copy(world_, GroupId{number});
+    const auto last = rows ? compare(GroupId{number}, *rows) : Comparison{};
+    for (const auto& change : last.missing) {
+      lost.emplace(change.command.id, describe(change));
+      if (!missing_.contains(change.command.id)) {
+        report_unexcused(change);
+      }
+    }
+    for (const auto& change : last.kept) {
+      if (!missing_.contains(change.command.id)) {
+        continue;
+      }
+      // Nobody hands a profile back: this one only seems kept because a later change followed.
+      if (profile_change_of(change) != nullptr) {
+        lost.emplace(change.command.id, describe(change));
+      } else {
+        record_.count("changes handed back");
+      }
+    }
+  }
+  std::vector<drill::LostEvent> ordered;
+  ordered.reserve(lost.size());
+  for (auto& [id, event] : lost) {
+    ordered.push_back(std::move(event));
+  }
+  return ordered;
+}
+
+drill::LostEvent LossLedger::describe(const Change& change) const {
+  std::map<NodeId, std::string> device_names;
+  for (const auto& other : record_.accounts().acknowledged()) {
+    const auto action = action_of(other);
+    if (const auto* enrolled =
+            action ? std::get_if<directory::DeviceEnrolled>(&*action) : nullptr) {
+      device_names.emplace(seal::node_id_of(enrolled->device.keys.signing), enrolled->device.name);
+    }
+  }
+  drill::LostEvent event;
+  if (const auto* profile = profile_change_of(change)) {
+    event = {{},
+             "profile_changed",
+             std::to_string(change.command.id),
+             {},
+             fmt::format("the display name became \"{}\"{}", profile->display_name.value_or(""),
+                         profile->password ? ", and the password was set" : "")};
+  } else if (const auto action = action_of(change)) {
+    event = std::visit(ActionText{device_names}, *action);
+  }
+  event.stream = "account " + world_.household_of(*world_.find(change.founder)).account;
+  event.at = std::chrono::duration_cast<Millis>(change.at - record_.zero());
+  return event;
+}
+
+void LossLedger::report_unexcused(const Change& change) {
+  const auto event = describe(change);
+  record_.violate("P1", event.stream,
+                  fmt::format("lost although the recovery had it, or came first: {}", event.text));
+}
+
+}  // namespace hearth::sim

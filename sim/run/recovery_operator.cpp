@@ -1,0 +1,176 @@
+#include "sim/run/recovery_operator.hpp"
+
+#include "actors/replication/group_export.hpp"
+#include "actors/replication/group_rows.hpp"
+#include "actors/replication/group_store.hpp"
+#include "actors/replication/quorum_recovery.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+namespace hearth::sim {
+
+namespace {
+
+/// Shorter than any command takes, so that the ledger sees a group before anybody changes it.
+constexpr Millis group_poll_period{2};
+
+bool is_directory_node(const std::unique_ptr<SimNode>& node) {
+  return node->spec().role == drill::Role::directory;
+}
+
+Result<replication::GroupRemains> read_remains(const storage::EventLog& log, GroupId group) {
+  replication::ReplicatedReader reader(group, log);
+  auto found = replication::GroupStore(group, log, reader).recover();
+  if (!found || !found.value()) {
+    return found ? Error{ErrorCode::not_found, "it has no replica of a group"} : found.error();
+  }
+  return replication::remains_of(group, std::move(*found.value()));
+}
+
+}  // namespace
+
+void RecoveryOperator::export_every(Millis period) {
+  for (const auto& node : world_.nodes()) {
+    if (is_directory_node(node) && node->up() && export_from(*node->log())) {
+      record_.count("exports");
+      break;
+    }
+  }
+  world_.engine().befall(period, [this, period] {
+    if (!world_.has_lost_history()) {
+      export_every(period);
+    }
+  });
+}
+
+Result<void> RecoveryOperator::export_from(const storage::EventLog& log) {
+  auto exported = exported_;
+  exported.resize(world_.groups());
+  std::vector<StoredPiece> file;
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    const auto wanted = replication::plan_export(log, GroupId{number}, exported[number]);
+    if (!wanted) {
+      return wanted.error();
+    }
+    const auto keep = [&](const replication::ExportPiece& piece) {
+      file.push_back({wanted.value(), piece});
+      return Result<void>();
+    };
+    if (auto done = replication::export_group(log, GroupId{number}, wanted.value(), keep); !done) {
+      return done;
+    }
+    exported[number] = wanted.value().last;
+  }
+  std::move(file.begin(), file.end(), std::back_inserter(store_));
+  exported_ = std::move(exported);
+  ledger_.secure(log);
+  return {};
+}
+
+void RecoveryOperator::restore() {
+  const auto first = std::find_if(world_.nodes().begin(), world_.nodes().end(), is_directory_node);
+  auto& node = **first;  // a run without directories never reaches its steady state
+  world_.replace_directories(nullptr);
+  const auto log = exported_.empty() ? Error{ErrorCode::not_found, "the store has no export"}
+                                     : node.disk().boot();
+  if (!log) {
+    return give_up(node, log.error());
+  }
+  auto restoring = std::make_shared<Restoring>(Restoring{&node, log.value(), {}});
+  restoring->groups.reserve(world_.groups());
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    restoring->groups.emplace_back(GroupId{number}, *log.value());
+  }
+  restore_next(restoring);
+}
+
+void RecoveryOperator::restore_next(const std::shared_ptr<Restoring>& restoring) {
+  auto& node = *restoring->node;
+  while (restoring->next < store_.size()) {
+    const auto& [of, piece] = store_[restoring->next++];
+    auto append = restoring->groups[static_cast<std::size_t>(piece.group)].add(of, piece);
+    if (!append) {
+      return give_up(node, append.error());
+    }
+    if (append.value()) {
+      return write(node, *restoring->log, {std::move(*append.value())},
+                   [this, restoring] { restore_next(restoring); });
+    }
+  }
+  std::vector<storage::Append> appends;
+  std::vector<replication::Index> last;
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    appends.push_back(replication::restored_group(GroupId{number}, exported_[number], node.id()));
+    last.push_back(exported_[number].index);
+  }
+  write(node, *restoring->log, std::move(appends), [this, &node, last] { start(node, last); });
+}
+
+void RecoveryOperator::recover(SimNode& survivor) {
+  world_.replace_directories(&survivor);
+  const auto log = survivor.disk().boot();
+  if (!log) {
+    return give_up(survivor, log.error());
+  }
+  std::vector<storage::Append> appends;
+  std::vector<replication::Index> last;
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    const auto remains = read_remains(*log.value(), GroupId{number});
+    const auto recovery =
+        remains ? replication::recovery_of(remains.value(), survivor.id()) : remains.error();
+    if (!recovery) {
+      return give_up(survivor, recovery.error());
+    }
+    if (recovery.value()) {
+      appends.push_back(replication::append_of(GroupId{number}, *recovery.value()));
+    }
+    last.push_back(remains.value().last.index);
+  }
+  ledger_.secure(*log.value());
+  if (appends.empty()) {
+    return start(survivor, last);
+  }
+  write(survivor, *log.value(), std::move(appends),
+        [this, &survivor, last] { start(survivor, last); });
+}
+
+void RecoveryOperator::write(SimNode& node, storage::EventLog& log,
+                             std::vector<storage::Append> appends, std::function<void()> then) {
+  const auto go_on = [this, &node, lives = node.lives(),
+                      then = std::move(then)](const Result<void>& written) {
+    if (node.lives() != lives) {
+      give_up(node, {ErrorCode::in_use, "it was started meanwhile"});
+    } else {
+      written ? then() : give_up(node, written.error());
+    }
+  };
+  log.commit({log.last_batch() + 1, std::move(appends)}, [this, go_on](const Result<void>& done) {
+    world_.engine().befall(Millis{0}, [go_on, done] { go_on(done); });
+  });
+}
+
+void RecoveryOperator::start(SimNode& voter, const std::vector<replication::Index>& last) {
+  world_.rebuild_directories(voter);
+  for (std::uint32_t number = 0; number < world_.groups(); ++number) {
+    await_group(voter, GroupId{number}, last[number]);
+  }
+}
+
+void RecoveryOperator::await_group(SimNode& voter, GroupId group, replication::Index last) {
+  if (voter.up()) {
+    const auto applied = replication::read_applied(*voter.log(), group);
+    if (applied && applied.value() && applied.value()->index >= last) {
+      return ledger_.recovered(group, *voter.log());
+    }
+  }
+  world_.engine().befall(group_poll_period,
+                         [this, &voter, group, last] { await_group(voter, group, last); });
+}
+
+void RecoveryOperator::give_up(const SimNode& node, const Error& why) {
+  record_.violate("P1", node.name(), "cannot be recovered: " + why.detail);
+}
+
+}  // namespace hearth::sim
