@@ -68,12 +68,15 @@ hearth_layer(machines FOLDER actors
     library/linked_item.cpp
     directory/edge_requests.cpp relay/browser_pairs.cpp runtime/edge_sessions.cpp
     runtime/source_table.cpp
+    directory/directory_failover.cpp link/link_health.cpp link/peer_probe.cpp
+    replication/directory_health.cpp
+    client/relay_choice.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
     client/client_ports.hpp client/manager_machine.hpp
     client/hedged_reads.hpp client/home_session.hpp
-    client/resume_policy.hpp client/stream_receiver_machine.hpp
+    client/relay_choice.hpp client/resume_policy.hpp client/stream_receiver_machine.hpp
     directory/account_cache.hpp directory/account_group.hpp directory/account_rows.hpp
     directory/chain_rows.hpp directory/claim_book.hpp
     directory/directory_machine.hpp directory/erasure_book.hpp directory/errand.hpp
@@ -111,7 +114,7 @@ hearth_layer(machines FOLDER actors
     runtime/log_writer_machine.hpp runtime/peer_clocks.hpp runtime/placement.hpp
     runtime/server_time.hpp runtime/step.hpp
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
-    link/node_list_gossip.hpp link/time_sync.hpp
+    link/name_history.hpp link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
     library/personal_data.hpp library/personal_log.hpp
     library/slot_index.hpp library/text_pool.hpp
@@ -130,6 +133,7 @@ hearth_layer(machines FOLDER actors
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
+    link/peer_probe.hpp replication/directory_health.hpp
     runtime/source_table.hpp relay/splice_rules.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)

@@ -4,6 +4,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
 #include "messages/directory/share_messages.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/library_question.hpp"
@@ -11,6 +12,7 @@
 #include "messages/seal/stream_keys.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -27,12 +29,19 @@ struct AskHome {
   home::LibraryQuestion question;
 };
 
+/// SlowRelay reports a super-peer that a stream left because too few bytes came through it.
+struct SlowRelay {
+  NodeId super_peer;
+  std::uint64_t bytes_per_s = 0;  ///< 0: it fell silent.
+};
+
 /// Leave and keys for one stream. After a break, ask again with the offset reached: every plan is
 /// a stream of its own. `attempt` counts from 0 and turns to the other super-peer.
 struct PlanStream {
   NodeId home;
   home::StreamRequest request;
   std::uint32_t attempt = 0;
+  std::optional<SlowRelay> slow = {};
 };
 
 using Question = std::variant<ShowHomes, AskHome, PlanStream>;
@@ -62,6 +71,14 @@ struct HomesView {
   std::vector<HomeView> homes;
 };
 
+/// StreamRoute names the super-peer of a stream. A stream that is too slow keeps to it for
+/// `stay_for`, because no better one is known, unless it falls below `unless_below` bytes a second.
+struct StreamRoute {
+  NodeId super_peer;
+  Millis stay_for{0};
+  std::uint64_t unless_below = 0;
+};
+
 /// All that a node needs to fetch one stream.
 struct StreamPlan {
   std::vector<seal::Endpoint> data;  ///< Of the super-peer; tried in order.
@@ -72,6 +89,7 @@ struct StreamPlan {
   seal::StreamContext context;
   seal::StreamSealer grants;  ///< Of the client's direction, past the request: credit follows.
   home::StreamRequest request;
+  StreamRoute route = {};
 };
 
 using Answer = std::variant<HomesView, home::ItemsPage, home::ScanShown, StreamPlan,

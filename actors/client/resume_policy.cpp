@@ -1,6 +1,9 @@
 #include "actors/client/resume_policy.hpp"
 
+#include "messages/base/probe.hpp"
+
 #include <algorithm>
+#include <utility>
 
 namespace hearth::client {
 
@@ -11,21 +14,82 @@ constexpr std::uint32_t doublings_max = 3;
 
 }  // namespace
 
-void ResumePolicy::progressed(Instant now) {
+PlanStream ResumePolicy::question(const NodeId& home, home::StreamRequest request) const {
+  request.credit = credit_min;
+  return {home, std::move(request), attempt_, slow_};
+}
+
+void ResumePolicy::planned(const StreamRoute& route, Instant now) {
+  route_ = route;
+  planned_at_ = now;
+  slow_.reset();
+}
+
+void ResumePolicy::received(std::uint64_t bytes, Instant now) {
+  new_untaken_ += bytes;
   progress_at_ = now;
   in_vain_ = 0;
   begun_ = true;
 }
 
-std::optional<Millis> ResumePolicy::after_break(const StreamBroken& broken, Instant now) {
-  const auto patience = begun_ ? patience_to_go_on : patience_to_begin;
-  if (!broken.resumable || now - progress_at_ >= patience) {
+ResumePolicy::Taken ResumePolicy::taken(std::uint64_t bytes, Instant now) {
+  if (old_untaken_ >= full_bytes) {
+    progress_at_ = now;
+  }
+  const auto old = std::min(bytes, old_untaken_);
+  const auto fresh = std::min(bytes - old, new_untaken_);
+  old_untaken_ -= old;
+  new_untaken_ -= fresh;
+  taken_at_ = now;
+  const bool resumes = resting_ && !must_rest(now);
+  resting_ = resting_ && !resumes;
+  return {fresh, resumes};
+}
+
+std::optional<StreamBroken> ResumePolicy::too_slow(Instant now) {
+  if (!route_ || !pace_ || needed_ == 0) {
     return std::nullopt;
   }
+  const auto pace = *std::exchange(pace_, std::nullopt);
+  const bool may_leave = now - planned_at_ >= route_->stay_for || pace < route_->unless_below;
+  if (pace >= needed_ || !may_leave) {
+    return std::nullopt;
+  }
+  HEARTH_PROBE(true, "client: a stream leaves a slow super-peer");
+  slow_ = SlowRelay{route_->super_peer, std::max<std::uint64_t>(pace, 1)};
+  return StreamBroken{{ErrorCode::overloaded, "the stream is slower than its media"}, true};
+}
+
+bool ResumePolicy::must_rest(Instant now) const {
+  const bool is_paused = old_untaken_ >= full_bytes && now - taken_at_ >= pause_after;
+  return old_untaken_ >= untaken_max || (is_paused && !is_transcode_);
+}
+
+Resume ResumePolicy::after_break(const StreamBroken& broken, Instant now) {
+  const auto route = std::exchange(route_, std::nullopt);
+  if (route && broken.error.code == ErrorCode::timed_out) {
+    slow_ = SlowRelay{route->super_peer, 0};
+  }
+  pace_.reset();
+  old_untaken_ += std::exchange(new_untaken_, 0);
+  if (!broken.resumable) {
+    return {Resume::Step::give_up};
+  }
   ++attempt_;
+  resting_ = must_rest(now);
+  if (resting_) {
+    return {Resume::Step::rest};
+  }
+  if (old_untaken_ >= full_bytes || (is_transcode_ && begun_ && in_vain_ == 0)) {
+    progress_at_ = now;  // A full consumer, a pause or a slow encoder is no failure.
+  }
+  if (now - progress_at_ >= (begun_ ? patience_to_go_on : patience_to_begin)) {
+    return {Resume::Step::give_up};
+  }
   ++in_vain_;
   // The first try on the other path is at once: the break itself has cost time enough.
-  return in_vain_ == 1 ? Millis{0} : delay_min * (1U << std::min(in_vain_ - 2, doublings_max));
+  return {Resume::Step::retry,
+          in_vain_ == 1 ? Millis{0} : delay_min * (1U << std::min(in_vain_ - 2, doublings_max))};
 }
 
 }  // namespace hearth::client

@@ -56,6 +56,7 @@ void StreamReceiverMachine::take(const DataConnected& /*input*/, Instant now,
 
 void StreamReceiverMachine::take(const DataArrived& input, Instant now, ReceiverEffects& effects) {
   heard_at_ = now;
+  window_bytes_ += input.bytes.size();
   auto rest = take_preface(input.bytes, effects);
   if (!rest) {
     fail(rest.error(), worth_retrying(rest.error().code), effects);
@@ -66,6 +67,9 @@ void StreamReceiverMachine::take(const DataArrived& input, Instant now, Receiver
     // A refusal by the home is final unless time may heal it. Bytes that are not the home's own
     // are the fault of this path: what was given away before them stands.
     fail(taken.error(), !refused_ || worth_retrying(taken.error().code), effects);
+  }
+  if (!owed()) {
+    window_since_.reset();
   }
 }
 
@@ -211,7 +215,21 @@ void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
              now - heard_at_ >= limits::stream_silence_max) {
     HEARTH_PROBE(true, "client: a stream falls silent");
     fail({ErrorCode::timed_out, "the stream fell silent"}, true, effects);
+  } else if (!opening && owed()) {
+    measure_pace(now, effects);
   }
+}
+
+void StreamReceiverMachine::measure_pace(Instant now, ReceiverEffects& effects) {
+  if (window_since_) {
+    const auto took = std::chrono::duration_cast<Millis>(now - *window_since_);
+    if (took < pace_window) {
+      return;
+    }
+    effects.pace = window_bytes_ * 1000 / static_cast<std::uint64_t>(took.count());
+  }
+  window_since_ = now;
+  window_bytes_ = 0;
 }
 
 // All bytes may be here while the final mark is not: that is owed whatever the credit.

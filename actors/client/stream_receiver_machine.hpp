@@ -43,6 +43,8 @@ inline constexpr Millis receiver_tick{100};
 inline constexpr Millis stream_opening_max{5000};
 /// The same for a home that sends heartbeats while it opens the content.
 inline constexpr Millis stream_slow_opening_max{150'000};
+/// A rate is measured only while the home has had unused credit for so long without a pause.
+inline constexpr Millis pace_window{2000};
 /// Credit, and thus memory, for a consumer that takes nothing, and for one that takes all.
 inline constexpr std::uint64_t credit_min = 1U << 20U;
 inline constexpr std::uint64_t credit_max = 4U << 20U;
@@ -61,6 +63,8 @@ struct ReceiverEffects {
   std::vector<Bytes> media;                  ///< In order, proven to be the home's.
   std::optional<StreamBroken> broken;
   bool finished = false;  ///< All bytes that were asked for are there.
+  /// Bytes a second in a `pace_window`: what the path can carry, since the consumer had room.
+  std::optional<std::uint64_t> pace;
 };
 
 /// Pure. Holds at most one incomplete frame; what it gives away and is not yet taken is bounded by
@@ -86,6 +90,7 @@ class StreamReceiverMachine {
   Result<void> take_header(BytesView plain, bool final, ReceiverEffects& effects);
   Result<void> take_media(Bytes plain, bool final, ReceiverEffects& effects);
   void grant(Instant now, ReceiverEffects& effects);
+  void measure_pace(Instant now, ReceiverEffects& effects);
   void fail(Error error, bool resumable, ReceiverEffects& effects);
   [[nodiscard]] bool owed() const;
 
@@ -102,6 +107,8 @@ class StreamReceiverMachine {
   std::uint64_t granted_ = 0;
   Instant opened_at_{};
   Instant heard_at_{};
+  std::optional<Instant> window_since_;  ///< Nothing while the home has no credit.
+  std::uint64_t window_bytes_ = 0;
   bool over_ = false;
   bool refused_ = false;
   bool home_is_opening_ = false;  ///< A heartbeat came ahead of the header.

@@ -114,8 +114,8 @@ class Pipe final : public std::enable_shared_from_this<Pipe> {
     waiting_.insert(waiting_.end(), effects.send.begin(), effects.send.end());
     effects.send.clear();
     write();
-    const bool tells =
-        effects.header || !effects.media.empty() || effects.broken || effects.finished;
+    const bool tells = effects.header || !effects.media.empty() || effects.broken ||
+                       effects.finished || effects.pace;
     if (tells) {
       // A copy: what it tells may end this connection, and with it the function.
       const auto tell = on_effects_;

@@ -2,7 +2,6 @@
 
 #include "nodes/media/encoding.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace hearth::gateway {
@@ -10,11 +9,6 @@ namespace hearth::gateway {
 namespace {
 
 constexpr Millis plan_budget{5000};
-/// A consumer that has so much untaken is in no hurry: resuming waits for it. Below the least
-/// that a stream at the end of its credit leaves.
-constexpr auto full_bytes = client::credit_min / 2;
-/// A transcode resumes at once, because its home keeps the job only for seconds after a break.
-constexpr auto transcode_full_bytes = 2 * client::credit_max;
 
 }  // namespace
 
@@ -25,7 +19,7 @@ StreamFetcher::StreamFetcher(http::EventLoop& loop, Connector& connector, Librar
       library_(library),
       fetch_(std::move(fetch)),
       consumer_(&consumer),
-      policy_(http::EventLoop::now()) {}
+      policy_(http::EventLoop::now(), media::is_transcoded(fetch_.rendition.format)) {}
 
 void StreamFetcher::start() {
   plan();
@@ -38,10 +32,8 @@ void StreamFetcher::cancel() {
 }
 
 void StreamFetcher::plan() {
-  auto request = media::request_of(fetch_);
-  request.credit = client::credit_min;
   library_.ask(
-      client::PlanStream{fetch_.home, request, policy_.attempt()},
+      policy_.question(fetch_.home, media::request_of(fetch_)),
       [weak = weak_from_this()](Result<client::Answer> answer) {
         if (const auto self = weak.lock(); self && self->consumer_ != nullptr) {
           self->on_plan(std::move(answer));
@@ -60,6 +52,7 @@ void StreamFetcher::on_plan(Result<client::Answer> answer) {
     fail({ErrorCode::message_malformed, "the client session answered something else"});
     return;
   }
+  policy_.planned(plan->route, http::EventLoop::now());
   connection_ = connect_stream(loop_, connector_, std::move(*plan),
                                [weak = weak_from_this()](client::ReceiverEffects effects) {
                                  if (const auto self = weak.lock()) {
@@ -76,9 +69,8 @@ void StreamFetcher::on_effects(client::ReceiverEffects effects) {
     if (consumer_ == nullptr) {
       return;
     }
-    policy_.progressed(http::EventLoop::now());
+    policy_.received(bytes.size(), http::EventLoop::now());
     fetch_.offset += bytes.size();
-    new_untaken_ += bytes.size();
     consumer_->on_media(std::move(bytes));
   }
   if (consumer_ == nullptr) {
@@ -89,6 +81,43 @@ void StreamFetcher::on_effects(client::ReceiverEffects effects) {
     std::exchange(consumer_, nullptr)->on_end();
   } else if (effects.broken) {
     on_broken(*effects.broken);
+  } else if (effects.pace) {
+    policy_.paced(*effects.pace);
+    ask_needed_rate();
+    leave_if_slow();
+  }
+}
+
+/// Asks once, and only when the path limits the stream. An encoder, not the path, sets the pace of
+/// a transcode.
+void StreamFetcher::ask_needed_rate() {
+  if (std::exchange(rate_asked_, true) || fetch_.part != home::StreamPart::media ||
+      fetch_.rendition.format != home::RenditionFormat::original) {
+    return;
+  }
+  library_.ask(
+      client::AskHome{fetch_.home, home::ShowItem{fetch_.item}},
+      [weak = weak_from_this()](const Result<client::Answer>& answer) {
+        if (const auto self = weak.lock(); self && self->consumer_ != nullptr) {
+          self->on_item(answer);
+        }
+      },
+      plan_budget);
+}
+
+void StreamFetcher::on_item(const Result<client::Answer>& answer) {
+  rate_asked_ = answer.ok();
+  const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
+  if (page != nullptr && !page->items.empty() && page->items.front().duration_ms > 0) {
+    const auto& item = page->items.front();
+    policy_.set_needed_rate(item.size / item.duration_ms * 1000);
+    leave_if_slow();
+  }
+}
+
+void StreamFetcher::leave_if_slow() {
+  if (const auto slow = policy_.too_slow(http::EventLoop::now())) {
+    on_broken(*slow);
   }
 }
 
@@ -107,39 +136,24 @@ void StreamFetcher::on_header(const home::StreamHeader& header) {
 
 void StreamFetcher::on_broken(const client::StreamBroken& broken) {
   connection_.reset();
-  old_untaken_ += std::exchange(new_untaken_, 0);
-  const auto full =
-      media::is_transcoded(fetch_.rendition.format) ? transcode_full_bytes : full_bytes;
-  resting_ = broken.resumable && old_untaken_ >= full;
-  if (resting_) {
-    return;
-  }
-  if (media::is_transcoded(fetch_.rendition.format) &&
-      std::exchange(broken_at_, fetch_.offset) != fetch_.offset) {
-    policy_.progressed(http::EventLoop::now());  // A pause or a slow encoder is no failure.
-  }
-  const auto delay = policy_.after_break(broken, http::EventLoop::now());
-  if (!delay) {
+  const auto next = policy_.after_break(broken, http::EventLoop::now());
+  if (next.step == client::Resume::Step::give_up) {
     fail(broken.error);
-    return;
+  } else if (next.step == client::Resume::Step::retry) {
+    retry_ = loop_.after(next.delay, [weak = weak_from_this()] {
+      if (const auto self = weak.lock()) {
+        self->plan();
+      }
+    });
   }
-  retry_ = loop_.after(*delay, [weak = weak_from_this()] {
-    if (const auto self = weak.lock()) {
-      self->plan();
-    }
-  });
 }
 
 void StreamFetcher::taken(std::uint64_t bytes) {
-  const auto old = std::min(bytes, old_untaken_);
-  old_untaken_ -= old;
-  new_untaken_ -= std::min(bytes - old, new_untaken_);
-  if (connection_ && bytes > old) {
-    connection_->taken(bytes - old);
+  const auto taken = policy_.taken(bytes, http::EventLoop::now());
+  if (connection_ && taken.of_connection > 0) {
+    connection_->taken(taken.of_connection);
   }
-  if (resting_ && old_untaken_ < full_bytes) {
-    resting_ = false;
-    policy_.progressed(http::EventLoop::now());
+  if (taken.resumes) {
     plan();
   }
 }

@@ -15,7 +15,7 @@
 namespace hearth::gateway {
 
 /// Lives on the loop's thread. Holds about `client::credit_max` bytes that were given to the
-/// consumer and not taken, and fetches no more until they are.
+/// consumer and not taken, and fetches no more until they are. Breaks can double that.
 class StreamFetcher final : public media::MediaStream,
                             public std::enable_shared_from_this<StreamFetcher> {
  public:
@@ -32,6 +32,9 @@ class StreamFetcher final : public media::MediaStream,
   void on_plan(Result<client::Answer> answer);
   void on_effects(client::ReceiverEffects effects);
   void on_header(const home::StreamHeader& header);
+  void ask_needed_rate();
+  void on_item(const Result<client::Answer>& answer);
+  void leave_if_slow();
   void on_broken(const client::StreamBroken& broken);
   void fail(const Error& error);
 
@@ -43,11 +46,8 @@ class StreamFetcher final : public media::MediaStream,
   client::ResumePolicy policy_;
   std::unique_ptr<DataConnection> connection_;
   std::shared_ptr<void> retry_;
-  std::uint64_t old_untaken_ = 0;  ///< Given to the consumer by connections that are over.
-  std::uint64_t new_untaken_ = 0;  ///< By the present one.
-  std::uint64_t broken_at_ = 0;    ///< The offset of the last break.
   bool header_told_ = false;
-  bool resting_ = false;  ///< Broken while the consumer was full: resumes when it takes.
+  bool rate_asked_ = false;
 };
 
 }  // namespace hearth::gateway

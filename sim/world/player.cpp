@@ -35,6 +35,7 @@ Player::Player(PlayerPorts ports, PlaybackStart start, double rate, std::functio
       offset_(start.offset),
       asked_at_(ports_.timers->now()),
       heard_at_(asked_at_) {
+  policy_.set_needed_rate(static_cast<std::uint64_t>(rate));
   ports_.observer->playback_asked(start_);
   plan();
   later(play_step, [this] { play(); });
@@ -48,8 +49,7 @@ void Player::plan() {
   request.version = header_ ? header_->version : ItemVersion{};
   request.offset = offset_;
   request.end = end_offset_;
-  request.credit = client::credit_min;
-  ports_.plan(client::PlanStream{start_.home, request, policy_.attempt()},
+  ports_.plan(policy_.question(start_.home, request),
               [this, alive = std::weak_ptr(alive_),
                number = ++attempt_number_](Result<client::Answer> answer) {
                 if (!alive.expired() && !over_ && number == attempt_number_) {
@@ -65,6 +65,7 @@ void Player::on_plan(Result<client::Answer> answer) {
   }
   auto& plan = std::get<client::StreamPlan>(answer.value());
   const auto to = plan.data.front();
+  policy_.planned(plan.route, ports_.timers->now());
   link::DataInitiator preface{plan.data_key,
                               relay::OpenStream{plan.home, plan.ticket, plan.sealed_request}};
   machine_.emplace(std::move(plan), std::move(preface));
@@ -120,6 +121,11 @@ void Player::on_effects(client::ReceiverEffects effects) {
     end();
   } else if (effects.broken) {
     on_broken(*effects.broken);
+  } else if (effects.pace) {
+    policy_.paced(*effects.pace);
+    if (const auto slow = policy_.too_slow(ports_.timers->now())) {
+      on_broken(*slow);
+    }
   }
 }
 
@@ -129,40 +135,50 @@ void Player::on_media(Bytes bytes) {
     ports_.observer->playback_resumed(start_.playback, since(heard_at_, now));
   }
   heard_at_ = now;
-  policy_.progressed(now);
+  policy_.received(bytes.size(), now);
   ports_.observer->bytes_played(start_.playback, header_->version, offset_, bytes);
   offset_ += bytes.size();
-  untaken_ += bytes.size();
 }
 
 void Player::on_broken(const client::StreamBroken& broken) {
   machine_.reset();
   socket_.reset();
-  old_untaken_ += std::exchange(untaken_, 0);
-  broken_ = header_.has_value();
-  ports_.observer->playback_broke(start_.playback, broken.error);
-  const auto delay = policy_.after_break(broken, ports_.timers->now());
-  if (!delay) {
+  const auto next = policy_.after_break(broken, ports_.timers->now());
+  if (next.step == client::Resume::Step::rest) {
+    rests_after_ = broken.error;
+    return;
+  }
+  tell_break(broken.error);
+  if (next.step == client::Resume::Step::give_up) {
     ports_.observer->playback_failed(start_.playback, broken.error);
     end();
     return;
   }
-  later(*delay, [this] { plan(); });
+  later(next.delay, [this] { plan(); });
+}
+
+void Player::tell_break(const Error& error) {
+  broken_ = header_.has_value();
+  ports_.observer->playback_broke(start_.playback, error);
 }
 
 /// Takes what a film of this bit rate takes.
 void Player::play() {
   const auto want =
       static_cast<std::uint64_t>(rate_ * 0.001 * static_cast<double>(play_step.count()));
-  const auto old = std::min(want, old_untaken_);
-  const auto fresh = std::min(want - old, untaken_);
-  old_untaken_ -= old;
-  untaken_ -= fresh;
+  const auto bytes = std::min(want, policy_.untaken());
   if (header_) {
-    ports_.observer->player_went_on(start_.playback, old + fresh < want && offset_ < end_offset_);
+    ports_.observer->player_went_on(start_.playback, bytes < want && offset_ < end_offset_);
   }
-  if (fresh > 0) {
-    step(client::MediaTaken{fresh});
+  const auto now = ports_.timers->now();
+  const auto taken = policy_.taken(bytes, now);
+  if (taken.of_connection > 0) {
+    step(client::MediaTaken{taken.of_connection});
+  }
+  if (taken.resumes) {
+    heard_at_ = broken_ ? heard_at_ : now;  // Nobody waited for bytes during the rest.
+    tell_break(rests_after_);
+    plan();
   }
   later(play_step, [this] { play(); });
 }

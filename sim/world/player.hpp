@@ -38,6 +38,7 @@ class Player final {
   void on_effects(client::ReceiverEffects effects);
   void on_media(Bytes bytes);
   void on_broken(const client::StreamBroken& broken);
+  void tell_break(const Error& error);
   void play();
   void tick();
   void end();
@@ -53,10 +54,9 @@ class Player final {
   std::unique_ptr<SimSocket> socket_;
   std::uint64_t attempt_number_ = 0;
   std::optional<home::StreamHeader> header_;
-  std::uint64_t offset_;           ///< Reached.
-  std::uint64_t end_offset_ = 0;   ///< Known with the header.
-  std::uint64_t untaken_ = 0;      ///< Given by the present connection, not played.
-  std::uint64_t old_untaken_ = 0;  ///< By those before.
+  std::uint64_t offset_;          ///< Reached.
+  std::uint64_t end_offset_ = 0;  ///< Known with the header.
+  Error rests_after_;             ///< The observer hears of this break when the rest is over.
   Instant asked_at_;
   Instant heard_at_;
   bool broken_ = false;

@@ -2,7 +2,7 @@ hearth_test(actors
   SOURCES
     actors/account_chain_test.cpp
     actors/catalogue_machine_test.cpp
-    actors/stream_receiver_machine_test.cpp actors/stream_sender_machine_test.cpp
+    actors/stream_sender_machine_test.cpp
     actors/link_authorization_test.cpp actors/link_channel_test.cpp actors/link_credit_test.cpp
     actors/link_dial_test.cpp actors/link_hostile_test.cpp actors/link_machine_test.cpp
     actors/link_shell_test.cpp actors/link_tunnel_test.cpp actors/link_twins_test.cpp
@@ -43,3 +43,7 @@ hearth_test(edge
     actors/edge_hello_test.cpp actors/edge_engine_machine_test.cpp actors/edge_machine_test.cpp
     actors/relay_browsers_test.cpp support/golden_file.cpp
   LINKS hearth::edge_machines)
+
+hearth_test(resume
+  SOURCES actors/resume_policy_test.cpp actors/stream_receiver_machine_test.cpp
+  LINKS hearth::machines)

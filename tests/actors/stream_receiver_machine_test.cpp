@@ -3,7 +3,6 @@
 
 #include "actors/client/stream_receiver_machine.hpp"
 
-#include "actors/client/resume_policy.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
 #include "tests/support/sealed_stream.hpp"
@@ -392,44 +391,26 @@ TEST(StreamReceiver, NothingHasAnEffectAfterTheEnd) {
   EXPECT_TRUE(effects.media.empty() && !effects.finished && !effects.broken);
 }
 
-// ---- resuming ----
-
-constexpr Instant noon{};
-const StreamBroken lost{{ErrorCode::unreachable, ""}, true};
-
-TEST(ResumePolicy, TheFirstTryIsAtOnceAndOnTheOtherPath) {
-  ResumePolicy policy{noon};
-  EXPECT_EQ(policy.attempt(), 0U);
-  policy.progressed(noon);
-  EXPECT_EQ(policy.after_break(lost, noon), Millis{0});
-  EXPECT_EQ(policy.attempt(), 1U);
+TEST(StreamReceiver, MeasuresThePaceOfAPathThatLeavesCreditUnused) {
+  Stream stream{request_for(5'000'000)};
+  stream.begun();
+  ASSERT_FALSE(stream.after(receiver_tick).pace);
+  stream.comes(stream.frame(Bytes(50'000)));
+  ASSERT_FALSE(stream.after(1s).pace);
+  stream.comes(stream.frame(Bytes(50'000)));
+  EXPECT_NEAR(static_cast<double>(stream.after(1s).pace.value_or(0)), 50'000, 100);
 }
 
-TEST(ResumePolicy, TriesInVainComeLessAndLessOften) {
-  ResumePolicy policy{noon};
-  for (const auto delay : {0ms, 100ms, 200ms, 400ms, 800ms, 800ms}) {
-    EXPECT_EQ(policy.after_break(lost, noon), delay);
+TEST(StreamReceiver, MeasuresNoPaceWhileTheConsumerIsFull) {
+  Stream stream{request_for(5'000'000)};
+  stream.begun();
+  stream.after(receiver_tick);
+  for (std::uint64_t sent = 0; sent < credit_min; sent += 32'768) {
+    stream.comes(stream.frame(Bytes(32'768)));
   }
-  policy.progressed(noon);
-  EXPECT_EQ(policy.after_break(lost, noon), 0ms);
-}
-
-TEST(ResumePolicy, GivesUpTenSecondsAfterTheLastProgress) {
-  ResumePolicy policy{noon};
-  policy.progressed(noon + 1s);
-  EXPECT_TRUE(policy.after_break(lost, noon + 10'999ms).has_value());
-  EXPECT_FALSE(policy.after_break(lost, noon + 11s).has_value());
-}
-
-TEST(ResumePolicy, AStreamThatNeverBeganIsGivenUpSooner) {
-  ResumePolicy policy{noon};
-  EXPECT_TRUE(policy.after_break(lost, noon + 7999ms).has_value());
-  EXPECT_FALSE(policy.after_break(lost, noon + 8s).has_value());
-}
-
-TEST(ResumePolicy, ARefusalIsFinal) {
-  ResumePolicy policy{noon};
-  EXPECT_FALSE(policy.after_break({{ErrorCode::item_gone, ""}, false}, noon).has_value());
+  EXPECT_FALSE(stream.after(1min).pace);
+  stream.when(MediaTaken{credit_min});
+  EXPECT_FALSE(stream.after(1s).pace);
 }
 
 TEST(StreamReceiver, WaitsForTheHeaderWhileHeartbeatsCome) {
