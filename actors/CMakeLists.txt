@@ -112,7 +112,7 @@ hearth_layer(machines FOLDER actors
     runtime/answer_header.hpp runtime/clock.hpp runtime/compared_clock.hpp
     runtime/effect_queue.hpp runtime/log_door.hpp
     runtime/log_writer_machine.hpp runtime/peer_clocks.hpp runtime/placement.hpp
-    runtime/server_time.hpp runtime/step.hpp
+    runtime/server_time.hpp runtime/step.hpp runtime/telemetry_event.hpp
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
     link/name_history.hpp link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
@@ -159,3 +159,4 @@ target_precompile_headers(hearth_actors PRIVATE
 hearth_alone(client/home_session.cpp link/data_preface.cpp replication/quorum_recovery.cpp)
 
 add_subdirectory(edge)
+add_subdirectory(events)

@@ -1,0 +1,54 @@
+#pragma once
+// The objects that events are stored in: their keys, and what a reader checks.
+// docs/formats/events.md has the format.
+
+#include "messages/base/result.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::events {
+
+/// What the keys of all event objects begin with. The day follows, so keys sort by day.
+inline constexpr std::string_view key_prefix = "events/day=";
+/// The most NDJSON that one object holds, before compression.
+inline constexpr std::size_t object_bytes_max = std::size_t{1} << 20U;
+
+/// ObjectName is what a key says about its object, which holds the events `first` to `last`.
+struct ObjectName {
+  std::string day;
+  std::string region;
+  std::string node;
+  std::uint64_t boot = 0;
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+  std::string hash;  ///< `hash_of_lines` of its NDJSON.
+
+  friend bool operator==(const ObjectName&, const ObjectName&) = default;
+};
+
+/// BLAKE2b-128, in hexadecimal.
+[[nodiscard]] std::string hash_of_lines(std::string_view lines);
+
+[[nodiscard]] std::string key_of(const ObjectName& name);
+/// Nothing if `key` is not exactly what `key_of` gives for some name.
+[[nodiscard]] std::optional<ObjectName> name_in(std::string_view key);
+
+/// Checks that `lines` are what the server shipped under that name. Errors: `message_malformed`.
+[[nodiscard]] Result<void> verify_lines(const ObjectName& name, std::string_view lines);
+
+/// Coverage is what the names of all objects say about their completeness.
+struct Coverage {
+  /// Events between two objects of one node that are in neither: the store has lost an object.
+  std::uint64_t missing = 0;
+  /// Two objects share an event, because a server was started from a copy of its data folder.
+  bool has_overlap = false;
+};
+
+[[nodiscard]] Coverage coverage_of(std::vector<ObjectName> names);
+
+}  // namespace hearth::events
