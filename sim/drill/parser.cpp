@@ -199,6 +199,8 @@ class Parser final {
     reader.text("profile", drill_.sim.profile);
     read_without(reader, drill_.sim.without);
     reader.duration("duration", drill_.sim.duration, {1ms, 365 * day});
+    reader.duration("node_list_lease", drill_.sim.node_list_lease, {0ms, 365 * day});
+    reader.duration("export_every", drill_.sim.export_every, {1s, day});
     reader.integer("link_credit", drill_.sim.link_credit, {0, 65'536});
     reader.integer("link_queue", drill_.sim.link_queue, {0, 65'536});
     reader.integer("link_backlog", drill_.sim.link_backlog, {0, 1U << 30U});
@@ -219,7 +221,8 @@ class Parser final {
 
   static void read_without(TableReader& reader, std::vector<std::string>& without) {
     static constexpr std::string_view all[] = {mechanism::signatures,
-                                               mechanism::stream_authentication, mechanism::syncs};
+                                               mechanism::stream_authentication, mechanism::syncs,
+                                               mechanism::time_sync, mechanism::node_list_renewal};
     reader.texts("without", without);
     for (const auto& word : without) {
       if (std::find(std::begin(all), std::end(all), word) == std::end(all)) {

@@ -112,12 +112,17 @@ namespace mechanism {
 inline constexpr std::string_view signatures = "signatures";
 inline constexpr std::string_view stream_authentication = "stream_authentication";
 inline constexpr std::string_view syncs = "syncs";
+inline constexpr std::string_view time_sync = "time_sync";
+inline constexpr std::string_view node_list_renewal = "node_list_renewal";
 }  // namespace mechanism
 
 struct SimSettings {
   std::uint64_t seeds = 100;           ///< 1 to that.
   std::string profile = "calibrated";  ///< Of service times.
   Millis duration{0};  ///< 0: to the end of the last fault, `hold` and `converge_within`.
+  /// Above 0, the node list is delegated, and the directories renew it for so long.
+  Millis node_list_lease{0};
+  Millis export_every{900'000};  ///< From the start, in a drill that restores an export.
   // Limits of the nodes, 0: as deployed. A credit that is not given back is invisible at the limits
   // of a deployed node, and what happens at 10,000 records happens in no short run.
   std::uint32_t link_credit = 0;     ///< Requests to one peer without an answer.

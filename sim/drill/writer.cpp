@@ -269,6 +269,12 @@ Pairs sim_of(const SimSettings& sim) {
   if (sim.offline_grace.count() > 0) {
     pairs.emplace_back("offline_grace", quoted(sim.offline_grace));
   }
+  if (sim.node_list_lease.count() > 0) {
+    pairs.emplace_back("node_list_lease", quoted(sim.node_list_lease));
+  }
+  if (sim.export_every != SimSettings{}.export_every) {
+    pairs.emplace_back("export_every", quoted(sim.export_every));
+  }
   const std::pair<const char*, std::uint32_t> limits[] = {{"link_credit", sim.link_credit},
                                                           {"link_queue", sim.link_queue},
                                                           {"link_backlog", sim.link_backlog},

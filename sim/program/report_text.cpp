@@ -15,6 +15,7 @@ namespace {
 
 constexpr std::size_t failures_told_max = 10;
 constexpr std::size_t events_told_max = 20;
+constexpr std::size_t losses_told_max = 50;
 
 std::string measured_text(const drill::ObjectiveResult& result) {
   if (!result.measured) {
@@ -87,6 +88,36 @@ void tell_timeline(const drill::Report& report) {
   }
 }
 
+void tell_losses_of(const drill::RunOutcome& run, const std::string& name) {
+  const auto& lost = run.lost_events;
+  fmt::print("  lost in {} ({} acknowledged):\n", name, lost.size());
+  for (std::size_t i = 0; i < std::min(lost.size(), losses_told_max); ++i) {
+    fmt::print("    {:>10}  {}: {} ({} {})\n", drill::spoken(lost[i].at),
+               mask_controls(lost[i].stream), mask_controls(lost[i].text), lost[i].kind,
+               mask_controls(lost[i].id));
+  }
+  if (lost.size() > losses_told_max) {
+    fmt::print("    and {} more; --report or --json has all\n", lost.size() - losses_told_max);
+  }
+}
+
+/// Lists what the seed with the most losses lost, and what each live run lost.
+void tell_losses(const drill::Report& report) {
+  const auto& runs = report.input.runs;
+  const auto worst = std::max_element(runs.begin(), runs.end(), [](const auto& a, const auto& b) {
+    return a.lost_events.size() < b.lost_events.size();
+  });
+  if (worst != runs.end() && !worst->lost_events.empty()) {
+    tell_losses_of(
+        *worst, fmt::format("seed {}{}", worst->seed, runs.size() > 1 ? ", which lost most" : ""));
+  }
+  for (std::size_t i = 0; i < report.input.live.size(); ++i) {
+    if (!report.input.live[i].lost_events.empty()) {
+      tell_losses_of(report.input.live[i], fmt::format("live run {}", i + 1));
+    }
+  }
+}
+
 }  // namespace
 
 void tell(const drill::Report& report) {
@@ -103,6 +134,7 @@ void tell(const drill::Report& report) {
   tell_timeline(report);
   fmt::print("  objectives over {}:\n", drill::seeds_text(report));
   tell_objectives(report);
+  tell_losses(report);
   tell_live(report);
   std::size_t told = 0;
   for (std::size_t i = 0; i < runs.size() && told < failures_told_max; ++i) {

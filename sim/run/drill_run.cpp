@@ -5,6 +5,7 @@
 #include "sim/drill/recovery.hpp"
 #include "sim/run/aftermath.hpp"
 #include "sim/run/idle_workload.hpp"
+#include "sim/run/recovery_operator.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
 
@@ -73,6 +74,10 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
   options.seed = seed;
   options.profile = profile;
   options.topology = drill.topology;
+  const auto& off = drill.sim.without;
+  if (std::find(off.begin(), off.end(), drill::mechanism::node_list_renewal) == off.end()) {
+    options.list_lease = drill.sim.node_list_lease;
+  }
   options.bytes_per_file = static_cast<std::uint64_t>(std::max(drill.workload.rate_mbit, 0.1) *
                                                       125'000 * seconds_per_file);
   options.folders = drill.sim.folders;
@@ -143,8 +148,8 @@ class Run final {
     } else {
       town_.record().violate("steady state", "world", "was never reached");
     }
+    outcome_.lost_events = lost_events();
     outcome_.violations = town_.record().violations();
-    outcome_.lost_events = town_.record().accounts().lost();
     outcome_.counters = town_.record().counters();
     outcome_.counters["steps"] = town_.world().engine().steps();
     for (const auto& node : town_.world().nodes()) {
@@ -160,6 +165,17 @@ class Run final {
  private:
   [[nodiscard]] Millis since_zero() {
     return std::chrono::duration_cast<Millis>(town_.world().engine().now() - town_.record().zero());
+  }
+
+  [[nodiscard]] std::vector<drill::LostEvent> lost_events() {
+    if (auto* recovery = driver_.recovery()) {
+      return recovery->lost();
+    }
+    auto lost = town_.record().accounts().lost();
+    for (auto& event : lost) {
+      event.at -= std::chrono::duration_cast<Millis>(town_.record().zero().time_since_epoch());
+    }
+    return lost;
   }
 
   void share_stormed_albums() {
@@ -186,7 +202,11 @@ class Run final {
         LightSeal::accept_any_signature();
       } else if (name == drill::mechanism::stream_authentication) {
         LightSeal::accept_any_stream_frame();
-      } else {
+      } else if (name == drill::mechanism::time_sync) {
+        for (const auto& node : town_.world().nodes()) {
+          node->clock().stop_telling_time();
+        }
+      } else if (name == drill::mechanism::syncs) {
         for (const auto& node : town_.world().nodes()) {
           node->disk().faults().skip_syncs();
         }
@@ -221,6 +241,7 @@ class Run final {
     auto& engine = town_.world().engine();
     town_.record().set_bounds(drill_.steady_state);
     town_.record().begin(engine.now(), drill_.method, drill_.tolerance);
+    driver_.prepare(drill_);
     town_.begin(drill_.workload);
     town_.begin_probing(drill_);
     for (const auto& moment : drill::moments_of(drill_.method)) {

@@ -7,8 +7,7 @@
 
 namespace hearth::sim {
 
-/// A node's time of day, which may be wrong. The steady clock, which all durations are of, is the
-/// world's and always right.
+/// A node's time of day, which may be wrong. Its steady clock is in paced_clock.hpp.
 class SimClock final : public WallClock {
  public:
   /// 2026-01-01 12:00 UTC, when every simulated world begins.
@@ -21,6 +20,12 @@ class SimClock final : public WallClock {
     const auto drifted = std::chrono::duration_cast<Millis>(passed * (1 + drift_ / 1e6));
     return at_since_ + drifted;
   }
+
+  [[nodiscard]] Result<void> trusted() const override {
+    return tells_time_ ? Result<void>() : Error{ErrorCode::clock_wrong, "time sync is off"};
+  }
+  /// For a negative control: the node's link answers no more requests for the time.
+  void stop_telling_time() { tells_time_ = false; }
 
   void step(Millis by) { at_since_ += by; }
   void set_drift(double ppm) {
@@ -40,6 +45,7 @@ class SimClock final : public WallClock {
   Instant since_;
   WallTime at_since_ = beginning;
   double drift_ = 0;
+  bool tells_time_ = true;
 };
 
 }  // namespace hearth::sim
