@@ -10,12 +10,6 @@
 #include <utility>
 
 namespace hearth::cli {
-namespace {
-
-constexpr Millis download_pause_min{1000};
-constexpr Millis download_pause_max{16'000};
-
-}  // namespace
 
 NodeListKeeper::NodeListKeeper(NodeOptions options, seal::Identity self, Role role,
                                const WallClock& clock)
@@ -59,10 +53,10 @@ Result<void> NodeListKeeper::check_server() {
 }
 
 Result<void> NodeListKeeper::check_listed(const seal::NodeList& list) const {
-  const auto* entry = list.find(self_.id);
-  if (!link::is_listed(role_) || (entry != nullptr && entry->role == role_)) {
+  if (seal::admits(list, self_.id, role_)) {
     return {};
   }
+  const auto* entry = list.find(self_.id);
   const auto file = options_.node_list.string();
   return Error{
       ErrorCode::identity_unknown,
@@ -103,14 +97,14 @@ Result<void> NodeListKeeper::read_changed_file() {
   const auto loaded = link::is_listed(role_)
                           ? load_current_node_list(options_.node_list, cluster_, clock_.now())
                           : load_node_list(options_.node_list, cluster_);
-  if (!loaded || loaded.value().list.serial < current_.list.serial) {
+  if (!loaded || seal::is_rollback(loaded.value().list.serial, current_.list.serial)) {
     logs::warning("node_list.refused", "the node list is not used",
                   {{"why", loaded ? "its serial is not higher" : loaded.error().detail}});
     return {};
   }
   const auto& list = loaded.value().list;
   auto followed = follow_node_list(options_.data, cluster_, list);
-  if (!followed || list.version() <= current_.list.version()) {
+  if (!followed || !seal::supersedes(list, current_.list.version())) {
     return followed;
   }
   current_ = loaded.value();
@@ -119,7 +113,7 @@ Result<void> NodeListKeeper::read_changed_file() {
 
 void NodeListKeeper::offer(const Bytes& signed_list) {
   auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
-  if (!list || list.value().version() <= std::max(current_.list.version(), struck_by_)) {
+  if (!list || !seal::supersedes(list.value(), std::max(current_.list.version(), struck_by_))) {
     return;
   }
   if (check_listed(list.value())) {
@@ -153,7 +147,7 @@ void NodeListKeeper::download_if_cut_off(const link::LinkCounters::Servers& conn
   if (downloaded_.valid() || now < download_due_.value_or(now)) {
     return;
   }
-  download_pause_ = std::clamp(2 * download_pause_, download_pause_min, download_pause_max);
+  download_pause_ = seal::next_download_pause(download_pause_);
   download_due_ = now + download_pause_;
   std::packaged_task<SignedList(std::stop_token)> task(
       [this, known = current_](const std::stop_token& stop) {
@@ -166,16 +160,11 @@ void NodeListKeeper::download_if_cut_off(const link::LinkCounters::Servers& conn
 
 /// Renews after a third of the lease. Where several directories do so at once, the latest wins.
 void NodeListKeeper::renew_if_due() {
-  const auto& list = current_.list;
-  const auto now = clock_.now();
-  if (role_ != Role::directory || !list.is_delegated() ||
-      list.not_after - now > list.lease * 2 / 3 || !clock_.trusted()) {
+  if (role_ != Role::directory || !clock_.trusted()) {
     return;
   }
-  auto renewed = list;
-  renewed.not_after = now + list.lease;
-  if (const auto bytes = seal::amend_node_list(current_.bytes, renewed, self_)) {
-    offer(bytes.value());
+  if (const auto bytes = seal::renewal_if_due(current_.bytes, current_.list, self_, clock_.now())) {
+    offer(*bytes);
   }
 }
 

@@ -104,7 +104,7 @@ Result<SignedList> load_current_node_list(const fs::path& path, const Cluster& c
 
 SignedList newest_node_list(SignedList known, const fs::path& data, const Cluster& cluster) {
   auto stored = load_node_list(data / newest_list_file, cluster);
-  const bool is_newer = stored && stored.value().list.version() > known.list.version();
+  const bool is_newer = stored && seal::supersedes(stored.value().list, known.list.version());
   return is_newer ? std::move(stored.value()) : std::move(known);
 }
 
@@ -113,18 +113,14 @@ Result<void> store_node_list(const fs::path& data, const SignedList& list) {
 }
 
 Result<void> check_current(const fs::path& path, const seal::NodeList& list, WallTime now) {
-  if (list.is_delegated()) {
-    return {};
-  }
-  const auto end = list.not_after;
-  if (now > end) {
+  const auto dates = seal::judge_dates(list, now);
+  if (dates == seal::ListDates::expired) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("{}: the node list expired on {}, and it is {} here: sign a new "
                              "one with `hearth cluster sign`, or set the clock",
-                             path.string(), time_text(end), time_text(now))};
+                             path.string(), time_text(list.not_after), time_text(now))};
   }
-  // Signed by a clock that may be a little ahead.
-  if (now + node_list_life_max + std::chrono::days(1) < end) {
+  if (dates == seal::ListDates::signed_later) {
     return Error{ErrorCode::value_invalid,
                  fmt::format("{}: the node list was signed later than {}, which it is here: set "
                              "the clock",
@@ -163,7 +159,7 @@ Result<void> follow_node_list(const fs::path& data, const Cluster& cluster,
                                "each cluster a data folder of its own",
                                data.string(), cluster.name, known.roots.front())};
     }
-    if (now.serial < known.serial) {
+    if (seal::is_rollback(list.serial, static_cast<std::uint64_t>(known.serial))) {
       return Error{ErrorCode::value_invalid,
                    fmt::format("the node list has the serial {}, and the node in {} has followed "
                                "{} already: give it the newest list",

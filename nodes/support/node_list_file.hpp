@@ -4,6 +4,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
+#include "messages/seal/node_list_rules.hpp"
 #include "nodes/support/cluster_file.hpp"
 
 #include <chrono>
@@ -13,7 +14,7 @@
 namespace hearth {
 
 /// No list is signed for longer: one that is good for more is looked at by a clock that is wrong.
-inline constexpr std::chrono::days node_list_life_max{365};
+inline constexpr std::chrono::days node_list_life_max = seal::list_life_max;
 
 struct SignedList {
   Bytes bytes;  ///< As they stand in the file.
