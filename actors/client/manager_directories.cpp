@@ -111,6 +111,20 @@ NodeId ManagerMachine::directory_at(std::size_t turn) const {
   return directories_.empty() ? NodeId() : directories_[turn % directories_.size()];
 }
 
+std::vector<NodeId> ManagerMachine::directories_in_turn() const {
+  auto in_turn = directories_;
+  std::rotate(in_turn.begin(), std::find(in_turn.begin(), in_turn.end(), directory()),
+              in_turn.end());
+  return in_turn;
+}
+
+Header ManagerMachine::header() const {
+  Header header;
+  header.from = {self_.id, name};
+  header.to = {directory(), "accounts"};
+  return header;
+}
+
 bool ManagerMachine::is_usable(const NodeId& directory) const {
   return connected_.contains(directory) && !silent_.contains(directory);
 }

@@ -104,13 +104,6 @@ void ManagerMachine::Trial::hindered_by(const Error& error, bool is_change) {
   why = weight_of(code) >= weight_of(why) ? code : why;
 }
 
-Header ManagerMachine::header() const {
-  Header header;
-  header.from = {self_.id, name};
-  header.to = {directory(), "accounts"};
-  return header;
-}
-
 void ManagerMachine::ask(std::uint64_t token, Envelope envelope, Effects& effects) {
   const bool is_watched = is_usable(directory());
   const auto first = is_watched ? first_budget_connected : first_budget;
@@ -228,13 +221,6 @@ void ManagerMachine::end_late(Instant now, Effects& effects) {
   std::erase_if(changes_, [&](const auto& each) { return ends(each, false); });
   std::erase_if(questions_,
                 [&](const auto& each) { return ends(each.second, !each.second.is_due); });
-}
-
-std::vector<NodeId> ManagerMachine::directories_in_turn() const {
-  auto in_turn = directories_;
-  std::rotate(in_turn.begin(), std::find(in_turn.begin(), in_turn.end(), directory()),
-              in_turn.end());
-  return in_turn;
 }
 
 void ManagerMachine::hedge_reads(Instant now, Effects& effects) {

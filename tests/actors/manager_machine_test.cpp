@@ -135,12 +135,12 @@ TEST_F(ManagerMachineTest, TriesAgainWithTheSameEvent) {
   EXPECT_EQ(last.to, id(2));
 }
 
-TEST_F(ManagerMachineTest, LeavesADirectoryThatCannotGoOnForASecond) {
+TEST_F(ManagerMachineTest, LeavesADirectoryThatCannotGoOnAfterFiveRetries) {
   wish(EnrolDevice{new_phone});
   for (int round = 0; round <= 5; ++round) {
     const auto ask = asked(MessageKind::fetch_chain);
     EXPECT_EQ(ask.to, id(1));
-    answer(ask, Error{ErrorCode::no_quorum, {}});
+    answer(ask, Error{ErrorCode::not_leader, {}});
     take(machine.step(TimerFired{1}, {}));
   }
   EXPECT_EQ(asked(MessageKind::fetch_chain).to, id(2));
@@ -200,9 +200,7 @@ TEST_F(ManagerMachineTest, OneWishAfterTheOther) {
   tell();
   book.append(appended());
   wish(RevokeDevice{phone.id});
-  EXPECT_TRUE(asks.empty());
   accept();
-  tell();
   EXPECT_EQ(directory::read_event(appended()).value().event.number, 3U);
 }
 

@@ -25,3 +25,10 @@ hearth_test(replication
     actors/replication/parts_test.cpp
     actors/replication/quorum_recovery_test.cpp
   LINKS hearth_raft_group hearth::storage_rocks fmt::fmt)
+
+hearth_test(failover
+  SOURCES
+    actors/failover/link_health_test.cpp actors/failover/raft_health_test.cpp
+    actors/failover/tunnel_failover_test.cpp
+  ALONE actors/failover/command_failover_test.cpp
+  LINKS hearth_raft_group)

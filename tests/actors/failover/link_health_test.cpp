@@ -1,0 +1,125 @@
+// How a link measures round trips and reports silent peers.
+
+#include "actors/link/peer_probe.hpp"
+#include "tests/support/link_world.hpp"
+
+#include <gtest/gtest.h>
+
+namespace hearth::link {
+namespace {
+
+using namespace hearth::testing;
+using namespace std::chrono_literals;
+
+class PeerProbeTest : public ::testing::Test {
+ protected:
+  Millis after_a_pong_in(Millis round_trip) {
+    probe.sent(++correlation, now);
+    now += round_trip;
+    probe.answered(correlation, now);
+    return probe.round_trip();
+  }
+
+  PeerProbe probe{80ms};
+  Instant now{1h};
+  std::uint64_t correlation = 0;
+};
+
+TEST_F(PeerProbeTest, IgnoresOneLatePongAndFollowsTwo) {
+  for (int i = 0; i < 9; ++i) {
+    after_a_pong_in(80ms);
+  }
+  EXPECT_EQ(after_a_pong_in(900ms), 80ms);
+  EXPECT_EQ(after_a_pong_in(80ms), 80ms);
+  after_a_pong_in(900ms);
+  EXPECT_EQ(after_a_pong_in(750ms), 750ms);
+}
+
+TEST_F(PeerProbeTest, WaitsLongerForAPongOnASlowLine) {
+  after_a_pong_in(700ms);
+  after_a_pong_in(700ms);
+  EXPECT_EQ(probe.overdue_at(500ms, {}), Instant::max());
+  probe.sent(++correlation, now);
+  probe.sent(++correlation, now + 400ms);
+  EXPECT_EQ(probe.overdue_at(500ms, {}), now + 2600ms);
+}
+
+TEST_F(PeerProbeTest, TakesNoSampleFromAPongThatNobodyAskedFor) {
+  probe.answered(7, now);
+  probe.sent(8, now);
+  probe.answered(9, now + 5s);
+  probe.answered(9, now + 5s);
+  EXPECT_EQ(probe.round_trip(), 80ms);
+}
+
+class LinkHealth : public ::testing::Test {
+ protected:
+  LinkHealth() {
+    world.order(device, Dial{first.id()});
+    world.order(second, Dial{first.id()});
+    world.run();
+  }
+
+  static bool is_silent(const LinkNode& peer, const LinkNode& to) {
+    const auto report = to.health.find(peer.id());
+    return report != to.health.end() && report->second.is_silent;
+  }
+  void ask() {
+    world.ask(device, 1, first,
+              envelope_to(device.self, first.self, "accounts", directory::ListHomes{}));
+    world.run();
+  }
+  int pieces_sent_in(Millis time) {
+    int pieces = 0;
+    world.on_bytes = [&](const LinkNode& from, const LinkNode&, Bytes&) {
+      pieces += &from == &device ? 1 : 0;
+    };
+    world.pass(time);
+    world.on_bytes = nullptr;
+    return pieces;
+  }
+
+  LinkWorld world;
+  LinkNode& first = world.add(directory_a, "directory-a");
+  LinkNode& second = world.add(directory_b, "directory-b");
+  LinkNode& device = world.add(phone, "phone");
+};
+
+TEST_F(LinkHealth, AClientInUseHearsOfASilentServerWithinASecondAndKeepsTheSession) {
+  ask();
+  world.pass(3s);
+  EXPECT_FALSE(is_silent(first, device));
+  first.reads = false;
+  first.runs = false;
+  world.pass(1s);
+  EXPECT_TRUE(is_silent(first, device));
+  first.reads = true;
+  world.run();
+  EXPECT_FALSE(is_silent(first, device));
+  EXPECT_TRUE(device.downs.empty());
+}
+
+TEST_F(LinkHealth, ADirectoryThatIsHeardButDoesNotHearIsSilent) {
+  world.pass(3s);
+  first.reads = false;  // Its own pings still arrive.
+  world.pass(1200ms);
+  EXPECT_TRUE(is_silent(first, second));
+  EXPECT_TRUE(second.is_up(first));
+}
+
+TEST_F(LinkHealth, AClientStopsProbingHalfAMinuteAfterItsLastRequest) {
+  const auto unused = pieces_sent_in(20s);
+  ask();
+  EXPECT_GE(pieces_sent_in(20s), 45);
+  world.pass(11s);
+  EXPECT_LE(pieces_sent_in(20s), unused + 1);
+}
+
+TEST_F(LinkHealth, AClientAtRestSendsNoProbes) {
+  world.order(device, Rest{true});
+  ask();
+  EXPECT_EQ(pieces_sent_in(60s), 0);
+}
+
+}  // namespace
+}  // namespace hearth::link

@@ -1,0 +1,72 @@
+// When a client moves its tunnel to another super-peer.
+
+#include "tests/support/client_bench.hpp"
+
+#include <gtest/gtest.h>
+
+namespace hearth::client::testing {
+namespace {
+
+class TunnelFailover : public ClientBench {
+ protected:
+  void connect(const seal::Identity& relay, std::uint64_t session, Millis round_trip) {
+    PeerUp up;
+    up.peer.node = relay.id;
+    up.peer.role = Role::super_peer;
+    up.peer.session = session;
+    up.peer.round_trip = round_trip;
+    take(bench.step(up));
+  }
+  void SetUp() override {
+    find_home();
+    connect(relay_a, 2, 17ms);
+    connect(relay_b, 3, 97ms);
+    answer(MessageKind::open_tunnel, Accepted{});
+    peer_up(attic, Role::home, 4, true);
+    asks.clear();
+  }
+  /// Plays the link's part of a move, and returns where the new tunnel goes.
+  NodeId complete_move(std::uint64_t old_session, std::uint64_t new_session) {
+    EXPECT_EQ(last_order<DropPeer>().value_or(DropPeer{}).session, old_session);
+    take(bench.step(PeerDown{attic.id, old_session}));
+    tick();
+    const auto opened = asked(MessageKind::open_tunnel).value_or(Ask{});
+    take(bench.step(Answered{opened.token, pack({}, Accepted{})}));
+    peer_up(attic, Role::home, new_session, true);
+    orders.clear();
+    asks.clear();
+    return opened.to;
+  }
+  void report(const seal::Identity& relay, bool is_silent) {
+    take(bench.step(PeerHealth{relay.id, 0, {}, is_silent}));
+  }
+};
+
+TEST_F(TunnelFailover, LeavesASilentSuperPeerOnceAnotherHasAnswered) {
+  report(relay_a, true);
+  EXPECT_FALSE(last_order<DropPeer>());
+  answer(MessageKind::present_ticket, Accepted{});
+  EXPECT_EQ(complete_move(4, 5), relay_b.id);
+}
+
+TEST_F(TunnelFailover, StaysIfTheSilenceEndsFirst) {
+  report(relay_a, true);
+  report(relay_a, false);
+  answer(MessageKind::present_ticket, Accepted{});
+  EXPECT_FALSE(last_order<DropPeer>());
+}
+
+TEST_F(TunnelFailover, ReturnsToTheNearSuperPeerWhenTheHomeNamesItAgain) {
+  report(relay_a, true);
+  answer(MessageKind::present_ticket, Accepted{});
+  ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  report(relay_a, false);
+  answer(MessageKind::present_ticket, Accepted{});
+  tick(6s);
+  EXPECT_FALSE(last_order<DropPeer>());
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  EXPECT_EQ(complete_move(5, 6), relay_a.id);
+}
+
+}  // namespace
+}  // namespace hearth::client::testing
