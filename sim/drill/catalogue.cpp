@@ -102,6 +102,9 @@ constexpr CatalogueEntry entries[] = {
     {41, "clocks-wrong",
      "The clock of a directory is five minutes behind, and that of a super-peer five ahead.",
      beyond, ""},
+    {42, "superpeer-slow",
+     "A super-peer stays alive, but carries a quarter of what each of its streams needs.", within,
+     ""},
 };
 
 }  // namespace

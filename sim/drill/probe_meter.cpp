@@ -91,6 +91,11 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
   // A client can wait for several pages of one home. The duration tells which of them came; a
   // failure is taken to be the oldest.
   const auto [first, last] = waiting_.equal_range(wait);
+  if (!took && wait.kind == Kind::page && first != last && first->second == restarted_at_ &&
+      at - first->second < gap_min) {
+    waiting_.erase(first);  // Its budget ran out in a leap of time, which nobody waited through.
+    return;
+  }
   if (first != last) {
     const auto since = took ? at - *took : first->second;
     waiting_.erase(std::min_element(first, last, [since](const auto& a, const auto& b) {

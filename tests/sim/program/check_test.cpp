@@ -19,7 +19,8 @@ std::string small_drill_with(const std::string& from, const std::string& to) {
 
 TEST(DrillCheck, AcceptsFilesAndShippedNamesWithoutRunningThem) {
   const Shell shell;
-  shell.write("long.toml", small_drill_with("duration = \"30s\"", "duration = \"300d\""));
+  auto text = small_drill_with("duration = \"30s\"", "duration = \"300d\"");
+  shell.write("long.toml", text.replace(text.find("for = \"2s\""), 10, "for = \"2m\""));
   const auto ran = shell.run("hearth drill check long.toml region-loss-hard");
   EXPECT_EQ(ran.exit_code, 0) << ran.err;
   EXPECT_THAT(ran.out, testing::StartsWith("long.toml: valid (1 fault, 7200 h 0 min a run)\n"
@@ -53,6 +54,33 @@ TEST(DrillCheck, ReportsEveryDrillAsJson) {
   EXPECT_THAT(drills.at(0).at("problems").at(0).get<std::string>(), HasSubstr("did you mean"));
   EXPECT_EQ(drills.at(1).at("valid"), true);
   EXPECT_THAT(drills.at(1).at("warnings").at(0).get<std::string>(), HasSubstr("browse_per_s"));
+}
+
+TEST(DrillCheck, WarnsOfAnRtoThatTheEndOfTheFaultMeets) {
+  const Shell shell;
+  shell.write("short.toml", small_drill());
+  const auto ran = shell.run("hearth drill check short.toml");
+  EXPECT_EQ(ran.exit_code, 0);
+  EXPECT_THAT(ran.err, HasSubstr("can be met without any failover"));
+}
+
+TEST(DrillControl, IsPlayedOnRequestAndSaysWhetherItFailedForItsReason) {
+  const Shell shell;
+  shell.write("none.toml", small_drill());
+  EXPECT_THAT(shell.run("hearth drill run none.toml --control").err,
+              HasSubstr("add a [control] section"));
+  shell.write("weak.toml", small_drill() + R"(
+[control]
+says = "The disks lie, which does not matter here."
+fails = "P5"
+without = ["syncs"]
+)");
+  EXPECT_THAT(shell.run("hearth drill run weak.toml --control --seeds 1").err,
+              HasSubstr("failed by P5 in 0 of 1 seeds, but should in all"));
+  const auto ran = shell.run("hearth drill run key-compromise --control --seeds 1");
+  EXPECT_EQ(ran.exit_code, 1);
+  EXPECT_THAT(ran.out, HasSubstr("replay key-compromise --control --seed 1"));
+  EXPECT_THAT(ran.err, HasSubstr("in 1 of 1 seeds, as it should"));
 }
 
 TEST(SeedBudget, LimitsOnlyRunsForWhichNobodyChoseTheSeeds) {

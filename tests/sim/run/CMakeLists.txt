@@ -4,3 +4,8 @@ hearth_test(sim_run
   ALONE sim/run/swarm_test.cpp sim/run/outage_test.cpp sim/run/calibration_test.cpp
   LINKS hearth::sim_run hearth::sim_swarm fmt::fmt
   COST 40)
+
+hearth_test(controls
+  SOURCES sim/run/controls_test.cpp sim/drill/control_test.cpp
+  LINKS hearth::sim_run
+  COST 30)

@@ -1,0 +1,64 @@
+// The negative controls of the drills that ship. Each runs one seed, until it has failed.
+
+#include "sim/drill/catalogue.hpp"
+#include "sim/drill/control.hpp"
+#include "sim/run/drill_run.hpp"
+
+#include <gtest/gtest.h>
+
+#include "checkout_paths.hpp"
+#include <algorithm>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace hearth::sim {
+namespace {
+
+std::vector<std::filesystem::path> shipped_folders() {
+  return {std::filesystem::path(HEARTH_SOURCE_DIR) / "sim/drills"};
+}
+
+/// Of the files, so that one with a problem is not left out.
+std::vector<std::string> shipped_names() {
+  std::vector<std::string> names;
+  for (const auto& file : std::filesystem::directory_iterator(shipped_folders().front())) {
+    names.push_back(file.path().stem().string());
+  }
+  std::sort(names.begin(), names.end());
+  return names;
+}
+
+class ShippedControl : public ::testing::TestWithParam<std::string> {};
+
+TEST_P(ShippedControl, FailsForItsReason) {
+  const auto loaded = drill::load_drill(GetParam(), shipped_folders());
+  ASSERT_TRUE(loaded) << loaded.error().detail;
+  const auto expected = loaded.value().control.value_or(drill::Control{}).fails;
+  ASSERT_NE(expected, "") << "the drill has no [control]";
+  const auto control = drill::control_of(loaded.value());
+  const auto outcome = run_until_failure(control, 1, expected);
+  EXPECT_TRUE(drill::fails_by(control, outcome, expected))
+      << "expected " << expected << ", but its failures are "
+      << ::testing::PrintToString(drill::failures_of(control, outcome)) << "\n  hearth drill run "
+      << GetParam() << " --control --seeds 1";
+}
+
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl, ::testing::ValuesIn(shipped_names()),
+                         [](const auto& each) {
+                           auto name = each.param;
+                           std::replace(name.begin(), name.end(), '-', '_');
+                           return name;
+                         });
+
+TEST(ShippedDrills, HaveAnRtoThatTheEndOfAMaskedFaultCannotMeet) {
+  for (const auto& name : shipped_names()) {
+    const auto loaded = drill::load_drill(name, shipped_folders());
+    ASSERT_TRUE(loaded) << loaded.error().detail;
+    EXPECT_TRUE(loaded.value().objectives.rto) << name;
+    EXPECT_EQ(drill::why_rto_is_too_long(loaded.value()), "") << name;
+  }
+}
+
+}  // namespace
+}  // namespace hearth::sim
