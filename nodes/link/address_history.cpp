@@ -1,9 +1,11 @@
 #include "nodes/link/address_history.hpp"
 
+#include "actors/link/name_history.hpp"
 #include "nodes/link/socket.hpp"
 
 #include <algorithm>
 #include <mutex>
+#include <utility>
 #include <vector>
 
 namespace hearth {
@@ -13,6 +15,7 @@ struct AddressHistory {
   static constexpr std::size_t size_max = 256;
   std::mutex mutex;
   std::vector<seal::Endpoint> reached;  ///< Oldest first.
+  link::NameHistory<std::string> names;
 };
 
 AddressHistory& address_history() {
@@ -44,6 +47,29 @@ std::size_t reachability_rank(const SocketAddress& address) {
     }
   }
   return rank;
+}
+
+void remember_lookup(const std::string& name, const std::vector<SocketAddress>& addresses) {
+  std::vector<std::string> hosts;
+  hosts.reserve(addresses.size());
+  for (const auto& address : addresses) {
+    hosts.push_back(numeric_endpoint(address).host);
+  }
+  auto& history = address_history();
+  const std::lock_guard lock(history.mutex);
+  history.names.remember(name, std::move(hosts));
+}
+
+std::vector<SocketAddress> last_addresses(const seal::Endpoint& endpoint) {
+  auto& history = address_history();
+  const std::lock_guard lock(history.mutex);
+  std::vector<SocketAddress> addresses;
+  for (const auto& host : history.names.recall(endpoint.host)) {
+    if (const auto address = numeric_address({host, endpoint.port})) {
+      addresses.push_back(*address);
+    }
+  }
+  return addresses;
 }
 
 }  // namespace hearth

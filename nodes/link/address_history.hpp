@@ -3,6 +3,8 @@
 #include "nodes/support/address.hpp"
 
 #include <cstddef>
+#include <string>
+#include <vector>
 
 namespace hearth {
 
@@ -13,5 +15,11 @@ void remember_reachable(const SocketAddress& address);
 /// How much speaks for trying `address` first; 0 if nothing does. An address that accepted on the
 /// same port outranks one that accepted on another, and a later success outranks an earlier one.
 [[nodiscard]] std::size_t reachability_rank(const SocketAddress& address);
+
+/// Records what a lookup of `name` found; a failed one changes nothing. Thread-safe.
+void remember_lookup(const std::string& name, const std::vector<SocketAddress>& addresses);
+
+/// The addresses that the name of `endpoint` had at its last successful lookup, with its port.
+[[nodiscard]] std::vector<SocketAddress> last_addresses(const seal::Endpoint& endpoint);
 
 }  // namespace hearth

@@ -1,5 +1,7 @@
 #include "nodes/link/connector.hpp"
 
+#include "actors/link/name_history.hpp"
+#include "nodes/link/address_history.hpp"
 #include "nodes/link/connection_race.hpp"
 
 #include <algorithm>
@@ -65,10 +67,17 @@ class Connector::Impl {
   }
 
  private:
+  /// A name that a race still waits for.
+  struct Lookup {
+    Resolver::Job job = 0;
+    std::size_t position = 0;
+    std::vector<SocketAddress> last_known;
+    Instant patience_ends;  ///< From then on, `last_known` stands in for the answer.
+  };
   struct Pending {
     ConnectionRace race;
     Done done;  ///< Empty once forgotten. The thread that polls the sockets closes them.
-    std::vector<Resolver::Job> lookups;
+    std::vector<Lookup> lookups;
   };
   struct Resolved {
     Job job = 0;
@@ -79,12 +88,29 @@ class Connector::Impl {
   static Instant now() { return std::chrono::steady_clock::now(); }
   void wake() const { ::eventfd_write(wake_.get(), 1); }
 
-  Resolver::Job resolve(Job job, std::size_t position, const seal::Endpoint& endpoint) {
-    return resolver_.resolve(endpoint, [this, job, position](std::vector<SocketAddress> addresses) {
+  Lookup resolve(Job job, std::size_t position, const seal::Endpoint& endpoint) {
+    const auto found = [this, job, position, endpoint](std::vector<SocketAddress> addresses) {
+      remember_lookup(endpoint.host, addresses);
       const std::lock_guard lock(resolved_mutex_);
       resolved_.push_back({job, position, std::move(addresses)});
       wake();
-    });
+    };
+    auto known = last_addresses(endpoint);
+    const auto patience_ends = known.empty() ? Instant::max() : now() + link::name_lookup_patience;
+    return {resolver_.resolve(endpoint, found), position, std::move(known), patience_ends};
+  }
+
+  /// Gives the race the answer for `position`, unless it has one. No `addresses`: the lookup has
+  /// failed or is late. A late one goes on, so that the next race knows if the name has moved.
+  static void answer(Pending& pending, std::size_t position,
+                     const std::vector<SocketAddress>& addresses) {
+    const auto lookup =
+        std::find_if(pending.lookups.begin(), pending.lookups.end(),
+                     [position](const auto& each) { return each.position == position; });
+    if (lookup != pending.lookups.end()) {
+      pending.race.resolved(position, addresses.empty() ? lookup->last_known : addresses);
+      pending.lookups.erase(lookup);
+    }
   }
 
   void run() {
@@ -103,7 +129,7 @@ class Connector::Impl {
     const std::lock_guard lock(resolved_mutex_);
     for (const auto& name : std::exchange(resolved_, {})) {
       if (const auto found = pending_.find(name.job); found != pending_.end()) {
-        found->second.race.resolved(name.position, name.addresses);
+        answer(found->second, name.position, name.addresses);
       }
     }
   }
@@ -111,14 +137,19 @@ class Connector::Impl {
   /// Returns whether the job is over.
   bool settle(Pending& pending, const std::set<int>& ready) {
     if (pending.done) {
+      for (auto i = pending.lookups.size(); i > 0; --i) {
+        if (const auto& lookup = pending.lookups[i - 1]; now() >= lookup.patience_ends) {
+          answer(pending, lookup.position, {});
+        }
+      }
       auto socket = pending.race.advance(ready, now());
       if (!socket && !pending.race.has_failed()) {
         return false;
       }
       pending.done(std::move(socket));
     }
-    for (const auto lookup : pending.lookups) {
-      resolver_.forget(lookup);
+    for (const auto& lookup : pending.lookups) {
+      resolver_.forget(lookup.job);
     }
     return true;
   }
@@ -131,6 +162,9 @@ class Connector::Impl {
     for (const auto& [job, pending] : pending_) {
       pending.race.watch(sockets);
       until = std::min(until, pending.race.next_start());
+      for (const auto& lookup : pending.lookups) {
+        until = std::min(until, lookup.patience_ends);
+      }
     }
     lock.unlock();
     const auto left = std::max(std::chrono::ceil<Millis>(until - now()), Millis{0});

@@ -11,7 +11,11 @@ class AccountOrder final : public Checker {
   using Checker::Checker;
   [[nodiscard]] std::string_view promise() const override { return "P2"; }
 
+  /// No order explains a history from which a recovery took acknowledged commands. They are listed.
   void finished() override {
+    if (scene_.world().has_lost_history()) {
+      return;
+    }
     if (const auto why = scene_.accounts.linearizability(); !why.empty()) {
       violate("accounts", why);
     }

@@ -319,7 +319,9 @@ std::vector<AccountRecord::Acknowledged> AccountRecord::acknowledged() const {
   std::vector<Acknowledged> all;
   for (const auto& [id, sent] : commands_) {
     if (sent.answered_at && sent.answer) {
-      all.push_back({sent.founder, sent.command, *sent.answered_at});
+      const auto* appended = std::get_if<directory::EventAppended>(&sent.answer.value());
+      all.push_back({sent.founder, sent.command, *sent.answered_at,
+                     appended == nullptr ? 0 : appended->number});
     }
   }
   return all;

@@ -51,6 +51,7 @@ class AccountRecord final {
     NodeId founder;
     client::AccountCommand command;
     Instant at;
+    std::uint64_t number = 0;  ///< Of the event in the chain, if the answer names one.
   };
   /// The commands that have succeeded, reads included.
   [[nodiscard]] std::vector<Acknowledged> acknowledged() const;

@@ -61,7 +61,7 @@ const directory::ChangeAccount* profile_change_of(const Acknowledged& change) {
 /// What a directory has of one account.
 struct StoredAccount {
   bool is_closed = false;  ///< Everything else was then erased on purpose.
-  std::vector<directory::ChainAction> actions;
+  std::map<std::uint64_t, directory::ChainAction> actions;  ///< By the number of the event.
   std::string display_name;
 };
 
@@ -76,7 +76,7 @@ StoredAccount read_account(const storage::LogReader& rows, const AccountId& acco
       continue;
     }
     if (const auto read = directory::read_event(kept.value()->event)) {
-      stored.actions.push_back(read.value().event.action);
+      stored.actions.emplace(number, read.value().event.action);
     }
   }
   if (const auto page = directory::AccountPages::read(rows, account)) {
@@ -101,8 +101,12 @@ std::optional<bool> is_kept(const Acknowledged& change, const StoredAccount& sto
   if (!action) {
     return std::nullopt;
   }
+  // Only a share can be asked for twice with the same words, and its answer names its event.
+  const bool is_share = std::holds_alternative<directory::ShareGranted>(*action);
   return stored.is_closed ||
-         std::find(stored.actions.begin(), stored.actions.end(), *action) != stored.actions.end();
+         std::any_of(stored.actions.begin(), stored.actions.end(), [&](const auto& event) {
+           return event.second == *action && (!is_share || event.first == change.number);
+         });
 }
 
 std::string short_id(const NodeId& id) {

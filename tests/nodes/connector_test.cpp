@@ -116,6 +116,33 @@ TEST(Connector, DoesNotWaitForANameThatHangs) {
   EXPECT_EQ(winner(connector, {{"relay.test", 1}, good.at}), good.at);
 }
 
+TEST(Connector, UsesTheLastAddressesOfANameWhileItsLookupFailsOrHangs) {
+  const Listener control("127.8.0.1");
+  const Listener data("127.8.0.1");
+  Connector before(resolving_to({control.at}));
+  ASSERT_EQ(winner(before, {{"known.test", control.at.port}}), control.at);
+
+  Connector refused(resolving_to({}));
+  EXPECT_EQ(winner(refused, {{"known.test", data.at.port}}), data.at);
+  EXPECT_EQ(winner(refused, {{"unknown.test", data.at.port}}), seal::Endpoint{});
+
+  std::promise<void> end_of_test;
+  Connector silent([ended = end_of_test.get_future().share()](const seal::Endpoint& /*name*/) {
+    ended.wait();
+    return std::vector<SocketAddress>{};
+  });
+  EXPECT_EQ(winner(silent, {{"known.test", data.at.port}}), data.at);
+}
+
+TEST(Connector, PrefersANewAnswerToTheLastAddressesOfAName) {
+  const Listener old_place("127.9.0.1");
+  const Listener new_place("127.9.0.2");
+  Connector before(resolving_to({old_place.at}));
+  ASSERT_EQ(winner(before, {{"moved.test", old_place.at.port}}), old_place.at);
+  Connector after(resolving_to({new_place.at}));
+  EXPECT_EQ(winner(after, {{"moved.test", old_place.at.port}}), new_place.at);
+}
+
 TEST(Connector, FailsWithoutDelayWhenEveryAddressRefuses) {
   Connector connector(resolving_to({}));
   const auto closed = Listener("127.6.0.1").at;

@@ -9,3 +9,7 @@ hearth_test(controls
   SOURCES sim/run/controls_test.cpp sim/drill/control_test.cpp
   LINKS hearth::sim_run
   COST 30)
+
+hearth_test(sim_disasters
+  SOURCES sim/run/disasters_test.cpp
+  LINKS hearth::sim_run)
