@@ -168,6 +168,16 @@ struct Fields {
     v.nodes(f.nodes, any_role);
     v.number("ppm", f.ppm, {-500'000, 500'000, true});
   }
+  void operator()(FailStore& f) const {
+    static constexpr std::array<std::string_view, 4> words = {"down", "full", "refusing",
+                                                              "unanswered"};
+    word(v, "how", f.how, words, false);
+  }
+  void operator()(DamageStore& f) const {
+    integer(v, "lost", f.lost, {0, 1000, false});
+    integer(v, "corrupted", f.corrupted, {0, 1000, false});
+    v.flag("forged", f.forged);
+  }
   void operator()(ReconnectHerd& f) const {
     v.nodes(f.nodes, with_household);
     v.duration("within", f.within, {0ms, 1h, false});
@@ -215,7 +225,8 @@ bool is_momentary(const FaultAction& action) {
       RestartProcess::name, ResetProcess::name,  RestoreRegion::name, ReplaceNode::name,
       StrikeNode::name,     HalfOpenLinks::name, RebindNat::name,     RotBits::name,
       StepClock::name,      LeapInTime::name,    ReconnectHerd::name, PoisonEvent::name,
-      RenewNodeList::name,  RecoverQuorum::name, RestoreExport::name, HealAll::name};
+      RenewNodeList::name,  RecoverQuorum::name, RestoreExport::name, DamageStore::name,
+      HealAll::name};
   for (const auto name : names) {
     if (name == name_of(action)) {
       return true;

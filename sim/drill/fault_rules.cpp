@@ -53,6 +53,10 @@ struct Rules {
     return single ? "all replicas of a directory apply the same events: none could go on without it"
                   : std::string{};
   }
+  std::string operator()(const DamageStore& f) const {
+    return f.forged ? "objects are hashed, not signed: who may write to the store can forge them"
+                    : std::string{};
+  }
   std::string operator()(const OffsetClock& f) const {
     return clock_excess(f.nodes, topology, f.by);
   }

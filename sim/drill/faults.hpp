@@ -335,6 +335,25 @@ struct LeapInTime {
   friend bool operator==(const LeapInTime&, const LeapInTime&) = default;
 };
 
+// ---- the object store ----
+
+enum class StoreOutage : std::uint8_t { down, full, refusing, unanswered };
+
+/// Every put fails. With `unanswered` the object is stored all the same, and the server times out.
+struct FailStore {
+  static constexpr std::string_view name = "store.outage";
+  StoreOutage how = StoreOutage::down;
+  friend bool operator==(const FailStore&, const FailStore&) = default;
+};
+/// The store loses objects, and flips a bit in others. Never heals.
+struct DamageStore {
+  static constexpr std::string_view name = "store.damage";
+  std::uint32_t lost = 0;
+  std::uint32_t corrupted = 1;
+  bool forged = false;  ///< The hashes of the corrupted ones are made to match.
+  friend bool operator==(const DamageStore&, const DamageStore&) = default;
+};
+
 // ---- load, and what people store ----
 
 /// These lose all their connections within `within` and come back.
@@ -375,7 +394,7 @@ using FaultAction =
                  PowerLoss, WipeDisk, RotBits, FillDisk, FailDisk, StallDisk,                     //
                  OffsetClock, DriftClock, StepClock, LeapInTime,                                  //
                  SleepHome, FailDns, WrongNodeList, RenewNodeList, RecoverQuorum, RestoreExport,  //
-                 ReconnectHerd, HotItem, PoisonEvent, HealAll>;
+                 FailStore, DamageStore, ReconnectHerd, HotItem, PoisonEvent, HealAll>;
 
 /// "link.partition" and so on: what the file says after `fault =`.
 [[nodiscard]] std::string_view name_of(const FaultAction& action);

@@ -11,10 +11,16 @@ hearth_layer(sim_promises FOLDER sim
     promises/standby.cpp promises/standing.cpp promises/succession.cpp
     promises/tickets.cpp
     promises/profiles.cpp
+    promises/entitlements.cpp promises/fault_reach.cpp promises/home_contact.cpp
+    promises/home_doors.cpp promises/list_renewal.cpp promises/offline_grace.cpp
+    promises/quotas.cpp promises/shelf.cpp promises/grant_record.cpp
+    promises/stored_events.cpp promises/stored_objects.cpp
   HEADERS
     promises/account_record.hpp promises/checker.hpp promises/presence_watch.hpp
     promises/scene.hpp
     promises/share_record.hpp
+    promises/entitlements.hpp promises/fault_reach.hpp promises/grant_record.hpp
+    promises/home_contact.hpp promises/quotas.hpp promises/shelf.hpp
   INTERNAL promises/checkers.hpp promises/group_copy.hpp
   PUBLIC hearth::sim_world hearth::sim_check
   PRIVATE fmt::fmt)

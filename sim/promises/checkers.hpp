@@ -16,14 +16,20 @@ namespace hearth::sim {
 [[nodiscard]] std::unique_ptr<Checker> ticket_checker(Scene& scene);           ///< P2.
 [[nodiscard]] std::unique_ptr<Checker> admission_checker(Scene& scene);        ///< P3.
 [[nodiscard]] std::unique_ptr<Checker> standing_checker(Scene& scene);         ///< P3.
+[[nodiscard]] std::unique_ptr<Checker> home_door_checker(Scene& scene);        ///< P3 and P13.
+[[nodiscard]] std::unique_ptr<Checker> offline_grace_checker(Scene& scene);    ///< P3 and P7.
 [[nodiscard]] std::unique_ptr<Checker> fork_checker(Scene& scene);             ///< P3.
 [[nodiscard]] std::unique_ptr<Checker> blindness_checker(Scene& scene);        ///< P4.
 [[nodiscard]] std::unique_ptr<Checker> content_checker(Scene& scene);          ///< P5.
 [[nodiscard]] std::unique_ptr<Checker> recovery_checker(Scene& scene);         ///< P6.
 [[nodiscard]] std::unique_ptr<Checker> standby_checker(Scene& scene);          ///< P6.
+[[nodiscard]] std::unique_ptr<Checker> list_renewal_checker(Scene& scene);     ///< P6.
 [[nodiscard]] std::unique_ptr<Checker> convergence_checker(Scene& scene);      ///< P8.
 [[nodiscard]] std::unique_ptr<Checker> metering_checker(Scene& scene);         ///< P9.
+[[nodiscard]] std::unique_ptr<Checker> quota_checker(Scene& scene);            ///< P9.
 [[nodiscard]] std::unique_ptr<Checker> agreement_checker(Scene& scene);        ///< P10.
+[[nodiscard]] std::unique_ptr<Checker> stored_object_checker(Scene& scene);    ///< P11.
+[[nodiscard]] std::unique_ptr<Checker> stored_event_checker(Scene& scene);     ///< P12.
 [[nodiscard]] std::unique_ptr<Checker> sharing_checker(Scene& scene);          ///< P13.
 [[nodiscard]] std::unique_ptr<Checker> error_line_checker(Scene& scene);       ///< No errors.
 

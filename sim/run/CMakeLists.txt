@@ -5,6 +5,7 @@ hearth_layer(sim_run FOLDER sim
     run/town_shares.cpp run/town_feuds.cpp
     run/town_profiles.cpp run/town_probes.cpp run/idle_workload.cpp
     run/loss_ledger.cpp run/recovery_operator.cpp run/sim_driver_disasters.cpp
+    run/sim_driver_store.cpp
   HEADERS run/aftermath.hpp run/drill_run.hpp run/liar.hpp run/record.hpp
     run/sim_driver.hpp run/town.hpp run/idle_workload.hpp
     run/loss_ledger.hpp run/recovery_operator.hpp

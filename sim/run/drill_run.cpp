@@ -8,6 +8,7 @@
 #include "sim/run/recovery_operator.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
+#include "sim/world/sim_store.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -118,6 +119,14 @@ bool measures_service(const drill::Drill& drill) {
   return !drill.steady_state.empty();
 }
 
+/// Servers dump events only in drills that are about the store.
+bool has_store(const drill::Drill& drill) {
+  return std::any_of(drill.method.begin(), drill.method.end(), [](const drill::Fault& fault) {
+    return std::holds_alternative<drill::FailStore>(fault.action) ||
+           std::holds_alternative<drill::DamageStore>(fault.action);
+  });
+}
+
 /// One drill, once.
 class Run final {
  public:
@@ -126,6 +135,9 @@ class Run final {
         town_(options_of(drill, seed, profile)),
         driver_(town_.world(), town_.record(), town_.world().fork("faults")) {
     outcome_.seed = seed;
+    if (auto& world = town_.world(); has_store(drill)) {
+      world.store() = std::make_shared<SimStore>(world.engine(), world.fork("store"));
+    }
   }
 
   /// Ends the run as soon as it has failed by that probe or promise.
@@ -369,6 +381,8 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
       {"P8", true},
       {"P9", streams},
       {"P10", true},
+      {"P11", has_store(drill)},
+      {"P12", has_store(drill)},
       {"P13", workload.share_changes_per_s + workload.grant_changes_per_s > 0 ||
                   workload.visits > 0 || has_storm}};
   std::vector<std::string> checked;

@@ -93,6 +93,8 @@ class SimDriver final : public drill::FaultDriver {
   void on(const drill::HotItem& fault, Undo& undo);
   void on(const drill::PoisonEvent& fault, Undo& undo);
   void poison(SimNode& node, storage::EventLog& log, std::uint32_t records);
+  void on(const drill::FailStore& fault, Undo& undo);
+  void on(const drill::DamageStore& fault, Undo& undo);
   void on(const drill::HealAll& fault, Undo& undo);
   void on(const drill::DrainRegion& fault, Undo& undo);
   void on(const drill::ReplaceNode& fault, Undo& undo);

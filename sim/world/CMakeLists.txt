@@ -9,6 +9,7 @@ hearth_layer(sim_world FOLDER sim
     world/trace.cpp world/world.cpp
     world/sim_passwords.cpp world/sim_site.cpp world/sim_splicer.cpp world/folder_tree.cpp
     world/list_keeper.cpp world/paced_clock.cpp world/world_operator.cpp
+    world/sim_store.cpp
   HEADERS
     world/clock.hpp world/engine.hpp world/entropy.hpp world/light_arithmetic.hpp
     world/light_seal.hpp world/media.hpp world/member_operator.hpp world/message_filters.hpp
@@ -16,7 +17,9 @@ hearth_layer(sim_world FOLDER sim
     world/route.hpp world/served_stream.hpp world/sim_client.hpp world/sim_home.hpp
     world/sim_link.hpp world/sim_relay_engine.hpp world/sim_socket.hpp world/trace.hpp
     world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp world/folder_tree.hpp
+    world/sim_store.hpp
   INTERNAL world/sim_passwords.hpp world/list_keeper.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
+    hearth::event_machines
   PRIVATE fmt::fmt PkgConfig::SODIUM ${CMAKE_DL_LIBS})
 target_precompile_headers(hearth_sim_world REUSE_FROM hearth_actors)

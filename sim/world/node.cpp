@@ -11,6 +11,7 @@
 #include "sim/world/sim_link.hpp"
 #include "sim/world/sim_passwords.hpp"
 #include "sim/world/sim_site.hpp"
+#include "sim/world/sim_store.hpp"
 
 #include <caf/send.hpp>
 
@@ -54,6 +55,7 @@ struct SimNode::Life {
   std::unique_ptr<SimClient> client;
   std::unique_ptr<SimEdge> edge;
   std::unique_ptr<SimSite> site;
+  std::shared_ptr<SimSpool> spool;
   Post<replication::OperatorInput> operators;  ///< Of a directory.
   std::map<std::uint64_t, std::function<void(const replication::OperatorAnswer&)>> orders;
   std::uint64_t order_last = 0;
@@ -140,6 +142,12 @@ void SimNode::start(storage::EventLog* log) {
   auto built = parts_.edge_permit.empty() ? actors(life) : std::vector{edge_actor(life)};
   if (parts_.serves_browsers) {
     built.push_back(site_actor(life));
+  }
+  if (world_.store && is_service(parts_.spec.role)) {
+    const events::Source source{to_text(id()).substr(0, 16), "server", parts_.spec.region};
+    life->spool =
+        std::make_shared<SimSpool>(*world_.store, SpoolHistory{name(), source, &compared_});
+    built.push_back(life->spool->actor());
   }
   for (auto& each : built) {
     each.spawn = [spawn = std::move(each.spawn), weak = std::weak_ptr(life)](
@@ -397,6 +405,9 @@ void SimNode::die(bool power_lost) {
   const auto life = std::move(life_);
   life_ = nullptr;
   life->dead = true;
+  if (life->spool) {
+    life->spool->die();
+  }
   power_lost ? parts_.disk->lose_power() : parts_.disk->crash();
   power_lost ? world_.network->power_lost(parts_.host) : world_.network->process_died(parts_.host);
   caf::anon_send_exit(std::exchange(life->root, nullptr), caf::exit_reason::kill);

@@ -35,6 +35,7 @@ namespace hearth::sim {
 class ListKeeper;
 class SimEdge;
 class SimSite;
+class SimStore;
 
 inline constexpr std::uint16_t control_port = 24372;
 inline constexpr std::uint16_t data_port = 24373;
@@ -63,6 +64,7 @@ struct NodeWorld {
   std::function<void(const std::string& node, const Error& why)> failed;
   /// The newest node list that the servers of `known` hand out to `host`; empty if none answers.
   std::function<Bytes(HostId host, const seal::NodeList& known)> download = {};
+  std::shared_ptr<SimStore> store = {};  ///< With one, servers dump events into it.
 };
 
 struct NodeParts {

@@ -74,6 +74,8 @@ class World final {
   [[nodiscard]] Network& network() { return network_; }
   [[nodiscard]] MessageFilters& filters() { return filters_; }
   [[nodiscard]] Trace& trace() { return trace_; }
+  /// Null unless it is set, which is done before anything boots.
+  [[nodiscard]] std::shared_ptr<SimStore>& store() { return node_world_.store; }
   [[nodiscard]] const drill::Topology& topology() const { return options_.topology; }
   [[nodiscard]] const NodeLimits& limits() const { return options_.limits; }
   [[nodiscard]] std::uint32_t groups() const { return options_.groups; }

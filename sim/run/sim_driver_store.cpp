@@ -1,0 +1,22 @@
+// SimDriver: the faults of the object store.
+
+#include "sim/run/record.hpp"
+#include "sim/run/sim_driver.hpp"
+#include "sim/world/sim_store.hpp"
+
+namespace hearth::sim {
+
+void SimDriver::on(const drill::FailStore& fault, Undo& undo) {
+  if (const auto store = world_.store()) {
+    store->begin_outage(fault.how);
+    undo.emplace_back([store, how = fault.how] { store->end_outage(how); });
+  }
+}
+
+void SimDriver::on(const drill::DamageStore& fault, Undo& /*undo*/) {
+  if (!world_.store() || !world_.store()->damage(fault)) {
+    record_.violate("plan", "world", "the store has too few objects to damage so many");
+  }
+}
+
+}  // namespace hearth::sim
