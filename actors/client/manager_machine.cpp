@@ -377,6 +377,10 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
     return;
   }
   if (page.length < known_.length() || (page.length == known_.length() && known_.is_behind_pin())) {
+    // After a restore no home may have these. If they are taken, the next command succeeds.
+    for (const auto& lost : known_.after(page.length)) {
+      ask(++token_last_, pack(header(), directory::AppendEvent{lost.event, {}}), effects);
+    }
     end_round({ErrorCode::chain_forked, "the directories tell less than was verified before"},
               effects);
     return;

@@ -71,7 +71,7 @@ constexpr CatalogueEntry entries[] = {
      "A share is revoked on one side of a partition and used on the other.", within, ""},
     {29, "blob-store-loss", "One copy of the blobs is lost and another damaged.", within, "blobs"},
     {30, "backup-restore-total-loss", "All directories are destroyed and restored from the export.",
-     beyond, "exports in the simulator"},
+     beyond, ""},
     {31, "key-compromise", "The key of a super-peer is struck from the node list.", within, ""},
     {32, "operator-absent",
      "A region is lost with its disks; the operator comes three weeks later, and not again for two "
@@ -105,6 +105,23 @@ constexpr CatalogueEntry entries[] = {
     {42, "superpeer-slow",
      "A super-peer stays alive, but carries a quarter of what each of its streams needs.", within,
      ""},
+    {43, "dns-failure",
+     "No name resolves for 40 s, and all households lose their connections as it begins.", within,
+     ""},
+    {44, "node-list-wrong",
+     "A node list that omits one region's servers is rolled out, and corrected 40 s later.", within,
+     ""},
+    {45, "node-list-expiry",
+     "Nobody signs a node list for forty days, and then all servers restart.", within, ""},
+    {46, "home-sleep",
+     "The homes sleep for forty days, and wake with an expired certificate and a clock that stood "
+     "still.",
+     within, ""},
+    {47, "home-clock-drift", "Both clocks of the homes run 10 % fast for a minute.", within, ""},
+    {48, "quorum-loss-recovery",
+     "Two of three directories are destroyed while the third lags; the operator makes it the only "
+     "voter.",
+     beyond, ""},
 };
 
 }  // namespace

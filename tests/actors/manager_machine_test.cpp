@@ -326,6 +326,7 @@ TEST_F(ManagerMachineTest, BelievesNoOtherHistoryAndNoShorterOne) {
   wish(ListDevices{});
   tell(ChainBook(owner));
   EXPECT_EQ(outcome(), ErrorCode::chain_forked);
+  EXPECT_EQ(hash_of(appended()), book.head()) << "it hands back what the directory lacks";
   ChainBook evil(owner);
   evil.enrol(second, DeviceKind::manager, owner);
   wish(ListDevices{});
