@@ -77,6 +77,8 @@ RunOutcome made_up_run(const Drill& drill, std::uint64_t seed, MadeUp how, Draw&
   run.rto_from_detection = seconds(std::max(rto_s - 1.5, 0.1));
   run.staleness = seconds(5 + 8 * draw());
   run.sessions_resumed_ratio = 1 - 0.0008 * tail;
+  run.commands_delay = drill.objectives.commands_delay;
+  run.commands_success_ratio = drill.objectives.commands_success_ratio;
   for (const auto& state : drill.steady_state) {
     run.probes.push_back(
         series(state, fault_s, rto_s, static_cast<double>(run.simulated.count()) / 1000, draw));
