@@ -39,6 +39,12 @@ void set_backlog(std::size_t bytes, link::LinkLimits& link) {
 }
 
 void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
+  if (std::count(sim.without.begin(), sim.without.end(), drill::mechanism::link_probes) > 0) {
+    constexpr Millis year = std::chrono::hours(24 * 365);
+    limits.link.probe_period = year;
+    limits.link.client_patience = year;
+    limits.link.directory_patience = year;
+  }
   if (sim.link_credit > 0) {
     limits.link.requests_in_flight = sim.link_credit;
   }
