@@ -4,7 +4,7 @@ hearth_layer(node_socket FOLDER nodes/link
   HEADERS connector.hpp socket.hpp
   INTERNAL address_history.hpp connection_race.hpp
   PUBLIC hearth::node_support
-  PRIVATE Threads::Threads)
+  PRIVATE hearth::machines Threads::Threads)
 
 # The link's wire over TCP: one CAF broker owns all connections of a node.
 hearth_layer(node_link FOLDER nodes/link
