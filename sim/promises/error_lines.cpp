@@ -35,6 +35,8 @@ class ErrorLines final : public Checker {
       case ErrorCode::log_corrupt:
       case ErrorCode::log_lost: return has<drill::RotBits, drill::WipeDisk, drill::KillRegion>();
       case ErrorCode::message_malformed: return has<drill::PoisonEvent>();
+      case ErrorCode::identity_unknown:
+      case ErrorCode::value_invalid: return has<drill::WrongNodeList>();
       default: return false;
     }
   }
