@@ -159,4 +159,5 @@ target_precompile_headers(hearth_actors PRIVATE
 hearth_alone(client/home_session.cpp link/data_preface.cpp replication/quorum_recovery.cpp)
 
 add_subdirectory(edge)
+add_subdirectory(visit)
 add_subdirectory(events)

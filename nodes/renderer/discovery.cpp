@@ -1,6 +1,6 @@
 #include "nodes/renderer/discovery.hpp"
 
-#include "nodes/support/name_match.hpp"
+#include "messages/base/name_match.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -20,7 +20,6 @@ hearth_layer(node_support FOLDER nodes/support
     output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
     health_check.hpp node_list_expiry.hpp
     companion_program.hpp
-    name_match.hpp
   PUBLIC hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)

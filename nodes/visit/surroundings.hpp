@@ -1,8 +1,8 @@
 #pragma once
 // Reads what `VisitPolicy` needs to know from the kernel.
 
+#include "actors/visit/visit_policy.hpp"
 #include "nodes/dlna/lan_interface.hpp"
-#include "nodes/visit/visit_policy.hpp"
 
 #include <string>
 

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "actors/visit/visit_policy.hpp"
 #include "nodes/dlna/media_server.hpp"
 #include "nodes/visit/folder_choice.hpp"
-#include "nodes/visit/visit_policy.hpp"
 #include "nodes/visit/visit_source.hpp"
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-#include "nodes/visit/visit_policy.hpp"
+#include "actors/visit/visit_policy.hpp"
 
 #include <gtest/gtest.h>
 

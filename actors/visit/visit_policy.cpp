@@ -1,7 +1,8 @@
-#include "nodes/visit/visit_policy.hpp"
+#include "actors/visit/visit_policy.hpp"
 
+#include "messages/base/mutant.hpp"
+#include "messages/base/name_match.hpp"
 #include "messages/base/outside_text.hpp"
-#include "nodes/support/name_match.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -34,7 +35,8 @@ VisitPolicy::VisitPolicy(Moment now, Millis length, Network network,
 }
 
 void VisitPolicy::observe_time(Moment now) {
-  if (now.since_boot >= deadline_.since_boot || now.wall >= deadline_.wall) {
+  if ((now.since_boot >= deadline_.since_boot || now.wall >= deadline_.wall) &&
+      !HEARTH_MUTANT("visits-never-expire")) {
     end(EndReason::expired);
   }
   if (now.since_boot - std::exchange(observed_at_, now.since_boot) > suspend_gap) {
@@ -53,7 +55,9 @@ void VisitPolicy::observe_network(const Network& network) {
   }
   if (network.subnet != network_.subnet ||
       (!network.router_mac.empty() && network.router_mac != network_.router_mac)) {
-    end(EndReason::network_changed);
+    if (!HEARTH_MUTANT("visit-the-next-network")) {
+      end(EndReason::network_changed);
+    }
   }
 }
 
@@ -70,7 +74,8 @@ void VisitPolicy::observe_homes(const Result<client::HomesView>& view) {
     const auto still_holds = [&found](const directory::Share& share) {
       return std::ranges::count(found->shares, share) != 0;
     };
-    if (found == listed.end() || !std::ranges::all_of(shares, still_holds)) {
+    if ((found == listed.end() || !std::ranges::all_of(shares, still_holds)) &&
+        !HEARTH_MUTANT("visit-outlives-its-share")) {
       end(EndReason::revoked);
     }
   }
@@ -81,14 +86,14 @@ bool VisitPolicy::admit(const Device& seen) {
   if (device == nullptr || (seen.mac.empty() && !device->mac.empty())) {
     return false;
   }
-  if (!device->mac.empty() && device->mac != seen.mac) {
+  if (!device->mac.empty() && device->mac != seen.mac && !HEARTH_MUTANT("allow-by-address-alone")) {
     *device = Device{seen.address};
   }
   device->mac = seen.mac;
   if (device->name.empty()) {
     rename(seen.address, seen.name);
   }
-  return device->is_allowed;
+  return device->is_allowed || HEARTH_MUTANT("admit-every-device");
 }
 
 Result<void> VisitPolicy::allow(const std::string& address) {
