@@ -1,6 +1,7 @@
 #include "actors/directory/presence_table.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 
@@ -10,7 +11,8 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
                                              Instant now) {
   auto& entry = *super_peers_.try_emplace(super_peer).first;
   auto& known = entry.second;
-  if (report.epoch < known.epoch) {
+  if (report.epoch < known.epoch || (HEARTH_MUTANT("prefer-the-first-epoch") && known.epoch != 0 &&
+                                     report.epoch != known.epoch)) {
     return Outcome::stale;
   }
   if (report.epoch > known.epoch) {
