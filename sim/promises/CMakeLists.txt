@@ -21,7 +21,8 @@ hearth_layer(sim_promises FOLDER sim
     promises/share_record.hpp
     promises/entitlements.hpp promises/fault_reach.hpp promises/grant_record.hpp
     promises/home_contact.hpp promises/quotas.hpp promises/shelf.hpp
-  INTERNAL promises/checkers.hpp promises/group_copy.hpp
+    promises/group_copy.hpp
+  INTERNAL promises/checkers.hpp
   PUBLIC hearth::sim_world hearth::sim_check
   PRIVATE fmt::fmt)
 target_precompile_headers(hearth_sim_promises REUSE_FROM hearth_actors)

@@ -1,8 +1,9 @@
 // P3: only devices of the household, and of those it shares with, get bytes, and not for long what
 // has ended, be it a device's time in its account, a share, or an account. Nobody comes in by a
-// code that was used.
+// code that was used, and nobody does what only a manager may.
 
 #include "sim/promises/checkers.hpp"
+#include "sim/promises/entitlements.hpp"
 
 #include <algorithm>
 
@@ -25,6 +26,18 @@ class Admission final : public Checker {
     judge(start.client, start.home, "bytes");
   }
 
+  void command_sent(const NodeId& /*client*/, const client::AccountCommand& command) override {
+    scene_.entitlements().sent(command);
+  }
+  void command_answered(const NodeId& client, const client::AccountAnswer& answer) override {
+    scene_.entitlements().answered(client, answer);
+    if (answer.id >= forbidden_commands_from && answer.answer) {
+      violate(scene_.name_of(client), "was granted a request that it has no right to make");
+    }
+  }
+  void node_died(const NodeId& node) override { scene_.entitlements().node_died(node); }
+  void second_passed() override { scene_.entitlements().look(); }
+
   void finished() override {
     if (const auto& code = scene_.accounts.reopened(); !code.empty()) {
       violate("accounts", "the code " + code + " was used, and opened again");
@@ -32,18 +45,10 @@ class Admission final : public Checker {
   }
 
  private:
-  void judge(const NodeId& client, const NodeId& home, const std::string& what) {
-    if (!scene_.are_of_one_household(client, home) && !scene_.is_shared(client, home)) {
-      violate(scene_.name_of(client), "got " + what + " of a home of another household");
-    }
-    const auto revoked = scene_.accounts.revoked_since(client);
-    if (revoked && scene_.now() > scene_.bound_after(*revoked)) {
-      violate(scene_.name_of(client), "is revoked and still gets " + what);
-    }
-    const auto closed = std::min(scene_.closed_at(client), scene_.closed_at(home));
-    if (closed != Instant::max() && scene_.now() > scene_.bound_after(closed)) {
-      violate(scene_.name_of(client), "gets " + what + " of " + scene_.name_of(home) +
-                                          ", and an account of theirs is closed");
+  void judge(const NodeId& client, const NodeId& home, const char* what) {
+    if (const auto refusal = scene_.entitlements().of(client, home).refusal; !refusal.empty()) {
+      violate(scene_.name_of(client),
+              std::string("gets ") + what + " of " + scene_.name_of(home) + ", but " + refusal);
     }
   }
 };

@@ -13,10 +13,12 @@ class Content final : public Checker {
   [[nodiscard]] std::string_view promise() const override { return "P5"; }
 
   void media_changed(SimNode& home) override {
-    for (const auto& [path, file] : home.media().files()) {
-      const auto id = home::item_id_of(Media::folder, path);
-      content_by_version_[home::item_version_of(id, file.size, file.mtime_ns, file.inode)] = {
-          file.inode, file.size};
+    for (const auto& root : home.media().roots()) {
+      for (const auto& file : home.media().files_in(root)) {
+        const auto id = home::item_id_of(root, file.path);
+        content_by_version_[home::item_version_of(id, file.size, file.mtime_ns, file.inode)] = {
+            file.inode, file.size};
+      }
     }
   }
 

@@ -140,10 +140,14 @@ class Metering final : public Checker {
     }
   }
 
-  static MovedByHome moved_by(const Book& book) {
+  /// For clients, or else for browsers through the edge.
+  MovedByHome moved_by(const Book& book, bool for_browsers = false) {
+    const auto* edge = scene_.world().find("edge");
     MovedByHome all;
     for (const auto& [parties, moved] : book.node->moved()) {
-      add_moved(moved, all[parties.second]);
+      if ((edge != nullptr && parties.first == edge->host()) == for_browsers) {
+        add_moved(moved, all[parties.second]);
+      }
     }
     return all;
   }
@@ -191,6 +195,9 @@ class Metering final : public Checker {
     for (const auto* home : household.homes) {
       for (const auto& book : books_) {
         add_moved(moved_at(moved_by(book), home->host()), moved);
+        if (scene_.homes_with_logins.contains(home->id())) {  // A connection may end unvouched.
+          add_moved(moved_at(moved_by(book, true), home->host()), moved);
+        }
         add_moved(moved_at(book.samples.front(), home->host()), due);
         add_moved(moved_at(book.lost, home->host()), lost);
       }

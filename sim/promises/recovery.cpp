@@ -1,6 +1,7 @@
 // P6: 30 s after the faults' end every home is reachable and streams go on.
 
 #include "sim/promises/checkers.hpp"
+#include "sim/promises/quotas.hpp"
 
 #include <fmt/format.h>
 #include <map>
@@ -51,7 +52,8 @@ class Recovery final : public Checker {
     return scene_.healed_at && at >= *scene_.healed_at + recovery_bound;
   }
   [[nodiscard]] bool may_reach(const NodeId& client, const NodeId& home) const {
-    return scene_.are_of_one_household(client, home) && !scene_.is_revoked(client);
+    return scene_.are_of_one_household(client, home) && !scene_.is_revoked(client) &&
+           !may_be_over_quota(scene_, home);
   }
 
   /// When a client last got a page of a home: one that is full serves others meanwhile.

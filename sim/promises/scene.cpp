@@ -1,8 +1,14 @@
 #include "sim/promises/scene.hpp"
 
+#include "sim/promises/entitlements.hpp"
+
 #include <algorithm>
 
 namespace hearth::sim {
+
+Scene::Scene(World& world) : world_(world), entitlements_(std::make_unique<Entitlements>(*this)) {}
+
+Scene::~Scene() = default;
 
 std::string Scene::name_of(const NodeId& id) const {
   const auto* node = world_.find(id);
@@ -24,18 +30,6 @@ Instant Scene::bound_after(Instant ended) const {
 
 const NodeId& Scene::founder_of(const NodeId& node) const {
   return world_.household_of(*world_.find(node)).founder;
-}
-
-/// With either account what they share ends.
-bool Scene::is_shared(const NodeId& client, const NodeId& home,
-                      const std::optional<FolderId>& folder) const {
-  const auto account = shares.account_of(founder_of(client));
-  const auto shared = account ? shares.shared_until(*account, home, folder) : std::nullopt;
-  if (!shared) {
-    return false;
-  }
-  const auto until = std::min({*shared, closed_at(client), closed_at(home)});
-  return until == Instant::max() || now() <= bound_after(until);
 }
 
 bool Scene::is_revoked(const NodeId& client) const {

@@ -1,7 +1,5 @@
 #include "sim/promises/share_record.hpp"
 
-#include "sim/world/clock.hpp"
-
 #include <range/v3/algorithm/find.hpp>
 
 #include <algorithm>
@@ -15,11 +13,6 @@ template <class Wish>
 const Wish* wished(const client::AccountCommand& command) {
   const auto* wish = std::get_if<client::Wish>(&command.request);
   return wish == nullptr ? nullptr : std::get_if<Wish>(wish);
-}
-
-Instant end_of(const directory::ShareGranted& share) {
-  return share.expires_ms == 0 ? Instant::max()
-                               : Instant(WallTime(Millis(share.expires_ms)) - SimClock::beginning);
 }
 
 }  // namespace
@@ -77,20 +70,6 @@ void ShareRecord::granted(const Sent& sent, const client::AccountReply& reply, I
 std::optional<AccountId> ShareRecord::account_of(const NodeId& founder) const {
   const auto found = account_by_founder_.find(founder);
   return found == account_by_founder_.end() ? std::nullopt : std::optional(found->second);
-}
-
-std::optional<Instant> ShareRecord::shared_until(const AccountId& grantee, const NodeId& home,
-                                                 const std::optional<FolderId>& folder) const {
-  std::optional<Instant> until;
-  for (const auto& kept : kept_) {
-    const auto& share = kept.granted;
-    const bool has_it = !folder || share.folder.is_zero() || share.folder == *folder;
-    if (share.home == home && share.grantee == grantee && has_it) {
-      const auto end = std::min(end_of(share), kept.revoked_at.value_or(Instant::max()));
-      until = std::max(until.value_or(end), end);
-    }
-  }
-  return until;
 }
 
 /// Of what was acknowledged before the list was asked for. The same share, wished again, has one

@@ -28,11 +28,6 @@ class ShareRecord final {
 
   [[nodiscard]] std::optional<AccountId> account_of(const NodeId& founder) const;
   [[nodiscard]] const std::vector<Kept>& all() const { return kept_; }
-  /// When the last share ends, or has ended, by which `grantee` may see `folder` of `home`;
-  /// nothing: none was ever asked for. `folder` nothing: any. A share that nobody has revoked ends
-  /// when it expires, or at the end of time.
-  [[nodiscard]] std::optional<Instant> shared_until(const AccountId& grantee, const NodeId& home,
-                                                    const std::optional<FolderId>& folder) const;
   /// Shares that were acknowledged and are not in a list, or the other way round; empty: none.
   [[nodiscard]] const std::string& lost() const { return lost_; }
 

@@ -2,13 +2,17 @@
 hearth_layer(sim_run FOLDER sim
   SOURCES run/aftermath.cpp run/drill_run.cpp run/liar.cpp run/record.cpp
     run/sim_driver.cpp run/sim_driver_links.cpp run/town.cpp
-    run/town_shares.cpp run/town_feuds.cpp
+    run/town_feuds.cpp
     run/town_profiles.cpp run/town_probes.cpp run/idle_workload.cpp
     run/loss_ledger.cpp run/recovery_operator.cpp run/sim_driver_disasters.cpp
     run/sim_driver_store.cpp
+    run/access_workloads.cpp run/browser_workload.cpp run/grant_workload.cpp run/people.cpp
+    run/share_workload.cpp run/ticket_trials.cpp run/visit_workload.cpp
   HEADERS run/aftermath.hpp run/drill_run.hpp run/liar.hpp run/record.hpp
     run/sim_driver.hpp run/town.hpp run/idle_workload.hpp
     run/loss_ledger.hpp run/recovery_operator.hpp
+    run/access_workloads.hpp run/browser_workload.hpp run/grant_workload.hpp run/people.hpp
+    run/share_workload.hpp run/ticket_trials.hpp run/visit_workload.hpp
   PUBLIC hearth::sim_promises
-  PRIVATE fmt::fmt)
+  PRIVATE hearth::visit_policy fmt::fmt)
 target_precompile_headers(hearth_sim_run REUSE_FROM hearth_actors)

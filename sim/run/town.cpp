@@ -1,5 +1,7 @@
 #include "sim/run/town.hpp"
 
+#include "sim/run/access_workloads.hpp"
+
 #include <algorithm>
 #include <cmath>
 #include <fmt/format.h>
@@ -13,7 +15,8 @@ using namespace std::chrono_literals;
 
 constexpr double bytes_per_mbit = 125'000;
 constexpr Millis look_after_streams{1000};
-constexpr Millis strokes_within{5000};  ///< Of fate: what befalls accounts.
+constexpr Millis strokes_within{5000};        ///< Of fate: what befalls accounts.
+constexpr Millis films_begin_within{12'000};  ///< Also those of guests.
 constexpr double quiet_rate_mbit = 0.1;
 /// One page in so many is asked of a home of another household.
 constexpr std::uint64_t pages_to_a_prying_one = 16;
@@ -200,12 +203,17 @@ void Town::begin(const drill::Workload& workload) {
   every(workload.browse_per_s, [this] { browse(); });
   every(workload.commands_per_s, [this] { manage(); });
   every(workload.rescans_per_s, [this] { rescan(); });
-  begin_access(workload);
+  access_ = std::make_shared<AccessWorkloads>(*this, workload, managers_);
+  every(workload.share_changes_per_s, [this] { access_->shares.act(); });
+  every(workload.grant_changes_per_s, [this] { access_->grants.act(); });
+  every(workload.browsers_per_s, [this] { access_->browsers.connect(); });
   every(workload.profile_changes_per_s, [this] { change_profile(); });
-  const auto strike = [this](std::uint32_t times, const std::function<void(std::uint32_t)>& act) {
+  const auto lead = workload.films > 0 ? films_begin_within : Millis{0};
+  const auto strike = [this, lead](std::uint32_t times,
+                                   const std::function<void(std::uint32_t)>& act) {
     for (std::uint32_t i = 0; i < times; ++i) {
       const auto wait = random_.below(static_cast<std::uint64_t>(strokes_within.count()));
-      world_.engine().befall(Millis(wait), [act, i] { act(i); });
+      world_.engine().befall(lead + Millis(wait), [act, i] { act(i); });
     }
   };
   strike(workload.revocations, [this](std::uint32_t) { revoke(); });
@@ -222,6 +230,9 @@ void Town::begin(const drill::Workload& workload) {
 
 void Town::stop() {
   going_.reset();
+  if (access_) {
+    access_->stop();
+  }
 }
 
 /// Poisson: people do not take turns.

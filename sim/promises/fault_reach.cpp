@@ -1,0 +1,95 @@
+#include "sim/promises/fault_reach.hpp"
+
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+namespace hearth::sim {
+
+namespace {
+
+/// Longer than the time between two looks, so that no fault passes unseen.
+constexpr Millis fault_lingers{2000};
+
+template <class Action, class... Kinds>
+constexpr bool is_one_of = (std::is_same_v<Action, Kinds> || ...);
+
+/// These show in the world's state, or do not come between homes and directories.
+template <class Action>
+constexpr bool is_plain_fault =
+    is_one_of<Action, drill::KillProcess, drill::RestartProcess, drill::KillRegion,
+              drill::RestoreRegion, drill::DrainRegion, drill::PartitionLinks, drill::TamperSplice,
+              drill::HotItem, drill::LeapInTime, drill::HealAll>;
+
+bool is_among(const std::set<std::string>& names, const SimNode& node) {
+  return names.empty() || names.contains(node.name());
+}
+
+}  // namespace
+
+FaultReach::Names FaultReach::names_of(const drill::NodeChoice& choice) const {
+  Names names;
+  for (const auto& node : drill::candidates(choice, scene_.world().topology())) {
+    names.insert(node.name);
+  }
+  return names;
+}
+
+void FaultReach::read_plan() {
+  for (; faults_read_ < scene_.method.size(); ++faults_read_) {
+    const auto& fault = scene_.method[faults_read_];
+    Reach reach{.from = fault.at};
+    if (fault.lasts > Millis{0}) {
+      reach.until = fault.at + fault.every * (fault.times - 1) + fault.lasts;
+    }
+    const auto add = [&]<class Action>(const Action& action) {
+      if constexpr (requires { action.links.from; }) {
+        reach.nodes = names_of(action.links.from);
+        reach.peers = names_of(action.links.to);
+      } else if constexpr (is_one_of<Action, drill::LieToHomes>) {
+        // A home cannot tell that a directory withholds events, so an honest one does not help it.
+      } else if constexpr (requires { action.nodes.names; }) {
+        reach.nodes = names_of(action.nodes);
+      }
+      if (!is_plain_fault<Action>) {
+        reaches_.push_back(reach);
+      }
+    };
+    std::visit(add, fault.action);
+  }
+}
+
+void FaultReach::look() {
+  read_plan();
+  if (!first_healed_at_) {
+    first_healed_at_ = scene_.healed_at;
+  }
+  const auto now = scene_.now();
+  const bool is_over = first_healed_at_ && now > *first_healed_at_ + fault_lingers;
+  for (auto& reach : reaches_) {
+    reach.is_active = !is_over && now + fault_lingers >= scene_.zero + reach.from &&
+                      (!reach.until || now <= scene_.zero + *reach.until + fault_lingers);
+    has_been_plain_ = has_been_plain_ && !reach.is_active;
+  }
+}
+
+bool FaultReach::may_be_hindered(const SimNode& node) const {
+  return std::ranges::any_of(reaches_, [&node](const Reach& reach) {
+    return reach.is_active && !reach.peers && is_among(reach.nodes, node);
+  });
+}
+
+bool FaultReach::is_clear(const SimNode& one, const SimNode& other) const {
+  const auto is_between = [&](const Reach& reach) {
+    return reach.is_active && reach.peers &&
+           ((is_among(reach.nodes, one) && is_among(*reach.peers, other)) ||
+            (is_among(reach.nodes, other) && is_among(*reach.peers, one)));
+  };
+  if (!one.up() || !other.up() || may_be_hindered(one) || may_be_hindered(other)) {
+    return false;
+  }
+  return &one == &other || (scene_.world().network().is_way_open(one.host(), other.host()) &&
+                            std::ranges::none_of(reaches_, is_between));
+}
+
+}  // namespace hearth::sim
