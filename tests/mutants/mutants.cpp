@@ -103,6 +103,92 @@ std::vector<Mutant> of_accounts() {
   };
 }
 
+std::vector<Mutant> of_scopes() {
+  return {
+      {"share-by-prefix", "P13", "sharing", "a share of \"Album\" covers \"Album 2\" as well"},
+      {"share-every-media-folder", "P13", "sharing",
+       "a share covers the same path in every media folder"},
+      {"browse-past-the-share", "P13", "sharing", "a guest browses the whole library"},
+      {"show-past-the-share", "P13", "sharing", "a guest is shown whatever it has the id of"},
+      {"narrow-past-the-share", "P13", "sharing",
+       "a guest narrows its view to a folder that is not shared"},
+      {"tell-the-parent", "P13", "sharing", "a shared folder names the folder that it is in"},
+      {"name-the-folders-above", "P13", "sharing",
+       "a guest is told the whole path of a shared folder"},
+      {"cover-past-the-share", "P13", "sharing", "a track shows a cover from outside the share"},
+      {"let-guests-scan", "P13", "sharing", "a guest of the whole home may do what its owner may"},
+      {"take-a-guest-for-the-owner", "P13", "sharing", "guests have the owner's playlists"},
+      {"keep-a-revoked-share", "P13", "sharing",
+       "a revoked share stays while its guests have another"},
+      {"link-opens-every-file", "P13", "grants", "a link to a file opens every other file too"},
+      {"ignore-the-narrowing", "P13", "visits",
+       "a home shows a visit more than the chosen folders"},
+      {"admit-every-device", "P13", "visits", "a visit serves devices that nobody has allowed"},
+      {"allow-by-address-alone", "P13", "visits",
+       "an allowance passes to the next holder of an IP address"},
+      {"visits-never-expire", "P13", "visits", "a visit does not look at the time"},
+      {"visit-the-next-network", "P13", "visits", "a visit goes on in another LAN"},
+      {"visit-outlives-its-share", "P13", "visits", "a visit goes on when its share is revoked"},
+  };
+}
+
+std::vector<Mutant> of_admission() {
+  return {
+      {"keep-a-revoked-stream", "P3", "stolen-in-a-film",
+       "a home lets a revoked device's stream run on"},
+      {"ask-after-guests-once", "P3", "stolen-in-a-film",
+       "a home never looks at a guest's account again"},
+      {"stay-with-one-directory", "P3", "leaderless-neighbour",
+       "a home goes on asking a directory that has no leader"},
+      {"grace-never-ends", "P3", "offline-grace", "an isolated home serves for ever"},
+      {"keep-streams-past-the-grace", "P3", "offline-grace",
+       "streams go on when the offline grace is over"},
+      {"halve-the-grace", "P7", "offline-grace", "an isolated home gives up too early"},
+      {"let-players-manage", "P3", "sharing", "every device may enrol others"},
+      {"take-anothers-ticket", "P3", "sharing", "a super-peer does not look at whose ticket it is"},
+      {"take-a-ticket-for-any-home", "P3", "sharing", "a ticket for one home is good for all"},
+      {"take-a-ticket-for-any-relay", "P3", "sharing",
+       "a ticket for one super-peer is good at all"},
+      {"take-a-ticket-unverified", "P3", "sharing", "a ticket's signature is not checked"},
+      {"trust-any-ticket-issuer", "P3", "sharing", "a super-peer may issue tickets"},
+      {"links-never-expire", "P3", "grants", "links and invitations last for ever"},
+      {"logins-never-expire", "P3", "idle-logins", "a login that nobody uses lasts for ever"},
+      {"keep-a-revoked-grant", "P3", "grants", "a grant's revocation is acknowledged and not made"},
+      {"revoke-anothers-grant", "P3", "grants", "a guest may revoke the owner's grants"},
+      {"redeem-an-invitation-twice", "P3", "grants", "an invitation stays when it was used"},
+      {"compare-a-secret-in-part", "P3", "grants", "the beginning of a secret is enough"},
+      {"list-every-secret", "P3", "grants", "a list of logins has their secrets"},
+      {"let-guests-make-links", "P3", "grants", "a guest may make a link"},
+      {"let-apps-manage-grants", "P3", "grants", "an app password may do what a login may"},
+      {"take-a-link-for-a-login", "P3", "grants", "a link acts for the account that made it"},
+      {"grant-outlives-its-device", "P3", "grants", "a grant holds when its device is revoked"},
+      {"grant-outlives-the-grace", "P3", "offline-grace",
+       "a grant holds when the offline grace is over"},
+      {"forget-grants-at-a-restart", "P1", "grants", "a home that starts does not read its grants"},
+  };
+}
+
+std::vector<Mutant> of_limits() {
+  return {
+      {"stream-beyond-the-quota", "P9", "quota", "super-peers do not look at the quota"},
+      {"issue-tickets-beyond-the-quota", "P9", "quota", "directories do not look at the quota"},
+      {"use-up-every-quota", "P9", "quota",
+       "a super-peer takes every answer to a bill for a refusal"},
+      {"keep-bills-in-memory", "P9", "usage", "a super-peer writes its bills only when it stops"},
+      {"charge-for-strangers", "P9", "browsers", "browsers without a credential are charged for"},
+      {"turn-the-edge-away", "P6", "browsers", "super-peers take no browsers from an edge"},
+      {"never-renew-the-list", "P6", "browsers", "directories let a delegated node list expire"},
+      {"pause-before-resuming", objectives, "relay-killed", "a broken stream waits before it goes on"},
+      {"wait-for-a-silent-relay", objectives, "relay-silent", "a stream takes long to notice that nothing comes"},
+      {"read-nothing-ahead", objectives, "relay-silent", "a player has no bytes in reserve"},
+      {"resume-another-version", "P5", "rewritten-files", "a stream goes on in a file that was rewritten"},
+      {"play-a-false-frame", "P5", "replaying-relay", "a frame that does not authenticate is played"},
+      {"unshare-in-memory", "P1", "sharing", "a share's revocation is never written"},
+      {"prefer-the-first-epoch", "P8", "relay-restarts",
+       "directories ignore a super-peer that has started again"},
+  };
+}
+
 std::vector<Mutant> of_replication() {
   return {
       {"vote-twice-in-a-term", "Raft", raft_swarm, "a replica votes for whoever asks"},
@@ -141,12 +227,25 @@ std::vector<Mutant> of_replication() {
   };
 }
 
+std::vector<Mutant> of_the_event_dump() {
+  return {
+      {"take-a-failed-put-for-stored", "P11", "store",
+       "the spool drops events whose put has failed"},
+      {"stop-when-the-store-fails", "P11", "store", "a failed put stops the server"},
+      {"trust-a-damaged-object", "P11", "store", "a reader does not check an object's hash"},
+      {"regroup-after-a-restart", "P12", "store",
+       "events whose put has an unknown outcome go into another object"},
+      {"spool-without-bound", "P12", "store", "a full spool accepts more"},
+  };
+}
+
 }  // namespace
 
 const std::vector<Mutant>& all() {
   static const auto mutants = [] {
     auto all = of_actors_and_links();
-    for (const auto& more : {of_accounts(), of_replication()}) {
+    for (const auto& more : {of_accounts(), of_scopes(), of_admission(), of_limits(),
+                             of_replication(), of_the_event_dump()}) {
       all.insert(all.end(), more.begin(), more.end());
     }
     return all;

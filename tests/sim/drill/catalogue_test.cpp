@@ -74,8 +74,9 @@ TEST(DrillCatalogue, ComesBackFromItsOwnWriter) {
 }
 
 TEST(DrillCatalogue, TellsWhatADrillWaitsFor) {
-  EXPECT_EQ(load_drill("blob-store-loss", shipped()).error(),
-            (Error{ErrorCode::not_found, "blob-store-loss cannot run yet: it waits for blobs"}));
+  EXPECT_EQ(load_drill("upgrade-rollback", shipped()).error(),
+            (Error{ErrorCode::not_found,
+                   "upgrade-rollback cannot run yet: it waits for a second released version"}));
 }
 
 TEST(DrillCatalogue, NamesTheDrillThatWasMeant) {
