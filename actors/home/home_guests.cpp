@@ -38,6 +38,9 @@ void HomeMachine::review_guests(Instant now, HomeEffects& effects) {
     const auto found = shares.find(grantee);
     const bool is_live = found != shares.end() && now - followed.heard < config_.offline_grace;
     auto live = is_live ? found->second : std::vector<directory::Share>{};
+    if (HEARTH_MUTANT("keep-a-revoked-share") && live.size() < followed.shares.size()) {
+      continue;
+    }
     if (live != std::exchange(followed.shares, live)) {
       cut_guests(grantee, now, effects);
     }
@@ -105,6 +108,7 @@ void HomeMachine::ask_grantees(const NodeId& directory, Instant now, HomeEffects
     }
     ++under_way;
     followed.asked = now;
+    followed.directory = directory;
     followed.due = now + guests_period;
     followed.token = ++token_last_;
     effects.asks.push_back(
@@ -133,12 +137,15 @@ bool HomeMachine::take_grantee(const Answered& input, Instant now, HomeEffects& 
     const bool is_closed = fresh.error().code == ErrorCode::account_closed;  // it has no devices
     HEARTH_PROBE(page.ok() && !is_closed, "home: a guest's account tells another history");
     followed.due = is_closed ? now + guests_period : followed.due;
+    if (!page) {
+      turn_from(followed.directory);
+    }
     wake_within(guests_retry, now, effects);
     return true;
   }
   if (page.value().length >= trust_.length_of(grantee)) {
     followed.heard = now;
-    followed.due = now + guests_period;
+    followed.due = HEARTH_MUTANT("ask-after-guests-once") ? Instant::max() : now + guests_period;
   }
   const auto length = page.value().length;
   const auto account = grantee;

@@ -348,9 +348,12 @@ Result<Envelope> HomeMachine::on_dial(const Asker& asker, const Header& header,
 }
 
 void HomeMachine::ask_directory(Instant now, HomeEffects& effects) {
-  const auto up = std::find_if(directories_.begin(), directories_.end(),
-                               [&](const auto& id) { return directories_up_.contains(id); });
-  if (up == directories_.end()) {
+  const NodeId* up = nullptr;
+  for (std::size_t i = 0; up == nullptr && i < directories_.size(); ++i) {
+    const auto& id = directories_[(directory_turn_ + i) % directories_.size()];
+    up = directories_up_.contains(id) ? &id : nullptr;
+  }
+  if (up == nullptr) {
     return;
   }
   const auto header = header_to(*up, "accounts");
@@ -381,6 +384,9 @@ HomeEffects HomeMachine::step(const Answered& input, Instant now) {
     if (taken && (taken.mapped().purpose == Purpose::certificate ||
                   taken.mapped().purpose == Purpose::devices)) {
       ask_later(taken.mapped().purpose, now);
+      if (kind_of(input.answer.error().code) == ErrorKind::transient) {
+        turn_from(taken.mapped().to);
+      }
     }
     if (taken && taken.mapped().purpose == Purpose::attachment) {
       on_refused(taken.mapped().to, input.answer.error().code, now, effects);
@@ -411,6 +417,14 @@ HomeEffects HomeMachine::step(const Answered& input, Instant now) {
     }
   }
   return effects;
+}
+
+/// A directory that is connected may be cut off from its leaders, and then tells of no revocation.
+void HomeMachine::turn_from(const NodeId& directory) {
+  const auto failed = std::find(directories_.begin(), directories_.end(), directory);
+  if (failed != directories_.end() && !HEARTH_MUTANT("stay-with-one-directory")) {
+    directory_turn_ = static_cast<std::size_t>(failed - directories_.begin()) + 1;
+  }
 }
 
 /// Ten thousand homes that nobody has enrolled yet must not keep a directory busy.
