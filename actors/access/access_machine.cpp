@@ -5,6 +5,7 @@
 #include "actors/access/grant_rules.hpp"
 #include "actors/access/login_requests.hpp"
 #include "actors/directory/guess_limit.hpp"
+#include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 
 #include <utility>
@@ -76,7 +77,9 @@ class AccessMachine::Impl {
       return step.caller.is_home();
     }
     const auto* asking = log_.find(step.caller.grant);
-    return step.caller.grant.is_zero() || (asking != nullptr && asking->kind == GrantKind::login);
+    return step.caller.grant.is_zero() ||
+           (asking != nullptr &&
+            (asking->kind == GrantKind::login || HEARTH_MUTANT("let-apps-manage-grants")));
   }
 
   Result<Grants> decide(const AccessStep& step) {
@@ -110,7 +113,9 @@ class AccessMachine::Impl {
     auto grants = log_.of(step.caller.account, step.question.grant_kind);
     std::erase_if(grants, [&](const Grant& each) { return has_expired(each, step.context.time); });
     for (auto& grant : grants) {
-      grant.secret = grant.kind == GrantKind::link ? key_.secret_of(grant) : "";
+      grant.secret = grant.kind == GrantKind::link || HEARTH_MUTANT("list-every-secret")
+                         ? key_.secret_of(grant)
+                         : "";
     }
     return grants;
   }
@@ -138,7 +143,8 @@ class AccessMachine::Impl {
       grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
       return {};
     }
-    if (grant.kind != GrantKind::link || !grant.account.is_zero()) {
+    if (grant.kind != GrantKind::link ||
+        (!grant.account.is_zero() && !HEARTH_MUTANT("let-guests-make-links"))) {
       return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
     }
     if (question.lifetime_s != 0) {
@@ -182,12 +188,15 @@ class AccessMachine::Impl {
 
   Result<Grant> revoke(const AccessStep& step) {
     const auto* found = log_.find(step.question.grant);
-    if (found == nullptr || found->account != step.caller.account ||
+    if (found == nullptr ||
+        (found->account != step.caller.account && !HEARTH_MUTANT("revoke-anothers-grant")) ||
         found->kind != step.question.grant_kind) {
       return Error{ErrorCode::not_found, ""};
     }
     auto grant = *found;
-    step.appends.push_back(log_.record({{}, {grant.id}}));
+    if (!HEARTH_MUTANT("keep-a-revoked-grant")) {
+      step.appends.push_back(log_.record({{}, {grant.id}}));
+    }
     return grant;
   }
 
@@ -229,7 +238,10 @@ class AccessMachine::Impl {
     const auto& from = invitation.value();
     auto login = draft(GrantKind::login, {from.account, from.device}, step);
     const auto named = give_name(step.question.name, login);
-    const auto added = named ? add(login, step, {from.id}) : named.error();
+    const auto added =
+        named
+            ? add(login, step, {HEARTH_MUTANT("redeem-an-invitation-twice") ? GrantId{} : from.id})
+            : named.error();
     return added ? with_secret(added.value()) : added;
   }
 
@@ -300,7 +312,7 @@ AccessMachine& AccessMachine::operator=(AccessMachine&& other) noexcept = defaul
 AccessMachine::~AccessMachine() = default;
 
 Result<void> AccessMachine::recover(const storage::LogReader& log) {
-  return impl_->log().recover(log);
+  return HEARTH_MUTANT("forget-grants-at-a-restart") ? Result<void>() : impl_->log().recover(log);
 }
 
 void AccessMachine::set_public_url(std::string url) {

@@ -1,6 +1,7 @@
 #include "actors/access/grant_rules.hpp"
 
 #include "messages/base/limits.hpp"
+#include "messages/base/mutant.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
@@ -18,9 +19,11 @@ std::size_t grants_max(GrantKind kind) {
 bool has_expired(const Grant& grant, WallTime time) {
   const auto now_ms = time.time_since_epoch().count();
   if (grant.kind == GrantKind::login) {
-    return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
+    return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count() &&
+           !HEARTH_MUTANT("logins-never-expire");
   }
-  return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;
+  return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms &&
+         !HEARTH_MUTANT("links-never-expire");
 }
 
 Result<void> point_at(const Item& item, Grant& link) {

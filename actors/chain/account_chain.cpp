@@ -76,6 +76,9 @@ bool AccountChain::may_sign(const Member& member) const {
 
 Result<void> AccountChain::require_manager(const NodeId& device) const {
   const auto found = ranges::find(members_, device, &Member::id);
+  if (HEARTH_MUTANT("let-players-manage") && found != members_.end()) {
+    return {};
+  }
   if (found == members_.end() || found->device.kind != DeviceKind::manager) {
     return Error{ErrorCode::not_allowed, "only a manager device of the account may do this"};
   }

@@ -143,7 +143,8 @@ Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
   if (final || header.offset != request.offset || end > header.size || end < request.offset) {
     return Error{ErrorCode::message_malformed, "the stream's header does not fit its request"};
   }
-  if (!request.version.is_zero() && header.version != request.version) {
+  if (!request.version.is_zero() && header.version != request.version &&
+      !HEARTH_MUTANT("resume-another-version")) {
     refused_ = true;
     HEARTH_PROBE(true, "client: the home has another version");
     return Error{ErrorCode::item_changed, "the home sends another version of the file"};
@@ -190,7 +191,9 @@ void StreamReceiverMachine::take(const MediaTaken& input, Instant now, ReceiverE
 
 void StreamReceiverMachine::grant(Instant now, ReceiverEffects& effects) {
   // A consumer that has shown to take much may have much in flight.
-  const auto window = std::clamp(taken_, credit_min, credit_max);
+  const auto window = HEARTH_MUTANT("read-nothing-ahead")
+                          ? credit_min / 8
+                          : std::clamp(taken_, credit_min, credit_max);
   const auto wanted = std::min(taken_ + window, total_);
   if (wanted <= granted_ || (wanted != total_ && wanted - granted_ < window / 4)) {
     return;
@@ -212,7 +215,8 @@ void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
     HEARTH_PROBE(true, "client: a stream does not begin in time");
     fail({ErrorCode::timed_out, "the stream did not begin in time"}, true, effects);
   } else if ((opening ? home_is_opening_ : owed()) &&
-             now - heard_at_ >= limits::stream_silence_max) {
+             now - heard_at_ >=
+                 limits::stream_silence_max * (HEARTH_MUTANT("wait-for-a-silent-relay") ? 10 : 1)) {
     HEARTH_PROBE(true, "client: a stream falls silent");
     fail({ErrorCode::timed_out, "the stream fell silent"}, true, effects);
   } else if (!opening && owed()) {

@@ -180,6 +180,7 @@ void AccountGroup::take(HeldAccount& held, const RecordedEvent& event, const Rea
   const bool is_forgotten =
       (HEARTH_MUTANT("revoke-in-memory") && std::holds_alternative<DeviceRevoked>(action)) ||
       (HEARTH_MUTANT("rename-in-memory") && std::holds_alternative<DeviceRenamed>(action)) ||
+      (HEARTH_MUTANT("unshare-in-memory") && std::holds_alternative<ShareRevoked>(action)) ||
       (HEARTH_MUTANT("close-in-memory") && is_closing);
   if (!is_forgotten) {
     if (is_closing) {

@@ -15,7 +15,8 @@
 namespace hearth::home {
 
 bool HomeMachine::has_heard(Instant now) const {
-  return now - devices_heard_ < config_.offline_grace;
+  const auto grace = config_.offline_grace / (HEARTH_MUTANT("halve-the-grace") ? 2 : 1);
+  return now - devices_heard_ < grace || HEARTH_MUTANT("grace-never-ends");
 }
 
 bool HomeMachine::is_trusted(const PublicKeys& keys, Instant now) const {
@@ -106,7 +107,9 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
       effects.stop = applied.error();  // it was verified a moment ago
       return;
     }
-    end_streams(before, trust_.devices(), effects);
+    if (!HEARTH_MUTANT("keep-a-revoked-stream")) {
+      end_streams(before, trust_.devices(), effects);
+    }
     effects.appends.push_back({trust_stream, 0, {encode(event)}, {}, {}, 0});
   }
   if (trust_.chain().is_closed()) {  // also when it was so before the home started
@@ -124,7 +127,7 @@ void HomeMachine::drop_strangers(Instant now, HomeEffects& effects) {
     }
   }
   const bool cut_off = !has_heard(now);
-  if (cut_off && !cut_off_) {
+  if (cut_off && !cut_off_ && !HEARTH_MUTANT("keep-streams-past-the-grace")) {
     end_streams(trust_.devices(), {}, effects);
   }
   cut_off_ = cut_off;

@@ -2,6 +2,7 @@
 
 #include "actors/home/home_machine.hpp"
 #include "actors/library/linked_item.hpp"
+#include "messages/base/mutant.hpp"
 
 #include <utility>
 
@@ -59,7 +60,7 @@ Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (trust_.chain().is_closed()) {
     return Standing::ended;
   }
-  if (grant.device.is_zero()) {
+  if (grant.device.is_zero() || HEARTH_MUTANT("grant-outlives-its-device")) {
     return Standing::valid;
   }
   const auto guest = grant.account.is_zero() ? std::nullopt : trust_.find_guest(grant.device);
@@ -68,12 +69,15 @@ Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (!is_enrolled) {
     return Standing::ended;
   }
-  return may_come_in(grant.device, now) ? Standing::valid : Standing::unknown;
+  return may_come_in(grant.device, now) || HEARTH_MUTANT("grant-outlives-the-grace")
+             ? Standing::valid
+             : Standing::unknown;
 }
 
 AccessCaller HomeMachine::caller_of(const NodeId& client) const {
   const auto guest = trust_.find(client) == nullptr ? trust_.find_guest(client) : std::nullopt;
-  return {guest ? guest->account : AccountId{}, client};
+  return {guest && !HEARTH_MUTANT("take-a-guest-for-the-owner") ? guest->account : AccountId{},
+          client};
 }
 
 Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now) const {
@@ -84,7 +88,8 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   if (!held) {
     return held.error();
   }
-  if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password) {
+  if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password &&
+      !HEARTH_MUTANT("take-a-link-for-a-login")) {
     return Error{ErrorCode::not_allowed, "only a login or an app password acts for an account"};
   }
   return AccessCaller{held.value().account, held.value().device, grant};
@@ -100,7 +105,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto* manage = std::get_if<ManageAccess>(&question)) {
     return library_answer(access_.answer(*manage, caller, access_context(now), effects.appends));
   }
-  if (!caller.account.is_zero() && !is_for_guests(question)) {
+  if (!caller.account.is_zero() && !is_for_guests(question) && !HEARTH_MUTANT("let-guests-scan")) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   auto scope = scope_of(caller, now);

@@ -59,14 +59,16 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects) {
   const auto view = view_for(caller, catalogue_, personal_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
-    return as_answer(index_.browse(*query, view));
+    return as_answer(index_.browse(
+        *query, HEARTH_MUTANT("browse-past-the-share") ? LibraryView(catalogue_) : view));
   }
   if (const auto* query = std::get_if<SearchItems>(&question)) {
     return as_answer(index_.search(
         *query, HEARTH_MUTANT("search-past-the-share") ? LibraryView(catalogue_) : view));
   }
   if (const auto* query = std::get_if<ShowItem>(&question)) {
-    return as_answer(index_.show(*query, view));
+    return as_answer(
+        index_.show(*query, HEARTH_MUTANT("show-past-the-share") ? LibraryView(catalogue_) : view));
   }
   if (const auto* query = std::get_if<FindFolder>(&question)) {
     return as_answer(find_folder(*query, view));
@@ -138,7 +140,10 @@ Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query,
   const auto* place = folders_.find(query.folder);
   const auto entry = place == nullptr ? std::nullopt : view.find(*place);
   return !entry ? Error{ErrorCode::folder_unknown, "no such folder is there now"}
-                : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
+                : Result<FolderFound>(FolderFound{
+                      query.folder, path_of(*entry, HEARTH_MUTANT("name-the-folders-above")
+                                                        ? LibraryView(catalogue_)
+                                                        : view)});
 }
 
 /// By titles, as people see them.
@@ -195,7 +200,8 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
   if (item.context.is_unavailable) {
     return {refusal(ErrorCode::item_unavailable), {}};
   }
-  if (!request.version.is_zero() && request.version != item.version) {
+  if (!request.version.is_zero() && request.version != item.version &&
+      !HEARTH_MUTANT("resume-another-version")) {
     return {refusal(ErrorCode::item_changed), {}};
   }
   if (request.rendition.format != RenditionFormat::original) {

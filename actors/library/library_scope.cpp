@@ -1,5 +1,7 @@
 #include "actors/library/library_scope.hpp"
 
+#include "messages/base/mutant.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -9,9 +11,10 @@ namespace {
 
 bool is_in(const LibraryPlace& place, std::string_view folder, std::string_view path) {
   const std::string_view top = place.path;
-  return place.folder == folder &&
+  return (place.folder == folder || HEARTH_MUTANT("share-every-media-folder")) &&
          (top.empty() || path == top ||
-          (path.size() > top.size() && path.starts_with(top) && path[top.size()] == '/'));
+          (path.size() > top.size() && path.starts_with(top) &&
+           (path[top.size()] == '/' || HEARTH_MUTANT("share-by-prefix"))));
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "actors/library/library_view.hpp"
 
+#include "messages/base/mutant.hpp"
+
 #include <algorithm>
 #include <utility>
 
@@ -39,7 +41,8 @@ Item LibraryView::shown(const CatalogueEntry& entry) const {
 Item LibraryView::shown(Slot slot) const {
   auto item = store().item(slot);
   const auto& entry = store().at(slot);
-  if (!scope_.contains(store().text(entry.folder), store().text(entry.directory))) {
+  if (!scope_.contains(store().text(entry.folder), store().text(entry.directory)) &&
+      !HEARTH_MUTANT("tell-the-parent")) {
     item.parent = {};
   }
   if (!has_cover(store(), scope_, entry)) {
@@ -61,13 +64,15 @@ const PersonalData& LibraryView::personal() const {
 
 LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
   auto narrowed = *this;
-  if (folders.empty() || std::ranges::any_of(folders, &ItemId::is_zero)) {
+  if (folders.empty() || std::ranges::any_of(folders, &ItemId::is_zero) ||
+      HEARTH_MUTANT("ignore-the-narrowing")) {
     return narrowed;
   }
   std::vector<LibraryPlace> places;
   for (const auto& id : folders) {
     const auto slot = store().find(id);
-    if (slot != no_slot && store().at(slot).is_folder() && store().is_in(scope_, slot)) {
+    if (slot != no_slot && store().at(slot).is_folder() &&
+        (store().is_in(scope_, slot) || HEARTH_MUTANT("narrow-past-the-share"))) {
       places.push_back({store().text(store().at(slot).folder), store().path(slot)});
     }
   }
@@ -78,7 +83,7 @@ LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
 
 bool has_cover(const CatalogueStore& store, const LibraryScope& scope, const StoredEntry& entry) {
   return entry.art_extension != TextId::empty &&
-         (entry.art_path == TextId::empty ||
+         (entry.art_path == TextId::empty || HEARTH_MUTANT("cover-past-the-share") ||
           scope.contains(store.text(entry.folder), store.text(entry.art_path)));
 }
 

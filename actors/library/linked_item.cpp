@@ -1,5 +1,7 @@
 #include "actors/library/linked_item.hpp"
 
+#include "messages/base/mutant.hpp"
+
 namespace hearth::home {
 
 namespace {
@@ -25,7 +27,8 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (is_folder_) {
     return view_.find(item).has_value();
   }
-  return item == root_ || index_.lists(root_, item, view_);
+  return item == root_ || HEARTH_MUTANT("link-opens-every-file") ||
+         index_.lists(root_, item, view_);
 }
 
 Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {

@@ -1,6 +1,7 @@
 // The part of the relay machine that is about streams: admission and ends; and presence.
 
 #include "actors/relay/relay_machine.hpp"
+#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
@@ -75,7 +76,8 @@ Result<void> RelayMachine::admit(const OpenWanted& wanted, Instant now, Effects&
 /// An edge brings no ticket: the home's HTTPS server decides what a browser gets.
 Result<void> RelayMachine::admit_browser(const OpenWanted& wanted, Effects& out) {
   const auto client = peers_.find(wanted.client);
-  if (client == peers_.end() || !edges_.has(wanted.client, client->second.info.session)) {
+  if (HEARTH_MUTANT("turn-the-edge-away") || client == peers_.end() ||
+      !edges_.has(wanted.client, client->second.info.session)) {
     return Error{ErrorCode::not_allowed, "only an edge passes browsers on"};
   }
   const auto& open = wanted.open;
@@ -138,7 +140,9 @@ void RelayMachine::on(const PairsMetered& metered, Instant, Effects& out) {
     }
   }
   cut(std::move(over_quota), ErrorCode::quota_exceeded, out);
-  write_bills(out);
+  if (!HEARTH_MUTANT("keep-bills-in-memory")) {
+    write_bills(out);
+  }
 }
 
 void RelayMachine::on(const PairEnded& ended, Instant now, Effects& out) {

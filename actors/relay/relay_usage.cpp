@@ -12,7 +12,7 @@ namespace hearth::relay {
 
 /// Who pays is what the home's certificate says.
 Result<void> RelayMachine::check_quota(const Peer& home) const {
-  if (usage_.has_used_up(home.account, this_month())) {
+  if (usage_.has_used_up(home.account, this_month()) && !HEARTH_MUTANT("stream-beyond-the-quota")) {
     HEARTH_PROBE(true, "relay: an account has used up its quota");
     return Error{ErrorCode::quota_exceeded, "the home's account has used up its quota"};
   }

@@ -111,7 +111,8 @@ bool UsageOutbox::answered(const UsageBill& told, ErrorCode answer) {
   const auto found = bills_.find({told.account, told.month});
   if (found != bills_.end() && found->second.bill.number == told.number) {
     found->second.counted = told.bytes;
-    found->second.is_used_up = answer == ErrorCode::quota_exceeded;
+    found->second.is_used_up =
+        answer == ErrorCode::quota_exceeded || HEARTH_MUTANT("use-up-every-quota");
   }
   return true;
 }

@@ -333,7 +333,15 @@ void Town::rescan() {
   }
   const auto& homes = world_.household_of(*client).homes;
   auto& home = *homes[random_.below(homes.size())];
-  home.media().add(world_.engine().now().time_since_epoch().count());
+  const auto now_ns = world_.engine().now().time_since_epoch().count();
+  const auto& files = home.media().files();
+  // Only a drawn library has a second media folder. Its files are also rewritten while they play.
+  if (home.media().roots().size() > 1 && random_.chance(0.5)) {
+    const auto place = static_cast<std::ptrdiff_t>(random_.below(files.size()));
+    home.media().change(std::next(files.begin(), place)->first, now_ns);
+  } else {
+    home.media().add(now_ns);
+  }
   record_.media_changed(home);
   client->client()->ask(client::AskHome{home.id(), home::StartRescan{}},
                         [this](const Result<client::Answer>& answer) {

@@ -59,7 +59,13 @@ bool hunt(const Mutant& mutant) {
   const auto drill = load(mutant.drill);
   std::string others = "no other checker spoke";
   for (std::uint64_t seed = 1; seed <= drill.sim.seeds; ++seed) {
-    for (const auto& violation : sim::run_drill(drill, seed).outcome.violations) {
+    const auto outcome = sim::run_drill(drill, seed).outcome;
+    if (const auto missed = drill::failures_of(drill, outcome);
+        mutant.promise == mutants::objectives && !missed.empty()) {
+      print_row(mutant.name, mutant.promise, seed, missed.front());
+      return true;
+    }
+    for (const auto& violation : outcome.violations) {
       if (violation.promise == mutant.promise) {
         print_row(mutant.name, mutant.promise, seed, violation.message);
         return true;

@@ -15,6 +15,9 @@ struct Mutant {
   std::string_view says;   ///< What was done wrong.
 };
 
+/// In place of a promise: the drill misses its objectives. For bounds that probes measure.
+inline constexpr std::string_view objectives = "objectives";
+
 /// In place of a drill: groups of replicas alone, tests/actors/replication/raft_swarm.hpp.
 inline constexpr std::string_view raft_swarm = "raft-swarm";
 inline constexpr std::uint64_t raft_swarm_seeds = 50'000;
