@@ -71,6 +71,7 @@ hearth_layer(machines FOLDER actors
     directory/directory_failover.cpp link/link_health.cpp link/peer_probe.cpp
     replication/directory_health.cpp
     client/relay_choice.cpp
+    client/manager_trials.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp

@@ -26,9 +26,10 @@ constexpr Millis first_budget_connected{8000};
 constexpr Millis ask_budget_connected{15'000};
 /// A directory that reaches a leader but cannot act now is asked so often before the next one.
 constexpr unsigned refusals_max = 5;
-/// Only fetches advance the pin, so the draft may lead the verified chain by at most so many
-/// events.
+/// The draft may lead the verified chain by at most so many events.
 constexpr std::uint64_t draft_lead_max = 16;
+/// The time of an own event that was acknowledged and not fetched. Only directories know the time.
+constexpr std::int64_t undated = -1;
 
 bool is_transient(const Result<Envelope>& answer) {
   return !answer && kind_of(answer.error().code) == ErrorKind::transient;
@@ -40,17 +41,27 @@ bool is_silence(ErrorCode code) {
          code == ErrorCode::stopping;
 }
 
-/// How much a reason says about why nothing came of a command.
-int weight_of(ErrorCode why) {
-  return why == ErrorCode::outcome_unknown ? 2 : why == ErrorCode::no_quorum ? 1 : 0;
-}
-
 bool is_read(const Wish& wish) {
   return std::holds_alternative<ListDevices>(wish) || std::holds_alternative<ListEvents>(wish);
 }
 
 bool is_recovery(const Wish& wish) {
   return std::holds_alternative<RecoverAccount>(wish);
+}
+
+/// Adds the own, acknowledged `event` to `known`, with those before it in `draft`. A manager that
+/// forgot it would sign another event of that number if a restore lost it, and so fork the account.
+void remember(const directory::SignedEvent& event, const std::optional<chain::ChainFollower>& draft,
+              chain::ChainFollower& known) {
+  auto events = draft ? draft->after(known.length()) : chain::ChainFollower::Events{};
+  const auto last = std::find_if(events.begin(), events.end(),
+                                 [&event](const auto& each) { return each.event == event; });
+  events.erase(last == events.end() ? events.begin() : last, events.end());
+  events.push_back({event, undated});
+  for (auto& each : events) {
+    each.at_ms = undated;
+  }
+  static_cast<void>(known.apply(events));  // What does not follow comes with the next fetch.
 }
 
 template <class Message>
@@ -94,15 +105,6 @@ struct AnswerReader {
 };
 
 }  // namespace
-
-/// Whatever only reads has not happened.
-void ManagerMachine::Trial::hindered_by(const Error& error, bool is_change) {
-  const bool is_silence =
-      error.code == ErrorCode::timed_out || error.code == ErrorCode::outcome_unknown;
-  const auto unanswered = is_change ? ErrorCode::outcome_unknown : ErrorCode::timed_out;
-  const auto code = is_silence ? unanswered : error.code;
-  why = weight_of(code) >= weight_of(why) ? code : why;
-}
 
 void ManagerMachine::ask(std::uint64_t token, Envelope envelope, Effects& effects) {
   const bool is_watched = is_usable(directory());
@@ -195,32 +197,6 @@ void ManagerMachine::try_again(Effects& effects) {
       append(waiting, effects);
     }
   }
-}
-
-/// What is still under way for them is heard by nobody.
-void ManagerMachine::end_late(Instant now, Effects& effects) {
-  std::vector<std::pair<std::uint64_t, Error>> late;
-  for (const auto& waiting : wishes_) {
-    if (waiting.trial.ends <= now) {
-      late.emplace_back(waiting.id, waiting.trial.outcome(waiting.token != 0));
-    }
-  }
-  for (auto& [id, why] : late) {
-    HEARTH_PROBE(true, "client: a command ends unanswered");
-    draft_.reset();
-    finish(id, std::move(why), effects);
-  }
-  const auto ends = [&](const Question& question, bool is_under_way) {
-    if (question.trial.ends > now) {
-      return false;
-    }
-    const auto why = question.trial.outcome(is_under_way && question.command.counter != 0);
-    effects.commands.push_back({question.id, std::max(question.tries, 1U), why, {}});
-    return true;
-  };
-  std::erase_if(changes_, [&](const auto& each) { return ends(each, false); });
-  std::erase_if(questions_,
-                [&](const auto& each) { return ends(each.second, !each.second.is_due); });
 }
 
 void ManagerMachine::hedge_reads(Instant now, Effects& effects) {
@@ -337,6 +313,14 @@ void ManagerMachine::advance(Effects& effects) {
 }
 
 void ManagerMachine::fetch(Effects& effects) {
+  const auto& events = known_.events();
+  const auto shows_times = [](const auto& it) {
+    return std::holds_alternative<ListEvents>(it.wish);
+  };
+  if (std::any_of(wishes_.begin(), wishes_.end(), shows_times) &&
+      std::any_of(events.begin(), events.end(), [](auto& each) { return each.at_ms == undated; })) {
+    known_ = chain::ChainFollower(known_.pin());
+  }
   directory::FetchChain request{known_.length(), {}, {}};
   if (const auto* recover = std::get_if<RecoverAccount>(&wishes_.front().wish)) {
     request.recovery = seal::signing_key_of(recover->seed);
@@ -472,10 +456,16 @@ void ManagerMachine::on_appended(Waiting& waiting, const Result<Envelope>& answe
     waiting.event.reset();
     return;
   }
+  const bool extends = answer && known_.chain() != nullptr && !is_recovery(waiting.wish) &&
+                       !std::holds_alternative<CloseAccount>(waiting.wish);
+  const auto event = waiting.event->event;
   finish(waiting.id,
          answer ? reply_in<directory::EventAppended>(answer.value())
                 : Result<AccountReply>(answer.error()),
          effects);
+  if (extends) {
+    remember(event, draft_, known_);
+  }
 }
 
 void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effects& effects) {

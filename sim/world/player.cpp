@@ -71,7 +71,10 @@ void Player::on_plan(Result<client::Answer> answer) {
   machine_.emplace(std::move(plan), std::move(preface));
   SocketHandlers handlers;
   const auto number = attempt_number_;
-  handlers.connected = [this] { step(client::DataConnected{}); };
+  handlers.connected = [this] {
+    step(client::DataConnected{});
+    tick();  // The receiver counts its deadlines from the connection.
+  };
   handlers.bytes = [this](const Bytes& bytes) { step(client::DataArrived{bytes}); };
   handlers.finished = [this] { step(client::DataClosed{}); };
   handlers.closed = [this] { step(client::DataClosed{}); };
@@ -82,7 +85,6 @@ void Player::on_plan(Result<client::Answer> answer) {
       step(client::DataClosed{});  // Connecting takes too long.
     }
   });
-  later(client::receiver_tick, [this] { tick(); });
 }
 
 void Player::tick() {

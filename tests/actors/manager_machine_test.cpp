@@ -334,6 +334,30 @@ TEST_F(ManagerMachineTest, BelievesNoOtherHistoryAndNoShorterOne) {
   EXPECT_EQ(outcome(), ErrorCode::chain_forked);
 }
 
+TEST_F(ManagerMachineTest, HandsBackItsOwnAcknowledgedEventInsteadOfSigningAnotherOfThatNumber) {
+  wish(EnrolDevice{new_phone});
+  tell();
+  const auto lost = appended();
+  accept();
+  EXPECT_EQ(outcome(), ErrorCode::none);
+  wish(ListDevices{});
+  tell();
+  EXPECT_EQ(outcome(), ErrorCode::chain_forked);
+  EXPECT_EQ(appended(), lost);
+}
+
+TEST_F(ManagerMachineTest, ListsItsOwnEventsWithTheTimesThatTheDirectoryRecorded) {
+  wish(EnrolDevice{new_phone});
+  tell();
+  book.append(appended());
+  accept();
+  EXPECT_EQ(outcome(), ErrorCode::none);
+  wish(ListEvents{});
+  tell();
+  ASSERT_EQ(answers.size(), 1U);
+  EXPECT_EQ(std::get<EventsListed>(answers[0].answer.value()).events, book.events());
+}
+
 TEST_F(ManagerMachineTest, HoldsTheDirectoriesToWhatAnEarlierLifeVerified) {
   book.enrol(phone, DeviceKind::player, owner);
   machine = ManagerMachine(owner, {id(1)}, chain::ChainPin{book.account(), 2, book.head()});
