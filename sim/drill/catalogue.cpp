@@ -10,7 +10,8 @@ constexpr auto beyond = Tolerance::beyond;
 
 constexpr CatalogueEntry entries[] = {
     {1, "directory-leader-crash",
-     "The directory that leads the accounts dies and starts again five seconds later.", within, ""},
+     "The directory that leads the accounts dies and starts again twenty seconds later.", within,
+     ""},
     {2, "directory-leader-pause",
      "A directory's leader stands still for 15 s and goes on, believing that it still leads.",
      within, ""},
@@ -125,6 +126,8 @@ constexpr CatalogueEntry entries[] = {
      "Two of three directories are destroyed while the third lags; the operator makes it the only "
      "voter.",
      beyond, ""},
+    {49, "directory-link-cut",
+     "Two directories cannot reach each other; everybody else reaches both.", within, ""},
 };
 
 }  // namespace
