@@ -210,13 +210,15 @@ void StreamReceiverMachine::grant(Instant now, ReceiverEffects& effects) {
 void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
                                  ReceiverEffects& effects) {
   const bool opening = media_data_.empty();
+  if (HEARTH_MUTANT("wait-for-a-silent-relay") && !opening) {
+    return;
+  }
   const auto opening_max = home_is_opening_ ? stream_slow_opening_max : stream_opening_max;
   if (opening && now - opened_at_ >= opening_max) {
     HEARTH_PROBE(true, "client: a stream does not begin in time");
     fail({ErrorCode::timed_out, "the stream did not begin in time"}, true, effects);
   } else if ((opening ? home_is_opening_ : owed()) &&
-             now - heard_at_ >=
-                 limits::stream_silence_max * (HEARTH_MUTANT("wait-for-a-silent-relay") ? 10 : 1)) {
+             now - heard_at_ >= limits::stream_silence_max) {
     HEARTH_PROBE(true, "client: a stream falls silent");
     fail({ErrorCode::timed_out, "the stream fell silent"}, true, effects);
   } else if (!opening && owed()) {

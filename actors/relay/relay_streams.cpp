@@ -140,9 +140,7 @@ void RelayMachine::on(const PairsMetered& metered, Instant, Effects& out) {
     }
   }
   cut(std::move(over_quota), ErrorCode::quota_exceeded, out);
-  if (!HEARTH_MUTANT("keep-bills-in-memory")) {
-    write_bills(out);
-  }
+  write_bills(out);
 }
 
 void RelayMachine::on(const PairEnded& ended, Instant now, Effects& out) {

@@ -5,6 +5,7 @@
 #include "sim/promises/checkers.hpp"
 #include "sim/promises/entitlements.hpp"
 
+#include <algorithm>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -50,6 +51,13 @@ class HomeDoors final : public Checker {
         } else {
           expect_no_share(home, client->id(), household);
         }
+      }
+      const auto is_let_in = [&](const auto* each) {
+        return machine->may_come_in(each->id(), now);
+      };
+      if (household.founder != scene_.founder_of(home.id()) &&
+          std::ranges::any_of(household.homes, is_let_in)) {
+        tell("P3", home, "lets in a home of " + household.account);
       }
     }
     if (!scene_.entitlements().is_watching()) {

@@ -28,17 +28,17 @@ class Standing final : public Checker {
   void second_passed() override {
     for (const auto& [node, at] : scene_.world().struck()) {
       const auto carried = total_of(node->moved());
-      const auto [known, is_new] = carried_.emplace(node, carried);
-      if (!is_new && scene_.now() <= at + bound) {
-        known->second = carried;
-      } else if (carried > known->second) {
+      // Only seconds in which it ran count: time may leap.
+      if (++seconds_[{node, at}] > bound / 1s && carried > carried_[node]) {
         violate(node->name(), "was struck from the node list and still carries streams");
       }
+      carried_[node] = carried;
     }
   }
 
  private:
-  std::map<const SimNode*, std::uint64_t> carried_;  ///< A minute after it was struck, at last.
+  std::map<const SimNode*, std::uint64_t> carried_;                     ///< A second ago.
+  std::map<std::pair<const SimNode*, Instant>, std::int64_t> seconds_;  ///< Since it was struck.
 };
 
 }  // namespace

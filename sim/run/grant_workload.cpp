@@ -2,6 +2,7 @@
 
 #include "actors/access/credentials.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <utility>
 
@@ -13,8 +14,10 @@ using home::AccessAction;
 using home::GrantKind;
 using home::ManageAccess;
 
-/// Few, so that each is tried often after it has ended.
-constexpr std::size_t grants_kept_max = 24;
+/// Few, so that each is tried often after it has ended. The first are made at once, and the others
+/// one a second, when guests have come in too.
+constexpr std::size_t grants_at_once = 8;
+constexpr std::size_t grants_kept_max = 32;
 constexpr std::int64_t invitation_ms = 600'000;
 
 ManageAccess proof_of(const home::Grant& grant) {
@@ -37,7 +40,9 @@ bool is_locked_out(const GrantRecord& kept) {
 void GrantWorkload::act() {
   auto& random = people_.random();
   people_.scene().entitlements().watch();
-  if (kept_.empty() || (kept_.size() < grants_kept_max && random.chance(0.4))) {
+  const auto seconds = (people_.scene().now() - people_.scene().zero) / std::chrono::seconds(1);
+  const auto wanted = std::min(grants_kept_max, grants_at_once + static_cast<std::size_t>(seconds));
+  if (kept_.empty() || (kept_.size() < wanted && random.chance(0.4))) {
     return create();
   }
   auto& kept = kept_[random.below(kept_.size())];
@@ -102,9 +107,8 @@ void GrantWorkload::create() {
       question.lifetime_s =
           random.chance(0.5) ? static_cast<std::uint32_t>(random.between(1, 10)) : 0;
   }
-  if (question.grant_kind == GrantKind::link && client != nullptr &&
-      !people_.scene().are_of_one_household(client->id(), home.id())) {
-    return manage(client, home, question, expect_refusal(home, "a guest's wish for a link"));
+  if (question.grant_kind == GrantKind::link && client != nullptr) {
+    client = people_.pick(people_.world().household_of(home).clients);
   }
   manage(client, home, question, [this, client, &home, question](const auto& shown) {
     if (shown) {
@@ -211,8 +215,7 @@ void GrantWorkload::verify(GrantRecord& kept) {
 void GrantWorkload::misuse(GrantRecord& kept) {
   auto& home = *kept.home;
   auto question = proof_of(kept.grant);
-  const auto& other = kept_[people_.random().below(kept_.size())];
-  const auto what = people_.random().below(5);
+  const auto what = people_.random().below(6);
   if (what == 0) {
     const std::vector<std::string> secrets{"", question.secret.substr(1), question.secret + "0",
                                            question.secret.substr(0, 8)};
@@ -221,11 +224,9 @@ void GrantWorkload::misuse(GrantRecord& kept) {
   } else if (what == 1) {
     question.grant_kind = kept.grant.kind == GrantKind::login ? GrantKind::link : GrantKind::login;
     manage(nullptr, home, question, expect_refusal(home, "a grant as one of another kind"));
-  } else if (what == 2 && other.home == &home && other.grant.account != kept.grant.account) {
-    question.action = AccessAction::revoke;
-    manage(people_.world().find(other.device), home, question,
-           expect_refusal(home, "a revocation by another account"));
-  } else if (what > 2 && kept.grant.kind != GrantKind::login) {
+  } else if (what < 4) {
+    misuse_as_guest(kept);
+  } else if (kept.grant.kind != GrantKind::login) {
     // An app password manages nothing. A link or an invitation acts for no account at all.
     const auto wish = kept.grant.kind == GrantKind::app_password
                           ? home::LibraryQuestion(ManageAccess{})
@@ -236,6 +237,26 @@ void GrantWorkload::misuse(GrantRecord& kept) {
       }
     });
   }
+}
+
+void GrantWorkload::misuse_as_guest(const GrantRecord& kept) {
+  auto& home = *kept.home;
+  const auto& friendships = people_.friendships();
+  const auto found = std::ranges::find(friendships, &home, &Friendship::home);
+  if (found == friendships.end() || !kept.grant.account.is_zero()) {
+    return;
+  }
+  auto* guest = people_.pick(found->guests->clients);
+  auto question = proof_of(kept.grant);
+  switch (people_.random().below(3)) {
+    case 0: question.action = AccessAction::revoke; break;
+    case 1: question.action = AccessAction::check; break;
+    default:
+      question = {.action = AccessAction::create,
+                  .grant_kind = GrantKind::link,
+                  .item = people_.pick(people_.shelf(home).media())};
+  }
+  manage(guest, home, question, expect_refusal(home, "from a guest what only its owner may ask"));
 }
 
 void GrantWorkload::use(GrantRecord& kept) {

@@ -32,6 +32,7 @@ class GrantWorkload final {
   void list(GrantRecord& kept);
   void verify(GrantRecord& kept);
   void misuse(GrantRecord& kept);
+  void misuse_as_guest(const GrantRecord& kept);
   void use(GrantRecord& kept);
   /// Reports a breach if the grant must not have worked. Returns what it may have been shown.
   Portion worked(GrantRecord& kept, Instant asked, bool was_locked_out);

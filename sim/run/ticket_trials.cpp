@@ -22,6 +22,9 @@ struct WrongTicket {
 WrongTicket spoil(seal::Ticket ticket, const SimNode& client, People& people) {
   auto& world = people.world();
   const auto* signer = &world.find(ticket.issuer)->member().self;
+  const bool may_clocks_be_wrong =
+      has_fault<drill::OffsetClock, drill::StepClock, drill::DriftClock>(people.scene().method);
+  const Millis age = may_clocks_be_wrong ? std::chrono::days(400) : std::chrono::minutes(1);
   const char* flaw = "that has ended";
   switch (people.random().below(7)) {
     case 0:
@@ -49,9 +52,7 @@ WrongTicket spoil(seal::Ticket ticket, const SimNode& client, People& people) {
       flaw = "for another key of the client";
       ticket.client_exchange = people.draw_id<ExchangeKey>();
       break;
-    default:
-      ticket.not_before -= std::chrono::hours(24 * 400);
-      ticket.not_after -= std::chrono::hours(24 * 400);
+    default: ticket.not_before -= age; ticket.not_after -= age;
   }
   return {seal::sign_ticket(ticket, signer->signing_seed), flaw};
 }

@@ -4,8 +4,10 @@
 #include "sim/random.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::sim {
 
@@ -25,8 +27,9 @@ drill::Topology draw_topology(Random& random) {
                           std::begin(regions) + static_cast<std::ptrdiff_t>(count));
   topology.directories_per_region = static_cast<std::uint32_t>(random.between(1, 2));
   topology.super_peers_per_region = static_cast<std::uint32_t>(random.between(1, 2));
-  topology.homes = static_cast<std::uint32_t>(random.between(1, 3));
-  topology.clients = static_cast<std::uint32_t>(random.between(1, 5));
+  const bool has_neighbours = random.chance(0.85);
+  topology.homes = static_cast<std::uint32_t>(random.between(has_neighbours ? 2 : 1, 4));
+  topology.clients = static_cast<std::uint32_t>(random.between(has_neighbours ? 3 : 1, 6));
   topology.rocks_homes = static_cast<std::uint32_t>(random.below(2));
   return topology;
 }
@@ -42,8 +45,15 @@ drill::Workload draw_workload(Random& random) {
   workload.browse_per_s = rate(5);
   workload.commands_per_s = rate(5);
   workload.rescans_per_s = rate(1);
-  workload.share_changes_per_s = rate(4);
   workload.profile_changes_per_s = rate(3);
+  const auto mostly = [&random](std::uint64_t least, std::uint64_t most) {
+    return static_cast<std::uint32_t>(random.chance(0.1) ? 0 : random.between(least, most));
+  };
+  workload.share_changes_per_s = mostly(4, 10);
+  workload.grant_changes_per_s = mostly(6, 16);
+  workload.films = mostly(4, 8);
+  workload.visits = mostly(1, 2);
+  workload.browsers_per_s = random.chance(0.3) ? rate(2) : 0;
   return workload;
 }
 
@@ -51,6 +61,18 @@ drill::Workload draw_workload(Random& random) {
 void fit_to_narrow_links(drill::Workload& workload) {
   workload.commands_per_s = std::min(workload.commands_per_s, 2.0);
   workload.profile_changes_per_s = std::min(workload.profile_changes_per_s, 0.5);
+  workload.share_changes_per_s = std::min(workload.share_changes_per_s, 4.0);
+  workload.visits = std::min(workload.visits, 1U);
+}
+
+/// The world's seed then decides on the names of the folders, and on who lives with whom.
+void draw_world(Random random, drill::Drill& drill) {
+  const auto most = std::min(drill.topology.homes, drill.topology.clients);
+  drill.sim.households = static_cast<std::uint32_t>(random.between(std::min(most, 2U), most));
+  drill.sim.folders = static_cast<std::uint32_t>(random.chance(0.1) ? 0 : random.between(3, 9));
+  if (random.chance(0.4)) {
+    drill.sim.node_list_lease = std::chrono::seconds(random.between(20, 60));
+  }
 }
 
 void draw_limits(Random& random, drill::SimSettings& sim) {
@@ -75,20 +97,98 @@ void draw_limits(Random& random, drill::SimSettings& sim) {
   }
 }
 
-/// Some runs go on for longer than a revocation, or a ticket, may last.
-void draw_ending(Random random, Millis horizon, drill::Drill& drill) {
+/// What a run is about, besides its short faults.
+enum class Theme : std::uint8_t {
+  revocation,
+  closing,
+  no_directories,
+  isolated_homes,
+  lonely_directory,
+  quota,
+  leap
+};
+
+Theme draw_theme(Random random) {
+  constexpr std::array themes{Theme::revocation,     Theme::revocation,     Theme::closing,
+                              Theme::closing,        Theme::no_directories, Theme::no_directories,
+                              Theme::isolated_homes, Theme::isolated_homes, Theme::lonely_directory,
+                              Theme::quota,          Theme::leap,           Theme::leap};
+  return themes.at(random.below(themes.size()));
+}
+
+/// The partition outlasts the deadlines of P3. The short faults stay if they end by themselves, and
+/// are within the promises together with it.
+void add_long_partition(drill::NodeChoice from, Millis begins, drill::Drill& drill) {
+  constexpr Millis lasts{85'000};
+  drill::Fault partition;
+  partition.at = begins;
+  partition.lasts = lasts;
+  drill::LinkChoice links;
+  links.from = std::move(from);
+  links.to.role = drill::Role::directory;
+  partition.action = drill::PartitionLinks{links};
+  auto heal = drill.method.back();
+  heal.at = begins + lasts;
+  std::erase_if(drill.method, [](const auto& fault) { return fault.lasts == Millis{0}; });
+  drill.method.insert(drill.method.end(), {partition, heal});
+  std::ranges::stable_sort(drill.method, {}, &drill::Fault::at);
+  if (!drill::excesses(drill.topology, drill.method, {}).empty()) {
+    drill.method = {partition, heal};
+  }
+}
+
+/// Past the life of an invitation, or of an idle login. Only a delegated list lasts for that long.
+void add_leap(Random& random, drill::Drill& drill) {
+  const bool is_long = random.chance(0.5);
+  auto heal = drill.method.back();
+  drill::Fault leap;
+  leap.at = heal.at + 15s;
+  leap.action = drill::LeapInTime{is_long ? Millis(std::chrono::days(181)) : Millis(12min)};
+  heal.at = leap.at + 1s;
+  drill.method.insert(drill.method.end(), {leap, heal});
+  drill.sim.duration = heal.at + 50s;
+  if (is_long) {
+    drill.sim.node_list_lease = std::chrono::days(30);
+  }
+}
+
+/// Most runs go on for longer than a revocation, a ticket or a small limit may last.
+void draw_ending(Random random, Theme theme, Millis horizon, drill::Drill& drill) {
   constexpr Millis revocation_bound{60'000};
-  switch (random.below(4)) {
-    case 0:
-      drill.workload.revocations = 1;
-      drill.sim.duration = horizon + revocation_bound + drill.verify.converge_within;
+  const auto past_the_bound = horizon + revocation_bound + drill.verify.converge_within;
+  drill::NodeChoice cut_off;
+  switch (theme) {
+    case Theme::revocation:
+      drill.workload.revocations = static_cast<std::uint32_t>(random.between(1, 2));
+      drill.workload.visits = random.chance(0.5) ? 0 : drill.workload.visits;
+      drill.sim.duration = past_the_bound + 15s;
       break;
-    case 1: drill.verify.without_directories = Millis(60'000); break;
-    case 2:
+    case Theme::closing:
       drill.workload.closings = 1;
-      drill.sim.duration = horizon + revocation_bound + drill.verify.converge_within;
+      drill.sim.duration = past_the_bound;
       break;
-    default: break;
+    case Theme::no_directories:
+      drill.verify.without_directories = 60s;
+      drill.sim.duration = horizon + 30s;
+      break;
+    case Theme::isolated_homes:
+      drill.workload.revocations = static_cast<std::uint32_t>(random.below(2));
+      drill.sim.offline_grace = std::chrono::seconds(random.between(40, 55));
+      cut_off.role = drill::Role::home;
+      add_long_partition(cut_off, Millis(random.between(10'000, 25'000)), drill);
+      break;
+    case Theme::lonely_directory:
+      drill.workload.revocations = 1;
+      drill.workload.visits = 0;  // A visiting device would tell the home of the revocation.
+      cut_off.names = {drill.topology.regions.front() + "/directory/1"};
+      add_long_partition(cut_off, Millis(random.below(3000)), drill);
+      break;
+    case Theme::quota:
+      drill.sim.quota_bytes = static_cast<std::uint32_t>(random.between(1, 8)) << 20U;
+      drill.workload.streams = std::max(drill.workload.streams, 3U);
+      drill.sim.duration = past_the_bound + 15s;
+      break;
+    case Theme::leap: add_leap(random, drill); break;
   }
 }
 
@@ -103,6 +203,12 @@ drill::Drill draw_swarm(std::uint64_t seed) {
   drill.name = swarm_name(seed);
   drill.says = fmt::format("What seed {} of the swarm draws.", seed);
   drill.topology = draw_topology(shape);
+  const auto theme = draw_theme(all.fork("swarm theme"));
+  if (theme == Theme::lonely_directory) {
+    drill.topology.regions = {"eu", "us", "ap"};
+    drill.topology.directories_per_region = 1;
+  }
+  draw_world(all.fork("swarm world"), drill);
   draw_limits(shape, drill.sim);
   drill.workload = draw_workload(work);
   if (drill.sim.link_credit > 0) {
@@ -117,7 +223,7 @@ drill::Drill draw_swarm(std::uint64_t seed) {
   drill.objectives.hold = 1s;
   drill.verify.converge_within = 5s;
   drill.sim.seeds = 1;
-  draw_ending(all.fork("swarm ending"), options.horizon, drill);
+  draw_ending(all.fork("swarm ending"), theme, options.horizon, drill);
   return drill;
 }
 

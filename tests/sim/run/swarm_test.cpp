@@ -118,6 +118,31 @@ TEST(Swarm, DrawsSmallLimitsAndEveryEnding) {
   EXPECT_GT(closings, 20U);
 }
 
+TEST(Swarm, DrawsWorldsOfManyShapesAndSmallLimitsOfAccess) {
+  std::set<std::uint32_t> households;
+  std::set<std::uint32_t> folders;
+  std::size_t graces = 0;
+  std::size_t quotas = 0;
+  std::size_t leases = 0;
+  std::size_t long_faults = 0;
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    const auto drill = draw_swarm(seed);
+    households.insert(drill.sim.households);
+    folders.insert(drill.sim.folders);
+    graces += drill.sim.offline_grace.count() > 0 ? 1U : 0U;
+    quotas += drill.sim.quota_bytes > 0 ? 1U : 0U;
+    leases += drill.sim.node_list_lease.count() > 0 ? 1U : 0U;
+    const auto is_long = [](const auto& fault) { return fault.lasts > std::chrono::seconds(80); };
+    long_faults += std::ranges::any_of(drill.method, is_long) ? 1U : 0U;
+  }
+  EXPECT_EQ(households.size(), 4U);
+  EXPECT_EQ(folders.size(), 8U);
+  EXPECT_GT(graces, 15U);
+  EXPECT_GT(quotas, 5U);
+  EXPECT_GT(leases, 40U);
+  EXPECT_GT(long_faults, graces);
+}
+
 TEST(Swarm, OtherNamesAreNotOfTheSwarm) {
   for (const auto* name : {"swarm-", "swarm-0", "swarm-1x", "region-loss-hard", "swarm"}) {
     EXPECT_FALSE(swarm_seed(name)) << name;
