@@ -134,7 +134,7 @@ hearth_layer(machines FOLDER actors
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
-    link/peer_probe.hpp replication/directory_health.hpp
+    client/manager_replies.hpp link/peer_probe.hpp replication/directory_health.hpp
     runtime/source_table.hpp relay/splice_rules.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)

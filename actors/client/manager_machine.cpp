@@ -1,6 +1,7 @@
 #include "actors/client/manager_machine.hpp"
 
 #include "actors/client/account_decision.hpp"
+#include "actors/client/manager_replies.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -64,45 +65,18 @@ void remember(const directory::SignedEvent& event, const std::optional<chain::Ch
   static_cast<void>(known.apply(events));  // What does not follow comes with the next fetch.
 }
 
-template <class Message>
-Result<AccountReply> reply_in(const Envelope& envelope) {
-  auto message = unpack<Message>(envelope);
-  return message ? Result<AccountReply>(std::move(message.value())) : message.error();
-}
-
-/// Reads `answer` as what answers the question.
-struct AnswerReader {
-  const Envelope& answer;
-
-  Result<AccountReply> operator()(const directory::OfferPairing& /*question*/) const {
-    return reply_in<directory::PairingOffered>(answer);
-  }
-  Result<AccountReply> operator()(const directory::ShowPairing& /*question*/) const {
-    return reply_in<directory::PairingShown>(answer);
-  }
-  Result<AccountReply> operator()(const directory::FindAccount& /*question*/) const {
-    return reply_in<directory::AccountFound>(answer);
-  }
-  Result<AccountReply> operator()(const directory::FetchChain& /*question*/) const {
-    return reply_in<directory::ChainPage>(answer);
-  }
-  Result<AccountReply> operator()(const directory::ListHomes& /*question*/) const {
-    return reply_in<directory::HomesListed>(answer);
-  }
-  Result<AccountReply> operator()(const directory::AccountQuota& /*question*/) const {
-    return reply_in<directory::UsageShown>(answer);
-  }
-  Result<AccountReply> operator()(const directory::LogIn& /*question*/) const {
-    return reply_in<directory::LoggedIn>(answer);
-  }
-  Result<AccountReply> operator()(const directory::ShowAccount& /*question*/) const {
-    return reply_in<directory::AccountShown>(answer);
-  }
-  template <class Command>
-  Result<AccountReply> operator()(const Command& /*command*/) const {
-    return reply_in<Accepted>(answer);
-  }
+constexpr auto shows_times = [](const auto& waiting) {
+  return std::holds_alternative<ListEvents>(waiting.wish);
 };
+constexpr auto awaits_chain = [](const auto& waiting) {
+  return waiting.in_round && !waiting.event;
+};
+
+template <class Wishes>
+bool has_events(const Wishes& wishes) {
+  return std::any_of(wishes.begin(), wishes.end(),
+                     [](const auto& each) { return each.event.has_value(); });
+}
 
 }  // namespace
 
@@ -269,17 +243,17 @@ void ManagerMachine::on_question(std::uint64_t token, const Answered& input, Eff
 // ---- wishes ----
 
 /// Signs changes on top of the draft without fetching first, which saves two round trips. The
-/// directory checks that each event follows its chain, and answers `chain_moved` if not. Reads and
-/// refusals need a chain that is newer than the wish, so they and all behind them wait for a round.
+/// directory checks that each event follows its chain, and answers `chain_moved` if not. A refusal
+/// needs a chain that is newer than the wish, so it and the changes behind it wait for a round.
 void ManagerMachine::extend_draft(Effects& effects) {
-  if (fetch_token_ != 0 || has_timer_) {
+  if (has_timer_ || std::any_of(wishes_.begin(), wishes_.end(), shows_times)) {
     return;
   }
   for (auto& waiting : wishes_) {
-    if (waiting.event) {
+    if (waiting.event || is_read(waiting.wish)) {
       continue;
     }
-    if (!draft_ || draft_->length() >= known_.length() + draft_lead_max || is_read(waiting.wish) ||
+    if (!draft_ || draft_->length() >= known_.length() + draft_lead_max ||
         is_recovery(waiting.wish)) {
       return;
     }
@@ -288,7 +262,6 @@ void ManagerMachine::extend_draft(Effects& effects) {
     if (event == nullptr || !draft_->apply({{event->event, 0}})) {
       return;
     }
-    waiting.in_round = true;
     waiting.event = std::move(*event);
     append(waiting, effects);
   }
@@ -296,10 +269,19 @@ void ManagerMachine::extend_draft(Effects& effects) {
 
 void ManagerMachine::advance(Effects& effects) {
   extend_draft(effects);
-  const bool is_round_under_way =
-      fetch_token_ != 0 || std::any_of(wishes_.begin(), wishes_.end(),
-                                       [](const auto& each) { return each.event.has_value(); });
-  if (!is_resting_ && !is_round_under_way && !wishes_.empty()) {
+  if (is_resting_ || fetch_token_ != 0 || wishes_.empty()) {
+    return;
+  }
+  if (has_events(wishes_)) {
+    // Reads need not wait for changes that are unanswered: either order is a correct one.
+    const bool may_overlap = draft_ && std::none_of(wishes_.begin(), wishes_.end(), shows_times);
+    for (auto& waiting : wishes_) {
+      waiting.in_round = may_overlap && is_read(waiting.wish);
+    }
+    if (std::any_of(wishes_.begin(), wishes_.end(), awaits_chain)) {
+      fetch(effects);
+    }
+  } else {
     // With the recovery key the chain is asked for in another way: a round of its own.
     const bool recovers = is_recovery(wishes_.front().wish);
     bool is_before = true;
@@ -314,9 +296,6 @@ void ManagerMachine::advance(Effects& effects) {
 
 void ManagerMachine::fetch(Effects& effects) {
   const auto& events = known_.events();
-  const auto shows_times = [](const auto& it) {
-    return std::holds_alternative<ListEvents>(it.wish);
-  };
   if (std::any_of(wishes_.begin(), wishes_.end(), shows_times) &&
       std::any_of(events.begin(), events.end(), [](auto& each) { return each.at_ms == undated; })) {
     known_ = chain::ChainFollower(known_.pin());
@@ -326,14 +305,14 @@ void ManagerMachine::fetch(Effects& effects) {
     request.recovery = seal::signing_key_of(recover->seed);
     request.proof = directory::sign_recovery_request(self_.id, recover->seed);
   }
-  draft_.reset();
   fetch_token_ = ++token_last_;
+  fetch_after_ = known_.length();
   fetch_directory_ = directory_;
   ask(fetch_token_, pack(header(), request), effects);
 }
 
 void ManagerMachine::on_fetched(const Result<Envelope>& answer, Effects& effects) {
-  if (wishes_.empty() || !wishes_.front().in_round) {
+  if (std::none_of(wishes_.begin(), wishes_.end(), awaits_chain)) {
     return;  // all that it was for are over
   }
   if (is_transient(answer)) {
@@ -360,7 +339,7 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
     end_round(applied.error(), effects);
     return;
   }
-  if (page.length < known_.length() || (page.length == known_.length() && known_.is_behind_pin())) {
+  if (page.length < fetch_after_ || (page.length == known_.length() && known_.is_behind_pin())) {
     // After a restore no home may have these. If they are taken, the next command succeeds.
     for (const auto& lost : known_.after(page.length)) {
       ask(++token_last_, pack(header(), directory::AppendEvent{lost.event, {}}), effects);
@@ -387,6 +366,16 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
 
 /// What is read is what was fetched. What only holds with events of this round waits for the next.
 void ManagerMachine::decide_round(Effects& effects) {
+  if (has_events(wishes_)) {
+    for (auto at = wishes_.begin(); at != wishes_.end();) {
+      const auto& waiting = *at++;
+      if (waiting.in_round && is_read(waiting.wish)) {
+        auto decision = decide(waiting.wish, known_, self_);
+        finish(waiting.id, std::move(std::get<Result<AccountReply>>(decision)), effects);
+      }
+    }
+    return;
+  }
   auto draft = known_;
   bool is_ahead = false;
   bool is_whole = known_.chain() != nullptr && !known_.is_behind_pin();
@@ -410,9 +399,7 @@ void ManagerMachine::decide_round(Effects& effects) {
     is_whole = is_whole && is_ahead && !is_recovery(waiting.wish);
     append(waiting, effects);
   }
-  if (is_whole) {
-    draft_ = std::move(draft);
-  }
+  draft_ = is_whole ? std::optional(std::move(draft)) : std::nullopt;
 }
 
 /// Wishes that came while the chain was on its way: whether an event still follows is judged where
@@ -444,6 +431,7 @@ void ManagerMachine::on_appended(Waiting& waiting, const Result<Envelope>& answe
   if (!answer && answer.error().code == ErrorCode::chain_moved) {
     HEARTH_PROBE(true, "client: the account has changed meanwhile");
     waiting.event.reset();
+    waiting.in_round = false;
     moved_at_ = known_.length();
     return;
   }
@@ -479,8 +467,11 @@ void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effec
 }
 
 void ManagerMachine::end_round(const Error& error, Effects& effects) {
-  while (!wishes_.empty() && wishes_.front().in_round) {
-    finish(wishes_.front().id, error, effects);
+  draft_.reset();
+  for (auto at = wishes_.begin(); at != wishes_.end();) {
+    if (const auto& waiting = *at++; awaits_chain(waiting)) {
+      finish(waiting.id, error, effects);
+    }
   }
 }
 

@@ -160,6 +160,7 @@ class ManagerMachine {
   std::optional<chain::ChainFollower> draft_;
   std::list<Waiting> wishes_;  ///< In the order in which they came.
   std::uint64_t fetch_token_ = 0;
+  std::uint64_t fetch_after_ = 0;  ///< Length known then. Own events may be acknowledged meanwhile.
   std::size_t fetch_directory_ = 0;        ///< That was asked.
   std::optional<std::uint64_t> moved_at_;  ///< Length known when it was told `chain_moved`.
   bool is_resting_ = false;                ///< Nothing of wishes is sent before the timer.

@@ -12,6 +12,8 @@ namespace {
 
 /// A window is asked about this many times while it fills.
 constexpr std::size_t marks_per_window = 4;
+/// So much fills packets by itself.
+constexpr std::size_t batch_bytes_max = std::size_t{16} << 10U;
 
 }  // namespace
 
@@ -28,7 +30,15 @@ void LinkMachine::push_frame(LinkSession& session, FrameKind kind, std::uint64_t
   push(session, OutFrame{header, {}, {}});
 }
 
+/// A lost packet holds up everything behind it for a round trip, so on a slow line fewer and fuller
+/// packets arrive sooner than many small ones.
 void LinkMachine::flush(LinkSession& session) {
+  if (!session.batch_at || session.outbox.bytes() >= batch_bytes_max) {
+    send_waiting(session);
+  }
+}
+
+void LinkMachine::send_waiting(LinkSession& session) {
   const auto most = session.via ? limits_.tunnel_window : limits_.unsent_max;
   Bytes out;
   while (session.channel.proven() && session.unsent + out.size() < most) {

@@ -47,8 +47,10 @@ Instant LinkMachine::probe_due(const LinkSession& session, const PeerProbe& prob
 /// Only a pong shows a directory that both directions work. To a client any byte shows it, because
 /// servers send it little but answers, and a pong may queue behind a large page.
 Instant LinkMachine::silent_at(const LinkSession& session, const PeerProbe& probe) const {
-  return self_.role == Role::directory ? probe.overdue_at(limits_.directory_patience, {})
-                                       : probe.overdue_at(limits_.client_patience, session.heard);
+  if (self_.role != Role::directory) {
+    return probe.overdue_at(limits_.client_patience, session.heard);
+  }
+  return probe.overdue_at(std::max(limits_.directory_patience, 4 * probe.round_trip()), {});
 }
 
 void LinkMachine::ping(LinkSession& session, Instant now) {
@@ -76,6 +78,12 @@ void LinkMachine::sweep_probes(Instant now) {
     if (probe_due(session, probe) <= now + limits_.probe_period / 4) {
       ping(session, now);
     }
+    const bool is_slow =
+        self_.role == Role::directory && probe.round_trip() >= limits_.slow_round_trip;
+    if (session.batch_at ? *session.batch_at <= now : is_slow) {
+      session.batch_at = is_slow ? std::optional(now + limits_.batch_period) : std::nullopt;
+      send_waiting(session);
+    }
   }
 }
 
@@ -83,7 +91,7 @@ Instant LinkMachine::probes_wake_at() const {
   auto wake = Instant::max();
   for (const auto& [number, probe] : probes_) {
     const auto& session = *session_by_number_.at(number);
-    wake = std::min(wake, probe_due(session, probe));
+    wake = std::min({wake, probe_due(session, probe), session.batch_at.value_or(Instant::max())});
     // A client at rest does not wake up to judge its keep-alives.
     const bool is_judged = !is_at_rest_ || probe_due(session, probe) != Instant::max();
     if (is_judged && !probe.is_silent()) {

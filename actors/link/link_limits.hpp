@@ -59,6 +59,11 @@ struct LinkLimits {
   Millis probe_after_use{30'000};  ///< How long a client probes a server after a request.
   Millis client_patience{500};     ///< For a pong, on top of three round trips.
   Millis directory_patience{700};  ///< Likewise, between directories.
+  /// Between directories that are further apart, frames leave in batches, and silence may last
+  /// `slow_silence_max`: TCP needs seven round trips to replace a packet that is lost three times.
+  Millis slow_round_trip{500};
+  Millis batch_period{100};
+  Millis slow_silence_max{12'000};
 };
 
 }  // namespace hearth::link

@@ -192,7 +192,9 @@ class LinkMachine final {
   void push(LinkSession& session, OutFrame frame);
   void push_frame(LinkSession& session, FrameKind kind, std::uint64_t correlation,
                   TrafficClass traffic);
+  /// Sends what waits, unless it is to wait for the next batch.
   void flush(LinkSession& session);
+  void send_waiting(LinkSession& session);
   void mark_window(LinkSession& session, Bytes& out) const;
   void pong(LinkSession& session, std::uint64_t correlation);
   void transmit(LinkSession& session, Bytes bytes);

@@ -327,7 +327,7 @@ LinkMachine::Watch LinkMachine::watch_of(const LinkSession& session) const {
                                      : may_rest(peer, self_.role);
   if (!rests || session.backlog() > limits_.backlog_low) {
     return {session.dialled ? limits_.ping_after / 2 : look_period(limits_) * 9 / 8,
-            limits_.silence_max, Millis{0}};
+            session.batch_at ? limits_.slow_silence_max : limits_.silence_max, Millis{0}};
   }
   if (session.via) {
     return {never, never, never};

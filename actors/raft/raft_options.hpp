@@ -20,7 +20,7 @@ struct RaftOptions {
   /// How long silence is no sign of death. A follower waits up to half longer.
   Millis election_timeout{1000};
   /// On slow lines the election timeout grows to so many round trips, up to the maximum.
-  int election_round_trips = 4;
+  int election_round_trips = 7;
   Millis election_timeout_max{8000};
   /// Who leads although a healthy voter of higher priority is there hands over after this.
   Millis return_delay{5000};

@@ -223,14 +223,14 @@ TEST_F(ManagerMachineTest, WishesThatWaitTogetherAreGrantedTogether) {
   wish(ListDevices{});
   tell();
   EXPECT_EQ(outcome(), ErrorCode::none);
-  tell();
-  EXPECT_EQ(outcome(), ErrorCode::none) << "the second list does not wait";
   const auto first = appended();
   const auto one = last;
   book.append(first);
   const auto event = directory::read_event(appended()).value().event;
   EXPECT_EQ(event.number, 3U);
   EXPECT_EQ(event.previous, hash_of(first));
+  tell();
+  EXPECT_EQ(outcome(), ErrorCode::none) << "the second list does not wait";
   EXPECT_TRUE(asks.empty()) << "whether a device may come again is decided when both are in";
   answer(last, Error{ErrorCode::chain_moved, {}});
   EXPECT_TRUE(asks.empty());

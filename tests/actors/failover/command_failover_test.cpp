@@ -87,6 +87,16 @@ TEST_F(ManagerFailover, SignsAFurtherChangeWithoutAFetchUntilTheChainHasMoved) {
   EXPECT_EQ(header_of(fetch.envelope).value().kind, MessageKind::fetch_chain);
 }
 
+TEST_F(ManagerFailover, AReadThatAChangeOvertakesShowsThatChange) {
+  const auto change = first_append();
+  const auto read = machine.step(AccountCommand{1, Wish{ListDevices{}}}, {}).asks.at(0);
+  const auto done = pack({}, directory::EventAppended{book.account(), 2});
+  EXPECT_EQ(machine.step(Answered{change.token, done}, {}).commands.size(), 1U);
+  const auto listed = machine.step(Answered{read.token, pack({}, book.page(1))}, {}).commands.at(0);
+  ASSERT_TRUE(listed.answer.ok()) << "the shorter chain is no fork";
+  EXPECT_EQ(std::get<DevicesListed>(listed.answer.value()).devices.size(), 2U);
+}
+
 }  // namespace
 }  // namespace hearth::client
 

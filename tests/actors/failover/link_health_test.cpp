@@ -107,6 +107,40 @@ TEST_F(LinkHealth, ADirectoryThatIsHeardButDoesNotHearIsSilent) {
   EXPECT_TRUE(second.is_up(first));
 }
 
+TEST_F(LinkHealth, DirectoriesOnASlowLineSendBatchesAndBearLongerSilence) {
+  const auto pieces_for_ten_requests = [this] {
+    int pieces = 0;
+    world.on_bytes = [&](const LinkNode& from, const LinkNode&, Bytes&) {
+      pieces += &from == &second ? 1 : 0;
+    };
+    first.delivered.clear();
+    for (std::uint64_t i = 0; i < 10; ++i) {
+      world.ask(second, i, first,
+                envelope_to(second.self, first.self, "accounts", directory::Forwarded{}));
+    }
+    world.pass(100ms);
+    world.on_bytes = nullptr;
+    EXPECT_EQ(first.delivered.size(), 10U);
+    return pieces;
+  };
+  EXPECT_GE(pieces_for_ten_requests(), 10);
+  for (int i = 0; i < 12; ++i) {  // Each pong comes 700 ms after its ping.
+    world.now += 400ms;
+    second.machine.sweep(world.at());
+    world.settle(second);
+    world.now += 700ms;
+    world.run();
+  }
+  EXPECT_EQ(second.health.at(first.id()).round_trip, 700ms);
+  EXPECT_EQ(pieces_for_ten_requests(), 1);
+  first.reads = false;
+  first.runs = false;
+  world.pass(8s);
+  EXPECT_TRUE(second.is_up(first));
+  world.pass(5s);
+  EXPECT_FALSE(second.is_up(first));
+}
+
 TEST_F(LinkHealth, AClientStopsProbingHalfAMinuteAfterItsLastRequest) {
   const auto unused = pieces_sent_in(20s);
   ask();

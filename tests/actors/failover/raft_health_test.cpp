@@ -19,10 +19,10 @@ void lead_for(LoneReplica& one, Millis time) {
   }
 }
 
-TEST(RaftHealth, TheElectionTimeoutIsFourRoundTripsWithinLimits) {
+TEST(RaftHealth, TheElectionTimeoutIsSevenRoundTripsWithinLimits) {
   LoneReplica one(3);
   for (const auto& [round_trip, timeout] :
-       {std::pair(700ms, 2800ms), std::pair(60'000ms, 8000ms), std::pair(80ms, 1000ms)}) {
+       {std::pair(400ms, 2800ms), std::pair(60'000ms, 8000ms), std::pair(80ms, 1000ms)}) {
     one.machine().set_round_trip(round_trip);
     EXPECT_EQ(one.machine().election_timeout(), timeout);
   }
@@ -31,7 +31,7 @@ TEST(RaftHealth, TheElectionTimeoutIsFourRoundTripsWithinLimits) {
 TEST(RaftHealth, AFollowerOnASlowLineBearsLongerSilence) {
   LoneReplica one(3);
   one.say(2, 1, Heartbeat{});
-  one.machine().set_round_trip(700ms);
+  one.machine().set_round_trip(400ms);
   one.machine().tick(one.now + 2700ms);
   EXPECT_EQ(one.machine().leader(), node(2));
   one.machine().tick(one.now + 4200ms);
@@ -41,7 +41,7 @@ TEST(RaftHealth, AFollowerOnASlowLineBearsLongerSilence) {
 TEST(RaftHealth, ALeaderOnASlowLineBearsLongerSilence) {
   LoneReplica one(3);
   one.win();
-  one.machine().set_round_trip(700ms);
+  one.machine().set_round_trip(400ms);
   one.machine().tick(one.now + 2700ms);
   EXPECT_EQ(one.machine().role(), RaftRole::leader);
   one.machine().tick(one.now + 3000ms);

@@ -1,0 +1,51 @@
+#pragma once
+// Decodes what directories answer to a manager.
+
+#include "actors/client/account_wishes.hpp"
+#include "messages/envelope/codec.hpp"
+
+#include <utility>
+
+namespace hearth::client {
+
+template <class Message>
+Result<AccountReply> reply_in(const Envelope& envelope) {
+  auto message = unpack<Message>(envelope);
+  return message ? Result<AccountReply>(std::move(message.value())) : message.error();
+}
+
+/// AnswerReader decodes `answer` as the reply to the question that it visits.
+struct AnswerReader {
+  const Envelope& answer;
+
+  Result<AccountReply> operator()(const directory::OfferPairing& /*question*/) const {
+    return reply_in<directory::PairingOffered>(answer);
+  }
+  Result<AccountReply> operator()(const directory::ShowPairing& /*question*/) const {
+    return reply_in<directory::PairingShown>(answer);
+  }
+  Result<AccountReply> operator()(const directory::FindAccount& /*question*/) const {
+    return reply_in<directory::AccountFound>(answer);
+  }
+  Result<AccountReply> operator()(const directory::FetchChain& /*question*/) const {
+    return reply_in<directory::ChainPage>(answer);
+  }
+  Result<AccountReply> operator()(const directory::ListHomes& /*question*/) const {
+    return reply_in<directory::HomesListed>(answer);
+  }
+  Result<AccountReply> operator()(const directory::AccountQuota& /*question*/) const {
+    return reply_in<directory::UsageShown>(answer);
+  }
+  Result<AccountReply> operator()(const directory::LogIn& /*question*/) const {
+    return reply_in<directory::LoggedIn>(answer);
+  }
+  Result<AccountReply> operator()(const directory::ShowAccount& /*question*/) const {
+    return reply_in<directory::AccountShown>(answer);
+  }
+  template <class Command>
+  Result<AccountReply> operator()(const Command& /*command*/) const {
+    return reply_in<Accepted>(answer);
+  }
+};
+
+}  // namespace hearth::client
