@@ -110,8 +110,7 @@ constexpr CatalogueEntry entries[] = {
      "A super-peer stays alive, but carries a quarter of what each of its streams needs.", within,
      ""},
     {43, "dns-failure",
-     "No name resolves for 40 s, and all households lose their connections as it begins.", within,
-     ""},
+     "No name resolves for 40 s, and all clients lose their connections as it begins.", within, ""},
     {44, "node-list-wrong",
      "A node list that omits one region's servers is rolled out, and corrected 40 s later.", within,
      ""},
@@ -121,7 +120,8 @@ constexpr CatalogueEntry entries[] = {
      "The homes sleep for forty days, and wake with an expired certificate and a clock that stood "
      "still.",
      within, ""},
-    {47, "home-clock-drift", "Both clocks of the homes run 10 % fast for a minute.", within, ""},
+    {47, "home-clock-drift", "Both clocks of the homes run at half speed for two minutes.", within,
+     ""},
     {48, "quorum-loss-recovery",
      "Two of three directories are destroyed while the third lags; the operator makes it the only "
      "voter.",
