@@ -376,9 +376,13 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
   const bool commands = workload.commands_per_s > 0 || workload.feuds + workload.thefts > 0;
   const bool has_storm = !stormed_homes(drill).empty();
   const bool streams = workload.streams + workload.films > 0 || has_storm;
+  const bool loses_history = std::any_of(drill.method.begin(), drill.method.end(), [](auto& fault) {
+    return std::holds_alternative<drill::RecoverQuorum>(fault.action) ||
+           std::holds_alternative<drill::RestoreExport>(fault.action);
+  });
   const std::pair<const char*, bool> looked_after[] = {
       {"P1", commands},
-      {"P2", commands || drill.workload.profile_changes_per_s > 0},
+      {"P2", !loses_history && (commands || drill.workload.profile_changes_per_s > 0)},
       {"P3", true},
       {"P4", true},
       {"P5", streams},
