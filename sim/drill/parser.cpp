@@ -134,6 +134,12 @@ class Parser final {
     if (workload.streams > 0 && (topology.homes == 0 || topology.clients == 0)) {
       reader.problem(entry->place, "streams need a home and a client, and the topology lacks one");
     }
+    const auto requests_per_s = workload.browse_per_s + workload.rescans_per_s +
+                                workload.share_changes_per_s + workload.grant_changes_per_s +
+                                workload.browsers_per_s;
+    if (topology.homes == 0 && (requests_per_s > 0 || workload.films + workload.visits > 0)) {
+      reader.problem(reader.place(), "this workload asks homes: set \"homes\" to at least 1");
+    }
     // Clients go round the households: the first ones have two before any has three.
     const auto households = std::min(topology.homes, topology.clients);
     const auto contested = workload.feuds + workload.thefts;

@@ -128,9 +128,14 @@ class Shrinker final {
   void shrink_workload() {
     lower<std::uint32_t>(
         0, [](Drill & drill) -> auto& { return drill.workload.streams; });
+    lower<std::uint32_t>(
+        0, [](Drill & drill) -> auto& { return drill.workload.films; });
+    lower<std::uint32_t>(
+        0, [](Drill & drill) -> auto& { return drill.workload.visits; });
     for (const auto rate :
          {&Workload::browse_per_s, &Workload::commands_per_s, &Workload::share_changes_per_s,
-          &Workload::rescans_per_s, &Workload::profile_changes_per_s}) {
+          &Workload::rescans_per_s, &Workload::profile_changes_per_s,
+          &Workload::grant_changes_per_s, &Workload::browsers_per_s}) {
       adopt_with([rate](Drill& drill) { drill.workload.*rate = 0; });
       while (best_.workload.*rate > 1 && adopt_with([rate](Drill& drill) {
                drill.workload.*rate =
