@@ -44,7 +44,7 @@ inline constexpr Millis stream_opening_max{5000};
 /// The same for a home that sends heartbeats while it opens the content.
 inline constexpr Millis stream_slow_opening_max{150'000};
 /// A rate is measured only while the home has had unused credit for so long without a pause.
-inline constexpr Millis pace_window{2000};
+inline constexpr Millis pace_window{1500};
 /// Credit, and thus memory, for a consumer that takes nothing, and for one that takes all.
 inline constexpr std::uint64_t credit_min = 1U << 20U;
 inline constexpr std::uint64_t credit_max = 4U << 20U;

@@ -54,7 +54,7 @@ class DiskFaults final {
   /// No sync ends within the next `duration`.
   void stall_for(std::chrono::nanoseconds duration);
 
-  /// For negative controls: from now on the disk acknowledges the syncs of commits without doing
+  /// For negative controls: from now on the disk acknowledges the syncs of files without doing
   /// them. `clear` does not end this.
   void skip_syncs() { skips_syncs_ = true; }
   [[nodiscard]] bool skips_syncs() const { return skips_syncs_; }

@@ -35,7 +35,7 @@ IOStatus OpenFile::write(std::uint64_t offset, const Slice& data) const {
 
 IOStatus OpenFile::sync() const {
   auto status = admit(DiskAction::sync);
-  if (status.ok()) {
+  if (status.ok() && !disk.skips_syncs()) {
     file->sync();
   }
   return status;

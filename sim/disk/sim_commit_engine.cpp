@@ -60,7 +60,7 @@ void SimCommitEngine::sync() {
     after(left + faults_.sync_time(), [this] { sync(); });
     return;
   }
-  auto synced = faults_.skips_syncs() ? Result<void>() : commit_->steps.sync();
+  auto synced = commit_->steps.sync();
   commit_->stage = Stage::settled;
   if (synced) {
     mark_soon();

@@ -54,6 +54,8 @@ class SimDisk final {
 
   /// `faults` outlive the disk.
   explicit SimDisk(DiskFaults& faults) : faults_(faults) {}
+
+  [[nodiscard]] bool skips_syncs() const { return faults_.skips_syncs(); }
   SimDisk(const SimDisk&) = delete;
   SimDisk& operator=(const SimDisk&) = delete;
 

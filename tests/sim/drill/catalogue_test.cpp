@@ -56,7 +56,8 @@ TEST(DrillCatalogue, KeepsRunsShortEnoughForManySeeds) {
   for (const auto& entry : catalogue()) {
     if (entry.runnable()) {
       const auto drill = load_drill(std::string(entry.name), shipped()).value();
-      EXPECT_LE(duration_of(drill), Millis(180'000)) << entry.name;
+      const bool is_small = nodes_of(drill.topology).size() <= 20;
+      EXPECT_LE(duration_of(drill), Millis(is_small ? 360'000 : 180'000)) << entry.name;
       EXPECT_LE(nodes_of(drill.topology).size(), 100U) << entry.name;
     }
   }

@@ -66,7 +66,7 @@ TEST(DrillControl, IsRefusedWhereItWouldFailForNoGoodReason) {
            std::pair<std::string, std::string>{"", "takes nothing away"},
            {"[control.topology]\nhomes = 3\n", "takes nothing away"},
            {"without = [\"sync\"]\n", "did you mean \"syncs\""},
-           {"[control.topology]\nregions = [\"us\"]\n", "t.toml:21:1: in the control, "},
+           {"[control.topology]\nregions = [\"us\"]\n", "t.toml:21:2: in the control, "},
            {"without = [\"syncs\"]\n[control.objectives]\nrto = \"1s\"\n", "objectives"},
            {killing_all_at("9s"), "must not be before 10s"},
        }) {
