@@ -16,7 +16,8 @@ hearth_layer(sim_world FOLDER sim
     world/network.hpp world/node.hpp world/observer.hpp world/player.hpp world/post.hpp
     world/route.hpp world/served_stream.hpp world/sim_client.hpp world/sim_home.hpp
     world/sim_link.hpp world/sim_relay_engine.hpp world/sim_socket.hpp world/trace.hpp
-    world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp world/folder_tree.hpp
+    world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp
+    world/folder_tree.hpp
     world/sim_store.hpp
   INTERNAL world/sim_passwords.hpp world/list_keeper.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
