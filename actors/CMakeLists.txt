@@ -70,12 +70,16 @@ hearth_layer(machines FOLDER actors
     runtime/source_table.cpp
     directory/avatar_machine.cpp directory/recent_view.cpp relay/relay_suspension.cpp
     relay/suspension_list.cpp
+    directory/directory_failover.cpp link/link_health.cpp link/peer_probe.cpp
+    replication/directory_health.cpp
+    client/relay_choice.cpp
+    client/manager_trials.cpp
   HEADERS
     chain/account_chain.hpp chain/chain_follower.hpp
     client/account_decision.hpp client/account_wishes.hpp client/client_machine.hpp
     client/client_ports.hpp client/manager_machine.hpp
     client/hedged_reads.hpp client/home_session.hpp
-    client/resume_policy.hpp client/stream_receiver_machine.hpp
+    client/relay_choice.hpp client/resume_policy.hpp client/stream_receiver_machine.hpp
     directory/account_cache.hpp directory/account_group.hpp directory/account_rows.hpp
     directory/chain_rows.hpp directory/claim_book.hpp
     directory/directory_machine.hpp directory/erasure_book.hpp directory/errand.hpp
@@ -113,7 +117,7 @@ hearth_layer(machines FOLDER actors
     runtime/log_writer_machine.hpp runtime/peer_clocks.hpp runtime/placement.hpp
     runtime/server_time.hpp runtime/step.hpp runtime/telemetry_event.hpp
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
-    link/node_list_gossip.hpp link/time_sync.hpp
+    link/name_history.hpp link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
     library/personal_data.hpp library/personal_log.hpp
     library/slot_index.hpp library/text_pool.hpp
@@ -132,6 +136,7 @@ hearth_layer(machines FOLDER actors
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
+    client/manager_replies.hpp link/peer_probe.hpp replication/directory_health.hpp
     runtime/source_table.hpp relay/splice_rules.hpp
     directory/avatar_machine.hpp directory/avatar_port.hpp directory/recent_view.hpp
     directory/suspension_book.hpp relay/suspension_list.hpp
@@ -160,4 +165,5 @@ hearth_alone(client/home_session.cpp link/data_preface.cpp replication/quorum_re
 
 add_subdirectory(edge)
 add_subdirectory(fleet)
+add_subdirectory(visit)
 add_subdirectory(events)

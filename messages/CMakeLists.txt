@@ -49,6 +49,7 @@ hearth_layer(messages FOLDER messages
     home/access_codec.cpp seal/md5.cpp
     directory/avatar_codec.cpp directory/avatar_image.cpp directory/suspension_codec.cpp
     fleet/fleet_codec.cpp seal/join_token.cpp
+    seal/node_list_rules.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
@@ -65,13 +66,13 @@ hearth_layer(messages FOLDER messages
     replication/operator_messages.hpp replication/raft_messages.hpp replication/raft_types.hpp
     replication/replication_messages.hpp
     seal/digest.hpp seal/folder_id.hpp seal/identity.hpp seal/init.hpp seal/key_words.hpp
-    seal/node_list.hpp
+    seal/node_list.hpp seal/node_list_rules.hpp
     seal/noise.hpp seal/random.hpp seal/recovery_key.hpp seal/short_hash.hpp
     seal/sealed_secret.hpp seal/stream_keys.hpp seal/ticket.hpp
     directory/account_page_messages.hpp seal/password.hpp
     link/list_download.hpp seal/sign_up.hpp directory/return_event.hpp
     base/outside_text.hpp base/user_folders.hpp
-    base/names.hpp
+    base/name_match.hpp base/names.hpp
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp

@@ -1,6 +1,7 @@
 #include "actors/client/manager_machine.hpp"
 
 #include "actors/client/account_decision.hpp"
+#include "actors/client/manager_replies.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -14,13 +15,22 @@ namespace {
 constexpr std::uint32_t retry_timer = 1;
 constexpr std::uint32_t look_timer = 2;  ///< Of what is late.
 constexpr Millis retry_period{200};
-/// A directory that says nothing for so long is left for the next one: the first time as soon as it
-/// would have said that a leader fell silent and another was elected, then with patience, as all
-/// may have much to do.
+/// The first retries, one for each directory, follow almost at once.
+constexpr Millis quick_retry_period{10};
+/// A directory that is not connected after so long is left for the next one: the first time early,
+/// then with patience, as all may have much to do.
 constexpr Millis first_budget{2300};
 constexpr Millis ask_budget{3000};
-/// Who says that it cannot now, as while a leader is elected, is asked again before the next one.
+/// Likewise for a connected one. The link reports when it falls silent, so these only have to catch
+/// one that answers pings and nothing else, and can allow for four round trips on a lossy line.
+constexpr Millis first_budget_connected{8000};
+constexpr Millis ask_budget_connected{15'000};
+/// A directory that reaches a leader but cannot act now is asked so often before the next one.
 constexpr unsigned refusals_max = 5;
+/// The draft may lead the verified chain by at most so many events.
+constexpr std::uint64_t draft_lead_max = 16;
+/// The time of an own event that was acknowledged and not fetched. Only directories know the time.
+constexpr std::int64_t undated = -1;
 
 bool is_transient(const Result<Envelope>& answer) {
   return !answer && kind_of(answer.error().code) == ErrorKind::transient;
@@ -32,11 +42,6 @@ bool is_silence(ErrorCode code) {
          code == ErrorCode::stopping;
 }
 
-/// How much a reason says about why nothing came of a command.
-int weight_of(ErrorCode why) {
-  return why == ErrorCode::outcome_unknown ? 2 : why == ErrorCode::no_quorum ? 1 : 0;
-}
-
 bool is_read(const Wish& wish) {
   return std::holds_alternative<ListDevices>(wish) || std::holds_alternative<ListEvents>(wish);
 }
@@ -45,72 +50,41 @@ bool is_recovery(const Wish& wish) {
   return std::holds_alternative<RecoverAccount>(wish);
 }
 
-template <class Message>
-Result<AccountReply> reply_in(const Envelope& envelope) {
-  auto message = unpack<Message>(envelope);
-  return message ? Result<AccountReply>(std::move(message.value())) : message.error();
+/// Adds the own, acknowledged `event` to `known`, with those before it in `draft`. A manager that
+/// forgot it would sign another event of that number if a restore lost it, and so fork the account.
+void remember(const directory::SignedEvent& event, const std::optional<chain::ChainFollower>& draft,
+              chain::ChainFollower& known) {
+  auto events = draft ? draft->after(known.length()) : chain::ChainFollower::Events{};
+  const auto last = std::find_if(events.begin(), events.end(),
+                                 [&event](const auto& each) { return each.event == event; });
+  events.erase(last == events.end() ? events.begin() : last, events.end());
+  events.push_back({event, undated});
+  for (auto& each : events) {
+    each.at_ms = undated;
+  }
+  static_cast<void>(known.apply(events));  // What does not follow comes with the next fetch.
 }
 
-/// Reads `answer` as what answers the question.
-struct AnswerReader {
-  const Envelope& answer;
-
-  Result<AccountReply> operator()(const directory::OfferPairing& /*question*/) const {
-    return reply_in<directory::PairingOffered>(answer);
-  }
-  Result<AccountReply> operator()(const directory::ShowPairing& /*question*/) const {
-    return reply_in<directory::PairingShown>(answer);
-  }
-  Result<AccountReply> operator()(const directory::FindAccount& /*question*/) const {
-    return reply_in<directory::AccountFound>(answer);
-  }
-  Result<AccountReply> operator()(const directory::FetchChain& /*question*/) const {
-    return reply_in<directory::ChainPage>(answer);
-  }
-  Result<AccountReply> operator()(const directory::ListHomes& /*question*/) const {
-    return reply_in<directory::HomesListed>(answer);
-  }
-  Result<AccountReply> operator()(const directory::AccountQuota& /*question*/) const {
-    return reply_in<directory::UsageShown>(answer);
-  }
-  Result<AccountReply> operator()(const directory::LogIn& /*question*/) const {
-    return reply_in<directory::LoggedIn>(answer);
-  }
-  Result<AccountReply> operator()(const directory::ShowAccount& /*question*/) const {
-    return reply_in<directory::AccountShown>(answer);
-  }
-  Result<AccountReply> operator()(const directory::PutAvatar& /*question*/) const {
-    return reply_in<directory::AvatarStored>(answer);
-  }
-  Result<AccountReply> operator()(const directory::FetchAvatar& /*question*/) const {
-    return reply_in<directory::AvatarFetched>(answer);
-  }
-  template <class Command>
-  Result<AccountReply> operator()(const Command& /*command*/) const {
-    return reply_in<Accepted>(answer);
-  }
+constexpr auto shows_times = [](const auto& waiting) {
+  return std::holds_alternative<ListEvents>(waiting.wish);
 };
+constexpr auto awaits_chain = [](const auto& waiting) {
+  return waiting.in_round && !waiting.event;
+};
+
+template <class Wishes>
+bool has_events(const Wishes& wishes) {
+  return std::any_of(wishes.begin(), wishes.end(),
+                     [](const auto& each) { return each.event.has_value(); });
+}
 
 }  // namespace
 
-/// Whatever only reads has not happened.
-void ManagerMachine::Trial::hindered_by(const Error& error, bool is_change) {
-  const bool is_silence =
-      error.code == ErrorCode::timed_out || error.code == ErrorCode::outcome_unknown;
-  const auto unanswered = is_change ? ErrorCode::outcome_unknown : ErrorCode::timed_out;
-  const auto code = is_silence ? unanswered : error.code;
-  why = weight_of(code) >= weight_of(why) ? code : why;
-}
-
-Header ManagerMachine::header() const {
-  Header header;
-  header.from = {self_.id, name};
-  header.to = {directory(), "accounts"};
-  return header;
-}
-
 void ManagerMachine::ask(std::uint64_t token, Envelope envelope, Effects& effects) {
-  effects.asks.push_back({token, directory(), is_patient_ ? ask_budget : first_budget,
+  const bool is_watched = is_usable(directory());
+  const auto first = is_watched ? first_budget_connected : first_budget;
+  const auto later = is_watched ? ask_budget_connected : ask_budget;
+  effects.asks.push_back({token, directory(), is_patient_ ? later : first,
                           link::TrafficClass::command, std::move(envelope)});
 }
 
@@ -153,6 +127,7 @@ ManagerMachine::Effects ManagerMachine::step(const Answered& input, Instant now)
 void ManagerMachine::on_answer(const Answered& input, Effects& effects) {
   is_patient_ = is_transient(input.answer);
   refusals_ = is_patient_ ? refusals_ : 0;
+  retries_ = is_patient_ ? retries_ : 0;
   const auto waiting = std::find_if(wishes_.begin(), wishes_.end(), [&](const auto& each) {
     return input.token != 0 && each.token == input.token;
   });
@@ -183,6 +158,7 @@ void ManagerMachine::try_again(Effects& effects) {
   has_timer_ = false;
   is_resting_ = false;
   ++refusals_;
+  ++retries_;
   // Another actor of this node may have let go of it.
   effects.link.emplace_back(Dial{directory()});
   for (auto& [token, question] : questions_) {
@@ -195,38 +171,6 @@ void ManagerMachine::try_again(Effects& effects) {
       append(waiting, effects);
     }
   }
-}
-
-/// What is still under way for them is heard by nobody.
-void ManagerMachine::end_late(Instant now, Effects& effects) {
-  std::vector<std::pair<std::uint64_t, Error>> late;
-  for (const auto& waiting : wishes_) {
-    if (waiting.trial.ends <= now) {
-      late.emplace_back(waiting.id, waiting.trial.outcome(waiting.token != 0));
-    }
-  }
-  for (auto& [id, why] : late) {
-    HEARTH_PROBE(true, "client: a command ends unanswered");
-    finish(id, std::move(why), effects);
-  }
-  const auto ends = [&](const Question& question, bool is_under_way) {
-    if (question.trial.ends > now) {
-      return false;
-    }
-    const auto why = question.trial.outcome(is_under_way && question.command.counter != 0);
-    effects.commands.push_back({question.id, std::max(question.tries, 1U), why, {}});
-    return true;
-  };
-  std::erase_if(changes_, [&](const auto& each) { return ends(each, false); });
-  std::erase_if(questions_,
-                [&](const auto& each) { return ends(each.second, !each.second.is_due); });
-}
-
-std::vector<NodeId> ManagerMachine::directories_in_turn() const {
-  auto in_turn = directories_;
-  std::rotate(in_turn.begin(), std::find(in_turn.begin(), in_turn.end(), directory()),
-              in_turn.end());
-  return in_turn;
 }
 
 void ManagerMachine::hedge_reads(Instant now, Effects& effects) {
@@ -244,17 +188,18 @@ void ManagerMachine::hedge_reads(Instant now, Effects& effects) {
   }
 }
 
-void ManagerMachine::rest(Effects& effects) {
+void ManagerMachine::rest(Millis pause, Effects& effects) {
   if (!std::exchange(has_timer_, true)) {
-    effects.timers.push_back({retry_timer, retry_period});
+    effects.timers.push_back({retry_timer, pause});
   }
 }
 
 void ManagerMachine::rest(std::size_t directory, const Error& why, Effects& effects) {
-  if (is_silence(why.code) || refusals_ >= refusals_max) {
+  if (is_silence(why.code) || why.code == ErrorCode::no_quorum || refusals_ >= refusals_max) {
     leave(directory);
   }
-  rest(effects);
+  const bool is_quick = why.code != ErrorCode::overloaded && retries_ < directories_asked;
+  rest(is_quick ? quick_retry_period : retry_period, effects);
 }
 
 // ---- questions to a directory ----
@@ -325,11 +270,46 @@ void ManagerMachine::on_question(std::uint64_t token, const Answered& input, Eff
 
 // ---- wishes ----
 
+/// Signs changes on top of the draft without fetching first, which saves two round trips. The
+/// directory checks that each event follows its chain, and answers `chain_moved` if not. A refusal
+/// needs a chain that is newer than the wish, so it and the changes behind it wait for a round.
+void ManagerMachine::extend_draft(Effects& effects) {
+  if (has_timer_ || std::any_of(wishes_.begin(), wishes_.end(), shows_times)) {
+    return;
+  }
+  for (auto& waiting : wishes_) {
+    if (waiting.event || is_read(waiting.wish)) {
+      continue;
+    }
+    if (!draft_ || draft_->length() >= known_.length() + draft_lead_max ||
+        is_recovery(waiting.wish)) {
+      return;
+    }
+    auto decision = decide(waiting.wish, *draft_, self_);
+    auto* event = std::get_if<directory::AppendEvent>(&decision);
+    if (event == nullptr || !draft_->apply({{event->event, 0}})) {
+      return;
+    }
+    waiting.event = std::move(*event);
+    append(waiting, effects);
+  }
+}
+
 void ManagerMachine::advance(Effects& effects) {
-  const bool is_round_under_way =
-      fetch_token_ != 0 || std::any_of(wishes_.begin(), wishes_.end(),
-                                       [](const auto& each) { return each.event.has_value(); });
-  if (!is_resting_ && !is_round_under_way && !wishes_.empty()) {
+  extend_draft(effects);
+  if (is_resting_ || fetch_token_ != 0 || wishes_.empty()) {
+    return;
+  }
+  if (has_events(wishes_)) {
+    // Reads need not wait for changes that are unanswered: either order is a correct one.
+    const bool may_overlap = draft_ && std::none_of(wishes_.begin(), wishes_.end(), shows_times);
+    for (auto& waiting : wishes_) {
+      waiting.in_round = may_overlap && is_read(waiting.wish);
+    }
+    if (std::any_of(wishes_.begin(), wishes_.end(), awaits_chain)) {
+      fetch(effects);
+    }
+  } else {
     // With the recovery key the chain is asked for in another way: a round of its own.
     const bool recovers = is_recovery(wishes_.front().wish);
     bool is_before = true;
@@ -343,18 +323,24 @@ void ManagerMachine::advance(Effects& effects) {
 }
 
 void ManagerMachine::fetch(Effects& effects) {
+  const auto& events = known_.events();
+  if (std::any_of(wishes_.begin(), wishes_.end(), shows_times) &&
+      std::any_of(events.begin(), events.end(), [](auto& each) { return each.at_ms == undated; })) {
+    known_ = chain::ChainFollower(known_.pin());
+  }
   directory::FetchChain request{known_.length(), {}, {}};
   if (const auto* recover = std::get_if<RecoverAccount>(&wishes_.front().wish)) {
     request.recovery = seal::signing_key_of(recover->seed);
     request.proof = directory::sign_recovery_request(self_.id, recover->seed);
   }
   fetch_token_ = ++token_last_;
+  fetch_after_ = known_.length();
   fetch_directory_ = directory_;
   ask(fetch_token_, pack(header(), request), effects);
 }
 
 void ManagerMachine::on_fetched(const Result<Envelope>& answer, Effects& effects) {
-  if (wishes_.empty() || !wishes_.front().in_round) {
+  if (std::none_of(wishes_.begin(), wishes_.end(), awaits_chain)) {
     return;  // all that it was for are over
   }
   if (is_transient(answer)) {
@@ -381,7 +367,11 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
     end_round(applied.error(), effects);
     return;
   }
-  if (page.length < known_.length() || (page.length == known_.length() && known_.is_behind_pin())) {
+  if (page.length < fetch_after_ || (page.length == known_.length() && known_.is_behind_pin())) {
+    // After a restore no home may have these. If they are taken, the next command succeeds.
+    for (const auto& lost : known_.after(page.length)) {
+      ask(++token_last_, pack(header(), directory::AppendEvent{lost.event, {}}), effects);
+    }
     end_round({ErrorCode::chain_forked, "the directories tell less than was verified before"},
               effects);
     return;
@@ -394,7 +384,7 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
     if (is_withheld) {
       leave(fetch_directory_);
     }
-    rest(effects);
+    rest(retry_period, effects);
   } else if (page.length > known_.length()) {
     fetch(effects);
   } else {
@@ -404,8 +394,19 @@ void ManagerMachine::take(const directory::ChainPage& page, Effects& effects) {
 
 /// What is read is what was fetched. What only holds with events of this round waits for the next.
 void ManagerMachine::decide_round(Effects& effects) {
+  if (has_events(wishes_)) {
+    for (auto at = wishes_.begin(); at != wishes_.end();) {
+      const auto& waiting = *at++;
+      if (waiting.in_round && is_read(waiting.wish)) {
+        auto decision = decide(waiting.wish, known_, self_);
+        finish(waiting.id, std::move(std::get<Result<AccountReply>>(decision)), effects);
+      }
+    }
+    return;
+  }
   auto draft = known_;
   bool is_ahead = false;
+  bool is_whole = known_.chain() != nullptr && !known_.is_behind_pin();
   const bool takes_late = may_take_late();
   for (auto at = wishes_.begin(); at != wishes_.end() && (at->in_round || takes_late);) {
     auto& waiting = *at++;
@@ -423,8 +424,10 @@ void ManagerMachine::decide_round(Effects& effects) {
     waiting.in_round = true;
     waiting.event = std::move(std::get<directory::AppendEvent>(decision));
     is_ahead = draft.apply({{waiting.event->event, 0}}).ok();
+    is_whole = is_whole && is_ahead && !is_recovery(waiting.wish);
     append(waiting, effects);
   }
+  draft_ = is_whole ? std::optional(std::move(draft)) : std::nullopt;
 }
 
 /// Wishes that came while the chain was on its way: whether an event still follows is judged where
@@ -450,9 +453,13 @@ void ManagerMachine::on_appended(Waiting& waiting, const Result<Envelope>& answe
     rest(waiting.directory, answer.error(), effects);  // the same event again: it is applied once
     return;
   }
+  if (!answer) {
+    draft_.reset();
+  }
   if (!answer && answer.error().code == ErrorCode::chain_moved) {
     HEARTH_PROBE(true, "client: the account has changed meanwhile");
     waiting.event.reset();
+    waiting.in_round = false;
     moved_at_ = known_.length();
     return;
   }
@@ -465,10 +472,16 @@ void ManagerMachine::on_appended(Waiting& waiting, const Result<Envelope>& answe
     waiting.event.reset();
     return;
   }
+  const bool extends = answer && known_.chain() != nullptr && !is_recovery(waiting.wish) &&
+                       !std::holds_alternative<CloseAccount>(waiting.wish);
+  const auto event = waiting.event->event;
   finish(waiting.id,
          answer ? reply_in<directory::EventAppended>(answer.value())
                 : Result<AccountReply>(answer.error()),
          effects);
+  if (extends) {
+    remember(event, draft_, known_);
+  }
 }
 
 void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effects& effects) {
@@ -482,8 +495,11 @@ void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effec
 }
 
 void ManagerMachine::end_round(const Error& error, Effects& effects) {
-  while (!wishes_.empty() && wishes_.front().in_round) {
-    finish(wishes_.front().id, error, effects);
+  draft_.reset();
+  for (auto at = wishes_.begin(); at != wishes_.end();) {
+    if (const auto& waiting = *at++; awaits_chain(waiting)) {
+      finish(waiting.id, error, effects);
+    }
   }
 }
 

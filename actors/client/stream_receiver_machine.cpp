@@ -56,6 +56,7 @@ void StreamReceiverMachine::take(const DataConnected& /*input*/, Instant now,
 
 void StreamReceiverMachine::take(const DataArrived& input, Instant now, ReceiverEffects& effects) {
   heard_at_ = now;
+  window_bytes_ += input.bytes.size();
   auto rest = take_preface(input.bytes, effects);
   if (!rest) {
     fail(rest.error(), worth_retrying(rest.error().code), effects);
@@ -66,6 +67,9 @@ void StreamReceiverMachine::take(const DataArrived& input, Instant now, Receiver
     // A refusal by the home is final unless time may heal it. Bytes that are not the home's own
     // are the fault of this path: what was given away before them stands.
     fail(taken.error(), !refused_ || worth_retrying(taken.error().code), effects);
+  }
+  if (!owed()) {
+    window_since_.reset();
   }
 }
 
@@ -139,7 +143,8 @@ Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
   if (final || header.offset != request.offset || end > header.size || end < request.offset) {
     return Error{ErrorCode::message_malformed, "the stream's header does not fit its request"};
   }
-  if (!request.version.is_zero() && header.version != request.version) {
+  if (!request.version.is_zero() && header.version != request.version &&
+      !HEARTH_MUTANT("resume-another-version")) {
     refused_ = true;
     HEARTH_PROBE(true, "client: the home has another version");
     return Error{ErrorCode::item_changed, "the home sends another version of the file"};
@@ -186,7 +191,9 @@ void StreamReceiverMachine::take(const MediaTaken& input, Instant now, ReceiverE
 
 void StreamReceiverMachine::grant(Instant now, ReceiverEffects& effects) {
   // A consumer that has shown to take much may have much in flight.
-  const auto window = std::clamp(taken_, credit_min, credit_max);
+  const auto window = HEARTH_MUTANT("read-nothing-ahead")
+                          ? credit_min / 8
+                          : std::clamp(taken_, credit_min, credit_max);
   const auto wanted = std::min(taken_ + window, total_);
   if (wanted <= granted_ || (wanted != total_ && wanted - granted_ < window / 4)) {
     return;
@@ -203,6 +210,9 @@ void StreamReceiverMachine::grant(Instant now, ReceiverEffects& effects) {
 void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
                                  ReceiverEffects& effects) {
   const bool opening = media_data_.empty();
+  if (HEARTH_MUTANT("wait-for-a-silent-relay") && !opening) {
+    return;
+  }
   const auto opening_max = home_is_opening_ ? stream_slow_opening_max : stream_opening_max;
   if (opening && now - opened_at_ >= opening_max) {
     HEARTH_PROBE(true, "client: a stream does not begin in time");
@@ -211,7 +221,21 @@ void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
              now - heard_at_ >= limits::stream_silence_max) {
     HEARTH_PROBE(true, "client: a stream falls silent");
     fail({ErrorCode::timed_out, "the stream fell silent"}, true, effects);
+  } else if (!opening && owed()) {
+    measure_pace(now, effects);
   }
+}
+
+void StreamReceiverMachine::measure_pace(Instant now, ReceiverEffects& effects) {
+  if (window_since_) {
+    const auto took = std::chrono::duration_cast<Millis>(now - *window_since_);
+    if (took < pace_window) {
+      return;
+    }
+    effects.pace = window_bytes_ * 1000 / static_cast<std::uint64_t>(took.count());
+  }
+  window_since_ = now;
+  window_bytes_ = 0;
 }
 
 // All bytes may be here while the final mark is not: that is owed whatever the credit.

@@ -66,6 +66,12 @@ class HomeMachine {
   [[nodiscard]] const chain::ChainFollower& history() const { return trust_.chain(); }
   /// Whether `client` would be let in now: a device of its account, or a guest's.
   [[nodiscard]] bool may_come_in(const NodeId& client, Instant now) const;
+  /// What `client` would be shown now.
+  [[nodiscard]] LibraryScope scope_of(const NodeId& client, Instant now) const;
+  /// How many events it knows of an account that it is shared with.
+  [[nodiscard]] std::uint64_t length_of(const AccountId& grantee) const {
+    return trust_.length_of(grantee);
+  }
   /// It was told something about its account that it cannot verify, or that contradicts the rest.
   [[nodiscard]] bool has_raised_alarm() const { return !alarm_.empty(); }
 
@@ -84,6 +90,7 @@ class HomeMachine {
     Instant asked{};
     std::vector<directory::Share> shares;  ///< That its devices see.
     std::uint64_t token = 0;               ///< Of the question under way; 0: none.
+    NodeId directory = {};                 ///< That was asked last.
   };
   /// Who asks, as the link has proven it.
   struct Asker {
@@ -118,6 +125,7 @@ class HomeMachine {
   void on_use(Instant now, HomeEffects& effects);
   void rest(Instant now, HomeEffects& effects);
   void ask_directory(Instant now, HomeEffects& effects);
+  void turn_from(const NodeId& directory);
   void ask_later(Purpose purpose, Instant now);
   void attach(const NodeId& super_peer, HomeEffects& effects);
   void on_attached(const NodeId& super_peer, HomeEffects& effects);
@@ -140,7 +148,6 @@ class HomeMachine {
   void cut_guests(const AccountId& grantee, Instant now, HomeEffects& effects);
   void cut_moved(const std::vector<ItemId>& moved, Instant now, HomeEffects& effects) const;
   [[nodiscard]] std::vector<FolderId> folders_for(const NodeId& client, Instant now) const;
-  [[nodiscard]] LibraryScope scope_of(const NodeId& client, Instant now) const;
   void ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects);
   bool take_grantee(const Answered& input, Instant now, HomeEffects& effects);
   void hasten_grantees();
@@ -186,8 +193,9 @@ class HomeMachine {
   Instant devices_due_{};
   Instant used_at_{};  ///< When somebody last asked for something.
   Instant certificate_due_{};
-  std::string alarm_;     ///< The last that was raised.
-  unsigned unheard_ = 0;  ///< Questions to directories that failed, one after the other.
+  std::string alarm_;               ///< The last that was raised.
+  unsigned unheard_ = 0;            ///< Questions to directories that failed, one after the other.
+  std::size_t directory_turn_ = 0;  ///< In `directories_`: the one to ask if it is connected.
   std::uint64_t token_last_ = 0;
 };
 

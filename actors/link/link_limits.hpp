@@ -53,6 +53,17 @@ struct LinkLimits {
   Millis crossing_window{3000};
   /// A process that runs answers within this, when another one comes with its keys.
   Millis twin_patience{1000};
+
+  // Probes, which report a silent peer long before its session is closed (`PeerHealth`).
+  Millis probe_period{400};
+  Millis probe_after_use{30'000};  ///< How long a client probes a server after a request.
+  Millis client_patience{500};     ///< For a pong, on top of three round trips.
+  Millis directory_patience{700};  ///< Likewise, between directories.
+  /// Between directories that are further apart, frames leave in batches, and silence may last
+  /// `slow_silence_max`: TCP needs seven round trips to replace a packet that is lost three times.
+  Millis slow_round_trip{500};
+  Millis batch_period{100};
+  Millis slow_silence_max{12'000};
 };
 
 }  // namespace hearth::link

@@ -10,7 +10,8 @@ constexpr auto beyond = Tolerance::beyond;
 
 constexpr CatalogueEntry entries[] = {
     {1, "directory-leader-crash",
-     "The directory that leads the accounts dies and starts again five seconds later.", within, ""},
+     "The directory that leads the accounts dies and starts again twenty seconds later.", within,
+     ""},
     {2, "directory-leader-pause",
      "A directory's leader stands still for 15 s and goes on, believing that it still leads.",
      within, ""},
@@ -69,16 +70,19 @@ constexpr CatalogueEntry entries[] = {
      within, ""},
     {28, "share-revocation-under-partition",
      "A share is revoked on one side of a partition and used on the other.", within, ""},
-    {29, "blob-store-loss", "One copy of the blobs is lost and another damaged.", within, "blobs"},
+    {29, "blob-store-loss",
+     "The object store loses objects and damages others, and is then full and refuses the "
+     "credentials.",
+     within, ""},
     {30, "backup-restore-total-loss", "All directories are destroyed and restored from the export.",
-     beyond, "exports in the simulator"},
+     beyond, ""},
     {31, "key-compromise", "The key of a super-peer is struck from the node list.", within, ""},
     {32, "operator-absent",
      "A region is lost with its disks; the operator comes three weeks later, and not again for two "
      "more.",
      within, ""},
     {33, "analytics-sink-down", "Where events are dumped to cannot be reached for a day.", within,
-     "telemetry"},
+     ""},
     {34, "hot-item-storm", "Every client opens one home's album at once.", within, ""},
     {35, "directory-malicious",
      "A directory tells homes an old chain, nothing new, and events that nobody has signed.",
@@ -102,6 +106,28 @@ constexpr CatalogueEntry entries[] = {
     {41, "clocks-wrong",
      "The clock of a directory is five minutes behind, and that of a super-peer five ahead.",
      beyond, ""},
+    {42, "superpeer-slow",
+     "A super-peer stays alive, but carries a quarter of what each of its streams needs.", within,
+     ""},
+    {43, "dns-failure",
+     "No name resolves for 40 s, and all clients lose their connections as it begins.", within, ""},
+    {44, "node-list-wrong",
+     "A node list that omits one region's servers is rolled out, and corrected 40 s later.", within,
+     ""},
+    {45, "node-list-expiry",
+     "Nobody signs a node list for forty days, and then all servers restart.", within, ""},
+    {46, "home-sleep",
+     "The homes sleep for forty days, and wake with an expired certificate and a clock that stood "
+     "still.",
+     within, ""},
+    {47, "home-clock-drift", "Both clocks of the homes run at half speed for two minutes.", within,
+     ""},
+    {48, "quorum-loss-recovery",
+     "Two of three directories are destroyed while the third lags; the operator makes it the only "
+     "voter.",
+     beyond, ""},
+    {49, "directory-link-cut",
+     "Two directories cannot reach each other; everybody else reaches both.", within, ""},
 };
 
 }  // namespace

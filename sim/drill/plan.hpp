@@ -42,6 +42,10 @@ struct Workload {
   std::uint32_t thefts = 0;        ///< Of a manager's device and the recovery key, likewise.
   /// Changes of what accounts show of themselves, and looks at that.
   double profile_changes_per_s = 0;
+  std::uint32_t films = 0;         ///< Streams that outlast the run, of owners and guests.
+  double grant_changes_per_s = 0;  ///< Changes and uses of logins, links and app passwords.
+  std::uint32_t visits = 0;        ///< Running at any time.
+  double browsers_per_s = 0;       ///< Connections through an edge, which the world then has.
 
   friend bool operator==(const Workload&, const Workload&) = default;
 };
@@ -83,9 +87,16 @@ struct Objectives {
   std::optional<std::uint64_t> rpo_events;  ///< Acknowledged events that may be lost.
   std::optional<Millis> presence_staleness;
   std::optional<double> sessions_resumed_ratio;
+  /// Commands answered in time, from the first fault to the end of the last.
+  std::optional<double> commands_success_ratio;
+  std::optional<Millis> commands_delay;  ///< As `RunOutcome::commands_delay`.
+  /// The percentage of the seeds that must meet the objectives of time.
+  std::uint32_t percentile = 100;
 
   friend bool operator==(const Objectives&, const Objectives&) = default;
 };
+
+inline constexpr int promises_count = 14;
 
 /// After the run.
 struct Verification {
@@ -96,10 +107,23 @@ struct Verification {
   friend bool operator==(const Verification&, const Verification&) = default;
 };
 
+/// The mechanisms that the simulated world can switch off. The product has no such switches.
+namespace mechanism {
+inline constexpr std::string_view signatures = "signatures";
+inline constexpr std::string_view stream_authentication = "stream_authentication";
+inline constexpr std::string_view syncs = "syncs";
+inline constexpr std::string_view link_probes = "link_probes";
+inline constexpr std::string_view time_sync = "time_sync";
+inline constexpr std::string_view node_list_renewal = "node_list_renewal";
+}  // namespace mechanism
+
 struct SimSettings {
   std::uint64_t seeds = 100;           ///< 1 to that.
   std::string profile = "calibrated";  ///< Of service times.
   Millis duration{0};  ///< 0: to the end of the last fault, `hold` and `converge_within`.
+  /// Above 0, the node list is delegated, and the directories renew it for so long.
+  Millis node_list_lease{0};
+  Millis export_every{900'000};  ///< From the start, in a drill that restores an export.
   // Limits of the nodes, 0: as deployed. A credit that is not given back is invisible at the limits
   // of a deployed node, and what happens at 10,000 records happens in no short run.
   std::uint32_t link_credit = 0;     ///< Requests to one peer without an answer.
@@ -109,6 +133,11 @@ struct SimSettings {
   std::uint32_t accounts_held = 0;   ///< In the memory of a directory.
   std::uint32_t snapshot_after = 0;  ///< Records, of super-peers and homes.
   std::uint32_t bills = 0;           ///< That a super-peer keeps for accounts' groups.
+  Millis offline_grace{0};           ///< Of every home.
+  std::uint32_t quota_bytes = 0;     ///< Of every account. The operator lifts it after the run.
+  std::uint32_t folders = 0;         ///< Of each home's drawn tree. 0: two flat albums.
+  std::uint32_t households = 0;      ///< With drawn members. 0: as many as possible, all alike.
+  std::vector<std::string> without;  ///< Of `mechanism`: off once the steady state is reached.
 
   friend bool operator==(const SimSettings&, const SimSettings&) = default;
 };
@@ -136,6 +165,18 @@ struct LiveSettings {
 /// lists exactly what was lost.
 enum class Tolerance : std::uint8_t { within, beyond };
 
+/// Control is a drill's negative control: what to take away so that the drill must fail.
+struct Control {
+  std::string says;
+  std::string fails;                 ///< The probe, promise or objective that fails then.
+  std::vector<std::string> without;  ///< Of `mechanism`.
+  std::optional<Topology> topology;  ///< Replaces the drill's.
+  FaultPlan method;                  ///< Replaces the drill's, unless it is empty.
+  FaultPlan also;                    ///< Added to the method.
+
+  friend bool operator==(const Control&, const Control&) = default;
+};
+
 struct Drill {
   std::string name;  ///< Lower case, digits, hyphens.
   std::string says;
@@ -150,6 +191,7 @@ struct Drill {
   Verification verify;
   SimSettings sim;
   LiveSettings live;
+  std::optional<Control> control;
 
   [[nodiscard]] bool runnable() const { return waits_for.empty(); }
   friend bool operator==(const Drill&, const Drill&) = default;

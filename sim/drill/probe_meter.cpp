@@ -13,6 +13,7 @@ using Kind = Wait::Kind;
 /// Commands and openings take several round trips: across regions, over a second is normal.
 constexpr Millis deadline_of_exchanges{1500};
 constexpr Millis deadline_max{5000};
+constexpr Millis deadline_max_of_commands{10'000};  ///< Then `hearth` gives a command up.
 constexpr Millis window_min{1000};  ///< A shorter one would skip observations between samples.
 constexpr Millis window_of_gaps{60'000};
 
@@ -91,13 +92,23 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
   // A client can wait for several pages of one home. The duration tells which of them came; a
   // failure is taken to be the oldest.
   const auto [first, last] = waiting_.equal_range(wait);
+  if (!took && wait.kind == Kind::page && first != last && first->second == restarted_at_ &&
+      at - first->second < gap_min) {
+    waiting_.erase(first);  // Its budget ran out in a leap of time, which nobody waited through.
+    return;
+  }
   if (first != last) {
     const auto since = took ? at - *took : first->second;
     waiting_.erase(std::min_element(first, last, [since](const auto& a, const auto& b) {
       return std::chrono::abs(a.second - since) < std::chrono::abs(b.second - since);
     }));
   }
-  add(durations_[wait.kind], at, took ? as_value(*took) : Observation::failed);
+  const auto value = took ? as_value(*took) : Observation::failed;
+  if (wait.kind == Kind::command) {
+    durations_[wait.kind].emplace_back(at, value);  // An objective spans all faults, however long.
+  } else {
+    add(durations_[wait.kind], at, value);
+  }
   if (wait.kind == Kind::page) {
     pages_by_home_[wait.subject] = pages_by_client_[wait.client] = {at, took ? 1.0 : 0.0};
   } else if (wait.kind == Kind::opening && took) {
@@ -171,7 +182,8 @@ Millis ProbeMeter::deadline_of(Kind kind) const {
   if (bound == nullptr || bound->side != Side::at_most) {
     return kind == Kind::command || kind == Kind::opening ? deadline_of_exchanges : deadline;
   }
-  return std::clamp(Millis(std::llround(bound->bound)), deadline, deadline_max);
+  return std::clamp(Millis(std::llround(bound->bound)), deadline,
+                    kind == Kind::command ? deadline_max_of_commands : deadline_max);
 }
 
 /// The waits that ended in the window, and those in progress for longer than `waiting_over`.

@@ -188,7 +188,9 @@ Pairs workload_of(const Workload& workload) {
                                   {"commands_per_s", workload.commands_per_s},
                                   {"share_changes_per_s", workload.share_changes_per_s},
                                   {"rescans_per_s", workload.rescans_per_s},
-                                  {"profile_changes_per_s", workload.profile_changes_per_s}}) {
+                                  {"profile_changes_per_s", workload.profile_changes_per_s},
+                                  {"grant_changes_per_s", workload.grant_changes_per_s},
+                                  {"browsers_per_s", workload.browsers_per_s}}) {
     if (rate > 0) {
       pairs.emplace_back(key, number_text(rate));
     }
@@ -196,7 +198,9 @@ Pairs workload_of(const Workload& workload) {
   for (const auto& [key, count] : {std::pair{"revocations", workload.revocations},
                                    {"closings", workload.closings},
                                    {"feuds", workload.feuds},
-                                   {"thefts", workload.thefts}}) {
+                                   {"thefts", workload.thefts},
+                                   {"films", workload.films},
+                                   {"visits", workload.visits}}) {
     if (count > 0) {
       pairs.emplace_back(key, std::to_string(count));
     }
@@ -233,6 +237,15 @@ Pairs objectives_of(const Objectives& objectives) {
   if (objectives.sessions_resumed_ratio) {
     pairs.emplace_back("sessions_resumed_ratio", number_text(*objectives.sessions_resumed_ratio));
   }
+  if (objectives.commands_success_ratio) {
+    pairs.emplace_back("commands_success_ratio", number_text(*objectives.commands_success_ratio));
+  }
+  if (objectives.commands_delay) {
+    pairs.emplace_back("commands_delay", quoted(*objectives.commands_delay));
+  }
+  if (objectives.percentile != Objectives{}.percentile) {
+    pairs.emplace_back("percentile", std::to_string(objectives.percentile));
+  }
   return pairs;
 }
 
@@ -247,8 +260,20 @@ Pairs verify_of(const Verification& verify) {
 
 Pairs sim_of(const SimSettings& sim) {
   Pairs pairs = {{"seeds", std::to_string(sim.seeds)}, {"profile", quoted(sim.profile)}};
+  if (!sim.without.empty()) {
+    pairs.emplace_back("without", list_of(sim.without));
+  }
   if (sim.duration.count() > 0) {
     pairs.emplace_back("duration", quoted(sim.duration));
+  }
+  if (sim.offline_grace.count() > 0) {
+    pairs.emplace_back("offline_grace", quoted(sim.offline_grace));
+  }
+  if (sim.node_list_lease.count() > 0) {
+    pairs.emplace_back("node_list_lease", quoted(sim.node_list_lease));
+  }
+  if (sim.export_every != SimSettings{}.export_every) {
+    pairs.emplace_back("export_every", quoted(sim.export_every));
   }
   const std::pair<const char*, std::uint32_t> limits[] = {{"link_credit", sim.link_credit},
                                                           {"link_queue", sim.link_queue},
@@ -256,7 +281,10 @@ Pairs sim_of(const SimSettings& sim) {
                                                           {"link_strangers", sim.link_strangers},
                                                           {"accounts_held", sim.accounts_held},
                                                           {"snapshot_after", sim.snapshot_after},
-                                                          {"bills", sim.bills}};
+                                                          {"bills", sim.bills},
+                                                          {"quota_bytes", sim.quota_bytes},
+                                                          {"folders", sim.folders},
+                                                          {"households", sim.households}};
   for (const auto& [key, limit] : limits) {
     if (limit > 0) {
       pairs.emplace_back(key, std::to_string(limit));
@@ -300,6 +328,32 @@ Pairs fault_of(const Fault& fault, bool timed) {
   return pairs;
 }
 
+std::string control_sections(const Control& control) {
+  Pairs head = {{"says", quoted(control.says)}, {"fails", quoted(control.fails)}};
+  if (!control.without.empty()) {
+    head.emplace_back("without", list_of(control.without));
+  }
+  auto out = section("[control]", head);
+  if (control.topology) {
+    // A key that is left out would keep the drill's value, so the zeros are written too.
+    auto pairs = topology_of(*control.topology);
+    for (const auto& [key, count] : {std::pair{"gateways", control.topology->gateways},
+                                     {"rocks_homes", control.topology->rocks_homes}}) {
+      if (count == 0) {
+        pairs.emplace_back(key, "0");
+      }
+    }
+    out += section("[control.topology]", pairs);
+  }
+  for (const auto& fault : control.method) {
+    out += section("[[control.method]]", fault_of(fault, true));
+  }
+  for (const auto& fault : control.also) {
+    out += section("[[control.also]]", fault_of(fault, true));
+  }
+  return out;
+}
+
 }  // namespace
 
 std::string to_toml(const Drill& drill) {
@@ -318,7 +372,8 @@ std::string to_toml(const Drill& drill) {
   out += section("[objectives]", objectives_of(drill.objectives));
   out += section("[verify]", verify_of(drill.verify));
   out += section("[sim]", sim_of(drill.sim));
-  return out + section("[live]", live_of(drill.live));
+  out += section("[live]", live_of(drill.live));
+  return drill.control ? out + control_sections(*drill.control) : out;
 }
 
 std::string one_line(const FaultAction& action) {

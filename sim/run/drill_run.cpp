@@ -1,11 +1,14 @@
 #include "sim/run/drill_run.hpp"
 
 #include "messages/base/probe.hpp"
+#include "sim/drill/control.hpp"
 #include "sim/drill/recovery.hpp"
 #include "sim/run/aftermath.hpp"
 #include "sim/run/idle_workload.hpp"
+#include "sim/run/recovery_operator.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
+#include "sim/world/sim_store.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -36,6 +39,12 @@ void set_backlog(std::size_t bytes, link::LinkLimits& link) {
 }
 
 void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
+  if (std::count(sim.without.begin(), sim.without.end(), drill::mechanism::link_probes) > 0) {
+    constexpr Millis year = std::chrono::hours(24 * 365);
+    limits.link.probe_period = year;
+    limits.link.client_patience = year;
+    limits.link.directory_patience = year;
+  }
   if (sim.link_credit > 0) {
     limits.link.requests_in_flight = sim.link_credit;
   }
@@ -60,6 +69,10 @@ void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
   if (sim.bills > 0) {
     limits.relay.bills = sim.bills;
   }
+  if (sim.offline_grace.count() > 0) {
+    limits.offline_grace = sim.offline_grace;
+  }
+  limits.quota_bytes = sim.quota_bytes;
 }
 
 WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
@@ -68,9 +81,19 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
   options.seed = seed;
   options.profile = profile;
   options.topology = drill.topology;
+  const auto& off = drill.sim.without;
+  if (std::find(off.begin(), off.end(), drill::mechanism::node_list_renewal) == off.end()) {
+    options.list_lease = drill.sim.node_list_lease;
+  }
   options.bytes_per_file = static_cast<std::uint64_t>(std::max(drill.workload.rate_mbit, 0.1) *
                                                       125'000 * seconds_per_file);
+  options.folders = drill.sim.folders;
+  options.households = drill.sim.households;
+  options.has_edge = drill.workload.browsers_per_s > 0;
   set_limits(drill.sim, options.limits);
+  if (!drill.sim.without.empty()) {
+    options.real_seal = false;  // The checks of libsodium cannot be switched off.
+  }
   return options;
 }
 
@@ -102,6 +125,14 @@ bool measures_service(const drill::Drill& drill) {
   return !drill.steady_state.empty();
 }
 
+/// Servers dump events only in drills that are about the store.
+bool has_store(const drill::Drill& drill) {
+  return std::any_of(drill.method.begin(), drill.method.end(), [](const drill::Fault& fault) {
+    return std::holds_alternative<drill::FailStore>(fault.action) ||
+           std::holds_alternative<drill::DamageStore>(fault.action);
+  });
+}
+
 /// One drill, once.
 class Run final {
  public:
@@ -110,7 +141,13 @@ class Run final {
         town_(options_of(drill, seed, profile)),
         driver_(town_.world(), town_.record(), town_.world().fork("faults")) {
     outcome_.seed = seed;
+    if (auto& world = town_.world(); has_store(drill)) {
+      world.store() = std::make_shared<SimStore>(world.engine(), world.fork("store"));
+    }
   }
+
+  /// Ends the run as soon as it has failed by that probe or promise.
+  void stop_at(std::string failure) { stop_at_ = std::move(failure); }
 
   DrillRun play(const Trace::Reader& reader, std::uint64_t read_from) {
     auto& trace = town_.world().trace();
@@ -121,14 +158,16 @@ class Run final {
     if (town_.found(founding_patience, managers) && town_.everybody_browses(founding_patience)) {
       share_stormed_albums();
       const auto before = town_.record().counters();
-      disturb();
-      judge_workload(before);
-      finish();
+      switch_off_mechanisms();
+      if (disturb()) {
+        judge_workload(before);
+        finish();
+      }
     } else {
       town_.record().violate("steady state", "world", "was never reached");
     }
+    outcome_.lost_events = lost_events();
     outcome_.violations = town_.record().violations();
-    outcome_.lost_events = town_.record().accounts().lost();
     outcome_.counters = town_.record().counters();
     outcome_.counters["steps"] = town_.world().engine().steps();
     for (const auto& node : town_.world().nodes()) {
@@ -144,6 +183,17 @@ class Run final {
  private:
   [[nodiscard]] Millis since_zero() {
     return std::chrono::duration_cast<Millis>(town_.world().engine().now() - town_.record().zero());
+  }
+
+  [[nodiscard]] std::vector<drill::LostEvent> lost_events() {
+    if (auto* recovery = driver_.recovery()) {
+      return recovery->lost();
+    }
+    auto lost = town_.record().accounts().lost();
+    for (auto& event : lost) {
+      event.at -= std::chrono::duration_cast<Millis>(town_.record().zero().time_since_epoch());
+    }
+    return lost;
   }
 
   void share_stormed_albums() {
@@ -164,10 +214,52 @@ class Run final {
     }
   }
 
-  void disturb() {
+  void switch_off_mechanisms() {
+    for (const auto& name : drill_.sim.without) {
+      if (name == drill::mechanism::signatures) {
+        LightSeal::accept_any_signature();
+      } else if (name == drill::mechanism::stream_authentication) {
+        LightSeal::accept_any_stream_frame();
+      } else if (name == drill::mechanism::time_sync) {
+        for (const auto& node : town_.world().nodes()) {
+          node->clock().stop_telling_time();
+        }
+      } else if (name == drill::mechanism::syncs) {
+        for (const auto& node : town_.world().nodes()) {
+          node->disk().faults().skip_syncs();
+        }
+      }
+    }
+  }
+
+  /// If the run has failed by `stop_at_` for good, this judges what was measured so far.
+  bool stops_early() {
+    if (stop_at_.empty()) {
+      return false;
+    }
+    // With this end an outage is late only by its bad observations, not by a hold that is cut off.
+    auto so_far = sampled_;
+    so_far.end = Millis::max();
+    for (auto& [bound, breach] : so_far.breaches) {
+      breach.recovered = true;
+    }
+    drill::RunOutcome judged;
+    drill::judge_recovery(drill_, std::move(so_far), judged);
+    judged.violations = town_.record().violations();
+    if (!drill::fails_by(drill_, judged, stop_at_)) {
+      return false;
+    }
+    judged.seed = outcome_.seed;
+    outcome_ = std::move(judged);
+    return true;
+  }
+
+  /// False: the run stopped early.
+  bool disturb() {
     auto& engine = town_.world().engine();
     town_.record().set_bounds(drill_.steady_state);
     town_.record().begin(engine.now(), drill_.method, drill_.tolerance);
+    driver_.prepare(drill_);
     town_.begin(drill_.workload);
     town_.begin_probing(drill_);
     for (const auto& moment : drill::moments_of(drill_.method)) {
@@ -184,7 +276,11 @@ class Run final {
         drill::watch_bounds(drill_, since_zero(), read, sampled_);
       }
       sample();
+      if (stops_early()) {
+        return false;
+      }
     }
+    return true;
   }
 
   void on_moment(const drill::Moment& moment) {
@@ -233,6 +329,7 @@ class Run final {
 
   void finish() {
     town_.stop();
+    lift_quotas(town_);
     auto& record = town_.record();
     town_.world().run_for(5s);
     if (!town_.everybody_browses(30s)) {
@@ -269,6 +366,7 @@ class Run final {
   SimDriver driver_;
   drill::Sampled sampled_;
   drill::RunOutcome outcome_;
+  std::string stop_at_;
 };
 
 }  // namespace
@@ -277,10 +375,14 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
   const auto& workload = drill.workload;
   const bool commands = workload.commands_per_s > 0 || workload.feuds + workload.thefts > 0;
   const bool has_storm = !stormed_homes(drill).empty();
-  const bool streams = workload.streams > 0 || has_storm;
+  const bool streams = workload.streams + workload.films > 0 || has_storm;
+  const bool loses_history = std::any_of(drill.method.begin(), drill.method.end(), [](auto& fault) {
+    return std::holds_alternative<drill::RecoverQuorum>(fault.action) ||
+           std::holds_alternative<drill::RestoreExport>(fault.action);
+  });
   const std::pair<const char*, bool> looked_after[] = {
       {"P1", commands},
-      {"P2", commands || drill.workload.profile_changes_per_s > 0},
+      {"P2", !loses_history && (commands || drill.workload.profile_changes_per_s > 0)},
       {"P3", true},
       {"P4", true},
       {"P5", streams},
@@ -289,7 +391,10 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
       {"P8", true},
       {"P9", streams},
       {"P10", true},
-      {"P13", workload.share_changes_per_s > 0 || has_storm}};
+      {"P11", has_store(drill)},
+      {"P12", has_store(drill)},
+      {"P13", workload.share_changes_per_s + workload.grant_changes_per_s > 0 ||
+                  workload.visits > 0 || has_storm}};
   std::vector<std::string> checked;
   for (const auto& [promise, is_looked_after] : looked_after) {
     if (is_looked_after) {
@@ -302,6 +407,13 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
 DrillRun run_drill(const drill::Drill& drill, std::uint64_t seed, const drill::Profile& profile,
                    const Trace::Reader& reader, std::uint64_t read_from) {
   return Run(drill, seed, profile).play(reader, read_from);
+}
+
+drill::RunOutcome run_until_failure(const drill::Drill& drill, std::uint64_t seed,
+                                    const std::string& failure) {
+  Run run(drill, seed, {});
+  run.stop_at(failure);
+  return run.play({}, 0).outcome;
 }
 
 }  // namespace hearth::sim

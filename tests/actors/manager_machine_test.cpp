@@ -135,12 +135,12 @@ TEST_F(ManagerMachineTest, TriesAgainWithTheSameEvent) {
   EXPECT_EQ(last.to, id(2));
 }
 
-TEST_F(ManagerMachineTest, LeavesADirectoryThatCannotGoOnForASecond) {
+TEST_F(ManagerMachineTest, LeavesADirectoryThatCannotGoOnAfterFiveRetries) {
   wish(EnrolDevice{new_phone});
   for (int round = 0; round <= 5; ++round) {
     const auto ask = asked(MessageKind::fetch_chain);
     EXPECT_EQ(ask.to, id(1));
-    answer(ask, Error{ErrorCode::no_quorum, {}});
+    answer(ask, Error{ErrorCode::not_leader, {}});
     take(machine.step(TimerFired{1}, {}));
   }
   EXPECT_EQ(asked(MessageKind::fetch_chain).to, id(2));
@@ -200,9 +200,7 @@ TEST_F(ManagerMachineTest, OneWishAfterTheOther) {
   tell();
   book.append(appended());
   wish(RevokeDevice{phone.id});
-  EXPECT_TRUE(asks.empty());
   accept();
-  tell();
   EXPECT_EQ(directory::read_event(appended()).value().event.number, 3U);
 }
 
@@ -225,14 +223,14 @@ TEST_F(ManagerMachineTest, WishesThatWaitTogetherAreGrantedTogether) {
   wish(ListDevices{});
   tell();
   EXPECT_EQ(outcome(), ErrorCode::none);
-  tell();
-  EXPECT_EQ(outcome(), ErrorCode::none) << "the second list does not wait";
   const auto first = appended();
   const auto one = last;
   book.append(first);
   const auto event = directory::read_event(appended()).value().event;
   EXPECT_EQ(event.number, 3U);
   EXPECT_EQ(event.previous, hash_of(first));
+  tell();
+  EXPECT_EQ(outcome(), ErrorCode::none) << "the second list does not wait";
   EXPECT_TRUE(asks.empty()) << "whether a device may come again is decided when both are in";
   answer(last, Error{ErrorCode::chain_moved, {}});
   EXPECT_TRUE(asks.empty());
@@ -328,11 +326,36 @@ TEST_F(ManagerMachineTest, BelievesNoOtherHistoryAndNoShorterOne) {
   wish(ListDevices{});
   tell(ChainBook(owner));
   EXPECT_EQ(outcome(), ErrorCode::chain_forked);
+  EXPECT_EQ(hash_of(appended()), book.head()) << "it hands back what the directory lacks";
   ChainBook evil(owner);
   evil.enrol(second, DeviceKind::manager, owner);
   wish(ListDevices{});
   tell(evil);
   EXPECT_EQ(outcome(), ErrorCode::chain_forked);
+}
+
+TEST_F(ManagerMachineTest, HandsBackItsOwnAcknowledgedEventInsteadOfSigningAnotherOfThatNumber) {
+  wish(EnrolDevice{new_phone});
+  tell();
+  const auto lost = appended();
+  accept();
+  EXPECT_EQ(outcome(), ErrorCode::none);
+  wish(ListDevices{});
+  tell();
+  EXPECT_EQ(outcome(), ErrorCode::chain_forked);
+  EXPECT_EQ(appended(), lost);
+}
+
+TEST_F(ManagerMachineTest, ListsItsOwnEventsWithTheTimesThatTheDirectoryRecorded) {
+  wish(EnrolDevice{new_phone});
+  tell();
+  book.append(appended());
+  accept();
+  EXPECT_EQ(outcome(), ErrorCode::none);
+  wish(ListEvents{});
+  tell();
+  ASSERT_EQ(answers.size(), 1U);
+  EXPECT_EQ(std::get<EventsListed>(answers[0].answer.value()).events, book.events());
 }
 
 TEST_F(ManagerMachineTest, HoldsTheDirectoriesToWhatAnEarlierLifeVerified) {
