@@ -105,8 +105,14 @@ ClientEffects ClientMachine::start(Instant now) {
   return effects;
 }
 
-ClientEffects ClientMachine::step(const NodesListed& input, Instant /*now*/) {
+ClientEffects ClientMachine::step(const NodesListed& input, Instant now) {
   ClientEffects effects;
+  if (input.nodes.revision > 0 && input.nodes.nodes.size() > config_.nodes.nodes.size()) {
+    for (auto& [id, home] : homes_) {
+      home.session->expect_new_super_peer(now);
+    }
+    set_timer(now, effects);
+  }
   config_.nodes = input.nodes;
   config_.region = input.region.empty() ? config_.region : input.region;
   const auto before = std::exchange(directories_, nearest_directories());

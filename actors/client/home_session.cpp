@@ -25,6 +25,8 @@ constexpr Millis renewal_period{1000};
 constexpr Millis detour_least{40};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};
+/// By then a home has attached to a new super-peer that it prefers.
+constexpr Millis attach_patience{4000};
 /// Longer than films. One that is longer yet goes on with another ticket after a short break.
 constexpr std::chrono::hours stream_longest{6};
 
@@ -281,6 +283,12 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
           {new_number_(), id, ask_budget, link::TrafficClass::command,
            pack(header_to(self_, id, "relay"), relay::PresentTicket{home_, ticket_})});
     }
+  }
+}
+
+void HomeSession::expect_new_super_peer(Instant now) {
+  if (phase_ == Phase::up) {
+    renewal_due_ = std::min<Instant>(renewal_due_, now + attach_patience);
   }
 }
 

@@ -47,6 +47,8 @@ class HomeSession {
   void peer_down(const PeerDown& down, Instant now);
   /// That super-peer drains: what begins now takes another one, where there is one.
   void leave(const NodeId& super_peer) { leaving_.insert(super_peer); }
+  /// A super-peer has joined, and the home may be moving there: asks for the next ticket early.
+  void expect_new_super_peer(Instant now);
   /// A silent super-peer is avoided like one that drains.
   void set_silent(const NodeId& super_peer, bool is_silent);
   /// Moves the tunnel from a silent super-peer to one that answers, and back to a much nearer one
