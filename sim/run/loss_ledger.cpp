@@ -58,14 +58,26 @@ const directory::ChangeAccount* profile_change_of(const Acknowledged& change) {
   return question == nullptr ? nullptr : std::get_if<directory::ChangeAccount>(question);
 }
 
+/// When the change to `name` was acknowledged; the end of time if it was not yet. The workload
+/// never repeats a display name. Acknowledgements come in the order of the log, which is not that
+/// of the commands: a change with a password takes longer.
+Instant acknowledged_at(const std::string& name, const std::vector<Acknowledged>& changes) {
+  const auto found = std::find_if(changes.begin(), changes.end(), [&name](const auto& change) {
+    const auto* profile = profile_change_of(change);
+    return profile != nullptr && profile->display_name == name;
+  });
+  return found == changes.end() ? Instant::max() : found->at;
+}
+
 /// What a directory has of one account.
 struct StoredAccount {
   bool is_closed = false;  ///< Everything else was then erased on purpose.
   std::map<std::uint64_t, directory::ChainAction> actions;  ///< By the number of the event.
-  std::string display_name;
+  Instant profile_until = Instant::min();  ///< It has the profile changes acknowledged by then.
 };
 
-StoredAccount read_account(const storage::LogReader& rows, const AccountId& account) {
+StoredAccount read_account(const storage::LogReader& rows, const AccountId& account,
+                           const std::vector<Acknowledged>& changes) {
   constexpr auto stream = directory::AccountGroup::stream;
   StoredAccount stored;
   const auto state = directory::read_state(rows, stream, account);
@@ -79,23 +91,17 @@ StoredAccount read_account(const storage::LogReader& rows, const AccountId& acco
       stored.actions.emplace(number, read.value().event.action);
     }
   }
-  if (const auto page = directory::AccountPages::read(rows, account)) {
-    stored.display_name = page.value().profile.display_name;
+  const auto page = directory::AccountPages::read(rows, account);
+  if (page && !page.value().profile.display_name.empty()) {
+    stored.profile_until = acknowledged_at(page.value().profile.display_name, changes);
   }
   return stored;
 }
 
-/// The workload numbers display names in the order of its commands, and never repeats one. A change
-/// is there if the account has its name or a later one.
-bool has_name_or_later(const StoredAccount& stored, const std::string& name) {
-  const auto& shown = stored.display_name;
-  return shown.size() != name.size() ? shown.size() > name.size() : shown >= name;
-}
-
 /// Nothing for a command that changes nothing.
 std::optional<bool> is_kept(const Acknowledged& change, const StoredAccount& stored) {
-  if (const auto* profile = profile_change_of(change)) {
-    return stored.is_closed || has_name_or_later(stored, profile->display_name.value_or(""));
+  if (profile_change_of(change) != nullptr) {
+    return stored.is_closed || change.at <= stored.profile_until;
   }
   const auto action = action_of(change);
   if (!action) {
@@ -153,13 +159,14 @@ LossLedger::Comparison LossLedger::compare(GroupId group, const storage::LogRead
   const auto map = directory::founding_map(world_.groups());
   std::map<AccountId, StoredAccount> accounts;
   Comparison comparison;
-  for (const auto& change : record_.accounts().acknowledged()) {
+  const auto changes = record_.accounts().acknowledged();
+  for (const auto& change : changes) {
     const auto account = record_.shares().account_of(change.founder);
     if (!account || map.group_of(directory::bucket_of(account->view())) != group) {
       continue;
     }
     if (!accounts.contains(*account)) {
-      accounts.emplace(*account, read_account(rows, *account));
+      accounts.emplace(*account, read_account(rows, *account, changes));
     }
     if (const auto kept = is_kept(change, accounts.at(*account))) {
       (*kept ? comparison.kept : comparison.missing).push_back(change);
