@@ -21,6 +21,7 @@ constexpr Millis rest_first{100};
 constexpr Millis rest_most{2000};
 constexpr Millis ask_budget{3000};
 constexpr Millis renewal_period{1000};
+constexpr Millis standby_renewal{2000};
 /// A tunnel over a super-peer with a shorter round trip is not worth moving.
 constexpr Millis detour_least{40};
 /// By then a home no longer names a super-peer whose old connection has died.
@@ -257,6 +258,10 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
   std::erase_if(presented_, [&](const auto& entry) { return !super_peers.contains(entry.first); });
   if (!keeps_ticket_) {
     return;
+  }
+  // A ticket from the moment when the home had just started names no standby to fail over to.
+  if (ticket_super_peers_.size() == 1 && attached_.size() > 1) {
+    renewal_due_ = std::min<Instant>(renewal_due_, ticket_since_ + standby_renewal);
   }
   if (pending_ == 0 && now >= renewal_due_ && now >= renew_at_) {
     renewing_ = true;

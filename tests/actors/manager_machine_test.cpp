@@ -190,7 +190,6 @@ TEST_F(ManagerMachineTest, WhatIsSharedJustSoIsNotSharedTwice) {
   tell();
   EXPECT_EQ(outcome(), ErrorCode::share_unknown);
   wish(RevokeShare{number});
-  tell();
   EXPECT_EQ(directory::read_event(appended()).value().event.action,
             directory::ChainAction(directory::ShareRevoked{number}));
 }
@@ -225,12 +224,12 @@ TEST_F(ManagerMachineTest, WishesThatWaitTogetherAreGrantedTogether) {
   EXPECT_EQ(outcome(), ErrorCode::none);
   const auto first = appended();
   const auto one = last;
-  book.append(first);
   const auto event = directory::read_event(appended()).value().event;
   EXPECT_EQ(event.number, 3U);
   EXPECT_EQ(event.previous, hash_of(first));
   tell();
   EXPECT_EQ(outcome(), ErrorCode::none) << "the second list does not wait";
+  book.append(first);
   EXPECT_TRUE(asks.empty()) << "whether a device may come again is decided when both are in";
   answer(last, Error{ErrorCode::chain_moved, {}});
   EXPECT_TRUE(asks.empty());

@@ -55,6 +55,7 @@ TEST_F(PeerProbeTest, TakesNoSampleFromAPongThatNobodyAskedFor) {
 class LinkHealth : public ::testing::Test {
  protected:
   LinkHealth() {
+    first.machine.bind("accounts");
     world.order(device, Dial{first.id()});
     world.order(second, Dial{first.id()});
     world.run();
@@ -152,6 +153,8 @@ TEST_F(LinkHealth, AClientStopsProbingHalfAMinuteAfterItsLastRequest) {
 TEST_F(LinkHealth, AClientAtRestSendsNoProbes) {
   world.order(device, Rest{true});
   ask();
+  world.reply(first, first.delivered.at(0).second, Error{ErrorCode::device_unknown, {}});
+  world.run();
   EXPECT_EQ(pieces_sent_in(60s), 0);
 }
 

@@ -49,6 +49,15 @@ TEST_F(TunnelFailover, LeavesASilentSuperPeerOnceAnotherHasAnswered) {
   EXPECT_EQ(complete_move(4, 5), relay_b.id);
 }
 
+TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
+  tick(25s);
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_a.id})});
+  tick(2s);
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  tick(2s);
+  EXPECT_FALSE(asked(MessageKind::renew_ticket));
+}
+
 TEST_F(TunnelFailover, StaysIfTheSilenceEndsFirst) {
   report(relay_a, true);
   report(relay_a, false);

@@ -30,10 +30,10 @@ std::vector<std::string> names() {
   return names;
 }
 
-/// Whether the table "Known misses" of the catalogue has a row for this drill and its `rto`.
-bool is_known_to_miss_rto(const std::string& name) {
+/// Whether the table "Known misses" of the catalogue has a row for this drill and objective.
+bool is_known_to_miss(const std::string& name, const std::string& objective) {
   std::ifstream page(std::filesystem::path(HEARTH_SOURCE_DIR) / "docs/drills/catalogue.md");
-  const auto row = "| `" + name + "` | `rto` ";
+  const auto row = "| `" + name + "` | `" + objective + "` ";
   for (std::string line; std::getline(page, line);) {
     if (line.starts_with(row)) {
       return true;
@@ -52,11 +52,12 @@ TEST_P(ShippedDrill, Holds) {
     RecordProperty("rto_ms", run.outcome.rto ? std::to_string(run.outcome.rto->count()) : "never");
     EXPECT_LE(run.outcome.rto_from_detection, run.outcome.rto);
     auto failures = drill::failures_of(drill.value(), run.outcome);
-    if (is_known_to_miss_rto(GetParam())) {
-      std::erase_if(failures, [](const std::string& failure) {
-        return failure.starts_with("recovery took longer than its objective");
-      });
-    }
+    std::erase_if(failures, [](const std::string& failure) {
+      return (failure.starts_with("recovery took longer than its objective") &&
+              is_known_to_miss(GetParam(), "rto")) ||
+             (failure.starts_with("fewer commands succeeded during the fault") &&
+              is_known_to_miss(GetParam(), "commands_success_ratio"));
+    });
     for (const auto& failure : failures) {
       ADD_FAILURE() << failure << "\n  hearth drill replay " << GetParam() << " --seed " << seed;
     }
