@@ -195,7 +195,7 @@ void StreamReceiverMachine::grant(Instant now, ReceiverEffects& effects) {
                           ? credit_min / 8
                           : std::clamp(taken_, credit_min, credit_max);
   const auto wanted = std::min(taken_ + window, total_);
-  if (wanted <= granted_ || (wanted != total_ && wanted - granted_ < window / 4)) {
+  if (wanted <= granted_ || (wanted != total_ && wanted - granted_ < window / 8)) {
     return;
   }
   if (!owed()) {

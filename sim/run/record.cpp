@@ -239,17 +239,6 @@ void Record::command_sent(const NodeId& client, const client::AccountCommand& co
   const auto& founder = scene_->founder_of(client);
   scene_->accounts.sent(client, founder, command, now());
   scene_->shares.sent(founder, command, now());
-  // A page is not overdue for a device that has just lost its right to it.
-  for (const auto& household : world_->households()) {
-    for (const auto* device : household.clients) {
-      if (household.founder != founder || !scene_->is_revoked(device->id())) {
-        continue;
-      }
-      for (const auto* home : household.homes) {
-        meter_.dropped({WaitKind::page, number_of(device->id()), number_of(home->id())});
-      }
-    }
-  }
 }
 
 void Record::command_answered(const NodeId& client, const client::AccountAnswer& answer) {
