@@ -95,7 +95,7 @@ TEST(DrillCatalogue, ListsAsJson) {
   EXPECT_EQ(first["tolerance"], "within");
   EXPECT_EQ(first["runnable"], true);
   EXPECT_TRUE(first["waitsFor"].is_null());
-  EXPECT_EQ(list["drills"][28]["waitsFor"], "blobs");
+  EXPECT_EQ(list["drills"][22]["waitsFor"], "a second released version");
 }
 
 TEST(DrillCatalogue, HasItsTableInTheDocumentation) {

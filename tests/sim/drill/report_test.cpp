@@ -260,13 +260,13 @@ TEST(Report, TellsARunThatCrashedFirst) {
 TEST(Report, PutsWhatWasMeasuredBesideWhatWasPredicted) {
   auto input = made_up_runs(shipped("region-loss-hard"), 5, MadeUp::all_held);
   auto live = input.runs.front();
-  live.rto = 7s;
+  live.rto = 2s;
   live.not_measured = {"rpo_events", "presence_staleness"};
   live.staleness.reset();
   input.live = {live};
   const auto report = make_report(std::move(input));
   EXPECT_EQ(report.verdict, Verdict::held);
-  EXPECT_EQ(report.objectives[0].measured->worst(), 7000);
+  EXPECT_EQ(report.objectives[0].measured->worst(), 2000);
   EXPECT_EQ(report.objectives[2].name, "rpo_events");
   EXPECT_EQ(report.objectives[2].measured->runs(), 0U) << "not seen is not zero";
   const auto parsed = json::parse(to_json(report));

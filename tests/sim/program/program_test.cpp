@@ -209,7 +209,7 @@ TEST(HearthDrill, ListsDrillsForPeopleAndPrograms) {
   const Shell shell;
   const auto people = shell.run("hearth drill list");
   EXPECT_THAT(people.out, HasSubstr("region-loss-hard"));
-  EXPECT_THAT(people.out, HasSubstr("(waits for blobs)"));
+  EXPECT_THAT(people.out, HasSubstr("(waits for a second released version)"));
   const auto programs = json::parse(shell.run("hearth drill list --json").out);
   EXPECT_EQ(programs.at("drills").size(), 49U);
   const auto& first = programs.at("drills").at(0);
