@@ -43,6 +43,10 @@ storage::RocksOptions log_options(const std::filesystem::path& data, std::string
     options.write_buffer_bytes = std::size_t{4} << 20U;
     options.cache_bytes = std::size_t{1} << 20U;
     options.has_own_threads = true;
+  } else if (role == "super-peer") {
+    // Bills and events are deleted within seconds, but fill the write buffer until it is flushed.
+    options.write_buffer_bytes = std::size_t{2} << 20U;
+    options.cache_bytes = std::size_t{2} << 20U;
   }
   return options;
 }

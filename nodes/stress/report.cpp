@@ -115,7 +115,8 @@ std::string trend_cells(const std::optional<Trend>& trend, double unit, int digi
 
 std::string process_row(const WatchedProcess& process) {
   const auto& series = process.series;
-  const auto name = series.latest().role + ' ' + series.latest().region;
+  const auto& latest = series.latest();
+  const auto name = latest.role.empty() ? "server" : latest.role + ' ' + latest.region;
   auto text =
       fmt::format("{:<20}{}{}{:>7}  {}", process.url.empty() ? "load generator" : name,
                   trend_cells(series.memory(), 1e6, 1), trend_cells(series.descriptors(), 1, 0),
