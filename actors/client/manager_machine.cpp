@@ -238,7 +238,7 @@ void ManagerMachine::send_to_avatars(std::uint64_t token, Question& question, Ef
   }
   question.trial.why = ErrorCode::unreachable;
   question.is_due = true;
-  rest(effects);
+  rest(retry_period, effects);
 }
 
 void ManagerMachine::on_question(std::uint64_t token, const Answered& input, Effects& effects) {
