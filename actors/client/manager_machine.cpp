@@ -484,16 +484,6 @@ void ManagerMachine::on_appended(Waiting& waiting, const Result<Envelope>& answe
   }
 }
 
-void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effects& effects) {
-  const auto waiting = std::find_if(wishes_.begin(), wishes_.end(),
-                                    [id](const auto& each) { return each.id == id; });
-  // Less than an earlier life has verified must not take its place.
-  const bool has_pin = known_.chain() != nullptr && !known_.is_behind_pin();
-  const auto pin = has_pin ? std::optional(known_.pin()) : std::nullopt;
-  effects.commands.push_back({id, std::max(waiting->appends, 1U), std::move(answer), pin});
-  wishes_.erase(waiting);
-}
-
 void ManagerMachine::end_round(const Error& error, Effects& effects) {
   draft_.reset();
   for (auto at = wishes_.begin(); at != wishes_.end();) {

@@ -1,4 +1,4 @@
-// ManagerMachine: how a command ends that was tried for as long as it may be.
+// ManagerMachine: how a command ends, above all one that was tried for as long as it may be.
 
 #include "actors/client/manager_machine.hpp"
 #include "messages/base/probe.hpp"
@@ -50,6 +50,16 @@ void ManagerMachine::end_late(Instant now, Effects& effects) {
   std::erase_if(changes_, [&](const auto& each) { return ends(each, false); });
   std::erase_if(questions_,
                 [&](const auto& each) { return ends(each.second, !each.second.is_due); });
+}
+
+void ManagerMachine::finish(std::uint64_t id, Result<AccountReply> answer, Effects& effects) {
+  const auto waiting = std::find_if(wishes_.begin(), wishes_.end(),
+                                    [id](const auto& each) { return each.id == id; });
+  // Less than an earlier life has verified must not take its place.
+  const bool has_pin = known_.chain() != nullptr && !known_.is_behind_pin();
+  const auto pin = has_pin ? std::optional(known_.pin()) : std::nullopt;
+  effects.commands.push_back({id, std::max(waiting->appends, 1U), std::move(answer), pin});
+  wishes_.erase(waiting);
 }
 
 }  // namespace hearth::client

@@ -40,7 +40,8 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
     api_command.hpp
     lan/commands.hpp lan/item_lookup.hpp lan/lan_command.hpp lan/typed_duration.hpp
-    serve/server_edge.hpp up/edge_tasks.hpp up/test_ca.hpp up/tls_tools.hpp fleet_settings.hpp store_settings.hpp
+    serve/server_edge.hpp up/edge_tasks.hpp up/test_ca.hpp up/tls_tools.hpp
+    fleet_settings.hpp store_settings.hpp
     event_settings.hpp store_lookup.hpp
   PUBLIC
     hearth::cli_library hearth::node_cluster hearth::node_roles hearth::node_network CLI11::CLI11

@@ -95,7 +95,6 @@ struct Leave {
       {Role::client, "avatars", put_avatar, {manager, neighbour}},
       {Role::client, "avatars", fetch_avatar, enrolled},
       {Role::directory, "accounts", forwarded, {directory}},
-
       {Role::directory, "replicas", replication_frame, {directory}},
       {Role::directory, "replicas", describe_replica, {directory}},
       {Role::directory, "replicas", change_members, {directory}},
@@ -104,7 +103,6 @@ struct Leave {
       {Role::home, "relay", attach_home, {home}},
       {Role::client, "relay", open_tunnel, {gateway}},
       {Role::client, "relay", present_ticket, {gateway}},
-
       {Role::super_peer, "home", offer_tunnel, {super_peer}},
       {Role::super_peer, "home", order_dial, {super_peer}},
       {Role::super_peer, "home", leave_relay, {super_peer}},

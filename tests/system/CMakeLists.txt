@@ -2,6 +2,7 @@
 # do. Each other file is one test of the label `system`, except compat_site.py, which the
 # compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
 # friends_lan.py lays out the network for the tests of visits and renderers.
+# paired_household.py runs a home and a gateway.
 # prober_client.py talks to hearth-prober directly, and upnp.py is a UPnP control point.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(media "${CMAKE_BINARY_DIR}/demo-media")
