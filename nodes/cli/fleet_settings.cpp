@@ -136,7 +136,7 @@ Result<MemberOptions> super_peer_member_options(const Settings& settings,
   }
   auto& member = options.value();
   if (member.tokens.is_set() && settings.text("node.region").empty()) {
-    return setting_error(settings, "node.region", "a node that joins with a token needs it");
+    return setting_error(settings, "node.region", "a node that joins with a token needs --region");
   }
   member.control = std::move(control.value());
   member.data = std::move(data.value());

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/account/usage_text.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/cluster_client.hpp"
 #include "nodes/support/json_text.hpp"
 
@@ -51,6 +52,23 @@ Result<void> quota(const QuotaFlags& flags) {
   return {};
 }
 
+/// `data` may also be the folder of `hearth serve` or `hearth up`.
+Result<ClusterClient> directory_in(const std::string& data) {
+  if (data.empty()) {
+    return ClusterClient::find(data);
+  }
+  const auto nodes = find_local_nodes(data);
+  if (!nodes) {
+    return nodes.error();
+  }
+  for (const auto& node : nodes.value()) {
+    if (node.role == "directory") {
+      return ClusterClient::find(node.data);
+    }
+  }
+  return Error{ErrorCode::wrong_role, data + " has no directory: name a directory's data folder"};
+}
+
 Result<void> set_suspended(const QuotaFlags& flags, bool is_suspended) {
   using directory::QuotaOrder;
   const directory::AccountQuota order{
@@ -60,7 +78,7 @@ Result<void> set_suspended(const QuotaFlags& flags, bool is_suspended) {
     return Error{ErrorCode::value_invalid,
                  "give the account's name, of at most 256 bytes of UTF-8"};
   }
-  const auto client = ClusterClient::find(flags.data);
+  const auto client = directory_in(flags.data);
   const auto shown = client ? client.value().change(order) : client.error();
   if (!shown) {
     const auto& [code, detail] = shown.error();

@@ -158,7 +158,7 @@ Error JoinClient::explained(const Error& error) const {
     case ErrorCode::actor_unknown:
       return {ErrorCode::not_allowed,
               "no directory accepts join tokens: upgrade them, and start them with "
-              "--join-token-file"};
+              "--join-token-file. Those of `hearth serve` and `hearth up` take none"};
     case ErrorCode::wrong_role:
       return {error.code,
               "only a root key can make this change: the node list is not delegated, or a root key "

@@ -111,6 +111,7 @@ class SiteTest(unittest.TestCase):
         self.assertIn("not a complete Debian package", self.publish(cut, code=USAGE))
         self.publish(self.work / "site.pem", code=USAGE)
         self.publish(self.keyring, code=NOT_FOUND)
+        self.publish(self.package("2.2"), "--store", self.work / "mis/typed", code=NOT_FOUND)
         self.assertIn("higher version", self.publish(self.package("2.0", b"y"), code=CONFLICT))
         self.assertIn("--key", self.publish(self.package("2.2"), code=USAGE, key=()))
         self.assertIn("another key",
@@ -182,6 +183,7 @@ class SiteTest(unittest.TestCase):
         for flags in (("--edge", "mars=192.0.2.1"), ("--network", "eu=10.0.0.0/33"),
                       ("--location", "eu=91,0"), ("--location", "eu=nan,0"), ("--listen", "a b"),
                       ("--geoip", "city.mmdb"), ("--nameserver", "ns.homes.example.net"),
+                      ("--geoip", self.work / "site.pem", "--location=eu=1,1", "--location=us=2,2"),
                       ("--network", "eu=10.0.0.0/8", "--network", "us=10.1.0.0/8")):
             self.assertEqual(generate(*flags).returncode, USAGE, flags)
         (self.work / "gdnsd/config").write_text("options => {}\n")

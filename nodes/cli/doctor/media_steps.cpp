@@ -75,7 +75,9 @@ std::optional<Verdict> failure_of(const NodeStatus& home, std::string_view check
 }
 
 Verdict presence_of(const Json& homes, const std::string& chosen, bool warns_of_others) {
-  constexpr const char* wake = "switch its PC on, and run `hearth doctor` there";
+  constexpr const char* wake =
+      "switch its PC on, and run `hearth doctor` there; if it runs, `hearth "
+      "account usage` shows a suspension or a used-up quota";
   std::string name;
   std::string offline;
   for (const auto& each : homes) {

@@ -156,7 +156,8 @@ Result<std::vector<SignedList>> lists_of(const RestoreFlags& flags, store::Objec
     auto lists = exports::load_lists(folder, cluster);
     return lists && lists.value().empty()
                ? Error{ErrorCode::not_found,
-                       fmt::format("{} has no node list that a root key of {} has signed",
+                       fmt::format("{} has no node list that a root key of {} has signed, so it "
+                                   "holds no exports of this cluster: check --from",
                                    folder.location(), cluster.name)}
                : std::move(lists);
   }

@@ -2,6 +2,7 @@
 
 #include "nodes/cli/role_settings.hpp"
 #include "nodes/process/running_nodes.hpp"
+#include "nodes/support/data_folder.hpp"
 #include "nodes/support/terminal.hpp"
 
 #include <fmt/format.h>
@@ -23,9 +24,10 @@ Result<NodeOptions> options_of(const FolderFlags& flags) {
   if (!flags.data.empty()) {
     const auto data = role_folder(flags.data, "directory");
     sources.flags["node.data"] = {data.string()};
-    // `hearth serve` keeps the cluster's files above the folder of its directory.
-    if (const auto above = (data / "..").lexically_normal();
-        role_folder(above, "directory") != above) {
+    // `hearth serve` and `hearth up` keep the cluster's files above a directory's folder.
+    const auto above = (data / "..").lexically_normal();
+    if (const auto holder = role_of_folder(above);
+        holder && (holder.value() == "server" || holder.value() == "up")) {
       sources.flags["node.cluster"] = {(above / "cluster.toml").string()};
       sources.flags["node.node_list"] = {(above / "node_list").string()};
     }

@@ -4,6 +4,7 @@
 #include "nodes/cli/service/apt_publisher.hpp"
 #include "nodes/cli/service/gdnsd_config.hpp"
 #include "nodes/cli/store_lookup.hpp"
+#include "nodes/store/open_store.hpp"
 #include "nodes/support/files.hpp"
 #include "nodes/support/json_text.hpp"
 
@@ -18,11 +19,17 @@ namespace {
 struct PublishFlags {
   PublishOrder order;
   std::string store;
+  std::string data;
   bool json = false;
 };
 
 Result<void> run_publish(const PublishFlags& flags) {
-  const auto store = find_store(flags.store);
+  const auto store = find_store(flags.store, flags.data);
+  if (store && !flags.store.empty() && !store::is_s3(flags.store) &&
+      !is_there(std::filesystem::path(store.value()->location()).parent_path())) {
+    return Error{ErrorCode::not_found,
+                 fmt::format("{} is not there: check --store, or make the folder", flags.store)};
+  }
   const auto done = store ? publish_packages(*store.value(), flags.order) : store.error();
   if (!done) {
     return done.error();
@@ -43,8 +50,9 @@ Result<void> run_publish(const PublishFlags& flags) {
                                     {"packages", std::to_string(done.value().packages)}}));
     return {};
   }
-  fmt::print("Published to {}, signed by {}:\n{}Every edge serves them within a few seconds.\n",
-             store.value()->location(), done.value().fingerprint, lines);
+  fmt::print(
+      "Published to {}, signed by {}:\n{}Edges with this store serve them within a few seconds.\n",
+      store.value()->location(), done.value().fingerprint, lines);
   return {};
 }
 
@@ -58,6 +66,7 @@ void add_release_commands(CLI::App& app, Invocation& invocation) {
       ->required();
   command->add_option("--key", flags->order.key, "Name or fingerprint of a gpg key [the only one]");
   command->add_option("--store", flags->store, "A folder or s3://BUCKET/PREFIX [this machine's]");
+  command->add_option("--data", flags->data, "Use the store of this `hearth serve` or `hearth up`");
   command->add_option("--keep", flags->order.versions_kept, "Versions of each package to keep [3]")
       ->check(CLI::Range(1, 100));
   command->add_flag("--replace", flags->order.replaces_repository,
@@ -108,7 +117,12 @@ void print_dns_plan(const DnsPlan& plan, const GenerateFlags& flags) {
   }
   fmt::print("Wrote gdnsd's configuration to {}. These edges answer for {}:\n{}", flags.out,
              plan.domain, lines);
-  fmt::print("Restart gdnsd, and delegate the domain to {}.\n", fmt::join(plan.nameservers, ", "));
+  if (flags.dns.nameservers.empty()) {
+    fmt::print("This is good for a trial. Add --nameserver before you delegate the domain.\n");
+  } else {
+    fmt::print("Run `gdnsd -c {} checkconf`, restart gdnsd, and delegate the domain to {}.\n",
+               flags.out, fmt::join(plan.nameservers, ", "));
+  }
   if (plan.regions.size() > 1 && plan.geoip.empty() && flags.dns.networks.empty()) {
     fmt::print("Without --geoip or --network, everybody gets {} while it is healthy.\n",
                plan.regions.front().name);
@@ -142,7 +156,7 @@ void add_dns_commands(CLI::App& app, Invocation& invocation) {
   repeatable("--edge", dns.edges, "REGION=IP of an edge or its load balancer [its super-peers']");
   repeatable("--location", dns.locations, "REGION=LATITUDE,LONGITUDE");
   repeatable("--network", dns.networks, "REGION=CIDR of clients that are nearest to that region");
-  repeatable("--nameserver", dns.nameservers, "Name of a machine with gdnsd [ns1.PARENT-DOMAIN]");
+  repeatable("--nameserver", dns.nameservers, "Name of a machine with gdnsd");
   repeatable("--listen", dns.listen, "IP or IP:PORT for gdnsd [port 53 of every address]");
   command->add_option("--geoip", dns.geoip, "City database (.mmdb) that locates clients");
   command->add_option("--run-dir", dns.run_folder, "For a gdnsd that cannot write to /run/gdnsd");

@@ -13,6 +13,7 @@
 #include <charconv>
 #include <cmath>
 #include <fmt/format.h>
+#include <fstream>
 #include <netdb.h>
 
 namespace hearth::cli {
@@ -130,6 +131,22 @@ Result<void> check_regions(const std::vector<DnsRegion>& regions, bool has_geoip
   return {};
 }
 
+/// gdnsd does not start without its database. Source: the MaxMind DB format, "Database Metadata".
+Result<void> check_geoip(const std::string& path) {
+  constexpr std::streamoff metadata_bytes_max = 128 << 10;
+  std::ifstream file(path, std::ios::binary | std::ios::ate);
+  file.seekg(std::max<std::streamoff>(file.tellg() - metadata_bytes_max, 0));
+  std::string end(metadata_bytes_max, '\0');
+  file.read(end.data(), metadata_bytes_max);
+  if (!path.empty() && end.find("\xab\xcd\xefMaxMind.com") == std::string::npos) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{} is missing or is no MaxMind database: give --geoip the unpacked "
+                             ".mmdb file",
+                             path)};
+  }
+  return {};
+}
+
 Result<void> add_servers(DnsPlan& plan, const DnsFlags& flags) {
   for (auto name : flags.nameservers) {
     name.resize(name.size() - (name.ends_with('.') ? 1 : 0));
@@ -143,7 +160,7 @@ Result<void> add_servers(DnsPlan& plan, const DnsFlags& flags) {
     plan.nameservers.push_back(parsed.value().host);
   }
   if (plan.nameservers.empty()) {
-    plan.nameservers.push_back("ns1." + plan.domain.substr(plan.domain.find('.') + 1));
+    plan.nameservers.emplace_back(unnamed_server);
   }
   for (const auto& text : flags.listen) {
     const auto endpoint =
@@ -174,6 +191,7 @@ Result<DnsPlan> plan_dns(const seal::NodeList& nodes, const DnsFlags& flags) {
   done = done ? assign(plan.regions, flags.networks, add_network) : done;
   done = done ? assign(plan.regions, flags.locations, set_location) : done;
   done = done ? check_regions(plan.regions, !flags.geoip.empty()) : done;
+  done = done ? check_geoip(flags.geoip) : done;
   done = done ? add_servers(plan, flags) : done;
   for (auto& region : plan.regions) {
     done = done && region.addresses.empty() ? add_listed_hosts(region, nodes) : done;

@@ -11,6 +11,9 @@
 
 namespace hearth::cli {
 
+/// Stands in the zone until the operator names the machines. Source: RFC 6761, 6.4.
+inline constexpr const char* unnamed_server = "ns.invalid";
+
 /// The flags of `dns generate`, as they were typed.
 struct DnsFlags {
   std::string domain;
