@@ -102,6 +102,7 @@ CostByKind built_in_message_costs() {
       {MessageKind::fetch_chain, 19'187},      {MessageKind::chain_page, 117'252},
       {MessageKind::claim_shown, 7'724},       {MessageKind::claim_settled, 9'098},
       {MessageKind::may_go_on, 8'550},         {MessageKind::report_usage, 3'960},
+      {MessageKind::list_suspended, 151'903},  {MessageKind::suspended_listed, 5'761},
   };
 }
 

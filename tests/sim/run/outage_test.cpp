@@ -139,7 +139,8 @@ TEST(StreamSuccess, StaysWholeWhileStreamsPlay) {
 
 TEST(StreamSuccess, FallsWhenStreamsDie) {
   const auto outcome =
-      run_outage(two_streams, "fault = \"time.leap\"\nby = \"730d\"", "stream.success_ratio");
+      run_outage(two_streams, "fault = \"process.kill\"\nrole = \"home\"\nfor = \"40s\"",
+                 "stream.success_ratio");
   ASSERT_TRUE(outcome.counters.contains("stream fails"));
   EXPECT_LE(lowest_stream_success(outcome), 0.5);
 }
