@@ -82,6 +82,7 @@ Result<std::vector<AccountId>> RecentView::suspended_in(GroupId group) const {
 Result<SuspendedListed> RecentView::suspended(const AccountId& after) {
   constexpr auto full = suspended_page_ids_max - limits::devices_per_account_max;
   const auto first = after.is_zero() ? GroupId{} : group_of(after.view());
+  const auto id_of = [](const auto& member) { return member.id; };
   SuspendedListed page;
   for (auto at = config_.groups.lower_bound(first); at != config_.groups.end(); ++at) {
     auto ids = suspended_in(at->first);
@@ -97,8 +98,7 @@ Result<SuspendedListed> RecentView::suspended(const AccountId& after) {
       page.accounts.push_back(id);
       if (found.value()) {
         const auto& members = found.value()->members();
-        std::transform(members.begin(), members.end(), std::back_inserter(page.devices),
-                       [](const auto& member) { return member.id; });
+        std::transform(members.begin(), members.end(), std::back_inserter(page.devices), id_of);
       }
       if (page.accounts.size() + page.devices.size() >= full) {
         page.next = id;
