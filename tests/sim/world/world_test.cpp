@@ -195,7 +195,7 @@ Waits waits_where_a_scan_costs(std::uint64_t show_scan_ns, double factor) {
   town.world.network().set_service(home.host(), slow);
   town.world.run_for(3s);  // until there is nothing else to handle
   auto one = wait_for_answers(town, 1);
-  for (int i = 0; i < 4; ++i) {  // something else may have been in the way
+  for (int i = 0; i < 19; ++i) {  // something else may have been in the way
     one = std::min(one, wait_for_answers(town, 1));
   }
   return {one, wait_for_answers(town, 2)};
