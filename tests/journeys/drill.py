@@ -157,7 +157,9 @@ class Rehearsal:
             assert objectives[name]["predicted"]["runs"] == 2, objectives[name]
             assert objectives[name]["measured"]["runs"] == 1, objectives[name]
         assert objectives["rpo_events"]["measured"]["max"] == 0
-        assert objectives["rto"]["measured"]["max"] > 0, "the probes did not notice the loss"
+        # A failover within a command's deadline is no outage, but it shows as a delay.
+        noticed_ms = max(objectives[name]["measured"]["max"] for name in ("rto", "commands_delay"))
+        assert noticed_ms > 100, "the probes did not notice the loss"
         counters = report["live"][0]["counters"]
         assert min(counters["account commands"], counters["pages"]) > 50, counters
         assert counters["bytes played"] > 1_000_000, counters
