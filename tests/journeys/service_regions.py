@@ -26,6 +26,7 @@ LOCATIONS = {"eu": "50.1,8.7", "us": "39.0,-77.5", "ap": "1.3,103.8"}
 PACKAGES = Path(os.environ["HEARTH_PACKAGES"])
 PATH = f"{Path(PROGRAM).parent}:/usr/bin:/bin"
 STRESS_HOMES = 30
+TRACK_SECONDS = 8
 
 
 def metric(pod, name):
@@ -185,7 +186,7 @@ class Service:
             stress = self.spawn(
                 *self.visitors["eu"].prefix, PROGRAM, "stress", "--join", self.invitation, "--json",
                 "--homes", STRESS_HOMES, "--clients", 12, "--region", "eu", "--for", "10m",
-                "--stream-size", "8MiB", "--stream-rate", "1MB", "--pause", "0",
+                "--stream-size", f"{TRACK_SECONDS}MB", "--stream-rate", "1MB", "--pause", "0",
                 "--state", self.work / "stress", stdout=subprocess.PIPE, stderr=errors)
         wait_for("the load", lambda: "running" in log.read_text(), 120, 0.2)
         began, new = time.monotonic(), region.add("super-peer")
@@ -199,6 +200,7 @@ class Service:
         assert region.remove(old) == 0, old.log()
         print(f"\n  the old one left after {time.monotonic() - began:.1f} s", end="")
         self.scrape_all()
+        time.sleep(TRACK_SECONDS + 2)  # Every client begins another track without the old one.
         stress.send_signal(signal.SIGINT)
         streams = json.loads(stress.communicate(timeout=60)[0])["streams"]
         print(f"\n  {streams} ", end="")
