@@ -10,6 +10,7 @@
 #include "messages/seal/identity.hpp"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <utility>
 
@@ -18,6 +19,9 @@ namespace hearth::client {
 namespace {
 
 constexpr std::uint32_t tick_timer = 1;
+/// A home may take some seconds to attach to a super-peer that has joined, or its session to open.
+constexpr std::array<Timer, 3> new_super_peer_timers{
+    {{2, Millis{3000}}, {3, Millis{7000}}, {4, Millis{14'000}}}};
 constexpr Millis ask_again_after{100};
 constexpr Millis tick_least{100};
 constexpr Millis question_patience{10'000};
@@ -105,13 +109,10 @@ ClientEffects ClientMachine::start(Instant now) {
   return effects;
 }
 
-ClientEffects ClientMachine::step(const NodesListed& input, Instant now) {
+ClientEffects ClientMachine::step(const NodesListed& input, Instant /*now*/) {
   ClientEffects effects;
   if (input.nodes.revision > 0 && input.nodes.nodes.size() > config_.nodes.nodes.size()) {
-    for (auto& [id, home] : homes_) {
-      home.session->expect_new_super_peer(now);
-    }
-    set_timer(now, effects);
+    effects.timers.assign(new_super_peer_timers.begin(), new_super_peer_timers.end());
   }
   config_.nodes = input.nodes;
   config_.region = input.region.empty() ? config_.region : input.region;
@@ -131,8 +132,13 @@ ClientEffects ClientMachine::step(const Delivered& input, Instant /*now*/) {
   return {};
 }
 
-ClientEffects ClientMachine::step(const TimerFired& /*input*/, Instant now) {
+ClientEffects ClientMachine::step(const TimerFired& input, Instant now) {
   ClientEffects effects;
+  if (input.timer >= new_super_peer_timers.front().id) {
+    for (auto& [id, home] : homes_) {
+      home.session->expect_new_super_peer(now);
+    }
+  }
   if (timer_at_ && *timer_at_ <= now) {
     timer_at_.reset();
   }

@@ -26,8 +26,6 @@ constexpr Millis standby_renewal{2000};
 constexpr Millis detour_least{40};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};
-/// By then a home has attached to a new super-peer that it prefers.
-constexpr Millis attach_patience{4000};
 /// Longer than films. One that is longer yet goes on with another ticket after a short break.
 constexpr std::chrono::hours stream_longest{6};
 
@@ -293,7 +291,7 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
 
 void HomeSession::expect_new_super_peer(Instant now) {
   if (phase_ == Phase::up) {
-    renewal_due_ = std::min<Instant>(renewal_due_, now + attach_patience);
+    renewal_due_ = std::min(renewal_due_, now);
   }
 }
 
