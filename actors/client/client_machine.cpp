@@ -134,7 +134,7 @@ ClientEffects ClientMachine::step(const Delivered& input, Instant /*now*/) {
 
 ClientEffects ClientMachine::step(const TimerFired& input, Instant now) {
   ClientEffects effects;
-  if (input.timer >= new_super_peer_timers.front().id) {
+  if (input.timer >= new_super_peer_timers.front().timer) {
     for (auto& [id, home] : homes_) {
       home.session->expect_new_super_peer(now);
     }
