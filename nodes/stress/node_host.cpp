@@ -92,8 +92,11 @@ class NodeHost::Node final : public HostedNode<typename Machine::External> {
   }
 
   [[nodiscard]] MachineDoor<Machine> door(Callback<typename Machine::Command> on_command) const {
-    return {on_loop(std::move(on_command)),
-            [input = input_](caf::actor actor) { input->spawned()(std::move(actor)); }};
+    auto command = on_loop(std::move(on_command));
+    std::function<void(caf::actor)> spawned = [input = input_](caf::actor actor) {
+      input->spawned()(std::move(actor));
+    };
+    return {std::move(command), std::move(spawned)};
   }
 
   void spawn(const Device& device, Role role, NodeActor actor, Callback<Error> on_failure = {}) {

@@ -21,6 +21,14 @@ People::People(Town& town) : town_(town), random_(town.world().fork("access")) {
 
 /// A household gets few folders of a home, so that most of it is never shared with them.
 void People::befriend() {
+  const auto draw_folders = [this](const auto& folders, Friendship& friendship) {
+    for (auto left = random_.between(1, 3); left > 0; --left) {
+      const auto folder = random_.chance(whole_home_shares) ? ItemId{} : pick(folders);
+      if (std::ranges::count(friendship.folders, folder) == 0) {
+        friendship.folders.push_back(folder);
+      }
+    }
+  };
   const auto& households = world().households();
   for (std::size_t own = 0; households.size() > 1 && own < households.size(); ++own) {
     for (auto* home : households[own].homes) {
@@ -32,12 +40,7 @@ void People::befriend() {
       for (std::size_t i = 0; i < count && !folders.empty(); ++i) {
         const auto place = (own + 1 + (first + i) % others) % households.size();
         Friendship friendship{home, &households[place]};
-        for (auto left = random_.between(1, 3); left > 0; --left) {
-          const auto folder = random_.chance(whole_home_shares) ? ItemId{} : pick(folders);
-          if (std::ranges::count(friendship.folders, folder) == 0) {
-            friendship.folders.push_back(folder);
-          }
-        }
+        draw_folders(folders, friendship);
         friendships_.push_back(std::move(friendship));
       }
     }

@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 6> name_endings{" 2", "-private", ".old",
 
 std::string related_path(std::string path, Random& random) {
   const auto name_at = path.rfind('/') + 1;
-  const std::string name(folder_names.at(random.below(folder_names.size())));
+  std::string name(folder_names.at(random.below(folder_names.size())));
   switch (random.below(10)) {
     case 0: return name;
     case 1: return path + '/' + path.substr(name_at);

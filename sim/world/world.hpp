@@ -149,7 +149,7 @@ class World final {
   /// Of a list that is signed now.
   [[nodiscard]] WallTime end_of_list() const;
   void strike(const NodeId& id);
-  bool order(const replication::OperatorOrder& order, MemberOperator::Answered answered);
+  bool order(const replication::OperatorOrder& order, const MemberOperator::Answered& answered);
 
   WorldOptions options_;
   Random random_;

@@ -35,13 +35,14 @@ void World::roll_out(const Bytes& signed_list) {
   signed_list_ = signed_list;
   listed_at_ = engine_.now();
   for (const auto& node : nodes_) {
-    if (is_server(*node)) {
-      engine_.befall(Millis(keys_.below(list_copied_within_ms)), [this, &node] {
-        if (!struck_.contains(node.get())) {
-          node->take_list(signed_list_);
-        }
-      });
+    if (!is_server(*node)) {
+      continue;
     }
+    engine_.befall(Millis(keys_.below(list_copied_within_ms)), [this, &node] {
+      if (!struck_.contains(node.get())) {
+        node->take_list(signed_list_);
+      }
+    });
   }
 }
 
@@ -137,7 +138,8 @@ void World::strike(const NodeId& id) {
 }
 
 /// Gives the order to the next directory that runs.
-bool World::order(const replication::OperatorOrder& wanted, MemberOperator::Answered answered) {
+bool World::order(const replication::OperatorOrder& wanted,
+                  const MemberOperator::Answered& answered) {
   for (std::size_t i = 0; i < nodes_.size(); ++i) {
     asked_last_ = (asked_last_ + 1) % nodes_.size();
     if (nodes_[asked_last_]->order(wanted, answered)) {

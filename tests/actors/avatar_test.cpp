@@ -42,7 +42,7 @@ TEST(AvatarImage, HasAnIdOfItsOwnThatEndsInItsHash) {
 }
 
 class Avatars : public DirectoryFixture {
- protected:
+ public:
   void SetUp() override {
     bench->step(leads);
     ann = ask<EventAppended>(owner, opening_by(owner, "ann")).value().account;

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 
 /// A spool on a disk that outlives it, with the timers and the puts that it orders.
 class EventSpool : public ::testing::Test {
- protected:
+ public:
   void boot() {
     bench.emplace(disk, Source{"00aa", "super-peer", "eu"}, clock, limits);
     put.reset();

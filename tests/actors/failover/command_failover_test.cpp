@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 using hearth::testing::identity_of;
 
 class ManagerFailover : public ::testing::Test {
- protected:
+ public:
   ManagerFailover() {
     for (const auto& directory : {nearest, second, third}) {
       PeerUp up;
@@ -104,7 +104,7 @@ namespace hearth::directory::testing {
 namespace {
 
 class FrontFailover : public ::testing::Test {
- protected:
+ public:
   FrontFailover() { place.leader = old_leader; }
 
   void ask() {

@@ -12,7 +12,7 @@ using namespace hearth::testing;
 using namespace std::chrono_literals;
 
 class PeerProbeTest : public ::testing::Test {
- protected:
+ public:
   Millis after_a_pong_in(Millis round_trip) {
     probe.sent(++correlation, now);
     now += round_trip;
@@ -53,7 +53,7 @@ TEST_F(PeerProbeTest, TakesNoSampleFromAPongThatNobodyAskedFor) {
 }
 
 class LinkHealth : public ::testing::Test {
- protected:
+ public:
   LinkHealth() {
     first.machine.bind("accounts");
     world.order(device, Dial{first.id()});

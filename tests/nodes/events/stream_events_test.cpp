@@ -9,7 +9,7 @@ using relay::StreamPurpose;
 using ::testing::ElementsAre;
 
 class RelayedStreams : public ::testing::Test {
- protected:
+ public:
   void want(relay::ConnectionId id, StreamPurpose purpose, const std::string& browser = {}) {
     relay::OpenWanted wanted{id, {}, {}};
     wanted.open.purpose = purpose;

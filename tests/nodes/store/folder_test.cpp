@@ -16,7 +16,7 @@ namespace hearth::store {
 namespace {
 
 class FolderStore : public ::testing::Test {
- protected:
+ public:
   /// Of "abc": FIPS 180-2, appendix B.1.
   const std::string abc_hash = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 

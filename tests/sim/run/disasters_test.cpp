@@ -191,7 +191,7 @@ TEST(SteadyClock, OfAHomeStandsStillWhileItSleepsAndDriftsWithItsWallClock) {
 
 /// Three directories, and a household that has made some changes which all of them have.
 class Recovery : public testing::Test {
- protected:
+ public:
   Recovery() {
     phone = village.enrol("phone");
     village.call_account("name 1");
