@@ -16,9 +16,9 @@ namespace hearth::store {
 namespace {
 
 class FolderStore : public ::testing::Test {
- public:
+ protected:
   /// Of "abc": FIPS 180-2, appendix B.1.
-  const std::string abc_hash = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
+  const std::string abc_hash_ = "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad";
 
   void SetUp() override { ASSERT_TRUE(store_->put("a/b", bytes_of("abc"), {})); }
   void overwrite(const std::string& file, const std::string& text) {
@@ -32,7 +32,7 @@ class FolderStore : public ::testing::Test {
 
 TEST_F(FolderStore, HasTheBytesItAlwaysHad) {
   EXPECT_EQ(read_file(root_ / "a/b", 99).value(), bytes_of("abc"));
-  EXPECT_EQ(read_file(root_ / ".sha256/a/b", 99).value(), bytes_of(abc_hash + "\n"));
+  EXPECT_EQ(read_file(root_ / ".sha256/a/b", 99).value(), bytes_of(abc_hash_ + "\n"));
   ASSERT_TRUE(store_->remove("a/b", {}));
   EXPECT_FALSE(is_there(root_ / "a") || is_there(root_ / ".sha256/a"));
 }
@@ -59,7 +59,7 @@ TEST_F(FolderStore, TakesAnOlderVersionForDamage) {
 }
 
 TEST_F(FolderStore, ReadsEitherVersionAfterACrashDuringAPut) {
-  overwrite(".sha256/a/b", abc_hash + "\n" + sha256_hex(bytes_of("new")) + "\n");
+  overwrite(".sha256/a/b", abc_hash_ + "\n" + sha256_hex(bytes_of("new")) + "\n");
   EXPECT_EQ(text_at(*store_, "a/b"), "abc");
   overwrite("a/b", "new");
   EXPECT_EQ(text_at(*store_, "a/b"), "new");
