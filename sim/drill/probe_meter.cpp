@@ -13,7 +13,6 @@ using Kind = Wait::Kind;
 /// Commands and openings take several round trips: across regions, over a second is normal.
 constexpr Millis deadline_of_exchanges{1500};
 constexpr Millis deadline_max{5000};
-constexpr Millis deadline_max_of_commands{10'000};  ///< Then `hearth` gives a command up.
 constexpr Millis window_min{1000};  ///< A shorter one would skip observations between samples.
 constexpr Millis window_of_gaps{60'000};
 
@@ -182,8 +181,7 @@ Millis ProbeMeter::deadline_of(Kind kind) const {
   if (bound == nullptr || bound->side != Side::at_most) {
     return kind == Kind::command || kind == Kind::opening ? deadline_of_exchanges : deadline;
   }
-  return std::clamp(Millis(std::llround(bound->bound)), deadline,
-                    kind == Kind::command ? deadline_max_of_commands : deadline_max);
+  return std::clamp(Millis(std::llround(bound->bound)), deadline, deadline_max);
 }
 
 /// The waits that ended in the window, and those in progress for longer than `waiting_over`.

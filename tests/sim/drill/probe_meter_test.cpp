@@ -91,16 +91,16 @@ TEST(ProbeMeter, ToleratesWhatTheBoundAllowsOverItsWindow) {
   EXPECT_GT(measure_outage({"browse.success_ratio", Side::at_least, 0.8, 5s}, 2s, 0s).rto, 1s);
 }
 
-TEST(ProbeMeter, TakesTheDeadlineFromTheDrillUpToTenSeconds) {
+TEST(ProbeMeter, TakesTheDeadlineFromTheDrillUpToFiveSeconds) {
   ProbeMeter meter;
-  for (const Millis took : {1s, 2s, 9s, 11s}) {
+  for (const Millis took : {1s, 2s, 4s, 6s}) {
     meter.ended({Wait::Kind::command, 1, 1}, meter_time(0s), took);
   }
   const auto ratio = [&] { return meter.read("directory.success_ratio", meter_time(0s)).shown; };
   EXPECT_EQ(ratio(), 0.25);
   meter.set_bounds({{"directory.commit_p99", Side::at_most, 2000}});
   EXPECT_EQ(ratio(), 0.5);
-  meter.set_bounds({{"directory.commit_p99", Side::at_most, 12'000}});
+  meter.set_bounds({{"directory.commit_p99", Side::at_most, 8000}});
   EXPECT_EQ(ratio(), 0.75);
 }
 
