@@ -26,7 +26,8 @@ LOCATIONS = {"eu": "50.1,8.7", "us": "39.0,-77.5", "ap": "1.3,103.8"}
 PACKAGES = Path(os.environ["HEARTH_PACKAGES"])
 PATH = f"{Path(PROGRAM).parent}:/usr/bin:/bin"
 STRESS_HOMES = 30
-TRACK_SECONDS = 8
+STRESS_CLIENTS = 12
+TRACK_BYTES = 8_000_000
 
 
 def metric(pod, name):
@@ -185,8 +186,9 @@ class Service:
         with log.open("wb") as errors:
             stress = self.spawn(
                 *self.visitors["eu"].prefix, PROGRAM, "stress", "--join", self.invitation, "--json",
-                "--homes", STRESS_HOMES, "--clients", 12, "--region", "eu", "--for", "10m",
-                "--stream-size", f"{TRACK_SECONDS}MB", "--stream-rate", "1MB", "--pause", "0",
+                "--homes", STRESS_HOMES, "--clients", STRESS_CLIENTS, "--region", "eu",
+                "--for", "10m",
+                "--stream-size", f"{TRACK_BYTES}B", "--stream-rate", "1MB", "--pause", "0",
                 "--state", self.work / "stress", stdout=subprocess.PIPE, stderr=errors)
         wait_for("the load", lambda: "running" in log.read_text(), 120, 0.2)
         began, new = time.monotonic(), region.add("super-peer")
@@ -200,11 +202,17 @@ class Service:
         assert region.remove(old) == 0, old.log()
         print(f"\n  the old one left after {time.monotonic() - began:.1f} s", end="")
         self.scrape_all()
-        time.sleep(TRACK_SECONDS + 2)  # Every client begins another track without the old one.
+
+        def relayed():
+            return sum(metric(pod, "hearth_splice_bytes_total") for each in self.regions.values()
+                       for pod in each.pods["super-peer"])
+
+        enough = relayed() + STRESS_CLIENTS * TRACK_BYTES
+        wait_for("another track for each client", lambda: relayed() > enough, 60, 0.5)
         stress.send_signal(signal.SIGINT)
         streams = json.loads(stress.communicate(timeout=60)[0])["streams"]
         print(f"\n  {streams} ", end="")
-        assert streams["played"] == streams["started"] > 12, streams
+        assert streams["played"] == streams["started"] > STRESS_CLIENTS, streams
         self.streams += streams["played"]
 
     @step("A region dies: DNS follows, the alert fires and the music plays")
