@@ -3,6 +3,7 @@
 #include "messages/base/little_endian.hpp"
 #include "nodes/store/open_store.hpp"
 #include "nodes/support/files.hpp"
+#include "nodes/support/temporary_folder.hpp"
 #include "nodes/support/unique_fd.hpp"
 
 #include <algorithm>
@@ -99,14 +100,12 @@ Result<StoredFile> read_header(store::ObjectStore& folder, const store::ObjectIn
 }
 
 /// A trouble with TMPDIR must not be taken for a damaged export.
-Error scratch_error(int error_number, const fs::path& folder) {
-  return {ErrorCode::disk_full, file_error(error_number, folder, "cannot write in").detail +
-                                    ": set TMPDIR to a folder with room for one export"};
+Error scratch_error(const Error& cause) {
+  return {ErrorCode::disk_full, cause.detail + ": set TMPDIR to a folder with room for one export"};
 }
 
-fs::path scratch_folder() {
-  const auto named = process_variable("TMPDIR");
-  return named.empty() ? "/tmp" : named;
+Error scratch_error(int error_number) {
+  return scratch_error(file_error(error_number, temporary_root(), "cannot write in"));
 }
 
 constexpr std::size_t stored_list_bytes_max = std::size_t{1} << 20U;
@@ -128,28 +127,27 @@ bool is_outage(const Error& error) {
 }
 
 Result<ScratchFile> ScratchFile::create() {
-  auto name = (scratch_folder() / "hearth-XXXXXX").string();
+  auto name = (temporary_root() / "hearth-XXXXXX").string();
   UniqueFd file(::mkostemp(name.data(), O_CLOEXEC));
   if (!file) {
-    return scratch_error(errno, scratch_folder());
+    return scratch_error(errno);
   }
   ::unlink(name.c_str());
   return ScratchFile(std::move(file));
 }
 
 Result<ScratchFile> ScratchFile::fetch(store::ObjectStore& folder, const std::string& key) {
-  auto name = (scratch_folder() / "hearth-XXXXXX").string();
-  if (::mkdtemp(name.data()) == nullptr) {
-    return scratch_error(errno, scratch_folder());
+  const auto scratch = TemporaryFolder::create();
+  if (!scratch) {
+    return scratch_error(scratch.error());
   }
-  const auto copy = fs::path(name) / "export";
-  const auto fetched = folder.get_file(key, copy, {transfer_timeout});
+  const auto copy = scratch.value().path() / "export";
+  if (const auto fetched = folder.get_file(key, copy, {transfer_timeout}); !fetched) {
+    return fetched.error();
+  }
   UniqueFd file(::open(copy.c_str(), O_RDONLY | O_CLOEXEC));
-  const int open_error = errno;
-  std::error_code ignored;
-  fs::remove_all(name, ignored);
-  if (!fetched || !file) {
-    return fetched ? scratch_error(open_error, name) : fetched.error();
+  if (!file) {
+    return scratch_error(errno);
   }
   return ScratchFile(std::move(file));
 }
@@ -158,7 +156,7 @@ Result<void> ScratchFile::append(BytesView bytes) {
   while (!bytes.empty()) {
     const auto count = ::write(file_.get(), bytes.data(), bytes.size());
     if (count < 0 && errno != EINTR) {
-      return scratch_error(errno, scratch_folder());
+      return scratch_error(errno);
     }
     bytes = bytes.subspan(static_cast<std::size_t>(std::max<ssize_t>(count, 0)));
   }

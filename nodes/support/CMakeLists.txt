@@ -10,7 +10,7 @@ hearth_layer(node_support FOLDER nodes/support
     output_target.cpp quantity.cpp text_file.cpp toml_file.cpp
     node_list_expiry.cpp
     companion_program.cpp
-    process_metrics.cpp
+    process_metrics.cpp temporary_folder.cpp
   HEADERS
     account_line.hpp
     address.hpp cluster_file.hpp config.hpp data_folder.hpp descriptors.hpp endpoint_text.hpp
@@ -21,7 +21,7 @@ hearth_layer(node_support FOLDER nodes/support
     output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
     health_check.hpp node_list_expiry.hpp
     companion_program.hpp
-    process_metrics.hpp
+    process_metrics.hpp temporary_folder.hpp
   PUBLIC hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)

@@ -110,21 +110,18 @@ Result<ExitCode> query_store(store::ObjectStore& store, DuckDbQuery query, const
   std::optional<EventCache> cache(std::in_place, store, cache_folder() / "events");
   auto folder =
       cache_folder().empty() ? Error{ErrorCode::not_found, {}} : cache->make_query_folder();
-  std::error_code ignored;
-  auto temporary = (fs::temp_directory_path(ignored) / "hearth-events-XXXXXX").string();
-  const bool is_temporary = !folder && ::mkdtemp(temporary.data()) != nullptr;
-  if (is_temporary) {
-    folder = cache.emplace(store, temporary).make_query_folder();
+  const auto spare = folder ? Error{ErrorCode::not_found, {}} : TemporaryFolder::create();
+  if (spare) {
+    folder = cache.emplace(store, spare.value().path()).make_query_folder();
   }
   if (!folder) {
     return Error{ErrorCode::not_readable,
                  "no folder for the cache can be made: set XDG_CACHE_HOME to a writable one"};
   }
-  query.folder = folder.value();
+  query.folder = folder.value().path();
   const auto fetched = cache->fetch(first_day, query.folder);
   query.events = fetched ? fetched.value() : FetchedEvents();
   const auto text = fetched ? result_of(query, flags) : fetched.error();
-  fs::remove_all(is_temporary ? fs::path(temporary) : query.folder, ignored);
   if (!text) {
     return text.error();
   }

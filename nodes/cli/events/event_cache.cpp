@@ -66,15 +66,9 @@ events::Coverage coverage_in(const std::vector<store::ObjectInfo>& objects) {
 EventCache::EventCache(store::ObjectStore& store, const fs::path& root)
     : store_(store), folder_(root / events::hash_of_lines(store.location())) {}
 
-Result<fs::path> EventCache::make_query_folder() const {
-  if (const auto made = make_folder(folder_); !made) {
-    return made.error();
-  }
-  auto name = (folder_ / query_folder_prefix).string() + "XXXXXX";
-  if (::mkdtemp(name.data()) == nullptr) {
-    return file_error(errno, folder_, "make a folder in");
-  }
-  return fs::path(name);
+Result<TemporaryFolder> EventCache::make_query_folder() const {
+  const auto made = make_folder(folder_);
+  return made ? TemporaryFolder::create(folder_, query_folder_prefix) : made.error();
 }
 
 Result<FetchedEvents> EventCache::fetch(const std::string& first_day,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/store/object_store.hpp"
+#include "nodes/support/temporary_folder.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -24,8 +25,8 @@ class EventCache final {
   /// `store` outlives it. The copies are kept below `root`.
   EventCache(store::ObjectStore& store, const std::filesystem::path& root);
 
-  /// A new, empty folder for one query, which the caller removes. Errors: those of `make_folder`.
-  [[nodiscard]] Result<std::filesystem::path> make_query_folder() const;
+  /// A new, empty folder for one query. Errors: those of `make_folder`.
+  [[nodiscard]] Result<TemporaryFolder> make_query_folder() const;
 
   /// Puts the objects from `first_day` on into `folder`, as files that end in ".ndjson.gz", and
   /// drops the copies of objects that are gone. Errors: those of the store and of the disk, but

@@ -49,12 +49,11 @@ Result<std::vector<fs::path>> package_files(const std::vector<std::string>& name
 /// AptPublisher makes one new state of the repository.
 class AptPublisher {
  public:
-  AptPublisher(store::ObjectStore& store, const PublishOrder& order)
-      : store_(store), order_(order) {}
+  AptPublisher(store::ObjectStore& store, const PublishOrder& order, TemporaryFolder folder)
+      : store_(store), order_(order), tools_(std::move(folder)) {}
 
   Result<Published> publish() {
-    auto done = tools_.create();
-    done = done ? choose_key() : done;
+    auto done = choose_key();
     done = done ? index_new_packages() : done;
     const auto before = done ? published_before() : done.error();
     const auto all = before ? merged_with(before.value()) : before.error();
@@ -277,7 +276,8 @@ class AptPublisher {
 }  // namespace
 
 Result<Published> publish_packages(store::ObjectStore& store, const PublishOrder& order) {
-  return AptPublisher(store, order).publish();
+  auto folder = TemporaryFolder::create();
+  return folder ? AptPublisher(store, order, std::move(folder.value())).publish() : folder.error();
 }
 
 }  // namespace hearth::cli

@@ -6,7 +6,6 @@
 #include "nodes/support/text_file.hpp"
 
 #include <cerrno>
-#include <cstdlib>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
@@ -27,23 +26,6 @@ std::vector<std::string> own_environment() {
 
 }  // namespace
 
-ToolFolder::~ToolFolder() {
-  if (std::error_code ignored; !folder_.empty()) {
-    std::filesystem::remove_all(folder_, ignored);
-  }
-}
-
-Result<void> ToolFolder::create() {
-  std::error_code ignored;
-  const auto parent = std::filesystem::temp_directory_path(ignored);
-  auto name = ((parent.is_absolute() ? parent : "/tmp") / "hearth-XXXXXX").string();
-  if (::mkdtemp(name.data()) == nullptr) {
-    return file_error(errno, name, "cannot make");
-  }
-  folder_ = name;
-  return {};
-}
-
 Result<std::string> ToolFolder::run(std::vector<std::string> command,
                                     const std::string& debian_package) const {
   const auto name = command.front();
@@ -52,14 +34,14 @@ Result<std::string> ToolFolder::run(std::vector<std::string> command,
     return Error{ErrorCode::not_found,
                  fmt::format("{} is missing: run `sudo apt install {}`", name, debian_package)};
   }
-  command.insert(command.begin(), {"/usr/bin/env", "--chdir", folder_});
+  command.insert(command.begin(), {"/usr/bin/env", "--chdir", folder_.path()});
   constexpr int flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
   const UniqueFd output(::open(path("output").c_str(), flags, 0600));
   const UniqueFd errors(::open(path("errors").c_str(), flags, 0600));
   const auto child = output && errors
                          ? sandbox::ChildProcess::spawn(command, {-1, output.get(), errors.get()},
                                                         own_environment())
-                         : file_error(errno, folder_, "cannot write in");
+                         : file_error(errno, folder_.path(), "cannot write in");
   if (!child) {
     return child.error();
   }

@@ -1,25 +1,20 @@
 #pragma once
 
 #include "messages/base/result.hpp"
+#include "nodes/support/temporary_folder.hpp"
 
-#include <filesystem>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace hearth::cli {
 
-/// ToolFolder is a private temporary folder for the work of other programs. It goes with the
-/// object.
+/// ToolFolder runs other programs in a temporary folder.
 class ToolFolder {
  public:
-  ToolFolder() = default;
-  ToolFolder(const ToolFolder&) = delete;
-  ToolFolder& operator=(const ToolFolder&) = delete;
-  ~ToolFolder();
+  explicit ToolFolder(TemporaryFolder folder) : folder_(std::move(folder)) {}
 
-  /// Call it first. Errors: those of files.
-  [[nodiscard]] Result<void> create();
-  [[nodiscard]] std::string path(const std::string& name) const { return folder_ / name; }
+  [[nodiscard]] std::string path(const std::string& name) const { return folder_.path() / name; }
 
   /// Runs a program of PATH in this folder and with this process's environment, waits for it, and
   /// returns its output. Errors: `not_found`, which names `debian_package`; `value_invalid`, with
@@ -28,7 +23,7 @@ class ToolFolder {
                                         const std::string& debian_package) const;
 
  private:
-  std::filesystem::path folder_;
+  TemporaryFolder folder_;
 };
 
 }  // namespace hearth::cli
