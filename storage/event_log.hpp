@@ -1,7 +1,7 @@
 #pragma once
 // The event log is the only durable state in Hearth: everything else can be rebuilt by replaying
 // it. Streams of opaque records, one stream per aggregate; what a record means is the business of
-// messages/ and actors/. docs/formats/event_log.md has the bytes.
+// messages/ and actors/. docs/dev/formats/event_log.md has the bytes.
 //
 // The log is asynchronous. Actors never see this class: they send `Append`s to the node's
 // log-writer actor and get a message back when theirs is durable. The log-writer keeps one

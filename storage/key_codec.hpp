@@ -1,7 +1,7 @@
 #pragma once
 // Keys of the log in an ordered key-value store, all big-endian so that their order is that of the
 // numbers: group 4 | stream 8 | kind 1 | sequence 8, or for rows the row's own key in place of the
-// sequence. docs/formats/event_log.md has the bytes.
+// sequence. docs/dev/formats/event_log.md has the bytes.
 
 #include "storage/event_log.hpp"
 

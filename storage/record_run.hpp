@@ -1,7 +1,7 @@
 #pragma once
 // A run: records of one stream that follow each other and were appended together, as one value.
 // One key, checksum and entry of the store for all of them is what makes large batches cheap.
-// docs/formats/event_log.md has the bytes.
+// docs/dev/formats/event_log.md has the bytes.
 
 #include "storage/event_log.hpp"
 

@@ -5,7 +5,7 @@
 // silently when its write-ahead log is gone.
 //
 // Two slots of 512 bytes, each with a checksum, written in turn and in place: a torn write hurts
-// one of them, and the other holds the mark before. docs/formats/event_log.md has the bytes.
+// one of them, and the other holds the mark before. docs/dev/formats/event_log.md has the bytes.
 
 #include "storage/event_log.hpp"
 

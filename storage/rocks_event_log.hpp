@@ -1,6 +1,6 @@
 #pragma once
 // The event log on RocksDB: one database for all streams of a node, and beside it the mark of what
-// was acknowledged (rocks_acked_mark.hpp). docs/formats/event_log.md has the bytes.
+// was acknowledged (rocks_acked_mark.hpp). docs/dev/formats/event_log.md has the bytes.
 
 #include "storage/commit_engine.hpp"
 #include "storage/event_log.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // Values of the log: schema version 1 | CRC-32C 4, little-endian | payload. The checksum is over
 // key, version and payload, so that a value under another key is found out as well.
-// docs/formats/event_log.md has the bytes.
+// docs/dev/formats/event_log.md has the bytes.
 
 #include "storage/stream_head.hpp"
 

@@ -1,5 +1,5 @@
 #pragma once
-// The ids and secrets of grants: docs/formats/access.md.
+// The ids and secrets of grants: docs/dev/formats/access.md.
 
 #include "messages/home/access_messages.hpp"
 #include "messages/seal/identity.hpp"

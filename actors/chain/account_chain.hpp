@@ -1,6 +1,6 @@
 #pragma once
 // The rules of an account's chain: who may sign what. Directories, homes and clients all judge by
-// them, so that none has to believe another. docs/formats/account_chain.md.
+// them, so that none has to believe another. docs/dev/formats/account_chain.md.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"

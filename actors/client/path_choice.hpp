@@ -33,7 +33,7 @@ struct PathOrders {
 /// PathChoice decides whether the streams from one home go direct, and where. A stream goes direct
 /// only to an address whose last probe succeeded, so it never waits for the race. Call `advance`
 /// after every other call that is not const, and at `wake_at`. It is pure.
-/// docs/formats/direct_path.md has the rules.
+/// docs/dev/formats/direct_path.md has the rules.
 class PathChoice {
  public:
   /// The home is asked and probed at this period, until it has not been used for `use_lasts`.

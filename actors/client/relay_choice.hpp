@@ -1,5 +1,5 @@
 #pragma once
-// Which super-peers were too slow for the streams of one home. docs/formats/stream.md has the
+// Which super-peers were too slow for the streams of one home. docs/dev/formats/stream.md has the
 // rules.
 
 #include "actors/client/client_ports.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // The client's side of one stream over one data connection: asks the super-peer for it, opens what
 // the home seals, and grants credit as its consumer takes the bytes. Source:
-// docs/formats/stream.md.
+// docs/dev/formats/stream.md.
 
 #include "actors/client/client_ports.hpp"
 #include "actors/client/credit_window.hpp"

@@ -2,7 +2,7 @@
 // The rows of closed accounts, at the directory that leads their group: they go some at a time,
 // because an account may have tens of thousands. What stays is the account's state, which has no
 // name, the event that closed it, and the ids that lead there: so devices that come late hear of
-// it. docs/decisions/0017-closing-an-account-erases-it.md.
+// it. docs/dev/decisions/0017-closing-an-account-erases-it.md.
 //
 // Used by the group's machine alone.
 

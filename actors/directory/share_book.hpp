@@ -2,7 +2,7 @@
 // What one group tells the others of the shares that its accounts grant, and has heard of those
 // that are granted to its accounts. News are written with the event that they are about, and told
 // again and again until the grantee's group has taken them; each tells all that the one account
-// shares with the other, so that only the newest count. docs/formats/groups.md has the rows.
+// shares with the other, so that only the newest count. docs/dev/formats/groups.md has the rows.
 //
 // Used by the group's machine alone. Errors of all readers: `log_corrupt`, `disk_failed`.
 

@@ -1,5 +1,5 @@
 #pragma once
-// One event as a line of NDJSON. docs/formats/events.md has the format.
+// One event as a line of NDJSON. docs/dev/formats/events.md has the format.
 
 #include "actors/runtime/telemetry_event.hpp"
 #include "messages/base/types.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 // The objects that events are stored in: their keys, and what a reader checks.
-// docs/formats/events.md has the format.
+// docs/dev/formats/events.md has the format.
 
 #include "messages/base/result.hpp"
 

@@ -60,7 +60,7 @@ struct SpoolStatus {
 /// Each event is a row. To ship, the machine first makes durable which events the next object
 /// holds, and then orders the put. The key depends only on those rows, so a put that is repeated
 /// after a crash or an unknown outcome writes the same object again. The rows go when a put has
-/// succeeded. docs/formats/events.md has the rows. It is pure but for reading them.
+/// succeeded. docs/dev/formats/events.md has the rows. It is pure but for reading them.
 class SpoolMachine {
  public:
   using External = std::variant<TelemetryEvent, Flush, PutEnded>;

@@ -32,7 +32,7 @@ struct DoorCounts {
 
 /// DoorMachine is the responder of the data preface at a home's direct port. It owns a connection
 /// from `accepted` until it is closed or handed over, and sends nothing to a peer without a key.
-/// The home machine decides on each stream. See docs/formats/direct_path.md. It is pure.
+/// The home machine decides on each stream. See docs/dev/formats/direct_path.md. It is pure.
 class DoorMachine {
  public:
   /// Beyond this, the source with the most unproven connections loses its oldest.

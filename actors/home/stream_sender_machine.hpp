@@ -1,6 +1,6 @@
 #pragma once
 // The home's side of one stream: seals the bytes of a file for one client, no faster than the
-// client's credit and the socket allow. Source: docs/formats/stream.md.
+// client's credit and the socket allow. Source: docs/dev/formats/stream.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

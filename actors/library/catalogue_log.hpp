@@ -14,7 +14,7 @@ namespace hearth::home {
 /// CatalogueLog persists the stream "catalogue". Each append carries its events and the projection
 /// rows that they changed, so a restart reads only rows and old events can be trimmed. A log that
 /// has a whole-catalogue snapshot or no rows is converted by its next append. The stored form is
-/// in docs/formats/catalogue_rows.md.
+/// in docs/dev/formats/catalogue_rows.md.
 class CatalogueLog {
  public:
   static constexpr storage::StreamId stream{1};

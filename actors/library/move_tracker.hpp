@@ -16,9 +16,10 @@ namespace hearth::home {
 /// Applies an event to the catalogue at once, and has it logged.
 using WriteEvent = std::function<void(const CatalogueEvent&)>;
 
-/// MoveTracker decides which item a file or folder is, by the rules in docs/formats/catalogue.md.
-/// For each run call `begin`, then `identify` for each finding, then `hand_over` for what is still
-/// `unclaimed`, then `end`. Runs in several media folders may overlap. Its state is not stored.
+/// MoveTracker decides which item a file or folder is, by the rules in
+/// docs/dev/formats/catalogue.md. For each run call `begin`, then `identify` for each finding, then
+/// `hand_over` for what is still `unclaimed`, then `end`. Runs in several media folders may
+/// overlap. Its state is not stored.
 class MoveTracker {
  public:
   /// `walked.absent` must hold only items that really went, not those of a missing drive.

@@ -37,7 +37,7 @@ struct DiscName {
 [[nodiscard]] std::string month_of(const StoredEntry& entry);
 
 /// The id of an artist, album, genre or month. Only an album has an `artist`. Favourites and
-/// bookmarks store these ids, so the derivation in docs/formats/views.md must not change.
+/// bookmarks store these ids, so the derivation in docs/dev/formats/views.md must not change.
 [[nodiscard]] ItemId group_id(Collection collection, std::string_view name,
                               std::string_view artist = {});
 

@@ -20,7 +20,7 @@ struct Permission {
   friend bool operator==(const Permission&, const Permission&) = default;
 };
 
-/// The whole table, as docs/formats/link.md shows it.
+/// The whole table, as docs/dev/formats/link.md shows it.
 [[nodiscard]] std::span<const Permission> permissions();
 
 [[nodiscard]] bool may_send(Role sender, MessageKind kind, std::string_view actor);

@@ -73,7 +73,7 @@ struct PoolCounts {
 
 /// DataPoolMachine owns the data connections of an initiator until their preface is complete. It
 /// dials, shakes hands, parks as `ParkingPolicy` says, and sends orders. Sockets and the simulator
-/// drive it alike. See docs/formats/data_connection.md.
+/// drive it alike. See docs/dev/formats/data_connection.md.
 ///
 /// An order on a parked connection must be acknowledged by TCP within two round trips and
 /// `ack_slack`. If it is not, a client repeats it on a new connection. A home, whose stream has

@@ -1,6 +1,7 @@
 #pragma once
 // The first 80 bytes of a channel, in the clear: what the initiator wants of whom. They are the
-// prologue of the Noise handshake, so a changed bit makes it fail. Source: docs/formats/link.md.
+// prologue of the Noise handshake, so a changed bit makes it fail. Source:
+// docs/dev/formats/link.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

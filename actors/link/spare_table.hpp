@@ -17,7 +17,7 @@ namespace hearth::link {
 /// SpareTable owns the spare connections of sessions between distant directories. TCP holds up
 /// everything behind a lost packet for a round trip, so spares repeat a session's sealed bytes, and
 /// the first arrival counts. The link calls `allow` when a session begins, `adopt` after a spare's
-/// handshake, and `end` when the session is over. Source: docs/formats/link.md. Pure.
+/// handshake, and `end` when the session is over. Source: docs/dev/formats/link.md. Pure.
 class SpareTable {
  public:
   static constexpr std::size_t spares_max = 3;  ///< Of one session.

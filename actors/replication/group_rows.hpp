@@ -1,5 +1,5 @@
 #pragma once
-// The rows in which a replica keeps its group: docs/formats/replication.md has the bytes. All
+// The rows in which a replica keeps its group: docs/dev/formats/replication.md has the bytes. All
 // readers answer `log_corrupt` for what their writer does not write.
 
 #include "actors/replication/group_streams.hpp"

@@ -4,7 +4,7 @@
 //
 // A session is what one client has open with an account, under an id that the client draws.
 // Unsigned commands come in one, each under a counter that rises by one: `RequestId`. So each is
-// done once, however often it comes. docs/decisions/0016-sessions-and-passwords.md.
+// done once, however often it comes. docs/dev/decisions/0016-sessions-and-passwords.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/limits.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// What may be an avatar, and how its id is tied to its bytes: docs/formats/store.md.
+// What may be an avatar, and how its id is tied to its bytes: docs/dev/formats/store.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

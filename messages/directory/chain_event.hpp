@@ -2,7 +2,7 @@
 // The events of an account's chain: who may come in, what is shared, and who says so. Each names
 // the one before it by its hash and is signed by a manager of the account, or by its recovery key,
 // so that whoever keeps the chain can neither add to it nor change it. The rules are in
-// actors/chain. docs/formats/account_chain.md has the bytes.
+// actors/chain. docs/dev/formats/account_chain.md has the bytes.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

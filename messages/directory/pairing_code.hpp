@@ -1,6 +1,6 @@
 #pragma once
 // What a device shows so that a manager may find it: `limits::pairing_code_size` characters that
-// cannot be taken for each other, 30 bits. docs/formats/identity.md.
+// cannot be taken for each other, 30 bits. docs/dev/formats/identity.md.
 
 #include <optional>
 #include <string>

@@ -1,7 +1,7 @@
 #pragma once
 // What a device shows beside its code: a link that carries the code and a fingerprint of its keys,
 // so that whoever opens it has no words to compare. Both stand behind the #, which no browser sends
-// to any server. docs/formats/identity.md.
+// to any server. docs/dev/formats/identity.md.
 
 #include "messages/seal/key_words.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
-// The messages by which a browser's TLS connection finds its home: docs/formats/edge.md. Send them
-// only to peers that announce `link::feature_edge`.
+// The messages by which a browser's TLS connection finds its home: docs/dev/formats/edge.md. Send
+// them only to peers that announce `link::feature_edge`.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"

@@ -1,6 +1,6 @@
 #pragma once
-// The messages by which super-peers and edges join with a token: docs/formats/fleet.md. Send them
-// only to directories that announce `link::feature_fleet`.
+// The messages by which super-peers and edges join with a token: docs/dev/formats/fleet.md. Send
+// them only to directories that announce `link::feature_fleet`.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/limits.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// Logins, share links and app passwords: docs/formats/access.md.
+// Logins, share links and app passwords: docs/dev/formats/access.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/envelope/message_kind.hpp"

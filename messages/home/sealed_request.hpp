@@ -1,6 +1,6 @@
 #pragma once
 // The request of a stream as the super-peer carries it: it sees which session and which stream
-// number, and nothing else. Source: docs/formats/stream.md.
+// number, and nothing else. Source: docs/dev/formats/stream.md.
 //
 //   session name 16 | stream number 8, little-endian | secretstream header 24 |
 //   length 4, little-endian | ciphertext of a StreamRequest

@@ -1,5 +1,5 @@
 #pragma once
-// What two links say to each other inside their secure channel. Source: docs/formats/link.md.
+// What two links say to each other inside their secure channel. Source: docs/dev/formats/link.md.
 //
 // A frame is one plaintext of the channel: 24 bytes of header, little-endian, then the body.
 //   kind 1 | flags 1 | class 1 | reserved 1 | error 2 | reserved 2 | budget_ms 4 | reserved 4 |

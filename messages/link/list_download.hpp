@@ -1,6 +1,6 @@
 #pragma once
 // The one exchange on a control port that needs no keys: a request for the node list, which is
-// public and signed. Source: docs/formats/link.md.
+// public and signed. Source: docs/dev/formats/link.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/limits.hpp"

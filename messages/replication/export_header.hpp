@@ -1,6 +1,6 @@
 #pragma once
 // What a file of an export begins with, in the clear and signed by the directory that made it. The
-// rest is sealed. docs/formats/export.md has the bytes.
+// rest is sealed. docs/dev/formats/export.md has the bytes.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

@@ -21,8 +21,8 @@ struct GroupMessage {
   GroupId group{};
   Term term = 0;
   Body body;
-  /// Of a `SnapshotChunk`, and of nothing else: its rows, see docs/formats/replication.md. At most
-  /// `limits::snapshot_chunk_bytes_max`.
+  /// Of a `SnapshotChunk`, and of nothing else: its rows, see docs/dev/formats/replication.md. At
+  /// most `limits::snapshot_chunk_bytes_max`.
   Bytes chunk;
   friend bool operator==(const GroupMessage&, const GroupMessage&) = default;
 };

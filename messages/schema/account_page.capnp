@@ -48,7 +48,7 @@ struct ChangeAccount {
 
 struct KeptPassword {
   salt @0 :Data;  # 16 bytes.
-  key @1 :Data;   # 32 bytes: docs/formats/account_page.md.
+  key @1 :Data;   # 32 bytes: docs/dev/formats/account_page.md.
 }
 
 struct AccountSession {

@@ -1,5 +1,5 @@
 @0xb644a950cb17d720;
-# The pictures of accounts: docs/formats/store.md.
+# The pictures of accounts: docs/dev/formats/store.md.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");

@@ -30,7 +30,7 @@ struct Device {
   name @2 :Text;  # UTF-8, at most `name_bytes_max` bytes.
 }
 
-# ---- the chain of an account: docs/formats/account_chain.md ----
+# ---- the chain of an account: docs/dev/formats/account_chain.md ----
 
 struct SignedEvent {
   body @0 :Data;       # At most `chain_event_bytes_max` bytes. Opaque here.
@@ -99,7 +99,7 @@ struct RegisterHome {
 
 struct HomeRegistered {
   account @0 :Data;      # AccountId, 32 bytes.
-  certificate @1 :Data;  # Signed by the directory: docs/formats/ticket.md. Opaque here.
+  certificate @1 :Data;  # Signed by the directory: docs/dev/formats/ticket.md. Opaque here.
 }
 
 struct ListHomes {
@@ -180,7 +180,7 @@ struct RequestTicket {
 }
 
 struct TicketIssued {
-  ticket @0 :Data;  # Signed: docs/formats/ticket.md. Opaque here.
+  ticket @0 :Data;  # Signed: docs/dev/formats/ticket.md. Opaque here.
 }
 
 struct ReportPresence {
@@ -200,7 +200,7 @@ struct OfferPairing {
 }
 
 struct PairingOffered {
-  code @0 :Text;     # docs/formats/identity.md.
+  code @0 :Text;     # docs/dev/formats/identity.md.
   lifeMs @1 :Int64;  # What is left of it.
 }
 

@@ -1,5 +1,5 @@
 @0xf0b977d708691c39;
-# How a browser's TLS connection finds its home: docs/formats/edge.md.
+# How a browser's TLS connection finds its home: docs/dev/formats/edge.md.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");

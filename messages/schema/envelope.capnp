@@ -1,5 +1,5 @@
 @0xb7fba155bba37aac;
-# The envelope: the one message between actors of different nodes. docs/formats/envelope.md
+# The envelope: the one message between actors of different nodes. docs/dev/formats/envelope.md
 #
 # Compatibility, for every schema of this folder: field numbers are for ever. Add fields at the
 # end; to drop one, rename it to `obsoleteN` and keep its number. A field says what its absence

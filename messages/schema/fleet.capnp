@@ -1,5 +1,5 @@
 @0xd3a6c1f48b57e290;
-# How super-peers and edges join by token: docs/formats/fleet.md.
+# How super-peers and edges join by token: docs/dev/formats/fleet.md.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");

@@ -162,7 +162,7 @@ struct StreamHeader {
   isUnavailable @5 :Bool;  # Refines the error `item_gone`, which earlier gateways understand.
 }
 
-# ---- small objects on the session: docs/formats/small_objects.md ----
+# ---- small objects on the session: docs/dev/formats/small_objects.md ----
 
 struct FetchObject {
   request @0 :StreamRequest;  # `credit` is the largest size that the answer may carry.
@@ -246,7 +246,7 @@ struct CatalogueSnapshot {
 
 struct CertificateReceived {
   account @0 :Data;      # AccountId, 32 bytes.
-  certificate @1 :Data;  # Signed by a directory: docs/formats/ticket.md. Opaque here.
+  certificate @1 :Data;  # Signed by a directory: docs/dev/formats/ticket.md. Opaque here.
 }
 
 struct TrustEvent {

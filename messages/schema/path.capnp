@@ -1,5 +1,5 @@
 @0xd3a95c1e7b60f482;
-# Where a home accepts direct connections: docs/formats/direct_path.md.
+# Where a home accepts direct connections: docs/dev/formats/direct_path.md.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");

@@ -6,13 +6,13 @@ using Usage = import "usage.capnp";
 $Cxx.namespace("hearth::wire");
 
 struct AttachHome {
-  certificate @0 :Data;  # Signed by a directory: docs/formats/ticket.md. Opaque here.
+  certificate @0 :Data;  # Signed by a directory: docs/dev/formats/ticket.md. Opaque here.
 }
 
 struct OpenTunnel {
   home @0 :Data;      # NodeId, 32 bytes.
   tunnel @1 :UInt64;  # Number of the tunnel, new in the client's session.
-  ticket @2 :Data;    # Signed: docs/formats/ticket.md. Opaque here.
+  ticket @2 :Data;    # Signed: docs/dev/formats/ticket.md. Opaque here.
 }
 
 struct OfferTunnel {
@@ -23,12 +23,12 @@ struct OfferTunnel {
 struct OrderDial {
   pair @0 :UInt64;         # Names the waiting data connection.
   client @1 :Data;         # NodeId, 32 bytes.
-  sealedRequest @2 :Data;  # For the home alone: docs/formats/stream.md. Opaque here.
+  sealedRequest @2 :Data;  # For the home alone: docs/dev/formats/stream.md. Opaque here.
 }
 
 struct PresentTicket {
   home @0 :Data;    # NodeId, 32 bytes.
-  ticket @1 :Data;  # Signed: docs/formats/ticket.md. Opaque here.
+  ticket @1 :Data;  # Signed: docs/dev/formats/ticket.md. Opaque here.
 }
 
 struct LeaveRelay {
@@ -38,8 +38,8 @@ struct LeaveRelay {
 
 struct OpenStream {
   home @0 :Data;           # NodeId, 32 bytes.
-  ticket @1 :Data;         # Signed: docs/formats/ticket.md. Opaque here.
-  sealedRequest @2 :Data;  # For the home alone: docs/formats/stream.md. Opaque here.
+  ticket @1 :Data;         # Signed: docs/dev/formats/ticket.md. Opaque here.
+  sealedRequest @2 :Data;  # For the home alone: docs/dev/formats/stream.md. Opaque here.
   browser @3 :Text;        # Of an edge, in place of those two: the IP address of its browser.
   isAcme @4 :Bool;         # The browser offers the ALPN protocol acme-tls/1.
   purpose @5 :UInt8;       # For the event dump: 0 play, 1 resume, 2 seek, 3 picture or subtitle.

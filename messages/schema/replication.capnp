@@ -1,6 +1,6 @@
 @0xdbac22cbb9ad51b5;
 # What directories say to each other for the groups that they replicate, and what an entry holds
-# that a group's machines decided. docs/formats/replication.md
+# that a group's machines decided. docs/dev/formats/replication.md
 
 using Cxx = import "/capnp/c++.capnp";
 using Usage = import "usage.capnp";
@@ -9,7 +9,7 @@ $Cxx.namespace("hearth::wire");
 enum EntryKind {
   events @0;         # Payload: GroupEvents.
   noOp @1;           # No payload.
-  configuration @2;  # Payload: members, docs/formats/replication.md.
+  configuration @2;  # Payload: members, docs/dev/formats/replication.md.
 }
 
 struct Entry {
@@ -67,10 +67,10 @@ struct HeartbeatReply {
 
 struct SnapshotChunk {
   id @0 :SnapshotId;
-  configuration @1 :Data;  # Members, docs/formats/replication.md.
+  configuration @1 :Data;  # Members, docs/dev/formats/replication.md.
   position @2 :UInt32;
   chunks @3 :UInt32;       # In all.
-  rows @4 :Data;           # At most `snapshot_chunk_bytes_max` bytes, docs/formats/replication.md.
+  rows @4 :Data;  # At most `snapshot_chunk_bytes_max` bytes, docs/dev/formats/replication.md.
 }
 
 struct SnapshotReply {
@@ -160,7 +160,7 @@ struct ReplicaDescribed {
   applied @7 :UInt64;                # And durable.
   logBytes @8 :UInt64;
   membersIndex @9 :UInt64;           # Of the entry that `members` come from; 0: of none.
-  members @10 :Data;                 # docs/formats/replication.md
+  members @10 :Data;                 # docs/dev/formats/replication.md
   recalled @11 :Bool;                # False: it does not know yet that its disk is what it was.
   followers @12 :List(FollowerState); # Of a leader, else absent. At most 15.
   clockAheadMs @13 :Int64;           # Of the other nodes' clocks; negative: behind.
@@ -172,7 +172,7 @@ struct ChangeMembers {
   # To the leader. Answered with MembersProposed.
   group @0 :UInt32;
   membersIndex @1 :UInt64;  # The change is of the members of this index, else it is refused.
-  members @2 :Data;         # docs/formats/replication.md
+  members @2 :Data;         # docs/dev/formats/replication.md
 }
 
 struct MembersProposed {

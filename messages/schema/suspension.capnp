@@ -1,5 +1,5 @@
 @0xf24c61cea1ff5290;
-# Accounts that an operator has cut off: docs/formats/groups.md.
+# Accounts that an operator has cut off: docs/dev/formats/groups.md.
 
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");

@@ -1,7 +1,7 @@
 #pragma once
 // A listed node's word that a key belongs to an edge of the service. Edges are not in the node
 // list, because programs that are older than they are would refuse such a list.
-// Source: docs/formats/edge.md.
+// Source: docs/dev/formats/edge.md.
 
 #include "messages/base/result.hpp"
 #include "messages/edge/home_name.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 // What a home calls a folder of its library where others read it: in chains of accounts, which
 // directories keep. Nobody without the home's secret can try names out.
-// docs/formats/account_chain.md.
+// docs/dev/formats/account_chain.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/seal/identity.hpp"

@@ -60,7 +60,7 @@ struct Identity {
 
 inline constexpr std::size_t identity_file_bytes = 112;
 
-/// The key file, docs/formats/identity.md: magic, version, both secrets, BLAKE2b checksum.
+/// The key file, docs/dev/formats/identity.md: magic, version, both secrets, BLAKE2b checksum.
 /// The caller wipes the bytes once they are written.
 [[nodiscard]] Bytes encode_identity(const Identity& identity);
 /// Errors: `message_malformed`, `format_newer`.

@@ -1,7 +1,7 @@
 #pragma once
 // How a super-peer or edge proves that it holds a join token and its own keys. Both proofs name the
 // throw-away client that presents them, so nobody else can use them, and the token never travels.
-// Source: docs/formats/fleet.md.
+// Source: docs/dev/formats/fleet.md.
 
 #include "messages/seal/digest.hpp"
 #include "messages/seal/node_list.hpp"

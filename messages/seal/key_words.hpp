@@ -8,7 +8,7 @@
 namespace hearth::seal {
 
 /// Six words of 256, drawn from a digest of both keys: other keys with the same words take 2^48
-/// tries. docs/formats/identity.md.
+/// tries. docs/dev/formats/identity.md.
 [[nodiscard]] std::string key_words(const PublicKeys& keys);
 
 /// Names both keys for programs, which compare more than people do: 16 bytes, the first six of

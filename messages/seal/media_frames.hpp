@@ -1,6 +1,6 @@
 #pragma once
 // The frames of a stream from the home to the client, in either of two ciphers.
-// Source: docs/formats/stream.md.
+// Source: docs/dev/formats/stream.md.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"

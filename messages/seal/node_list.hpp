@@ -1,5 +1,5 @@
 #pragma once
-// The trust root's word on which nodes are the service. Source: docs/formats/node_list.md.
+// The trust root's word on which nodes are the service. Source: docs/dev/formats/node_list.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

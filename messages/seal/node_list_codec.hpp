@@ -1,5 +1,5 @@
 #pragma once
-// The signed part of a node list as bytes: docs/formats/node_list.md.
+// The signed part of a node list as bytes: docs/dev/formats/node_list.md.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"

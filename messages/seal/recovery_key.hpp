@@ -1,6 +1,6 @@
 #pragma once
 // The recovery key of an account as people print and type it: an Ed25519 seed. Whoever has it may
-// make any device a manager. docs/formats/account_chain.md.
+// make any device a manager. docs/dev/formats/account_chain.md.
 
 #include "messages/seal/identity.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 // How a device proves that it holds an invitation. The node list carries only a public key, so no
-// directory needs the secret. Source: docs/formats/invitation.md.
+// directory needs the secret. Source: docs/dev/formats/invitation.md.
 
 #include "messages/base/ids.hpp"
 

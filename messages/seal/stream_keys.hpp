@@ -1,6 +1,6 @@
 #pragma once
 // Media end to end: the keys of one stream and the frames sealed with them. A super-peer carries
-// these bytes and cannot open them. Source: docs/formats/stream.md; libsodium secretstream.
+// these bytes and cannot open them. Source: docs/dev/formats/stream.md; libsodium secretstream.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

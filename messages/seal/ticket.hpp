@@ -1,6 +1,6 @@
 #pragma once
 // Tickets and home certificates: what super-peers verify without asking anybody.
-// Source: docs/formats/ticket.md.
+// Source: docs/dev/formats/ticket.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// Reading and writing of the fixed little-endian layouts of docs/formats.
+// Reading and writing of the fixed little-endian layouts of docs/dev/formats.
 
 #include "messages/base/fixed_bytes.hpp"
 #include "messages/base/types.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 // The routes of /api/v1 about the account of the gateway: its devices, its shares, what happened on
-// it, and devices that wait to be paired. docs/decisions/0019.
+// it, and devices that wait to be paired. docs/dev/decisions/0019.
 
 #include "messages/base/types.hpp"
 #include "nodes/api/account_port.hpp"

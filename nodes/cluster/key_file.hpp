@@ -1,6 +1,7 @@
 #pragma once
 // The key that exports are sealed to. Its secret half is a key file like that of a node
-// (docs/formats/identity.md) and stays away from the cluster; the public half is a line of text.
+// (docs/dev/formats/identity.md) and stays away from the cluster; the public half is a line of
+// text.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"

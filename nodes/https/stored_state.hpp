@@ -1,5 +1,5 @@
 #pragma once
-// What a home remembers about HTTPS across restarts. docs/formats/https.md has the format.
+// What a home remembers about HTTPS across restarts. docs/dev/formats/https.md has the format.
 
 #include "messages/base/result.hpp"
 #include "nodes/https/https_status.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 // The indexes of a flat apt repository. Source: Debian's "DebianRepository/Format".
-// docs/formats/packages.md lists the objects.
+// docs/dev/formats/packages.md lists the objects.
 
 #include "messages/base/result.hpp"
 

@@ -1,4 +1,4 @@
-// A store in a folder, which several processes may share: docs/formats/store.md.
+// A store in a folder, which several processes may share: docs/dev/formats/store.md.
 //
 // At every moment, also after a crash, the hash file of an object lists the hash of its current
 // bytes. Writers take turns by a lock. Readers need none.

@@ -1,6 +1,6 @@
 #pragma once
 // Where servers keep exports, avatars, packages and events: a folder or an S3 bucket.
-// docs/operating/store.md is for operators, and docs/formats/store.md has the stored form.
+// docs/operating/store.md is for operators, and docs/dev/formats/store.md has the stored form.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"

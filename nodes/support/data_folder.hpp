@@ -2,7 +2,7 @@
 // The data folder of one process: who may use it, and the keys in it.
 //   lock      held by flock while a process uses the folder
 //   role      which role and which version of the format; docs/configuration.md
-//   identity  the node's keys, mode 0600; docs/formats/identity.md
+//   identity  the node's keys, mode 0600; docs/dev/formats/identity.md
 
 #include "messages/base/result.hpp"
 #include "messages/seal/identity.hpp"

@@ -1,5 +1,5 @@
 #pragma once
-// The one line with which a machine joins a cluster. Source: docs/formats/invitation.md.
+// The one line with which a machine joins a cluster. Source: docs/dev/formats/invitation.md.
 
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/sign_up.hpp"

@@ -244,7 +244,7 @@ TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
   EXPECT_GE(snapshots, 2U);
 }
 
-// The expected values were computed with Python's hmac and hashlib from docs/formats/access.md.
+// The expected values were computed with Python's hmac and hashlib from docs/dev/formats/access.md.
 TEST(AccessFormat, IdsAndSecretsAreDerivedAsDocumented) {
   auto home = hearth::testing::identity_of(7);
   home.id = NodeId{{0xab, 0xcd}};

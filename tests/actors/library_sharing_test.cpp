@@ -44,7 +44,7 @@ TEST(FolderId, IsOfTheHomeAndTheFolderAlone) {
   EXPECT_NE(id, seal::folder_id(key, id_of("Jazz")));
   EXPECT_NE(id, seal::folder_id(seal::folder_key(secret_of(2)), id_of("Rock")));
   EXPECT_NE(id.bytes, id_of("Rock").bytes);
-  // Pinned: shares that were granted name folders by it. From docs/formats/account_chain.md.
+  // Pinned: shares that were granted name folders by it. From docs/dev/formats/account_chain.md.
   EXPECT_EQ(to_text(seal::folder_id(key, ItemId{{1, 2, 3}})), "e7a481e310b92621ee6463bcdc65e809");
 }
 

@@ -47,7 +47,7 @@ TEST(LinkAuthorization, LeavesConsensusToDirectories) {
 }
 
 TEST(LinkAuthorization, IsDocumented) {
-  std::ifstream file(HEARTH_SOURCE_DIR "/docs/formats/link.md");
+  std::ifstream file(HEARTH_SOURCE_DIR "/docs/dev/formats/link.md");
   std::set<std::string> documented;
   for (std::string line; std::getline(file, line);) {
     if (line.rfind("| ", 0) == 0) {

@@ -114,7 +114,7 @@ TEST(NodeList, IsRefusedWhenItIsOver) {
 }
 
 TEST(NodeList, IsRefusedWithUnknownFlagsCountsOrVersion) {
-  // Of the first node: flags, control endpoints, data endpoints. See docs/formats/node_list.md.
+  // Of the first node: flags, control endpoints, data endpoints. See docs/dev/formats/node_list.md.
   constexpr std::size_t node_at = 24;
   for (const auto& [at, value] :
        std::vector<std::pair<std::size_t, std::uint8_t>>{{0, 'X'},

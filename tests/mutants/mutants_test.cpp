@@ -67,7 +67,7 @@ TEST(Mutants, AreHuntedWithDrillsThatCanRun) {
   }
 }
 
-/// A row of the table in docs/promise_checks.md.
+/// A row of the table in docs/dev/promise_checks.md.
 struct Clause {
   std::string promise;
   std::vector<std::string> checkers;
@@ -84,7 +84,7 @@ std::vector<std::string> quoted_in(const std::string& cell) {
 }
 
 std::vector<Clause> documented_clauses() {
-  std::istringstream page(read(path(HEARTH_SOURCE_DIR) / "docs/promise_checks.md"));
+  std::istringstream page(read(path(HEARTH_SOURCE_DIR) / "docs/dev/promise_checks.md"));
   const std::regex row(R"(\| (P\d+) \|[^|]+\|([^|]+)\|([^|]+)\|)");
   std::vector<Clause> clauses;
   for (std::string line; std::getline(page, line);) {

@@ -1,4 +1,5 @@
-// The bytes of the log: docs/formats/event_log.md. Golden bytes of a released version never change.
+// The bytes of the log: docs/dev/formats/event_log.md. Golden bytes of a released version never
+// change.
 
 #include "messages/base/fixed_bytes.hpp"
 #include "storage/crc32c.hpp"

@@ -1,5 +1,5 @@
 // The parts of a group's store, each alone, and the bytes that it leaves on the disk:
-// docs/formats/replication.md.
+// docs/dev/formats/replication.md.
 
 #include "actors/replication/group_events.hpp"
 #include "actors/replication/group_rows.hpp"

@@ -1,4 +1,4 @@
-// The stored form of a folder (docs/formats/store.md), and damage to it.
+// The stored form of a folder (docs/dev/formats/store.md), and damage to it.
 
 #include "nodes/store/sha256.hpp"
 #include "nodes/support/files.hpp"
