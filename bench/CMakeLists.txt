@@ -4,7 +4,7 @@ add_executable(accounts_bench
   directory_bench_links.cpp directory_bench_load.cpp)
 target_include_directories(accounts_bench PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(accounts_bench PRIVATE
-  hearth_warnings hearth::node_cluster hearth::node_roles fmt::fmt)
+  hearth_warnings hearth::node_cluster fmt::fmt)
 add_dependencies(accounts_bench hearth)  # which it fills and asks
 
 add_executable(directory_bench

@@ -2,7 +2,7 @@
 
 #include "actors/runtime/wiring.hpp"
 #include "messages/seal/random.hpp"
-#include "nodes/link/tcp_link.hpp"
+#include "nodes/common/link/tcp_link.hpp"
 
 #include <caf/scoped_actor.hpp>
 

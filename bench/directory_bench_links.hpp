@@ -3,7 +3,7 @@
 
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/process/actor_input.hpp"
+#include "nodes/common/process/actor_input.hpp"
 
 #include <caf/actor.hpp>
 #include <caf/actor_system.hpp>

@@ -15,7 +15,7 @@
 // sides in turn and prints the comparison.
 
 #include "messages/base/little_endian.hpp"
-#include "nodes/relay/splice_engine.hpp"
+#include "nodes/cluster/relay/splice_engine.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -19,9 +19,9 @@ install(FILES "${CMAKE_CURRENT_BINARY_DIR}/hearth-home.pc" DESTINATION lib/pkgco
 install(FILES library/hearth-home-config.cmake
   "${CMAKE_CURRENT_BINARY_DIR}/hearth-home-config-version.cmake"
   DESTINATION lib/cmake/hearth-home COMPONENT libhearth-home-dev)
-install(FILES "${PROJECT_SOURCE_DIR}/nodes/embed/hearth/home.h" DESTINATION include/hearth
+install(FILES "${PROJECT_SOURCE_DIR}/nodes/home/embed/hearth/home.h" DESTINATION include/hearth
   COMPONENT libhearth-home-dev)
-install(FILES "${PROJECT_SOURCE_DIR}/nodes/embed/examples/embed.c"
+install(FILES "${PROJECT_SOURCE_DIR}/nodes/home/embed/examples/embed.c"
   DESTINATION share/doc/hearth/examples COMPONENT libhearth-home-dev)
 
 install(FILES systemd/sysctl.conf DESTINATION lib/sysctl.d RENAME 30-hearth.conf

@@ -1,7 +1,12 @@
 # nodes: where it runs. Each folder is a library of its own; cli is the program.
 foreach(folder IN ITEMS
-    http support link reach network sandbox store process events client account scan media subsonic
-    api dlna transcode visit renderer https setup relay site home gateway edge fleet roles cluster
-    drill stress cli embed)
+    common/http common/support common/link common/sandbox common/store common/process common/client
+    common/account common/settings
+    home/reach home/scan home/media home/subsonic home/api home/dlna home/transcode home/visit
+    home/renderer home/https home/setup home/local home/gateway home/roles home/embed
+    cluster/events cluster/relay cluster/site cluster/edge cluster/fleet cluster/admin cluster/roles
+    cluster/publish cluster/query
+    drills/network drills/live drills/stress
+    launch cli)
   add_subdirectory(${folder})
 endforeach()

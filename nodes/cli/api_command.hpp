@@ -2,7 +2,7 @@
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/library/library_commands.hpp"
-#include "nodes/client/connection.hpp"
+#include "nodes/common/client/connection.hpp"
 
 #include <functional>
 #include <string>

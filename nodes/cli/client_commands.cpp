@@ -6,7 +6,7 @@
 #include "nodes/cli/library/open_command.hpp"
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/library/personal_commands.hpp"
-#include "nodes/client/connection.hpp"
+#include "nodes/common/client/connection.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

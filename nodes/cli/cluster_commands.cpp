@@ -1,8 +1,8 @@
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cluster/cluster_client.hpp"
-#include "nodes/cluster/member_change.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/cluster/admin/cluster_client.hpp"
+#include "nodes/cluster/admin/member_change.hpp"
+#include "nodes/common/support/json_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,7 +1,7 @@
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

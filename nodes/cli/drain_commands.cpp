@@ -1,9 +1,9 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/process/drain_socket.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/common/process/drain_socket.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -2,10 +2,10 @@
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
-#include "nodes/cluster/edge_domain.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/cluster/admin/edge_domain.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "nodes/cli/library_access.hpp"
 
-#include "nodes/support/files.hpp"
+#include "nodes/common/support/files.hpp"
 
 #include <filesystem>
 #include <optional>

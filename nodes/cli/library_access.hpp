@@ -1,8 +1,8 @@
 #pragma once
 
-#include "nodes/account/own_device.hpp"
-#include "nodes/client/connection.hpp"
-#include "nodes/roles/device_gateway.hpp"
+#include "nodes/common/account/own_device.hpp"
+#include "nodes/common/client/connection.hpp"
+#include "nodes/home/roles/device_gateway.hpp"
 
 #include <memory>
 

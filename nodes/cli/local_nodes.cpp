@@ -1,12 +1,12 @@
 #include "nodes/cli/local_nodes.hpp"
 
-#include "nodes/account/own_device.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/cluster/list_signing.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/roles/home_folder.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/common/account/own_device.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/link/list_fetch.hpp"
+#include "nodes/common/link/list_fetch.hpp"
 
 #include <filesystem>
 #include <string>

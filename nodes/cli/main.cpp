@@ -8,7 +8,7 @@
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/service/commands.hpp"
 #include "nodes/cli/stress/command.hpp"
-#include "nodes/cli/version.hpp"
+#include "nodes/common/support/version.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

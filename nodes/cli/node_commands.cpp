@@ -1,14 +1,14 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/cli/role_settings.hpp"
 #include "nodes/cli/trust/node_entry.hpp"
-#include "nodes/cluster/node_list_text.hpp"
-#include "nodes/cluster/nodes_file.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/roles/roles.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/cluster/admin/node_list_text.hpp"
+#include "nodes/cluster/admin/nodes_file.hpp"
+#include "nodes/cluster/roles/roles.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

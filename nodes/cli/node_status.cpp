@@ -1,13 +1,13 @@
 #include "nodes/cli/node_status.hpp"
 
-#include "nodes/cli/ready_probe.hpp"
-#include "nodes/client/api_client.hpp"
-#include "nodes/process/drain_socket.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/client/api_client.hpp"
+#include "nodes/common/client/ready_probe.hpp"
+#include "nodes/common/process/drain_socket.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <fmt/format.h>
 

@@ -1,11 +1,11 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/account/usage_text.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
-#include "nodes/cluster/cluster_client.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/cluster/admin/cluster_client.hpp"
+#include "nodes/common/account/usage_text.hpp"
+#include "nodes/common/support/json_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,8 +1,8 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/role_joining.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

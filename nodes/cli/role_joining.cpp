@@ -1,17 +1,17 @@
 #include "nodes/cli/role_joining.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/account/device_name.hpp"
-#include "nodes/account/joined_cluster.hpp"
-#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/joining.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/roles/home_folder.hpp"
-#include "nodes/support/exit_code.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/device_name.hpp"
+#include "nodes/common/account/joined_cluster.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <algorithm>
 #include <cstdlib>

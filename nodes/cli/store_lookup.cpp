@@ -2,13 +2,13 @@
 
 #include "messages/base/user_folders.hpp"
 #include "nodes/cli/local_nodes.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/cli/store_settings.hpp"
-#include "nodes/events/event_dump.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/store/open_store.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/cluster/roles/store_settings.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/store/open_store.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <fmt/format.h>
 #include <set>

@@ -1,7 +1,7 @@
 #pragma once
 // Which object store a command means.
 
-#include "nodes/store/object_store.hpp"
+#include "nodes/common/store/object_store.hpp"
 
 #include <filesystem>
 #include <memory>

@@ -1,7 +1,7 @@
 #include "messages/base/limits.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/version.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/version.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,6 +1,6 @@
 #pragma once
 // Who makes faults happen. One plan, two drivers: the simulator (sim/run) and a live cluster
-// (nodes/drill).
+// (nodes/drills/live).
 
 #include "messages/base/result.hpp"
 #include "sim/drill/plan.hpp"

@@ -1,6 +1,6 @@
 // The indexes of an apt repository, as an edge reads them from a store that others can write to.
 
-#include "nodes/site/apt_index.hpp"
+#include "nodes/cluster/site/apt_index.hpp"
 
 #include <cstdlib>
 

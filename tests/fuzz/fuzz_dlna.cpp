@@ -1,12 +1,12 @@
 // Everything that a device in the LAN can send to the DLNA server, and any title.
 
 #include "messages/base/check.hpp"
-#include "nodes/dlna/event_delivery.hpp"
-#include "nodes/dlna/search_criteria.hpp"
-#include "nodes/dlna/soap.hpp"
-#include "nodes/dlna/sort_criteria.hpp"
-#include "nodes/dlna/url_signer.hpp"
-#include "nodes/dlna/wire_text.hpp"
+#include "nodes/home/dlna/event_delivery.hpp"
+#include "nodes/home/dlna/search_criteria.hpp"
+#include "nodes/home/dlna/soap.hpp"
+#include "nodes/home/dlna/sort_criteria.hpp"
+#include "nodes/home/dlna/url_signer.hpp"
+#include "nodes/home/dlna/wire_text.hpp"
 
 #include <cstdint>
 #include <fmt/format.h>

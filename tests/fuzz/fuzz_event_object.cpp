@@ -2,7 +2,7 @@
 
 #include "actors/events/event_object.hpp"
 #include "messages/base/check.hpp"
-#include "nodes/events/gzip.hpp"
+#include "nodes/cluster/events/gzip.hpp"
 
 #include <cstddef>
 #include <cstdint>

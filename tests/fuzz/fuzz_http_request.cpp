@@ -1,7 +1,7 @@
 // What a stranger sends to an HTTP port, cut in two anywhere: the cut changes nothing.
 
 #include "messages/base/check.hpp"
-#include "nodes/http/request_reader.hpp"
+#include "nodes/common/http/request_reader.hpp"
 
 #include <string>
 #include <string_view>

@@ -3,8 +3,8 @@
 
 #include "messages/base/check.hpp"
 #include "messages/link/list_download.hpp"
-#include "nodes/cluster/server_entry.hpp"
-#include "nodes/support/invitation.hpp"
+#include "nodes/cluster/admin/server_entry.hpp"
+#include "nodes/common/support/invitation.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;

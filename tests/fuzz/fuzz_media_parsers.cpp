@@ -3,11 +3,11 @@
 #include "messages/base/check.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/scan/decode/audio_frames.hpp"
-#include "nodes/scan/decode/capture_time.hpp"
-#include "nodes/scan/decode/photo_metadata.hpp"
-#include "nodes/scan/decode/playlist_text.hpp"
-#include "nodes/scan/decode/subtitle_cues.hpp"
+#include "nodes/home/scan/decode/audio_frames.hpp"
+#include "nodes/home/scan/decode/capture_time.hpp"
+#include "nodes/home/scan/decode/photo_metadata.hpp"
+#include "nodes/home/scan/decode/playlist_text.hpp"
+#include "nodes/home/scan/decode/subtitle_cues.hpp"
 
 #include <cstddef>
 #include <cstdint>

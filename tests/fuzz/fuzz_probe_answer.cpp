@@ -4,7 +4,7 @@
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/scan/probe_answer.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
 
 #include <algorithm>
 #include <cstddef>

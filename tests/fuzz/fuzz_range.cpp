@@ -1,7 +1,7 @@
 // What a client writes into Range, for files of any size.
 
 #include "messages/base/check.hpp"
-#include "nodes/http/byte_range.hpp"
+#include "nodes/common/http/byte_range.hpp"
 
 #include <cstdint>
 #include <cstring>

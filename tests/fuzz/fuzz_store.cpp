@@ -2,8 +2,8 @@
 
 #include "messages/base/check.hpp"
 #include "messages/directory/avatar_image.hpp"
-#include "nodes/store/s3_settings.hpp"
-#include "nodes/store/s3_xml.hpp"
+#include "nodes/common/store/s3_settings.hpp"
+#include "nodes/common/store/s3_xml.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -2,8 +2,8 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/subsonic/element.hpp"
-#include "nodes/subsonic/stream_choice.hpp"
+#include "nodes/home/subsonic/element.hpp"
+#include "nodes/home/subsonic/stream_choice.hpp"
 
 #include <algorithm>
 #include <cstdint>

@@ -13,7 +13,7 @@ from cluster import MEDIA, PROGRAM, Cluster, wait_for
 from people import AUTH, NOT_FOUND, UNREACHABLE, USAGE
 from seaweed import ACCESS_KEY, SECRET_KEY, Seaweed
 
-CONTRACT = pathlib.Path(PROGRAM).parent / "tests/nodes/store/nodes_store_tests"
+CONTRACT = pathlib.Path(PROGRAM).parent / "tests/nodes/common/store/nodes_store_tests"
 
 
 class StoreTest(unittest.TestCase):

@@ -2,7 +2,7 @@
 // A home around a scanner: takes its findings into a catalogue, as the home machine does.
 
 #include "actors/library/library_scan.hpp"
-#include "nodes/scan/scanner.hpp"
+#include "nodes/home/scan/scanner.hpp"
 
 #include <gtest/gtest.h>
 

@@ -5,7 +5,7 @@
 #include "actors/link/data_preface.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/sealed_request.hpp"
-#include "nodes/home/stream_server.hpp"
+#include "nodes/home/local/stream_server.hpp"
 #include "tests/support/data_socket.hpp"
 #include "tests/support/sealed_stream.hpp"
 

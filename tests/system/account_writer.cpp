@@ -7,8 +7,8 @@
 //
 // DATA is the folder of a `hearth up`. An account is there if another owner cannot have its name.
 
-#include "nodes/account/enrolment.hpp"
-#include "nodes/cli/up/cluster_plan.hpp"
+#include "nodes/common/account/enrolment.hpp"
+#include "nodes/launch/cluster_plan.hpp"
 
 #include <chrono>
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-"""Talks to a real hearth-prober as a home does. nodes/scan/probe_answer.cpp has the layout."""
+"""Talks to a real hearth-prober as a home does. nodes/home/scan/probe_answer.cpp has the layout."""
 
 import io
 import os

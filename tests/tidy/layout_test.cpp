@@ -5,46 +5,74 @@
 #include <gtest/gtest.h>
 
 #include <map>
+#include <regex>
 #include <string>
 #include <string_view>
 
 namespace hearth::tidy {
 namespace {
 
-/// The rows of the table in nodes/README.md, counted from the bottom.
-const std::map<std::string, int> row_of_folder{
-    {"http", 0},     {"support", 1}, {"link", 2},      {"network", 2}, {"sandbox", 2}, {"store", 2},
-    {"process", 3},  {"client", 3},  {"account", 4},   {"events", 4},  {"scan", 4},    {"media", 4},
-    {"subsonic", 5}, {"dlna", 5},    {"transcode", 5}, {"relay", 5},   {"api", 6},     {"visit", 7},
-    {"renderer", 7}, {"https", 7},   {"setup", 7},     {"home", 8},    {"gateway", 8}, {"edge", 8},
-    {"fleet", 4},    {"roles", 9},   {"cluster", 10},  {"drill", 10},  {"stress", 10}, {"cli", 11},
-    {"embed", 11},   {"site", 3},    {"reach", 3}};
+/// The rows of the tables in nodes/README.md, counted from the bottom: of the groups, and of the
+/// folders within each group.
+const std::map<std::string, int> row_of{
+    // clang-format off
+    {"common", 0}, {"home", 1}, {"cluster", 1}, {"drills", 2}, {"launch", 3}, {"cli", 4},
 
-/// The folder whose name follows `prefix` in `text`. Empty if `text` starts otherwise.
-std::string folder_after(std::string_view prefix, std::string_view text) {
-  if (!text.starts_with(prefix)) {
-    return {};
-  }
-  text.remove_prefix(prefix.size());
-  return std::string(text.substr(0, text.find('/')));
+    {"common/http", 0}, {"common/support", 1}, {"common/link", 2}, {"common/sandbox", 2},
+    {"common/store", 2}, {"common/process", 3}, {"common/client", 3}, {"common/account", 4},
+    {"common/settings", 5},
+
+    {"home/media", 0}, {"home/scan", 0}, {"home/reach", 0}, {"home/subsonic", 1}, {"home/dlna", 1},
+    {"home/transcode", 1}, {"home/api", 2}, {"home/visit", 3}, {"home/renderer", 3},
+    {"home/https", 3}, {"home/setup", 3}, {"home/local", 4}, {"home/gateway", 4},
+    {"home/roles", 5}, {"home/embed", 6},
+
+    {"cluster/admin", 0}, {"cluster/events", 0}, {"cluster/fleet", 0}, {"cluster/relay", 0},
+    {"cluster/site", 0}, {"cluster/edge", 1}, {"cluster/publish", 1}, {"cluster/query", 1},
+    {"cluster/roles", 2},
+
+    {"drills/live", 0}, {"drills/network", 0}, {"drills/stress", 0},
+    // clang-format on
+};
+
+struct Place {
+  std::string group;
+  std::string folder;  ///< With its group. Empty in `launch` and `cli`, which have no rows.
+};
+
+/// Where the path that follows `prefix` in `text` lies. Empty if `text` starts otherwise.
+Place place_after(std::string_view prefix, const std::string& text) {
+  static const std::regex path("(launch|cli)/|((\\w+)/\\w+)[/.]");
+  const auto rest = text.starts_with(prefix) ? text.substr(prefix.size()) : "";
+  std::smatch match;
+  std::regex_search(rest, match, path, std::regex_constants::match_continuous);
+  return {match.str(1) + match.str(3), match.str(2)};
 }
 
 TEST(Layout, FoldersOfNodesAreIncludedOnlyFromHigherRows) {
+  int checked = 0;
   for (const auto& file : read_sources()) {
     if (file.is_test() || file.path.starts_with("bench/")) {
       continue;
     }
-    const auto own = folder_after("nodes/", file.path);
+    const auto own = place_after("nodes/", file.path);
     for (const auto& line : file.code) {
-      const auto other = folder_after("#include \"nodes/", line);
-      if (other.empty() || other == own) {
+      if (!line.starts_with("#include \"nodes/")) {
         continue;
       }
-      ASSERT_TRUE(row_of_folder.contains(own) && row_of_folder.contains(other))
-          << file.path << ": " << line;
-      EXPECT_GT(row_of_folder.at(own), row_of_folder.at(other)) << file.path << ": " << line;
+      const auto other = place_after("#include \"nodes/", line);
+      const bool is_same_group = own.group == other.group;
+      if (is_same_group && own.folder == other.folder) {
+        continue;
+      }
+      const auto& upper = is_same_group ? own.folder : own.group;
+      const auto& lower = is_same_group ? other.folder : other.group;
+      ASSERT_TRUE(row_of.contains(upper) && row_of.contains(lower)) << file.path << ": " << line;
+      EXPECT_GT(row_of.at(upper), row_of.at(lower)) << file.path << ": " << line;
+      ++checked;
     }
   }
+  EXPECT_GT(checked, 0);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// A Vite plugin that writes the built app as C++, for nodes/api/page.
+// A Vite plugin that writes the built app as C++, for nodes/home/api/page.
 
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -45,7 +45,7 @@ function source(root: string): string {
     .sort()
     .map((path) => entry(root, path));
   return `// Written by web/tools/embed.ts.
-#include "nodes/api/page/built_files.hpp"
+#include "nodes/home/api/page/built_files.hpp"
 
 namespace hearth::page {
 

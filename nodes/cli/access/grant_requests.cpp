@@ -3,8 +3,8 @@
 #include "messages/base/names.hpp"
 #include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
-#include "nodes/cli/lan/typed_duration.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/typed_duration.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

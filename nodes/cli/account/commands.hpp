@@ -7,7 +7,7 @@
 // `login_needed`, `timed_out`, `no_quorum`, `outcome_unknown`.
 
 #include "messages/base/result.hpp"
-#include "nodes/account/own_device.hpp"
+#include "nodes/common/account/own_device.hpp"
 
 #include <cstdint>
 #include <optional>

@@ -2,13 +2,13 @@
 
 #include "messages/base/names.hpp"
 #include "messages/seal/identity.hpp"
-#include "nodes/account/device_text.hpp"
-#include "nodes/account/other_devices.hpp"
-#include "nodes/account/questions.hpp"
-#include "nodes/account/revocation.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/device_text.hpp"
+#include "nodes/common/account/other_devices.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/account/revocation.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

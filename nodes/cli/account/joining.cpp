@@ -2,8 +2,8 @@
 
 #include "messages/seal/key_words.hpp"
 #include "nodes/cli/account/qr_text.hpp"
-#include "nodes/support/exit_code.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <chrono>
 #include <fmt/format.h>

@@ -6,7 +6,7 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/account/account_entry.hpp"
+#include "nodes/common/account/account_entry.hpp"
 
 #include <string>
 

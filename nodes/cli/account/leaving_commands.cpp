@@ -1,12 +1,12 @@
 // account export|delete
 
-#include "nodes/account/closing.hpp"
-#include "nodes/account/export_text.hpp"
-#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/closing.hpp"
+#include "nodes/common/account/export_text.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -4,13 +4,13 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/seal/random.hpp"
-#include "nodes/account/login_file.hpp"
-#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/secret_input.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/login_file.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -4,14 +4,14 @@
 #include "messages/directory/pairing_link.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
-#include "nodes/account/device_name.hpp"
-#include "nodes/account/device_text.hpp"
-#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/joining.hpp"
-#include "nodes/support/exit_code.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/device_name.hpp"
+#include "nodes/common/account/device_text.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <cstdio>
 #include <fmt/format.h>

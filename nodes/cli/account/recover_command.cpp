@@ -1,13 +1,13 @@
 // account recover
 
 #include "messages/seal/identity.hpp"
-#include "nodes/account/device_name.hpp"
-#include "nodes/account/device_text.hpp"
-#include "nodes/account/questions.hpp"
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/recovery_key_io.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/device_name.hpp"
+#include "nodes/common/account/device_text.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <fmt/format.h>
 #include <vector>

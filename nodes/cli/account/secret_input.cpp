@@ -1,8 +1,8 @@
 #include "nodes/cli/account/secret_input.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/support/exit_code.hpp"
-#include "nodes/support/text_file.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/text_file.hpp"
 
 #include <csignal>
 #include <fmt/format.h>

@@ -2,15 +2,15 @@
 
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
-#include "nodes/account/folder_names.hpp"
-#include "nodes/account/homes_session.hpp"
-#include "nodes/account/questions.hpp"
-#include "nodes/account/revocation.hpp"
-#include "nodes/account/share_text.hpp"
 #include "nodes/cli/account/commands.hpp"
-#include "nodes/support/exit_code.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/account/folder_names.hpp"
+#include "nodes/common/account/homes_session.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/account/revocation.hpp"
+#include "nodes/common/account/share_text.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

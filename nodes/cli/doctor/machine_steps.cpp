@@ -1,12 +1,12 @@
 #include "nodes/cli/doctor/machine_steps.hpp"
 
-#include "nodes/account/own_device.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/process/system_clock.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/node_list_expiry.hpp"
-#include "nodes/support/time_text.hpp"
+#include "nodes/common/account/own_device.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/node_list_expiry.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,12 +1,12 @@
 #include "nodes/cli/doctor/media_steps.hpp"
 
-#include "nodes/account/questions.hpp"
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/client/api_client.hpp"
-#include "nodes/client/http_transfer.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/common/account/questions.hpp"
+#include "nodes/common/client/api_client.hpp"
+#include "nodes/common/client/http_transfer.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <cstdlib>
 #include <fmt/format.h>

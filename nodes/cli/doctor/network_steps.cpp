@@ -1,13 +1,13 @@
 #include "nodes/cli/doctor/network_steps.hpp"
 
 #include "actors/roles/roles.hpp"
-#include "nodes/account/directory_session.hpp"
-#include "nodes/link/nearest_region.hpp"
-#include "nodes/link/socket.hpp"
-#include "nodes/process/short_node.hpp"
-#include "nodes/process/system_clock.hpp"
-#include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/resolver.hpp"
+#include "nodes/common/account/directory_session.hpp"
+#include "nodes/common/link/nearest_region.hpp"
+#include "nodes/common/link/socket.hpp"
+#include "nodes/common/process/short_node.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/resolver.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -3,7 +3,7 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/cli/doctor/verdict.hpp"
-#include "nodes/support/address.hpp"
+#include "nodes/common/support/address.hpp"
 
 #include <string_view>
 #include <vector>

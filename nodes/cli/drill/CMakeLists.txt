@@ -5,10 +5,8 @@ hearth_layer(cli_drill FOLDER nodes/cli/drill
   HEADERS live.hpp
   PUBLIC hearth::sim_program hearth::node_drill
   PRIVATE fmt::fmt nlohmann_json::nlohmann_json)
-target_compile_definitions(hearth_cli_drill PRIVATE "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 
 add_executable(hearth-drill main.cpp)
-target_compile_definitions(hearth-drill PRIVATE "HEARTH_VERSION=\"${PROJECT_VERSION}\"")
 target_link_libraries(hearth-drill PRIVATE
   hearth::cli_drill hearth_sim_memory hearth_warnings CLI11::CLI11 fmt::fmt)
 set_target_properties(hearth-drill PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")

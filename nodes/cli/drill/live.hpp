@@ -1,7 +1,7 @@
 #pragma once
 // The part of `hearth drill run --on` that meets a cluster.
 
-#include "nodes/drill/live_plan.hpp"
+#include "nodes/drills/live/live_plan.hpp"
 #include "sim/drill/outcome.hpp"
 #include "sim/program/drill_commands.hpp"
 

@@ -2,13 +2,13 @@
 
 #include "actors/events/event_line.hpp"
 #include "messages/base/outside_text.hpp"
-#include "nodes/cli/events/duckdb_query.hpp"
-#include "nodes/cli/lan/typed_duration.hpp"
 #include "nodes/cli/store_lookup.hpp"
-#include "nodes/events/event_dump.hpp"
-#include "nodes/process/system_clock.hpp"
-#include "nodes/support/terminal.hpp"
-#include "nodes/support/time_text.hpp"
+#include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/cluster/query/duckdb_query.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,8 +1,8 @@
 #include "nodes/cli/export/export_text.hpp"
 
-#include "nodes/cluster/node_list_text.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/time_text.hpp"
+#include "nodes/cluster/admin/node_list_text.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

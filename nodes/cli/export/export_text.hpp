@@ -3,7 +3,7 @@
 
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/cluster/store_plan.hpp"
+#include "nodes/cluster/admin/store_plan.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -4,10 +4,10 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/export/export_text.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
-#include "nodes/cluster/store_folder.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/node_list_file.hpp"
+#include "nodes/cluster/admin/store_folder.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/node_list_file.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -3,8 +3,8 @@
 #include "messages/base/outside_text.hpp"
 #include "nodes/cli/api_command.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
-#include "nodes/client/api_client.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/client/api_client.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/names.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <filesystem>

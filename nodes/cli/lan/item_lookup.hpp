@@ -2,7 +2,7 @@
 // Turns what people type for a folder, an album or a track into ids.
 
 #include "messages/base/result.hpp"
-#include "nodes/client/api_client.hpp"
+#include "nodes/common/client/api_client.hpp"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
-#include "nodes/renderer/clock_text.hpp"
+#include "nodes/home/renderer/clock_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

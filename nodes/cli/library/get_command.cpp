@@ -1,10 +1,10 @@
 #include "nodes/cli/library/get_command.hpp"
 
 #include "nodes/cli/library/output_file.hpp"
-#include "nodes/client/http_transfer.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/client/http_transfer.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -2,7 +2,7 @@
 // get: the bytes of one item.
 
 #include "messages/base/result.hpp"
-#include "nodes/client/api_client.hpp"
+#include "nodes/common/client/api_client.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -3,7 +3,7 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 // homes and library ls|search|show|status|rescan. Data goes to `out`, whole or not at all.
 
 #include "messages/base/result.hpp"
-#include "nodes/client/api_client.hpp"
+#include "nodes/common/client/api_client.hpp"
 
 #include <cstdio>
 #include <string>

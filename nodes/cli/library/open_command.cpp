@@ -1,12 +1,12 @@
 #include "nodes/cli/library/open_command.hpp"
 
-#include "nodes/client/api_client.hpp"
-#include "nodes/support/exit_code.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/runtime_socket.hpp"
-#include "nodes/support/terminal.hpp"
-#include "nodes/support/unique_fd.hpp"
+#include "nodes/common/client/api_client.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/runtime_socket.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/unique_fd.hpp"
 
 #include <array>
 #include <cstring>

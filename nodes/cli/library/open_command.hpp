@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/client/connection.hpp"
+#include "nodes/common/client/connection.hpp"
 
 namespace hearth::cli {
 

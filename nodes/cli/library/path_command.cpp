@@ -1,7 +1,7 @@
 #include "nodes/cli/library/path_command.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <fmt/format.h>
 #include <optional>

@@ -2,11 +2,11 @@
 
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
-#include "nodes/cluster/recovery_plan.hpp"
-#include "nodes/cluster/recovery_text.hpp"
-#include "nodes/cluster/stopped_directory.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/node_list_file.hpp"
+#include "nodes/cluster/admin/recovery_plan.hpp"
+#include "nodes/cluster/admin/recovery_text.hpp"
+#include "nodes/cluster/admin/stopped_directory.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/node_list_file.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,9 +1,9 @@
 #include "nodes/cli/recovery/stopped_folder.hpp"
 
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/terminal.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

@@ -3,8 +3,8 @@
 
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/cluster/stopped_directory.hpp"
-#include "nodes/roles/roles.hpp"
+#include "nodes/cluster/admin/stopped_directory.hpp"
+#include "nodes/cluster/roles/roles.hpp"
 
 #include <CLI/App.hpp>
 #include <filesystem>

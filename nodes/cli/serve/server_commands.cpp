@@ -1,14 +1,14 @@
 // serve, invite, cluster admit|retire
 
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/cli/serve/serve.hpp"
-#include "nodes/cluster/server_change.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/process/system_clock.hpp"
-#include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/cluster/admin/server_change.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/launch/role_settings.hpp"
+#include "nodes/launch/serve.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

@@ -1,12 +1,12 @@
 #include "nodes/cli/service/commands.hpp"
 
 #include "nodes/cli/local_nodes.hpp"
-#include "nodes/cli/service/apt_publisher.hpp"
-#include "nodes/cli/service/gdnsd_config.hpp"
 #include "nodes/cli/store_lookup.hpp"
-#include "nodes/store/open_store.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/json_text.hpp"
+#include "nodes/cluster/publish/apt_publisher.hpp"
+#include "nodes/cluster/publish/gdnsd_config.hpp"
+#include "nodes/common/store/open_store.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -3,10 +3,10 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/stress/server_watch.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/files.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/drills/stress/server_watch.hpp"
 
 #include <fmt/format.h>
 #include <set>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/stress/stress_run.hpp"
+#include "nodes/drills/stress/stress_run.hpp"
 
 #include <string>
 #include <vector>

@@ -1,9 +1,9 @@
 #include "nodes/cli/trust/node_entry.hpp"
 
-#include "nodes/account/own_device.hpp"
-#include "nodes/cli/role_settings.hpp"
-#include "nodes/support/data_folder.hpp"
-#include "nodes/support/endpoint_text.hpp"
+#include "nodes/common/account/own_device.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/launch/role_settings.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

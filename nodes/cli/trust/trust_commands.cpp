@@ -1,19 +1,19 @@
 // cluster init|sign|nodes
 
 #include "messages/seal/random.hpp"
-#include "nodes/account/own_device.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/local_nodes.hpp"
-#include "nodes/cluster/list_signing.hpp"
-#include "nodes/cluster/node_list_text.hpp"
-#include "nodes/cluster/nodes_file.hpp"
-#include "nodes/link/list_fetch.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/invitation.hpp"
-#include "nodes/support/json_text.hpp"
-#include "nodes/support/node_list_file.hpp"
-#include "nodes/support/terminal.hpp"
-#include "nodes/support/time_text.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/cluster/admin/node_list_text.hpp"
+#include "nodes/cluster/admin/nodes_file.hpp"
+#include "nodes/common/account/own_device.hpp"
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

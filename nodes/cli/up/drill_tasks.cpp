@@ -1,10 +1,10 @@
 // What drills leave to processes of their own: `hearth up` and `hearth-drill` start them.
 
 #include "nodes/cli/command.hpp"
-#include "nodes/cli/up/succession.hpp"
-#include "nodes/drill/account_prober.hpp"
-#include "nodes/support/cluster_file.hpp"
-#include "nodes/support/node_list_file.hpp"
+#include "nodes/common/support/cluster_file.hpp"
+#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/drills/live/account_prober.hpp"
+#include "nodes/launch/succession.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,13 +1,13 @@
 #include "nodes/cli/up/edge_tasks.hpp"
 
-#include "nodes/cli/up/port_book.hpp"
-#include "nodes/cli/up/test_ca.hpp"
-#include "nodes/cli/up/tls_tools.hpp"
-#include "nodes/client/api_client.hpp"
-#include "nodes/process/running_nodes.hpp"
-#include "nodes/support/endpoint_text.hpp"
-#include "nodes/support/files.hpp"
-#include "nodes/support/text_file.hpp"
+#include "nodes/common/client/api_client.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/text_file.hpp"
+#include "nodes/launch/port_book.hpp"
+#include "nodes/launch/test_ca.hpp"
+#include "nodes/launch/tls_tools.hpp"
 
 #include <CLI/CLI.hpp>
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/client/connection.hpp"
+#include "nodes/common/client/connection.hpp"
 
 #include <filesystem>
 #include <string>

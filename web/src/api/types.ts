@@ -1,4 +1,4 @@
-// What the API answers. nodes/api/openapi.json describes every field.
+// What the API answers. nodes/home/api/openapi.json describes every field.
 
 export interface Subtitle {
   url: string;

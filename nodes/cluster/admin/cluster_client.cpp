@@ -1,0 +1,139 @@
+#include "nodes/cluster/admin/cluster_client.hpp"
+
+#include "messages/directory/group_map.hpp"
+#include "messages/envelope/codec.hpp"
+#include "nodes/common/process/operator_socket.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+
+#include <algorithm>
+#include <sstream>
+#include <utility>
+
+namespace hearth::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+using replication::OperatorAnswer;
+
+/// Longer than a directory takes to hear that the others are silent.
+constexpr Millis patience{6000};
+
+Error nobody_runs() {
+  return {ErrorCode::unreachable,
+          "no directory of yours runs here: start one, or name its folder with --data"};
+}
+
+Result<std::vector<fs::path>> running_directories() {
+  const auto running = running_nodes("directory");
+  if (!running) {
+    return running.error();
+  }
+  const auto& nodes = running.value();
+  const bool is_of_one = std::all_of(nodes.begin(), nodes.end(), [&nodes](const auto& node) {
+    return node.cluster == nodes.front().cluster;
+  });
+  if (!is_of_one) {
+    return Error{ErrorCode::value_invalid,
+                 "directories of several clusters run here, name the folder of one with --data: " +
+                     folders_of(nodes)};
+  }
+  std::vector<fs::path> sockets;
+  for (const auto& node : nodes) {
+    sockets.push_back(node.data / OperatorSocket::name);
+  }
+  return sockets.empty() ? Result<std::vector<fs::path>>(nobody_runs()) : std::move(sockets);
+}
+
+template <class Wanted>
+Result<Wanted> expect(Result<OperatorAnswer> answer) {
+  if (!answer) {
+    return answer.error();
+  }
+  if (auto* wanted = std::get_if<Wanted>(&answer.value().what)) {
+    return std::move(*wanted);
+  }
+  if (auto* error = std::get_if<Error>(&answer.value().what)) {
+    return std::move(*error);
+  }
+  return Error{ErrorCode::message_malformed, "the directory answers something else"};
+}
+
+}  // namespace
+
+Result<ClusterClient> ClusterClient::find(const fs::path& data) {
+  if (!data.empty()) {
+    return ClusterClient({role_folder(data, "directory") / OperatorSocket::name});
+  }
+  auto running = running_directories();
+  if (!running) {
+    return running.error();
+  }
+  return ClusterClient(std::move(running.value()));
+}
+
+Result<OperatorAnswer> ClusterClient::ask(const replication::OperatorOrder& order) const {
+  const auto bytes = encode(order);
+  const auto answer = send({reinterpret_cast<const char*>(bytes.data()), bytes.size()});
+  if (!answer) {
+    return answer.error();
+  }
+  const auto& said = answer.value();
+  return decode<OperatorAnswer>({reinterpret_cast<const std::uint8_t*>(said.data()), said.size()});
+}
+
+Result<std::vector<std::string>> ClusterClient::problems() const {
+  const auto answer = send(OperatorSocket::problems_order);
+  if (!answer) {
+    return answer.error();
+  }
+  std::vector<std::string> found;
+  if (answer.value().starts_with(OperatorSocket::problems_order)) {
+    std::istringstream lines(answer.value().substr(OperatorSocket::problems_order.size()));
+    for (std::string line; std::getline(lines, line);) {
+      found.push_back(line);
+    }
+  }
+  return found;
+}
+
+Result<std::string> ClusterClient::send(std::string_view text) const {
+  Error last = nobody_runs();
+  for (const auto& socket : sockets_) {
+    auto answer = give_order(socket, text, patience);
+    if (answer) {
+      return answer;
+    }
+    last = {ErrorCode::unreachable, "no directory answers: " + answer.error().detail};
+  }
+  return last;
+}
+
+Result<replication::ClusterSurvey> ClusterClient::survey(GroupId group) const {
+  return expect<replication::ClusterSurvey>(ask({replication::SurveyGroup{group}}));
+}
+
+Result<std::vector<replication::ClusterSurvey>> ClusterClient::survey_all() const {
+  std::vector<replication::ClusterSurvey> all;
+  std::uint32_t groups = 1;
+  for (std::uint32_t group = 0; group < groups; ++group) {
+    auto found = survey(GroupId{group});
+    if (!found) {
+      return found.error();
+    }
+    groups = std::min(found.value().groups, directory::GroupMap::groups_max);
+    all.push_back(std::move(found.value()));
+  }
+  return all;
+}
+
+Result<replication::MembersProposed> ClusterClient::change(
+    const replication::ChangeMembers& change) const {
+  return expect<replication::MembersProposed>(ask({change}));
+}
+
+Result<directory::UsageShown> ClusterClient::change(const directory::AccountQuota& change) const {
+  return expect<directory::UsageShown>(ask({change}));
+}
+
+}  // namespace hearth::cli

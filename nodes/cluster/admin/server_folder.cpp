@@ -1,0 +1,233 @@
+#include "nodes/cluster/admin/server_folder.hpp"
+
+#include "messages/seal/random.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/common/account/joined_cluster.hpp"
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <pwd.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr const char* server_list_file = "node_list";
+
+Invitation invitation_to(const std::vector<ServerEntry>& servers, const Cluster& cluster,
+                         const seal::SignUpSecret& secret) {
+  Invitation invitation{{}, fingerprint_of(cluster.roots), secret};
+  for (const auto& server : servers) {
+    if (invitation.addresses.size() < Invitation::addresses_max) {
+      invitation.addresses.push_back(
+          {server.address.host, server.port(ServerEntry::Port::directory)});
+    }
+  }
+  return invitation;
+}
+
+/// Files that another user wrote, root included, would be unreadable for the server.
+Result<void> check_owner(const fs::path& path) {
+  struct stat status {};
+  if (::stat(path.c_str(), &status) != 0 || status.st_uid == ::geteuid()) {
+    return {};
+  }
+  const auto* owner = ::getpwuid(status.st_uid);
+  return Error{ErrorCode::not_allowed,
+               fmt::format("{} belongs to another user: put `sudo -u {}` before this command",
+                           path.string(), owner == nullptr ? "OWNER" : owner->pw_name)};
+}
+
+}  // namespace
+
+ServerFolder::ServerFolder(fs::path path, Cluster cluster, SignedList nodes)
+    : path_(std::move(path)), cluster_(std::move(cluster)), nodes_(std::move(nodes)) {}
+
+bool ServerFolder::is_set_up(const fs::path& path) {
+  // A damaged file counts, so that it is reported and not overwritten.
+  const auto cluster = load_cluster(path / trust::cluster_file);
+  return cluster ? !cluster.value().founders.empty() : cluster.error().code != ErrorCode::not_found;
+}
+
+Result<void> ServerFolder::found(const fs::path& path, const ServerEntry& server, WallTime now) {
+  // Only a founding that was interrupted is repeated. A second one would strike the other servers.
+  const bool has_run = is_there(path / "directory" / "node_list_followed");
+  if (has_run ||
+      (is_there(path / server_list_file) && !is_there(path / trust::root_files.front()))) {
+    return Error{ErrorCode::already_exists,
+                 fmt::format("{} belongs to a cluster but has no complete cluster.toml: "
+                             "restore that file from a backup",
+                             path.string())};
+  }
+  auto made = trust::make_trust_root(path, role, Cluster{}.groups);
+  if (!made) {
+    return made.error();
+  }
+  auto& cluster = made.value();
+  const auto invitation = invitation_to({server}, cluster, seal::random_id<seal::SignUpSecret>());
+  cluster.name = cluster_name_of(invitation.roots);
+  auto saved = save_cluster(path / trust::cluster_file, cluster);
+  saved = saved ? save_invitation(path, invitation) : saved;
+  const trust::ListOrder order{path / trust::cluster_file,
+                               path / trust::root_files.front(),
+                               path / server_list_file,
+                               trust::node_list_life,
+                               true,
+                               seal::sign_up_key_of(invitation.secret)};
+  const auto done = saved ? trust::sign_nodes(order, server.nodes(), now) : saved.error();
+  return done ? Result<void>() : done.error();
+}
+
+Result<void> ServerFolder::join(const fs::path& path, const Invitation& invitation) {
+  // A command line that is used at every start may hold an invitation that was replaced here.
+  if (const auto known = is_set_up(path) ? open(path) : Error{ErrorCode::not_found, {}};
+      known && known.value().invitation()) {
+    auto kept = invitation;
+    kept.secret = known.value().invitation().value().secret;
+    return account::join_cluster(kept, path);
+  }
+  const auto joined = account::join_cluster(invitation, path);
+  auto folder = joined ? open(path) : joined.error();
+  if (!folder) {
+    return folder.error();
+  }
+  auto& cluster = folder.value().cluster_;
+  if (!cluster.founders.empty()) {
+    return {};
+  }
+  // All that a directory that joins must know of the founders is that it is not one of them.
+  for (const auto& server : servers_of(folder.value().list())) {
+    cluster.founders.push_back(server.id());
+  }
+  return save_cluster(path / trust::cluster_file, cluster);
+}
+
+Result<ServerFolder> ServerFolder::open(const fs::path& path) {
+  if (auto owned = check_owner(path); !owned) {
+    return owned.error();
+  }
+  if (const auto found = role_of_folder(path); !found || found.value() != role) {
+    return Error{
+        ErrorCode::not_found,
+        fmt::format("{} is not the data folder of `hearth serve`: type this on the server, "
+                    "with the same --data",
+                    path.string())};
+  }
+  auto cluster = load_cluster(path / trust::cluster_file);
+  const auto filed =
+      cluster ? load_node_list(path / server_list_file, cluster.value()) : cluster.error();
+  if (!filed) {
+    return filed.error();
+  }
+  auto nodes =
+      refresh_node_list(newest_node_list(filed.value(), path / "directory", cluster.value()),
+                        cluster.value(), path, Refresh::thorough);
+  if (nodes.bytes != filed.value().bytes) {
+    if (auto written = write_file(path / server_list_file, nodes.bytes, 0644); !written) {
+      return written.error();
+    }
+  }
+  return ServerFolder(path, std::move(cluster.value()), std::move(nodes));
+}
+
+std::optional<ServerEntry> ServerFolder::find(const NodeId& directory) const {
+  for (auto& server : servers_of(list())) {
+    if (server.id() == directory) {
+      return std::move(server);
+    }
+  }
+  return std::nullopt;
+}
+
+Result<fs::path> ServerFolder::root_file(const std::string& given) const {
+  if (!given.empty()) {
+    // A pipe can be read only once, which is left for the signing.
+    std::error_code ignored;
+    if (fs::is_fifo(given, ignored)) {
+      return fs::path(given);
+    }
+    const auto key = trust::load_root(given, cluster_);
+    return key ? Result(fs::path(given)) : key.error();
+  }
+  for (const auto name : trust::root_files) {
+    if (is_there(path_ / name)) {
+      return path_ / name;
+    }
+  }
+  return Error{ErrorCode::not_found,
+               fmt::format("only a root key can change the servers, and {} has none: give "
+                           "root-1.key or root-2.key with --root",
+                           path_.string())};
+}
+
+Result<void> ServerFolder::sign(std::vector<seal::ListedNode> nodes, const fs::path& root,
+                                WallTime now) {
+  const trust::ListOrder order{path_ / trust::cluster_file, root, path_ / server_list_file};
+  const auto done = trust::sign_nodes(order, std::move(nodes), now);
+  auto loaded = done ? load_node_list(order.list, cluster_) : done.error();
+  if (!loaded) {
+    return loaded.error();
+  }
+  return wait_until_followed(std::exchange(nodes_, std::move(loaded.value())));
+}
+
+Result<void> ServerFolder::amend(seal::NodeList amended) {
+  ++amended.revision;
+  const auto directory = load_identity(path_ / "directory" / "identity");
+  auto bytes = directory ? seal::amend_node_list(nodes_.bytes, amended, directory.value())
+                         : directory.error();
+  auto written = bytes ? write_file(path_ / server_list_file, bytes.value(), 0644) : bytes.error();
+  if (written) {
+    nodes_ = {std::move(bytes.value()), std::move(amended)};
+  }
+  return written;
+}
+
+Result<void> ServerFolder::wait_until_followed(const SignedList& before) const {
+  constexpr int pause_ms = 100;
+  const auto directory = path_ / "directory";
+  for (int waited_ms = 0; waited_ms < 10'000; waited_ms += pause_ms) {
+    const bool is_followed =
+        newest_node_list(before, directory, cluster_).list.version() >= list().version();
+    if (is_followed || !is_in_use(directory)) {
+      return {};
+    }
+    ::poll(nullptr, 0, pause_ms);
+  }
+  return Error{ErrorCode::outcome_unknown,
+               "the new node list is written, but the server has not taken it: read its log"};
+}
+
+Result<void> ServerFolder::replace_super_peer(const ServerEntry& server) {
+  auto amended = list();
+  amended.nodes = with_server(amended, server);
+  return amend(std::move(amended));
+}
+
+Result<Invitation> ServerFolder::invitation() const {
+  const auto kept = load_invitation(path_);
+  if (!kept || seal::sign_up_key_of(kept.value().secret) != list().sign_up_key) {
+    return Error{ErrorCode::not_found,
+                 "this server does not have the current invitation: type `hearth invite` on the "
+                 "server that replaced it, or `hearth invite --replace` here"};
+  }
+  return invitation_to(servers_of(list()), cluster_, kept.value().secret);
+}
+
+Result<void> ServerFolder::replace_invitation() {
+  const auto before = nodes_;
+  const auto secret = seal::random_id<seal::SignUpSecret>();
+  auto amended = list();
+  amended.sign_up_key = seal::sign_up_key_of(secret);
+  auto done = amend(std::move(amended));
+  done = done ? save_invitation(path_, invitation_to(servers_of(list()), cluster_, secret)) : done;
+  return done ? wait_until_followed(before) : done;
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "actors/edge/edge_engine_machine.hpp"
+#include "nodes/cluster/relay/splice_engine.hpp"
+#include "nodes/common/support/unique_fd.hpp"
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace hearth::edge {
+
+/// EdgeEngine gives an `EdgeEngineMachine` its sockets. It accepts browsers, dials super-peers, and
+/// moves the bytes between them with the splice loop of the super-peers.
+class EdgeEngine final {
+ public:
+  /// The functions are called on the engine's thread, and must not block.
+  struct Ports {
+    std::function<void(RouteWanted)> route_wanted;
+    std::function<void(Refusal)> refused;
+    SitePorts site = {};
+  };
+
+  /// Listens on the bound `listeners`. The limits shrink to fit a process that may open
+  /// `descriptors` files. Errors: as `SpliceEngine::start`.
+  [[nodiscard]] static Result<std::unique_ptr<EdgeEngine>> start(std::vector<UniqueFd> listeners,
+                                                                 std::string domain,
+                                                                 std::size_t descriptors,
+                                                                 Ports ports);
+  EdgeEngine(const EdgeEngine&) = delete;
+  EdgeEngine& operator=(const EdgeEngine&) = delete;
+  ~EdgeEngine();
+
+  /// Any thread; returns at once.
+  void order(EdgeCommand command);
+  /// Aborts all connections. No port is called afterwards.
+  void stop();
+  [[nodiscard]] const SpliceCounters& counters() const;
+  [[nodiscard]] link::PoolCounts parking() const;
+
+ private:
+  class Rules;
+  explicit EdgeEngine(std::unique_ptr<Rules> rules);
+
+  std::unique_ptr<Rules> rules_;
+};
+
+}  // namespace hearth::edge

@@ -1,0 +1,8 @@
+# events: a server's event dump, from what it sees to the object store.
+find_package(ZLIB REQUIRED)
+hearth_layer(node_events FOLDER nodes/cluster/events
+  SOURCES event_dump.cpp event_uploader.cpp gzip.cpp stream_events.cpp
+  HEADERS event_dump.hpp event_uploader.hpp gzip.hpp stream_events.hpp
+  PUBLIC hearth::event_machines hearth::node_process hearth::node_store
+  PRIVATE fmt::fmt ZLIB::ZLIB)
+target_precompile_headers(hearth_node_events REUSE_FROM hearth_actors)

@@ -1,0 +1,105 @@
+#include "nodes/cluster/events/event_uploader.hpp"
+
+#include "actors/events/event_object.hpp"
+#include "nodes/cluster/events/gzip.hpp"
+#include "nodes/common/support/logging.hpp"
+
+#include <chrono>
+#include <utility>
+
+namespace hearth::events {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+
+constexpr Millis expiry_period = std::chrono::hours(1);
+/// So few in a round that a put does not wait long behind them.
+constexpr std::size_t removals_per_round = 32;
+
+}  // namespace
+
+Result<std::size_t> remove_expired(store::ObjectStore& store, const std::string& first_day,
+                                   std::size_t limit, const store::Call& call) {
+  const auto first_kept = std::string(key_prefix) + first_day;
+  std::size_t removed = 0;
+  store::ListQuery query{std::string(key_prefix), {}, limit};
+  do {
+    const auto page = store.list(query, call);
+    if (!page) {
+      return page.error();
+    }
+    for (const auto& object : page.value().objects) {
+      if (object.key >= first_kept || removed == limit) {
+        return removed;
+      }
+      if (!name_in(object.key)) {
+        continue;
+      }
+      if (const auto done = store.remove(object.key, call); !done) {
+        return done.error();
+      }
+      ++removed;
+    }
+    query.cursor = page.value().next;
+  } while (!query.cursor.empty());
+  return removed;
+}
+
+EventUploader::EventUploader(std::shared_ptr<store::ObjectStore> store, Ports ports)
+    : store_(std::move(store)),
+      ports_(std::move(ports)),
+      thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+void EventUploader::put(PutObject object) {
+  const std::lock_guard lock(mutex_);
+  waiting_ = std::move(object);
+  changed_.notify_one();
+}
+
+void EventUploader::stop() {
+  thread_ = {};
+}
+
+void EventUploader::run(const std::stop_token& stop) {
+  const store::Call call{call_timeout, stop};
+  // Expiry begins with the first put that succeeds, when the store is known to be there.
+  std::optional<Clock::time_point> expiry_due;
+  while (!stop.stop_requested()) {
+    std::unique_lock lock(mutex_);
+    changed_.wait_until(lock, stop, expiry_due.value_or(Clock::now() + expiry_period),
+                        [this] { return waiting_.has_value(); });
+    const auto object = std::exchange(waiting_, std::nullopt);
+    lock.unlock();
+    if (object) {
+      const auto member = gzip(object->lines);
+      const auto stored = member ? store_->put(object->key, member.value(), call) : member.error();
+      if (stop.stop_requested()) {
+        return;
+      }
+      ports_.put_ended(stored);
+      if (stored && !expiry_due) {
+        expiry_due = Clock::now();
+      }
+    }
+    if (expiry_due && Clock::now() >= *expiry_due) {
+      const auto pause = expire(call);
+      expiry_due = Clock::now() + pause;
+    }
+  }
+}
+
+Millis EventUploader::expire(const store::Call& call) const {
+  const auto first_day = ports_.first_day();
+  if (!first_day) {
+    return expiry_period;
+  }
+  const auto removed = remove_expired(*store_, *first_day, removals_per_round, call);
+  if (!removed && !call.stop.stop_requested()) {
+    logs::warning("events.not_expired", "old events stay in the store for another hour",
+                  {{"why", removed.error().detail}});
+  }
+  return removed && removed.value() == removals_per_round ? Millis{0} : expiry_period;
+}
+
+}  // namespace hearth::events

@@ -1,0 +1,113 @@
+#include "nodes/cluster/fleet/admission.hpp"
+
+#include "actors/fleet/fleet_machine.hpp"
+#include "nodes/cluster/fleet/join_tokens.hpp"
+#include "nodes/common/support/file_watch.hpp"
+#include "nodes/common/support/logging.hpp"
+
+#include <array>
+#include <memory>
+#include <mutex>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+struct OutcomeText {
+  const char* name;
+  const char* message;
+};
+
+/// By `fleet::Outcome`.
+constexpr std::array<OutcomeText, 5> outcome_texts{{
+    {"added", "a super-peer has joined with a token"},
+    {"removed", "a super-peer has left"},
+    {"struck", "a super-peer has vanished, and is no longer listed"},
+    {"permitted", "an edge has joined with a token"},
+    {"refused", ""},
+}};
+
+constexpr const char* changes_metric = "hearth_fleet_changes_total";
+
+/// TokenWatch hands changed tokens to the machine. A bad file leaves the last good tokens in force.
+class TokenWatch final : public HealthSource {
+ public:
+  explicit TokenWatch(const TokenSource& source) : source_(source), file_(source.file) {}
+
+  [[nodiscard]] HealthChecks checks() const override {
+    const std::lock_guard lock(mutex_);
+    return {{"join_tokens", problems_}};
+  }
+
+  void publish(Metrics& /*metrics*/) const override {}
+
+  void poll(Instant /*now*/) override {
+    if (!file_.changed()) {
+      return;
+    }
+    const auto keys = read_join_tokens(source_);
+    if (keys) {
+      logs::info("fleet.tokens", "the changed join tokens are in force",
+                 {{"count", std::to_string(keys.value().size())}});
+      input_.post({keys.value()});
+    }
+    const std::lock_guard lock(mutex_);
+    problems_.assign(keys ? 0 : 1, keys ? "" : keys.error().detail);
+  }
+
+  [[nodiscard]] std::function<void(caf::actor)> spawned() { return input_.spawned(); }
+  void close() { input_.close(); }
+
+ private:
+  TokenSource source_;
+  FileWatch file_;
+  ActorInput<fleet::FleetMachine> input_;
+  mutable std::mutex mutex_;
+  std::vector<std::string> problems_;
+};
+
+void take_news(NodeProcess& process, const fleet::FleetNews& news) {
+  const auto& text = outcome_texts.at(static_cast<std::size_t>(news.outcome));
+  if (!news.signed_list.empty()) {
+    process.offer_list(news.signed_list);
+  }
+  if (news.members.empty()) {  // Anybody can cause a refusal, so it is not logged.
+    process.metrics().count(changes_metric, {{"change", text.name}});
+  }
+  for (const auto& member : news.members) {
+    process.metrics().count(changes_metric, {{"change", text.name}});
+    logs::info(std::string("fleet.") + text.name, text.message, {{"member", to_text(member)}});
+  }
+}
+
+}  // namespace
+
+Result<std::vector<NodeActor>> admission_actors(NodeProcess& process,
+                                                const AdmissionOptions& options) {
+  if (!options.tokens.is_set()) {
+    return std::vector<NodeActor>();
+  }
+  const auto watch = std::make_shared<TokenWatch>(options.tokens);
+  auto keys = read_join_tokens(options.tokens);
+  if (!keys) {
+    return keys.error();
+  }
+  process.watch(watch);
+  process.metrics().describe(changes_metric, "Requests and absences of token-joined servers.");
+  auto machine = std::make_shared<fleet::FleetMachine>(
+      fleet::FleetMachine::Config{process.identity(),
+                                  process.roots(),
+                                  [&process] { return process.signed_list(); },
+                                  {std::move(keys.value())},
+                                  options.strike_after});
+  // The process keeps the watch longer than its actor system, which waits for every handle.
+  const auto spawned = [watch](caf::actor actor) {
+    actor->attach_functor([watch] { watch->close(); });
+    watch->spawned()(std::move(actor));
+  };
+  return std::vector{node_actor<fleet::FleetMachine>(
+      std::move(machine), [&process](const fleet::FleetNews& news) { take_news(process, news); },
+      spawned)};
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,182 @@
+#include "nodes/cluster/fleet/join_client.hpp"
+
+#include "messages/seal/edge_permit.hpp"
+#include "messages/seal/join_token.hpp"
+#include "nodes/cluster/fleet/join_tokens.hpp"
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/process/short_node.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <condition_variable>
+#include <fmt/format.h>
+#include <mutex>
+#include <optional>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+/// The machine ends by itself, unless many directories connect and then stay silent.
+constexpr Millis request_patience{10'000};
+
+Result<seal::SecretKey> first_token(const TokenSource& source) {
+  const auto keys = read_join_tokens(source);
+  if (keys && keys.value().empty()) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{} has no join token: write one of the directories' tokens there",
+                             source.file.empty() ? join_token_variable : source.file.string())};
+  }
+  return keys ? Result<seal::SecretKey>(keys.value().front()) : keys.error();
+}
+
+Result<fleet::Joined> run_request(const seal::Identity& client, fleet::JoinMachine::Config config,
+                                  const std::stop_token& stop) {
+  std::mutex mutex;
+  std::condition_variable_any answered;
+  std::optional<Result<fleet::Joined>> outcome;
+  const auto take = [&](Result<fleet::Joined> joined) {
+    const std::lock_guard lock(mutex);
+    outcome.emplace(std::move(joined));
+    answered.notify_one();
+  };
+  const auto nodes = config.nodes;
+  const ShortNode node(
+      client, Role::client, nodes,
+      {node_actor<fleet::JoinMachine>(std::make_shared<fleet::JoinMachine>(std::move(config)), take,
+                                      [](const caf::actor& /*actor*/) {})});
+  std::unique_lock lock(mutex);
+  answered.wait_for(lock, stop, request_patience, [&outcome] { return outcome.has_value(); });
+  return outcome.value_or(Error{ErrorCode::unreachable, "no directory answered"});
+}
+
+}  // namespace
+
+Result<JoinClient> JoinClient::open(const NodeOptions& node, MemberOptions options, Role role) {
+  const auto token = first_token(options.tokens);
+  auto cluster = token ? load_cluster(node.cluster) : token.error();
+  auto configured = cluster ? load_node_list(node.node_list, cluster.value()) : cluster.error();
+  if (!configured) {
+    return configured.error();
+  }
+  JoinClient client;
+  client.cluster_ = std::move(cluster.value());
+  client.known_ = newest_node_list(std::move(configured.value()), node.data, client.cluster_);
+  if (!client.known_.list.is_delegated()) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{} is not delegated, so no directory can admit this node: sign it "
+                             "with `hearth cluster sign --delegate`",
+                             node.node_list.string())};
+  }
+  auto self = init_node_folder(node.data, role == Role::super_peer ? "super-peer" : "edge");
+  const auto followed =
+      self ? follow_node_list(node.data, client.cluster_, client.known_.list) : self.error();
+  if (!followed) {
+    return followed.error();
+  }
+  if (auto permit = read_file(options.permit, limits::ticket_bytes_max)) {
+    client.permit_ = std::move(permit.value());
+  }
+  client.self_ = std::move(self.value());
+  client.options_ = std::move(options);
+  client.role_ = role;
+  client.region_ = node.region;
+  client.cluster_folder_ = node.cluster.parent_path();
+  return client;
+}
+
+void JoinClient::learn(const Bytes& signed_list) {
+  if (signed_list == known_.bytes) {
+    return;
+  }
+  auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
+  if (list && list.value().version() > known_.list.version()) {
+    known_ = {signed_list, std::move(list.value())};
+  }
+}
+
+bool JoinClient::has_place() const {
+  if (role_ != Role::super_peer) {
+    const auto permit = seal::verify_edge_permit(permit_, self_.id, known_.list);
+    return permit && permit.value().service == options_.service;
+  }
+  const seal::ListedNode entry{self_.keys, role_, region_, options_.control, options_.data};
+  const auto& nodes = known_.list.nodes;
+  return std::find(nodes.begin(), nodes.end(), entry) != nodes.end();
+}
+
+Result<void> JoinClient::join(const std::stop_token& stop) {
+  known_ = refresh_node_list(known_, cluster_, cluster_folder_, Refresh::quick, stop);
+  if (has_place()) {
+    return {};
+  }
+  if (role_ == Role::super_peer) {
+    return ask(fleet::Action::add_super_peer, stop);
+  }
+  const auto permitted = ask(fleet::Action::permit_edge, stop);
+  return permitted ? write_file(options_.permit, permit_, 0644) : permitted;
+}
+
+Result<void> JoinClient::leave() {
+  return ask(fleet::Action::remove_super_peer, {});
+}
+
+Result<void> JoinClient::ask(fleet::Action action, const std::stop_token& stop) {
+  const auto client = seal::Identity::generate();
+  fleet::ChangeFleet request{.action = action,
+                             .keys = self_.keys,
+                             .key_proof = seal::prove_member(self_, client.id),
+                             .region = region_,
+                             .control = options_.control,
+                             .data = options_.data,
+                             .service = options_.service};
+  if (action != fleet::Action::remove_super_peer) {
+    const auto token = first_token(options_.tokens);
+    if (!token) {
+      return token.error();
+    }
+    request.token_proof = seal::prove_token(token.value(), client.id);
+  }
+  auto joined =
+      run_request(client, {client.id, cluster_.roots, known_.list, std::move(request)}, stop);
+  if (!joined) {
+    return explained(joined.error());
+  }
+  known_ = {std::move(joined.value().signed_list), std::move(joined.value().list)};
+  permit_ = std::move(joined.value().permit);
+  return {};
+}
+
+/// The link carries only the code of a refusal.
+Error JoinClient::explained(const Error& error) const {
+  const auto& file = options_.tokens.file;
+  switch (error.code) {
+    case ErrorCode::not_allowed:
+      return {error.code,
+              fmt::format("the directories refuse the join token in {}: give this node one that "
+                          "they have",
+                          file.empty() ? join_token_variable : file.string())};
+    case ErrorCode::actor_unknown:
+      return {ErrorCode::not_allowed,
+              "no directory accepts join tokens: upgrade them, and start them with "
+              "--join-token-file. Those of `hearth serve` and `hearth up` take none"};
+    case ErrorCode::wrong_role:
+      return {error.code,
+              "only a root key can make this change: the node list is not delegated, or a root key "
+              "has listed this node, which then needs no join token"};
+    case ErrorCode::already_exists:
+      return {error.code,
+              "another listed node has this public address: give each super-peer its own --public"};
+    case ErrorCode::limit_reached:
+      return {error.code, "the node list is full: stop super-peers that are not needed"};
+    case ErrorCode::value_invalid:
+      return {error.code, "the directories refuse the region, the public address or the domain"};
+    case ErrorCode::sequence_moved:
+      return {ErrorCode::unreachable,
+              "the directories have an older node list than this node: publish the new one there"};
+    default:
+      return {ErrorCode::unreachable,
+              "no directory answered: check the network, and that the directories run"};
+  }
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,283 @@
+#include "nodes/cluster/publish/apt_publisher.hpp"
+
+#include "nodes/cluster/publish/tool_folder.hpp"
+#include "nodes/common/store/sha256.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <map>
+#include <set>
+#include <sstream>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+using Packages = std::vector<site::Package>;
+
+const store::Call upload_call{Millis{600'000}};
+
+std::string object_of(const std::string& path) {
+  return std::string(site::apt_prefix) + path;
+}
+
+Result<std::vector<fs::path>> package_files(const std::vector<std::string>& named) {
+  std::vector<fs::path> files;
+  for (const auto& name : named) {
+    std::error_code error;
+    if (!fs::is_directory(name, error)) {
+      files.emplace_back(name);
+      continue;
+    }
+    std::set<fs::path> found;
+    for (fs::directory_iterator entry(name, error), end; !error && entry != end;
+         entry.increment(error)) {
+      if (entry->path().extension() == ".deb") {
+        found.insert(entry->path());
+      }
+    }
+    if (found.empty()) {
+      return Error{ErrorCode::not_found,
+                   fmt::format("{} has no .deb file: `./dev package` builds them", name)};
+    }
+    files.insert(files.end(), found.begin(), found.end());
+  }
+  return files;
+}
+
+/// AptPublisher makes one new state of the repository.
+class AptPublisher {
+ public:
+  AptPublisher(store::ObjectStore& store, const PublishOrder& order, TemporaryFolder folder)
+      : store_(store), order_(order), tools_(std::move(folder)) {}
+
+  Result<Published> publish() {
+    auto done = choose_key();
+    done = done ? index_new_packages() : done;
+    const auto before = done ? published_before() : done.error();
+    const auto all = before ? merged_with(before.value()) : before.error();
+    done = all ? upload(all.value()) : all.error();
+    if (!done) {
+      return done.error();
+    }
+    remove_unlisted(all.value(), before.value());
+    result_.packages = all.value().size();
+    return result_;
+  }
+
+ private:
+  Result<void> choose_key() {
+    std::vector<std::string> command{"gpg", "--batch", "--with-colons", "--list-secret-keys", "--"};
+    if (!order_.key.empty()) {
+      command.push_back(order_.key);
+    }
+    const auto listed = tools_.run(command, "gpg gpg-agent");
+    if (!listed && listed.error().code == ErrorCode::not_found) {
+      return listed.error();
+    }
+    std::vector<std::string> keys;
+    std::istringstream lines(listed ? listed.value() : "");
+    for (std::string line, before; std::getline(lines, line); before = line) {
+      if (before.starts_with("sec:") && line.starts_with("fpr:")) {
+        const auto begin = std::min(line.find_first_not_of(':', 3), line.size());
+        keys.push_back(line.substr(begin, line.find(':', begin) - begin));
+      }
+    }
+    if (keys.size() != 1) {
+      return Error{ErrorCode::value_invalid,
+                   keys.empty() ? "gpg has no such secret key: name one with --key, or make one "
+                                  "with `gpg --quick-generate-key NAME ed25519 sign never`"
+                                : "gpg has several such secret keys: give --key a fingerprint"};
+    }
+    result_.fingerprint = keys.front();
+    const auto exported = tools_.run(
+        {"gpg", "--batch", "--output", "signer.gpg", "--export", result_.fingerprint}, "gpg");
+    return exported ? Result<void>() : exported.error();
+  }
+
+  /// Each package lies in the pool under its hash, so an object never changes.
+  Result<site::Package> index_package(const fs::path& file) const {
+    const auto bytes = read_file(file, site::package_bytes_max);
+    if (!bytes) {
+      return bytes.error();
+    }
+    const auto folder = "pool/" + store::sha256_hex(bytes.value()).substr(0, 16);
+    auto name = file.filename().replace_extension(".deb").string();
+    const auto is_odd = [](unsigned char c) {
+      return std::isalnum(c) == 0 && std::string_view("+-.~").find(char(c)) == std::string::npos;
+    };
+    std::replace_if(name.begin(), name.end(), is_odd, '_');
+    const auto path = folder + "/" + name;
+    auto done = make_folder(tools_.path(folder));
+    done = done ? write_file(tools_.path(path), bytes.value(), 0644) : done;
+    const auto stanza =
+        done ? tools_.run({"apt-ftparchive", "packages", path}, "apt-utils") : done.error();
+    if (!stanza && stanza.error().code != ErrorCode::value_invalid) {
+      return stanza.error();
+    }
+    const auto parsed = stanza ? site::parse_packages(stanza.value()) : stanza.error();
+    const auto whole = parsed ? tools_.run({"dpkg-deb", "--contents", path}, "dpkg") : stanza;
+    if (!parsed || parsed.value().size() != 1 || !whole) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("{} is not a complete Debian package: build or copy it again",
+                               file.string())};
+    }
+    return parsed.value().front();
+  }
+
+  Result<void> index_new_packages() {
+    const auto files = package_files(order_.packages);
+    if (!files) {
+      return files.error();
+    }
+    for (const auto& file : files.value()) {
+      const auto package = index_package(file);
+      if (!package) {
+        return package.error();
+      }
+      result_.added.insert(result_.added.begin(), package.value());
+    }
+    return {};
+  }
+
+  /// Whoever can write to the store must not get a package signed, so the old index counts only
+  /// with our own signature.
+  Result<Packages> published_before() const {
+    const auto signed_text = tools_.path("InRelease.before");
+    const auto fetched =
+        order_.replaces_repository
+            ? Error{ErrorCode::not_found, {}}
+            : store_.get_file(object_of(site::signed_release_file), signed_text, {});
+    if (!fetched && fetched.error().code != ErrorCode::object_damaged) {
+      return fetched.error().code == ErrorCode::not_found ? Result(Packages()) : fetched.error();
+    }
+    const auto release = fetched ? tools_.run({"gpgv", "--keyring", tools_.path("signer.gpg"),
+                                               "--output", "-", signed_text},
+                                              "gpgv")
+                                 : fetched.error();
+    const auto indexes = release ? site::parse_release(release.value()) : release.error();
+    auto packages = indexes ? listed_packages(indexes.value()) : indexes.error();
+    const auto code = packages ? ErrorCode::none : packages.error().code;
+    if (code == ErrorCode::value_invalid || code == ErrorCode::object_damaged) {
+      return Error{ErrorCode::already_exists,
+                   fmt::format("the repository in {} is damaged or signed by another key: use that "
+                               "key, or start anew with --replace",
+                               store_.location())};
+    }
+    return packages;
+  }
+
+  Result<Packages> listed_packages(const std::vector<site::IndexedFile>& indexes) const {
+    for (const auto& index : indexes) {
+      if (index.path != "Packages") {
+        continue;
+      }
+      const auto bytes = store_.get(object_of(index.by_hash()), site::index_bytes_max, {});
+      if (bytes && store::sha256_hex(bytes.value()) == index.sha256) {
+        return site::parse_packages(std::string(bytes.value().begin(), bytes.value().end()));
+      }
+      if (!bytes && bytes.error().code != ErrorCode::not_found) {
+        return bytes.error();
+      }
+    }
+    return Error{ErrorCode::object_damaged, {}};
+  }
+
+  Result<Packages> merged_with(const Packages& before) const {
+    auto candidates = result_.added;
+    candidates.insert(candidates.end(), before.begin(), before.end());
+    Packages kept;
+    std::map<std::string, std::map<std::string, std::string>> hashes;  // By package and version.
+    for (const auto& package : candidates) {
+      auto& versions = hashes[package.name + ":" + package.architecture];
+      const auto [known, is_new] = versions.emplace(package.version, package.file.sha256);
+      if (known->second != package.file.sha256) {
+        return Error{ErrorCode::already_exists,
+                     fmt::format("{} {} exists with other contents: give it a higher version",
+                                 package.name, package.version)};
+      }
+      if (is_new && versions.size() <= order_.versions_kept) {
+        kept.push_back(package);
+      }
+    }
+    return kept;
+  }
+
+  /// Writes Packages, Release, InRelease and the public key into the folder.
+  Result<void> write_indexes(const Packages& packages) const {
+    std::string listing;
+    for (const auto& package : packages) {
+      listing += package.stanza + "\n\n";
+    }
+    auto done = write_file(tools_.path("Packages"), listing, 0644);
+    std::vector<std::string> command{"apt-ftparchive", "release", "."};
+    for (const auto* field : {"Origin=Hearth", "Label=Hearth", "Acquire-By-Hash=yes", "MD5=false",
+                              "SHA1=false", "SHA512=false"}) {
+      command.push_back(std::string("-oAPT::FTPArchive::Release::") + field);
+    }
+    auto said = done ? tools_.run(command, "apt-utils") : done.error();
+    done = said ? write_file(tools_.path("Release"), said.value(), 0644) : said.error();
+    said = done ? tools_.run(
+                      {"gpg", "--batch", "--local-user", result_.fingerprint, "--digest-algo",
+                       "SHA512", "--output", site::signed_release_file, "--clearsign", "Release"},
+                      "gpg")
+                : done.error();
+    said = said ? tools_.run({"gpg", "--batch", "--armor", "--output", site::public_key_file,
+                              "--export", result_.fingerprint},
+                             "gpg")
+                : said;
+    return said ? Result<void>() : said.error();
+  }
+
+  Result<void> upload(const Packages& packages) const {
+    auto done = write_indexes(packages);
+    const auto listing =
+        done ? read_file(tools_.path("Packages"), site::index_bytes_max) : done.error();
+    if (!listing) {
+      return listing.error();
+    }
+    const auto put = [this, &done](const std::string& path, const std::string& file) {
+      done = done ? store_.put_file(object_of(path), tools_.path(file), upload_call) : done;
+    };
+    for (const auto& package : result_.added) {
+      put(package.file.path, package.file.path);
+    }
+    put(site::IndexedFile{{}, 0, store::sha256_hex(listing.value())}.by_hash(), "Packages");
+    for (const auto* file : {"Packages", site::public_key_file, site::signed_release_file}) {
+      put(file, file);
+    }
+    return done;
+  }
+
+  /// What the previous index names stays until the next time, for edges that are copying it. A
+  /// failure leaves only garbage, which the next run removes.
+  void remove_unlisted(const Packages& now, const Packages& before) const {
+    std::set<std::string> listed;
+    for (const auto* packages : {&now, &before}) {
+      for (const auto& package : *packages) {
+        listed.insert(object_of(package.file.path));
+      }
+    }
+    const auto pool = store::list_all(store_, object_of("pool/"), {});
+    for (const auto& object : pool ? pool.value() : std::vector<store::ObjectInfo>()) {
+      if (!listed.contains(object.key)) {
+        static_cast<void>(store_.remove(object.key, {}));
+      }
+    }
+  }
+
+  store::ObjectStore& store_;
+  const PublishOrder& order_;
+  ToolFolder tools_;
+  Published result_;
+};
+
+}  // namespace
+
+Result<Published> publish_packages(store::ObjectStore& store, const PublishOrder& order) {
+  auto folder = TemporaryFolder::create();
+  return folder ? AptPublisher(store, order, std::move(folder.value())).publish() : folder.error();
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,51 @@
+#include "nodes/cluster/roles/bandwidth_settings.hpp"
+
+#include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/quantity.hpp"
+
+#include <string>
+
+namespace hearth::cli {
+namespace {
+
+Result<std::uint64_t> rate_limit(const Settings& settings, const std::string& name) {
+  const auto text = settings.text(name);
+  const auto word = fold_case(normalize_typed(text)).value_or(text);
+  if (word.empty() || word == "0" || word == "none" || word == "off" || word == "unlimited") {
+    return std::uint64_t{0};
+  }
+  const auto rate = parse_rate(text);
+  if (!rate) {
+    return setting_error(settings, name,
+                         "write a rate in bits or bytes, such as 100Mbit, 1 Gbit/s or 12MB/s, or "
+                         "none for no limit");
+  }
+  if (*rate < relay::ShareLimits::rate_min || *rate > relay::ShareLimits::rate_max) {
+    return setting_error(settings, name,
+                         "write a rate from 1 Mbit/s to 1 Tbit/s, or none for no limit");
+  }
+  return *rate;
+}
+
+}  // namespace
+
+void add_bandwidth_settings(Schema& schema) {
+  const auto add = [&schema](const char* key, const char* flag, const char* help) {
+    schema.push_back({"super-peer", key, flag, false, {"none"}, help});
+  };
+  add("bandwidth", "bandwidth", "The rate that all accounts share fairly, like 900Mbit");
+  add("account_bandwidth", "account-bandwidth", "The most that one account gets, like 50Mbit");
+}
+
+Result<relay::ShareLimits> share_limits(const Settings& settings) {
+  const auto capacity = rate_limit(settings, "super-peer.bandwidth");
+  const auto per_account = rate_limit(settings, "super-peer.account_bandwidth");
+  if (!capacity || !per_account) {
+    return capacity ? per_account.error() : capacity.error();
+  }
+  return relay::ShareLimits{capacity.value(), per_account.value()};
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,98 @@
+#include "actors/replication/replicas.hpp"
+#include "actors/roles/roles.hpp"
+#include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/cluster/fleet/admission.hpp"
+#include "nodes/cluster/roles/replica_health.hpp"
+#include "nodes/cluster/roles/roles.hpp"
+#include "nodes/common/process/avatar_workers.hpp"
+#include "nodes/common/process/log_copy.hpp"
+#include "nodes/common/process/node_process.hpp"
+#include "nodes/common/process/operator_socket.hpp"
+#include "nodes/common/process/password_workers.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <memory>
+#include <utility>
+
+namespace hearth::cli {
+
+namespace {
+
+/// What is wrong with the log of a directory, and how it comes back: never under the same id.
+Error with_way_back(const Error& error, const DirectoryOptions& options) {
+  const auto& data = options.node.data;
+  // A folder is made with its log first, and then the keys.
+  const bool is_gone = error.code == ErrorCode::not_found && is_there(data / "identity") &&
+                       !is_there(data / "log" / "acked");
+  if (!is_gone && error.code != ErrorCode::log_lost && error.code != ErrorCode::log_corrupt) {
+    return error;
+  }
+  // The storage layer goes on to advise a backup, with which a directory would vote twice.
+  const auto cause = error.detail.substr(0, error.detail.rfind(". Keep a copy"));
+  return {is_gone ? ErrorCode::log_lost : error.code,
+          data.string() +
+              " has lost what this directory promised, so it must not "
+              "vote under its old id (" +
+              (is_gone ? "its keys are there, and its log is not" : cause) +
+              "): make a new one with `hearth node init directory --data FOLDER`, sign it into the "
+              "node list, and let it take this one's place with `hearth cluster member replace`"};
+}
+
+}  // namespace
+
+Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
+  auto opened = NodeProcess::open(options.node, Role::directory, "directory", options.listen, stop);
+  if (!opened) {
+    return with_way_back(opened.error(), options);
+  }
+  auto& process = *opened.value();
+  LogCopy::clear_left_over(process.data());
+  const auto dump = EventDump::open(process, options.node, "directory");
+  if (!dump) {
+    return dump.error();
+  }
+  const auto emit = [events = dump.value()](TelemetryEvent event) {
+    events->emit(std::move(event));
+  };
+  ActorInput<replication::OperatorInput> input;
+  const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
+  auto listening = OperatorSocket::serve(
+      process.data(),
+      {post, [&process] { return process.copy_log(LogCopy::path_in(process.data())); },
+       [&process] { return process.link_checks(); }});
+  if (!listening) {
+    return listening.error();
+  }
+  auto& socket = *listening.value();
+  const auto health = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
+  process.watch(health);
+  const auto answer = [&socket, health](const replication::OperatorReply& reply) {
+    reply.id == ReplicaHealth::request_id ? health->take(reply.answer) : socket.answer(reply);
+  };
+  auto admission = admission_actors(process, options.admission);
+  if (!admission) {
+    return admission.error();
+  }
+  PasswordWorkers passwords;
+  AvatarWorkers avatars(options.node.store);
+  auto actors = directory_actors(
+      process.membership(), process.clock(),
+      {answer, input.spawned(), [&process] { return process.clock_ahead(); }, emit},
+      [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
+        passwords.work(std::move(wanted), std::move(done));
+      },
+      {.avatars = options.node.store ? avatars.port() : nullptr});
+  actors.insert(actors.end(), admission.value().begin(), admission.value().end());
+  actors.push_back(dump.value()->actor());
+  auto served = process.start(std::move(actors));
+  if (served) {
+    served = process.serve({});
+  }
+  passwords.stop();
+  avatars.stop();
+  dump.value()->finish(served);
+  process.stop();
+  return served ? served : Result<void>(with_way_back(served.error(), options));
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,26 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "messages/seal/node_list.hpp"
+#include "nodes/cluster/fleet/fleet_options.hpp"
+#include "nodes/common/process/node_options.hpp"
+#include "nodes/common/support/stop_signals.hpp"
+
+#include <filesystem>
+#include <vector>
+
+namespace hearth::cli {
+
+struct EdgeOptions {
+  NodeOptions node;                    ///< Its data folder has the role "edge".
+  std::vector<seal::Endpoint> listen;  ///< For browsers.
+  std::filesystem::path permit;        ///< Holds what `seal::sign_edge_permit` returned.
+  std::filesystem::path site_certificate = {};
+  std::filesystem::path site_key = {};
+  MemberOptions member = {};
+};
+
+/// Runs an edge until it is asked to stop. Errors: see roles.hpp; `certificate_invalid`.
+[[nodiscard]] Result<void> run_edge(const EdgeOptions& options, StopSignals& stop);
+
+}  // namespace hearth::cli

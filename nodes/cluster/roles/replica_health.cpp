@@ -1,0 +1,101 @@
+#include "nodes/cluster/roles/replica_health.hpp"
+
+#include "actors/replication/group_health.hpp"
+#include "nodes/common/support/logging.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace hearth::cli {
+
+ReplicaHealth::ReplicaHealth(std::uint32_t groups, Post post, Emit emit)
+    : groups_(groups), post_(std::move(post)), emit_(std::move(emit)) {}
+
+void ReplicaHealth::poll(Instant now) {
+  const std::lock_guard lock(mutex_);
+  if (!is_surveying_ && now >= round_due_) {
+    is_surveying_ = true;
+    round_due_ = now + round_period;
+    post_({request_id, {replication::SurveyGroup{GroupId{0}}}});
+  }
+}
+
+void ReplicaHealth::add(const replication::ClusterSurvey& survey) {
+  constexpr std::size_t findings_max = 16;
+  const auto group = replication::health_of(survey);
+  current_.with_quorum += group.has_quorum() ? 1U : 0U;
+  current_.may_fail =
+      current_.surveyed == 0 ? group.may_fail() : std::min(current_.may_fail, group.may_fail());
+  for (const auto& member : group.each) {
+    current_.lag = std::max(current_.lag, member.lag.value_or(0));
+  }
+  if (current_.findings.size() < findings_max) {
+    current_.findings.insert(group.findings.begin(), group.findings.end());
+  }
+  if (group.leader != nullptr) {
+    const auto& leader = group.leader->node;
+    const auto before = std::exchange(leaders_[current_.surveyed], leader);
+    current_.new_leaders += !before.is_zero() && before != leader ? 1U : 0U;
+    current_.led_here += leader == survey.self ? 1U : 0U;
+    const bool is_lost = std::any_of(group.each.begin(), group.each.end(), [&](const auto& each) {
+      return each.report->node == before && !each.lives;
+    });
+    current_.taken_over += leader == survey.self && before != leader && is_lost ? 1U : 0U;
+  }
+}
+
+void ReplicaHealth::take(const replication::OperatorAnswer& answer) {
+  const std::lock_guard lock(mutex_);
+  if (const auto* survey = std::get_if<replication::ClusterSurvey>(&answer.what)) {
+    add(*survey);
+  }
+  if (++current_.surveyed < groups_) {
+    post_({request_id, {replication::SurveyGroup{GroupId{current_.surveyed}}}});
+    return;
+  }
+  finished_ = std::exchange(current_, Round());
+  is_surveying_ = false;
+  had_quorum_ = had_quorum_ || finished_.with_quorum == groups_;
+  leader_changes_ += finished_.new_leaders;
+  if (emit_ && finished_.taken_over > 0) {
+    emit_({"failover", {{"kind", "leader"}, {"count", std::int64_t{finished_.taken_over}}}});
+  }
+  if (finished_.new_leaders > 0) {
+    logs::info("raft.leader_changed", "groups have a new leader; `hearth cluster status` names it",
+               {{"groups", std::to_string(finished_.new_leaders)},
+                {"led_here", std::to_string(finished_.led_here)}});
+  }
+}
+
+HealthChecks ReplicaHealth::checks() const {
+  const std::lock_guard lock(mutex_);
+  if (finished_.surveyed == 0) {
+    return {};
+  }
+  HealthCheck quorum{"quorum", {}, had_quorum_};
+  if (finished_.with_quorum < groups_) {
+    quorum.problems.push_back(
+        fmt::format("{} of {} groups have no quorum, so their accounts cannot change or start to "
+                    "play: start the directories that are down, which `hearth cluster check` names",
+                    groups_ - finished_.with_quorum, groups_));
+  }
+  return {quorum, {"replicas", {finished_.findings.begin(), finished_.findings.end()}}};
+}
+
+void ReplicaHealth::publish(Metrics& metrics) const {
+  const std::lock_guard lock(mutex_);
+  publish_gauge(metrics, "hearth_raft_groups", "Raft groups of the cluster.", groups_);
+  publish_gauge(metrics, "hearth_raft_groups_with_quorum", "Groups with a leader and a majority.",
+                finished_.with_quorum);
+  publish_gauge(metrics, "hearth_raft_groups_led", "Groups that this directory leads.",
+                finished_.led_here);
+  publish_gauge(metrics, "hearth_raft_failure_tolerance",
+                "Voters that may still fail in the weakest group.", finished_.may_fail);
+  publish_gauge(metrics, "hearth_raft_lag_entries",
+                "Log entries that the slowest member is behind.", finished_.lag);
+  metrics.describe("hearth_raft_leader_changes_total", "Changes of leader seen between surveys.");
+  metrics.set_counter("hearth_raft_leader_changes_total", {}, static_cast<double>(leader_changes_));
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,67 @@
+#pragma once
+
+#include "actors/replication/operator_desk.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <map>
+#include <mutex>
+#include <set>
+#include <string>
+
+namespace hearth::cli {
+
+/// ReplicaHealth surveys all Raft groups in rounds, as `hearth cluster status` does, and reports
+/// their quorum, leaders and lag.
+///
+/// A missing quorum fails readiness only after the process has seen one. Otherwise a script that
+/// starts the directories one after the other would wait for the first forever.
+class ReplicaHealth final : public HealthSource {
+ public:
+  /// Replies with this id go to `take`. The operator's socket counts its own up from 1.
+  static constexpr std::uint64_t request_id = std::numeric_limits<std::uint64_t>::max();
+  static constexpr Millis round_period{2000};
+
+  /// Hands a request to the replicas, which answer later.
+  using Post = std::function<void(replication::OperatorRequest)>;
+  /// Gets a `failover` event when this directory has taken groups over from one that is lost.
+  using Emit = std::function<void(TelemetryEvent)>;
+  ReplicaHealth(std::uint32_t groups, Post post, Emit emit = {});
+
+  /// Takes the survey of one group, and asks for the next. Any thread.
+  void take(const replication::OperatorAnswer& answer);
+
+  [[nodiscard]] HealthChecks checks() const override;
+  void publish(Metrics& metrics) const override;
+  void poll(Instant now) override;
+
+ private:
+  struct Round {
+    std::uint32_t surveyed = 0;
+    std::uint32_t with_quorum = 0;
+    std::uint32_t led_here = 0;
+    std::uint32_t new_leaders = 0;
+    std::uint32_t taken_over = 0;
+    std::size_t may_fail = 0;  ///< Voters, in the weakest group.
+    std::uint64_t lag = 0;     ///< Entries, of the member that is furthest behind.
+    std::set<std::string> findings;
+  };
+
+  void add(const replication::ClusterSurvey& survey);
+
+  std::uint32_t groups_;
+  Post post_;
+  Emit emit_;
+  mutable std::mutex mutex_;
+  Round current_;
+  Round finished_;
+  bool is_surveying_ = false;
+  bool had_quorum_ = false;
+  Instant round_due_{};
+  std::map<std::uint32_t, NodeId> leaders_;  ///< The last one seen, by group.
+  std::uint64_t leader_changes_ = 0;
+};
+
+}  // namespace hearth::cli

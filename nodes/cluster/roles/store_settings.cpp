@@ -1,0 +1,80 @@
+#include "nodes/cluster/roles/store_settings.hpp"
+
+#include "messages/base/text.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/store/open_store.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+
+#include <memory>
+#include <system_error>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+constexpr const char* store_settings_file = "store.toml";
+
+Result<std::shared_ptr<store::ObjectStore>> open_configured_store(
+    const Settings& settings, const std::filesystem::path& data) {
+  const auto location = settings.text("store.location");
+  auto opened = store::open_store(location.empty() ? (data / "store").string() : location);
+  return opened ? std::move(opened)
+                : setting_error(settings, "store.location", opened.error().detail);
+}
+
+}  // namespace
+
+Setting store_setting() {
+  return {"store",
+          "location",
+          "store",
+          false,
+          {""},
+          "Folder or s3://BUCKET/PREFIX for avatars, packages and events; default: `store` in its "
+          "data folder"};
+}
+
+Result<NodeOptions> server_node_options(const Settings& settings) {
+  auto options = node_options(settings);
+  auto opened = options ? open_configured_store(settings, options.value().data) : options.error();
+  if (!opened) {
+    return opened.error();
+  }
+  options.value().store = std::move(opened.value());
+  return options;
+}
+
+Result<std::string> shared_store_location(const std::filesystem::path& data,
+                                          const std::string& flag) {
+  ConfigSources sources{{data / store_settings_file}, {}, {}, {}};
+  if (const auto variable = process_variable("HEARTH_STORE__LOCATION"); !variable.empty()) {
+    sources.environment.push_back("HEARTH_STORE__LOCATION=" + variable);
+  }
+  if (!flag.empty()) {
+    sources.flags["store.location"] = {flag};
+  }
+  if (!is_there(sources.files.front())) {
+    sources.files.clear();
+  }
+  const auto settings = load_settings({store_setting()}, sources);
+  const auto opened = settings ? open_configured_store(settings.value(), data) : settings.error();
+  return opened ? Result<std::string>(opened.value()->location()) : opened.error();
+}
+
+Result<void> remember_store(const std::filesystem::path& data, const std::string& location) {
+  const auto file = data / store_settings_file;
+  std::error_code error;
+  if (std::filesystem::weakly_canonical(location, error) ==
+      std::filesystem::weakly_canonical(data / "store", error)) {
+    std::filesystem::remove(file, error);
+    return error ? file_error(error.value(), file, "cannot remove") : Result<void>();
+  }
+  if (!is_utf8(location)) {
+    return Error{ErrorCode::value_invalid, "--store: the path is not UTF-8: choose another folder"};
+  }
+  // A JSON string is also a TOML string.
+  return write_file(file, "[store]\nlocation = " + json_text(location) + "\n", 0644);
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,136 @@
+#include "actors/roles/roles.hpp"
+#include "nodes/cluster/events/event_dump.hpp"
+#include "nodes/cluster/events/stream_events.hpp"
+#include "nodes/cluster/fleet/member.hpp"
+#include "nodes/cluster/relay/splice_engine.hpp"
+#include "nodes/cluster/roles/roles.hpp"
+#include "nodes/common/link/socket.hpp"
+#include "nodes/common/process/drain_socket.hpp"
+#include "nodes/common/process/node_process.hpp"
+#include "nodes/common/support/descriptors.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace hearth::cli {
+
+namespace {
+
+void show(Metrics& metrics, const SpliceCounters& counters) {
+  metrics.set_gauge("hearth_splice_active", {}, static_cast<double>(counters.pairs.load()));
+  metrics.set_counter("hearth_splice_bytes_total", {{"direction", "to_client"}},
+                      static_cast<double>(counters.bytes_to_clients.load()));
+  metrics.set_counter("hearth_splice_bytes_total", {{"direction", "to_home"}},
+                      static_cast<double>(counters.bytes_to_homes.load()));
+  metrics.set_counter("hearth_splice_copied_bytes_total", {},
+                      static_cast<double>(counters.bytes_copied.load()));
+  metrics.set_counter("hearth_splice_throttled_seconds_total", {{"limit", "bandwidth"}},
+                      static_cast<double>(counters.throttled_by_capacity_ns.load()) / 1e9);
+  metrics.set_counter("hearth_splice_throttled_seconds_total", {{"limit", "account_bandwidth"}},
+                      static_cast<double>(counters.throttled_by_account_ns.load()) / 1e9);
+  metrics.set_counter("hearth_link_rejected_total", {{"reason", "data_preface"}},
+                      static_cast<double>(counters.rejected.load()));
+  metrics.set_gauge("hearth_parked_connections", {}, static_cast<double>(counters.parked.load()));
+  metrics.set_gauge("hearth_data_connections", {},
+                    static_cast<double>(counters.connections.load()));
+  metrics.set_gauge("hearth_data_connections_unproven", {},
+                    static_cast<double>(counters.unproven.load()));
+}
+
+/// The link has half of the descriptors: homes leave some of that to clients, so that one that
+/// finds no room is told so, and goes elsewhere.
+relay::RelayLimits fitting_limits(std::size_t descriptors) {
+  relay::RelayLimits limits;
+  limits.homes = std::min(limits.homes, descriptors / 8 * 3);
+  limits.streams = std::min(limits.streams, fitting({}, descriptors).limits.connections / 2);
+  limits.browsers.strangers = std::min(limits.browsers.strangers, limits.streams / 2);
+  return limits;
+}
+
+Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listeners,
+                                                   const relay::ShareLimits& shares,
+                                                   ActorInput<relay::RelayMachine>& input,
+                                                   events::StreamEvents& streams) {
+  auto options = fitting({}, descriptor_limit());
+  options.shares = shares;
+  options.on_join = [&streams](relay::ConnectionId client) {
+    streams.joined(client, std::chrono::steady_clock::now());
+  };
+  return SpliceEngine::start(std::move(listeners), options,
+                             [&input, &streams](relay::RelayExternal event) {
+                               streams.see(event, std::chrono::steady_clock::now());
+                               input.post(std::move(event));
+                             });
+}
+
+Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& member) {
+  auto opened =
+      NodeProcess::open(member.node(), Role::super_peer, "super-peer", options.listen, member);
+  if (!opened) {
+    return opened.error();
+  }
+  auto& process = *opened.value();
+  auto listeners = listen_on_all(options.data_listen);
+  const auto opened_dump =
+      listeners ? EventDump::open(process, options.node, "super-peer") : listeners.error();
+  if (!opened_dump) {
+    return opened_dump.error();
+  }
+  auto& dump = *opened_dump.value();
+  events::StreamEvents streams([&dump](TelemetryEvent event) { dump.emit(std::move(event)); },
+                               [&dump](TelemetryEvent event) { dump.tally(std::move(event)); });
+  ActorInput<relay::RelayMachine> input;
+  auto engine = start_engine(std::move(listeners.value().sockets), options.shares, input, streams);
+  if (!engine) {
+    return engine.error();
+  }
+  process.metrics().set_gauge("hearth_splice_bandwidth_bytes_per_second", {},
+                              static_cast<double>(options.shares.capacity));
+  process.metrics().observe(
+      [&counters = engine.value()->counters()](Metrics& metrics) { show(metrics, counters); });
+  auto orders =
+      DrainSocket::serve(process.data(), [&input](relay::DrainAsked asked) { input.post(asked); });
+  if (!orders) {
+    return orders.error();
+  }
+  member.attach(process);
+  const auto command = [&splice = *engine.value(), &desk = *orders.value(), &dump,
+                        &streams](relay::RelayCommand order) {
+    if (const auto* shown = std::get_if<relay::DrainShown>(&order)) {
+      if (shown->draining && shown->counts.streams == 0) {
+        dump.begin_flush();
+      }
+      desk.answer(*shown);
+    } else {
+      streams.see(order);
+      splice.order(std::move(order));
+    }
+  };
+  auto started = process.start(
+      {super_peer_actor(process.membership(), process.clock(), {command, input.spawned()},
+                        fitting_limits(descriptor_limit())),
+       dump.actor()});
+  if (started) {
+    started = process.serve(listeners.value().bound);
+  }
+  member.detach();
+  engine.value()->stop();
+  dump.finish(started);
+  process.stop();
+  process.metrics().stop_observing();
+  return started;
+}
+
+}  // namespace
+
+Result<void> run_super_peer(const SuperPeerOptions& options, StopSignals& stop) {
+  FleetMember member(options.node, options.member, Role::super_peer, stop);
+  if (const auto joined = member.join(); !joined || !joined.value()) {
+    return joined ? Result<void>() : joined.error();
+  }
+  auto served = serve_super_peer(options, member);
+  member.leave();
+  return served;
+}
+
+}  // namespace hearth::cli

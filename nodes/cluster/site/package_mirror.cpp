@@ -1,0 +1,135 @@
+#include "nodes/cluster/site/package_mirror.hpp"
+
+#include "nodes/common/store/sha256.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <fmt/format.h>
+#include <set>
+#include <utility>
+
+namespace hearth::site {
+namespace {
+
+std::string text_in(const Bytes& bytes) {
+  return {bytes.begin(), bytes.end()};
+}
+
+std::string key_of(const std::string& path) {
+  return std::string(apt_prefix) + path;
+}
+
+}  // namespace
+
+PackageMirror::PackageMirror(std::shared_ptr<store::ObjectStore> store,
+                             std::filesystem::path folder)
+    : store_(std::move(store)),
+      folder_(std::move(folder)),
+      served_(std::make_shared<Repository>()) {}
+
+Result<void> PackageMirror::refresh(const store::Call& call) {
+  if (roots_.release.empty()) {
+    const auto release = read_file(folder_ / signed_release_file, index_bytes_max);
+    const auto key = read_file(folder_ / public_key_file, index_bytes_max);
+    if (release && key && adopt({release.value(), key.value()}, call)) {
+      return {};
+    }
+  }
+  const auto release = store_->get(key_of(signed_release_file), index_bytes_max, call);
+  if (!release && release.error().code == ErrorCode::not_found && roots_.release.empty()) {
+    return {};
+  }
+  const auto key =
+      release ? store_->get(key_of(public_key_file), index_bytes_max, call) : release.error();
+  if (!key) {
+    return key.error();
+  }
+  const Roots roots{release.value(), key.value()};
+  return roots == roots_ ? Result<void>() : adopt(roots, call);
+}
+
+Result<void> PackageMirror::adopt(const Roots& roots, const store::Call& call) {
+  auto done = make_folder(folder_);
+  auto copied = done ? copy(roots, call) : done.error();
+  done = copied ? write_file(folder_ / public_key_file, roots.key, 0644) : copied.error();
+  done = done ? write_file(folder_ / signed_release_file, roots.release, 0644) : done;
+  if (!done) {
+    return done;
+  }
+  // A client that has just read the previous index still finds what that names.
+  auto previous = std::exchange(newest_files_, copied.value().files);
+  copied.value().files.merge(previous);
+  served_ = std::make_shared<Repository>(std::move(copied.value()));
+  roots_ = roots;
+  remove_unused();
+  return {};
+}
+
+Result<Repository> PackageMirror::copy(const Roots& roots, const store::Call& call) const {
+  Repository repository{folder_, {}, {}};
+  const auto indexes = parse_release(text_in(roots.release));
+  if (!indexes) {
+    return indexes.error();
+  }
+  for (const auto& index : indexes.value()) {
+    const auto bytes = fetch(index.by_hash(), index, call);
+    auto packages = !bytes ? bytes.error()
+                           : parse_packages(index.path == "Packages" ? text_in(bytes.value()) : "");
+    if (!packages) {
+      return packages.error();
+    }
+    repository.packages.insert(repository.packages.end(), packages.value().begin(),
+                               packages.value().end());
+    repository.files[index.path] = repository.files[index.by_hash()] = index;
+  }
+  for (const auto& package : repository.packages) {
+    if (const auto bytes = fetch(package.file.path, package.file, call); !bytes) {
+      return bytes.error();
+    }
+    repository.files[package.file.path] = package.file;
+  }
+  for (const auto& [path, bytes] :
+       {std::pair(signed_release_file, &roots.release), std::pair(public_key_file, &roots.key)}) {
+    const IndexedFile file{path, bytes->size(), store::sha256_hex(*bytes)};
+    if (const auto written = write_file(folder_ / file.sha256, *bytes, 0644); !written) {
+      return written.error();
+    }
+    repository.files[path] = file;
+  }
+  return repository;
+}
+
+Result<Bytes> PackageMirror::fetch(const std::string& path, const IndexedFile& file,
+                                   const store::Call& call) const {
+  const auto is_right = [&file](const Result<Bytes>& bytes) {
+    return bytes && bytes.value().size() == file.bytes &&
+           store::sha256_hex(bytes.value()) == file.sha256;
+  };
+  auto bytes = read_file(folder_ / file.sha256, file.bytes);
+  if (is_right(bytes)) {
+    return bytes;
+  }
+  bytes = store_->get(key_of(path), file.bytes, call);
+  if (bytes && !is_right(bytes)) {
+    return Error{ErrorCode::object_damaged,
+                 fmt::format("{} does not match the repository's index", key_of(path))};
+  }
+  const auto written =
+      bytes ? write_file(folder_ / file.sha256, bytes.value(), 0644) : bytes.error();
+  return written ? std::move(bytes) : written.error();
+}
+
+void PackageMirror::remove_unused() const {
+  std::set<std::string> used{signed_release_file, public_key_file};
+  for (const auto& [path, file] : served_->files) {
+    used.insert(file.sha256);
+  }
+  std::error_code error;
+  for (std::filesystem::directory_iterator entry(folder_, error), end; !error && entry != end;
+       entry.increment(error)) {
+    if (std::error_code ignored; !used.contains(entry->path().filename().string())) {
+      std::filesystem::remove(entry->path(), ignored);
+    }
+  }
+}
+
+}  // namespace hearth::site

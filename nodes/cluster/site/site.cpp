@@ -1,0 +1,173 @@
+#include "nodes/cluster/site/site.hpp"
+
+#include "nodes/cluster/site/site_routes.hpp"
+#include "nodes/common/http/public_server.hpp"
+#include "nodes/common/support/text_file.hpp"
+
+#include <condition_variable>
+#include <fmt/format.h>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+namespace hearth::site {
+namespace {
+
+constexpr Millis refresh_interval{5000};
+constexpr Millis download_timeout{120'000};
+constexpr std::size_t pem_bytes_max = 256U << 10U;
+
+using Certificate = std::shared_ptr<const http::TlsCertificate>;
+
+}  // namespace
+
+class Site::Impl {
+ public:
+  explicit Impl(SiteOptions options)
+      : options_(std::move(options)), mirror_(options_.store, options_.mirror) {
+    view_.service = options_.service;
+    view_.has_tls = !options_.certificate.empty();
+    view_.repository = mirror_.repository();
+  }
+  Impl(const Impl&) = delete;
+  Impl& operator=(const Impl&) = delete;
+  ~Impl() {
+    follower_ = {};
+    loop_.stop();
+  }
+
+  Result<void> start() {
+    const auto certificate = view_.has_tls ? changed_certificate() : Certificate();
+    auto port = certificate ? listen(plain_, nullptr) : certificate.error();
+    ports_.plain = port ? port.value() : 0;
+    if (port && view_.has_tls) {
+      port = listen(secure_, certificate.value());
+      ports_.tls = port ? port.value() : 0;
+    }
+    if (!port) {
+      return port.error();
+    }
+    loop_.start();
+    follower_ = std::jthread([this](const std::stop_token& stop) { follow(stop); });
+    return {};
+  }
+
+  [[nodiscard]] edge::SitePorts ports() const { return ports_; }
+
+  void show(Regions regions) {
+    loop_.post([this, shown = std::move(regions)] { view_.regions = shown; });
+  }
+
+  [[nodiscard]] std::vector<std::string> problems() const {
+    const std::lock_guard lock(mutex_);
+    return problems_;
+  }
+
+ private:
+  Result<std::uint16_t> listen(std::unique_ptr<http::PublicServer>& server,
+                               Certificate certificate) {
+    http::PublicServerOptions options;
+    // The edge is the only peer, and has limited each source already.
+    options.site = {
+        .url = {}, .proxies = {AddressRange::parse("127.0.0.1").value()}, .is_open_to_all = true};
+    options.limits.stall_deadline = Millis{60'000};
+    options.handler = [this, is_tls = certificate != nullptr](const http::ExchangePtr& exchange) {
+      view_.is_ready = options_.is_ready();
+      answer(exchange, view_, is_tls);
+    };
+    options.certificate = std::move(certificate);
+    server = std::make_unique<http::PublicServer>(loop_, std::move(options));
+    return server->listen("127.0.0.1", 0);
+  }
+
+  /// Null if the files have the text that was taken last.
+  Result<Certificate> changed_certificate() {
+    const auto chain = read_text_file(options_.certificate, pem_bytes_max);
+    const auto key = !chain                 ? chain
+                     : options_.key.empty() ? std::string()
+                                            : read_text_file(options_.key, pem_bytes_max);
+    if (!key) {
+      return key.error();
+    }
+    const auto pem = chain.value() + "\n" + key.value();
+    auto parsed = pem == pem_ ? Certificate() : http::TlsCertificate::parse(pem);
+    if (!parsed) {
+      return Error{parsed.error().code,
+                   fmt::format("{}: {}", options_.certificate.string(), parsed.error().detail)};
+    }
+    if (parsed.value() && !parsed.value()->covers(options_.service.domain)) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("{} is not a certificate for {}", options_.certificate.string(),
+                               options_.service.domain)};
+    }
+    pem_ = pem;
+    return parsed;
+  }
+
+  std::vector<std::string> refresh(const std::stop_token& stop) {
+    std::vector<std::string> found;
+    if (const auto copied = mirror_.refresh({download_timeout, stop}); !copied) {
+      found.push_back(fmt::format(
+          "the packages cannot be copied from the store, so the last copy is served ({}): check "
+          "the store, and run `hearth release publish` again if an object is missing or damaged",
+          copied.error().detail));
+    }
+    loop_.post([this, repository = mirror_.repository()] { view_.repository = repository; });
+    const auto certificate = secure_ ? changed_certificate() : Certificate();
+    if (!certificate) {
+      found.push_back(fmt::format("the site keeps its last certificate ({}): replace the files",
+                                  certificate.error().detail));
+    } else if (certificate.value()) {
+      loop_.post([this, renewed = certificate.value()] { secure_->replace_certificate(renewed); });
+    }
+    return found;
+  }
+
+  void follow(const std::stop_token& stop) {
+    while (!stop.stop_requested()) {
+      auto found = refresh(stop);
+      std::unique_lock lock(mutex_);
+      problems_ = std::move(found);
+      wake_.wait_for(lock, stop, refresh_interval, [] { return false; });
+    }
+  }
+
+  SiteOptions options_;
+  PackageMirror mirror_;
+  std::string pem_;
+  http::EventLoop loop_;
+  SiteView view_;  ///< Belongs to the loop's thread.
+  std::unique_ptr<http::PublicServer> plain_;
+  std::unique_ptr<http::PublicServer> secure_;
+  edge::SitePorts ports_;
+  mutable std::mutex mutex_;
+  std::condition_variable_any wake_;
+  std::vector<std::string> problems_;
+  std::jthread follower_;
+};
+
+Site::Site(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+
+Site::~Site() = default;
+
+Result<std::unique_ptr<Site>> Site::start(SiteOptions options) {
+  auto impl = std::make_unique<Impl>(std::move(options));
+  if (auto started = impl->start(); !started) {
+    return started.error();
+  }
+  return std::unique_ptr<Site>(new Site(std::move(impl)));
+}
+
+edge::SitePorts Site::ports() const {
+  return impl_->ports();
+}
+
+void Site::show(Regions regions) {
+  impl_->show(std::move(regions));
+}
+
+std::vector<std::string> Site::problems() const {
+  return impl_->problems();
+}
+
+}  // namespace hearth::site

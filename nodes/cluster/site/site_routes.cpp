@@ -1,0 +1,95 @@
+#include "nodes/cluster/site/site_routes.hpp"
+
+#include "nodes/cluster/site/file_download.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/public_url.hpp"
+#include "nodes/common/http/text.hpp"
+#include "nodes/common/http/uri.hpp"
+
+#include <utility>
+
+namespace hearth::site {
+namespace {
+
+http::Response site_response(unsigned status, const char* type, std::string body) {
+  http::Response response{status, {}, std::move(body)};
+  response.fields.set("Content-Type", std::string(type) + "; charset=utf-8");
+  response.fields.set("Cache-Control", "no-store");
+  response.fields.set("X-Content-Type-Options", "nosniff");
+  response.fields.set("Content-Security-Policy",
+                      "default-src 'none'; style-src 'unsafe-inline'; img-src data:; "
+                      "frame-ancestors 'none'");
+  return response;
+}
+
+http::Response health_of(const http::Request& request, const SiteView& view) {
+  const auto query = http::Query::parse(request.query);
+  const auto name = query ? query->find("region") : std::nullopt;
+  if (!view.is_ready) {
+    return site_response(503, "text/plain", "This edge is not ready.\n");
+  }
+  if (name && (!view.regions.contains(*name) || view.regions.at(*name).super_peers_open == 0)) {
+    return site_response(503, "text/plain", "That region has no super-peer that takes homes.\n");
+  }
+  return site_response(200, "text/plain", "ok\n");
+}
+
+/// apt asks a flat repository for "/apt/./InRelease".
+const IndexedFile* download_at(std::string_view path, const Repository& repository) {
+  constexpr std::string_view root = "/apt/";
+  if (!path.starts_with(root)) {
+    return nullptr;
+  }
+  path.remove_prefix(root.size());
+  path.remove_prefix(path.starts_with("./") ? 2 : 0);
+  const auto found = repository.files.find(http::percent_decoded(path).value_or(""));
+  return found == repository.files.end() ? nullptr : &found->second;
+}
+
+http::Response page_for(const http::Request& request, const SiteView& view, bool came_by_tls) {
+  const auto& [domain, port] = view.service;
+  const auto authority = http::lower_case(request.host);
+  const auto host = authority.substr(0, authority.rfind(':'));
+  const bool is_own = host == domain || host == "www." + domain;
+  const auto secure = http::PublicUrl{domain, port}.text();
+  if (request.path == "/healthz") {
+    return health_of(request, view);
+  }
+  if (!is_own && host.ends_with("." + domain)) {
+    return site_response(400, "text/plain",
+                         "Homes speak HTTPS. Begin the address with https://.\n");
+  }
+  if (request.path == "/status.json") {
+    return site_response(200, "application/json", status_json(view.regions));
+  }
+  if (request.path != "/") {
+    return http::problem(404, "not_found", "There is no such page or package.");
+  }
+  if (is_own && view.has_tls && !came_by_tls) {
+    auto moved = site_response(307, "text/plain", secure + "/\n");
+    moved.fields.set("Location", secure + "/");
+    return moved;
+  }
+  const bool is_safe =
+      authority.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-:[]") == std::string::npos;
+  const auto origin = view.has_tls ? secure : "http://" + (is_safe ? authority : domain);
+  return site_response(200, "text/html",
+                       site_page(origin, view.regions, view.repository->packages));
+}
+
+}  // namespace
+
+void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_by_tls) {
+  const auto& request = exchange->request();
+  if (request.method != "GET" && request.method != "HEAD") {
+    auto refusal = http::problem(405, "method_not_allowed", "This site can only be read.");
+    refusal.fields.set("Allow", "GET, HEAD");
+    exchange->respond(std::move(refusal));
+  } else if (const auto* file = download_at(request.path, *view.repository)) {
+    send_download(exchange, *view.repository, *file);
+  } else {
+    exchange->respond(page_for(request, view, came_by_tls));
+  }
+}
+
+}  // namespace hearth::site

@@ -1,0 +1,68 @@
+#include "nodes/common/account/joined_cluster.hpp"
+
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <fmt/format.h>
+
+namespace hearth::cli::account {
+
+Result<void> check_same_cluster(const Invitation& invitation,
+                                const std::filesystem::path& cluster_file,
+                                const std::filesystem::path& folder) {
+  const auto known = load_cluster(cluster_file);
+  if (!known || fingerprint_of(known.value().roots) == invitation.roots) {
+    return known ? Result<void>() : known.error();
+  }
+  return Error{ErrorCode::wrong_role,
+               fmt::format("{} belongs to the cluster {}, and the invitation is for another one: "
+                           "move that folder aside, or use another folder",
+                           folder.string(), known.value().name)};
+}
+
+Result<void> join_cluster(const Invitation& invitation, const std::filesystem::path& folder,
+                          const std::stop_token& stop) {
+  const auto cluster_file = folder / "cluster.toml";
+  if (is_there(cluster_file)) {
+    const auto same = check_same_cluster(invitation, cluster_file, folder);
+    return same ? save_invitation(folder, invitation) : same;
+  }
+  const auto fetched = fetch_cluster(invitation, stop);
+  if (!fetched) {
+    return fetched.error();
+  }
+  const auto& [cluster, nodes] = fetched.value();
+  auto done = follow_node_list(folder, cluster, nodes.list);
+  done = done ? write_file(folder / "node_list", nodes.bytes, 0644) : done;
+  done = done ? save_invitation(folder, invitation) : done;
+  return done ? save_cluster(cluster_file, cluster) : done;  // Last: it says that all is there.
+}
+
+void forget_cluster(const std::filesystem::path& folder) {
+  for (const auto* file :
+       {"cluster.toml", "invitation", "node_list", "node_list_followed", "node_list_newest"}) {
+    std::error_code ignored;
+    std::filesystem::remove(folder / file, ignored);
+  }
+}
+
+Result<Signature> sign_up_proof(const seal::NodeList& nodes, const std::filesystem::path& folder,
+                                const NodeId& device) {
+  if (nodes.sign_up_key.is_zero()) {
+    return Signature{};
+  }
+  const auto invitation = load_invitation(folder);
+  if (!invitation) {
+    return Error{ErrorCode::not_allowed,
+                 "this server creates accounts only by invitation: ask its owner for one, and give "
+                 "it with --join"};
+  }
+  if (seal::sign_up_key_of(invitation.value().secret) != nodes.sign_up_key) {
+    return Error{ErrorCode::not_allowed,
+                 "this invitation was replaced or is mistyped, so it cannot create an account: ask "
+                 "the server's owner for the current one, and give it with --join"};
+  }
+  return seal::prove_sign_up(invitation.value().secret, device);
+}
+
+}  // namespace hearth::cli::account

@@ -1,0 +1,59 @@
+#include "nodes/common/http/http2_stream.hpp"
+
+#include "nodes/common/http/head_lint.hpp"
+#include "nodes/common/http/text.hpp"
+
+#include <utility>
+
+namespace hearth::http {
+
+void Http2Request::add_field(std::string_view name, std::string_view value) {
+  constexpr std::size_t field_overhead_bytes = 32;  // RFC 9113 6.5.2
+  const auto size = name.size() + value.size() + field_overhead_bytes;
+  if (refusal_ || size > head_bytes_left_) {
+    refusal_ = Refusal{431, "head_too_large", "The request's head is too large."};
+    return;
+  }
+  head_bytes_left_ -= size;
+  if (name == ":method") {
+    request_.method = value;
+  } else if (name == ":path") {
+    target_ = value;
+  } else if (name == ":authority") {
+    authority_ = value;
+  } else if (name == "cookie") {
+    cookies_.append(cookies_.empty() ? "" : "; ").append(value);  // RFC 9113 8.2.3
+  } else if (!name.starts_with(':')) {
+    request_.fields.add(name, std::string(value));
+  }
+}
+
+void Http2Request::add_body(std::string_view bytes) {
+  if (!refusal_ && request_.body.size() + bytes.size() > body_bytes_max_) {
+    refusal_ = Refusal{413, "body_too_large", "The request's body is too large."};
+  }
+  request_.body.append(refusal_ ? std::string_view() : bytes);
+}
+
+ReadOutcome Http2Request::take() {
+  auto request = std::exchange(request_, {});
+  if (refusal_) {
+    return *refusal_;
+  }
+  if (!authority_.empty()) {
+    if (lower_case(request.fields.find("host").value_or(authority_)) != lower_case(authority_)) {
+      return Refusal{400, "request_malformed", ":authority and Host name different hosts."};
+    }
+    request.fields.set("host", authority_);
+  }
+  if (!cookies_.empty()) {
+    request.fields.add("cookie", std::move(cookies_));
+  }
+  // Only CONNECT has no path, and `split_target` refuses it.
+  if (auto refusal = split_target(target_.empty() ? "*" : target_, request)) {
+    return *refusal;
+  }
+  return request;
+}
+
+}  // namespace hearth::http

@@ -1,0 +1,81 @@
+#include "nodes/common/http/public_site.hpp"
+
+#include "nodes/common/http/text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+
+namespace hearth::http {
+
+namespace {
+
+/// An entry of X-Forwarded-For. Some proxies append the client's port.
+std::optional<AddressRange> forwarded_address(std::string_view entry) {
+  if (entry.find('/') != std::string_view::npos) {
+    return std::nullopt;
+  }
+  const auto whole = AddressRange::parse(entry);
+  return whole ? whole : AddressRange::parse(entry.substr(0, entry.rfind(':')));
+}
+
+/// Each proxy appends its peer, so only entries right of the first unknown address can be trusted.
+std::string client_of(const PublicSite& site, const Request& request) {
+  const auto field = request.fields.find("x-forwarded-for").value_or("");
+  auto entries = list_elements(field);
+  auto client = request.peer;
+  for (; !entries.empty() && site.is_proxy(client); entries.pop_back()) {
+    const auto address = forwarded_address(entries.back());
+    if (!address) {
+      break;
+    }
+    client = address->address();
+  }
+  return client;
+}
+
+/// Proxies drop the port from Host, or by default name the address that they connect to. Neither
+/// is a name that another site could point at this server.
+bool is_written_by_proxy(const PublicSite& site, const PublicUrl& asked) {
+  return asked.host == site.url.host || asked.host == "localhost" ||
+         AddressRange::parse(asked.host).has_value();
+}
+
+}  // namespace
+
+std::optional<Refusal> PublicSite::admit(Request& request) const {
+  const auto asked = PublicUrl::parse(request.host);
+  if (!asked || request.host.find_first_of("/#") != std::string::npos) {
+    return Refusal{400, "request_malformed", "Host is no host."};
+  }
+  if (is_open_to_all) {
+    return std::nullopt;
+  }
+  if (asked.value() != url &&
+      !(is_proxy(request.peer) && is_written_by_proxy(*this, asked.value()))) {
+    return Refusal{421, "host_not_served",
+                   fmt::format("This host is not served here. Use {}. A reverse proxy must pass "
+                               "on the browser's Host header.",
+                               url.text())};
+  }
+  const auto origin = request.fields.find("origin");
+  const bool is_open = !cross_origin_path.empty() && request.path.starts_with(cross_origin_path);
+  if (origin && !is_open && lower_case(*origin) != url.text()) {
+    return Refusal{403, "origin_not_allowed", "Pages of other sites may not use this."};
+  }
+  request.host = url.authority();
+  request.peer = client_of(*this, request);
+  request.is_secure = true;
+  return std::nullopt;
+}
+
+bool PublicSite::is_proxy(std::string_view address) const {
+  const auto parsed = proxies.empty() ? std::nullopt : AddressRange::parse(address);
+  return parsed && std::any_of(proxies.begin(), proxies.end(),
+                               [&parsed](const auto& proxy) { return proxy.contains(*parsed); });
+}
+
+void PublicSite::finish(Response& response) {
+  response.fields.set("strict-transport-security", "max-age=31536000");
+}
+
+}  // namespace hearth::http

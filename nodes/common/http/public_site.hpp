@@ -1,0 +1,29 @@
+#pragma once
+
+#include "messages/base/address_range.hpp"
+#include "nodes/common/http/public_url.hpp"
+#include "nodes/common/http/request_reader.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::http {
+
+/// PublicSite checks the requests of a server that faces the internet against its public URL.
+struct PublicSite {
+  PublicUrl url;
+  std::vector<AddressRange> proxies = {};  ///< Their X-Forwarded-For is believed.
+  /// Below this path no cookie counts, so pages of other origins may call it. Empty: nowhere.
+  std::string cross_origin_path = {};
+  /// It has no credentials and no secrets, so it serves every host and origin.
+  bool is_open_to_all = false;
+
+  /// Returns why `request` is not served. Otherwise it sets its `host`, `peer` and `is_secure`.
+  [[nodiscard]] std::optional<Refusal> admit(Request& request) const;
+  [[nodiscard]] bool is_proxy(std::string_view address) const;
+  /// Adds the fields that every response of the site has.
+  static void finish(Response& response);
+};
+
+}  // namespace hearth::http

@@ -1,0 +1,41 @@
+#pragma once
+// Downloads of the node list from a control port, for machines that have no link to carry it:
+// those that join, commands, and nodes whose list names no server that still exists.
+
+#include "nodes/common/support/cluster_file.hpp"
+#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/node_list_file.hpp"
+
+#include <filesystem>
+#include <optional>
+#include <stop_token>
+
+namespace hearth {
+
+/// A cluster as far as a download proves it: it has neither founders nor settings.
+struct FetchedCluster {
+  Cluster cluster;
+  SignedList nodes;
+};
+
+/// The name of a cluster that is known by an invitation. Every machine derives the same one.
+[[nodiscard]] std::string cluster_name_of(const RootFingerprint& roots);
+
+/// Asks the addresses of `invitation`. Blocks for at most 10 s.
+/// Errors: `unreachable`, `identity_unknown` (another cluster answers there).
+[[nodiscard]] Result<FetchedCluster> fetch_cluster(const Invitation& invitation,
+                                                   const std::stop_token& stop = {});
+
+enum class Refresh : std::uint8_t {
+  quick,     ///< Goes by the first answers, for a person who waits.
+  thorough,  ///< Hears every server out, as whoever signs the next list must.
+};
+
+/// Asks the nodes of `known`, and the addresses of the invitation in `folder` if there is one.
+/// Returns the newest of the lists, which may be `known`. Blocks for at most 2 s.
+[[nodiscard]] SignedList refresh_node_list(SignedList known, const Cluster& cluster,
+                                           const std::filesystem::path& folder,
+                                           Refresh mode = Refresh::quick,
+                                           const std::stop_token& stop = {});
+
+}  // namespace hearth

@@ -1,0 +1,42 @@
+#pragma once
+
+#include "actors/link/link_counters.hpp"
+#include "actors/runtime/compared_clock.hpp"
+#include "messages/seal/node_list.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+
+#include <atomic>
+#include <memory>
+
+namespace hearth::cli {
+
+/// LinkHealth reports what every role knows from its link: whether the node list is about to
+/// expire, which servers are connected, and whether their clocks agree with this one.
+class LinkHealth final : public HealthSource {
+ public:
+  /// `link` and `clock` outlive it.
+  LinkHealth(Role role, const link::LinkCounters& link, const ComparedClock& clock,
+             const seal::NodeList& list);
+
+  /// Takes over a newer node list.
+  void follow(const seal::NodeList& list);
+  void set_struck(bool is_struck) { is_struck_ = is_struck; }
+
+  [[nodiscard]] HealthChecks checks() const override;
+  void publish(Metrics& metrics) const override;
+  void poll(Instant now) override;
+
+ private:
+  [[nodiscard]] HealthCheck check_super_peers() const;
+  [[nodiscard]] HealthCheck check_directory() const;
+  [[nodiscard]] std::size_t connected(Role role) const;
+
+  Role role_;
+  const link::LinkCounters& link_;
+  const ComparedClock& clock_;
+  std::atomic<std::shared_ptr<const seal::NodeList>> list_;
+  std::atomic<bool> is_struck_ = false;
+  bool clock_is_off_ = false;  ///< As last logged.
+};
+
+}  // namespace hearth::cli

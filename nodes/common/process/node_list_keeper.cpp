@@ -1,0 +1,171 @@
+#include "nodes/common/process/node_list_keeper.hpp"
+
+#include "actors/link/link_self.hpp"
+#include "nodes/common/link/list_fetch.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/time_text.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace hearth::cli {
+
+NodeListKeeper::NodeListKeeper(NodeOptions options, seal::Identity self, Role role,
+                               const WallClock& clock)
+    : options_(std::move(options)),
+      self_(std::move(self)),
+      role_(role),
+      clock_(clock),
+      file_(options_.node_list) {}
+
+Result<void> NodeListKeeper::load() {
+  auto cluster = load_cluster(options_.cluster);
+  const auto configured =
+      cluster ? load_node_list(options_.node_list, cluster.value()) : cluster.error();
+  if (!configured) {
+    return configured.error();
+  }
+  cluster_ = std::move(cluster.value());
+  current_ = newest_node_list(configured.value(), options_.data, cluster_);
+  auto done = link::is_listed(role_) ? check_server() : Result<void>();
+  // Only the file's serial is followed, so that a release that knows only the file still starts.
+  done = done ? follow_node_list(options_.data, cluster_, configured.value().list) : done;
+  return done ? store_node_list(options_.data, current_) : done;
+}
+
+Result<void> NodeListKeeper::check_server() {
+  if (!check_current(options_.node_list, current_.list, clock_.now())) {
+    current_ =
+        refresh_node_list(current_, cluster_, options_.cluster.parent_path(), Refresh::thorough);
+  }
+  auto checked =
+      check_current("the newest of " + options_.node_list.string() + " and the lists received",
+                    current_.list, clock_.now());
+  checked = checked ? check_listed(current_.list) : checked;
+  checked = checked ? check_region(current_.list, self_.id, options_.region) : checked;
+  if (checked && role_ == Role::directory && cluster_.founders.empty()) {
+    return Error{ErrorCode::value_invalid, options_.cluster.string() +
+                                               " names no founders: take the one that `hearth "
+                                               "cluster sign` wrote them into"};
+  }
+  return checked;
+}
+
+Result<void> NodeListKeeper::check_listed(const seal::NodeList& list) const {
+  if (seal::admits(list, self_.id, role_)) {
+    return {};
+  }
+  const auto* entry = list.find(self_.id);
+  const auto file = options_.node_list.string();
+  return Error{
+      ErrorCode::identity_unknown,
+      entry == nullptr
+          ? fmt::format("{} does not list this node, {}: it was struck, or never signed in", file,
+                        to_text(self_.id))
+          : fmt::format("{} lists this node, {}, as a {}, not as a {}", file, to_text(self_.id),
+                        name_of(entry->role), name_of(role_))};
+}
+
+Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
+  const auto before = current_.list.version();
+  if (const auto read = file_.changed() ? read_changed_file() : Result<void>(); !read) {
+    return read.error();
+  }
+  if (auto adopted = link.node_list.load(); adopted != from_link_) {
+    from_link_ = std::move(adopted);
+    offer(*from_link_);
+  }
+  download_if_cut_off(*link.servers.load(), now);
+  renew_if_due();
+  if (current_.list.version() == before) {
+    return false;
+  }
+  if (const auto stored = store_node_list(options_.data, current_); !stored) {
+    logs::warning("node_list.not_stored", "the node list will be fetched again after a restart",
+                  {{"why", stored.error().detail}});
+  }
+  logs::info("node_list.taken", "a newer node list is in force",
+             {{"serial", std::to_string(current_.list.serial)},
+              {"revision", std::to_string(current_.list.revision)},
+              {"expires", time_text(current_.list.not_after)}});
+  return true;
+}
+
+/// A bad file changes nothing. One that strikes this node ends it.
+Result<void> NodeListKeeper::read_changed_file() {
+  const auto loaded = link::is_listed(role_)
+                          ? load_current_node_list(options_.node_list, cluster_, clock_.now())
+                          : load_node_list(options_.node_list, cluster_);
+  if (!loaded || seal::is_rollback(loaded.value().list.serial, current_.list.serial)) {
+    logs::warning("node_list.refused", "the node list is not used",
+                  {{"why", loaded ? "its serial is not higher" : loaded.error().detail}});
+    return {};
+  }
+  const auto& list = loaded.value().list;
+  auto followed = follow_node_list(options_.data, cluster_, list);
+  if (!followed || !seal::supersedes(list, current_.list.version())) {
+    return followed;
+  }
+  current_ = loaded.value();
+  return check_listed(list);
+}
+
+void NodeListKeeper::offer(const Bytes& signed_list) {
+  auto list = seal::verify_node_list(signed_list, cluster_.roots, WallTime{});
+  if (!list || !seal::supersedes(list.value(), std::max(current_.list.version(), struck_by_))) {
+    return;
+  }
+  if (check_listed(list.value())) {
+    current_ = {signed_list, std::move(list.value())};
+    return;
+  }
+  struck_by_ = list.value().version();
+  logs::warning("node_list.struck",
+                "the newest node list omits this node, so the others refuse it: stop it, or have "
+                "it signed in again",
+                {{"serial", std::to_string(struck_by_.serial)}});
+}
+
+void NodeListKeeper::download_if_cut_off(const link::LinkCounters::Servers& connected,
+                                         Instant now) {
+  if (downloaded_.valid() && downloaded_.wait_for(Millis{0}) == std::future_status::ready) {
+    offer(downloaded_.get().bytes);
+  }
+  const auto& nodes = current_.list.nodes;
+  const bool has_directory = std::any_of(connected.begin(), connected.end(), [](const auto& each) {
+    return each.second == Role::directory;
+  });
+  const bool is_only_directory = std::all_of(nodes.begin(), nodes.end(), [this](const auto& each) {
+    return each.role != Role::directory || each.keys == self_.keys;
+  });
+  if (has_directory || is_only_directory) {
+    download_due_.reset();
+    download_pause_ = Millis{0};
+    return;
+  }
+  if (downloaded_.valid() || now < download_due_.value_or(now)) {
+    return;
+  }
+  download_pause_ = seal::next_download_pause(download_pause_);
+  download_due_ = now + download_pause_;
+  std::packaged_task<SignedList(std::stop_token)> task(
+      [this, known = current_](const std::stop_token& stop) {
+        return refresh_node_list(known, cluster_, options_.cluster.parent_path(), Refresh::thorough,
+                                 stop);
+      });
+  downloaded_ = task.get_future();
+  download_ = std::jthread(std::move(task));
+}
+
+/// Renews after a third of the lease. Where several directories do so at once, the latest wins.
+void NodeListKeeper::renew_if_due() {
+  if (role_ != Role::directory || !clock_.trusted()) {
+    return;
+  }
+  if (const auto bytes = seal::renewal_if_due(current_.bytes, current_.list, self_, clock_.now())) {
+    offer(*bytes);
+  }
+}
+
+}  // namespace hearth::cli

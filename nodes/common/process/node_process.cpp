@@ -1,0 +1,464 @@
+#include "nodes/common/process/node_process.hpp"
+
+#include "actors/link/link_messages.hpp"
+#include "actors/runtime/compared_clock.hpp"
+#include "messages/seal/random.hpp"
+#include "nodes/common/link/nearest_region.hpp"
+#include "nodes/common/link/socket.hpp"
+#include "nodes/common/link/tcp_link.hpp"
+#include "nodes/common/process/actor_system.hpp"
+#include "nodes/common/process/link_health.hpp"
+#include "nodes/common/process/node_list_keeper.hpp"
+#include "nodes/common/process/runtime_door.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/store/object_store.hpp"
+#include "nodes/common/support/admin_server.hpp"
+#include "nodes/common/support/burst_watch.hpp"
+#include "nodes/common/support/commit_thread.hpp"
+#include "nodes/common/support/daily_purge.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/descriptors.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/ready_pipe.hpp"
+#include "storage/rocks_event_log.hpp"
+
+#include <caf/scoped_actor.hpp>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <utility>
+
+namespace hearth::cli {
+
+namespace {
+
+storage::RocksOptions log_options(const std::filesystem::path& data, std::string_view role) {
+  storage::RocksOptions options{(data / "log").string(), nullptr};
+  if (role == "home") {
+    // It keeps its catalogue in memory, and may live in the process of another program.
+    options.write_buffer_bytes = std::size_t{4} << 20U;
+    options.cache_bytes = std::size_t{1} << 20U;
+    options.has_own_threads = true;
+  } else if (role == "super-peer") {
+    // Bills and events are deleted within seconds, but fill the write buffer until it is flushed.
+    options.write_buffer_bytes = std::size_t{2} << 20U;
+    // Each is read back once, in order.
+    options.cache_bytes = std::size_t{128} << 10U;
+  }
+  return options;
+}
+
+/// How often the node list is looked at.
+constexpr Millis list_period{1000};
+/// Room for the 20,000 homes that a super-peer takes, and for their clients.
+constexpr std::size_t server_sessions_max = 32'768;
+
+}  // namespace
+
+Result<seal::Identity> init_node_folder(const std::filesystem::path& data, std::string_view role) {
+  auto folder = DataFolder::open(data, role);
+  if (!folder) {
+    return folder.error();
+  }
+  if (auto known = folder.value()->identity();
+      known || known.error().code != ErrorCode::not_found) {
+    return known;
+  }
+  const auto created = storage::RocksEventLog::create(log_options(data, role));
+  if (!created && created.error().code != ErrorCode::already_exists) {
+    return created.error();
+  }
+  return folder.value()->create_identity();
+}
+
+Result<seal::Identity> begin_home_anew(const std::filesystem::path& data) {
+  const auto folder = DataFolder::open_existing(data, "home");
+  if (!folder) {
+    return folder.error();
+  }
+  auto known = folder.value()->identity();
+  const auto created =
+      known ? storage::RocksEventLog::create(log_options(data, "home")) : known.error();
+  return created ? known : created.error();
+}
+
+struct NodeProcess::State {
+  State(const NodeOptions& node_options, StopSource& stop_signals)
+      : options(node_options), stop(stop_signals) {}
+
+  NodeOptions options;
+  StopSource& stop;
+  Role role = Role::none;
+  std::string role_name;
+  std::string region;
+  SystemClock own_clock;
+  Metrics metrics;
+  std::unique_ptr<DataFolder> folder;
+  seal::Identity identity;
+  std::optional<NodeListKeeper> lists;  ///< Empty in a standalone node.
+  bool was_connected = false;           ///< To any server, at the last look.
+  std::vector<UniqueFd> listeners;
+  std::vector<seal::Endpoint> bound;
+  std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
+  ComparedClock clock{own_clock, counters->clocks, std::chrono::steady_clock::now};
+  std::shared_ptr<LinkHealth> link_health;
+  HealthMonitor health;
+
+  // The engine outlives the log, the log outlives the actors.
+  std::optional<CommitThread> commits;
+  std::unique_ptr<storage::RocksEventLog> log;
+  std::optional<DailyPurge> purge;
+  BurstWatch batches;
+  LogDoor door;
+  SystemConfig config;
+  std::optional<caf::actor_system> system;
+  Bytes first_list;       ///< The one that the link started with.
+  std::mutex root_mutex;  ///< For changes of `root`, and for other threads that read it.
+  caf::actor root;
+  std::atomic<bool> serving{false};
+  std::unique_ptr<AdminServer> admin;
+
+  Result<void> load();
+  Result<void> bind(const std::vector<seal::Endpoint>& listen);
+  Result<void> open_log();
+  void purge_log(std::atomic<bool>& cancelled);
+  [[nodiscard]] LinkMaker link_maker();
+  void take_nodes();
+  void find_region();
+};
+
+Result<void> NodeProcess::State::load() {
+  auto own = folder->identity();
+  if (!own) {
+    return own.error().code == ErrorCode::not_found
+               ? Error{ErrorCode::not_found, options.data.string() +
+                                                 " has no keys: make it with `hearth node init " +
+                                                 role_name + "`"}
+               : own.error();
+  }
+  identity = own.value();
+  logs::name_node(to_text(identity.id));
+  if (options.is_standalone) {
+    return {};
+  }
+  lists.emplace(options, identity, role, clock);
+  if (auto loaded = lists->load(); !loaded) {
+    return loaded;
+  }
+  const auto& nodes = lists->current().list;
+  region = link::is_listed(role) ? nodes.find(identity.id)->region
+           : !options.region.empty()
+               ? options.region
+               : nearest_region(nodes, identity.id, list_period, stop.token());
+  return {};
+}
+
+Result<void> NodeProcess::State::bind(const std::vector<seal::Endpoint>& listen) {
+  for (const auto& endpoint : listen) {
+    auto listener = listen_on(endpoint.host, endpoint.port);
+    if (!listener) {
+      return listener.error();
+    }
+    auto address = local_endpoint(listener.value().get());
+    if (!address) {
+      return address.error();
+    }
+    listeners.push_back(std::move(listener.value()));
+    bound.push_back(std::move(address.value()));
+  }
+  return {};
+}
+
+Result<void> NodeProcess::State::open_log() {
+  commits.emplace();
+  auto opened = storage::RocksEventLog::open(log_options(options.data, role_name), *commits);
+  if (!opened) {
+    return opened.error();
+  }
+  log = std::move(opened.value());
+  purge.emplace([this](std::atomic<bool>& cancelled) { purge_log(cancelled); });
+  return {};
+}
+
+/// What has failed is tried again the next day; a disk that fails stops the node by its commits.
+void NodeProcess::State::purge_log(std::atomic<bool>& cancelled) {
+  const auto purged = log->purge(cancelled);
+  if (purged) {
+    logs::info("log.purged", "what was deleted is off the disk");
+  } else if (!cancelled) {
+    logs::warning("log.not_purged", "what was deleted is still on the disk",
+                  {{"why", purged.error().detail}});
+  }
+}
+
+LinkMaker NodeProcess::State::link_maker() {
+  TcpLinkOptions tcp;
+  tcp.link.self = {identity, role, link::is_listed(role) ? region : std::string{}};
+  if (role != Role::client) {  // whose keys commands may use as well
+    tcp.link.self.run = seal::random_u64();
+    tcp.link.self.started = std::chrono::steady_clock::now();
+  }
+  if (lists) {
+    tcp.link.nodes = lists->current().list;
+    first_list = lists->current().bytes;
+    tcp.link.signed_list = first_list;
+    tcp.link.roots = lists->cluster().roots;
+  }
+  if (link::is_listed(role)) {
+    tcp.link.limits.sessions = server_sessions_max;
+  }
+  tcp.link.seed = seal::random_u64();
+  tcp.listeners = std::move(listeners);
+  tcp.wall = &clock;
+  tcp.counters = counters;
+  return tcp_link_maker(std::move(tcp));
+}
+
+void NodeProcess::State::take_nodes() {
+  const auto changed = lists->poll(*counters, std::chrono::steady_clock::now());
+  link_health->set_struck(lists->is_struck());
+  if (!changed) {
+    stop.fail(changed.error());
+  } else if (changed.value()) {
+    link_health->follow(lists->current().list);
+    caf::anon_send(root, link::OfferNodeList{lists->current().bytes});
+  }
+}
+
+/// A home or gateway that started without a network looks for its region at the first contact.
+void NodeProcess::State::find_region() {
+  const bool is_connected = !counters->servers.load()->empty();
+  if (std::exchange(was_connected, is_connected) || !is_connected || !region.empty()) {
+    return;
+  }
+  region = nearest_region(lists->current().list, identity.id, list_period, stop.token());
+  if (!region.empty()) {
+    logs::info("region.found", "the nearest region is preferred from now on",
+               {{"nearest", region}});
+    caf::anon_send(root, link::PreferRegion{region});
+  }
+}
+
+NodeProcess::NodeProcess(std::unique_ptr<State> state) : state_(std::move(state)) {}
+
+NodeProcess::~NodeProcess() {
+  stop();
+  state_->metrics.stop_observing();
+}
+
+Result<std::unique_ptr<NodeProcess>> NodeProcess::open(const NodeOptions& options, Role role,
+                                                       std::string_view role_name,
+                                                       const std::vector<seal::Endpoint>& listen,
+                                                       StopSource& stop) {
+  if (!options.is_embedded) {
+    raise_descriptor_limit();
+  }
+  auto state = std::make_unique<State>(options, stop);
+  state->role = role;
+  state->role_name = role_name;
+  auto folder = DataFolder::open_existing(options.data, role_name);
+  if (!folder) {
+    return folder.error();
+  }
+  state->folder = std::move(folder.value());
+  for (const auto& step : {std::function<Result<void>()>([&] { return state->load(); }),
+                           std::function<Result<void>()>([&] { return state->bind(listen); }),
+                           std::function<Result<void>()>([&] { return state->open_log(); })}) {
+    if (auto done = step(); !done) {
+      return done.error();
+    }
+  }
+  if (state->lists) {
+    state->link_health = std::make_shared<LinkHealth>(role, *state->counters, state->clock,
+                                                      state->lists->current().list);
+    state->health.add(state->link_health);
+  }
+  state->metrics.observe([&health = state->health](Metrics& metrics) { health.publish(metrics); });
+  if (options.store) {
+    state->metrics.describe("hearth_store_requests_total", "Calls to the object store.");
+    state->metrics.observe([store = options.store](Metrics& metrics) {
+      const auto counts = store->counts();
+      for (const auto& [result, count] :
+           {std::pair{"ok", counts.ok}, {"failed", counts.failed}, {"damaged", counts.damaged}}) {
+        metrics.set_counter("hearth_store_requests_total", {{"result", result}},
+                            static_cast<double>(count));
+      }
+    });
+  }
+  return std::unique_ptr<NodeProcess>(new NodeProcess(std::move(state)));
+}
+
+const seal::Identity& NodeProcess::identity() const {
+  return state_->identity;
+}
+Membership NodeProcess::membership() const {
+  if (!state_->lists) {
+    return {state_->identity, {}, {}, {}};
+  }
+  const auto& cluster = state_->lists->cluster();
+  return {state_->identity, state_->lists->current().list,
+          state_->region,   cluster.founders,
+          cluster.groups,   cluster.quota_bytes};
+}
+const WallClock& NodeProcess::clock() const {
+  return state_->clock;
+}
+Millis NodeProcess::clock_ahead() const {
+  return state_->clock.ahead();
+}
+const SigningKey& NodeProcess::root_key() const {
+  return state_->lists->cluster().roots.front();
+}
+const std::vector<SigningKey>& NodeProcess::roots() const {
+  return state_->lists->cluster().roots;
+}
+Bytes NodeProcess::signed_list() const {
+  const auto adopted = state_->counters->node_list.load();
+  return adopted ? *adopted : state_->first_list;
+}
+void NodeProcess::offer_list(Bytes signed_list) {
+  const std::lock_guard lock(state_->root_mutex);
+  if (state_->root) {
+    caf::anon_send(state_->root, link::OfferNodeList{std::move(signed_list)});
+  }
+}
+bool NodeProcess::has_directory() const {
+  const auto servers = state_->counters->servers.load();
+  return std::any_of(servers->begin(), servers->end(),
+                     [](const auto& each) { return each.second == Role::directory; });
+}
+bool NodeProcess::is_ready() const {
+  if (!state_->serving) {
+    return false;
+  }
+  const auto checks = state_->health.checks();
+  return std::none_of(checks.begin(), checks.end(), [](const HealthCheck& check) {
+    return check.gates_readiness && !check.problems.empty();
+  });
+}
+Metrics& NodeProcess::metrics() {
+  return state_->metrics;
+}
+void NodeProcess::watch(std::shared_ptr<HealthSource> source) {
+  state_->health.add(std::move(source));
+}
+HealthChecks NodeProcess::link_checks() const {
+  return state_->link_health ? state_->link_health->checks() : HealthChecks();
+}
+const std::filesystem::path& NodeProcess::data() const {
+  return state_->options.data;
+}
+Result<void> NodeProcess::copy_log(const std::filesystem::path& to) const {
+  return state_->log->copy_to(to.string());
+}
+
+Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
+  auto& state = *state_;
+  AdminOptions admin;
+  admin.listen = state.options.admin;
+  admin.hosts = state.options.admin_hosts;
+  admin.role = state.role_name;
+  admin.region = state.region;
+  admin.version = HEARTH_VERSION;
+  admin.data = state.options.data;
+  admin.checks = [&state] {
+    HealthCheck node{"node", {}, true};
+    if (!state.serving) {
+      node.problems.emplace_back("the process is starting or stopping");
+    }
+    auto checks = state.health.checks();
+    checks.insert(checks.begin(), std::move(node));
+    return checks;
+  };
+  auto started = AdminServer::start(admin, state.metrics);
+  if (!started && state.options.admin_may_move) {
+    admin.listen.port = 0;
+    started = AdminServer::start(std::move(admin), state.metrics);
+  }
+  if (!started) {
+    return started.error();
+  }
+  state.admin = std::move(started.value());
+
+  state.system.emplace(state.config);
+  NodePorts ports;
+  ports.link = state.link_maker();
+  ports.log = state.log.get();
+  ports.door = &state.door;
+  ports.failed = [&stop = state.stop](const Error& error) { stop.fail(error); };
+  {
+    const std::lock_guard lock(state.root_mutex);
+    state.root = spawn_node(*state.system, std::move(ports), std::move(actors));
+  }
+  // A node whose actors are gone is no node, whatever ended them.
+  state.root->attach_functor([&stop = state.stop] {
+    stop.fail({ErrorCode::stopping, "the node's actors have ended"});
+  });
+  return {};
+}
+
+Result<void> NodeProcess::serve(const std::vector<seal::Endpoint>& more, const ServeHooks& hooks) {
+  auto& state = *state_;
+  Ready ready{state.bound, state.admin->bound()};
+  ready.listen.insert(ready.listen.end(), more.begin(), more.end());
+  const auto url =
+      state.role_name == "gateway" && !more.empty() ? "http://" + to_text(more.front()) : hooks.url;
+  const RuntimeDoor door(state.role_name, state.identity.id,
+                         state.lists
+                             ? RunningNode{to_text(root_key()), data(), state.options.cluster,
+                                           state.options.node_list, url}
+                             : RunningNode{{}, data(), {}, {}, url},
+                         hooks.token);
+  state.serving = true;
+  if (hooks.announced) {
+    hooks.announced();
+  }
+  logs::info("node.ready", "serving", {{"id", to_text(state.identity.id)}});
+  announce_ready(state.options.ready_fd, ready);
+  auto ended = state.stop.wait(list_period);
+  for (; !ended; ended = state.stop.wait(list_period)) {
+    if (state.lists) {
+      state.take_nodes();
+      state.find_region();
+    }
+    // After a burst, a super-peer's log is mostly deleted rows that hold memory and descriptors.
+    if (state.role == Role::super_peer &&
+        state.batches.has_ended(state.log->last_batch(), std::chrono::steady_clock::now())) {
+      state.purge->hasten();
+    }
+    for (const auto& changed : state.health.poll(std::chrono::steady_clock::now())) {
+      log_health(changed);
+      if (hooks.health_changed) {
+        hooks.health_changed(changed);
+      }
+    }
+  }
+  state.serving = false;
+  logs::info("node.stopping", "stopping");
+  return *ended;
+}
+
+void NodeProcess::stop() {
+  auto& state = *state_;
+  if (!state.system) {
+    return;
+  }
+  {
+    caf::scoped_actor self{*state.system};
+    caf::anon_send_exit(state.root, caf::exit_reason::user_shutdown);
+    self->wait_for(state.root);
+  }
+  {
+    const std::lock_guard lock(state.root_mutex);
+    state.root = nullptr;
+  }
+  state.system->await_all_actors_done();
+  state.system.reset();
+}
+
+}  // namespace hearth::cli

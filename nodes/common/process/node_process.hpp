@@ -1,0 +1,91 @@
+#pragma once
+// What every role's process is made of: its data folder, keys and event log, the trust root's
+// node list, a link on TCP, an admin port, and the actors of the role.
+
+#include "actors/roles/roles.hpp"
+#include "actors/runtime/clock.hpp"
+#include "actors/runtime/wiring.hpp"
+#include "messages/base/result.hpp"
+#include "messages/seal/identity.hpp"
+#include "messages/seal/node_list.hpp"
+#include "nodes/common/process/actor_input.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/process/node_options.hpp"
+#include "nodes/common/support/metrics.hpp"
+#include "nodes/common/support/stop_signals.hpp"
+
+#include <functional>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace hearth::cli {
+
+/// What a role adds to `NodeProcess::serve`. The functions are called on its thread, and may be
+/// empty.
+struct ServeHooks {
+  std::string url = {};  ///< Of an API that the user's commands may open with `token`.
+  std::string token = {};
+  std::function<void()> announced = {};  ///< Commands can find the node now.
+  std::function<void(const HealthCheck&)> health_changed = {};
+};
+
+class NodeProcess final {
+ public:
+  /// Takes the folder, binds the ports, opens the log. Nothing is served yet.
+  /// `listen` is empty for roles that only dial.
+  [[nodiscard]] static Result<std::unique_ptr<NodeProcess>> open(
+      const NodeOptions& options, Role role, std::string_view role_name,
+      const std::vector<seal::Endpoint>& listen, StopSource& stop);
+  NodeProcess(const NodeProcess&) = delete;
+  NodeProcess& operator=(const NodeProcess&) = delete;
+  ~NodeProcess();
+
+  [[nodiscard]] const seal::Identity& identity() const;
+  [[nodiscard]] Membership membership() const;
+  [[nodiscard]] const WallClock& clock() const;
+  /// Of those of the cluster's other nodes, see `PeerClocks::ahead`. Any thread.
+  [[nodiscard]] Millis clock_ahead() const;
+  /// One key of the cluster's trust root, which tells clusters apart. Not if standalone.
+  [[nodiscard]] const SigningKey& root_key() const;
+  /// The keys that may sign its node list. Not if standalone.
+  [[nodiscard]] const std::vector<SigningKey>& roots() const;
+  /// The link's node list, which may be newer than that of `membership`. Any thread, after `start`
+  /// has been called.
+  [[nodiscard]] Bytes signed_list() const;
+  /// Hands the link a list, which it adopts and spreads if it is newer. Any thread.
+  void offer_list(Bytes signed_list);
+  /// Whether the link has a session with a directory. Any thread.
+  [[nodiscard]] bool has_directory() const;
+  /// Whether /readyz would answer 200. Any thread.
+  [[nodiscard]] bool is_ready() const;
+  [[nodiscard]] Metrics& metrics();
+  /// Adds the checks and metrics of a role to those of the link. Call it before `start`.
+  void watch(std::shared_ptr<HealthSource> source);
+  /// See `LinkHealth`. Any thread.
+  [[nodiscard]] HealthChecks link_checks() const;
+  [[nodiscard]] const std::filesystem::path& data() const;
+  /// See `RocksEventLog::copy_to`. Any thread; blocks.
+  [[nodiscard]] Result<void> copy_log(const std::filesystem::path& to) const;
+
+  /// Spawns the actors and opens the admin port.
+  [[nodiscard]] Result<void> start(std::vector<NodeActor> actors);
+
+  /// Announces readiness with the link's addresses and `more`, and waits for the end. Meanwhile a
+  /// newer node list takes the place of the one in force.
+  [[nodiscard]] Result<void> serve(const std::vector<seal::Endpoint>& more,
+                                   const ServeHooks& hooks = {});
+
+  /// Ends the actors and waits for them; their ports may go afterwards. Done by the destructor
+  /// too.
+  void stop();
+
+ private:
+  struct State;
+  explicit NodeProcess(std::unique_ptr<State> state);
+  std::unique_ptr<State> state_;
+};
+
+}  // namespace hearth::cli

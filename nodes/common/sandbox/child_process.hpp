@@ -1,0 +1,56 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/support/unique_fd.hpp"
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+#include <sys/types.h>
+#include <vector>
+
+namespace hearth::sandbox {
+
+/// The descriptors that a child inherits. They stay the caller's. -1 stands for /dev/null.
+struct ChildStreams {
+  int input = -1;
+  int output = -1;
+  int errors = -1;
+};
+
+/// ChildProcess owns a child through a pidfd, so it is safe inside a host program that blocks
+/// signals, ignores SIGCHLD or reaps children itself. Use it from one thread at a time.
+class ChildProcess {
+ public:
+  /// `command` starts with a path. The child gets its own process group, default signal handling
+  /// and no other descriptors. Errors: `not_found` (the program cannot be run), `overloaded`.
+  [[nodiscard]] static Result<std::unique_ptr<ChildProcess>> spawn(
+      std::vector<std::string> command, ChildStreams streams,
+      std::vector<std::string> environment = {});
+
+  ChildProcess(pid_t pid, UniqueFd descriptor);
+  ChildProcess(const ChildProcess&) = delete;
+  ChildProcess& operator=(const ChildProcess&) = delete;
+  /// Kills and reaps the child. A disk may hang, so 150 ms after the first `kill` it leaves the
+  /// waiting to a detached thread.
+  ~ChildProcess();
+
+  [[nodiscard]] pid_t pid() const { return pid_; }
+  /// It becomes readable when the child has ended.
+  [[nodiscard]] int descriptor() const { return descriptor_.get(); }
+
+  void kill();
+
+  /// Nothing while the child runs. Then its exit code, 128 plus the signal that ended it, or zero
+  /// if the host program took the status away. It does not block.
+  std::optional<int> exit_status();
+
+ private:
+  pid_t pid_;
+  UniqueFd descriptor_;
+  std::optional<int> status_;
+  std::optional<std::chrono::steady_clock::time_point> killed_at_;
+};
+
+}  // namespace hearth::sandbox

@@ -1,0 +1,38 @@
+#include "nodes/common/store/open_store.hpp"
+
+#include "nodes/common/store/s3_backend.hpp"
+#include "nodes/common/support/files.hpp"
+
+namespace hearth::store {
+
+bool is_s3(std::string_view location) {
+  return location.starts_with("s3://") || location.starts_with("S3://");
+}
+
+Result<std::shared_ptr<ObjectStore>> open_store(std::string_view location,
+                                                const StoreOptions& options) {
+  if (is_s3(location)) {
+    const auto place = find_s3_place(location, options.variables);
+    const auto credentials = place ? find_s3_credentials(options.variables) : place.error();
+    if (!credentials) {
+      return credentials.error();
+    }
+    return verified_store(s3_backend(place.value(), options), options.objects_verify_themselves);
+  }
+  // A mistyped URL must not become a folder. It may hold a password, so it is not repeated.
+  if (!location.starts_with('/') &&
+      (location.find("://") != std::string_view::npos || location.starts_with("s3:"))) {
+    return Error{ErrorCode::value_invalid,
+                 "a store is a folder or s3://BUCKET/PREFIX; the address of an S3 service goes "
+                 "into AWS_ENDPOINT_URL"};
+  }
+  auto root = absolute_path(expand_home(std::string(location), options.variables));
+  if (!root) {
+    return root.error();
+  }
+  const auto folder = root.value().has_filename() ? root.value() : root.value().parent_path();
+  return verified_store(folder_backend(folder, !options.objects_verify_themselves),
+                        options.objects_verify_themselves);
+}
+
+}  // namespace hearth::store

@@ -1,0 +1,221 @@
+#include "nodes/common/store/s3_settings.hpp"
+
+#include "messages/base/outside_text.hpp"
+#include "nodes/common/store/object_store.hpp"
+#include "nodes/common/support/files.hpp"
+
+#include <algorithm>
+#include <cctype>
+#include <initializer_list>
+#include <sstream>
+
+namespace hearth::store {
+namespace {
+
+using Section = std::map<std::string, std::string>;
+
+constexpr std::size_t aws_file_bytes_max = 1U << 20U;
+constexpr std::string_view blanks = " \t\r\n";
+
+Error bad_setting(std::string detail) {
+  return {ErrorCode::value_invalid, std::move(detail)};
+}
+
+std::string stripped(std::string_view text) {
+  const auto first = text.find_first_not_of(blanks);
+  return first == std::string_view::npos
+             ? std::string()
+             : std::string(text.substr(first, text.find_last_not_of(blanks) + 1 - first));
+}
+
+std::string lowered(std::string text) {
+  std::transform(text.begin(), text.end(), text.begin(),
+                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  return text;
+}
+
+bool consists_of(std::string_view text, std::string_view beside_alphanumerics) {
+  return std::all_of(text.begin(), text.end(), [beside_alphanumerics](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 ||
+           beside_alphanumerics.find(c) != std::string_view::npos;
+  });
+}
+
+std::string first_set(std::initializer_list<std::string> values) {
+  for (const auto& value : values) {
+    if (auto text = stripped(value); !text.empty()) {
+      return text;
+    }
+  }
+  return {};
+}
+
+std::string profile_name(const VariableLookup& variables) {
+  return first_set({variables("AWS_PROFILE"), "default"});
+}
+
+Result<Section> load_section(const VariableLookup& variables, const char* variable,
+                             const char* usual, const std::string& section) {
+  const auto named = stripped(variables(variable));
+  const auto bytes =
+      read_file(expand_home(named.empty() ? usual : named, variables), aws_file_bytes_max);
+  if (!bytes) {  // A service's home folder is often closed to it.
+    const bool is_absent = named.empty() || bytes.error().code == ErrorCode::not_found;
+    return is_absent ? Result<Section>(Section{}) : bad_setting(bytes.error().detail);
+  }
+  return read_aws_section(decode_text(std::string(bytes.value().begin(), bytes.value().end())),
+                          section);
+}
+
+Result<Section> load_config(const VariableLookup& variables, const std::string& section) {
+  return load_section(variables, "AWS_CONFIG_FILE", "~/.aws/config", section);
+}
+
+Result<Section> load_profile(const VariableLookup& variables) {
+  const auto name = profile_name(variables);
+  auto profile = load_config(variables, "profile " + name);
+  return profile && profile.value().empty() && name == "default" ? load_config(variables, name)
+                                                                 : std::move(profile);
+}
+
+Result<S3Place> parse_s3_location(std::string_view location) {
+  const auto rest = location.substr(std::string_view("s3://").size());
+  const auto slash = std::min(rest.find('/'), rest.size());
+  S3Place place;
+  place.bucket = rest.substr(0, slash);
+  if (place.bucket.empty() || place.bucket.size() > 255 || place.bucket.front() == '.' ||
+      !consists_of(place.bucket, ".-_")) {
+    return bad_setting(
+        "write an S3 location as s3://BUCKET or s3://BUCKET/PREFIX; the endpoint comes from "
+        "AWS_ENDPOINT_URL, and the credentials from AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  }
+  std::istringstream segments{std::string(rest.substr(slash))};
+  for (std::string segment; std::getline(segments, segment, '/');) {
+    place.prefix += segment.empty() ? "" : segment + "/";
+  }
+  // With the longest key this stays within the 1,024 bytes that S3 allows.
+  if (!check_key(place.prefix + "x")) {
+    return bad_setting(
+        "the prefix of an S3 location has at most 500 printable ASCII characters, and no part of "
+        "it begins with a dot");
+  }
+  return place;
+}
+
+/// Other services than AWS seldom have a DNS name for each bucket, so it goes into the path.
+Result<void> use_endpoint(std::string endpoint, S3Place& place) {
+  endpoint.erase(endpoint.find_last_not_of('/') + 1);
+  const auto lower = lowered(endpoint);
+  const bool has_scheme = lower.starts_with("http://") || lower.starts_with("https://");
+  const auto rest = has_scheme ? lower.substr(lower.find("//") + 2) : std::string();
+  if (rest.empty() || rest.front() == '/' || !consists_of(rest, ".-_:/[]")) {
+    return bad_setting(
+        "the S3 endpoint must look like https://HOST or http://HOST:PORT, without a user name: "
+        "check AWS_ENDPOINT_URL_S3 and AWS_ENDPOINT_URL");
+  }
+  place.url = endpoint + "/" + place.bucket;
+  const auto host = rest.substr(0, rest.find_first_of(":/"));
+  place.is_loopback =
+      host == "localhost" || rest.starts_with("[::1]") ||
+      (host.starts_with("127.") && host.find_first_not_of("0123456789.") == std::string::npos);
+  return {};
+}
+
+/// The wildcard certificate of AWS does not cover a bucket name with dots.
+std::string aws_url(const S3Place& place) {
+  const auto host =
+      "s3." + place.region + ".amazonaws.com" + (place.region.starts_with("cn-") ? ".cn" : "");
+  const bool is_label = consists_of(place.bucket, "-") && lowered(place.bucket) == place.bucket;
+  return is_label ? "https://" + place.bucket + "." + host : "https://" + host + "/" + place.bucket;
+}
+
+}  // namespace
+
+std::string S3Place::location() const {
+  auto text = "s3://" + bucket + "/" + prefix;
+  text.pop_back();
+  return text;
+}
+
+Section read_aws_section(std::string_view text, std::string_view section) {
+  Section values;
+  bool is_inside = false;
+  std::string parent;
+  std::istringstream lines{std::string(text)};
+  for (std::string raw; std::getline(lines, raw);) {
+    for (const auto* comment : {" #", " ;", "\t#", "\t;"}) {
+      raw.erase(std::min(raw.find(comment), raw.size()));
+    }
+    const auto line = stripped(raw);
+    const auto equals = line.find('=');
+    if (line.starts_with('[')) {
+      is_inside = stripped(line.substr(1, line.find(']') - 1)) == section;
+      parent.clear();
+    } else if (is_inside && equals != std::string::npos && line[0] != '#' && line[0] != ';') {
+      const auto name = lowered(stripped(line.substr(0, equals)));
+      const auto value = stripped(line.substr(equals + 1));
+      if (raw[0] != ' ' && raw[0] != '\t') {
+        parent.clear();
+      }
+      values[parent + name] = value;
+      if (parent.empty() && value.empty()) {
+        parent = name + ".";
+      }
+    }
+  }
+  return values;
+}
+
+Result<S3Place> find_s3_place(std::string_view location, const VariableLookup& variables) {
+  auto found = parse_s3_location(location);
+  auto profile = found ? load_profile(variables) : found.error();
+  auto services =
+      profile ? load_config(variables, "services " + profile.value()["services"]) : profile.error();
+  if (!services) {
+    return services.error();
+  }
+  auto& place = found.value();
+  auto& config = profile.value();
+  place.region = first_set(
+      {variables("AWS_REGION"), variables("AWS_DEFAULT_REGION"), config["region"], "us-east-1"});
+  if (place.region.size() > 63 || !consists_of(place.region, "-_")) {
+    return bad_setting("AWS_REGION must be the name of a region, such as eu-central-1");
+  }
+  place.ca_bundle = first_set({variables("AWS_CA_BUNDLE"), config["ca_bundle"]});
+  const auto endpoint = first_set({variables("AWS_ENDPOINT_URL_S3"), variables("AWS_ENDPOINT_URL"),
+                                   services.value()["s3.endpoint_url"], config["endpoint_url"]});
+  place.url = aws_url(place);
+  const auto used = endpoint.empty() ? Result<void>() : use_endpoint(endpoint, place);
+  return used ? std::move(found) : used.error();
+}
+
+Result<S3Credentials> find_s3_credentials(const VariableLookup& variables) {
+  S3Credentials found{stripped(variables("AWS_ACCESS_KEY_ID")),
+                      stripped(variables("AWS_SECRET_ACCESS_KEY")),
+                      stripped(variables("AWS_SESSION_TOKEN"))};
+  if (found.access_key.empty() && found.secret_key.empty()) {
+    auto file = load_section(variables, "AWS_SHARED_CREDENTIALS_FILE", "~/.aws/credentials",
+                             profile_name(variables));
+    if (file && !file.value().contains("aws_access_key_id")) {
+      file = load_profile(variables);
+    }
+    if (!file) {
+      return file.error();
+    }
+    auto& values = file.value();
+    found = {values["aws_access_key_id"], values["aws_secret_access_key"],
+             values["aws_session_token"]};
+  }
+  if (found.access_key.empty() || found.secret_key.empty()) {
+    return bad_setting(
+        "S3 needs credentials: set both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or put them "
+        "into the shared credentials file (AWS_SHARED_CREDENTIALS_FILE, AWS_PROFILE)");
+  }
+  const auto all = found.access_key + found.secret_key + found.session_token;
+  if (mask_controls(all) != all) {
+    return bad_setting("the S3 credentials contain a line break or another control character");
+  }
+  return found;
+}
+
+}  // namespace hearth::store

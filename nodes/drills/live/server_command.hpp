@@ -1,0 +1,42 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/sandbox/child_process.hpp"
+#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/drills/live/inventory.hpp"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace hearth::drill {
+
+/// ServerCommand is one running command of an inventory. It has this process's environment, but no
+/// shell and no terminal. The destructor kills it. Use it from one thread.
+class ServerCommand final {
+ public:
+  /// A command that takes longer has failed.
+  static constexpr Millis patience{15'000};
+
+  /// Starts it. If that fails, `result` says so.
+  ServerCommand(const Inventory& inventory, const std::string& action,
+                const InventoryServer& server, Millis lasts = Millis{0});
+
+  /// Nothing while it runs, and then its standard output. It does not block. Errors name the action
+  /// and the server, and quote the command's last words.
+  [[nodiscard]] std::optional<Result<std::string>> result();
+  /// Blocks until there is a result.
+  [[nodiscard]] Result<std::string> wait();
+
+ private:
+  [[nodiscard]] Error failure(ErrorCode code, const std::string& why) const;
+
+  std::string label_;
+  Instant deadline_;
+  UniqueFd output_;
+  UniqueFd errors_;
+  std::unique_ptr<sandbox::ChildProcess> child_;  ///< Null if it could not be started.
+  std::string not_started_;                       ///< Why not.
+};
+
+}  // namespace hearth::drill

@@ -1,0 +1,36 @@
+# api: the JSON API, media URLs and the page, over any MediaSource.
+add_subdirectory(page)
+
+set(embedded openapi.json)
+list(TRANSFORM embedded PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
+set(embedded_source "${CMAKE_CURRENT_BINARY_DIR}/embedded_files.cpp")
+add_custom_command(OUTPUT "${embedded_source}"
+  COMMAND "${CMAKE_COMMAND}" "-DOUT=${embedded_source}" "-DFILES=${embedded}"
+    -P "${CMAKE_CURRENT_SOURCE_DIR}/embed_files.cmake"
+  DEPENDS ${embedded} embed_files.cmake VERBATIM)
+
+hearth_layer(node_api FOLDER nodes/home/api
+  SOURCES
+    access.cpp account_call.cpp account_json.cpp account_routes.cpp account_thread.cpp api.cpp
+    api_server.cpp capability.cpp item_json.cpp leaving_routes.cpp
+    media_routes.cpp page_arguments.cpp page_routes.cpp pairing_routes.cpp profile_routes.cpp
+    share_routes.cpp
+    json_body.cpp library_arguments.cpp personal_routes.cpp
+    rendition_query.cpp
+    credential_check.cpp grant_api.cpp grant_front.cpp grant_routes.cpp guess_pacer.cpp
+    session_routes.cpp shared_routes.cpp avatar_routes.cpp
+    path_route.cpp
+  HEADERS
+    access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
+    capability.hpp embedded_files.hpp item_json.hpp
+    json_body.hpp library_arguments.hpp personal_routes.hpp
+    rendition_query.hpp grant_routes.hpp guess_pacer.hpp
+    path_route.hpp
+  INTERNAL
+    account_call.hpp account_json.hpp media_routes.hpp page_arguments.hpp
+    page_routes.hpp
+    credential_check.hpp grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp
+  PUBLIC hearth::node_http hearth::node_media hearth::node_support
+  PRIVATE hearth::account_text hearth::node_page hearth::node_scan hearth::node_subsonic
+    fmt::fmt nlohmann_json::nlohmann_json)
+target_sources(hearth_node_api PRIVATE "${embedded_source}")

@@ -1,0 +1,40 @@
+#pragma once
+// The routes of /api/v1. What they say is in openapi.json; a test keeps the two alike.
+
+#include "nodes/common/http/router.hpp"
+#include "nodes/home/api/capability.hpp"
+#include "nodes/home/media/media_source.hpp"
+
+#include <functional>
+#include <nlohmann/json_fwd.hpp>
+
+namespace hearth::gateway {
+
+/// What the routes need. All of it outlives the router.
+struct ApiContext {
+  media::MediaSource& library;
+  const Capabilities& capabilities;
+  std::function<WallTime()> now;
+  /// If not empty, `library` is bound to a login or a link that was verified for this request, and
+  /// this text stands in every media URL instead of a capability.
+  std::string capability = {};
+};
+
+struct MediaUrls;
+
+void add_api_routes(http::Router& router, const ApiContext& context);
+
+// The handlers of /homes/{home}/items and /homes/{home}/items/{item}.
+[[nodiscard]] http::RouteHandler browse_route(const ApiContext& context);
+[[nodiscard]] http::RouteHandler item_route(const ApiContext& context);
+
+/// Returns the scheme, host and port that the client asked for.
+[[nodiscard]] std::string origin_of(const http::Request& request);
+[[nodiscard]] MediaUrls urls_for(const ApiContext& context, const http::Request& request,
+                                 const NodeId& home);
+
+/// A JSON answer.
+[[nodiscard]] http::Response json_response(unsigned status, std::string body);
+[[nodiscard]] http::Response ok(const nlohmann::ordered_json& json);
+
+}  // namespace hearth::gateway

@@ -1,0 +1,192 @@
+#include "nodes/home/api/api_server.hpp"
+
+#include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/router.hpp"
+#include "nodes/common/http/uri.hpp"
+#include "nodes/home/api/access.hpp"
+#include "nodes/home/api/account_routes.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/grant_front.hpp"
+#include "nodes/home/api/grant_routes.hpp"
+#include "nodes/home/api/media_routes.hpp"
+#include "nodes/home/api/page_routes.hpp"
+#include "nodes/home/api/session_routes.hpp"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <fmt/format.h>
+#include <future>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+/// The ids of the longest playlist fit into one request.
+constexpr std::size_t api_body_bytes_max = 512U << 10U;
+
+WallTime wall_now() {
+  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
+}
+
+bool starts_with(std::string_view text, std::string_view prefix) {
+  return text.substr(0, prefix.size()) == prefix;
+}
+
+/// Paths that ask for no token: they hold a capability, take the token, or tell nothing.
+bool is_open(std::string_view path) {
+  constexpr std::array paths{"/healthz", "/readyz", "/login"};
+  return is_open_page_file(path) || starts_with(path, "/media/") || starts_with(path, "/art/") ||
+         std::find(paths.begin(), paths.end(), path) != paths.end();
+}
+
+}  // namespace
+
+class ApiServer::Impl {
+ public:
+  Impl(http::EventLoop& loop, media::MediaSource& source, ApiOptions options)
+      : options_(std::move(options)),
+        loop_(loop),
+        capabilities_(options_.capability_secret),
+        library_(source),
+        front_(loop, {library_, capabilities_, wall_now}, options_.is_home) {}
+
+  Result<void> listen() {
+    auto server = http::Server::listen(
+        loop_, {options_.host,
+                options_.port,
+                [this](const http::ExchangePtr& exchange) { handle(exchange); },
+                {.body_bytes_max = api_body_bytes_max},
+                options_.observer,
+                options_.aliases});
+    if (!server) {
+      return server.error();
+    }
+    server_ = std::move(server.value());
+    access_.emplace(options_.token, options_.capability_secret, server_->port());
+    const ApiContext context{library_, capabilities_, wall_now};
+    add_api_routes(router_, context);
+    if (options_.account) {
+      add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now});
+    }
+    add_grant_routes(router_, context);
+    add_media_routes(router_, loop_, context);
+    add_page_routes(router_, *access_);
+    add_health_routes();
+    auto extended = options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
+    add_local_session_routes(router_, *access_, options_.is_home);
+    return extended;
+  }
+
+  void serve() {
+    server_->serve();
+    started_ = true;
+  }
+
+  void stop() {
+    if (account_) {
+      account_->stop();
+    }
+    if (std::exchange(started_, false)) {
+      std::promise<void> closed;
+      loop_.post([this, &closed] {
+        server_->close();
+        closed.set_value();
+      });
+      closed.get_future().wait();
+    }
+  }
+
+  [[nodiscard]] const http::Server& server() const { return *server_; }
+
+  [[nodiscard]] GrantFront& front() { return front_; }
+
+  [[nodiscard]] std::string login_url() const {
+    const bool is_v6 = options_.host.find(':') != std::string::npos;
+    return fmt::format("http://{}{}{}:{}/login?token={}", is_v6 ? "[" : "", options_.host,
+                       is_v6 ? "]" : "", server_->port(), http::percent_encoded(options_.token));
+  }
+
+ private:
+  void handle(const http::ExchangePtr& exchange) {
+    if (front_.handle_link_or_app(exchange)) {
+      return;
+    }
+    const auto& request = exchange->request();
+    const auto verdict = is_open(request.path)        ? AccessVerdict::allowed
+                         : is_page_file(request.path) ? access_->judge_page_file(request)
+                                                      : access_->judge(request);
+    if (verdict == AccessVerdict::allowed) {
+      router_.handle(exchange);
+      return;
+    }
+    if (options_.observer.refused) {
+      options_.observer.refused(verdict == AccessVerdict::wrong ? "token_wrong" : "token_missing");
+    }
+    exchange->respond(refuse_access(request, verdict));
+  }
+
+  void add_health_routes() {
+    router_.add({"GET", "/healthz"},
+                [](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
+                  exchange->respond(json_response(200, R"({"status":"ok"})"));
+                });
+    router_.add({"GET", "/readyz"}, [this](const http::ExchangePtr& exchange,
+                                           const http::PathValues& /*values*/) {
+      const bool ready = !options_.ready || options_.ready();
+      exchange->respond(ready
+                            ? json_response(200, R"({"status":"ready"})")
+                            : http::problem(503, "not_ready", "The gateway is not connected yet."));
+    });
+  }
+
+  ApiOptions options_;
+  http::EventLoop& loop_;
+  Capabilities capabilities_;
+  media::MediaSource& library_;
+  GrantFront front_;
+  std::optional<AccountThread> account_;
+  std::optional<Access> access_;
+  http::Router router_;
+  std::unique_ptr<http::Server> server_;
+  bool started_ = false;
+};
+
+Result<std::unique_ptr<ApiServer>> ApiServer::listen(http::EventLoop& loop,
+                                                     media::MediaSource& source,
+                                                     ApiOptions options) {
+  auto impl = std::make_unique<Impl>(loop, source, std::move(options));
+  if (auto listening = impl->listen(); !listening) {
+    return listening.error();
+  }
+  return std::unique_ptr<ApiServer>(new ApiServer{std::move(impl)});
+}
+
+ApiServer::ApiServer(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+ApiServer::~ApiServer() = default;
+
+void ApiServer::serve() {
+  impl_->serve();
+}
+void ApiServer::stop() {
+  impl_->stop();
+}
+http::Handler ApiServer::public_handler() {
+  return [&front = impl_->front()](const http::ExchangePtr& exchange) {
+    front.handle_public(exchange);
+  };
+}
+std::uint16_t ApiServer::port() const {
+  return impl_->server().port();
+}
+std::vector<std::string> ApiServer::listening() const {
+  return impl_->server().listening();
+}
+std::string ApiServer::login_url() const {
+  return impl_->login_url();
+}
+
+}  // namespace hearth::gateway

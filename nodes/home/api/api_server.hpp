@@ -1,0 +1,66 @@
+#pragma once
+
+#include "messages/seal/identity.hpp"
+#include "nodes/common/http/router.hpp"
+#include "nodes/common/http/server.hpp"
+#include "nodes/home/api/account_port.hpp"
+#include "nodes/home/media/media_source.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::gateway {
+
+/// Starts further services on the loop and adds their routes, which need the token.
+using ApiExtension =
+    std::function<Result<void>(http::EventLoop&, media::MediaSource&, http::Router&)>;
+
+struct ApiOptions {
+  std::string host = "127.0.0.1";
+  std::uint16_t port = 24371;
+  std::string token;                   ///< Opens the API. Not empty.
+  seal::SecretKey capability_secret;   ///< Keep it over restarts: URLs live for 12 h.
+  std::optional<AccountPort> account;  ///< Without it there are no account routes.
+  std::function<bool()> ready;         ///< For /readyz. Called on the loop's thread.
+  http::ServerObserver observer;
+  http::HostAliases aliases;
+  ApiExtension extend = {};  ///< Is called last by `listen`, which fails with its error.
+  bool is_home = true;       ///< False if the source is a gateway's.
+};
+
+/// ApiServer serves the JSON API, media URLs and the page of one `MediaSource` over HTTP.
+/// Call `listen` and `serve`, and start the loop. To end, call `stop` while the loop runs, then
+/// stop the loop, and only then destroy the server.
+class ApiServer final {
+ public:
+  /// `loop` and `source` must outlive the server. Errors: as `http::Server::listen`.
+  [[nodiscard]] static Result<std::unique_ptr<ApiServer>> listen(http::EventLoop& loop,
+                                                                 media::MediaSource& source,
+                                                                 ApiOptions options);
+  ApiServer(const ApiServer&) = delete;
+  ApiServer& operator=(const ApiServer&) = delete;
+  ~ApiServer();
+
+  void serve();
+  /// Waits for an account request in progress and closes all connections. Not on the loop's thread.
+  void stop();
+
+  /// Answers requests from the internet. Call the handler on the loop's thread.
+  [[nodiscard]] http::Handler public_handler();
+
+  [[nodiscard]] std::uint16_t port() const;
+  [[nodiscard]] std::vector<std::string> listening() const;  ///< "HOST:PORT" each.
+  /// The link that logs a browser in. It contains the token.
+  [[nodiscard]] std::string login_url() const;
+
+ private:
+  class Impl;
+  explicit ApiServer(std::unique_ptr<Impl> impl);
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace hearth::gateway

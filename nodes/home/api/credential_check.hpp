@@ -1,0 +1,63 @@
+#pragma once
+
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/api/guess_pacer.hpp"
+#include "nodes/home/media/media_source.hpp"
+
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace hearth::gateway {
+
+/// What a home answered to a valid credential.
+struct Verified {
+  NodeId home;
+  home::AccessShown shown;
+};
+
+/// CredentialCheck takes a stranger's credential to the home that issued it, at the pace that the
+/// stranger's address has earned. It caches no verdict. Use it on the loop's thread.
+class CredentialCheck {
+ public:
+  /// `is_home`: `source` has a single home, which never changes. Both references outlive this.
+  CredentialCheck(http::EventLoop& loop, media::MediaSource& source, bool is_home)
+      : loop_(loop), source_(source), is_home_(is_home) {}
+
+  /// Asks `question` for the client at the address `peer`. No question stands for a malformed
+  /// credential. Errors: those of `ManageAccess`, `too_many_attempts` in place of `login_needed`
+  /// once the address has guessed too often, and `overloaded` while too many of its attempts wait.
+  void ask(std::optional<home::ManageAccess> question, const std::string& peer,
+           media::Reply<Verified> reply);
+
+ private:
+  struct Attempt {
+    std::optional<home::ManageAccess> question;
+    std::string source;
+    media::Reply<Verified> reply;
+    std::vector<NodeId> homes = {};  ///< Those still to be asked, the next one last.
+  };
+  using AttemptPtr = std::shared_ptr<Attempt>;
+
+  void find_homes(const AttemptPtr& attempt);
+  void ask_next_home(const AttemptPtr& attempt);
+  void refuse(const Attempt& attempt);
+  void remember(const home::GrantId& key);
+
+  http::EventLoop& loop_;
+  media::MediaSource& source_;
+  bool is_home_;
+  std::optional<NodeId> home_;
+  GuessPacer pacer_;
+  /// Digests of credentials that were valid once, and of who showed them. They skip the queue.
+  std::set<home::GrantId> known_;
+  std::deque<home::GrantId> known_order_;
+  std::map<const Attempt*, std::shared_ptr<void>> delays_;
+};
+
+}  // namespace hearth::gateway

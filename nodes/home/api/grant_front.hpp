@@ -1,0 +1,39 @@
+#pragma once
+
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/credential_check.hpp"
+#include "nodes/home/api/grant_api.hpp"
+
+#include <map>
+#include <memory>
+#include <string>
+
+namespace hearth::gateway {
+
+/// GrantFront answers the requests that carry a login, a share link or an app password instead of
+/// the local token. Use it on the loop's thread, and destroy it after the loop has stopped.
+class GrantFront {
+ public:
+  /// `context` is that of the local API. `is_home`: its source is a home's own.
+  GrantFront(http::EventLoop& loop, ApiContext context, bool is_home);
+
+  /// Answers a request for a share link or for the Subsonic API. Returns false for any other.
+  [[nodiscard]] bool handle_link_or_app(const http::ExchangePtr& exchange);
+  /// Answers any request from the internet.
+  void handle_public(const http::ExchangePtr& exchange);
+
+ private:
+  void open_link(const std::string& token, const http::ExchangePtr& exchange);
+  void open_login(const http::ExchangePtr& exchange);
+  void serve(const Verified& verified, const std::string& capability,
+             const http::ExchangePtr& exchange);
+
+  http::EventLoop& loop_;
+  ApiContext context_;
+  CredentialCheck check_;
+  http::Handler subsonic_;
+  http::Router open_routes_;
+  std::map<std::pair<NodeId, std::string>, std::shared_ptr<GrantApi>> apis_;  ///< A bounded cache.
+};
+
+}  // namespace hearth::gateway

@@ -1,0 +1,237 @@
+#include "nodes/home/api/grant_routes.hpp"
+
+#include "actors/access/credentials.hpp"
+#include "actors/access/grant_rules.hpp"
+#include "messages/base/names.hpp"
+#include "messages/directory/pairing_code.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+using home::AccessAction;
+using home::GrantKind;
+using Json = nlohmann::ordered_json;
+
+struct GrantRoute {
+  const char* method;
+  const char* path;  ///< Below /api/v1/homes/{home}/.
+  AccessAction action;
+  GrantKind kind;
+};
+
+constexpr std::array grant_routes{
+    GrantRoute{"GET", "logins", AccessAction::list, GrantKind::login},
+    GrantRoute{"POST", "logins/invitations", AccessAction::create, GrantKind::invitation},
+    GrantRoute{"POST", "logins/approve", AccessAction::approve, GrantKind::login},
+    GrantRoute{"DELETE", "logins/{id}", AccessAction::revoke, GrantKind::login},
+    GrantRoute{"GET", "links", AccessAction::list, GrantKind::link},
+    GrantRoute{"POST", "links", AccessAction::create, GrantKind::link},
+    GrantRoute{"DELETE", "links/{id}", AccessAction::revoke, GrantKind::link},
+    GrantRoute{"GET", "app-passwords", AccessAction::list, GrantKind::app_password},
+    GrantRoute{"POST", "app-passwords", AccessAction::create, GrantKind::app_password},
+    GrantRoute{"DELETE", "app-passwords/{id}", AccessAction::revoke, GrantKind::app_password},
+};
+
+const char* noun_for(GrantKind kind) {
+  return kind == GrantKind::link           ? "link"
+         : kind == GrantKind::app_password ? "app password"
+                                           : "login";
+}
+
+/// A remote home sends error codes without their details.
+Error with_remedy(const Error& error, GrantKind kind) {
+  switch (error.code) {
+    case ErrorCode::not_found:
+      return {error.code,
+              fmt::format("no {} has this id: it may have been revoked already", noun_for(kind))};
+    case ErrorCode::pairing_unknown:
+      return {error.code,
+              "no browser shows this code: check it, or get a new one, as a code lasts 10 minutes"};
+    case ErrorCode::too_many_attempts:
+      return {error.code, "too many wrong codes: wait 10 minutes, or sign in by QR code"};
+    case ErrorCode::limit_reached:
+      return {error.code, fmt::format("an account has at most {} {}s at a home: revoke one first",
+                                      home::grants_max(kind), noun_for(kind))};
+    case ErrorCode::not_allowed:
+      return kind == GrantKind::link
+                 ? Error{error.code, "only the owner of a home can create links to its items"}
+                 : error;
+    case ErrorCode::value_invalid:
+      return kind == GrantKind::link
+                 ? Error{error.code, "a link leads to a file, a folder, an album or a playlist"}
+                 : error;
+    default: return error;
+  }
+}
+
+Result<void> read_link(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(
+      request, {{"item", JsonMember::Type::text, true}, {"expiresInS", JsonMember::Type::number}});
+  const auto item = body ? item_of(body.value().value("item", "")) : body.error();
+  if (!item) {
+    return item.error();
+  }
+  question.item = item.value();
+  question.lifetime_s = body.value().value("expiresInS", 0U);
+  if (body.value().contains("expiresInS") && question.lifetime_s == 0) {
+    return Error{ErrorCode::value_invalid,
+                 "expiresInS must be at least 1: leave it out for a link that does not expire"};
+  }
+  return {};
+}
+
+Result<void> read_code(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(request, {{"code", JsonMember::Type::text, true}});
+  if (!body) {
+    return body.error();
+  }
+  question.code = directory::read_pairing_code(body.value().value("code", "")).value_or("");
+  if (question.code.empty()) {
+    return Error{ErrorCode::value_invalid,
+                 "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
+  }
+  return {};
+}
+
+Result<void> read_name(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(request, {{"name", JsonMember::Type::text, true}});
+  if (!body) {
+    return body.error();
+  }
+  question.name = trimmed_name(body.value().value("name", ""));
+  return check_new_name(question.name);
+}
+
+Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Request& request,
+                                       const http::PathValues& values) {
+  home::ManageAccess question{.action = route.action, .grant_kind = route.kind};
+  Result<void> read;
+  if (route.action == AccessAction::revoke) {
+    question.grant = home::GrantId::parse(values.at("id")).value_or(home::GrantId{});
+  } else if (route.action == AccessAction::approve) {
+    read = read_code(request, question);
+  } else if (route.action == AccessAction::create && route.kind == GrantKind::link) {
+    read = read_link(request, question);
+  } else if (route.action == AccessAction::create && route.kind == GrantKind::app_password) {
+    read = read_name(request, question);
+  }
+  return read ? Result<home::ManageAccess>(std::move(question)) : read.error();
+}
+
+/// GrantWriter turns a home's answer into the response to one request.
+struct GrantWriter {
+  GrantRoute route;
+  MediaUrls urls;  ///< Its origin is the home's public URL, if there is one.
+  home::GrantId current;
+
+  [[nodiscard]] Json link_json(const home::Grant& link) const {
+    auto linked = urls;
+    linked.capability = home::token_of(link);
+    Json json{{"url", linked.origin + "/s/" + linked.capability}};
+    if (!link.extension.empty()) {
+      home::Item file;
+      file.id = link.item;
+      file.extension = link.extension;
+      json["mediaUrl"] = linked.media_url(file);
+    }
+    json["item"] = to_text(link.item);
+    json["title"] = link.name;
+    return json;
+  }
+
+  [[nodiscard]] Json grant_json(const home::Grant& grant) const {
+    Json json{{"id", to_text(grant.id)}};
+    if (grant.kind == GrantKind::link) {
+      json.update(link_json(grant));
+    } else if (grant.kind == GrantKind::invitation) {
+      json["url"] = urls.origin + "/#/signin/" + home::token_of(grant);
+    } else if (grant.kind == GrantKind::login) {
+      json.update({{"name", grant.name}, {"isCurrent", grant.id == current}});
+    } else {
+      json.update({{"name", grant.name}, {"user", home::user_of(grant.id)}});
+    }
+    if (grant.kind == GrantKind::app_password && !grant.secret.empty()) {
+      json.update({{"password", grant.secret}, {"url", urls.origin}});
+    }
+    for (const auto& [name, at_ms] :
+         {std::pair{"createdAt", grant.created_at_ms}, std::pair{"expiresAt", grant.expires_at_ms},
+          std::pair{"lastUsedAt", grant.used_at_ms}}) {
+      if (at_ms != 0) {
+        json[name] = time_text(at_ms);
+      }
+    }
+    return json;
+  }
+
+  [[nodiscard]] Json list_json(const home::AccessShown& shown) const {
+    Json grants = Json::array();
+    for (const auto& grant : shown.grants) {
+      grants.push_back(grant_json(grant));
+    }
+    const auto* name = route.kind == GrantKind::app_password ? "appPasswords" : route.path;
+    return {{name, std::move(grants)}};
+  }
+
+  http::Response response_to(const home::AccessShown& shown) {
+    // The URL may come from a friend's home, and the app makes a hyperlink of it.
+    const bool is_public = shown.public_url.starts_with("https://");
+    urls.origin = is_public ? shown.public_url : urls.origin;
+    if (route.action == AccessAction::revoke) {
+      return {.status = 204, .fields = {}, .body = {}};
+    }
+    if (route.kind == GrantKind::invitation && !is_public) {
+      return http::problem(409, "https_off",
+                           "the home has no public address yet: run `hearth https on` at the home, "
+                           "and wait until `hearth https status` says that it is ready");
+    }
+    const bool is_list = route.action == AccessAction::list;
+    if (!is_list && shown.grants.size() != 1) {
+      return http::problem_of({ErrorCode::message_malformed, "the home answered something else"});
+    }
+    auto json = is_list ? list_json(shown) : grant_json(shown.grants.front());
+    if (is_public) {
+      json["publicUrl"] = shown.public_url;
+    }
+    auto response = ok(json);
+    response.status = is_list ? 200 : 201;
+    return response;
+  }
+};
+
+}  // namespace
+
+void add_grant_routes(http::Router& router, const ApiContext& context,
+                      const home::GrantId& current) {
+  for (const auto& route : grant_routes) {
+    const auto handle = [context, route, current](const http::ExchangePtr& exchange,
+                                                  const http::PathValues& values) {
+      const auto home = home_of(values);
+      const auto question = home ? question_of(route, exchange->request(), values) : home.error();
+      if (!question) {
+        exchange->respond(http::problem_of(question.error()));
+        return;
+      }
+      GrantWriter writer{route, urls_for(context, exchange->request(), home.value()), current};
+      context.library.manage(home.value(), question.value(),
+                             [exchange, writer](const Result<home::AccessShown>& shown) mutable {
+                               exchange->respond(shown ? writer.response_to(shown.value())
+                                                       : http::problem_of(with_remedy(
+                                                             shown.error(), writer.route.kind)));
+                             });
+    };
+    router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path}, handle);
+  }
+}
+
+}  // namespace hearth::gateway

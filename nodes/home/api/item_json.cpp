@@ -1,0 +1,249 @@
+#include "nodes/home/api/item_json.hpp"
+
+#include "messages/home/views.hpp"
+#include "nodes/common/http/uri.hpp"
+#include "nodes/common/support/json_text.hpp"
+
+#include <array>
+#include <ctime>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <string_view>
+
+namespace hearth::gateway {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+std::string_view name_of(home::ItemKind kind) {
+  switch (kind) {
+    case home::ItemKind::audio: return "audio";
+    case home::ItemKind::video: return "video";
+    case home::ItemKind::image: return "image";
+    case home::ItemKind::container: break;
+  }
+  return "container";
+}
+
+std::string_view name_of(home::ScanState state) {
+  return state == home::ScanState::scanning ? "scanning" : "idle";
+}
+
+Json progress_json(const home::ScanProgress& progress) {
+  return {{"state", name_of(progress.state)}, {"done", progress.done}, {"total", progress.total}};
+}
+
+void add_text(Json& json, const char* name, const std::string& text) {
+  if (!text.empty()) {
+    json[name] = text;
+  }
+}
+
+void add_number(Json& json, const char* name, std::uint64_t number) {
+  if (number != 0) {
+    json[name] = number;
+  }
+}
+
+std::string url(const MediaUrls& urls, const MediaName& name, std::string_view extension) {
+  const bool art = name.part == home::StreamPart::art;
+  const auto capability =
+      urls.capability.empty() ? urls.capabilities.make(name, urls.now) : urls.capability;
+  return fmt::format("{}/{}/{}/{}/{}{}{}", urls.origin, art ? "art" : "media", capability,
+                     to_text(name.home), to_text(name.item), extension.empty() ? "" : ".",
+                     http::percent_encoded(extension));
+}
+
+void add_details(Json& json, const home::ItemDetails& details) {
+  add_text(json, "albumArtist", details.album_artist);
+  add_text(json, "genre", details.genre);
+  add_text(json, "composer", details.composer);
+  add_text(json, "audioCodec", details.audio_codec);
+  add_text(json, "videoCodec", details.video_codec);
+  add_number(json, "disc", details.disc);
+  add_number(json, "year", details.year);
+  add_number(json, "bitrateKbps", details.bitrate_kbps);
+  add_number(json, "sampleRateHz", details.sample_rate_hz);
+  add_number(json, "channels", details.channels);
+  add_number(json, "bitDepth", details.bit_depth);
+  if (details.is_compilation) {
+    json["compilation"] = true;
+  }
+  if (details.utc_offset_min != 0) {
+    json["takenOffsetMinutes"] = details.utc_offset_min;
+  }
+}
+
+void add_context(Json& json, const home::Item& item) {
+  constexpr std::array collections{"folder", "view",  "artist",       "album",
+                                   "genre",  "month", "playlistFile", "playlist"};
+  const auto& context = item.context;
+  const auto add_id = [&json](const char* name, const ItemId& id) {
+    add_text(json, name, id.is_zero() ? "" : to_text(id));
+  };
+  const auto add_time = [&json](const char* name, std::int64_t unix_ms) {
+    add_text(json, name, unix_ms == 0 ? "" : time_text(unix_ms));
+  };
+  if (item.kind == home::ItemKind::container && item.collection != home::Collection::folder) {
+    json["collection"] = collections.at(static_cast<std::size_t>(item.collection));
+  }
+  if (context.is_unavailable) {
+    json["available"] = false;
+  }
+  if (item.id == home::view_id(home::View::queue)) {
+    json["index"] = context.queue_index;
+  }
+  add_text(json, "fileName", context.file_name);
+  add_id("albumId", context.album);
+  add_id("artistId", context.artist);
+  add_number(json, "childCount", context.child_count);
+  add_time("favouriteAt", context.marks.favourite_at_ms);
+  add_number(json, "playCount", context.marks.play_count);
+  add_time("playedAt", context.marks.played_at_ms);
+  add_number(json, "positionMs", context.marks.position_ms);
+}
+
+void add_renditions(Json& json, const home::Item& item, const MediaUrls& urls) {
+  if (!item.context.picture.is_zero()) {
+    json["thumbnailUrl"] =
+        url(urls, {urls.home, item.context.picture, home::StreamPart::art}, "") + "/thumbnail.jpg";
+  }
+  // A home that names no file is of a version that makes no renditions.
+  if (item.context.file_name.empty() ||
+      (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video)) {
+    return;
+  }
+  const auto base = url(urls, {urls.home, item.id, home::StreamPart::media}, "");
+  json["transcodeUrl"] = base + "/stream";
+  if (item.kind == home::ItemKind::video && item.duration_ms != 0) {
+    json["hlsUrl"] = base + "/index.m3u8";
+  }
+  for (const auto& subtitle : item.details.subtitles) {
+    auto& tracks = json["subtitles"];
+    Json track{{"url", fmt::format("{}/subtitle.vtt?track={}", base, tracks.size())},
+               {"external", subtitle.is_external}};
+    add_text(track, "language", subtitle.language);
+    add_text(track, "title", subtitle.title);
+    tracks.push_back(std::move(track));
+  }
+}
+
+}  // namespace
+
+std::string MediaUrls::media_url(const home::Item& item) const {
+  return url(*this, {home, item.id, home::StreamPart::media}, item.extension);
+}
+
+std::string MediaUrls::art_url(const home::Item& item) const {
+  return url(*this, {home, item.id, home::StreamPart::art}, item.art_extension);
+}
+
+Json homes_json(const client::HomesView& view) {
+  Json own = Json::array();
+  Json shared = Json::array();
+  for (const auto& home : view.homes) {
+    Json shown{{"id", to_text(home.home)},
+               {"name", home.name},
+               {"online", home.online},
+               {"scan", progress_json(home.scan)}};
+    if (home.owner.is_zero()) {
+      add_number(shown, "accountEvents", home.account_sequence);
+      own.push_back(std::move(shown));
+    } else {
+      shown["owner"] = {{"account", to_text(home.owner)}, {"name", home.owner_name}};
+      shared.push_back(std::move(shown));
+    }
+  }
+  own.insert(own.end(), shared.begin(), shared.end());  // own ones first
+  return {{"homes", std::move(own)}};
+}
+
+Json views_json() {
+  Json views = Json::array();
+  for (const auto& each : home::view_names) {
+    views.push_back(
+        {{"name", each.name}, {"id", to_text(home::view_id(each.view))}, {"title", each.title}});
+  }
+  return {{"views", std::move(views)}};
+}
+
+Json item_json(const home::Item& item, const MediaUrls& urls) {
+  const bool container = item.kind == home::ItemKind::container;
+  Json json{{"id", to_text(item.id)}};
+  if (!item.parent.is_zero()) {
+    json["parent"] = to_text(item.parent);
+  }
+  json["kind"] = name_of(item.kind);
+  json["title"] = item.title;
+  add_text(json, "artist", item.artist);
+  add_text(json, "album", item.album);
+  add_number(json, "track", item.track);
+  add_number(json, "durationMs", item.duration_ms);
+  add_number(json, "width", item.width);
+  add_number(json, "height", item.height);
+  if (item.taken_at_s) {
+    json["takenAt"] = time_text(*item.taken_at_s * 1000);
+  }
+  if (!container) {
+    json["size"] = item.size;
+  }
+  add_text(json, "mime", item.mime);
+  if (item.added_at_ms != 0) {
+    json["addedAt"] = time_text(item.added_at_ms);
+  }
+  if (!container) {
+    json["mediaUrl"] = urls.media_url(item);
+  }
+  if (!item.art_extension.empty()) {
+    json["artUrl"] = urls.art_url(item);
+  }
+  add_details(json, item.details);
+  add_context(json, item);
+  add_renditions(json, item, urls);
+  return json;
+}
+
+Json page_json(const home::ItemsPage& page, const MediaUrls& urls) {
+  Json items = Json::array();
+  for (const auto& item : page.items) {
+    items.push_back(item_json(item, urls));
+  }
+  Json json{{"items", std::move(items)}};
+  add_text(json, "next", page.next);
+  return json;
+}
+
+Json scan_json(const home::ScanShown& shown) {
+  auto json = progress_json(shown.progress);
+  json["run"] = shown.run;
+  json["finished"] = shown.finished;
+  json["added"] = shown.added;
+  json["changed"] = shown.changed;
+  json["removed"] = shown.removed;
+  json["problems"] = Json::array();
+  for (const auto& problem : shown.problems) {
+    json["problems"].push_back({{"path", path_text(problem.path)}, {"reason", problem.reason}});
+  }
+  json["problemsLeftOut"] = shown.problems_left_out;
+  for (const auto& skipped : shown.skipped) {
+    json["skipped"].push_back({{"reason", skipped.reason}, {"count", skipped.count}});
+  }
+  for (const auto& folder : shown.missing) {
+    json["missing"].push_back(
+        {{"path", folder.path}, {"reason", folder.reason}, {"items", folder.items}});
+  }
+  return json;
+}
+
+std::string time_text(std::int64_t unix_ms) {
+  const auto ms = ((unix_ms % 1000) + 1000) % 1000;
+  const std::time_t seconds = (unix_ms - ms) / 1000;
+  std::tm utc{};
+  gmtime_r(&seconds, &utc);
+  const auto fraction = ms == 0 ? std::string{} : fmt::format(".{:03}", ms);
+  return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}{}Z", utc.tm_year + 1900, utc.tm_mon + 1,
+                     utc.tm_mday, utc.tm_hour, utc.tm_min, utc.tm_sec, fraction);
+}
+
+}  // namespace hearth::gateway

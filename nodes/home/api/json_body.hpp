@@ -1,0 +1,28 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/http/message.hpp"
+
+#include <cstdint>
+#include <initializer_list>
+#include <nlohmann/json_fwd.hpp>
+#include <span>
+#include <string_view>
+
+namespace hearth::gateway {
+
+struct JsonMember {
+  enum class Type : std::uint8_t { text, number, flag, texts };
+  std::string_view name;
+  Type type = Type::text;  ///< A number is an integer from 0 to 2^32 - 1.
+  bool is_required = false;
+};
+
+/// Reads the body as a JSON object with no other members than these, so that a misspelt member is
+/// not ignored. An empty body is an empty object. Error: `value_invalid`.
+[[nodiscard]] Result<nlohmann::json> json_body(const http::Request& request,
+                                               std::span<const JsonMember> members);
+[[nodiscard]] Result<nlohmann::json> json_body(const http::Request& request,
+                                               std::initializer_list<JsonMember> members);
+
+}  // namespace hearth::gateway

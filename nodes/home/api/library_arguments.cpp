@@ -1,0 +1,139 @@
+#include "nodes/home/api/library_arguments.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+#include "messages/home/views.hpp"
+#include "nodes/common/http/text.hpp"
+#include "nodes/home/api/page_arguments.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <fmt/format.h>
+#include <limits>
+#include <utility>
+#include <vector>
+
+namespace hearth::gateway {
+
+namespace {
+
+/// In the order of `home::SortField`.
+constexpr std::array<std::string_view, 10> sort_names{
+    "title", "artist", "album", "genre", "track", "date", "added", "duration", "size", "kind"};
+
+Result<ItemId> view_named(const std::string& typed) {
+  auto name = http::lower_case(http::trimmed(typed));
+  std::ranges::replace_if(
+      name, [](char c) { return c == '_' || c == ' '; }, '-');
+  std::string known;
+  for (const auto& each : home::view_names) {
+    if (each.name == (name == "favorites" ? "favourites" : name)) {
+      return home::view_id(each.view);
+    }
+    known += fmt::format("{}{}", known.empty() ? "" : ", ", each.name);
+  }
+  return Error{ErrorCode::not_found, "there is no such view: use one of " + known};
+}
+
+Result<ItemId> container_of(const http::Query& query, const http::PathValues& values) {
+  const auto view = values.contains("view") ? values.at("view") : query.find("view").value_or("");
+  const auto parent = query.find("parent").value_or("");
+  if (!view.empty() && !parent.empty()) {
+    return Error{ErrorCode::value_invalid, "give a view or a parent, not both"};
+  }
+  return !view.empty() ? view_named(view) : parent.empty() ? ItemId{} : item_of(parent);
+}
+
+Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
+  std::vector<home::SortKey> keys;
+  while (!text.empty()) {
+    const auto comma = std::min(text.find(','), text.size());
+    const auto key = http::lower_case(http::trimmed(text.substr(0, comma)));
+    text.remove_prefix(std::min(comma + 1, text.size()));
+    const bool is_descending = key.starts_with('-');
+    const auto* field =
+        std::ranges::find(sort_names, std::string_view(key).substr(is_descending ? 1 : 0));
+    if (field == sort_names.end() || keys.size() == home::sort_keys_max) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("sort takes up to {} of {}; a minus before one reverses it",
+                               home::sort_keys_max, fmt::join(sort_names, ", "))};
+    }
+    keys.push_back({static_cast<home::SortField>(field - sort_names.begin()), is_descending});
+  }
+  return keys;
+}
+
+Result<home::BrowseItems> listing_of(const PageArguments& given, const http::PathValues& values) {
+  const auto parent = container_of(given.query, values);
+  const auto offset = number_in(given.query, "offset", 0, std::numeric_limits<std::int32_t>::max());
+  const auto sort = sort_keys_of(given.query.find("sort").value_or(""));
+  if (!parent || !offset || !sort) {
+    return !parent ? parent.error() : !offset ? offset.error() : sort.error();
+  }
+  if (offset.value() != 0 && !given.cursor.empty()) {
+    return Error{ErrorCode::value_invalid, "give a cursor or an offset, not both"};
+  }
+  const bool counts = given.query.find("offset").has_value();
+  return home::BrowseItems{
+      parent.value(), given.cursor, given.limit, {offset.value(), sort.value(), counts}};
+}
+
+}  // namespace
+
+Result<NodeId> home_of(const http::PathValues& values) {
+  if (const auto home = NodeId::parse(values.at("home"))) {
+    return *home;
+  }
+  return Error{ErrorCode::home_unknown, "no home has this id"};
+}
+
+Result<ItemId> item_of(const std::string& text) {
+  const auto item = ItemId::parse(text);
+  if (item && !item->is_zero()) {
+    return *item;
+  }
+  return Error{ErrorCode::item_unknown, "no item has this id"};
+}
+
+Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,
+                                std::uint32_t least, std::uint32_t most) {
+  const auto text = query.find(name);
+  std::uint32_t number = 0;
+  if (!text) {
+    return number;
+  }
+  const auto* end = text->data() + text->size();
+  const auto read = std::from_chars(text->data(), end, number);
+  if (read.ec != std::errc{} || read.ptr != end || number < least || number > most) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{} is not a number from {} to {}", name, least, most)};
+  }
+  return number;
+}
+
+Result<home::BrowseItems> browse_question(const http::Request& request,
+                                          const http::PathValues& values) {
+  const auto given = page_arguments(request);
+  return given ? listing_of(given.value(), values) : given.error();
+}
+
+Result<home::SearchItems> search_question(const http::Request& request,
+                                          const http::PathValues& values) {
+  const auto given = page_arguments(request);
+  const auto listing = given ? listing_of(given.value(), values) : given.error();
+  if (!listing) {
+    return listing.error();
+  }
+  auto words = given.value().query.find("q").value_or("");
+  if (words.find_first_not_of(" \t\r\n") == std::string::npos) {
+    return Error{ErrorCode::value_invalid, "q is missing or has no words"};
+  }
+  if (words.size() > limits::query_bytes_max || !is_utf8(words)) {
+    return Error{ErrorCode::value_invalid, "q is too long or not UTF-8"};
+  }
+  const auto& list = listing.value();
+  return home::SearchItems{std::move(words), list.cursor, list.limit, list.parent, list.options};
+}
+
+}  // namespace hearth::gateway

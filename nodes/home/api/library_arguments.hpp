@@ -1,0 +1,29 @@
+#pragma once
+// Turns the paths and queries of the library routes into questions.
+
+#include "messages/base/result.hpp"
+#include "messages/home/home_messages.hpp"
+#include "nodes/common/http/router.hpp"
+#include "nodes/common/http/uri.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace hearth::gateway {
+
+/// Error: `home_unknown`.
+[[nodiscard]] Result<NodeId> home_of(const http::PathValues& values);
+/// Error: `item_unknown`.
+[[nodiscard]] Result<ItemId> item_of(const std::string& text);
+/// The number called `name`, or zero if it is absent. Error: `value_invalid`.
+[[nodiscard]] Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,
+                                              std::uint32_t least, std::uint32_t most);
+
+// Errors: `value_invalid`, `cursor_invalid`, `item_unknown`, `not_found` for an unknown view.
+[[nodiscard]] Result<home::BrowseItems> browse_question(const http::Request& request,
+                                                        const http::PathValues& values);
+[[nodiscard]] Result<home::SearchItems> search_question(const http::Request& request,
+                                                        const http::PathValues& values);
+
+}  // namespace hearth::gateway

@@ -1,0 +1,132 @@
+#include "nodes/home/api/personal_routes.hpp"
+
+#include "messages/base/names.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+
+#include <nlohmann/json.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace hearth::gateway {
+
+namespace {
+
+using home::PersonalAction;
+
+struct PersonalRoute {
+  std::string method;
+  std::string path;  ///< Below /api/v1/homes/{home}/.
+  PersonalAction action;
+  std::vector<JsonMember> members;
+};
+
+std::vector<PersonalRoute> personal_routes() {
+  using Type = JsonMember::Type;
+  return {
+      {"PUT", "items/{item}/favourite", PersonalAction::favourite, {}},
+      {"DELETE", "items/{item}/favourite", PersonalAction::unfavourite, {}},
+      {"POST", "items/{item}/plays", PersonalAction::count_play, {}},
+      {"PUT",
+       "items/{item}/position",
+       PersonalAction::set_position,
+       {{"positionMs", Type::number, true}}},
+      {"POST",
+       "playlists",
+       PersonalAction::create_playlist,
+       {{"name", Type::text, true}, {"items", Type::texts}}},
+      {"PATCH", "playlists/{item}", PersonalAction::rename_playlist, {{"name", Type::text, true}}},
+      {"DELETE", "playlists/{item}", PersonalAction::delete_playlist, {}},
+      {"PUT",
+       "playlists/{item}/items",
+       PersonalAction::replace_playlist,
+       {{"items", Type::texts, true}}},
+      {"POST",
+       "playlists/{item}/items",
+       PersonalAction::extend_playlist,
+       {{"items", Type::texts, true}}},
+      {"PUT",
+       "queue",
+       PersonalAction::set_queue,
+       {{"items", Type::texts, true}, {"index", Type::number}, {"positionMs", Type::number}}},
+  };
+}
+
+/// A remote home sends error codes without their details, so what can be checked here is.
+Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
+  home::ChangePersonal change;
+  change.name = body.value("name", "");
+  change.index = body.value("index", 0U);
+  change.position_ms = body.value("positionMs", 0U);
+  if (const auto named = check_new_name(change.name); !named && body.contains("name")) {
+    return named.error();
+  }
+  for (const auto& text : body.value("items", std::vector<std::string>{})) {
+    const auto item = item_of(text);
+    if (!item) {
+      return item.error();
+    }
+    change.items.push_back(item.value());
+  }
+  if (change.items.size() > home::playlist_items_max) {
+    return Error{ErrorCode::value_invalid, "a list holds at most 10000 items: give fewer"};
+  }
+  return change;
+}
+
+http::Response change_response(const Result<home::ItemsPage>& page, PersonalAction action,
+                               const MediaUrls& urls) {
+  if (!page && page.error().code == ErrorCode::value_invalid &&
+      page.error().detail == explanation_of(ErrorCode::value_invalid)) {
+    return http::problem_of({ErrorCode::value_invalid,
+                             "the index is past the end, or a limit is reached: 10000 items in a "
+                             "list, 1000 playlists, 250000 entries or marks in all"});
+  }
+  if (!page) {
+    return http::problem_of(page.error());
+  }
+  http::Response response;
+  response.status = 204;
+  if (!page.value().items.empty()) {
+    response = ok(item_json(page.value().items.front(), urls));
+    response.status = action == PersonalAction::create_playlist ? 201 : 200;
+  }
+  return response;
+}
+
+void record_change(const ApiContext& context, const PersonalRoute& route,
+                   const http::ExchangePtr& exchange, const http::PathValues& values) {
+  const auto home = home_of(values);
+  const auto item = values.contains("item") ? item_of(values.at("item")) : ItemId{};
+  const auto body = json_body(exchange->request(), route.members);
+  auto change = body ? change_in(body.value()) : body.error();
+  if (!home || !item || !change) {
+    exchange->respond(http::problem_of(!home   ? home.error()
+                                       : !item ? item.error()
+                                               : change.error()));
+    return;
+  }
+  change.value().action = route.action;
+  change.value().item = item.value();
+  const auto urls = urls_for(context, exchange->request(), home.value());
+  context.library.record(home.value(), std::move(change.value()),
+                         [exchange, urls, action = route.action](const auto& page) {
+                           exchange->respond(change_response(page, action, urls));
+                         });
+}
+
+}  // namespace
+
+void add_personal_routes(http::Router& router, const ApiContext& context) {
+  for (const auto& route : personal_routes()) {
+    router.add({route.method, "/api/v1/homes/{home}/" + route.path},
+               [context, route](const auto& exchange, const auto& values) {
+                 record_change(context, route, exchange, values);
+               });
+  }
+}
+
+}  // namespace hearth::gateway

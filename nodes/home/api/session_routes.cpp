@@ -1,0 +1,210 @@
+#include "nodes/home/api/session_routes.hpp"
+
+#include "actors/access/credentials.hpp"
+#include "actors/access/grant_rules.hpp"
+#include "messages/base/names.hpp"
+#include "messages/directory/pairing_code.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/json_body.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+using SessionJson = nlohmann::ordered_json;
+
+constexpr const char* session_path = "/api/v1/session";
+
+/// Browsers send a cookie to every port of a host, so two homes of one host need two names.
+std::string login_cookie_name(const http::Request& request) {
+  const auto colon = request.host.rfind(':');
+  const bool has_port = colon != std::string::npos && !request.host.ends_with(']');
+  return "__Host-hearth" + (has_port ? "-" + request.host.substr(colon + 1) : "");
+}
+
+/// An empty token deletes the cookie.
+http::Response with_cookie(http::Response response, const http::Request& request,
+                           const std::string& token) {
+  const auto life = token.empty() ? Millis{0} : home::login_idle_max;
+  response.fields.add("set-cookie",
+                      fmt::format("{}={}; Path=/; Max-Age={}; Secure; HttpOnly; SameSite=Strict",
+                                  login_cookie_name(request), token, life.count() / 1000));
+  return response;
+}
+
+http::Response no_content() {
+  return {.status = 204, .fields = {}, .body = {}};
+}
+
+http::Response login_session(const home::Grant& login) {
+  const bool is_owner = login.account.is_zero();
+  return ok({{"signedIn", true},
+             {"kind", is_owner ? "owner" : "guest"},
+             {"role", "home"},
+             {"login", {{"id", to_text(login.id)}, {"name", login.name}}},
+             {"can",
+              {{"account", false},
+               {"renderers", false},
+               {"visits", false},
+               {"setup", false},
+               {"https", false},
+               {"logins", true},
+               {"links", is_owner},
+               {"scan", is_owner}}}});
+}
+
+Result<std::string> browser_name(const nlohmann::json& body) {
+  auto name = trimmed_name(body.value("name", ""));
+  name = name.empty() ? "Browser" : name;
+  const auto checked = check_new_name(name);
+  return checked ? Result<std::string>(std::move(name)) : checked.error();
+}
+
+void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& verified) {
+  if (!verified && verified.error().code == ErrorCode::login_needed) {
+    exchange->respond(http::problem(
+        401, "login_needed",
+        "This code has been used or has expired. Get a new one on a device that is signed in."));
+  } else if (!verified && verified.error().code == ErrorCode::limit_reached) {
+    exchange->respond(http::problem_of(
+        {ErrorCode::limit_reached, "Too many browsers are signed in. Revoke a login first."}));
+  } else if (!verified) {
+    exchange->respond(http::problem_of(verified.error()));
+  } else if (const auto& grants = verified.value().shown.grants; grants.empty()) {
+    exchange->respond(json_response(202, R"({"signedIn":false})"));
+  } else {
+    exchange->mark_authenticated();
+    exchange->respond(with_cookie(login_session(grants.front()), exchange->request(),
+                                  home::token_of(grants.front())));
+  }
+}
+
+void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange) {
+  const auto body = json_body(exchange->request(), {{"invitation"}, {"request"}, {"name"}});
+  auto name = body ? browser_name(body.value()) : body.error();
+  if (name && body.value().contains("invitation") == body.value().contains("request")) {
+    name = Error{ErrorCode::value_invalid, R"(the body needs either "invitation" or "request")"};
+  }
+  if (!name) {
+    exchange->respond(http::problem_of(name.error()));
+    return;
+  }
+  const bool is_invited = body.value().contains("invitation");
+  auto question =
+      home::question_for(is_invited ? home::GrantKind::invitation : home::GrantKind::request,
+                         body.value().value(is_invited ? "invitation" : "request", ""));
+  if (question) {
+    question->action = is_invited ? home::AccessAction::redeem : home::AccessAction::collect;
+    question->name = name.value();
+  }
+  check.ask(std::move(question), exchange->request().peer,
+            [exchange](const Result<Verified>& verified) { finish_sign_in(exchange, verified); });
+}
+
+void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
+  const auto body = json_body(exchange->request(), {JsonMember{"name"}});
+  const auto name = body ? browser_name(body.value()) : body.error();
+  if (!name) {
+    exchange->respond(http::problem_of(name.error()));
+    return;
+  }
+  const auto code = directory::draw_pairing_code();
+  const auto answer = [exchange, code](const Result<Verified>& verified) {
+    if (!verified) {
+      exchange->respond(http::problem_of(verified.error()));
+      return;
+    }
+    const auto& request = verified.value().shown.grants.at(0);
+    auto response = ok({{"code", code},
+                        {"request", home::token_of(request)},
+                        {"expiresAt", time_text(request.expires_at_ms)}});
+    response.status = 201;
+    exchange->respond(std::move(response));
+  };
+  check.ask(
+      home::ManageAccess{.action = home::AccessAction::request, .name = name.value(), .code = code},
+      exchange->request().peer, answer);
+}
+
+}  // namespace
+
+void add_local_session_routes(http::Router& router, const Access& access, bool is_home) {
+  const auto routes = router.routes();
+  const auto has = [&routes](std::string_view name) {
+    return std::any_of(
+        routes.begin(), routes.end(),
+        [path = fmt::format("/api/v1/{}", name)](const auto& each) { return each.path == path; });
+  };
+  const SessionJson session{{"signedIn", true},
+                            {"kind", "local"},
+                            {"role", is_home ? "home" : "gateway"},
+                            {"can",
+                             {{"account", has("account")},
+                              {"renderers", has("renderers")},
+                              {"visits", has("visit")},
+                              {"setup", has("setup")},
+                              {"https", has("https")},
+                              {"logins", true},
+                              {"links", true},
+                              {"scan", true}}}};
+  router.add({"GET", session_path}, [session](const auto& exchange, const auto& /*values*/) {
+    exchange->respond(ok(session));
+  });
+  router.add({"DELETE", session_path}, [&access](const auto& exchange, const auto& /*values*/) {
+    auto response = no_content();
+    response.fields.add("set-cookie", access.delete_cookie());
+    exchange->respond(std::move(response));
+  });
+}
+
+void add_login_session_routes(http::Router& router, const ApiContext& context, const NodeId& home,
+                              const home::Grant& login) {
+  // Each start of the app renews the cookie, which would otherwise expire while it is in use.
+  router.add({"GET", session_path}, [login](const auto& exchange, const auto& /*values*/) {
+    const auto& request = exchange->request();
+    exchange->respond(
+        with_cookie(login_session(login), request, login_cookie(request).value_or("")));
+  });
+  router.add({"DELETE", session_path},
+             [context, home, id = login.id](const auto& exchange, const auto& /*values*/) {
+               context.library.manage(
+                   home, {.action = home::AccessAction::revoke, .grant = id},
+                   [exchange](const Result<home::AccessShown>& revoked) {
+                     exchange->respond(revoked ? with_cookie(no_content(), exchange->request(), "")
+                                               : http::problem_of(revoked.error()));
+                   });
+             });
+}
+
+void add_sign_in_routes(http::Router& router, CredentialCheck& check) {
+  router.add({"POST", session_path},
+             [&check](const auto& exchange, const auto& /*values*/) { sign_in(check, exchange); });
+  router.add(
+      {"POST", "/api/v1/session/requests"},
+      [&check](const auto& exchange, const auto& /*values*/) { request_code(check, exchange); });
+}
+
+std::optional<std::string> login_cookie(const http::Request& request) {
+  const auto values = cookies_named(request, login_cookie_name(request));
+  return values.empty() ? std::nullopt : std::optional(values.front());
+}
+
+http::Response signed_out_response(const http::Request& request, const Error& why) {
+  const bool is_wrong =
+      why.code == ErrorCode::login_needed || why.code == ErrorCode::too_many_attempts;
+  if (is_wrong && request.path == session_path) {
+    auto response = request.method == "DELETE" ? no_content() : ok({{"signedIn", false}});
+    return login_cookie(request) ? with_cookie(std::move(response), request, "") : response;
+  }
+  return why.code == ErrorCode::login_needed
+             ? http::problem(401, "login_needed", "This browser is not signed in, or no longer.")
+             : http::problem_of(why);
+}
+
+}  // namespace hearth::gateway

@@ -1,0 +1,30 @@
+#pragma once
+// /api/v1/session: who is signed in, signing in and signing out.
+
+#include "nodes/home/api/access.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/credential_check.hpp"
+
+#include <optional>
+#include <string>
+
+namespace hearth::gateway {
+
+/// For the holder of the local token. Add them last: they report which routes `router` has.
+/// `access` must outlive the router.
+void add_local_session_routes(http::Router& router, const Access& access, bool is_home);
+
+/// For a browser with `login`, to which the library of `context` is bound.
+void add_login_session_routes(http::Router& router, const ApiContext& context, const NodeId& home,
+                              const home::Grant& login);
+
+/// For anybody on the internet. `check` must outlive the router.
+void add_sign_in_routes(http::Router& router, CredentialCheck& check);
+
+/// Returns the value of the request's login cookie.
+[[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request);
+
+/// Returns the answer to a request on the public origin that has no valid login.
+[[nodiscard]] http::Response signed_out_response(const http::Request& request, const Error& why);
+
+}  // namespace hearth::gateway

@@ -1,0 +1,39 @@
+#include "nodes/home/api/shared_routes.hpp"
+
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/item_json.hpp"
+
+#include <nlohmann/json.hpp>
+
+namespace hearth::gateway {
+
+void add_shared_routes(http::Router& router, const ApiContext& context, const NodeId& home,
+                       const home::Grant& link) {
+  router.add(
+      {"GET", "/api/v1/shared/{secret}"},
+      [context, home, link](const http::ExchangePtr& exchange, const http::PathValues& /*values*/) {
+        const auto show = [exchange, urls = urls_for(context, exchange->request(), home),
+                           expires_at_ms = link.expires_at_ms](const Result<home::Item>& item) {
+          if (!item) {
+            exchange->respond(http::problem_of(item.error()));
+            return;
+          }
+          nlohmann::ordered_json json{{"item", item_json(item.value(), urls)}};
+          if (expires_at_ms != 0) {
+            json["expiresAt"] = time_text(expires_at_ms);
+          }
+          exchange->respond(ok(json));
+        };
+        context.library.show(home, link.item, show);
+      });
+  const auto at_home = [home](const http::RouteHandler& handler) {
+    return [handler, home](const http::ExchangePtr& exchange, http::PathValues values) {
+      values["home"] = to_text(home);
+      handler(exchange, values);
+    };
+  };
+  router.add({"GET", "/api/v1/shared/{secret}/items"}, at_home(browse_route(context)));
+  router.add({"GET", "/api/v1/shared/{secret}/items/{item}"}, at_home(item_route(context)));
+}
+
+}  // namespace hearth::gateway

@@ -1,0 +1,70 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/http/message.hpp"
+#include "nodes/home/media/playback_plan.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::dlna {
+
+/// What one family of devices plays, and how it deviates from the standard. The members are named
+/// like the keys of the profiles file, which docs/device_profiles.md explains.
+struct DeviceProfile {
+  std::string name = {};
+  std::vector<std::string> match = {};  ///< In lower case.
+  std::vector<std::string> addresses = {};
+  media::DeviceAbilities abilities = {};
+  std::uint32_t bitrate_max_kbps = 0;
+  std::map<std::string, std::string> mime_names = {};
+  std::string mpegts_profile = {};
+  bool video_profile_names = true;
+  bool offers_fallback = false;
+  bool large_covers = false;
+  bool cover_resource = false;
+  bool simple_dates = false;
+  bool ignores_sort = false;
+  bool ignores_filter = false;
+  bool dotted_titles = false;
+  bool microsoft_description = false;
+  bool samsung_extensions = false;
+  bool bookmarks_in_ms = false;
+  /// The kinds that a renderer's Sink list has no format for. This is not a key of the file.
+  std::set<home::ItemKind> missing_kinds = {};
+};
+
+/// The library's name for a MIME type in lower case, such as audio/flac for audio/x-flac.
+[[nodiscard]] std::string canonical_mime(const std::string& mime);
+
+/// DeviceProfiles finds the profile of a device. References to profiles stay valid.
+class DeviceProfiles {
+ public:
+  /// The built-in profiles, extended by those of `file` unless it is empty.
+  /// Errors: those of `read_toml_file`; `value_invalid` with the file and line.
+  [[nodiscard]] static Result<DeviceProfiles> load(const std::filesystem::path& file);
+
+  [[nodiscard]] const DeviceProfile& of_request(const http::Request& request) const;
+  /// If no profile matches the renderer, one is derived from its Sink list.
+  [[nodiscard]] const DeviceProfile& of_renderer(const std::string& address,
+                                                 std::string_view description,
+                                                 std::string_view sink);
+  /// The default profile if none has this name.
+  [[nodiscard]] const DeviceProfile& named(std::string_view name) const;
+
+ private:
+  [[nodiscard]] const DeviceProfile& matching(const std::string& address,
+                                              std::string_view text) const;
+
+  std::deque<DeviceProfile> profiles_;  ///< The default is the first. The last match wins.
+  std::size_t derived_count_ = 0;
+};
+
+}  // namespace hearth::dlna

@@ -1,0 +1,84 @@
+#include "nodes/home/dlna/lan_interface.hpp"
+
+#include <algorithm>
+#include <arpa/inet.h>
+#include <array>
+#include <bit>
+#include <fmt/format.h>
+#include <ifaddrs.h>
+#include <memory>
+#include <net/if.h>
+#include <netinet/in.h>
+#include <set>
+
+namespace hearth::dlna {
+
+namespace {
+
+std::unique_ptr<ifaddrs, void (*)(ifaddrs*)> system_addresses() {
+  ifaddrs* list = nullptr;
+  return {::getifaddrs(&list) == 0 ? list : nullptr, ::freeifaddrs};
+}
+
+bool is_in_subnet(const char* address, const char* network, unsigned prefix) {
+  in_addr left{};
+  in_addr right{};
+  return ::inet_pton(AF_INET, address, &left) == 1 && ::inet_pton(AF_INET, network, &right) == 1 &&
+         std::countl_zero(ntohl(left.s_addr ^ right.s_addr)) >= static_cast<int>(prefix);
+}
+
+/// RFC 1918, and the link-local addresses of RFC 3927.
+bool is_private(const char* address) {
+  return is_in_subnet(address, "10.0.0.0", 8) || is_in_subnet(address, "172.16.0.0", 12) ||
+         is_in_subnet(address, "192.168.0.0", 16) || is_in_subnet(address, "169.254.0.0", 16);
+}
+
+const in_addr& ipv4_of(const sockaddr* address) {
+  return reinterpret_cast<const sockaddr_in*>(address)->sin_addr;
+}
+
+}  // namespace
+
+bool LanInterface::contains(const std::string& peer) const {
+  return is_in_subnet(peer.c_str(), address.c_str(), prefix);
+}
+
+std::vector<LanInterface> lan_interfaces(std::string_view choice) {
+  // IFF_LOWER_UP, which glibc does not define. IFF_RUNNING follows it up to a second later.
+  constexpr unsigned has_carrier = 1U << 16U;
+  std::vector<LanInterface> found;
+  const auto list = system_addresses();
+  for (const auto* each = list.get(); each != nullptr; each = each->ifa_next) {
+    if (each->ifa_addr == nullptr || each->ifa_addr->sa_family != AF_INET ||
+        (each->ifa_flags & (has_carrier | IFF_RUNNING)) == 0) {
+      continue;
+    }
+    std::array<char, INET_ADDRSTRLEN> address{};
+    ::inet_ntop(AF_INET, &ipv4_of(each->ifa_addr), address.data(), address.size());
+    const bool is_lan =
+        (each->ifa_flags & (IFF_MULTICAST | IFF_LOOPBACK | IFF_POINTOPOINT)) == IFF_MULTICAST;
+    if (choice == "auto" ? is_lan && is_private(address.data())
+                         : choice == each->ifa_name || choice == address.data()) {
+      found.push_back({each->ifa_name, address.data(),
+                       static_cast<unsigned>(std::popcount(ipv4_of(each->ifa_netmask).s_addr)),
+                       ::if_nametoindex(each->ifa_name)});
+    }
+  }
+  return found;
+}
+
+Result<void> check_interface(std::string_view choice) {
+  std::set<std::string_view> names;
+  const auto list = system_addresses();
+  for (const auto* each = list.get(); each != nullptr; each = each->ifa_next) {
+    names.insert(each->ifa_name);
+  }
+  if (choice == "auto" || names.contains(choice) || !lan_interfaces(choice).empty()) {
+    return {};
+  }
+  return Error{ErrorCode::not_found,
+               fmt::format("there is no network interface '{}'; use auto or one of: {}", choice,
+                           fmt::join(names, ", "))};
+}
+
+}  // namespace hearth::dlna

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "nodes/home/dlna/home_list.hpp"
+#include "nodes/home/dlna/page_cache.hpp"
+
+#include <cstdint>
+#include <functional>
+
+namespace hearth::dlna {
+
+/// LibraryAccess is what all parts of one server know about the libraries behind its source.
+class LibraryAccess {
+ public:
+  LibraryAccess(http::EventLoop& loop, media::MediaSource& source);
+  LibraryAccess(const LibraryAccess&) = delete;
+  LibraryAccess& operator=(const LibraryAccess&) = delete;
+
+  [[nodiscard]] TimedSource& source() { return source_; }
+  [[nodiscard]] HomeList& homes() { return homes_; }
+  /// Using the cache keeps it warm for the next five minutes.
+  [[nodiscard]] PageCache& cache();
+  /// The SystemUpdateID. It starts at the Unix time, so that it differs after a restart.
+  [[nodiscard]] std::uint32_t update_id() const { return update_id_; }
+
+  /// Calls `done` when `update_id` reflects the homes that answer. It may do so inside the call.
+  void catch_up(const std::function<void()>& done);
+  /// Call it once a second. It polls the homes while the cache is in use or `is_watched`.
+  void tick(bool is_watched);
+  /// Forgets everything, and counts that as an update.
+  void reset();
+
+ private:
+  TimedSource source_;
+  HomeList homes_;
+  PageCache cache_;
+  std::uint32_t update_id_;
+  Instant warm_until_;
+};
+
+}  // namespace hearth::dlna

@@ -1,0 +1,162 @@
+#include "nodes/home/dlna/media_transfers.hpp"
+
+#include "nodes/common/http/byte_range.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/text.hpp"
+#include "nodes/home/dlna/didl_writer.hpp"
+#include "nodes/home/dlna/services.hpp"
+#include "nodes/home/dlna/wire_text.hpp"
+#include "nodes/home/media/encoding.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace hearth::dlna {
+
+namespace {
+
+/// A byte range takes precedence over a time range and a speed, where bytes can be sought.
+bool asks_for_bytes(const http::Fields& asked, const Resource& resource) {
+  return asked.count("range") != 0 && !media::is_transcoded(resource.rendition.format);
+}
+
+/// Adds the headers that every transfer has, or returns the refusal that DLNA prescribes.
+std::optional<http::Response> negotiate(const DeviceRequest& request, const Resource& resource,
+                                        http::Fields& fields) {
+  const auto& asked = request.exchange->request().fields;
+  const std::string usual = resource.is_streamed ? "Streaming" : "Interactive";
+  const auto mode = http::lower_case(asked.find("transfermode.dlna.org").value_or(usual));
+  if (asked.find("getcontentfeatures.dlna.org").value_or("1") != "1") {
+    return http::problem(400, "request_malformed", "getcontentFeatures.dlna.org must be 1.");
+  }
+  // Samsung TVs ask for the wrong mode, and DLNA defines none for subtitles.
+  if (mode != http::lower_case(usual) && mode != "background" &&
+      !request.profile.samsung_extensions && resource.variant.form != Form::subtitle) {
+    return http::problem(406, "mode_unsupported",
+                         fmt::format("The transfer mode must be {} or Background.", usual));
+  }
+  if (asked.find("playspeed.dlna.org").value_or("speed=1") != "speed=1" &&
+      !asks_for_bytes(asked, resource)) {
+    return http::problem(406, "speed_unsupported", "Media is served only at its normal speed.");
+  }
+  fields.add("Content-Type", resource.mime);
+  fields.add("Server", server_product);
+  fields.add("contentFeatures.dlna.org", resource.features);
+  fields.add("transferMode.dlna.org", mode == "background" ? "Background" : usual);
+  fields.add("realTimeInfo.dlna.org", "DLNA.ORG_TLAG=*");
+  return std::nullopt;
+}
+
+/// Narrows the rendition to the time range that was asked for, or returns a refusal.
+std::optional<http::Response> apply_seek(const http::Fields& asked, Resource& resource,
+                                         http::Fields& fields) {
+  const bool is_transcoded = media::is_transcoded(resource.rendition.format);
+  const auto header = asked.find("timeseekrange.dlna.org");
+  if (!header || asks_for_bytes(asked, resource)) {
+    const auto bytes = http::choose_range(asked.find("range").value_or(""), home::size_unknown);
+    if (const auto* part = std::get_if<http::ByteRange>(&bytes);
+        is_transcoded && part != nullptr && part->first != 0) {
+      return http::problem(406, "seek_unsupported",
+                           "Seek in a transcode with TimeSeekRange.dlna.org.");
+    }
+    return std::nullopt;
+  }
+  const auto duration_ms = resource.duration_ms;
+  if (!is_transcoded || duration_ms == 0) {
+    return http::problem(406, "seek_unsupported", "This resource does not seek by time.");
+  }
+  const auto range = parse_time_range(*header);
+  if (!range) {
+    return http::problem(400, "request_malformed",
+                         "TimeSeekRange.dlna.org must be npt=START-[END].");
+  }
+  if (range->start_ms >= duration_ms) {
+    return http::problem(416, "range_invalid", "The time range starts after the end.");
+  }
+  const auto end_ms = range->end_ms == 0 ? duration_ms : std::min(range->end_ms, duration_ms);
+  resource.rendition.start_ms += range->start_ms;
+  resource.rendition.length_ms = end_ms == duration_ms ? 0 : end_ms - range->start_ms;
+  fields.add("TimeSeekRange.dlna.org",
+             fmt::format("npt={}-{}/{}", duration_text(range->start_ms), duration_text(end_ms),
+                         duration_text(duration_ms)));
+  return std::nullopt;
+}
+
+}  // namespace
+
+MediaTransfers::~MediaTransfers() {
+  for (const auto& weak : transfers_) {
+    if (const auto transfer = weak.lock()) {
+      transfer->abort();
+    }
+  }
+}
+
+void MediaTransfers::handle(const DeviceRequest& request) {
+  const auto address = signer_.verify(request.exchange->request().path);
+  if (!address) {
+    request.exchange->respond(http::problem(404, "not_found", "This URL is wrong or has expired."));
+    return;
+  }
+  const DeviceRequest device{request.exchange, profiles_.named(address->profile), request.base_url};
+  library_.homes().resolve(address->home, [this, device, id = address->item,
+                                           variant = address->variant](const Result<NodeId>& home) {
+    if (!home) {
+      device.exchange->respond(http::problem_of(home.error()));
+      return;
+    }
+    if (const auto known = source_.recall(home.value(), id, media::recent_age_max)) {
+      serve(device, home.value(), *known, variant);
+      return;
+    }
+    library_.source().show(home.value(), id,
+                           [this, device, home, variant](const Result<home::Item>& item) {
+                             if (item) {
+                               serve(device, home.value(), item.value(), variant);
+                             } else {
+                               device.exchange->respond(http::problem_of(item.error()));
+                             }
+                           });
+  });
+}
+
+void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
+                           Variant variant) {
+  const auto& asked = request.exchange->request();
+  // An Xbox 360 asks for a cover by adding this to the URL of the track.
+  auto resource = resource_of(item, request.profile,
+                              asked.query == "albumArt=true" ? thumbnail_picture : variant);
+  media::ServeOptions options;
+  options.avoids_chunks = true;
+  options.item = item;
+  auto refusal = negotiate(request, resource, options.fields);
+  if (!refusal) {
+    refusal = apply_seek(asked.fields, resource, options.fields);
+  }
+  if (refusal) {
+    request.exchange->respond(std::move(*refusal));
+    return;
+  }
+  if (const auto subtitle = preferred_subtitle(item);
+      subtitle && asked.fields.count("getcaptioninfo.sec") != 0) {
+    const DidlWriter writer(signer_, request.profile, request.base_url);
+    options.fields.add("CaptionInfo.sec",
+                       writer.url(home, item.id, resource_of(item, request.profile, *subtitle)));
+  }
+  if (asked.fields.count("getmediainfo.sec") != 0) {
+    options.fields.add("MediaInfo.sec", fmt::format("SEC_Duration={};", resource.duration_ms));
+  }
+  has_served_ = true;
+  media::Fetch fetch;
+  fetch.home = home;
+  fetch.item = item.id;
+  fetch.rendition = resource.rendition;
+  std::erase_if(transfers_, [](const auto& each) { return each.expired(); });
+  transfers_.push_back(
+      media::serve_media(loop_, source_, std::move(fetch), request.exchange, std::move(options)));
+}
+
+}  // namespace hearth::dlna

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "nodes/home/dlna/device_request.hpp"
+#include "nodes/home/dlna/library_access.hpp"
+#include "nodes/home/dlna/url_signer.hpp"
+#include "nodes/home/media/serve_media.hpp"
+
+#include <memory>
+#include <vector>
+
+namespace hearth::dlna {
+
+/// MediaTransfers answers requests for media URLs, with the headers that DLNA adds to HTTP.
+class MediaTransfers {
+ public:
+  MediaTransfers(http::EventLoop& loop, media::MediaSource& source, LibraryAccess& library,
+                 const UrlSigner& signer, const DeviceProfiles& profiles)
+      : loop_(loop), source_(source), library_(library), signer_(signer), profiles_(profiles) {}
+  MediaTransfers(const MediaTransfers&) = delete;
+  MediaTransfers& operator=(const MediaTransfers&) = delete;
+  /// Cuts the transfers in progress.
+  ~MediaTransfers();
+
+  void handle(const DeviceRequest& request);
+  /// Whether any device has fetched something. It may still be playing that from its buffer.
+  [[nodiscard]] bool has_served() const { return has_served_; }
+
+ private:
+  void serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
+             Variant variant);
+
+  http::EventLoop& loop_;
+  media::MediaSource& source_;
+  LibraryAccess& library_;
+  const UrlSigner& signer_;
+  const DeviceProfiles& profiles_;
+  std::vector<std::weak_ptr<media::ServedMedia>> transfers_;
+  bool has_served_ = false;
+};
+
+}  // namespace hearth::dlna

@@ -1,0 +1,247 @@
+#include "nodes/home/dlna/profile_file.hpp"
+
+#include "nodes/common/http/text.hpp"
+#include "nodes/common/support/toml_file.hpp"
+#include "nodes/home/dlna/embedded_files.hpp"
+#include "nodes/home/dlna/resource.hpp"
+#include "nodes/home/dlna/wire_text.hpp"
+#include "storage/input/toml_text.hpp"
+
+#include <algorithm>
+#include <arpa/inet.h>
+#include <cstddef>
+#include <cstdint>
+#include <fmt/format.h>
+#include <map>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+namespace hearth::dlna {
+
+namespace {
+
+constexpr std::size_t profile_file_bytes_max = 256U << 10U;
+constexpr std::int64_t profile_number_max = 10'000'000;
+
+constexpr std::pair<const char*, home::RenditionFormat> audio_targets[] = {
+    {"mp3", home::RenditionFormat::mp3},
+    {"aac", home::RenditionFormat::aac},
+    {"opus", home::RenditionFormat::opus},
+    {"lpcm", home::RenditionFormat::lpcm}};
+
+/// Such a name needs no escaping in a URL or in protocolInfo.
+bool is_plain_name(std::string_view name) {
+  return name.size() <= 64 && http::lower_case(name).find_first_not_of(
+                                  "abcdefghijklmnopqrstuvwxyz0123456789-_") == std::string::npos;
+}
+
+/// TableReader overwrites values with those that one table has. `finish` reports unknown keys,
+/// wrong types and the first failed requirement.
+class TableReader {
+ public:
+  TableReader(const std::filesystem::path& file, const toml::node& table)
+      : file_(file), table_(table) {}
+
+  const toml::node* find(const char* key, toml::node_type type) {
+    keys_.emplace(key, type);
+    const auto* node = toml::node_view(table_)[key].node();
+    return node != nullptr && (type == toml::node_type::none || node->type() == type) ? node
+                                                                                      : nullptr;
+  }
+
+  void require(bool holds, const char* key, std::string_view rule) {
+    if (!holds) {
+      const auto* node = toml::node_view(table_)[key].node();
+      keep(toml_error(file_, node != nullptr ? *node : table_, fmt::format("`{}` {}", key, rule)));
+    }
+  }
+
+  void read(const char* key, bool& value) {
+    if (const auto* node = find(key, toml::node_type::boolean)) {
+      value = node->value_or(false);
+    }
+  }
+
+  void read(const char* key, std::string& value) {
+    if (const auto* node = find(key, toml::node_type::string)) {
+      value = node->value_or("");
+    }
+  }
+
+  void read(const char* key, std::uint32_t& value, std::int64_t least = 1) {
+    if (const auto* node = find(key, toml::node_type::integer)) {
+      const auto number = node->value_or(std::int64_t{0});
+      require(number >= 0 && number <= profile_number_max, key,
+              fmt::format("must be between 0 and {}", profile_number_max));
+      require(number == 0 || number >= least, key,
+              fmt::format("must be at least {}, or 0 for no limit", least));
+      value = static_cast<std::uint32_t>(number);
+    }
+  }
+
+  /// A single string counts as a list of one.
+  void read(const char* key, std::vector<std::string>& values) {
+    if (const auto* node = find(key, toml::node_type::none)) {
+      values.clear();
+      const auto* list = node->as_array();
+      for (std::size_t i = 0; i < (list != nullptr ? list->size() : 1); ++i) {
+        values.push_back(http::lower_case((list != nullptr ? (*list)[i] : *node).value_or("")));
+        require(!values.back().empty(), key, "must be a list of strings that are not empty");
+      }
+    }
+  }
+
+  template <class Value, class Choices>
+  void choose(const char* key, Value& value, const Choices& choices) {
+    if (const auto* node = find(key, toml::node_type::string)) {
+      std::vector<std::string_view> names;
+      for (const auto& [name, choice] : choices) {
+        if (http::lower_case(node->value_or("")) == name) {
+          value = choice;
+          return;
+        }
+        names.emplace_back(name);
+      }
+      require(false, key, fmt::format("must be one of: {}", fmt::join(names, ", ")));
+    }
+  }
+
+  /// Calls `visit` with a reader for each table of an array.
+  template <class Visit>
+  void each(const char* key, const Visit& visit) {
+    if (const auto* node = find(key, toml::node_type::array)) {
+      for (const auto& table : *node->as_array()) {
+        TableReader inner(file_, table);
+        visit(inner);
+        keep(inner.finish());
+      }
+    }
+  }
+
+  Result<void> finish() const {
+    const auto checked = check_toml_keys(file_, table_, keys_);
+    return checked ? outcome_ : checked;
+  }
+
+ private:
+  void keep(const Result<void>& outcome) {
+    if (outcome_) {
+      outcome_ = outcome;
+    }
+  }
+
+  const std::filesystem::path& file_;
+  const toml::node& table_;
+  TomlKeys keys_;
+  Result<void> outcome_;
+};
+
+void read_abilities(TableReader& table, media::DeviceAbilities& abilities) {
+  table.choose("audio_target", abilities.audio_target, audio_targets);
+  table.read("sample_rate_max_hz", abilities.sample_rate_max_hz, 8000);
+  table.read("channels_max", abilities.channels_max);
+  table.read("audio_bit_depth_max", abilities.audio_bit_depth_max, 8);
+  table.read("width_max", abilities.width_max, 128);
+  table.read("height_max", abilities.height_max, 96);
+  table.read("video_bit_depth_max", abilities.video_bit_depth_max, 8);
+  table.read("h264_level_max", abilities.h264_level_max, 10);
+  for (const auto& named : media_kinds) {
+    const auto kind = named.second;
+    if (table.find(named.first, toml::node_type::array) != nullptr) {
+      std::erase_if(abilities.formats, [kind](const auto& format) { return format.kind == kind; });
+    }
+    table.each(named.first, [&abilities, kind](TableReader& entry) {
+      auto& format = abilities.formats.emplace_back();
+      format.kind = kind;
+      entry.read("mime", format.mimes);
+      entry.require(std::all_of(format.mimes.begin(), format.mimes.end(), is_mime_type), "mime",
+                    "must hold MIME types, such as audio/mpeg");
+      std::ranges::transform(format.mimes, format.mimes.begin(), canonical_mime);
+      entry.read("video_codec", format.video_codecs);
+      entry.read("audio_codec", format.audio_codecs);
+    });
+  }
+}
+
+void read_quirks(TableReader& table, DeviceProfile& profile) {
+  table.read("video_profile_names", profile.video_profile_names);
+  table.read("offers_fallback", profile.offers_fallback);
+  table.read("large_covers", profile.large_covers);
+  table.read("cover_resource", profile.cover_resource);
+  table.read("simple_dates", profile.simple_dates);
+  table.read("ignores_sort", profile.ignores_sort);
+  table.read("ignores_filter", profile.ignores_filter);
+  table.read("dotted_titles", profile.dotted_titles);
+  table.read("microsoft_description", profile.microsoft_description);
+  table.read("samsung_extensions", profile.samsung_extensions);
+  table.read("bookmarks_in_ms", profile.bookmarks_in_ms);
+  table.read("mpegts_profile", profile.mpegts_profile);
+  table.require(is_plain_name(profile.mpegts_profile), "mpegts_profile",
+                "must be a DLNA profile name");
+  if (const auto* names = table.find("mime_names", toml::node_type::table)) {
+    for (const auto& [ours, theirs] : *names->as_table()) {
+      table.require(is_mime_type(ours.str()) && is_mime_type(theirs.value_or("")), "mime_names",
+                    "must map MIME types to MIME types");
+      profile.mime_names[canonical_mime(http::lower_case(ours.str()))] = theirs.value_or("");
+    }
+  }
+}
+
+void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
+  std::string name;
+  table.read("name", name);
+  table.require(!name.empty() && is_plain_name(name), "name",
+                "is required, and consists of up to 64 ASCII letters, digits, - and _");
+  name = http::lower_case(name);
+  std::map<std::string, DeviceProfile*> known;
+  for (auto& each : profiles) {
+    known[each.name] = &each;
+  }
+  auto& profile = known.contains(name) ? *known[name] : profiles.emplace_back();
+  const auto* base = &profile;
+  table.choose("like", base, known);
+  auto inherited = *base;
+  inherited.name = name;
+  inherited.match = profile.match;
+  inherited.addresses = profile.addresses;
+  profile = std::move(inherited);
+
+  table.read("match", profile.match);
+  table.read("addresses", profile.addresses);
+  for (const auto& address : profile.addresses) {
+    in_addr parsed{};
+    table.require(::inet_pton(AF_INET, address.c_str(), &parsed) == 1, "addresses",
+                  "must hold IPv4 addresses, such as 192.168.1.20");
+  }
+  table.read("bitrate_max_kbps", profile.bitrate_max_kbps, 32);
+  read_abilities(table, profile.abilities);
+  read_quirks(table, profile);
+  const bool is_new = !known.empty() && !known.contains(name);  // The first is the default.
+  table.require(!is_new || !profile.match.empty() || !profile.addresses.empty(), "match",
+                "or `addresses` is required in a new profile, or no device would get it");
+}
+
+}  // namespace
+
+Result<std::deque<DeviceProfile>> read_profiles(const std::filesystem::path& file) {
+  std::deque<DeviceProfile> profiles;
+  const auto add = [&profiles](const std::filesystem::path& path, const toml::table& table) {
+    TableReader reader(path, table);
+    reader.each("profile", [&profiles](TableReader& entry) { read_profile(entry, profiles); });
+    return reader.finish();
+  };
+  constexpr auto built_in = "profiles.toml";
+  auto added = add(built_in, std::get<toml::table>(input::parse_toml(embedded_file(built_in))));
+  if (added && !file.empty()) {
+    const auto table = read_toml_file(file, profile_file_bytes_max);
+    added = table ? add(file, table.value()) : table.error();
+  }
+  if (!added) {
+    return added.error();
+  }
+  return profiles;
+}
+
+}  // namespace hearth::dlna

@@ -1,0 +1,55 @@
+#pragma once
+// The forms in which an item is offered, with their DLNA profile names and flags.
+
+#include "messages/home/home_messages.hpp"
+#include "nodes/home/dlna/device_profile.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace hearth::dlna {
+
+/// The letters appear in URLs.
+enum class Form : char {
+  main = 'm',      ///< What the device's profile asks for.
+  fallback = 'f',  ///< What nearly every device plays: MP3, H.264 with AAC, or JPEG.
+  picture = 'j',
+  subtitle = 's',
+};
+
+struct Variant {
+  Form form = Form::main;
+  /// The start of a transcode in milliseconds, the width of a picture, or a subtitle track.
+  std::uint64_t number = 0;
+};
+
+inline constexpr Variant thumbnail_picture{Form::picture, 160};
+inline constexpr Variant small_picture{Form::picture, 640};
+inline constexpr Variant medium_picture{Form::picture, 1024};
+
+struct Resource {
+  Variant variant = {};
+  home::Rendition rendition = {};
+  std::string mime = {};
+  std::string extension = {};
+  std::string features = {};      ///< The fourth field of protocolInfo.
+  std::uint64_t duration_ms = 0;  ///< From the start of the rendition.
+  bool is_streamed = false;       ///< It is audio or video.
+};
+
+/// Pictures and subtitles do not depend on `item`. The result's texts need no XML escaping.
+[[nodiscard]] Resource resource_of(const home::Item& item, const DeviceProfile& profile,
+                                   Variant variant = {});
+
+/// The track for devices that take only one: the first external one, else the first.
+[[nodiscard]] std::optional<Variant> preferred_subtitle(const home::Item& item);
+
+/// Whether `text` is TYPE/SUBTYPE without characters that XML or protocolInfo would have to escape.
+[[nodiscard]] bool is_mime_type(std::string_view text);
+
+/// The Source list of ConnectionManager.
+[[nodiscard]] std::string source_protocols();
+
+}  // namespace hearth::dlna

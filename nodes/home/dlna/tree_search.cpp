@@ -1,0 +1,286 @@
+#include "nodes/home/dlna/tree_search.hpp"
+
+#include "nodes/home/dlna/sort_criteria.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <deque>
+#include <fmt/format.h>
+#include <map>
+#include <memory>
+#include <set>
+#include <string>
+
+namespace hearth::dlna {
+
+namespace {
+
+/// A list costs a round trip, so it counts as at least this many candidates.
+constexpr std::size_t list_cost_min = 20;
+
+unsigned classes_below(ObjectClass container) {
+  switch (container) {
+    case folder_class: return folder_class | playlist_class | file_classes;
+    case artist_class:
+    case genre_class: return album_class | track_class;
+    case album_class: return track_class;
+    case playlist_class: return file_classes;
+    default: return 0;
+  }
+}
+
+/// TreeSearch reads one page at a time from a queue of lists.
+class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
+ public:
+  TreeSearch(TimedSource& source, PageCache& cache, TreeQuery query, media::Reply<Listing> reply)
+      : source_(source), cache_(cache), query_(std::move(query)), reply_(std::move(reply)) {
+    for (const auto& type : object_classes) {
+      possible_ |= query_.criteria.verdict(type) == Verdict::never ? 0U : unsigned{type.bit};
+    }
+    for (const auto& container : query_.containers) {
+      if (container.path.empty() && container.section().classes != 0) {
+        plan_by_class(container);
+      } else {
+        plan_below(container);
+      }
+    }
+    for (const auto& parent : query_.parents) {
+      lists_.push_back({.container = parent, .is_named = !query_.is_browse});
+    }
+    for (const auto& object : query_.objects) {
+      lists_.push_back({.container = object, .is_named = true, .only = object.item()});
+      lists_.back().container.path.pop_back();
+    }
+    sorts_here_ = !query_.sort.empty() && lists_.size() > 1;
+  }
+
+  void step() {
+    if (lists_.empty()) {
+      finish();
+      return;
+    }
+    if (examined_ >= search_candidates_max && !query_.is_browse) {
+      reply_(
+          Error{ErrorCode::limit_reached,
+                fmt::format("This would examine more than {} objects. Add a word to the search, or "
+                            "choose a smaller container.",
+                            search_candidates_max)});
+      return;
+    }
+    const auto& list = lists_.front();
+    const bool takes_all = list.all_match && !sorts_here_;
+    const auto on_window = [self = shared_from_this(), takes_all](const Result<Window>& window) {
+      if (window) {
+        takes_all ? self->take_all(window.value()) : self->examine(window.value());
+      } else if (!self->skip_unknown_id(window.error()) &&
+                 !self->skip_outdated_home(window.error())) {
+        self->reply_(window.error());
+        return;
+      }
+      self->source_.defer([self] { self->step(); });
+    };
+    if (list.only.is_zero()) {
+      cache_.read({list.container.home, list.container.item(), query_.sort, list.words},
+                  takes_all ? remaining_span() : Span{list.offset, PageCache::page_items},
+                  on_window);
+      return;
+    }
+    source_.show(list.container.home, list.only, [on_window](const Result<home::Item>& item) {
+      if (item) {
+        on_window(Window{{PageRun{std::make_shared<Page>(Page{{item.value()}}), 0, 1}}, 1});
+      } else {
+        on_window(item.error());
+      }
+    });
+  }
+
+ private:
+  struct List {
+    ObjectId container = {};
+    std::string words = {};
+    unsigned classes = all_classes;
+    bool descends = false;
+    bool all_match = false;
+    bool is_nested = false;
+    std::uint32_t offset = 0;
+    bool is_named = false;  ///< The criteria name it, so it need not exist.
+    ItemId only = {};       ///< Unless it is zero, the list is this one item.
+    std::map<ItemId, std::uint16_t> occurrences = {};
+  };
+
+  void plan_by_class(const ObjectId& container) {
+    const auto classes = container.section().classes & possible_;
+    for (const auto& type : object_classes) {
+      List list{container.in_section(type.section), query_.criteria.required_words(type), type.bit};
+      // No view lists the folders. The whole tree is walked only if nothing else is wanted.
+      list.descends = type.bit == folder_class && list.words.empty();
+      list.all_match = !list.descends && query_.criteria.verdict(type) == Verdict::always;
+      if ((classes & type.bit) != 0 && (!list.descends || classes == folder_class)) {
+        lists_.push_back(std::move(list));
+      }
+    }
+  }
+
+  void plan_below(const ObjectId& container) {
+    std::set<std::string> words;
+    for (const auto& type : object_classes) {
+      if ((possible_ & classes_below(folder_class) & type.bit) != 0) {
+        words.insert(query_.criteria.required_words(type));
+      }
+    }
+    List list{container, container.is_folder_tree() && words.size() == 1 ? *words.begin() : ""};
+    list.descends = list.words.empty();
+    lists_.push_back(std::move(list));
+  }
+
+  bool skip_unknown_id(const Error& error) {
+    const bool skips = lists_.front().is_named && (error.code == ErrorCode::item_unknown ||
+                                                   error.code == ErrorCode::item_gone ||
+                                                   error.code == ErrorCode::value_invalid);
+    if (skips) {
+      lists_.pop_front();
+    }
+    return skips;
+  }
+
+  /// A home that is too old to be searched does not fail the search of the others.
+  bool skip_outdated_home(const Error& error) {
+    if (error.code != ErrorCode::home_outdated) {
+      return false;
+    }
+    const auto outdated = lists_.front().container.home;
+    std::erase_if(lists_, [&](const List& each) { return each.container.home == outdated; });
+    std::erase_if(query_.containers, [&](const ObjectId& each) { return each.home == outdated; });
+    return !query_.containers.empty();
+  }
+
+  /// The part of the next list that belongs into the answer.
+  [[nodiscard]] Span remaining_span() const {
+    const auto before = std::min(query_.span.start, found_.total);
+    return {query_.span.start - before,
+            query_.span.count - std::min(query_.span.count, found_.total - before)};
+  }
+
+  void take_all(const Window& window) {
+    for (const auto& run : window.runs) {
+      found_.runs.emplace_back(lists_.front().container, run);
+    }
+    found_.total += window.total;
+    lists_.pop_front();
+  }
+
+  void examine(const Window& window) {
+    auto& list = lists_.front();
+    const auto& run = window.runs.front();
+    auto container =
+        list.container.is_folder_tree() ? list.container.in_section("folders") : list.container;
+    for (auto i = run.begin; i < run.end; ++i) {
+      const auto& item = run.page->items[i];
+      const auto type = class_of(item).bit;
+      if (list.descends && !seen_.emplace(container.home, item.id).second && list.is_nested) {
+        continue;
+      }
+      if (list.only.is_zero() && container.may_be_playlist()) {
+        container.repeat = list.occurrences[item.id]++;
+      }
+      if (list.is_named && !named_.insert(container.child(item).text()).second) {
+        continue;
+      }
+      if ((list.classes & type) != 0 && query_.criteria.matches(container, item)) {
+        if (const auto span = remaining_span();
+            !query_.sort.empty() || (span.start == 0 && span.count != 0)) {
+          found_.runs.emplace_back(container, PageRun{run.page, i, i + 1});
+        }
+        ++found_.total;
+      }
+      // The entries of a playlist file are not part of the folder that it is in.
+      if (list.descends && (classes_below(type) & possible_ & list.classes) != 0 &&
+          (type != playlist_class || !container.is_folder_tree())) {
+        lists_.push_back({.container = container.child(item),
+                          .classes = list.classes,
+                          .descends = true,
+                          .is_nested = true});
+        sorts_here_ = !query_.sort.empty();
+      }
+    }
+    examined_ += std::max(run.end - run.begin, list_cost_min);
+    list.offset += PageCache::page_items;
+    if (list.offset >= window.total) {
+      lists_.pop_front();
+    }
+  }
+
+  void finish() {
+    // With a sort order, `examine` has kept every match.
+    if (!query_.sort.empty() && examined_ != 0) {
+      std::multimap<std::string, std::pair<ObjectId, PageRun>> ordered;
+      for (auto& match : std::exchange(found_.runs, {})) {
+        auto key =
+            sorts_here_ ? sort_text(match.second.page->items[match.second.begin], query_.sort) : "";
+        ordered.emplace(std::move(key), std::move(match));
+      }
+      std::size_t index = 0;
+      for (auto& entry : ordered) {
+        if (index++ >= query_.span.start && found_.runs.size() < query_.span.count) {
+          found_.runs.push_back(std::move(entry.second));
+        }
+      }
+    }
+    reply_(std::move(found_));
+  }
+
+  TimedSource& source_;
+  PageCache& cache_;
+  TreeQuery query_;
+  media::Reply<Listing> reply_;
+  unsigned possible_ = 0;    ///< The classes that can match.
+  bool sorts_here_ = false;  ///< The matches come from several lists and have to be merged.
+  std::deque<List> lists_;
+  std::set<std::pair<NodeId, ItemId>> seen_;
+  std::set<std::string> named_;  ///< An object may be named by its id and by its parent.
+  std::size_t examined_ = 0;
+  Listing found_;
+};
+
+}  // namespace
+
+std::vector<ObjectId> searchable_homes(const Homes& homes) {
+  auto online = homes;
+  std::erase_if(online, [](const auto& each) { return !each.online; });
+  return ObjectId{}.menu_entries(online.empty() ? homes : online);
+}
+
+void narrow_to_ids(TreeQuery& query, const ObjectId& top, const Homes& homes) {
+  const auto conditions = query.criteria.required_ids();
+  if (conditions.empty() || !top.path.empty()) {
+    return;
+  }
+  query.containers.clear();
+  for (const auto& [property, text] : conditions) {
+    const auto parsed = ObjectId::parse(text, homes);
+    if (!parsed) {
+      continue;
+    }
+    const auto& id = parsed.value();
+    const bool is_below = (top.home.is_zero() || top.home == id.home) &&
+                          (top.section_name == "home" || top.section_name == id.section_name ||
+                           top.section_name == id.section().parent);
+    if (!is_below || id.is_menu() || (property == "@id" && id.path.empty())) {
+      continue;
+    }
+    if (property == "@id") {
+      query.objects.push_back(id);
+    } else if (id.path.empty() && std::has_single_bit(id.section().classes)) {
+      query.containers.push_back(id);  // The home can narrow such a large view by words.
+    } else {
+      query.parents.push_back(id);
+    }
+  }
+}
+
+void search_tree(TimedSource& source, PageCache& cache, TreeQuery query,
+                 media::Reply<Listing> reply) {
+  std::make_shared<TreeSearch>(source, cache, std::move(query), std::move(reply))->step();
+}
+
+}  // namespace hearth::dlna

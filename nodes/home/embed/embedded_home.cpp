@@ -1,0 +1,310 @@
+#include "nodes/home/embed/embedded_home.hpp"
+
+#include "nodes/common/support/files.hpp"
+#include "nodes/home/embed/host_boundary.hpp"
+#include "nodes/home/roles/home_account.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace hearth::embed {
+namespace {
+
+namespace fs = std::filesystem;
+
+Event failure_event(hearth_event_type type, const Error& error) {
+  return {type, public_message(error), {}, {}, public_code(error.code)};
+}
+
+Event library_event(const home::LibraryNotice& notice) {
+  using Kind = decltype(notice.kind);
+  if (notice.kind == Kind::folder_missing) {
+    return {HEARTH_EVENT_FOLDER_MISSING, "a media folder is missing: connect its drive",
+            notice.folder.path};
+  }
+  if (notice.kind == Kind::folder_back) {
+    return {HEARTH_EVENT_FOLDER_BACK, "a media folder is back", notice.folder.path};
+  }
+  return {notice.kind == Kind::scan_finished ? HEARTH_EVENT_SCAN_FINISHED
+                                             : HEARTH_EVENT_LIBRARY_CHANGED,
+          fmt::format("{} added, {} changed, {} removed", notice.added, notice.changed,
+                      notice.removed)};
+}
+
+}  // namespace
+
+EmbeddedHome::EmbeddedHome(fs::path data) : data_(std::move(data)), options_(data_) {
+  status_.folders = cli::served_folders(data_);
+  read_membership();
+}
+
+EmbeddedHome::~EmbeddedHome() {
+  const std::lock_guard control(control_);
+  join_ = {};
+  thread_.reset();
+}
+
+Status EmbeddedHome::status() const {
+  const std::lock_guard lock(status_mutex_);
+  auto shown = status_;
+  if (shown.state != HEARTH_STATE_RUNNING) {
+    shown.live = {};
+  }
+  return shown;
+}
+
+void EmbeddedHome::read_membership() {
+  if (status().membership != HEARTH_MEMBERSHIP_JOINING) {
+    const bool is_standalone = options_.is_standalone();
+    const std::lock_guard lock(status_mutex_);
+    status_.membership = is_standalone ? HEARTH_MEMBERSHIP_STANDALONE : HEARTH_MEMBERSHIP_JOINED;
+  }
+}
+
+Result<void> EmbeddedHome::set_option(const std::string& key,
+                                      const std::optional<std::string>& value) {
+  const std::lock_guard control(control_);
+  if (status().state == HEARTH_STATE_RUNNING) {
+    return wrong_state("options cannot change while the home runs: stop it first");
+  }
+  auto done = options_.set(key, value);
+  read_membership();
+  return done;
+}
+
+Result<void> EmbeddedHome::add_folder(const fs::path& folder) {
+  // The drive may hang, and must not keep another thread from stopping the home.
+  Result<fs::path> checked = folder;
+  auto exists = run_masked([&] {
+    checked = cli::checked_media_folder(folder, data_);
+    return checked ? Result<void>() : checked.error();
+  });
+  if (!exists) {
+    return exists;
+  }
+  const std::lock_guard control(control_);
+  auto folders = has_inherited_folders_ ? std::vector<fs::path>() : status().folders;
+  if (std::find(folders.begin(), folders.end(), checked.value()) != folders.end()) {
+    return {};
+  }
+  folders.push_back(checked.value());
+  return set_folders(std::move(folders));
+}
+
+Result<void> EmbeddedHome::remove_folder(const fs::path& folder) {
+  const std::lock_guard control(control_);
+  auto folders = status().folders;
+  const auto absolute = absolute_path(folder);
+  if (!absolute || std::erase(folders, fs::path(home::media_folder_named(absolute.value()))) == 0) {
+    return Error{ErrorCode::not_found, "not a media folder of this home: " + folder.string()};
+  }
+  return set_folders(std::move(folders));
+}
+
+Result<void> EmbeddedHome::set_folders(std::vector<fs::path> folders) {
+  if (auto applied = thread_ ? thread_->set_media(folders) : Result<void>(); !applied) {
+    return applied;
+  }
+  has_inherited_folders_ = false;
+  const std::lock_guard lock(status_mutex_);
+  status_.folders = std::move(folders);
+  return {};
+}
+
+Result<void> EmbeddedHome::start() {
+  const std::lock_guard control(control_);
+  return status().state == HEARTH_STATE_RUNNING ? wrong_state("the home is already running")
+                                                : launch();
+}
+
+Result<void> EmbeddedHome::launch() {
+  thread_.reset();
+  read_membership();
+  auto resolved = options_.resolve();
+  if (!resolved) {
+    return resolved.error();
+  }
+  // Starting without the folders that an earlier version served would empty its library.
+  if (has_inherited_folders_ && status().folders.empty()) {
+    auto recovered = run_masked([this]() -> Result<void> {
+      auto stored = cli::recover_served_folders(data_);
+      if (!stored) {
+        return stored.error();
+      }
+      const std::lock_guard lock(status_mutex_);
+      status_.folders = std::move(stored.value());
+      return {};
+    });
+    if (!recovered) {
+      return recovered;
+    }
+  }
+  auto& options = resolved.value();
+  {
+    const std::lock_guard lock(status_mutex_);
+    options.media = status_.folders;
+    if (status_.state == HEARTH_STATE_RUNNING) {  // A restart keeps the URLs.
+      options.http_may_move = options.http_may_move || options.http.port == 0;
+      options.http.port = status_.live.address.port;
+    } else {
+      status_.live = {};
+    }
+    early_events_.clear();
+    holds_events_ = true;
+  }
+  runs_standalone_ = options.node.is_standalone;
+  thread_.emplace(std::move(options), observer(),
+                  [this](const Error& error) { on_failure(error); });
+  auto started = thread_->started();
+  has_inherited_folders_ = has_inherited_folders_ && !started;
+  if (!started) {
+    thread_.reset();
+  }
+  return started;
+}
+
+Result<void> EmbeddedHome::stop() {
+  const std::lock_guard control(control_);
+  if (status().state == HEARTH_STATE_STOPPED) {
+    return wrong_state("the home is not running");
+  }
+  join_ = {};
+  thread_.reset();
+  const std::lock_guard lock(status_mutex_);
+  status_.state = HEARTH_STATE_STOPPED;
+  events_.push({HEARTH_EVENT_STOPPED, "the home has stopped"});
+  return {};
+}
+
+cli::HomeObserver EmbeddedHome::observer() {
+  cli::HomeObserver told;
+  told.serving = [this](const cli::HomeAddress& address) {
+    const std::lock_guard lock(status_mutex_);
+    status_.live.address = address;
+    if (std::exchange(status_.state, HEARTH_STATE_RUNNING) != HEARTH_STATE_RUNNING) {
+      events_.push({HEARTH_EVENT_STARTED, "the home serves at " + address.url});
+      release_events();
+    }
+  };
+  told.online = [this](bool is_online) {
+    std::unique_lock lock(status_mutex_);
+    if (std::exchange(status_.live.is_online, is_online) != is_online) {
+      lock.unlock();
+      report(is_online ? Event{HEARTH_EVENT_ONLINE, "devices can reach the home"}
+                       : Event{HEARTH_EVENT_OFFLINE, "devices cannot reach the home"});
+    }
+  };
+  told.scan = [this](const home::ScanProgress& scan) {
+    const std::lock_guard lock(status_mutex_);
+    status_.live.scan = scan;
+  };
+  told.warning = [this](const std::string& text) { report({HEARTH_EVENT_WARNING, text}); };
+  told.library = [this](const home::LibraryNotice& notice) { report(library_event(notice)); };
+  return told;
+}
+
+void EmbeddedHome::report(Event event) {
+  const std::lock_guard lock(status_mutex_);
+  if (!holds_events_) {
+    events_.push(std::move(event));
+  } else {
+    early_events_.push_back(std::move(event));
+  }
+}
+
+void EmbeddedHome::release_events() {
+  holds_events_ = false;
+  for (auto& event : std::exchange(early_events_, {})) {
+    events_.push(std::move(event));
+  }
+}
+
+void EmbeddedHome::on_failure(const Error& error) {
+  const std::lock_guard lock(status_mutex_);
+  status_.state = HEARTH_STATE_FAILED;
+  events_.push(failure_event(HEARTH_EVENT_ERROR, error));
+}
+
+Result<void> EmbeddedHome::join(const std::string& invitation,
+                                const std::optional<std::string>& new_account) {
+  const std::lock_guard control(control_);
+  read_membership();
+  const auto before = status();
+  if (before.membership != HEARTH_MEMBERSHIP_STANDALONE) {
+    return wrong_state(before.membership == HEARTH_MEMBERSHIP_JOINING
+                           ? "the home is already joining: wait for the result, or cancel that"
+                           : "the home has already joined a server");
+  }
+  const auto parsed = read_invitation(invitation);
+  const auto options = parsed ? options_.resolve() : parsed.error();
+  auto ready = options ? check_free_descriptors() : options.error();
+  if (ready && before.state != HEARTH_STATE_RUNNING) {
+    ready = run_masked([this] { return cli::init_standalone_home(data_); });
+  }
+  if (!ready) {
+    return ready;
+  }
+  if (!cli::is_standalone_home(data_)) {
+    return wrong_state("the home is already in a cluster: set node.cluster and node.node_list");
+  }
+  const auto manager = cli::manager_folder(options.value());
+  const cli::JoinRequest request{data_,   options.value().name,        parsed.value(), new_account,
+                                 manager, manager / "recovery-key.txt"};
+  join_ = {};
+  const std::lock_guard lock(status_mutex_);
+  join_ = start_masked([this, request](const std::stop_token& stop) { run_join(request, stop); });
+  status_.membership = HEARTH_MEMBERSHIP_JOINING;
+  return {};
+}
+
+void EmbeddedHome::run_join(const cli::JoinRequest& request, const std::stop_token& stop) {
+  Event last{HEARTH_EVENT_JOIN_FAILED, "the join was cancelled", {}, {}, HEARTH_ERROR_CANCELLED};
+  const auto joined = catching([&]() -> Result<void> {
+    auto event = join_with_events(request, events_, stop);
+    if (!event) {
+      return event.error();
+    }
+    last = std::move(event.value());
+    return {};
+  });
+  if (!joined && !stop.stop_requested()) {
+    last = failure_event(HEARTH_EVENT_JOIN_FAILED, joined.error());
+  }
+  // Whoever holds `control_` may be waiting for this thread, and has requested the stop then.
+  while (joined && !stop.stop_requested()) {
+    if (const std::unique_lock control(control_, Millis{10}); control) {
+      restart_if_joined();
+      break;
+    }
+  }
+  const std::lock_guard lock(status_mutex_);
+  status_.membership = joined ? HEARTH_MEMBERSHIP_JOINED : HEARTH_MEMBERSHIP_STANDALONE;
+  events_.push(std::move(last));
+  if (status_.state == HEARTH_STATE_RUNNING) {
+    release_events();
+  }
+}
+
+void EmbeddedHome::restart_if_joined() {
+  if (status().state == HEARTH_STATE_RUNNING && runs_standalone_ && !options_.is_standalone()) {
+    if (const auto restarted = catching([this] { return launch(); }); !restarted) {
+      on_failure(restarted.error());
+    }
+  }
+}
+
+Result<void> EmbeddedHome::cancel_join() {
+  const std::lock_guard control(control_);
+  if (status().membership != HEARTH_MEMBERSHIP_JOINING) {
+    return wrong_state("no join is in progress");
+  }
+  join_ = {};
+  restart_if_joined();
+  const std::lock_guard lock(status_mutex_);
+  release_events();
+  return {};
+}
+
+}  // namespace hearth::embed

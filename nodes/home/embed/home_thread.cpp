@@ -1,0 +1,77 @@
+#include "nodes/home/embed/home_thread.hpp"
+
+#include "nodes/home/embed/host_boundary.hpp"
+
+#include <utility>
+
+namespace hearth::embed {
+
+HomeThread::HomeThread(cli::HomeOptions options, cli::HomeObserver observer, Failed failed) {
+  observer.serving = [this, serving = observer.serving](const cli::HomeAddress& address) {
+    serving(address);
+    settle_start({});
+  };
+  thread_ = start_masked([this, wanted = std::move(options), told = std::move(observer),
+                          on_failure = std::move(failed)](const std::stop_token& /*stop*/) {
+    run(wanted, told, on_failure);
+  });
+}
+
+HomeThread::~HomeThread() {
+  stop_.request_stop();
+  thread_.join();
+}
+
+void HomeThread::run(cli::HomeOptions options, cli::HomeObserver observer, const Failed& failed) {
+  StopSource& stop = *this;
+  const auto ended = catching([&] {
+    auto room = check_free_descriptors();
+    return room ? node_.emplace(std::move(options), stop, std::move(observer)).run() : room;
+  });
+  {
+    const std::lock_guard lock(node_mutex_);
+    node_.reset();
+  }
+  if (!settle_start(ended) && !ended) {
+    failed(ended.error());
+  }
+}
+
+bool HomeThread::settle_start(const Result<void>& outcome) {
+  const std::lock_guard lock(mutex_);
+  if (start_) {
+    return false;
+  }
+  start_ = outcome;
+  changed_.notify_all();
+  return true;
+}
+
+Result<void> HomeThread::started() {
+  std::unique_lock lock(mutex_);
+  changed_.wait(lock, [this] { return start_.has_value(); });
+  return *start_;
+}
+
+Result<void> HomeThread::set_media(const std::vector<std::filesystem::path>& media) {
+  const std::lock_guard lock(node_mutex_);
+  return node_ ? run_masked([&] { return node_->set_media(media); }) : Result<void>();
+}
+
+std::optional<Result<void>> HomeThread::wait(Millis patience) {
+  std::unique_lock lock(mutex_);
+  if (changed_.wait_for(lock, token(), patience, [this] { return error_.has_value(); })) {
+    return Result<void>(*error_);
+  }
+  return stop_.stop_requested() ? std::optional(Result<void>()) : std::nullopt;
+}
+
+void HomeThread::fail(Error error) {
+  const std::lock_guard lock(mutex_);
+  if (!error_) {
+    error_ = std::move(error);
+  }
+  changed_.notify_all();
+}
+
+}  // namespace hearth::embed

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "nodes/home/roles/home_node.hpp"
+
+#include <condition_variable>
+#include <filesystem>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <thread>
+#include <vector>
+
+namespace hearth::embed {
+
+/// HomeThread runs one HomeNode on a thread of its own, which stands in for `main` of `hearth
+/// home`.
+class HomeThread final : private StopSource {
+ public:
+  /// Called on that thread when a home that was serving has failed and released everything.
+  using Failed = std::function<void(const Error&)>;
+
+  HomeThread(cli::HomeOptions options, cli::HomeObserver observer, Failed failed);
+  /// Stops the home and waits for it.
+  ~HomeThread() override;
+
+  /// Blocks until the home serves or has failed to start.
+  [[nodiscard]] Result<void> started();
+  /// See `HomeNode::set_media`. Does nothing if the home has failed.
+  [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
+
+ private:
+  std::optional<Result<void>> wait(Millis patience) override;
+  void fail(Error error) override;
+  [[nodiscard]] std::stop_token token() const override { return stop_.get_token(); }
+  void run(cli::HomeOptions options, cli::HomeObserver observer, const Failed& failed);
+  /// Returns false if the outcome of the start was known before.
+  bool settle_start(const Result<void>& outcome);
+
+  std::stop_source stop_;
+  std::mutex mutex_;
+  std::condition_variable_any changed_;
+  std::optional<Result<void>> start_;  ///< Under `mutex_`.
+  std::optional<Error> error_;         ///< Under `mutex_`.
+  std::mutex node_mutex_;              ///< Keeps `node_` alive for other threads.
+  std::optional<cli::HomeNode> node_;
+  std::jthread thread_;
+};
+
+}  // namespace hearth::embed

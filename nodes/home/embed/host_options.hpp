@@ -1,0 +1,31 @@
+#pragma once
+
+#include "nodes/home/roles/home_settings.hpp"
+
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace hearth::embed {
+
+/// HostOptions holds the settings that the host program has given, over those of `hearth home`.
+class HostOptions {
+ public:
+  explicit HostOptions(const std::filesystem::path& data);
+
+  /// Without a value it restores the default. Errors: `value_invalid`, and nothing has changed.
+  [[nodiscard]] Result<void> set(const std::string& key, const std::optional<std::string>& value);
+
+  /// Whether the home has neither joined a cluster nor been given the files of one.
+  [[nodiscard]] bool is_standalone() const;
+
+  /// Everything but `media`. It depends on what is in the data folder now.
+  [[nodiscard]] Result<cli::HomeOptions> resolve() const;
+
+ private:
+  Schema settable_;
+  std::map<std::string, SettingValue> values_;
+};
+
+}  // namespace hearth::embed

@@ -1,0 +1,131 @@
+#include "nodes/home/https/acme_certificate.hpp"
+
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/time_text.hpp"
+
+#include <array>
+#include <fmt/format.h>
+#include <random>
+#include <utility>
+
+namespace hearth::https {
+
+namespace {
+
+constexpr const char* certificate_file = "certificate.pem";
+constexpr const char* orders_metric = "hearth_https_certificate_orders_total";
+
+const char* label_of(FailureKind kind) {
+  constexpr std::array labels{"local", "unreachable", "refused", "rate_limited"};
+  return labels.at(static_cast<std::size_t>(kind));
+}
+
+}  // namespace
+
+AcmeCertificate::AcmeCertificate(const Context& context, std::string host)
+    : context_(context), host_(std::move(host)) {
+  context_.metrics.describe(orders_metric, "Requests for a certificate, by their outcome.");
+  const auto pem = read_text_file(context_.folder / certificate_file, 1U << 20U);
+  const auto stored = pem ? http::TlsCertificate::parse(pem.value()) : pem.error();
+  if (stored && stored.value()->covers(host_)) {
+    current_ = stored.value();
+  }
+  // An owner who has corrected a setting need not wait for the back-off of the old one.
+  const auto& options = context_.options;
+  const auto order = fmt::format("{} {} {} {} {} {}", host_, options.directory, options.email,
+                                 options.eab_kid, options.ca_file.string(), options.lego);
+  if (auto& state = context_.state; std::exchange(state.failed_order, order) != order) {
+    state.retry = {};
+    state.problem = {};
+  }
+}
+
+bool AcmeCertificate::is_ready(WallTime now) const {
+  return current_ && now < current_->not_after() &&
+         context_.state.issuer == context_.options.directory;
+}
+
+bool AcmeCertificate::is_due(WallTime now) const {
+  const auto& state = context_.state;
+  // A time that is further away than any pause was noted while the clock was wrong.
+  if (now < state.retry.retry_at && state.retry.retry_at - now <= retry_pause_max) {
+    return false;
+  }
+  const auto obtained = state.obtained_at <= now ? state.obtained_at : WallTime();
+  return !current_ || state.issuer != context_.options.directory ||
+         now >= renewal_time(current_->not_before(), current_->not_after(), obtained);
+}
+
+void AcmeCertificate::poll(WallTime now, bool may_order) {
+  if (!run_ && may_order && is_due(now)) {
+    run_.emplace(context_.options, context_.folder / "lego", host_);
+    forwarder_.emplace(context_.loop, run_->port());
+  }
+  const auto outcome = run_ ? run_->poll() : std::nullopt;
+  if (!outcome) {
+    return;
+  }
+  forwarder_.reset();
+  run_.reset();
+  if (const auto* pem = std::get_if<std::string>(&*outcome)) {
+    install(*pem, now);
+  } else {
+    fail(std::get<LegoFailure>(*outcome), now);
+  }
+}
+
+bool AcmeCertificate::answer_challenge(UniqueFd socket) {
+  if (forwarder_) {
+    forwarder_->forward(std::move(socket));
+  }
+  return forwarder_.has_value();
+}
+
+void AcmeCertificate::install(const std::string& pem, WallTime now) {
+  const auto parsed = http::TlsCertificate::parse(pem);
+  if (!parsed || !parsed.value()->covers(host_)) {
+    fail({FailureKind::refused,
+          {"the certificate that the authority sent is unusable; check home.acme_directory",
+           parsed ? "it is for another name" : parsed.error().detail}},
+         now);
+    return;
+  }
+  current_ = parsed.value();
+  context_.metrics.count(orders_metric, {{"outcome", "issued"}});
+  logs::info("https.certificate_issued", "the home has a new certificate",
+             {{"expires", time_text(current_->not_after())}});
+  if (const auto kept = write_file(context_.folder / certificate_file, pem, 0600); !kept) {
+    logs::warning("https.not_saved", "the certificate is in use, but will be lost at a restart",
+                  {{"cause", kept.error().detail}});
+  }
+  auto& state = context_.state;
+  state.issuer = context_.options.directory;
+  state.obtained_at = now;
+  state.retry = {};
+  state.problem = {};
+  save();
+}
+
+void AcmeCertificate::fail(const LegoFailure& failure, WallTime now) {
+  auto& state = context_.state;
+  state.retry.fail(failure.kind, now, std::random_device()(), failure.retry_after);
+  context_.metrics.count(orders_metric, {{"outcome", label_of(failure.kind)}});
+  // A missing program is looked for every few seconds, which is worth neither lines nor writes.
+  if (std::exchange(state.problem, failure.problem) != failure.problem ||
+      failure.kind != FailureKind::local) {
+    logs::warning("https.certificate_failed", failure.problem.summary,
+                  {{"retry_at", time_text(state.retry.retry_at)}});
+    save();
+  }
+}
+
+void AcmeCertificate::save() const {
+  if (const auto saved = save_state(context_.folder, context_.state); !saved) {
+    logs::warning("https.not_saved", "the renewal schedule will be lost at a restart",
+                  {{"cause", saved.error().detail}});
+  }
+}
+
+}  // namespace hearth::https

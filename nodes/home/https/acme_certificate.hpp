@@ -1,0 +1,55 @@
+#pragma once
+
+#include "nodes/common/http/tls_certificate.hpp"
+#include "nodes/common/support/metrics.hpp"
+#include "nodes/home/https/challenge_forwarder.hpp"
+#include "nodes/home/https/lego_run.hpp"
+#include "nodes/home/https/stored_state.hpp"
+
+#include <memory>
+#include <optional>
+
+namespace hearth::https {
+
+/// AcmeCertificate keeps a certificate for one host name: it loads the stored one, and orders a new
+/// one when there is none, when renewal is due, or when the ACME directory has changed.
+class AcmeCertificate final {
+ public:
+  /// All of these outlive it. It changes and saves `state`.
+  struct Context {
+    http::EventLoop& loop;
+    Metrics& metrics;
+    const AcmeOptions& options;
+    const std::filesystem::path& folder;
+    StoredState& state;
+  };
+
+  AcmeCertificate(const Context& context, std::string host);
+
+  /// Finishes an order, or begins one if it is due and `may_order`.
+  void poll(WallTime now, bool may_order);
+  /// Passes a TLS-ALPN-01 connection to lego. Returns false, and closes it, if lego is not running.
+  bool answer_challenge(UniqueFd socket);
+
+  /// Null until there is one for the host. It may have expired.
+  [[nodiscard]] const std::shared_ptr<const http::TlsCertificate>& current() const {
+    return current_;
+  }
+  /// It has a certificate that has not expired, from the CA that is set now.
+  [[nodiscard]] bool is_ready(WallTime now) const;
+  [[nodiscard]] bool is_ordering() const { return run_.has_value(); }
+
+ private:
+  [[nodiscard]] bool is_due(WallTime now) const;
+  void install(const std::string& pem, WallTime now);
+  void fail(const LegoFailure& failure, WallTime now);
+  void save() const;
+
+  Context context_;
+  std::string host_;
+  std::shared_ptr<const http::TlsCertificate> current_;
+  std::optional<LegoRun> run_;
+  std::optional<ChallengeForwarder> forwarder_;  ///< While `run_` is there.
+};
+
+}  // namespace hearth::https

@@ -1,0 +1,40 @@
+#include "nodes/home/https/renewal_schedule.hpp"
+
+#include <algorithm>
+
+namespace hearth::https {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+Millis grown(Millis first, int factor, std::uint32_t steps, Millis most) {
+  for (; steps > 0 && first < most; --steps) {
+    first *= factor;
+  }
+  return std::min(first, most);
+}
+
+}  // namespace
+
+void RetrySchedule::fail(FailureKind kind, WallTime now, std::uint32_t chance,
+                         std::optional<WallTime> not_before) {
+  Millis pause = 10s;
+  if (kind == FailureKind::unreachable) {
+    pause = grown(2s, 2, outages++, 30min);
+  } else if (kind == FailureKind::refused) {
+    pause = grown(3s, 8, refusals++, 6h);
+  } else if (kind == FailureKind::rate_limited) {
+    pause = grown(1min, 4, refusals++, 12h);
+  }
+  pause += Millis(chance % (pause.count() / 4 + 1));
+  retry_at = std::clamp(not_before.value_or(now), now + pause, now + retry_pause_max);
+  is_rate_limited = kind == FailureKind::rate_limited;
+}
+
+WallTime renewal_time(WallTime not_before, WallTime not_after, WallTime obtained) {
+  const auto third = (not_after - not_before) / 3;
+  return std::max(not_after - third, obtained + std::min<Millis>(third, 24h));
+}
+
+}  // namespace hearth::https

@@ -1,0 +1,128 @@
+#include "nodes/home/local/content_opener.hpp"
+
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/local/extractor.hpp"
+#include "nodes/home/local/file_content.hpp"
+#include "nodes/home/local/mailbox.hpp"
+#include "nodes/home/local/transcode_content.hpp"
+#include "nodes/home/media/encoding.hpp"
+#include "nodes/home/scan/media_type.hpp"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr Millis lease_retry_pause{100};
+/// A disk that is so many tasks behind gets no more, so that it cannot use up the home's streams.
+constexpr std::size_t disk_backlog_max = 64;
+
+/// A cover's size and type come from the file, because the catalogue does not have them.
+Result<OpenedContent> as_original(const ContentOrder& order,
+                                  const std::shared_ptr<FileContent>& file) {
+  auto header = order.header;
+  if (order.source.art_file) {
+    header.size = file->identity().size;
+    const auto head = file->read_now(0, std::min<std::uint64_t>(header.size, 16));
+    if (!head) {
+      return head.error();
+    }
+    header.mime = picture_type_of(head.value()).mime;
+  }
+  return OpenedContent{std::move(header), file};
+}
+
+}  // namespace
+
+class ContentOpener::Impl {
+ public:
+  Impl(const ProbeOptions& probe, const ContentOptions& options)
+      : extractor_(std::make_shared<Extractor>(probe, options)), transcoder_(options.transcode) {
+    loop_.start();
+  }
+  Impl(const Impl&) = delete;
+  Impl& operator=(const Impl&) = delete;
+  ~Impl() {
+    extractor_->stop();
+    mailbox_.close();
+    loop_.stop();
+  }
+
+  void open(const std::shared_ptr<const ContentOrder>& order) {
+    const auto disk = disks_.of(order->source);
+    if (disk.reads.is_behind_by(disk_backlog_max)) {
+      order->done(Error{ErrorCode::overloaded, "the disk that holds this item does not answer"});
+      return;
+    }
+    // The task may outlive this object, which it therefore uses only through the mailbox.
+    disk.reads.post([this, disk, mailbox = mailbox_, extractor = extractor_,
+                     pending = PendingOrder(order)](std::any& /*kept*/) {
+      const auto wanted = pending.lock();
+      if (!wanted) {
+        return;
+      }
+      const auto& rendition = wanted->request.rendition;
+      const auto file = FileContent::open(wanted->source, disk);
+      if (!file && file.error().code == ErrorCode::in_use) {
+        mailbox.post([this, pending] { retry_later(pending); });
+      } else if (!file) {
+        wanted->done(file.error());
+      } else if (media::is_transcoded(rendition.format)) {
+        mailbox.post(
+            [this, pending, input = file.value()] { open_transcode(transcoder_, pending, input); });
+      } else if (rendition.format != RenditionFormat::original || wanted->source.embedded_art) {
+        extractor->open(wanted, file.value());
+      } else {
+        wanted->done(as_original(*wanted, file.value()));
+      }
+    });
+  }
+
+  [[nodiscard]] std::size_t transcodes_running() const { return transcoder_.jobs_running(); }
+
+ private:
+  /// A leased file occupies no thread while its holder takes time to let go.
+  void retry_later(const PendingOrder& pending) {
+    leased_.push_back(pending);
+    if (leased_.size() == 1) {
+      retry_timer_ = loop_.after(lease_retry_pause, [this] { retry(); });
+    }
+  }
+
+  void retry() {
+    for (const auto& pending : std::exchange(leased_, {})) {
+      if (const auto order = pending.lock()) {
+        open(order);
+      }
+    }
+  }
+
+  Disks disks_;
+  std::shared_ptr<Extractor> extractor_;
+  transcode::Transcoder transcoder_;
+  http::EventLoop loop_;
+  Mailbox mailbox_{[this](Mailbox::Task task) { loop_.post(std::move(task)); }};
+  // The rest belongs to the loop's thread.
+  std::vector<PendingOrder> leased_;
+  std::shared_ptr<void> retry_timer_;
+};
+
+ContentOpener::ContentOpener(const ProbeOptions& probe, const ContentOptions& options)
+    : impl_(std::make_unique<Impl>(probe, options)) {}
+
+ContentOpener::~ContentOpener() = default;
+
+std::size_t ContentOpener::transcodes_running() const {
+  return impl_->transcodes_running();
+}
+
+std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
+  auto held = std::make_shared<const ContentOrder>(std::move(order));
+  impl_->open(held);
+  return held;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,41 @@
+#pragma once
+
+#include "nodes/home/local/stream_content.hpp"
+#include "nodes/home/scan/probe_worker.hpp"
+#include "nodes/home/transcode/transcoder.hpp"
+
+#include <cstdint>
+#include <filesystem>
+#include <memory>
+
+namespace hearth::home {
+
+struct ContentOptions {
+  std::filesystem::path cache_folder = {};  ///< For thumbnails and subtitles. Empty: no cache.
+  std::uint64_t cache_bytes_max = 256U << 20U;
+  transcode::Options transcode = {};
+};
+
+/// ContentOpener turns a located request into bytes, for relayed and local streams alike. Any
+/// thread may call it, and no call waits for a disk.
+class ContentOpener final {
+ public:
+  ContentOpener(const ProbeOptions& probe, const ContentOptions& options);
+  /// Ends the child processes. It leaves behind the threads that wait for a hung disk.
+  ~ContentOpener();
+  ContentOpener(const ContentOpener&) = delete;
+  ContentOpener& operator=(const ContentOpener&) = delete;
+
+  /// Works on `order` until it is done or the returned handle is dropped. There is no deadline: it
+  /// waits for a sleeping disk, and for another process to give up its lease on the file.
+  [[nodiscard]] std::shared_ptr<const void> open(ContentOrder order);
+
+  /// The number of FFmpeg processes.
+  [[nodiscard]] std::size_t transcodes_running() const;
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,37 @@
+#pragma once
+
+#include "actors/home/home_ports.hpp"
+#include "nodes/home/local/blocking_pool.hpp"
+
+#include <map>
+#include <mutex>
+#include <string>
+
+namespace hearth::home {
+
+/// The threads of one disk. Each kind of work has its own, so that slow work delays no other kind.
+struct Disk {
+  BlockingPool reads{8};      ///< Open, read and close files.
+  BlockingPool sends{1024};   ///< One thread for each sendfile transfer.
+  BlockingPool pictures{2};   ///< Each thread keeps a probe worker.
+  BlockingPool subtitles{2};  ///< Likewise. An embedded track takes a pass over the whole film.
+};
+
+/// Disks gives each media folder, and each mount point in one, threads of its own. Any thread may
+/// call it.
+class Disks {
+ public:
+  Disks() = default;
+  Disks(const Disks&) = delete;
+  Disks& operator=(const Disks&) = delete;
+  /// Waits at most 150 ms for the threads.
+  ~Disks();
+
+  [[nodiscard]] Disk of(const StreamSource& source);
+
+ private:
+  std::mutex mutex_;
+  std::map<std::string, Disk> disks_;
+};
+
+}  // namespace hearth::home

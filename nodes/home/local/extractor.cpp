@@ -1,0 +1,178 @@
+#include "nodes/home/local/extractor.hpp"
+
+#include "messages/seal/digest.hpp"
+#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/scan/media_type.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <functional>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// The result is cached, so a client that gave up on a large film gets it at its next try.
+constexpr Millis embedded_subtitle_timeout{600'000};
+constexpr std::size_t extractions_queued_max = 192;
+
+class MemoryContent final : public StreamContent {
+ public:
+  explicit MemoryContent(Bytes bytes) : bytes_(std::move(bytes)) {}
+
+  void read(std::uint64_t offset, std::size_t bytes, OnRead done) override {
+    const auto part = BytesView(bytes_).subspan(offset, bytes);
+    done(Bytes(part.begin(), part.end()));
+  }
+
+  /// The version of a rendition is the digest of its bytes. A cover has the version of its item.
+  [[nodiscard]] StreamHeader header_for(const ContentOrder& order) const {
+    const auto format = order.request.rendition.format;
+    auto header = order.header;
+    header.size = bytes_.size();
+    header.mime = format == RenditionFormat::webvtt ? media::webvtt_mime
+                  : format == RenditionFormat::srt  ? media::srt_mime
+                                                    : picture_type_of(bytes_).mime;
+    if (format != RenditionFormat::original) {
+      header.version = seal::digest_as<ItemVersion>(bytes_);
+    }
+    return header;
+  }
+
+ private:
+  const Bytes bytes_;
+};
+
+void answer_orders(const std::vector<PendingOrder>& orders, Result<Bytes> bytes) {
+  const auto content = bytes ? std::make_shared<MemoryContent>(std::move(bytes.value())) : nullptr;
+  for (const auto& pending : orders) {
+    if (const auto order = pending.lock(); order && content) {
+      order->done(OpenedContent{content->header_for(*order), content});
+    } else if (order) {
+      order->done(bytes.error());
+    }
+  }
+}
+
+std::string_view media_extension_of(std::string_view path) {
+  const auto* type = media_type_of(path.substr(path.rfind('/') + 1));
+  return type == nullptr ? std::string_view{} : type->extension;
+}
+
+}  // namespace
+
+struct Extractor::Job {
+  std::shared_ptr<FileContent> file;
+  std::string extension;
+  ProbeTask task = ProbeTask::art;
+  ProbeParameters parameters = {};
+  bool reads_whole_film = false;
+  RenditionCache::Key key = {};
+};
+
+Extractor::Extractor(ProbeOptions probe, const ContentOptions& options)
+    : probe_(std::move(probe)), cache_(options.cache_folder, options.cache_bytes_max) {}
+
+Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
+                                          const std::shared_ptr<FileContent>& file) {
+  const auto& source = order.source;
+  const auto& rendition = order.request.rendition;
+  Job job{file, std::string(media_extension_of(source.path))};
+  if (rendition.format == RenditionFormat::jpeg) {
+    job.task = ProbeTask::jpeg;
+    job.parameters.width_max = rendition.width_max;
+    job.parameters.height_max = rendition.height_max;
+  } else if (rendition.format != RenditionFormat::original) {
+    const auto& tracks = source.item.details.subtitles;
+    if (rendition.subtitle >= tracks.size()) {
+      return Error{ErrorCode::item_gone, "the item has no such subtitle"};
+    }
+    job.task = rendition.format == RenditionFormat::srt ? ProbeTask::srt : ProbeTask::webvtt;
+    job.parameters.stream = tracks[rendition.subtitle].stream;
+    job.reads_whole_film = !source.subtitle_file;
+  }
+  // The ctime shows an edit by a tool that keeps the size and restores the mtime.
+  const auto name =
+      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", probe_version, static_cast<int>(job.task),
+                  job.parameters.width_max, job.parameters.height_max, job.parameters.stream,
+                  file->identity().size, file->identity().mtime_ns, file->ctime_ns(), source.folder,
+                  source.path);
+  job.key = seal::digest_as<RenditionCache::Key>(Bytes(name.begin(), name.end()));
+  return job;
+}
+
+void Extractor::open(const std::shared_ptr<const ContentOrder>& order,
+                     const std::shared_ptr<FileContent>& file) {
+  const auto planned = job_for(*order, file);
+  if (!planned) {
+    order->done(planned.error());
+    return;
+  }
+  const auto& job = planned.value();
+  if (auto cached = cache_.find(job.key)) {
+    answer_orders({order}, std::move(*cached));
+    return;
+  }
+  const auto& pool = job.reads_whole_film ? file->disk().subtitles : file->disk().pictures;
+  if (pool.is_behind_by(extractions_queued_max)) {
+    order->done(Error{ErrorCode::overloaded, ""});
+    return;
+  }
+  const std::lock_guard lock(mutex_);
+  const auto [entry, is_new] = waiting_.try_emplace(job.key);
+  std::erase_if(entry->second, std::mem_fn(&PendingOrder::expired));
+  entry->second.emplace_back(order);
+  if (is_new) {
+    pool.post([self = shared_from_this(), job](std::any& worker) { self->run(job, worker); });
+  }
+}
+
+void Extractor::run(const Job& job, std::any& worker) {
+  std::unique_lock lock(mutex_);
+  const auto entry = waiting_.find(job.key);
+  std::erase_if(entry->second, std::mem_fn(&PendingOrder::expired));
+  if (entry->second.empty() || stop_.stop_requested()) {
+    waiting_.erase(entry);
+    return;
+  }
+  lock.unlock();
+  auto bytes = extract(job, worker);
+  if (bytes && job.task != ProbeTask::art && !stop_.stop_requested()) {
+    cache_.store(job.key, bytes.value());
+  }
+  lock.lock();
+  const auto orders = waiting_.extract(entry);
+  lock.unlock();
+  answer_orders(orders.mapped(), std::move(bytes));
+}
+
+Result<Bytes> Extractor::extract(const Job& job, std::any& worker) {
+  if (!worker.has_value()) {
+    auto options = probe_;
+    options.timeout = job.reads_whole_film ? embedded_subtitle_timeout : options.timeout;
+    worker = std::make_shared<ProbeWorker>(std::move(options));
+  }
+  const auto ask = [&] {
+    return std::any_cast<std::shared_ptr<ProbeWorker>&>(worker)->ask(
+        job.task, job.file->fd(), job.extension, job.parameters, stop_.get_token());
+  };
+  auto bytes = ask();
+  if (!bytes && bytes.error().code == ErrorCode::stopping && !stop_.stop_requested()) {
+    bytes = ask();  // The worker retired between two tasks.
+  }
+  if (const auto same = job.file->check_unchanged(); !same) {
+    return same.error();
+  }
+  if (bytes && bytes.value().empty() && job.task == ProbeTask::art) {
+    return Error{ErrorCode::item_gone, "there is no cover in the file"};
+  }
+  // A file that has crashed one worker would crash the next, so that error must not be transient.
+  if (bytes ? bytes.value().empty() : bytes.error().code == ErrorCode::unreachable) {
+    return Error{ErrorCode::not_convertible, ""};
+  }
+  return bytes;
+}
+
+}  // namespace hearth::home

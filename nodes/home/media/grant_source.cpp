@@ -1,0 +1,191 @@
+#include "nodes/home/media/grant_source.hpp"
+
+#include <optional>
+#include <utility>
+
+namespace hearth::media {
+
+namespace {
+
+constexpr Millis grant_check_period{1000};
+
+/// Returns nothing for a question that a link may not ask.
+std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
+                                                 const home::GrantId& link) {
+  if (auto* browse = std::get_if<home::BrowseItems>(&question)) {
+    browse->within = {link};
+  } else if (auto* show = std::get_if<home::ShowItem>(&question)) {
+    show->within = {link};
+  } else {
+    return std::nullopt;
+  }
+  return question;
+}
+
+/// A home that is merely slow has not withdrawn anything.
+bool is_withdrawal(const Error& error) {
+  return kind_of(error.code) == ErrorKind::refused || error.code == ErrorCode::home_offline;
+}
+
+}  // namespace
+
+/// Stream passes a stream through, and asks the home once a second whether it may go on.
+class GrantSource::Stream final : public MediaStream,
+                                  public StreamConsumer,
+                                  public std::enable_shared_from_this<Stream> {
+ public:
+  Stream(const GrantSource& source, const ItemId& item, StreamConsumer& consumer)
+      : source_(source.loop_, source.below_, source.home_, source.grant_),
+        item_(item),
+        consumer_(&consumer) {}
+  ~Stream() override { Stream::cancel(); }
+
+  void start(const Fetch& fetch) {
+    if (fetch.home == source_.home_) {
+      inner_ = source_.below_.open(fetch, *this);
+      check_later();
+    } else {
+      timer_ = source_.loop_.after(Millis{0}, while_open([this] {
+                                     on_failed({ErrorCode::home_unknown, ""});
+                                   }));
+    }
+  }
+
+  void taken(std::uint64_t bytes) override {
+    if (inner_) {
+      inner_->taken(bytes);
+    }
+  }
+
+  void cancel() override {
+    consumer_ = nullptr;
+    timer_.reset();
+    if (const auto inner = std::exchange(inner_, nullptr)) {
+      inner->cancel();
+    }
+  }
+
+  void on_header(const home::StreamHeader& header) override { consumer_->on_header(header); }
+  void on_media(Bytes bytes) override { consumer_->on_media(std::move(bytes)); }
+  [[nodiscard]] bool takes_files() const override { return consumer_->takes_files(); }
+  void on_file(const FileSender& send) override { consumer_->on_file(send); }
+
+  void on_end() override {
+    timer_.reset();
+    std::exchange(consumer_, nullptr)->on_end();
+  }
+
+  void on_failed(const Error& error) override {
+    auto* consumer = consumer_;
+    cancel();
+    consumer->on_failed(error);
+  }
+
+ private:
+  template <class Action>
+  struct WhileOpen {
+    std::weak_ptr<Stream> stream;
+    Action action;
+    void operator()(const auto&... arguments) const {
+      if (const auto self = stream.lock(); self && self->consumer_ != nullptr) {
+        action(arguments...);
+      }
+    }
+  };
+  template <class Action>
+  WhileOpen<Action> while_open(Action action) {
+    return {weak_from_this(), std::move(action)};
+  }
+
+  void check_later() {
+    timer_ = source_.loop_.after(grant_check_period, while_open([this] { check_grant(); }));
+  }
+
+  void check_grant() {
+    source_.below_.manage(source_.home_,
+                          {.action = home::AccessAction::check, .grant = source_.grant_.id},
+                          while_open([this](const Result<home::AccessShown>& held) {
+                            if (!held && is_withdrawal(held.error())) {
+                              on_failed(held.error());
+                            } else {
+                              check_item();
+                            }
+                          }));
+  }
+
+  /// The owner plays on when the file is deleted, as with any other of the owner's streams.
+  void check_item() {
+    if (source_.grant_.account.is_zero() && source_.grant_.kind != home::GrantKind::link) {
+      check_later();
+      return;
+    }
+    source_.show(source_.home_, item_, while_open([this](const Result<home::Item>& item) {
+                   if (!item && is_withdrawal(item.error())) {
+                     on_failed(item.error());
+                   } else {
+                     check_later();
+                   }
+                 }));
+  }
+
+  GrantSource source_;
+  ItemId item_;
+  StreamConsumer* consumer_;  ///< Null once the stream is over.
+  std::shared_ptr<MediaStream> inner_;
+  std::shared_ptr<void> timer_;
+};
+
+GrantSource::GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId& home,
+                         home::Grant grant)
+    : loop_(loop), below_(below), home_(home), grant_(std::move(grant)) {}
+
+void GrantSource::homes(Reply<client::HomesView> reply) {
+  const bool is_owner = grant_.account.is_zero() && grant_.kind != home::GrantKind::link;
+  below_.homes([id = home_, is_owner, done = std::move(reply)](Result<client::HomesView> view) {
+    if (view) {
+      auto& homes = view.value().homes;
+      std::erase_if(homes, [&id](const client::HomeView& each) { return each.home != id; });
+      for (auto& each : homes) {
+        each.scan = is_owner ? each.scan : home::ScanProgress{};
+      }
+    }
+    done(view);
+  });
+}
+
+void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
+                      Reply<home::LibraryAnswer> reply) {
+  const auto refuse = [&](ErrorCode code) {
+    loop_.post([done = std::move(reply), code] { done(Error{code, ""}); });
+  };
+  if (home != home_) {
+    refuse(ErrorCode::home_unknown);
+  } else if (grant_.kind != home::GrantKind::link) {
+    below_.ask_as(grant_.id, home, question, std::move(reply));
+  } else if (const auto narrowed = within_link(question, grant_.id)) {
+    below_.ask(home, *narrowed, std::move(reply));
+  } else {
+    refuse(ErrorCode::not_allowed);
+  }
+}
+
+/// A link sees less than the source below.
+std::optional<home::Item> GrantSource::recall(const NodeId& home, const ItemId& item,
+                                              Millis age_max) {
+  const bool may = home == home_ && grant_.kind != home::GrantKind::link;
+  return may ? below_.recall(home, item, age_max) : std::nullopt;
+}
+
+std::shared_ptr<MediaStream> GrantSource::open(const Fetch& fetch, StreamConsumer& consumer) {
+  auto bound = fetch;
+  if (grant_.kind == home::GrantKind::link) {
+    bound.within = {grant_.id};
+  } else {
+    bound.grant = grant_.id;
+  }
+  auto stream = std::make_shared<Stream>(*this, fetch.item, consumer);
+  stream->start(bound);
+  return stream;
+}
+
+}  // namespace hearth::media

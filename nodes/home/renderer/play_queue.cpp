@@ -1,0 +1,196 @@
+#include "nodes/home/renderer/play_queue.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace hearth::renderer {
+
+namespace {
+
+/// Positions come in whole seconds and lag by up to one more.
+constexpr Millis end_tolerance{2500};
+constexpr Millis settling_time{2500};
+constexpr Millis start_patience{8000};
+/// This is longer than the 30 s in which a stream recovers from a lost relay.
+constexpr Millis stall_patience{45'000};
+/// For so long, an unknown URI is taken for that of the previous track.
+constexpr Millis alias_delay{1000};
+/// "/m/" and the signature, which is unique.
+constexpr std::size_t path_start_bytes = 23;
+constexpr Millis photo_time{8000};
+constexpr Millis quick_poll{150};
+constexpr Millis slow_poll{1000};
+
+}  // namespace
+
+void PlayQueue::append(const std::vector<home::Item>& more) {
+  tracks_.insert(tracks_.end(), more.begin(), more.end());
+}
+
+void PlayQueue::select(std::size_t index, Millis start) {
+  index_ = index;
+  state_ = PlayState::starting;
+  track_ = {start, Millis(current().duration_ms)};
+  if (current().kind == home::ItemKind::image || (duration() > Millis(0) && start >= duration())) {
+    track_.position = {};
+  }
+}
+
+void PlayQueue::loaded(const std::string& url, bool is_transcoded, Instant now) {
+  // Some renderers report the URL with another scheme or host, or truncate it.
+  const auto path = url.find('/', url.find("//") + 2);
+  track_.path = url.substr(path, path_start_bytes);
+  track_.is_transcoded = is_transcoded;
+  track_.loaded_at = track_.observed_at = track_.moved_at = now;
+  if (is_transcoded) {
+    track_.offset = track_.position;
+  } else if (track_.position > Millis(0)) {
+    track_.deferred_seek = std::exchange(track_.position, {});
+  }
+}
+
+/// A renderer may re-escape the URL or report that of its own proxy. What it reports at the start
+/// then stands for the track, unless its position shows that it has played for longer.
+bool PlayQueue::recognise_uri(const Observation& seen, Instant now) {
+  if (seen.uri.find(track_.path) != std::string::npos) {
+    track_.was_uri_seen = echoes_uris_ = true;
+    return true;
+  }
+  const auto waited = now - track_.loaded_at;
+  const bool is_early = state_ == PlayState::starting ||
+                        waited < (track_.alias.empty() ? start_patience : settling_time);
+  if (!echoes_uris_ && is_early && waited >= alias_delay &&
+      seen.position <= waited + start_patience) {
+    track_.alias = seen.uri;
+  }
+  return !track_.was_uri_seen && seen.uri == track_.alias;
+}
+
+Verdict PlayQueue::observe(const Observation& seen, Instant now) {
+  if (!seen.uri.empty() && !recognise_uri(seen, now)) {
+    const bool may_be_stale = !track_.was_uri_seen && now - track_.loaded_at < start_patience;
+    return may_be_stale ? Verdict::continues : Verdict::taken_over;
+  }
+  update_position(seen, now);
+  if (seen.transport == Transport::stopped) {
+    return judge_stop(seen, now);
+  }
+  if (seen.transport != Transport::transitioning) {
+    state_ = seen.transport == Transport::paused ? PlayState::paused : PlayState::playing;
+  }
+  if (state_ == PlayState::paused) {
+    track_.moved_at = now;
+    return Verdict::continues;
+  }
+  return track_.deferred_seek && can_seek(now) ? Verdict::seek_due : judge_progress(now);
+}
+
+void PlayQueue::update_position(const Observation& seen, Instant now) {
+  const auto elapsed = now - std::exchange(track_.observed_at, now);
+  if (state_ == PlayState::playing && seen.transport != Transport::transitioning) {
+    track_.position += std::chrono::round<Millis>(elapsed);
+    if (track_.reported == Millis(0) && (!reports_file_positions_ || track_.is_transcoded)) {
+      track_.moved_at = now;  // Without reports, a stall cannot be seen.
+    }
+  }
+  const bool runs = seen.transport == Transport::playing || seen.transport == Transport::paused;
+  if (seen.position == Millis(0) || now < track_.settles_at ||
+      (!runs && state_ != PlayState::playing)) {
+    return;
+  }
+  reports_file_positions_ = reports_file_positions_ || !track_.is_transcoded;
+  const auto stated = track_.offset + seen.position;
+  track_.position = runs ? stated : std::max(stated, track_.position);
+  if (std::exchange(track_.reported, seen.position) != seen.position) {
+    track_.moved_at = now;
+  }
+  // The catalogue's duration of a VBR file without an index is only an estimate.
+  if (runs && !track_.is_transcoded && seen.duration > Millis(0)) {
+    track_.duration = seen.duration;
+  }
+}
+
+Verdict PlayQueue::judge_stop(const Observation& seen, Instant now) const {
+  if (state_ == PlayState::starting) {
+    const auto waited = now - track_.loaded_at;
+    if (seen.has_error) {
+      return waited >= settling_time ? Verdict::unplayable : Verdict::continues;
+    }
+    if (is_near_end() && waited >= end_tolerance) {
+      return Verdict::ended;  // It was short enough to play between two polls.
+    }
+    return waited >= start_patience ? Verdict::unplayable : Verdict::continues;
+  }
+  const bool end_is_unknown = duration() == Millis(0) && current().kind != home::ItemKind::image;
+  if (state_ == PlayState::playing && (is_near_end() || end_is_unknown)) {
+    return Verdict::ended;
+  }
+  return seen.has_error ? Verdict::unplayable : Verdict::stopped;
+}
+
+Verdict PlayQueue::judge_progress(Instant now) const {
+  if (current().kind == home::ItemKind::image) {
+    return has_next() && track_.position >= photo_time ? Verdict::ended : Verdict::continues;
+  }
+  // Some renderers stay in PLAYING after the end.
+  const auto standstill = now - track_.moved_at;
+  const bool is_overdue = track_.reported == Millis(0)
+                              ? track_.position > duration() + start_patience
+                              : standstill > 2 * end_tolerance;
+  if (is_near_end() && is_overdue) {
+    return Verdict::ended;
+  }
+  return standstill > stall_patience ? Verdict::stalled : Verdict::continues;
+}
+
+bool PlayQueue::is_near_end() const {
+  const auto is_near = [this](Millis end) {
+    return end > Millis(0) && track_.position + end_tolerance >= end;
+  };
+  return is_near(duration()) || is_near(Millis(current().duration_ms));
+}
+
+/// A renderer may report PLAYING while it still opens the file, and ignore a seek until then.
+bool PlayQueue::can_seek(Instant now) const {
+  return state_ != PlayState::starting &&
+         (track_.reported > Millis(0) || now - track_.loaded_at >= settling_time);
+}
+
+void PlayQueue::set_paused(bool is_paused, Instant now) {
+  state_ = is_paused ? PlayState::paused : PlayState::playing;
+  track_.observed_at = track_.moved_at = now;
+}
+
+void PlayQueue::sought(Millis target, Instant now) {
+  track_.deferred_seek.reset();
+  track_.position = target;
+  track_.observed_at = track_.moved_at = now;
+  track_.settles_at = now + settling_time;
+}
+
+bool PlayQueue::defer_seek(Millis target, Instant now) {
+  if (state_ == PlayState::playing && can_seek(now)) {
+    return false;
+  }
+  track_.deferred_seek = target;
+  return true;
+}
+
+void PlayQueue::unload(PlayState state) {
+  state_ = state;
+  track_.path.clear();
+}
+
+Millis PlayQueue::position() const {
+  const auto reached = track_.deferred_seek.value_or(track_.position);
+  return duration() > Millis(0) ? std::min(reached, duration()) : reached;
+}
+
+Millis PlayQueue::poll_delay() const {
+  const bool expects_change =
+      state_ == PlayState::starting || track_.deferred_seek || is_near_end();
+  return expects_change && state_ != PlayState::paused ? quick_poll : slow_poll;
+}
+
+}  // namespace hearth::renderer

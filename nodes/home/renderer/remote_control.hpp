@@ -1,0 +1,43 @@
+#pragma once
+
+#include "nodes/home/dlna/media_server.hpp"
+#include "nodes/home/renderer/control_point.hpp"
+#include "nodes/home/renderer/play_queue.hpp"
+
+#include <string>
+#include <utility>
+
+namespace hearth::renderer {
+
+using Done = media::Reply<void>;
+
+/// RemoteControl speaks AVTransport, RenderingControl and ConnectionManager to one renderer.
+/// It must outlive its calls. Errors: those of `ControlPoint::call`.
+class RemoteControl {
+ public:
+  explicit RemoteControl(ControlPoint& control) : control_(control) {}
+
+  void set_target(Renderer target) { target_ = std::move(target); }
+  [[nodiscard]] const Renderer& target() const { return target_; }
+
+  void poll(const media::Reply<Observation>& reply);
+  /// The formats that it plays, as a protocolInfo list. Empty if it does not tell.
+  void sink(const media::Reply<std::string>& reply);
+  /// Sets the URI and plays it. Many renderers accept this only after `stop`.
+  void start(const dlna::Offer& offer, const Done& done);
+  void play(const Done& done);
+  void pause(const Done& done);
+  /// A refusal is no error, because renderers refuse to stop when they hold nothing.
+  void stop(const Done& done);
+  void seek(Millis position, const Done& done);
+  void volume(const media::Reply<unsigned>& reply);
+  void set_volume(unsigned level, const Done& done);
+
+ private:
+  void send(const Action& action, const Done& done);
+
+  ControlPoint& control_;
+  Renderer target_;
+};
+
+}  // namespace hearth::renderer

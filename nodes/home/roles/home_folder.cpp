@@ -1,0 +1,137 @@
+#include "nodes/home/roles/home_folder.hpp"
+
+#include "actors/home/home_ports.hpp"
+#include "actors/library/catalogue_log.hpp"
+#include "nodes/common/process/node_options.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/commit_thread.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "storage/rocks_event_log.hpp"
+
+#include <algorithm>
+#include <set>
+#include <sstream>
+#include <string>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace hearth::cli {
+
+namespace fs = std::filesystem;
+
+Result<void> init_standalone_home(const fs::path& data) {
+  if (const auto identity = init_node_folder(data, "home"); !identity) {
+    return identity.error();
+  }
+  return is_cluster_member(data) || is_standalone_home(data)
+             ? Result<void>()
+             : write_file(data / "standalone", std::string_view(""), 0600);
+}
+
+bool is_standalone_home(const fs::path& data) {
+  return is_there(data / "standalone") && !is_there(data / joined_file);
+}
+
+bool is_cluster_member(const fs::path& data) {
+  // An invitation without `joined_file` is what an unfinished join leaves behind.
+  return is_there(data / joined_file) ||
+         (is_there(data / "node_list_followed") && !is_there(data / "invitation"));
+}
+
+void end_standalone(const fs::path& data) {
+  std::error_code ignored;
+  fs::remove(data / "standalone", ignored);
+}
+
+bool is_first_run(const fs::path& data) {
+  return is_there(data / "first_run");
+}
+
+Result<void> prepare_first_run(const fs::path& data) {
+  // Starting without the folders that an earlier version served would empty its library.
+  const auto served = recover_served_folders(data);
+  if (!served || !served.value().empty()) {
+    return served ? save_served_folders(data, served.value()) : served.error();
+  }
+  const auto made = init_standalone_home(data);
+  return made ? write_file(data / "first_run", std::string_view(""), 0600) : made;
+}
+
+Result<void> end_first_run(const fs::path& data) {
+  return remove_file(data / "first_run");
+}
+
+Result<void> remove_file(const fs::path& file) {
+  std::error_code failed;
+  fs::remove(file, failed);
+  return failed ? file_error(failed.value(), file, "cannot remove") : Result<void>();
+}
+
+std::vector<fs::path> served_folders(const fs::path& data) {
+  constexpr std::size_t file_bytes_max = 1U << 20U;
+  std::vector<fs::path> folders;
+  if (const auto bytes = read_file(data / "media_folders", file_bytes_max)) {
+    std::istringstream text(std::string(bytes.value().begin(), bytes.value().end()));
+    for (std::string folder; std::getline(text, folder, '\0') && folder.starts_with('/');) {
+      folders.emplace_back(folder);
+    }
+  }
+  return folders;
+}
+
+Result<std::vector<fs::path>> recover_served_folders(const fs::path& data) {
+  // Opening another user's log would leave files in it that they cannot use.
+  if (struct stat status{}; is_there(data / "media_folders") || !is_there(data / "identity") ||
+                            ::stat((data / "log").c_str(), &status) != 0 ||
+                            status.st_uid != ::geteuid()) {
+    return served_folders(data);
+  }
+  const auto lock = DataFolder::open_existing(data, "home");
+  if (!lock) {
+    return lock.error();
+  }
+  CommitThread commits;
+  const auto log = storage::RocksEventLog::open(
+      {.folder = (data / "log").string(), .has_own_threads = true}, commits);
+  home::CatalogueMachine catalogue({});
+  if (const auto read = log ? home::CatalogueLog(0).recover(*log.value(), catalogue) : log.error();
+      !read) {
+    return read.error();
+  }
+  const auto& store = catalogue.store();
+  std::set<std::string> folders;
+  for (const auto slot : store.slots()) {
+    folders.insert(store.text(store.at(slot).folder));
+  }
+  return std::vector<fs::path>(folders.begin(), folders.end());
+}
+
+Result<void> save_served_folders(const fs::path& data, const std::vector<fs::path>& media) {
+  std::string text;
+  for (const auto& folder : media) {
+    text += folder.string() + '\0';
+  }
+  return is_there(data / "media_folders") && served_folders(data) == media
+             ? Result<void>()
+             : write_file(data / "media_folders", text, 0600);
+}
+
+Result<fs::path> checked_media_folder(const fs::path& folder, const fs::path& data) {
+  if (const auto absolute = absolute_path(folder)) {
+    fs::path named = home::media_folder_named(absolute.value().string());
+    const auto known = served_folders(data);
+    std::error_code ignored;
+    if (std::find(known.begin(), known.end(), named) != known.end() ||
+        fs::is_directory(folder, ignored)) {
+      return named;
+    }
+    if (const auto stored = recover_served_folders(data);
+        stored && std::ranges::count(stored.value(), named) != 0) {
+      return named;
+    }
+  }
+  return Error{ErrorCode::not_found, "no such folder: " + folder.string()};
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,77 @@
+#include "nodes/home/roles/home_health.hpp"
+
+#include "nodes/common/support/logging.hpp"
+
+#include <string>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+std::string refusal_text(ErrorCode refusal) {
+  switch (refusal) {
+    case ErrorCode::stopping:
+      return "the super-peer is draining: its operator must run `hearth node undrain`";
+    case ErrorCode::limit_reached: return "the super-peer is full: its operator must add another";
+    case ErrorCode::clock_wrong: return "the super-peer's clock is wrong: its operator must set it";
+    default:
+      return "the super-peer did not attach it (" + std::string(name_of(refusal)) +
+             "): if this lasts, its operator should run `hearth cluster check`";
+  }
+}
+
+std::string obstacle_text(const home::Reachability& state) {
+  using home::Obstacle;
+  switch (state.obstacle) {
+    case Obstacle::none: break;
+    case Obstacle::account_closed:
+      return "its account was deleted: move its data folder aside and join again";
+    case Obstacle::not_in_account:
+      return "it was revoked or never paired: move its data folder aside and join again";
+    case Obstacle::no_super_peer:
+      return "no super-peer is connected: check the network and that the server runs; `hearth "
+             "doctor` tests each port";
+    case Obstacle::refused: return refusal_text(state.refusal);
+    case Obstacle::not_registered:
+      return "it is not registered yet: if this lasts, `hearth doctor` tests the directories";
+    case Obstacle::grace_over:
+      return "no directory has answered within home.offline_grace: `hearth doctor` tests them";
+  }
+  return {};
+}
+
+}  // namespace
+
+void HomeHealth::take(const home::Reachability& state) {
+  const std::lock_guard lock(mutex_);
+  if (std::exchange(state_, state).time_corrections != state.time_corrections) {
+    logs::info("clock.corrected",
+               "the service time was corrected, as after a suspend or when a server's clock is set",
+               {{"by_ms", std::to_string(state.last_correction.count())}});
+  }
+}
+
+HealthChecks HomeHealth::checks() const {
+  using home::Obstacle;
+  const std::lock_guard lock(mutex_);
+  HealthCheck account{"account", {}, true};
+  HealthCheck reachable{"reachable", {}, true};
+  if (state_.obstacle == Obstacle::account_closed || state_.obstacle == Obstacle::not_in_account) {
+    account.problems.push_back("this home is in no account, because " + obstacle_text(state_));
+    reachable.problems.emplace_back("nobody can reach this home until it is in an account");
+  } else if (state_.obstacle != Obstacle::none) {
+    reachable.problems.push_back("nobody can reach this home, because " + obstacle_text(state_));
+  }
+  return {account, reachable};
+}
+
+void HomeHealth::publish(Metrics& metrics) const {
+  const std::lock_guard lock(mutex_);
+  publish_gauge(metrics, "hearth_home_attachments", "Super-peers that have attached this home.",
+                state_.attachments);
+  metrics.describe("hearth_clock_corrections_total", "Steps of the service time beyond a second.");
+  metrics.set_counter("hearth_clock_corrections_total", {},
+                      static_cast<double>(state_.time_corrections));
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "actors/home/reachability.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+
+#include <mutex>
+
+namespace hearth::cli {
+
+/// HomeHealth reports whether anybody can reach a home, and if not, why and what to do.
+class HomeHealth final : public HealthSource {
+ public:
+  /// Takes a change from the home's actor, and logs a correction of its time. Any thread.
+  void take(const home::Reachability& state);
+
+  [[nodiscard]] HealthChecks checks() const override;
+  void publish(Metrics& metrics) const override;
+
+ private:
+  mutable std::mutex mutex_;
+  home::Reachability state_;
+};
+
+}  // namespace hearth::cli

@@ -1,0 +1,123 @@
+#include "nodes/home/roles/home_join.hpp"
+
+#include "messages/base/names.hpp"
+#include "messages/seal/random.hpp"
+#include "messages/seal/recovery_key.hpp"
+#include "nodes/common/account/chain_memory.hpp"
+#include "nodes/common/account/device_name.hpp"
+#include "nodes/common/account/joined_cluster.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/text_file.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+Result<JoinedAccount> pair_home(const JoinRequest& request, const account::Joiner& home,
+                                const JoinObserver& observer, const std::stop_token& stop) {
+  const auto nodes = account::load_cluster_nodes({request.data, {}, {}, {}, stop});
+  const auto joined = nodes
+                          ? account::pair_with_account(home, nodes.value(), observer.pairing, stop)
+                          : nodes.error();
+  if (!joined) {
+    return joined.error();
+  }
+  return JoinedAccount{joined.value().account.name, joined.value().account.account};
+}
+
+/// An interrupted attempt may have created an account with the key in the file, so that key is
+/// used again and never taken back.
+account::NewAccount new_account_of(const JoinRequest& request, const account::OwnDevice& own) {
+  const auto& file = request.recovery_key_file;
+  const bool is_new = !is_there(file);
+  const auto hand_out = [file, is_new] {
+    const auto made =
+        is_new ? write_file(file, seal::recovery_key_text(seal::random_secret()) + "\n", 0600)
+               : Result<void>();
+    return made ? stored_recovery_key(file) : made.error();
+  };
+  const auto take_back = [file, is_new] {
+    if (std::error_code ignored; is_new) {
+      fs::remove(file, ignored);
+    }
+  };
+  return {*request.new_account,
+          {own.identity.keys, directory::DeviceKind::manager, account::first_device_name({})},
+          hand_out,
+          take_back};
+}
+
+Result<JoinedAccount> found_account(const JoinRequest& request, const account::Joiner& home,
+                                    const JoinObserver& observer, const std::stop_token& stop) {
+  const auto& folder = request.manager;
+  if (!is_there(folder / "chain") && !is_there(folder / "login")) {
+    account::forget_cluster(folder);
+  }
+  auto opened =
+      account::open_or_make_device({folder, {}, {}, invitation_text(request.invitation), stop});
+  if (!opened) {
+    return opened.error();
+  }
+  auto& own = opened.value();
+  own.memory.keep = [&](const chain::ChainPin& pin) {
+    if (const auto saved = save_chain_pin(folder, pin); !saved) {
+      observer.warning(saved.error());
+    }
+  };
+  DirectorySession session(own.identity, Role::client, own.nodes, own.memory, stop);
+  const auto made = account::open_new_account(session, own, new_account_of(request, own));
+  if (!made) {
+    return made.error();
+  }
+  if (is_there(request.recovery_key_file)) {
+    observer.account_created();
+  }
+  if (const auto enrolled = account::enrol_local_node(session, own, home, request.data);
+      !enrolled) {
+    return enrolled.error();
+  }
+  return JoinedAccount{visible_name(*request.new_account), made.value().account};
+}
+
+}  // namespace
+
+Result<seal::SecretKey> stored_recovery_key(const fs::path& file) {
+  constexpr std::size_t file_bytes_max = 1024;
+  const auto text = read_trimmed_file(file, file_bytes_max);
+  if (!text) {
+    return text.error();
+  }
+  const auto key = seal::read_recovery_key(text.value());
+  return key ? Result<seal::SecretKey>(*key)
+             : Error{ErrorCode::already_exists,
+                     file.string() + " holds no recovery key: move it aside"};
+}
+
+Result<JoinedAccount> join_home(const JoinRequest& request, const JoinObserver& observer,
+                                const std::stop_token& stop) {
+  account::forget_cluster(request.data);  // An earlier attempt may have been at another server.
+  const auto known = account::join_cluster(request.invitation, request.data, stop);
+  const auto identity = known ? load_identity(request.data / "identity") : known.error();
+  if (!identity) {
+    return identity.error();
+  }
+  constexpr auto kind = directory::DeviceKind::home;
+  const account::Joiner home{
+      identity.value(), Role::home, kind,
+      account::joining_device_name(request.home_name, kind, identity.value().id)};
+  auto joined = request.new_account ? found_account(request, home, observer, stop)
+                                    : pair_home(request, home, observer, stop);
+  constexpr std::string_view no_flags = "# This home joined while it ran, so it has no flags.\n";
+  const auto saved =
+      joined ? write_file(request.data / joined_file, no_flags, 0600) : joined.error();
+  if (!saved) {
+    return saved.error();
+  }
+  end_standalone(request.data);
+  return joined;
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,397 @@
+#include "nodes/home/roles/home_node.hpp"
+
+#include "actors/roles/watched_home.hpp"
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/common/link/data_pool.hpp"
+#include "nodes/common/process/node_process.hpp"
+#include "nodes/common/support/companion_program.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/token_file.hpp"
+#include "nodes/home/api/api_server.hpp"
+#include "nodes/home/local/door_listener.hpp"
+#include "nodes/home/local/local_source.hpp"
+#include "nodes/home/local/object_reader.hpp"
+#include "nodes/home/local/stream_server.hpp"
+#include "nodes/home/reach/address_watcher.hpp"
+#include "nodes/home/roles/api_login.hpp"
+#include "nodes/home/roles/home_account.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/home_health.hpp"
+#include "nodes/home/roles/home_https.hpp"
+#include "nodes/home/roles/lan_services.hpp"
+#include "nodes/home/scan/scanner.hpp"
+
+#include <future>
+#include <optional>
+#include <unistd.h>
+#include <utility>
+#include <variant>
+
+namespace hearth::cli {
+namespace {
+
+void show(Metrics& metrics, const home::StreamServerStats& stats) {
+  metrics.set_gauge("hearth_streams_open", {}, static_cast<double>(stats.streams_open));
+  for (const auto& [result, count] :
+       {std::pair{"served", stats.streams_served}, std::pair{"failed", stats.streams_failed},
+        std::pair{"refused", stats.streams_refused}}) {
+    metrics.set_counter("hearth_streams_total", {{"result", result}}, static_cast<double>(count));
+  }
+  metrics.set_counter("hearth_media_bytes_total", {}, static_cast<double>(stats.media_bytes));
+}
+
+void show(Metrics& metrics, const home::DoorCounts& counts) {
+  metrics.set_gauge("hearth_direct_connections_waiting", {}, static_cast<double>(counts.waiting));
+  metrics.set_counter("hearth_direct_streams_total", {}, static_cast<double>(counts.streams));
+  metrics.set_counter("hearth_direct_refused_total", {}, static_cast<double>(counts.refused));
+}
+
+HomeSettings settings_of(const HomeOptions& options) {
+  HomeSettings settings{options.name, {}};
+  settings.offline_grace = options.offline_grace;
+  for (const auto& folder : options.media) {
+    settings.media_folders.push_back(folder.string());
+  }
+  return settings;
+}
+
+home::ScannerOptions scanner_options(const HomeOptions& options) {
+  home::ScannerOptions scan;
+  scan.progress_bar = !options.node.is_embedded && ::isatty(STDERR_FILENO) != 0;
+  scan.follow_symlinks = options.follow_symlinks;
+  scan.sweep_period = options.sweep_period;
+  return scan;
+}
+
+home::StreamServerOptions stream_options(const HomeOptions& options) {
+  home::StreamServerOptions streams;
+  streams.content.cache_folder = options.node.data / "cache";
+  streams.content.cache_bytes_max = options.cache_bytes;
+  streams.content.transcode.ffmpeg = options.ffmpeg;
+  streams.content.transcode.jobs_max = options.transcode_jobs;
+  return streams;
+}
+
+void log_notice(const home::LibraryNotice& notice) {
+  using Kind = decltype(notice.kind);
+  if (notice.kind == Kind::folder_missing) {
+    logs::warning("library.folder_missing",
+                  "a folder is missing: its items are unavailable until it is back",
+                  {{"path", notice.folder.path}});
+  } else if (notice.kind == Kind::folder_back) {
+    logs::info("library.folder_back", "a missing folder is back", {{"path", notice.folder.path}});
+  }
+}
+
+/// Logs the alarm, and returns its message.
+std::string log_alarm(const Error& why) {
+  if (why.code == ErrorCode::account_closed) {
+    const auto* closed =
+        "the account was deleted: this home serves nobody any more; for another account remove its "
+        "data folder and pair it again";
+    logs::warning("account.closed", closed);
+    return closed;
+  }
+  const auto* forked =
+      "the account's history cannot be trusted: nothing new is, those known are served; compare "
+      "`hearth account show` on your devices and tell the operator";
+  logs::error("account.alarm", forked,
+              {{"error", std::string(name_of(why.code))}, {"detail", why.detail}});
+  return forked;
+}
+
+}  // namespace
+
+class HomeNode::Impl {
+ public:
+  Impl(HomeOptions options, StopSource& stop, HomeObserver observer, AddRoutes add_routes)
+      : options_(std::move(options)),
+        stop_(stop),
+        observer_(std::move(observer)),
+        add_routes_(std::move(add_routes)) {}
+
+  ~Impl() {
+    ending_.request_stop();
+    addresses_.reset();
+    if (loop_runs_) {
+      https_->stop();
+      api_->stop();
+    }
+    loop_.stop();
+    lan_.reset();
+    input_.close();
+    if (process_) {
+      process_->stop();
+      process_->metrics().stop_observing();
+    }
+  }
+
+  Result<void> run() {
+    for (const auto step : {&Impl::open_folder, &Impl::start_library, &Impl::start_api}) {
+      if (auto done = (this->*step)(); !done) {
+        return done;
+      }
+    }
+    if (auto ended = wait_until_loaded()) {
+      return *ended;
+    }
+    if (options_.direct.scope != DirectScope::off && !options_.node.is_standalone) {
+      open_direct_port();
+    }
+    if (auto saved = save_served_folders(options_.node.data, options_.media); !saved) {
+      return saved;
+    }
+    return serve();
+  }
+
+  Result<void> set_media(const std::vector<std::filesystem::path>& media) {
+    auto saved = save_served_folders(options_.node.data, media);
+    if (saved) {
+      input_.post(home::SetMediaFolders{{media.begin(), media.end()}});
+      report_scan();
+    }
+    return saved;
+  }
+
+ private:
+  Result<void> open_folder() {
+    if (const auto prober = companion_program("hearth-prober");
+        ::access(prober.c_str(), X_OK) != 0) {
+      return Error{ErrorCode::not_found, "cannot run " + prober + ", which opens media files"};
+    }
+    const auto made =
+        options_.node.is_standalone ? init_standalone_home(options_.node.data) : Result<void>();
+    auto opened =
+        made ? NodeProcess::open(options_.node, Role::home, "home", {}, stop_) : made.error();
+    const auto token = opened ? load_or_create_token(options_.token_file) : opened.error();
+    if (!token) {
+      return token.error();
+    }
+    process_ = std::move(opened.value());
+    address_.id = process_->identity().id;
+    address_.token = token.value().text;
+    return {};
+  }
+
+  Result<void> start_library() {
+    streams_.emplace(stream_options(options_));
+    door_.emplace([this](home::OpenDirect open) { input_.post(std::move(open)); });
+    source_.emplace(
+        loop_, streams_->content(),
+        home::LocalSourceOptions{address_.id, options_.name, [this](home::HomeExternal asked) {
+                                   input_.post(std::move(asked));
+                                 }});
+    objects_.emplace(loop_, streams_->content(),
+                     [this](home::ObjectRead read) { input_.post(std::move(read)); });
+    scanner_.emplace(scanner_options(options_), [this](home::HomeExternal found) {
+      input_.post(std::move(found));
+      report_scan();
+    });
+    process_->metrics().observe([this](Metrics& metrics) {
+      show(metrics, streams_->stats());
+      show(metrics, door_->counts());
+      show_parking(metrics, streams_->pool().counts());
+    });
+    process_->metrics().observe([this](Metrics& metrics) {
+      metrics.set_counter("hearth_small_objects_total", {},
+                          static_cast<double>(objects_->objects_read()));
+    });
+    const auto health = std::make_shared<HomeHealth>();
+    if (!options_.node.is_standalone) {
+      process_->watch(health);
+    }
+    const auto command = [this](home::HomeCommand order) {
+      std::visit([this](auto& each) { this->carry_out(std::move(each)); }, order);
+    };
+    const auto reachability = [this, health](const home::Reachability& state) {
+      health->take(state);
+      observer_.online(state.obstacle == home::Obstacle::none);
+    };
+    https_.emplace(loop_, *process_, streams_->pool(), options_,
+                   [this](const std::string& url) { source_->set_public_url(url); });
+    auto actors = https_->actors();
+    actors.push_back(watched_home_actor(process_->membership(), settings_of(options_),
+                                        process_->clock(), {command, input_.spawned()},
+                                        reachability));
+    return process_->start(std::move(actors));
+  }
+
+  /// A home whose port cannot be opened still serves through relays.
+  void open_direct_port() {
+    auto port = door_->listen(options_.direct.port);
+    if (!port && options_.direct.port != 0) {
+      port = door_->listen(0);
+      if (port) {
+        logs::warning("direct.port_moved",
+                      "the port of direct streams is taken, so a free one is used",
+                      {{"wanted", std::to_string(options_.direct.port)},
+                       {"port", std::to_string(port.value())}});
+      }
+    }
+    if (!port) {
+      const auto* relayed = "no port can be opened for direct streams, so all of them are relayed";
+      logs::warning("direct.closed", relayed, {{"why", port.error().detail}});
+      observer_.warning(relayed);
+      constexpr auto closed = home::PathObstacle::cannot_listen;
+      input_.post(home::SetDirectAddresses{{{}, closed, closed, closed}});
+      return;
+    }
+    const bool allows_internet = options_.direct.scope == DirectScope::internet;
+    addresses_.emplace(
+        reach::ReachOptions{port.value(), allows_internet},
+        [this, allows_internet](const reach::Reach& now) {
+          input_.post(home::SetDirectAddresses{now.shown, now.subnets, allows_internet});
+        });
+  }
+
+  Result<void> start_api() {
+    gateway::ApiOptions api;
+    api.host = options_.http.host;
+    api.port = options_.http.port;
+    api.aliases = {options_.http_hosts, "home.http_hosts (hearth home --http-host)"};
+    api.token = address_.token;
+    api.capability_secret = capability_secret(process_->identity());
+    api.account = home_account_port(options_, address_.id, ending_.get_token());
+    api.observer.refused = [this](std::string_view reason) {
+      process_->metrics().count("hearth_http_refused_total", {{"reason", std::string(reason)}});
+    };
+    api.extend = [this, add_lan = LanServices::extension(lan_, options_.lan, process_->identity(),
+                                                         "Hearth: " + options_.name)](
+                     http::EventLoop& loop, media::MediaSource& source, http::Router& router) {
+      https_->add_routes(router);
+      if (add_routes_) {
+        add_routes_(loop, router);
+      }
+      return add_lan(loop, source, router);
+    };
+    auto listening = gateway::ApiServer::listen(loop_, *source_, api);
+    if (!listening && options_.http_may_move) {
+      logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
+      api.port = 0;
+      listening = gateway::ApiServer::listen(loop_, *source_, std::move(api));
+    }
+    if (!listening) {
+      return listening.error();
+    }
+    api_ = std::move(listening.value());
+    address_.port = api_->port();
+    address_.url = "http://" + to_text(seal::Endpoint{options_.http.host, address_.port});
+    address_.login_link = api_->login_url();
+    if (auto started = https_->start(api_->public_handler()); !started) {
+      return started;
+    }
+    api_->serve();
+    loop_.start();
+    loop_runs_ = true;
+    return {};
+  }
+
+  /// The machine answers its first question when it has read the log. Returns the outcome of a home
+  /// that ends before that.
+  std::optional<Result<void>> wait_until_loaded() {
+    const auto loaded = loaded_.get_future();
+    report_scan();
+    loop_.post([this] {
+      source_->show_scan(address_.id, [this](const auto& /*scan*/) { loaded_.set_value(); });
+    });
+    std::optional<Result<void>> ended;
+    while (!ended && loaded.wait_for(Millis{20}) != std::future_status::ready) {
+      ended = stop_.wait(Millis{0});
+    }
+    return ended;
+  }
+
+  Result<void> serve() {
+    ServeHooks hooks;
+    if (options_.node.ready_fd < 0) {  // Commands reach the home of `hearth up` by its gateway.
+      hooks.url = address_.url;
+      hooks.token = address_.token;
+    }
+    hooks.announced = [this] { observer_.serving(address_); };
+    hooks.health_changed = [this](const HealthCheck& check) {
+      for (const auto& problem : check.problems) {
+        observer_.warning(problem);
+      }
+    };
+    return process_->serve({}, hooks);
+  }
+
+  void report_scan(const std::optional<home::LibraryNotice>& notice = std::nullopt) {
+    if (!observer_.scan) {
+      return;
+    }
+    const auto tell = [this, notice](const Result<home::ScanShown>& scan) {
+      if (scan) {
+        observer_.scan(scan.value().progress);
+      }
+      if (notice) {
+        observer_.library(*notice);
+      }
+    };
+    loop_.post([this, tell] { source_->show_scan(address_.id, tell); });
+  }
+
+  // The machine's commands. None of them waits.
+  void carry_out(home::StartScan order) { scanner_->start(std::move(order)); }
+  void carry_out(const home::ContinueScan& order) { scanner_->resume(order); }
+  void carry_out(const home::ForgetFolder& order) { scanner_->forget(order); }
+  void carry_out(home::ServeStream order) {
+    auto direct = order.direct == 0 ? UniqueFd{} : door_->take(order.direct);
+    if (order.direct == 0 || direct) {
+      streams_->serve(std::move(order), std::move(direct));
+    }
+  }
+  void carry_out(home::SetDoor door) { door_->set(std::move(door)); }
+  void carry_out(const home::RefuseDirect& order) { door_->refuse(order); }
+  void carry_out(link::ParkingWish wish) { streams_->pool().want(std::move(wish)); }
+  void carry_out(home::EndStreams order) { streams_->end(std::move(order)); }
+  void carry_out(home::ReadObject order) { objects_->read(std::move(order)); }
+  void carry_out(home::LocalAnswer answer) { source_->take(std::move(answer)); }
+  void carry_out(home::StreamLocated answer) { source_->take(std::move(answer)); }
+  void carry_out(const home::LibraryNotice& notice) {
+    log_notice(notice);
+    report_scan(notice);
+  }
+  void carry_out(const home::RaiseAlarm& alarm) const { observer_.warning(log_alarm(alarm.why)); }
+
+  HomeOptions options_;
+  StopSource& stop_;
+  HomeObserver observer_;
+  AddRoutes add_routes_;
+  std::stop_source ending_;
+  HomeAddress address_;
+  std::promise<void> loaded_;
+  bool loop_runs_ = false;
+
+  // Each of these may use those above it until it is destroyed.
+  std::unique_ptr<NodeProcess> process_;
+  ActorInput<home::HomeMachine> input_;
+  std::optional<home::StreamServer> streams_;
+  std::optional<home::DoorListener> door_;
+  http::EventLoop loop_;
+  std::optional<home::LocalSource> source_;
+  std::optional<home::ObjectReader> objects_;
+  std::optional<home::Scanner> scanner_;
+  std::unique_ptr<LanServices> lan_;
+  std::unique_ptr<gateway::ApiServer> api_;
+  std::optional<HomeHttps> https_;
+  std::optional<reach::AddressWatcher> addresses_;
+};
+
+HomeNode::HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer,
+                   AddRoutes add_routes)
+    : impl_(std::make_unique<Impl>(std::move(options), stop, std::move(observer),
+                                   std::move(add_routes))) {}
+
+HomeNode::~HomeNode() = default;
+
+Result<void> HomeNode::run() {
+  return impl_->run();
+}
+
+Result<void> HomeNode::set_media(const std::vector<std::filesystem::path>& media) {
+  return impl_->set_media(media);
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,68 @@
+#pragma once
+
+#include "actors/home/home_ports.hpp"
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/common/http/router.hpp"
+#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/home/roles/home_settings.hpp"
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace hearth::cli {
+
+/// Where a running home serves its API and page.
+struct HomeAddress {
+  NodeId id;
+  std::uint16_t port = 0;
+  std::string url;
+  std::string token;
+  std::string login_link;
+};
+
+/// HomeObserver hears what happens in a home, on the home's threads. No function may block.
+struct HomeObserver {
+  /// Called once, when the stored library is loaded and the API answers.
+  std::function<void(const HomeAddress&)> serving = [](const HomeAddress&) {};
+  /// Whether devices can reach the home through a relay. A value may be repeated.
+  std::function<void(bool)> online = [](bool) {};
+  /// A problem that does not end the home, with its remedy.
+  std::function<void(const std::string&)> warning = [](const std::string&) {};
+  /// Called after each step of a scan. Leave it empty to spare the home that work.
+  std::function<void(const home::ScanProgress&)> scan;
+  /// Called only if `scan` is set, and after that has heard of the change.
+  std::function<void(const home::LibraryNotice&)> library;
+};
+
+/// HomeNode is a whole home: its log, scanner, streams, API and link to a cluster, if it has one.
+/// `hearth home` and libhearth-home both run it. Several may live in one process.
+class HomeNode final {
+ public:
+  /// Adds routes to the local API, before the loop runs.
+  using AddRoutes = std::function<void(http::EventLoop&, http::Router&)>;
+
+  /// `stop` must outlive the node.
+  HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer, AddRoutes add_routes = {});
+  HomeNode(const HomeNode&) = delete;
+  HomeNode& operator=(const HomeNode&) = delete;
+  /// Cuts all streams, ends all threads and child processes, and releases the data folder.
+  ~HomeNode();
+
+  /// Starts, and blocks until the home is asked to stop or fails. Call it once, and destroy the
+  /// node afterwards. Errors: see roles.hpp.
+  [[nodiscard]] Result<void> run();
+
+  /// Replaces and remembers the media folders of a home that is serving. Any thread.
+  /// Errors: those of writing, and nothing has changed.
+  [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace hearth::cli

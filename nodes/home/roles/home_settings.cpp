@@ -1,0 +1,228 @@
+#include "nodes/home/roles/home_settings.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/common/account/own_device.hpp"
+#include "nodes/common/account/share_text.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/quantity.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/https_settings.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <chrono>
+#include <fmt/format.h>
+#include <optional>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+/// True for UTF-8 without control characters: what may be shown wherever a name is shown.
+bool is_line(std::string_view text) {
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const auto byte = static_cast<unsigned char>(text[i]);
+    const auto next = static_cast<unsigned char>(i + 1 < text.size() ? text[i + 1] : 0);
+    if (byte < 0x20 || byte == 0x7F || (byte == 0xC2 && next < 0xA0)) {
+      return false;
+    }
+  }
+  return is_utf8(text);
+}
+
+/// A home asks twice a minute: with less, one answer that is lost would end what plays.
+std::optional<Millis> offline_grace(const std::string& text) {
+  constexpr std::chrono::minutes least{2};
+  constexpr std::chrono::minutes most = std::chrono::days(7);
+  const auto time = text == "0" ? Result(least) : account::read_duration(text);
+  return time && time.value() <= most ? std::optional<Millis>(std::max(time.value(), least))
+                                      : std::nullopt;
+}
+
+std::optional<std::size_t> whole_number(std::string_view text, std::size_t most) {
+  std::size_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  const bool fits = error == std::errc() && end == text.data() + text.size() && number <= most;
+  return fits ? std::optional(number) : std::nullopt;
+}
+
+std::optional<Millis> sweep_period(const std::string& text) {
+  constexpr std::size_t seconds_max = 86'400;
+  if (text == "0" || text == "off") {
+    return Millis{0};
+  }
+  if (const auto minutes = account::read_duration(text)) {
+    return minutes.value();
+  }
+  const auto seconds = text.ends_with('s')
+                           ? whole_number(text.substr(0, text.size() - 1), seconds_max)
+                           : std::nullopt;
+  return seconds ? std::optional<Millis>(std::chrono::seconds(*seconds)) : std::nullopt;
+}
+
+Result<void> read_account_settings(const Settings& settings, HomeOptions& options) {
+  options.name = settings.text("home.name");
+  if (options.name.empty() || options.name.size() > limits::name_bytes_max) {
+    return setting_error(settings, "home.name",
+                         fmt::format("1 to {} bytes are wanted", limits::name_bytes_max));
+  }
+  if (!is_line(options.name)) {
+    return setting_error(settings, "home.name", "UTF-8 without control characters is wanted");
+  }
+  const auto grace = offline_grace(settings.text("home.offline_grace"));
+  if (!grace) {
+    return setting_error(settings, "home.offline_grace",
+                         "0, or a time like 12h, up to 7d, is wanted");
+  }
+  options.offline_grace = *grace;
+  options.manager = settings.text("home.manager");
+  return {};
+}
+
+Result<void> read_http_settings(const Settings& settings, HomeOptions& options) {
+  const auto address = http_endpoint(settings, "home.http");
+  const auto hosts = address ? host_aliases(settings, "home.http_hosts") : address.error();
+  if (!hosts) {
+    return hosts.error();
+  }
+  options.http = address.value();
+  options.http_may_move = settings.origin("home.http") == "default";
+  options.http_hosts = hosts.value();
+  const std::filesystem::path token_file = settings.text("home.token_file");
+  options.token_file = token_file.empty() ? options.node.data / "token" : token_file;
+  return {};
+}
+
+Result<void> read_library_settings(const Settings& settings, HomeOptions& options) {
+  constexpr std::size_t transcode_jobs_max = 64;
+  const auto follow = settings.text("home.follow_symlinks");
+  options.follow_symlinks = follow == "true" || follow == "yes" || follow == "1";
+  if (!options.follow_symlinks && follow != "false" && follow != "no" && follow != "0") {
+    return setting_error(settings, "home.follow_symlinks", "give true or false");
+  }
+  const auto period = sweep_period(settings.text("home.sweep_period"));
+  if (!period && settings.text("home.sweep_period") != "auto") {
+    return setting_error(settings, "home.sweep_period",
+                         "give auto, a time like 30s, 10m or 2h, or 0 for no sweeps");
+  }
+  options.sweep_period = period;
+  const auto bytes = parse_bytes(settings.text("home.thumbnail_cache"));
+  if (!bytes) {
+    return setting_error(settings, "home.thumbnail_cache", "give a size like 256MiB or 1GB");
+  }
+  options.cache_bytes = *bytes;
+  const auto jobs = whole_number(settings.text("home.transcode_jobs"), transcode_jobs_max);
+  if (!jobs) {
+    return setting_error(settings, "home.transcode_jobs",
+                         fmt::format("give a number from 0 to {}", transcode_jobs_max));
+  }
+  options.transcode_jobs = *jobs;
+  options.ffmpeg = settings.text("home.ffmpeg");
+  return {};
+}
+
+}  // namespace
+
+Schema home_schema() {
+  auto schema = common_schema("home", "24380");
+  const auto add = [&schema](const char* key, const char* flag, const std::string& fallback,
+                             const char* help) -> Setting& {
+    return schema.emplace_back(Setting{"home", key, flag, false, {fallback}, help});
+  };
+  schema.push_back({"home", "media", "media", true, {}, "Folder of media files", /*is_path=*/true});
+  add("name", "name", account::host_name(),
+      "Its name when it joins an account; `hearth device rename` changes it later");
+  add("offline_grace", "offline-grace", "24h",
+      "How long it serves without hearing a directory: 0, or like 12h, up to 7d");
+  add("http", "http", "127.0.0.1:24370",
+      "HOST:PORT of its API and page; a free port is used if the default is taken");
+  schema.push_back(
+      {"home", "http_hosts", "http-host", true, {}, "Further HOST[:PORT] of its API and page"});
+  add("token_file", "token-file", "",
+      "File with the token that opens the API; default: `token` in its data folder")
+      .is_path = true;
+  add("follow_symlinks", "follow-symlinks", "false",
+      "Also serve symlinked folders, wherever they lead");
+  add("sweep_period", "sweep-period", "auto",
+      "How often to look for changes that the kernel does not report, like 10m; 0: never");
+  add("thumbnail_cache", "thumbnail-cache", "256MiB", "Disk space for thumbnails");
+  add("transcode_jobs", "transcode-jobs", "4", "How many conversions may run at once; 0: none");
+  add("ffmpeg", "ffmpeg", "ffmpeg", "Program that converts media: a path, or a name in PATH")
+      .is_path = true;
+  add("manager", "manager", "",
+      "Folder of the device that signs what its page changes; default: that of this user's "
+      "commands, and none where the page is served to a network")
+      .is_path = true;
+  add_home_direct_settings(schema);
+  add_lan_settings(schema, "home");
+  add_https_settings(schema);
+  return schema;
+}
+
+Result<HomeOptions> home_options_without_media(const Settings& settings) {
+  HomeOptions options;
+  auto node = node_options(settings);
+  if (!node) {
+    return node.error();
+  }
+  options.node = std::move(node.value());
+  options.node.is_standalone =
+      settings.origin("node.cluster") == "default" && is_standalone_home(options.node.data);
+  options.media_origin = settings.origin("home.media");
+  options.is_cluster_given = settings.origin("node.cluster") != "default" ||
+                             settings.origin("node.node_list") != "default";
+  for (const auto read : {read_account_settings, read_http_settings, read_library_settings}) {
+    if (const auto done = read(settings, options); !done) {
+      return done.error();
+    }
+  }
+  const auto lan = lan_options(settings, "home");
+  if (!lan) {
+    return lan.error();
+  }
+  options.lan = lan.value();
+  const auto direct = home_direct_options(settings);
+  if (!direct) {
+    return direct.error();
+  }
+  options.direct = direct.value();
+  const auto https = https_options(settings);
+  if (!https) {
+    return https.error();
+  }
+  options.https = https.value();
+  return options;
+}
+
+Result<HomeOptions> home_options(const Settings& settings) {
+  auto options = home_options_without_media(settings);
+  if (!options) {
+    return options;
+  }
+  if (const auto fits = check_https_options(options.value().https); !fits) {
+    return fits.error();
+  }
+  const auto& data = options.value().node.data;
+  auto& media = options.value().media;
+  for (const auto& folder : settings.list("home.media")) {
+    auto checked = checked_media_folder(folder, data);
+    if (!checked) {
+      return setting_error(settings, "home.media", checked.error().detail);
+    }
+    media.push_back(std::move(checked.value()));
+  }
+  if (settings.origin("home.media") == "default") {
+    media = served_folders(data);
+  }
+  if (media.empty() && (settings.origin("home.media") != "default" || !is_first_run(data))) {
+    return setting_error(
+        settings, "home.media",
+        "at least one folder is needed: a new home starts as `hearth home --join "
+        "INVITATION --account NAME --media FOLDER`, or without a server as "
+        "`hearth home --standalone`, which lets you choose folders in the browser");
+  }
+  return options;
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,51 @@
+#pragma once
+// The settings of a home, which are the same for `hearth home` and for the C library.
+
+#include "nodes/common/process/node_options.hpp"
+#include "nodes/common/support/config.hpp"
+#include "nodes/home/https/https_options.hpp"
+#include "nodes/home/roles/direct_options.hpp"
+#include "nodes/home/roles/lan_options.hpp"
+
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::cli {
+
+struct HomeOptions {
+  NodeOptions node;
+  std::vector<std::filesystem::path> media;  ///< Absolute.
+  std::string name;                          ///< As its household sees it.
+  Millis offline_grace{};  ///< How long it serves whom it knows without hearing a directory.
+  std::string media_origin = "default";  ///< Of the setting `home.media`.
+  bool is_cluster_given = false;         ///< A setting names the cluster's files.
+  std::string manager;                   ///< Folder of the person's device. Empty: the usual one.
+
+  seal::Endpoint http;
+  bool http_may_move = false;           ///< If that port is taken, any free one will do.
+  std::vector<std::string> http_hosts;  ///< Further names of `http`.
+  std::filesystem::path token_file;
+
+  bool follow_symlinks = false;
+  std::optional<Millis> sweep_period;  ///< 0: no sweeps. Without it, the scanner chooses.
+  std::uint64_t cache_bytes = 0;
+  std::size_t transcode_jobs = 0;  ///< 0: nothing is converted.
+  std::string ffmpeg;
+  LanOptions lan;
+  DirectOptions direct;
+  https::HttpsOptions https;
+};
+
+[[nodiscard]] Schema home_schema();
+
+/// Without `home.media`, the folders are those of the last start.
+/// Errors: `value_invalid`; the detail names the value and where it comes from.
+[[nodiscard]] Result<HomeOptions> home_options(const Settings& settings);
+
+/// Likewise, for a caller that fills in `media` itself.
+[[nodiscard]] Result<HomeOptions> home_options_without_media(const Settings& settings);
+
+}  // namespace hearth::cli

@@ -1,0 +1,24 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/support/config.hpp"
+
+#include <filesystem>
+#include <string>
+
+namespace hearth::cli {
+
+struct LanOptions {
+  std::string dlna = {};  ///< An interface or "auto". Empty: no permanent DLNA server.
+  std::filesystem::path dlna_profiles = {};  ///< Empty: only the built-in device profiles.
+};
+
+/// Finds a mistyped interface or a broken profiles file before anything starts.
+/// Error: `value_invalid`.
+[[nodiscard]] Result<void> check_lan_options(const LanOptions& options);
+
+/// Adds the keys `dlna` and `dlna_profiles` to the section of a role.
+void add_lan_settings(Schema& schema, const std::string& role);
+[[nodiscard]] Result<LanOptions> lan_options(const Settings& settings, const std::string& role);
+
+}  // namespace hearth::cli

@@ -1,0 +1,81 @@
+#include "nodes/home/roles/lan_services.hpp"
+
+#include "messages/seal/digest.hpp"
+#include "nodes/home/dlna/media_server.hpp"
+#include "nodes/home/renderer/renderer_routes.hpp"
+#include "nodes/home/visit/visit_routes.hpp"
+
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace hearth::cli {
+
+namespace {
+
+/// It is derived from the node's keys, so that the presets of a radio survive a restart.
+std::string dlna_url_secret(const seal::Identity& identity) {
+  constexpr std::string_view purpose = "hearth dlna urls 1";
+  return to_text(seal::mac(identity.signing_seed, Bytes(purpose.begin(), purpose.end())));
+}
+
+}  // namespace
+
+gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& started,
+                                             const LanOptions& options,
+                                             const seal::Identity& identity,
+                                             const std::string& name) {
+  const dlna::MediaServerOptions serving{.interface = options.dlna,
+                                         .port = dlna::usual_port,
+                                         .name = name,
+                                         .identity = to_text(identity.id),
+                                         .url_secret = dlna_url_secret(identity),
+                                         .profiles_file = options.dlna_profiles};
+  return
+      [&started, serving](http::EventLoop& loop, media::MediaSource& source, http::Router& router) {
+        auto services = std::make_unique<LanServices>();
+        auto outcome = services->start(loop, source, serving);
+        if (outcome) {
+          visit::add_visit_routes(router, *services->visits_);
+          renderer::add_renderer_routes(router, *services->renderers_);
+          started = std::move(services);
+        }
+        return outcome;
+      };
+}
+
+Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& source,
+                                const dlna::MediaServerOptions& options) {
+  if (!options.interface.empty()) {
+    auto server = dlna::MediaServer::start(loop, glib_, source, options);
+    if (!server) {
+      return server.error();
+    }
+    server_ = std::move(server.value());
+  }
+  auto& renderers =
+      renderers_.emplace(renderer::PlayerContext{loop, glib_, source, options.profiles_file});
+  auto& discovery = renderers.discovery();
+  const auto usual_interface = options.interface.empty() ? "auto" : options.interface;
+  discovery.use_interface(usual_interface);
+
+  visit::VisitService::Options visiting;
+  visiting.profiles_file = options.profiles_file;
+  visiting.permanent = server_.get();
+  // The search names the devices that wait, and spares the first `hearth play` its wait.
+  visiting.on_started = [&discovery](const std::string& interface) {
+    discovery.use_interface(interface);
+    discovery.list([](const auto& /*found*/) {});
+  };
+  visiting.on_ended = [&renderers, usual_interface] {
+    renderers.stop_all();
+    renderers.discovery().use_interface(usual_interface);
+  };
+  visiting.announced_name = [&discovery](const auto& address) {
+    return discovery.name_at(address);
+  };
+  visits_.emplace(loop, glib_, source, std::move(visiting));
+  return {};
+}
+
+}  // namespace hearth::cli

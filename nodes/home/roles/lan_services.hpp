@@ -1,0 +1,38 @@
+#pragma once
+
+#include "messages/seal/identity.hpp"
+#include "nodes/home/api/api_server.hpp"
+#include "nodes/home/renderer/renderer_service.hpp"
+#include "nodes/home/roles/lan_options.hpp"
+#include "nodes/home/visit/visit_service.hpp"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace hearth::cli {
+
+/// LanServices is what a home or a gateway offers to TVs and radios: the permanent DLNA server,
+/// visits and playing to renderers. None of them opens a socket until it is asked for.
+///
+/// Destroy it after the loop has stopped, and before the loop and the source.
+class LanServices final {
+ public:
+  /// The extension starts the services and puts them into `started`. Devices show the permanent
+  /// server as `name`. Errors: as `dlna::MediaServer::start`.
+  [[nodiscard]] static gateway::ApiExtension extension(std::unique_ptr<LanServices>& started,
+                                                       const LanOptions& options,
+                                                       const seal::Identity& identity,
+                                                       const std::string& name);
+
+ private:
+  [[nodiscard]] Result<void> start(http::EventLoop& loop, media::MediaSource& source,
+                                   const dlna::MediaServerOptions& options);
+
+  dlna::GlibThread glib_;
+  std::unique_ptr<dlna::MediaServer> server_;
+  std::optional<renderer::RendererService> renderers_;
+  std::optional<visit::VisitService> visits_;
+};
+
+}  // namespace hearth::cli

@@ -1,0 +1,138 @@
+#include "nodes/home/roles/setup_wiring.hpp"
+
+#include "messages/seal/recovery_key.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/home/roles/home_account.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/home_join.hpp"
+
+#include <fmt/format.h>
+#include <sstream>
+#include <utility>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+fs::path unconfirmed_key_file(const fs::path& data) {
+  return data / "recovery-key.txt";
+}
+
+std::string unconfirmed_key(const fs::path& data) {
+  const auto key = stored_recovery_key(unconfirmed_key_file(data));
+  return key ? seal::recovery_key_text(key.value()) : "";
+}
+
+/// Folders that `--join` remembered are the home's own record, which the page may replace.
+bool are_folders_remembered(const HomeOptions& options) {
+  return options.media_origin.find(joined_file) != std::string::npos;
+}
+
+Result<void> forget_remembered_folders(const fs::path& data) {
+  constexpr std::size_t file_bytes_max = 1U << 20U;
+  const auto bytes = read_file(data / joined_file, file_bytes_max);
+  if (!bytes) {
+    return bytes.error();
+  }
+  std::istringstream lines(std::string(bytes.value().begin(), bytes.value().end()));
+  std::string kept;
+  for (std::string line; std::getline(lines, line);) {
+    if (!line.starts_with("home.media = [") || !line.ends_with(']')) {
+      kept += line + "\n";
+    }
+  }
+  return write_file(data / joined_file, kept, 0600);
+}
+
+/// Rewords what names flags that a person in a browser has not typed.
+Error for_the_page(Error error, const setup::JoinWish& wish) {
+  if (error.code == ErrorCode::name_taken) {
+    error.detail = fmt::format(
+        "the account name \"{}\" is taken: choose another one, or if the account is yours, pair "
+        "this home with it",
+        wish.new_account.value_or(""));
+  }
+  if (error.code == ErrorCode::device_exists && wish.new_account) {
+    error.detail =
+        "this PC already manages an account of another name: give that name to add the home to it";
+  }
+  if (constexpr std::string_view flag = ", and give it with --join"; error.detail.ends_with(flag)) {
+    error.detail.resize(error.detail.size() - flag.size());
+  }
+  return error;
+}
+
+Result<setup::Joined> join_from_page(const HomeOptions& options, const setup::JoinWish& wish,
+                                     const setup::SetupPorts::ShowPairing& show,
+                                     const std::stop_token& stop) {
+  const auto& data = options.node.data;
+  if (options.is_cluster_given) {
+    return Error{ErrorCode::value_invalid,
+                 "node.cluster or node.node_list names a cluster already: remove that setting, "
+                 "and start the home again"};
+  }
+  JoinObserver observer;
+  observer.pairing = [&show](const account::PairingPrompt& prompt) {
+    show({prompt.code, prompt.words, prompt.link, SystemClock().now() + prompt.life});
+  };
+  observer.account_created = [] {};
+  observer.warning = [](const Error& error) {
+    logs::warning("setup.warning", "the join goes on", {{"why", error.detail}});
+  };
+  const auto joined = join_home({data, options.name, wish.invitation, wish.new_account,
+                                 manager_folder(options), unconfirmed_key_file(data)},
+                                observer, stop);
+  if (!joined) {
+    return for_the_page(joined.error(), wish);
+  }
+  if (std::error_code ignored; !wish.new_account) {
+    // The key of an interrupted attempt is kept, but need not be that of the paired account.
+    fs::rename(unconfirmed_key_file(data), data / "recovery-key-interrupted.txt", ignored);
+  }
+  return setup::Joined{joined.value().name, unconfirmed_key(data)};
+}
+
+}  // namespace
+
+setup::SetupStatus setup_status(const HomeOptions& options) {
+  const auto& data = options.node.data;
+  const bool are_folders_given = options.media_origin != "default";
+  setup::SetupStatus status;
+  status.is_first_run = is_first_run(data) && !are_folders_given;
+  status.folders = options.media;
+  if (are_folders_given && !are_folders_remembered(options)) {
+    status.folders_fixed_by = options.media_origin;
+  }
+  status.can_create_account = page_may_sign(options);
+  if (!options.node.is_standalone || is_cluster_member(data)) {
+    status.state = setup::JoinState::done;
+    status.joined.recovery_key = page_may_sign(options) ? unconfirmed_key(data) : "";
+  }
+  return status;
+}
+
+setup::SetupPorts setup_ports(const HomeOptions& options,
+                              std::function<Result<void>(const setup::Folders&)> set_media,
+                              std::function<void()> restart) {
+  const auto& data = options.node.data;
+  setup::SetupPorts ports;
+  // The folders in use are also in `media_folders`, so a crash between the two steps loses nothing.
+  ports.set_folders = [data, is_remembered = are_folders_remembered(options),
+                       apply = std::move(set_media)](const setup::Folders& folders) {
+    const auto forgotten = is_remembered ? forget_remembered_folders(data) : Result<void>();
+    return forgotten ? apply(folders) : forgotten;
+  };
+  ports.join = [options](const auto& wish, const auto& show, const auto& stop) {
+    return join_from_page(options, wish, show, stop);
+  };
+  ports.restart = std::move(restart);
+  ports.erase_recovery_key = [data] { return remove_file(unconfirmed_key_file(data)); };
+  ports.end_first_run = [data] { return end_first_run(data); };
+  return ports;
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,47 @@
+# scan: finding media files and reading their tags.
+pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
+find_package(Threads REQUIRED)
+pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET taglib)
+pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET libavformat libavcodec libavutil libswscale)
+pkg_check_modules(VIPS REQUIRED IMPORTED_TARGET vips gmodule-no-export-2.0)
+pkg_get_variable(vips_libdir vips libdir)
+pkg_check_modules(LIBRAW REQUIRED libraw)
+
+hearth_layer(node_scan FOLDER nodes/home/scan
+  SOURCES
+    folder_walk.cpp media_file.cpp media_type.cpp probe_answer.cpp probe_lane.cpp probe_worker.cpp
+    scan_report.cpp scan_run.cpp scanner.cpp drive_watcher.cpp folder_scanner.cpp folder_watcher.cpp
+    scan_ledger.cpp sidecars.cpp skip_rules.cpp
+  HEADERS
+    decode/ascii.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp
+    probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp
+  INTERNAL
+    drive_watcher.hpp folder_scanner.hpp folder_walk.hpp folder_watcher.hpp probe_lane.hpp
+    scan_ledger.hpp scan_report.hpp scan_run.hpp
+  PUBLIC hearth::machines hearth::node_sandbox hearth::node_support
+  PRIVATE fmt::fmt PkgConfig::XXHASH Threads::Threads)
+
+# What parses untrusted media, and the program around it: apart, so that a file that breaks a
+# parser breaks nothing else, and so that `hearth` links neither these parsers nor their licences.
+hearth_layer(node_prober FOLDER nodes/home/scan
+  SOURCES
+    decode/audio_frames.cpp decode/byte_source.cpp decode/capture_time.cpp decode/media_tags.cpp
+    decode/photo_metadata.cpp decode/playlist_text.cpp decode/subtitle_cues.cpp
+    decode/av_input.cpp decode/av_picture.cpp decode/camera_raw.cpp decode/pixels.cpp
+    decode/subtitle_converter.cpp
+    picture_prober.cpp probe_child.cpp prober.cpp stream_prober.cpp tag_prober.cpp
+  HEADERS
+    decode/audio_frames.hpp decode/byte_source.hpp decode/capture_time.hpp decode/media_tags.hpp
+    decode/photo_metadata.hpp decode/pixels.hpp decode/playlist_text.hpp decode/subtitle_cues.hpp
+    probe_child.hpp prober.hpp
+  INTERNAL
+    decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
+    decode/subtitle_converter.hpp
+  PUBLIC hearth::node_scan
+  PRIVATE
+    fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS
+    ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
+target_compile_definitions(hearth_node_prober PRIVATE "HEARTH_VIPS_LIBDIR=\"${vips_libdir}\"")
+add_executable(hearth-prober prober_main.cpp)
+target_link_libraries(hearth-prober PRIVATE hearth::node_prober)
+set_target_properties(hearth-prober PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")

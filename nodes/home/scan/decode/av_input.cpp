@@ -1,0 +1,129 @@
+#include "nodes/home/scan/decode/av_input.hpp"
+
+#include "nodes/home/scan/decode/pixels.hpp"
+
+#include <algorithm>
+#include <cstdlib>
+#include <span>
+
+namespace hearth::home {
+
+namespace {
+
+/// No format here refers to other files, as playlists and scripts do.
+constexpr const char* allowed_demuxers =
+    "mov,matroska,avi,mpeg,mpegts,mpegvideo,asf,flv,live_flv,ogg,dv,mxf,rm,wtv,nut,nsv,ivf,m4v,"
+    "h264,hevc,yuv4mpegpipe,wav,w64,aiff,aac,loas,mp3,flac,ac3,eac3,dts,dtshd,mlp,truehd,ape,wv,"
+    "mpc,mpc8,tta,tak,shn,dsf,iff,caf,amr,qcp,gsm,dss,au,voc,oma,vqf,libopenmpt,libgme,"
+    "sox,ircam,mmf,adx,h263,srt,webvtt,ass,microdvd,subviewer,subviewer1,mpl2,sami";
+
+int refuse_to_open(AVFormatContext* /*context*/, AVIOContext** /*io*/, const char* /*url*/,
+                   int /*flags*/, AVDictionary** /*options*/) {
+  return AVERROR(EPERM);
+}
+
+}  // namespace
+
+void AvFree::operator()(AVIOContext* io) const {
+  av_freep(&io->buffer);
+  avio_context_free(&io);
+}
+
+AvInput::AvInput(const ByteSource& source, const char* demuxer) : source_(source) {
+  constexpr int buffer_bytes = 64 << 10;
+  av_log_set_level(AV_LOG_QUIET);
+  auto* buffer = static_cast<std::uint8_t*>(av_malloc(buffer_bytes));
+  io_.reset(avio_alloc_context(buffer, buffer_bytes, 0, this, &read, nullptr, &seek));
+  auto* context = avformat_alloc_context();
+  context->pb = io_.get();
+  context->io_open = &refuse_to_open;
+  context->format_whitelist = av_strdup(allowed_demuxers);
+  const auto* format = demuxer != nullptr ? av_find_input_format(demuxer) : nullptr;
+  if (avformat_open_input(&context, "", format, nullptr) >= 0) {  // A failure frees the context.
+    context_.reset(context);
+  }
+}
+
+int AvInput::read(void* self, std::uint8_t* to, int bytes) {
+  auto& input = *static_cast<AvInput*>(self);
+  const auto data = input.source_.read(input.position_, static_cast<std::size_t>(bytes));
+  input.position_ += data.copy(reinterpret_cast<char*>(to), data.size());
+  if (data.empty()) {
+    return input.position_ < input.source_.size() ? AVERROR(EIO) : AVERROR_EOF;
+  }
+  return static_cast<int>(data.size());
+}
+
+std::int64_t AvInput::seek(void* self, std::int64_t offset, int whence) {
+  auto& input = *static_cast<AvInput*>(self);
+  if (whence == AVSEEK_SIZE) {
+    return static_cast<std::int64_t>(input.source_.size());
+  }
+  if (whence != SEEK_SET || offset < 0) {  // libavformat resolves relative offsets itself.
+    return AVERROR(EINVAL);
+  }
+  input.position_ = static_cast<std::uint64_t>(offset);
+  return offset;
+}
+
+AVStream* AvInput::first_stream(AVMediaType type) const {
+  for (auto* stream : std::span(context_->streams, context_->nb_streams)) {
+    if (stream->codecpar->codec_type == type &&
+        (stream->disposition & AV_DISPOSITION_ATTACHED_PIC) == 0) {
+      return stream;
+    }
+  }
+  return nullptr;
+}
+
+void AvInput::select(const AVStream& stream) const {
+  for (auto* other : std::span(context_->streams, context_->nb_streams)) {
+    other->discard = other == &stream ? AVDISCARD_DEFAULT : AVDISCARD_ALL;
+  }
+}
+
+AVPacket* AvInput::next_packet(const AVStream& stream) {
+  do {
+    av_packet_unref(packet_.get());
+    if (av_read_frame(context_.get(), packet_.get()) < 0) {
+      return nullptr;
+    }
+  } while (packet_->stream_index != stream.index);
+  return packet_.get();
+}
+
+AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream) {
+  av_log_set_level(AV_LOG_QUIET);
+  AvPtr<AVCodecContext> decoder(avcodec_alloc_context3(avcodec_find_decoder(codec)));
+  if (stream != nullptr) {
+    avcodec_parameters_to_context(decoder.get(), stream->codecpar);
+    decoder->pkt_timebase = stream->time_base;
+  }
+  decoder->thread_count = 1;
+  decoder->max_pixels = decoded_pixels_max;
+  decoder->sub_charenc_mode = FF_SUB_CHARENC_MODE_IGNORE;
+  if (avcodec_open2(decoder.get(), nullptr, nullptr) < 0) {
+    decoder.reset();
+  }
+  return decoder;
+}
+
+int orientation_of(const AVStream& video) {
+  const auto* matrix = reinterpret_cast<const std::int32_t*>(
+      av_stream_get_side_data(&video, AV_PKT_DATA_DISPLAYMATRIX, nullptr));
+  if (matrix == nullptr) {
+    return 1;
+  }
+  if (std::llabs(matrix[0]) >= std::llabs(matrix[1])) {
+    return matrix[0] >= 0 ? (matrix[4] >= 0 ? 1 : 4) : (matrix[4] >= 0 ? 2 : 3);
+  }
+  return matrix[1] > 0 ? (matrix[3] > 0 ? 5 : 6) : (matrix[3] > 0 ? 8 : 7);
+}
+
+bool is_text_subtitle(const AVStream& stream) {
+  const auto* codec = avcodec_descriptor_get(stream.codecpar->codec_id);
+  return codec != nullptr && (codec->props & AV_CODEC_PROP_TEXT_SUB) != 0 &&
+         avcodec_find_decoder(codec->id) != nullptr;
+}
+
+}  // namespace hearth::home

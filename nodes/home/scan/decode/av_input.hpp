@@ -1,0 +1,60 @@
+#pragma once
+
+#include "nodes/home/scan/decode/byte_source.hpp"
+
+#include <cstdint>
+#include <memory>
+
+extern "C" {
+#include <libavcodec/avcodec.h>
+#include <libavformat/avformat.h>
+}
+
+namespace hearth::home {
+
+struct AvFree {
+  void operator()(AVIOContext* io) const;
+  void operator()(AVFormatContext* context) const { avformat_close_input(&context); }
+  void operator()(AVCodecContext* context) const { avcodec_free_context(&context); }
+  void operator()(AVPacket* packet) const { av_packet_free(&packet); }
+  void operator()(AVFrame* frame) const { av_frame_free(&frame); }
+};
+
+template <class Object>
+using AvPtr = std::unique_ptr<Object, AvFree>;
+
+/// A demuxer that reads `source` and may open nothing else.
+class AvInput final {
+ public:
+  /// The content chooses the demuxer, unless `demuxer` names one.
+  explicit AvInput(const ByteSource& source, const char* demuxer = nullptr);
+  AvInput(const AvInput&) = delete;
+  AvInput& operator=(const AvInput&) = delete;
+
+  /// Null if the source could not be opened. The other methods must not be called then.
+  [[nodiscard]] AVFormatContext* get() const { return context_.get(); }
+  /// The first stream of `type` that is no cover, or null.
+  [[nodiscard]] AVStream* first_stream(AVMediaType type) const;
+  /// Lets the demuxer skip the data of all other streams.
+  void select(const AVStream& stream) const;
+  /// The next packet of `stream`, valid until the next call. Null at the end.
+  [[nodiscard]] AVPacket* next_packet(const AVStream& stream);
+
+ private:
+  static int read(void* self, std::uint8_t* to, int bytes);
+  static std::int64_t seek(void* self, std::int64_t offset, int whence);
+
+  ByteSource source_;
+  std::uint64_t position_ = 0;
+  AvPtr<AVIOContext> io_;
+  AvPtr<AVFormatContext> context_;
+  AvPtr<AVPacket> packet_{av_packet_alloc()};
+};
+
+/// A decoder with one thread and a limit on pixels, or null. `stream` may be null.
+[[nodiscard]] AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream);
+/// The display matrix of a video stream as an EXIF orientation.
+[[nodiscard]] int orientation_of(const AVStream& video);
+[[nodiscard]] bool is_text_subtitle(const AVStream& stream);
+
+}  // namespace hearth::home

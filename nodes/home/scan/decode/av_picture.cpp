@@ -1,0 +1,217 @@
+#include "nodes/home/scan/decode/av_picture.hpp"
+
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/av_input.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <utility>
+
+extern "C" {
+#include <libswscale/swscale.h>
+}
+
+namespace hearth::home {
+
+namespace {
+
+constexpr std::size_t still_bytes_max = 256U << 20U;
+
+constexpr std::pair<std::string_view, AVCodecID> still_codecs[] = {
+    {"jpg", AV_CODEC_ID_MJPEG},  {"png", AV_CODEC_ID_PNG},
+    {"tif", AV_CODEC_ID_TIFF},   {"gif", AV_CODEC_ID_GIF},
+    {"webp", AV_CODEC_ID_WEBP},  {"bmp dib", AV_CODEC_ID_BMP},
+    {"jxl", AV_CODEC_ID_JPEGXL}, {"jp2 jpf jpx j2k", AV_CODEC_ID_JPEG2000},
+    {"psd", AV_CODEC_ID_PSD},    {"tga", AV_CODEC_ID_TARGA},
+    {"pcx", AV_CODEC_ID_PCX},    {"pbm pgm ppm pnm pam", AV_CODEC_ID_PAM},
+    {"exr", AV_CODEC_ID_EXR},    {"qoi", AV_CODEC_ID_QOI},
+    {"sgi", AV_CODEC_ID_SGI},    {"ras", AV_CODEC_ID_SUNRAST},
+    {"dpx", AV_CODEC_ID_DPX},    {"pcd", AV_CODEC_ID_PHOTOCD},
+    {"pfm", AV_CODEC_ID_PFM},    {"xwd", AV_CODEC_ID_XWD}};
+
+AvPtr<AVCodecContext> still_decoder(std::string_view extension) {
+  for (const auto& [extensions, codec] : still_codecs) {
+    if (is_one_of(extension, extensions)) {
+      return open_decoder(codec, nullptr);
+    }
+  }
+  return nullptr;
+}
+
+bool send_still(AVCodecContext& decoder, std::string bytes) {
+  const AvPtr<AVPacket> packet(av_packet_alloc());
+  packet->data = reinterpret_cast<std::uint8_t*>(bytes.data());
+  packet->size = static_cast<int>(bytes.size());
+  return avcodec_send_packet(&decoder, packet.get()) >= 0;  // It copies and pads the data.
+}
+
+/// Scales to square pixels within `box`.
+Pixels to_rgba(const AVFrame& frame, AVRational pixel_aspect, PictureSize box) {
+  if (frame.width <= 0 || frame.height <= 0) {
+    return {};
+  }
+  const double wide =
+      frame.width * (pixel_aspect.num > 0 && pixel_aspect.den > 0 ? av_q2d(pixel_aspect) : 1);
+  const double high = frame.height;
+  const auto scale = std::min({1.0, box.width / wide, box.height / high});
+  const auto width = std::max(1, static_cast<int>(std::lround(wide * scale)));
+  const auto height = std::max(1, static_cast<int>(std::lround(high * scale)));
+  const std::unique_ptr<SwsContext, decltype(&sws_freeContext)> scaler(
+      sws_getContext(frame.width, frame.height, static_cast<AVPixelFormat>(frame.format), width,
+                     height, AV_PIX_FMT_RGBA, SWS_BICUBIC | SWS_ACCURATE_RND | SWS_FULL_CHR_H_INT,
+                     nullptr, nullptr, nullptr),
+      &sws_freeContext);
+  const AvPtr<AVFrame> rgba(av_frame_alloc());
+  if (!scaler) {
+    return {};
+  }
+  constexpr int unchanged = 1 << 16;
+  const auto* matrix = sws_getCoefficients(frame.colorspace);
+  if (frame.colorspace != AVCOL_SPC_UNSPECIFIED && frame.colorspace != AVCOL_SPC_RGB) {
+    sws_setColorspaceDetails(scaler.get(), matrix, frame.color_range == AVCOL_RANGE_JPEG ? 1 : 0,
+                             matrix, 1, 0, unchanged, unchanged);
+  }
+  if (sws_scale_frame(scaler.get(), rgba.get(), &frame) < 0) {
+    return {};
+  }
+  Pixels pixels{{static_cast<std::uint32_t>(width), static_cast<std::uint32_t>(height)}};
+  for (std::ptrdiff_t y = 0; y < height; ++y) {
+    const auto* row = rgba->data[0] + y * rgba->linesize[0];
+    pixels.data.insert(pixels.data.end(), row, row + std::ptrdiff_t{4} * width);
+  }
+  return pixels;
+}
+
+/// Higher for more contrast. Of two blank frames, the one that is not black is higher.
+double interest_of(const AVFrame& frame) {
+  const auto rgba = to_rgba(frame, {1, 1}, {32, 32}).data;
+  double count = 0;
+  double sum = 0;
+  double squares = 0;
+  for (std::size_t i = 0; i < rgba.size(); i += 4) {
+    const auto grey = (rgba[i] + rgba[i + 1] + rgba[i + 2]) / 3.0;
+    count += 1;
+    sum += grey;
+    squares += grey * grey;
+  }
+  if (count == 0) {
+    return -1;
+  }
+  const auto mean = sum / count;
+  return std::sqrt(std::max(0.0, squares / count - mean * mean)) + std::min(mean, 255 - mean) / 32;
+}
+
+/// Keeps the most interesting of the frames that it decodes.
+class FramePicker {
+ public:
+  FramePicker(AvInput& input, const AVStream& video, AVCodecContext& decoder)
+      : input_(input), video_(video), decoder_(decoder) {}
+
+  [[nodiscard]] AVFrame& best() const { return *best_; }
+
+  /// Looks at up to `frames` frames, from the key frame before `percent` of the film.
+  void look_at(int percent, int frames) {
+    auto* context = input_.get();
+    if (is_done() || (percent > 0 && context->duration <= 0)) {
+      return;
+    }
+    if (context->duration > 0) {
+      const auto time = av_sat_add64(std::max<std::int64_t>(context->start_time, 0),
+                                     context->duration / 100 * percent);
+      // In an MPEG transport stream, a seek to the first timestamp can miss the first key frame.
+      const bool rewinds = percent == 0 && (context->iformat->flags & AVFMT_TS_DISCONT) != 0;
+      av_seek_frame(context, -1, rewinds ? 0 : time,
+                    rewinds ? AVSEEK_FLAG_BYTE : AVSEEK_FLAG_BACKWARD);
+      avcodec_flush_buffers(&decoder_);
+    }
+    bool has_key_frame = percent == 0;
+    for (bool more = true; more && frames > 0 && !is_done();) {
+      const auto* packet = input_.next_packet(video_);
+      more = packet != nullptr;
+      has_key_frame = has_key_frame || (more && (packet->flags & AV_PKT_FLAG_KEY) != 0);
+      if (has_key_frame) {
+        avcodec_send_packet(&decoder_, packet);  // Null drains the decoder.
+        frames -= take_frames();
+      }
+    }
+  }
+
+ private:
+  [[nodiscard]] bool is_done() const {
+    constexpr double interesting = 12;
+    const std::chrono::seconds patience(interest_ < 0 ? 15 : 3);
+    return interest_ >= interesting || std::chrono::steady_clock::now() > start_ + patience;
+  }
+
+  int take_frames() {
+    int taken = 0;
+    for (; avcodec_receive_frame(&decoder_, next_.get()) >= 0; ++taken) {
+      if (const auto interest = interest_of(*next_); interest > interest_) {
+        interest_ = interest;
+        std::swap(best_, next_);
+      }
+    }
+    return taken;
+  }
+
+  AvInput& input_;
+  const AVStream& video_;
+  AVCodecContext& decoder_;
+  AvPtr<AVFrame> best_{av_frame_alloc()};
+  AvPtr<AVFrame> next_{av_frame_alloc()};
+  double interest_ = -1;
+  std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+};
+
+}  // namespace
+
+PictureSize still_size(const ByteSource& picture, std::string_view extension) {
+  const auto decoder = still_decoder(extension);
+  if (!decoder) {
+    return {};
+  }
+  decoder->skip_frame = AVDISCARD_ALL;
+  if (decoder->codec_id == AV_CODEC_ID_JPEGXL) {
+    // This decoder ignores `skip_frame`, but knows the size before it runs out of data.
+    send_still(*decoder, picture.read(0, 4096));
+  }
+  if (decoder->width == 0 && !send_still(*decoder, picture.read(0, still_bytes_max))) {
+    return {};
+  }
+  return {static_cast<std::uint32_t>(decoder->width), static_cast<std::uint32_t>(decoder->height)};
+}
+
+Pixels decode_still(const ByteSource& picture, std::string_view extension, PictureSize box) {
+  const auto decoder = still_decoder(extension);
+  const AvPtr<AVFrame> frame(av_frame_alloc());
+  if (!decoder || !send_still(*decoder, picture.read(0, still_bytes_max)) ||
+      avcodec_receive_frame(decoder.get(), frame.get()) < 0) {
+    return {};
+  }
+  return to_rgba(*frame, {1, 1}, box);
+}
+
+Bytes film_jpeg(const ByteSource& film, PictureSize box) {
+  AvInput input(film);
+  if (input.get() == nullptr || avformat_find_stream_info(input.get(), nullptr) < 0) {
+    return {};
+  }
+  auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
+  const auto decoder = video != nullptr ? open_decoder(video->codecpar->codec_id, video) : nullptr;
+  if (video == nullptr || !decoder) {
+    return {};
+  }
+  input.select(*video);
+  FramePicker picker(input, *video, *decoder);
+  for (const int percent : {10, 30, 50, 75}) {
+    picker.look_at(percent, 1);
+  }
+  picker.look_at(0, 300);  // For a clip with one key frame, or one that cannot seek.
+  const auto orientation = orientation_of(*video);
+  const auto aspect = av_guess_sample_aspect_ratio(input.get(), video, &picker.best());
+  return shrink_to_jpeg(to_rgba(picker.best(), aspect, box.oriented(orientation)), orientation,
+                        box);
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,14 @@
+#pragma once
+// Camera raw files, by LibRaw. Read as TIFF, they would show only a small preview.
+
+#include "nodes/home/scan/decode/byte_source.hpp"
+#include "nodes/home/scan/decode/pixels.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
+
+namespace hearth::home {
+
+[[nodiscard]] ProbeAnswer probe_camera_raw(const ByteSource& file);
+/// Uses the camera's own preview. Without one, it develops the sensor data at half size.
+[[nodiscard]] Bytes camera_raw_jpeg(const ByteSource& file, PictureSize box);
+
+}  // namespace hearth::home

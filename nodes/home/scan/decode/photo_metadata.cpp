@@ -1,0 +1,168 @@
+#include "nodes/home/scan/decode/photo_metadata.hpp"
+
+#include "messages/base/legacy_text.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/capture_time.hpp"
+#include "nodes/home/scan/decode/media_tags.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+using namespace std::string_view_literals;
+
+enum ExifTag : std::uint16_t {
+  exif_description = 0x010E,
+  exif_make = 0x010F,
+  exif_model = 0x0110,
+  exif_orientation = 0x0112,
+  exif_modified = 0x0132,
+  exif_artist = 0x013B,
+  exif_directory = 0x8769,
+  exif_original = 0x9003,
+  exif_digitized = 0x9004,
+  exif_modified_offset = 0x9010,
+  exif_original_offset = 0x9011,
+  exif_digitized_offset = 0x9012,
+  exif_windows_title = 0x9C9B,
+  exif_windows_subject = 0x9C9F,
+};
+
+std::optional<std::uint64_t> find_tiff_header(const ByteSource& source) {
+  constexpr std::uint64_t reach = 64U << 10U;
+  if (is_one_of(source.read(0, 2), "II MM")) {
+    return 0;
+  }
+  for (const auto from : {std::uint64_t{0}, source.size() - reach}) {
+    const auto part = source.read(from, reach);
+    // As in JPEG, JPEG XL, PNG and Canon's CR3.
+    for (const auto marker : {"Exif\0\0"sv, "Exif\0\0\0\0"sv, "eXIf"sv, "CMT2"sv}) {
+      const auto at = part.find(marker);
+      if (at != std::string::npos && is_one_of(part.substr(at + marker.size(), 2), "II MM")) {
+        return from + at + marker.size();
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+/// The texts and single numbers in a TIFF structure's first directory and EXIF directory.
+class ExifFields {
+ public:
+  explicit ExifFields(const ByteSource& source) {
+    if (const auto base = find_tiff_header(source)) {
+      const auto header = source.read(*base, 8);
+      big_endian_ = header.starts_with("MM");
+      read_directory(source, *base, number_at(header, 4, 4, big_endian_));
+      read_directory(source, *base, number(exif_directory));
+    }
+  }
+
+  std::uint64_t number(std::uint64_t tag) { return numbers_[tag]; }
+  const std::string& text(std::uint64_t tag) { return texts_[tag]; }
+
+ private:
+  void read_directory(const ByteSource& source, std::uint64_t base, std::uint64_t offset) {
+    constexpr std::uint64_t entries_max = 512;
+    constexpr std::uint64_t ascii_type = 2;
+    constexpr std::uint64_t short_type = 3;
+    const auto count =
+        offset == 0 ? 0 : number_at(source.read(base + offset, 2), 0, 2, big_endian_);
+    const auto entries = source.read(base + offset + 2, 12 * std::min(count, entries_max));
+    for (std::size_t at = 0; at + 12 <= entries.size(); at += 12) {
+      const auto tag = number_at(entries, at, 2, big_endian_);
+      const auto type = number_at(entries, at + 2, 2, big_endian_);
+      const auto length =
+          std::min<std::uint64_t>(number_at(entries, at + 4, 4, big_endian_), keywords_bytes_max);
+      const auto value = number_at(entries, at + 8, type == short_type ? 2 : 4, big_endian_);
+      const bool is_wide = tag >= exif_windows_title && tag <= exif_windows_subject;
+      if (type != ascii_type && !is_wide) {
+        numbers_.emplace(tag, value);
+        continue;
+      }
+      const auto bytes =
+          length <= 4 ? entries.substr(at + 8, length) : source.read(base + value, length);
+      texts_[tag] =
+          is_wide ? convert_to_utf8(bytes, "UTF-16LE") : bytes.substr(0, bytes.find('\0'));
+    }
+  }
+
+  bool big_endian_ = false;
+  std::map<std::uint64_t, std::uint64_t> numbers_;
+  std::map<std::uint64_t, std::string> texts_;
+};
+
+/// The text of an XMP property, which is an attribute or an element. It serves dates and search
+/// words only, so markup and entities simply become spaces.
+std::string xmp_text(std::string_view xmp, const std::string& name) {
+  const auto at = xmp.find(name);
+  if (at == std::string_view::npos) {
+    return {};
+  }
+  xmp.remove_prefix(at + name.size());
+  if (xmp.starts_with('=')) {
+    take_field(xmp, "\"'");
+    return std::string(take_field(xmp, "\"'"));
+  }
+  xmp = xmp.substr(0, xmp.find("</" + name) + 1);
+  std::string text;
+  while (!xmp.empty()) {
+    take_field(xmp, ">;");
+    if (const auto words = ascii_trim(take_field(xmp, "<&")); !words.empty()) {
+      text.append(words).push_back(' ');
+    }
+  }
+  return text;
+}
+
+}  // namespace
+
+int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswer& answer) {
+  ExifFields fields(exif);
+  const auto offer = [&fields, &answer](ExifTag time, ExifTag offset) {
+    // An editor's time zone says nothing about the camera's.
+    const auto& modified = fields.text(exif_modified);
+    if (fields.text(offset).empty() && (modified.empty() || modified == fields.text(time))) {
+      offset = exif_modified_offset;
+    }
+    offer_capture_time(fields.text(time) + ' ' + fields.text(offset), answer);
+  };
+  offer(exif_original, exif_original_offset);
+  offer(exif_digitized, exif_digitized_offset);
+  for (const auto* name : {"exif:DateTimeOriginal", "photoshop:DateCreated", "xmp:CreateDate"}) {
+    ProbeAnswer stated;
+    offer_capture_time(xmp_text(xmp, name), stated);
+    // EXIF had no UTC offsets before 2016, so editors repeat the time in XMP with its offset.
+    const auto offset_min = stated.details.utc_offset_min;
+    const bool adds_offset =
+        stated.taken_at_s && answer.details.utc_offset_min == 0 &&
+        answer.taken_at_s == *stated.taken_at_s + std::int64_t{60} * offset_min;
+    if (!answer.taken_at_s || adds_offset) {
+      answer.taken_at_s = stated.taken_at_s;
+      answer.details.utc_offset_min = offset_min;
+    }
+  }
+  offer(exif_modified, exif_modified_offset);
+
+  MediaTags tags;
+  for (const auto tag : {exif_description, exif_make, exif_model, exif_artist}) {
+    tags.add("keywords", fields.text(tag));
+  }
+  for (std::uint64_t tag = exif_windows_title; tag <= exif_windows_subject; ++tag) {
+    tags.add("keywords", fields.text(tag));
+  }
+  for (const auto* name : {"dc:title", "dc:description", "dc:subject"}) {
+    tags.add("keywords", xmp_text(xmp, name));
+  }
+  std::move(tags).fill(answer);
+  const auto orientation = fields.number(exif_orientation);
+  return orientation >= 1 && orientation <= 8 ? static_cast<int>(orientation) : 1;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,198 @@
+#include "nodes/home/scan/decode/pixels.hpp"
+
+#include "nodes/home/scan/decode/ascii.hpp"
+
+#include <cstdlib>
+#include <fmt/format.h>
+#include <gmodule.h>
+#include <memory>
+#include <unistd.h>
+#include <utility>
+#include <vips/vips.h>
+
+namespace hearth::home {
+
+namespace {
+
+struct UnrefObject {
+  void operator()(void* object) const { g_object_unref(object); }
+};
+using ImagePtr = std::unique_ptr<VipsImage, UnrefObject>;
+using SourcePtr = std::unique_ptr<VipsSource, UnrefObject>;
+
+bool start_vips() {
+  // Keeps libvips from finding its modules. Those for ImageMagick, PDF and OpenSlide would triple
+  // its start-up time, so only the one for HEIF is loaded, by name.
+  ::setenv("VIPSHOME", "/nonexistent", 1);
+  ::setenv("VIPS_DISC_THRESHOLD", "4g", 1);  // The sandbox allows no temporary file.
+  ::setenv("VIPS_NOVECTOR", "1", 1);         // No code is generated at run time.
+  ::setenv("VIPS_WARNING", "0", 1);
+  if (VIPS_INIT("hearth-prober") != 0) {
+    return false;
+  }
+  g_module_open((vips_module_folder() + "/vips-heif.so").c_str(), G_MODULE_BIND_LAZY);
+  vips_concurrency_set(1);
+  vips_cache_set_max(0);
+  vips_operation_block_set("VipsForeignLoad", TRUE);
+  for (const std::string format : {"Jpeg", "Png", "Nsgif", "Webp", "Tiff", "Heif", "Rad"}) {
+    vips_operation_block_set(("VipsForeignLoad" + format).c_str(), FALSE);
+  }
+  return true;
+}
+
+bool vips_is_ready() {
+  static const bool started = start_vips();
+  return started;
+}
+
+SourcePtr open_vips_source(const ByteSource& picture) {
+  if (!vips_is_ready() || picture.size() == 0) {
+    return nullptr;
+  }
+  if (picture.file() < 0) {
+    return SourcePtr(vips_source_new_from_memory(picture.memory().data(), picture.size()));
+  }
+  ::lseek(picture.file(), 0, SEEK_SET);
+  return SourcePtr(vips_source_new_from_descriptor(picture.file()));
+}
+
+std::string metadata_block(VipsImage* image, const char* name) {
+  const void* data = nullptr;
+  std::size_t bytes = 0;
+  if (vips_image_get_typeof(image, name) == 0 ||
+      vips_image_get_blob(image, name, &data, &bytes) != 0) {
+    return {};
+  }
+  return {static_cast<const char*>(data), bytes};
+}
+
+/// Decodes a name, a length and lines of hexadecimal digits.
+std::string raw_profile_bytes(std::string_view profile) {
+  profile = ascii_trim(profile);
+  take_field(profile, "\n");
+  take_field(profile, "\n");
+  std::string bytes;
+  for (; profile.size() >= 2; profile = ascii_trim(profile.substr(2))) {
+    bytes +=
+        static_cast<char>(g_ascii_xdigit_value(profile[0]) * 16 + g_ascii_xdigit_value(profile[1]));
+  }
+  return bytes;
+}
+
+/// In a PNG file, ImageMagick, GIMP and Exiv2 put EXIF into a text chunk.
+std::string exif_block(VipsImage* image) {
+  auto exif = metadata_block(image, VIPS_META_EXIF_NAME);
+  if (!exif.empty()) {
+    return exif;
+  }
+  const std::unique_ptr<char*, decltype(&g_strfreev)> names(vips_image_get_fields(image),
+                                                            &g_strfreev);
+  for (auto* const* name = names.get(); *name != nullptr; ++name) {
+    const std::string_view field = *name;
+    const char* profile = nullptr;
+    if ((field.ends_with("Raw profile type exif") || field.ends_with("Raw profile type APP1")) &&
+        vips_image_get_string(image, *name, &profile) == 0) {
+      return raw_profile_bytes(profile);
+    }
+  }
+  return {};
+}
+
+/// Replaces `image` by the result of `operation`, unless that fails.
+template <class Operation, class... Arguments>
+bool run_vips(ImagePtr& image, Operation operation, Arguments... arguments) {
+  VipsImage* result = nullptr;
+  if (operation(image.get(), &result, arguments..., nullptr) != 0) {
+    return false;
+  }
+  image.reset(result);
+  return true;
+}
+
+void convert_to_opaque_srgb(ImagePtr& image) {
+  if (vips_image_get_typeof(image.get(), VIPS_META_ICC_NAME) != 0) {
+    run_vips(image, vips_icc_transform, "srgb", "embedded", TRUE);  // A bad profile is ignored.
+  }
+  run_vips(image, vips_colourspace, VIPS_INTERPRETATION_sRGB);
+  if (vips_image_hasalpha(image.get()) != 0) {
+    auto* white = vips_array_double_newv(1, 255.0);
+    run_vips(image, vips_flatten, "background", white);
+    vips_area_unref(reinterpret_cast<VipsArea*>(white));
+  }
+}
+
+template <class Thumbnail, class Input>
+Bytes thumbnail_jpeg(Thumbnail thumbnail, Input* input, int orientation, PictureSize box) {
+  constexpr int quality = 85;
+  box = box.oriented(orientation);
+  VipsImage* small = nullptr;
+  if (input == nullptr ||
+      thumbnail(input, &small, static_cast<int>(box.width), "height", static_cast<int>(box.height),
+                "size", VIPS_SIZE_DOWN, "no_rotate", TRUE, nullptr) != 0) {
+    return {};
+  }
+  ImagePtr image(small);
+  convert_to_opaque_srgb(image);
+  image.reset(vips_image_copy_memory(image.get()));  // Rotation needs random access.
+  if (!image) {
+    return {};
+  }
+  vips_image_set_int(image.get(), VIPS_META_ORIENTATION, orientation);
+  void* data = nullptr;
+  std::size_t bytes = 0;
+  if (!run_vips(image, vips_autorot) ||
+      vips_jpegsave_buffer(image.get(), &data, &bytes, "Q", quality, "strip", TRUE, nullptr) != 0) {
+    return {};
+  }
+  Bytes jpeg(static_cast<std::uint8_t*>(data), static_cast<std::uint8_t*>(data) + bytes);
+  g_free(data);
+  return jpeg;
+}
+
+}  // namespace
+
+std::string vips_module_folder() {
+  return fmt::format("{}/vips-modules-{}.{}", HEARTH_VIPS_LIBDIR, vips_version(0), vips_version(1));
+}
+
+std::optional<PictureHeader> read_picture_header(const ByteSource& picture) {
+  const auto source = open_vips_source(picture);
+  VipsImage* loaded = nullptr;
+  if (source && picture.read(0, 2) == "\xFF\xD8") {
+    vips_jpegload_source(source.get(), &loaded, nullptr);  // Saves asking every loader.
+  } else if (source) {
+    loaded = vips_image_new_from_source(source.get(), "", nullptr);
+  }
+  const ImagePtr image(loaded);
+  if (!image) {
+    return std::nullopt;
+  }
+  return PictureHeader{
+      {static_cast<std::uint32_t>(image->Xsize), static_cast<std::uint32_t>(image->Ysize)},
+      exif_block(image.get()),
+      metadata_block(image.get(), VIPS_META_XMP_NAME),
+      vips_image_get_orientation(image.get())};
+}
+
+Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box) {
+  const auto header = read_picture_header(picture);
+  if (!header || std::int64_t{header->size.width} * header->size.height > decoded_pixels_max) {
+    return {};
+  }
+  return thumbnail_jpeg(vips_thumbnail_source, open_vips_source(picture).get(), orientation, box);
+}
+
+Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box) {
+  if (pixels.data.empty() || !vips_is_ready()) {
+    return {};
+  }
+  const ImagePtr image(vips_image_new_from_memory(
+      pixels.data.data(), pixels.data.size(), static_cast<int>(pixels.size.width),
+      static_cast<int>(pixels.size.height), pixels.bands, VIPS_FORMAT_UCHAR));
+  if (image) {
+    image->Type = pixels.bands == 1 ? VIPS_INTERPRETATION_B_W : VIPS_INTERPRETATION_sRGB;
+  }
+  return thumbnail_jpeg(vips_thumbnail_image, image.get(), orientation, box);
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,50 @@
+#pragma once
+// Everything that the prober does with libvips.
+
+#include "nodes/home/scan/decode/byte_source.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace hearth::home {
+
+/// A larger picture is listed, but not decoded.
+inline constexpr std::int64_t decoded_pixels_max = std::int64_t{1} << 28U;
+
+struct PictureSize {
+  std::uint32_t width = 0;
+  std::uint32_t height = 0;
+
+  /// The size after an EXIF orientation is applied or undone.
+  [[nodiscard]] PictureSize oriented(int orientation) const {
+    return orientation >= 5 ? PictureSize{height, width} : *this;
+  }
+};
+
+/// A decoded picture with one byte per band. `data` is empty if decoding failed.
+struct Pixels {
+  PictureSize size = {};
+  int bands = 4;  ///< Grey, RGB or RGBA.
+  Bytes data = {};
+};
+
+struct PictureHeader {
+  PictureSize size;
+  std::string exif;
+  std::string xmp;
+  int orientation = 1;
+};
+
+/// The folder that must stay readable for HEIF and AVIF.
+[[nodiscard]] std::string vips_module_folder();
+
+/// Reads JPEG, PNG, GIF, WebP, TIFF, HEIF, AVIF and Radiance. All other loaders are blocked.
+[[nodiscard]] std::optional<PictureHeader> read_picture_header(const ByteSource& picture);
+
+/// An upright sRGB JPEG without metadata that fits into `box`. Nothing is enlarged, and
+/// transparency becomes white. The result is empty after an error.
+[[nodiscard]] Bytes shrink_to_jpeg(const ByteSource& picture, int orientation, PictureSize box);
+[[nodiscard]] Bytes shrink_to_jpeg(const Pixels& pixels, int orientation, PictureSize box);
+
+}  // namespace hearth::home

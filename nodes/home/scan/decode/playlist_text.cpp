@@ -1,0 +1,98 @@
+#include "nodes/home/scan/decode/playlist_text.hpp"
+
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+#include <map>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// Returns `text` unchanged if a percent sign in it starts no escape.
+std::string percent_decoded(std::string_view text) {
+  std::string bytes;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    auto byte = static_cast<std::uint8_t>(text[i]);
+    if (byte == '%') {
+      const auto* digits = text.data() + i + 1;
+      i += 2;
+      if (i >= text.size() || std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2) {
+        return std::string(text);
+      }
+    }
+    bytes += static_cast<char>(byte);
+  }
+  return display_name(bytes);
+}
+
+std::string normal_location(std::string_view entry) {
+  if (entry.size() > 1 && entry.front() == '"' && entry.back() == '"') {
+    entry = entry.substr(1, entry.size() - 2);
+  }
+  std::string path(entry);
+  std::ranges::replace(path, '\\', '/');
+  const auto scheme = ascii_lower(entry.substr(0, entry.find(':') + 1));
+  if (is_one_of(scheme, "file: smb: nfs:") && path[scheme.size()] == '/') {
+    path = percent_decoded(path.substr(scheme.size()));
+    if (path.starts_with("//")) {
+      path.erase(0, path.find('/', 2));
+    }
+  } else if (scheme.size() > 2 && entry.substr(scheme.size()).starts_with("//")) {
+    return {};
+  } else if (std::ranges::all_of(entry, [](char c) { return c > ' ' && c <= '~' && c != '\\'; })) {
+    path = percent_decoded(path);  // VLC writes relative entries as URLs.
+  }
+  if (const auto drive = path.find(":/"); drive == (path.starts_with('/') ? 2U : 1U)) {
+    path.erase(0, drive + 1);
+  }
+  return std::filesystem::path(path).lexically_normal().string();
+}
+
+}  // namespace
+
+ProbeAnswer parse_playlist(std::string_view content) {
+  const auto text = decode_any_text(content);
+  auto rest = ascii_trim(text);
+  if (rest.find('\0') != std::string_view::npos ||
+      rest.find("#EXT-X-TARGETDURATION") != std::string_view::npos ||
+      rest.find("#EXT-X-STREAM-INF") != std::string_view::npos) {
+    return {};
+  }
+  ProbeAnswer answer;
+  answer.readable = true;
+  std::multimap<std::uint32_t, std::string> entries;  // By their number in a PLS file.
+  std::size_t bytes = 0;
+  bool is_pls = false;
+  while (!rest.empty() && entries.size() < playlist_items_max) {
+    auto line = ascii_trim(take_field(rest, "\r\n"));
+    const auto start = ascii_lower(line.substr(0, 11));
+    if (!is_pls && (start == "[playlist]" || start.starts_with("file1="))) {
+      is_pls = true;
+      entries.clear();
+    }
+    if (start.starts_with("#playlist:")) {
+      answer.title = ascii_trim(line.substr(10));
+    }
+    if (line.starts_with('#') || (is_pls && !start.starts_with("file"))) {
+      continue;
+    }
+    const auto number = is_pls ? leading_number(take_field(line, "=").substr(4)) : 0;
+    auto location = line.size() <= limits::path_bytes_max ? normal_location(ascii_trim(line)) : "";
+    bytes += location.size();
+    if (!location.empty() && bytes <= playlist_bytes_max) {
+      entries.emplace(number, std::move(location));
+    }
+  }
+  for (auto& entry : entries) {
+    answer.playlist.push_back(std::move(entry.second));
+  }
+  return answer;
+}
+
+}  // namespace hearth::home

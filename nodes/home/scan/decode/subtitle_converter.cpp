@@ -1,0 +1,86 @@
+#include "nodes/home/scan/decode/subtitle_converter.hpp"
+
+#include "messages/base/legacy_text.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/av_input.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+std::vector<Cue> decode_cues(const ByteSource& source, const char* demuxer, std::uint32_t index) {
+  constexpr std::int64_t open_cue_ms = 5000;
+  AvInput input(source, demuxer);
+  if (input.get() == nullptr || index >= input.get()->nb_streams ||
+      !is_text_subtitle(*input.get()->streams[index])) {
+    return {};
+  }
+  const auto& stream = *input.get()->streams[index];
+  const auto decoder = open_decoder(stream.codecpar->codec_id, &stream);
+  const auto to_ms = [&stream](std::int64_t time) {
+    return std::clamp<std::int64_t>(av_rescale_q(time, stream.time_base, {1, 1000}), INT32_MIN,
+                                    INT32_MAX);
+  };
+  input.select(stream);
+  std::vector<Cue> cues;
+  while (auto* packet = decoder ? input.next_packet(stream) : nullptr) {
+    AVSubtitle subtitle{};
+    int got = 0;
+    avcodec_decode_subtitle2(decoder.get(), &subtitle, &got, packet);
+    const auto start_ms = to_ms(packet->pts);
+    const auto end_ms = start_ms + (packet->duration > 0 ? to_ms(packet->duration) : open_cue_ms);
+    for (const auto* part : std::span(subtitle.rects, subtitle.num_rects)) {
+      cues.push_back({start_ms, end_ms, part->ass != nullptr ? part->ass : ""});
+    }
+    avsubtitle_free(&subtitle);
+  }
+  if (input.get()->pb->error == AVERROR(EIO)) {
+    cues.clear();  // Half of a track must not pass for the whole.
+  }
+  return cues;
+}
+
+std::string subtitle_file_text(const ByteSource& file) {
+  const bool is_vobsub = number_at(file.read(0, 4), 0, 4) == 0x1BA;
+  if (is_vobsub || file.size() > art_bytes_max) {
+    return {};
+  }
+  std::string text(ascii_trim(decode_any_text(file.read(0, art_bytes_max))));
+  if (text.find('\n') == std::string::npos) {
+    std::ranges::replace(text, '\r', '\n');
+  }
+  std::erase(text, '\r');
+  std::erase(text, '\0');
+  return text + '\n';
+}
+
+std::vector<Cue> cues_in_text(std::string_view text) {
+  // FFmpeg does not recognise a file that is very short or starts with a remark.
+  for (const auto* demuxer :
+       {static_cast<const char*>(nullptr), "srt", "ass", "microdvd", "sami"}) {
+    if (auto cues = decode_cues(ByteSource(text), demuxer, 0); !cues.empty()) {
+      return cues;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+Bytes convert_subtitles(const ByteSource& file, const MediaType& type, std::uint32_t stream,
+                        CueFormat format) {
+  const bool is_external = type.prober == Prober::subtitle;
+  auto text = is_external ? subtitle_file_text(file) : "";
+  if (format != CueFormat::webvtt || !text.starts_with("WEBVTT")) {  // That keeps its layout.
+    auto cues = is_external ? cues_in_text(text) : decode_cues(file, nullptr, stream);
+    text = cues.empty() ? "" : decode_any_text(write_cues(std::move(cues), format));
+  }
+  return {text.begin(), text.end()};
+}
+
+}  // namespace hearth::home

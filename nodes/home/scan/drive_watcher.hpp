@@ -1,0 +1,40 @@
+#pragma once
+
+#include "actors/home/home_ports.hpp"
+#include "nodes/common/support/unique_fd.hpp"
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+/// DriveWatcher notices what inotify does not report: a drive that is mounted in a media folder,
+/// and a folder that goes away or comes back as a whole. It reads no folder, so disks may sleep.
+/// One thread uses it. All paths are in the media folder.
+class DriveWatcher {
+ public:
+  explicit DriveWatcher(std::string folder);
+
+  /// Stops checking the places in `scope`, except the media folder itself.
+  void forget(const ScanScope& scope);
+  /// Checks `path` from now on. If it `is_missing`, any change of its content counts too.
+  void watch(const std::string& path, bool is_missing);
+  /// The places that have changed since the last call.
+  [[nodiscard]] std::vector<std::string> take_changed();
+
+ private:
+  using Signature = std::array<std::uint64_t, 6>;
+
+  [[nodiscard]] Signature signature_of(const std::string& path, bool is_missing) const;
+  [[nodiscard]] PathSet mounts_inside() const;
+
+  std::string folder_;
+  UniqueFd mount_table_;
+  PathSet mounts_;
+  std::map<std::pair<std::string, bool>, Signature> places_;
+};
+
+}  // namespace hearth::home

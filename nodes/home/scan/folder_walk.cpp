@@ -1,0 +1,489 @@
+#include "nodes/home/scan/folder_walk.hpp"
+
+#include "actors/library/item_trace.hpp"
+#include "messages/base/limits.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
+#include "nodes/home/scan/skip_rules.hpp"
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <dirent.h>
+#include <fcntl.h>
+#include <filesystem>
+#include <linux/magic.h>
+#include <optional>
+#include <sys/stat.h>
+#include <sys/sysmacros.h>
+#include <sys/vfs.h>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+using Status = struct statx;
+
+constexpr std::size_t ignore_file_bytes_max = std::size_t{64} << 10U;
+constexpr std::size_t walk_depth_max = 256;
+/// A file that was written so recently may be half written, in a folder that had no watch yet.
+constexpr Millis freshly_written{200};
+
+bool read_status(int folder, const char* name, Status& status) {
+  return ::statx(folder, name, AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH, STATX_BASIC_STATS | STATX_BTIME,
+                 &status) == 0;
+}
+
+std::int64_t time_ns(const statx_timestamp& time) {
+  return nanoseconds_of({time.tv_sec, time.tv_nsec});
+}
+
+/// `substitute` and the mtime stand in where inode and birth time cannot identify a file.
+std::uint64_t disk_key(const Status& status, const FoundFolder& folder, std::uint64_t substitute) {
+  if (folder.has_stable_inodes && (status.stx_mask & STATX_BTIME) != 0 &&
+      status.stx_btime.tv_sec != 0) {
+    return stable_hash(status.stx_ino, time_ns(status.stx_btime)) | 1U;
+  }
+  return stable_hash(substitute, time_ns(status.stx_mtime)) << 1U;
+}
+
+DiskState file_state(const Status& status, const FoundFolder& folder) {
+  return {time_ns(status.stx_ctime), disk_key(status, folder, status.stx_size),
+          folder.disk.mount_bytes, folder.disk.is_linked};
+}
+
+bool is_local_disk(int fd) {
+  struct statfs system {};
+  return ::fstatfs(fd, &system) == 0 && system.f_type != NFS_SUPER_MAGIC &&
+         (system.f_type == MSDOS_SUPER_MAGIC || system.f_type == EXFAT_SUPER_MAGIC ||
+          has_stable_inodes(fd));
+}
+
+/// Lists a folder. Symlinks count as folders. Nothing: it could not be read to the end.
+std::optional<FolderListing> read_listing(int fd, const std::function<bool()>& stopped) {
+  FolderListing listing;
+  std::vector<char> buffer(16384);  // Not on the stack, because the walk is recursive.
+  for (ssize_t got = 0; (got = ::getdents64(fd, buffer.data(), buffer.size())) != 0;) {
+    if (got < 0 || stopped()) {
+      return std::nullopt;
+    }
+    for (ssize_t at = 0; at < got;) {
+      const auto* entry = reinterpret_cast<const dirent64*>(buffer.data() + at);
+      at += entry->d_reclen;
+      const std::string_view name = entry->d_name;
+      bool is_folder = entry->d_type == DT_DIR || entry->d_type == DT_LNK;
+      if (Status status{}; entry->d_type == DT_UNKNOWN && !stopped()) {
+        is_folder = !read_status(fd, entry->d_name, status) || S_ISDIR(status.stx_mode) ||
+                    S_ISLNK(status.stx_mode);
+      }
+      if (name != "." && name != "..") {
+        (is_folder ? listing.folders : listing.files).emplace_back(name);
+      }
+    }
+  }
+  std::sort(listing.files.begin(), listing.files.end());
+  std::sort(listing.folders.begin(), listing.folders.end());
+  return listing;
+}
+
+/// Drops the names that the library leaves out, and counts them.
+PassedOver drop_skipped(const std::string& path, FolderListing& listing, const IgnoreRules* rules,
+                        std::vector<std::string>& ignored_folders) {
+  PassedOver passed;
+  for (const bool is_folder : {false, true}) {
+    std::erase_if(is_folder ? listing.folders : listing.files, [&](const std::string& name) {
+      if (!is_folder && is_ignore_file(name)) {
+        return true;
+      }
+      if (is_housekeeping(name)) {
+        ++passed.system;
+        return true;
+      }
+      const bool is_ignored = rules != nullptr && rules->ignores(join_path(path, name), is_folder);
+      passed.ignored += is_ignored ? 1U : 0U;
+      if (is_ignored && is_folder) {
+        ignored_folders.push_back(join_path(path, name));
+      }
+      return is_ignored;
+    });
+  }
+  return passed;
+}
+
+class Walk {
+ public:
+  Walk(const StartScan& order, const WalkContext& context)
+      : order_(order),
+        root_(order.scope.folder),
+        context_(context),
+        is_present_(order.known.size()) {}
+
+  Findings run() {
+    visit(nullptr, {}, nullptr);
+    auto& walked = found_.walked;
+    for (std::size_t i = 0; i < is_present_.size(); ++i) {
+      if (!is_present_[i] && !order_.known[i].second.rejected) {
+        walked.absent.push_back(order_.known[i].second.id);
+      }
+    }
+    walked.run = order_.run;
+    walked.is_emptied = !has_content_ && walked.unreadable.empty();
+    std::sort(walked.arrived.begin(), walked.arrived.end());
+    std::sort(walked.layout.begin(), walked.layout.end());
+    return std::move(found_);
+  }
+
+ private:
+  void visit(FoundFolder* parent, const std::string& path, const IgnoreRules* rules) {
+    bool is_link = false;
+    auto fd = open_folder(parent, path, is_link);
+    if (!fd) {
+      return;
+    }
+    context_.watcher.watch(path);
+    auto listing = read_listing(fd.get(), context_.stopped);
+    // A link to an empty folder may lead to the mount point of a missing drive.
+    if (!listing || (is_link && listing->files.empty() && listing->folders.empty())) {
+      unreadable(path);
+      return;
+    }
+    auto& folder = add_folder(parent, path, fd.get(), *listing, is_link);
+    std::optional<IgnoreRules> own_rules;
+    if (!read_rules(path, *listing, rules, own_rules)) {
+      unreadable(path);  // Listing it might show what the owner wants hidden.
+      return;
+    }
+    // A blank file at the top is about to be edited, and must not empty the library.
+    if (own_rules && own_rules->is_blank() && parent != nullptr) {
+      context_.ledger.passed_over[path].ignored = 1;
+      found_.walked.ignored.push_back(path);
+      has_content_ = true;
+      return;
+    }
+    rules = own_rules ? &*own_rules : rules;
+    take_files(folder, fd.get(), *listing, rules);
+    fd.reset();
+    for (const auto& name : listing->folders) {
+      if (const auto below = join_path(path, name); !order_.scope.reaches(below)) {
+        has_content_ = true;
+      } else if (!context_.stopped()) {
+        visit(&folder, below, rules);
+      }
+    }
+  }
+
+  UniqueFd open_folder(const FoundFolder* parent, const std::string& path, bool& is_link) {
+    if (!fits(path) || static_cast<std::size_t>(std::ranges::count(path, '/')) >= walk_depth_max) {
+      problem(path, "unreadable");
+      return {};
+    }
+    std::error_code error;
+    is_link = parent != nullptr && context_.follow_symlinks &&
+              std::filesystem::is_symlink(join_path(root_, path), error);
+    if (is_link && !may_follow(path)) {
+      problem(path, "symlink");
+      return {};
+    }
+    auto opened =
+        open_media_folder(root_, path, is_link || (parent != nullptr && parent->disk.is_linked));
+    if (auto* fd = std::get_if<UniqueFd>(&opened)) {
+      return std::move(*fd);
+    }
+    const auto failure = std::get<OpenFailure>(opened);
+    if (parent != nullptr && failure == OpenFailure::symlink) {
+      problem(path, "symlink");
+    } else if (parent == nullptr || failure != OpenFailure::vanished) {
+      unreadable(path);
+    }
+    return {};
+  }
+
+  /// Refuses links to files, loops, and links to what is listed already.
+  bool may_follow(const std::string& path) {
+    std::error_code error;
+    const auto target = (std::filesystem::canonical(join_path(root_, path), error) / "").string();
+    if (error) {
+      found_.walked.unreadable.push_back(path);
+      return false;
+    }
+    const auto overlaps = [&](const std::string& other) {
+      return target.starts_with(other) || other.starts_with(target);
+    };
+    auto& followed = context_.ledger.link_targets;
+    if (!std::filesystem::is_directory(target, error) ||
+        overlaps((std::filesystem::canonical(root_, error) / "").string()) ||
+        std::ranges::any_of(followed, [&](const auto& link) { return overlaps(link.second); })) {
+      return false;
+    }
+    followed[path] = target;
+    return true;
+  }
+
+  FoundFolder& add_folder(FoundFolder* parent, const std::string& path, int fd,
+                          const FolderListing& listing, bool is_link) {
+    Status status{};
+    read_status(fd, "", status);
+    auto& folder = found_.folders.emplace_back();
+    folder.path = path;
+    folder.parent = parent;
+    folder.device = makedev(status.stx_dev_major, status.stx_dev_minor);
+    folder.disk = parent == nullptr ? DiskState{} : parent->disk;
+    folder.disk.is_linked = folder.disk.is_linked || is_link;
+    if (parent != nullptr && parent->device == folder.device) {
+      folder.has_stable_inodes = parent->has_stable_inodes;
+    } else {
+      folder.has_stable_inodes = has_stable_inodes(fd);
+      found_.is_remote = found_.is_remote || !is_local_disk(fd);
+    }
+    if (!folder.disk.is_linked && is_mount_point(fd)) {
+      folder.disk.mount_bytes = static_cast<std::uint16_t>(join_path(root_, path).size());
+      found_.walked.mounts.push_back(path);
+      if (parent != nullptr && listing.files.empty() && listing.folders.empty()) {
+        found_.empty_mounts.insert(path);
+      }
+    }
+    std::uint64_t content =
+        paths_hash(listing.files) | (std::uint64_t{paths_hash(listing.folders)} << 32U);
+    if (Status first{};
+        !listing.files.empty() && read_status(fd, listing.files.front().c_str(), first)) {
+      content += first.stx_size;
+    }
+    folder.disk.key = disk_key(status, folder, content);
+    if (parent != nullptr || order_.lists_root) {
+      const auto* known = look_up(item_id_of(root_, path));
+      note_key(known, folder.disk.key);
+      folder.is_known = known != nullptr;
+      folder.is_unchanged = known != nullptr && known->disk == folder.disk;
+      has_content_ = has_content_ || (parent != nullptr && folder.is_unchanged);
+    }
+    return folder;
+  }
+
+  /// False: the folder has an ignore file that cannot be read.
+  bool read_rules(const std::string& path, const FolderListing& listing, const IgnoreRules* outer,
+                  std::optional<IgnoreRules>& rules) const {
+    const auto name = std::ranges::find_if(listing.files, is_ignore_file);
+    if (name == listing.files.end()) {
+      return std::ranges::none_of(listing.folders, is_ignore_file);  // Symlinks are among them.
+    }
+    const auto opened = open_media_file(root_, join_path(path, *name), context_.follow_symlinks);
+    const auto* file = std::get_if<MediaFile>(&opened);
+    if (file == nullptr || file->identity.size > ignore_file_bytes_max) {
+      return false;
+    }
+    std::string content(file->identity.size, ' ');
+    if (::read(file->fd.get(), content.data(), content.size()) != std::ssize(content)) {
+      return false;
+    }
+    rules.emplace(content, path, outer);
+    return true;
+  }
+
+  /// Lists a folder of subtitles or artwork.
+  FolderListing list_aside(const std::string& path, bool is_linked,
+                           const IgnoreRules* rules) const {
+    const auto opened = open_media_folder(root_, path, is_linked);
+    const auto* fd = std::get_if<UniqueFd>(&opened);
+    auto listing = fd == nullptr ? std::nullopt : read_listing(fd->get(), context_.stopped);
+    std::optional<IgnoreRules> own;
+    if (!listing || !read_rules(path, *listing, rules, own) || (own && own->is_blank())) {
+      return {};
+    }
+    std::vector<std::string> ignored;
+    drop_skipped(path, *listing, own ? &*own : rules, ignored);
+    return std::move(*listing);
+  }
+
+  [[nodiscard]] bool is_usable(const std::string& path) const {
+    const auto whole = join_path(root_, path);
+    Status status{};
+    return !context_.stopped() && read_status(AT_FDCWD, whole.c_str(), status) &&
+           S_ISREG(status.stx_mode) && status.stx_size != 0 &&
+           ::faccessat(AT_FDCWD, whole.c_str(), R_OK, AT_EACCESS) == 0;
+  }
+
+  void take_files(FoundFolder& folder, int fd, FolderListing& listing, const IgnoreRules* rules) {
+    auto passed = drop_skipped(folder.path, listing, rules, found_.walked.ignored);
+    has_content_ = has_content_ || passed.ignored != 0;
+    const SidecarDisk disk{
+        [&](const std::string& path) { return list_aside(path, folder.disk.is_linked, rules); },
+        [this](const std::string& path) { return is_usable(path); }};
+    folder.cover = find_cover(folder.path, listing, disk);
+    if (folder.cover.empty() && folder.parent != nullptr &&
+        is_disc_folder(split_path(folder.path).second)) {
+      folder.cover = folder.parent->cover;
+    }
+    const auto films = find_film_sidecars(folder.path, listing, disk);
+    const bool is_in_scope = order_.scope.contains(folder.path);
+    for (auto& name : std::exchange(listing.files, {})) {
+      const auto* type = media_type_of(name);
+      if (type == nullptr || type->prober == Prober::subtitle) {
+        ++(type == nullptr ? passed.not_media : passed.subtitle);
+        continue;
+      }
+      has_content_ = true;
+      FoundFile file{&folder, std::move(name), type, nullptr, nullptr};
+      if (context_.stopped() || (!is_in_scope && !order_.scope.paths.contains(file.path()))) {
+        continue;
+      }
+      if (type->prober == Prober::streams) {
+        file.sidecars = std::make_unique<FilmSidecars>(films.at(film_key(file.name)));
+      }
+      take_file(std::move(file), fd);
+    }
+    if (passed != PassedOver{}) {
+      context_.ledger.passed_over[folder.path] = passed;
+    }
+  }
+
+  void take_file(FoundFile file, int fd) {
+    const auto path = file.path();
+    Status status{};
+    if (!read_status(fd, file.name.c_str(), status)) {
+      if (errno != ENOENT) {
+        unreadable(path);
+      }
+      return;
+    }
+    const auto place = item_id_of(root_, path);
+    const auto disk = file_state(status, *file.folder);
+    file.known = look_up(place);
+    if (order_.known.empty()) {
+      found_.walked.layout.push_back(stable_hash(path, status.stx_size));
+    }
+    note_key(file.known, disk.key);
+    const auto fatal = context_.ledger.fatal.find(path);
+    if (!S_ISREG(status.stx_mode)) {
+      problem(path, "special");
+    } else if (is_unchanged(file, status, disk)) {
+      take_unchanged(file, place);
+    } else if (!order_.is_requested && is_unsettled(path, status)) {
+      keep(file, place);
+    } else if (fatal != context_.ledger.fatal.end() && fatal->second == disk.ctime_ns) {
+      problem(path, "broken");
+      keep(file, place);
+    } else if (status.stx_size == 0) {
+      problem(path, "empty");
+    } else if (!fits(path) ||
+               (::faccessat(fd, file.name.c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES)) {
+      problem(path, "unreadable");
+    } else {
+      found_.files.push_back(std::move(file));
+    }
+  }
+
+  static bool is_unchanged(const FoundFile& file, const Status& status, const DiskState& disk) {
+    const auto* known = file.known;
+    if (known == nullptr || known->size != status.stx_size ||
+        known->mtime_ns != time_ns(status.stx_mtime) || known->probe_version < probe_version) {
+      return false;
+    }
+    const auto subtitles = file.sidecars ? paths_hash(file.sidecars->subtitle_paths) : 0;
+    return known->rejected ? known->disk.ctime_ns == disk.ctime_ns
+                           : known->disk == disk && known->subtitles_hash == subtitles;
+  }
+
+  /// If so, the watcher will name the file again.
+  [[nodiscard]] bool is_unsettled(const std::string& path, const Status& status) const {
+    if (context_.watcher.is_being_written(path)) {
+      return true;
+    }
+    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    const std::chrono::nanoseconds written(time_ns(status.stx_mtime));
+    const bool is_fresh = written <= now && written > now - freshly_written;
+    if (is_fresh) {
+      context_.watcher.mark_changed(path, std::chrono::steady_clock::now());
+    }
+    return is_fresh;
+  }
+
+  void take_unchanged(const FoundFile& file, const ItemId& place) {
+    keep(file, place);
+    context_.watcher.take_written(file.path());
+    const auto cover = file.cover();
+    if (file.known->rejected) {
+      problem(file.path(), "broken");
+    } else if (!file.known->embedded_art && paths_hash({&cover, 1}) != file.known->art_hash) {
+      found_.covers.push_back({file.known->id, cover, extension_of_cover(cover)});
+    }
+  }
+
+  void keep(const FoundFile& file, const ItemId& place) {
+    found_.seen.push_back(place);
+    if (file.known != nullptr && !file.known->rejected && file.type->prober != Prober::playlist) {
+      file.folder->has_known_media = true;
+    }
+  }
+
+  /// Also notes that something is at `place`.
+  const KnownFile* look_up(const ItemId& place) {
+    const auto at =
+        std::ranges::lower_bound(order_.known, place, {}, &std::pair<ItemId, KnownFile>::first);
+    if (at == order_.known.end() || at->first != place) {
+      return nullptr;
+    }
+    is_present_[static_cast<std::size_t>(at - order_.known.begin())] = true;
+    return &at->second;
+  }
+
+  void note_key(const KnownFile* known, std::uint64_t key) {
+    if (known == nullptr || known->rejected) {
+      found_.walked.arrived.push_back(key);
+    } else if (known->disk.key != key && known->disk.key != 0) {
+      found_.walked.arrived.push_back(key);
+      found_.walked.replaced.push_back(known->id);
+    }
+  }
+
+  [[nodiscard]] bool fits(const std::string& path) const {
+    return root_.size() + 1 + path.size() <= limits::path_bytes_max;
+  }
+
+  /// What is at `path` and below it is not known to be gone.
+  void unreadable(const std::string& path) {
+    problem(path, "unreadable");
+    found_.walked.unreadable.push_back(path);
+  }
+
+  void problem(const std::string& path, std::string_view reason) const {
+    context_.ledger.problems[path] = reason;
+  }
+
+  const StartScan& order_;
+  const std::string& root_;
+  const WalkContext& context_;
+  std::vector<bool> is_present_;  ///< For each of `order_.known`.
+  bool has_content_ = false;      ///< The media folder does not look like an unused mount point.
+  Findings found_;
+};
+
+}  // namespace
+
+std::string FoundFile::cover() const {
+  if (type->prober == Prober::picture || type->prober == Prober::playlist) {
+    return {};
+  }
+  return sidecars && !sidecars->poster.empty() ? sidecars->poster : folder->cover;
+}
+
+std::string extension_of_cover(std::string_view path) {
+  const auto* type = media_type_of(path);
+  return type == nullptr ? std::string{} : std::string{type->extension};
+}
+
+DiskState disk_state_of(int fd, const FoundFolder& folder) {
+  Status status{};
+  read_status(fd, "", status);
+  return file_state(status, folder);
+}
+
+Findings walk(const StartScan& order, const WalkContext& context) {
+  context.ledger.forget(order);
+  context.watcher.begin_walk(order.scope);
+  auto findings = Walk(order, context).run();
+  context.watcher.end_walk(order.scope);
+  return findings;
+}
+
+}  // namespace hearth::home

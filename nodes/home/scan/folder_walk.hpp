@@ -1,0 +1,71 @@
+#pragma once
+// Lists the media files under one folder, without opening any.
+
+#include "actors/home/home_ports.hpp"
+#include "nodes/home/scan/folder_watcher.hpp"
+#include "nodes/home/scan/media_file.hpp"
+#include "nodes/home/scan/media_type.hpp"
+#include "nodes/home/scan/scan_ledger.hpp"
+#include "nodes/home/scan/sidecars.hpp"
+
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+struct FoundFolder {
+  std::string path;               ///< In the media folder; empty: itself.
+  FoundFolder* parent = nullptr;  ///< None for the media folder.
+  std::string cover;              ///< Path of its best cover, empty for none.
+  DiskState disk;
+  std::uint64_t device = 0;
+  bool has_stable_inodes = false;
+  bool is_known = false;
+  bool is_unchanged = false;
+  bool has_known_media = false;  ///< It holds an item that needs no probing.
+  bool is_shown = false;         ///< The run has reported it.
+};
+
+/// A file that has to be probed.
+struct FoundFile {
+  FoundFolder* folder = nullptr;
+  std::string name;
+  const MediaType* type = nullptr;
+  const KnownFile* known = nullptr;
+  std::unique_ptr<FilmSidecars> sidecars;
+
+  [[nodiscard]] std::string path() const { return join_path(folder->path, name); }
+  /// The path of its poster or cover. Pictures and playlists have none.
+  [[nodiscard]] std::string cover() const;
+};
+
+struct Findings {
+  std::deque<FoundFolder> folders;  ///< Addresses stay.
+  std::deque<FoundFile> files;      ///< Of one folder together, in order of name.
+  std::deque<CoverSeen> covers;
+  std::vector<ItemId> seen;  ///< The places of the files that need no probing.
+  ScanWalked walked;
+  PathSet empty_mounts;    ///< Inside the media folder.
+  bool is_remote = false;  ///< Some folder can change without inotify reporting it.
+};
+
+/// What the runs in one media folder share.
+struct WalkContext {
+  ScanLedger& ledger;
+  FolderWatcher& watcher;
+  bool follow_symlinks = false;
+  std::function<bool()> stopped;  ///< Asked for every name.
+};
+
+/// Compares the scope of `order`, which must outlive the result, with what is known of it.
+[[nodiscard]] Findings walk(const StartScan& order, const WalkContext& context);
+
+/// The state of the open file `fd`, which lies in `folder`.
+[[nodiscard]] DiskState disk_state_of(int fd, const FoundFolder& folder);
+[[nodiscard]] std::string extension_of_cover(std::string_view path);
+
+}  // namespace hearth::home

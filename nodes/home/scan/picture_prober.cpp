@@ -1,0 +1,71 @@
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/av_picture.hpp"
+#include "nodes/home/scan/decode/camera_raw.hpp"
+#include "nodes/home/scan/decode/photo_metadata.hpp"
+#include "nodes/home/scan/prober.hpp"
+
+namespace hearth::home {
+
+namespace {
+
+/// The extension of the format that the content has, else the file's own.
+std::string_view picture_format(const ByteSource& file, const MediaType& type) {
+  const auto format = picture_type_of(view_as_bytes(file.read(0, 16))).extension;
+  return format == "bin" ? type.extension : format;
+}
+
+/// Returns the orientation that remains to be applied after decoding.
+int take_metadata(const ByteSource& file, std::string_view format, const PictureHeader& header,
+                  ProbeAnswer& answer) {
+  const bool in_file = header.exif.empty() && (format != "jpg" || header.size.width == 0);
+  const auto orientation =
+      read_photo_metadata(in_file ? file : ByteSource(header.exif), header.xmp, answer);
+  if (format == "tif" && header.size.width > 0) {
+    return header.orientation;  // libvips also knows BigTIFF.
+  }
+  return is_one_of(format, "heic heif hif avif jxl") ? 1 : orientation;
+}
+
+}  // namespace
+
+ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type) {
+  auto answer = type.is_camera_raw ? probe_camera_raw(file) : ProbeAnswer{};
+  if (answer.readable) {
+    return answer;
+  }
+  const auto format = picture_format(file, type);
+  const auto header = read_picture_header(file).value_or(PictureHeader{});
+  const auto stored = header.size.width > 0 ? header.size : still_size(file, format);
+  const auto size = stored.oriented(take_metadata(file, format, header, answer));
+  answer.readable = size.width > 0 && size.height > 0;
+  answer.kind = ItemKind::image;
+  answer.width = size.width;
+  answer.height = size.height;
+  const bool is_variant = (format == "tif" && type.is_camera_raw) ||
+                          (format == "jp2" && type.mime == "image/jpx") ||
+                          (is_one_of(format, "heic heif") && type.mime.starts_with("image/hei")) ||
+                          (format == "heif" && type.extension == "avif");
+  if (!is_variant && format != type.extension &&
+      media_type_of_extension(format)->mime != type.mime) {
+    answer.true_extension = format;
+  }
+  return answer;
+}
+
+Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box) {
+  auto jpeg = type.is_camera_raw ? camera_raw_jpeg(file, box) : Bytes{};
+  if (!jpeg.empty()) {
+    return jpeg;
+  }
+  const auto format = picture_format(file, type);
+  ProbeAnswer unused;
+  const auto orientation =
+      take_metadata(file, format, read_picture_header(file).value_or(PictureHeader{}), unused);
+  jpeg = shrink_to_jpeg(file, orientation, box);
+  if (!jpeg.empty()) {
+    return jpeg;
+  }
+  return shrink_to_jpeg(decode_still(file, format, box.oriented(orientation)), orientation, box);
+}
+
+}  // namespace hearth::home

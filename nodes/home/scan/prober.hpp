@@ -1,0 +1,42 @@
+#pragma once
+// What a probe worker runs in its own process: libraries that parse whatever people have lying
+// around. Never call these in the home's process. `file` is read from its start and stays open.
+
+#include "messages/base/types.hpp"
+#include "nodes/home/scan/decode/byte_source.hpp"
+#include "nodes/home/scan/decode/media_tags.hpp"
+#include "nodes/home/scan/decode/pixels.hpp"
+#include "nodes/home/scan/media_type.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
+
+#include <string>
+
+namespace hearth::home {
+
+/// The prober for `type`, and where it does not know the content another one that does.
+[[nodiscard]] ProbeAnswer probe(const ByteSource& file, const MediaType& type);
+/// The cover inside the file, unchanged; empty for none.
+[[nodiscard]] Bytes embedded_art(const ByteSource& file, const MediaType& type);
+/// See `ProbeTask::jpeg`.
+[[nodiscard]] Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
+
+/// What one library found in an audio file or a film.
+struct Findings {
+  ProbeAnswer answer;  ///< Without the fields that come from `tags` and `art`.
+  MediaTags tags;
+  std::string art;
+};
+
+/// TagLib. It names the codec only where its answer needs no second opinion from FFmpeg.
+[[nodiscard]] Findings probe_tags(const ByteSource& file);
+/// MPEG audio or ADTS that starts after other data.
+[[nodiscard]] Findings probe_untidy_mpeg(const ByteSource& file);
+/// libavformat.
+[[nodiscard]] Findings probe_streams(const ByteSource& file);
+/// The tags that libavformat finds in an audio file without decoding any of it.
+[[nodiscard]] MediaTags probe_header_tags(const ByteSource& file);
+/// libvips, LibRaw or libavcodec.
+[[nodiscard]] ProbeAnswer probe_picture(const ByteSource& file, const MediaType& type);
+[[nodiscard]] Bytes picture_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
+
+}  // namespace hearth::home

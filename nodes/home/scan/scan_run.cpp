@@ -1,0 +1,290 @@
+#include "nodes/home/scan/scan_run.hpp"
+
+#include "actors/library/catalogue_store.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr std::size_t batch_files = 64;        ///< Given at once when no other batch is out.
+constexpr std::size_t batch_files_max = 1024;  ///< Gathered while one is; then probing waits.
+constexpr auto batch_delay = 200ms;            ///< After which a smaller one is given too.
+constexpr std::size_t steps_at_once = 4096;
+/// Of a playlist's entries with their encoding overhead. A log record holds at most 1 MiB.
+constexpr std::size_t stored_playlist_bytes_max = std::size_t{960} << 10U;
+
+Instant clock_now() {
+  return std::chrono::steady_clock::now();
+}
+
+std::string title_of_name(std::string_view name) {
+  return clean_text(display_name(name), limits::title_bytes_max);
+}
+
+std::vector<std::string> storable_playlist(std::vector<std::string> entries) {
+  constexpr std::size_t overhead_bytes = 16;
+  std::size_t bytes = 0;
+  std::erase_if(entries, [&](const std::string& entry) {
+    bytes += entry.size() + overhead_bytes;
+    return bytes > stored_playlist_bytes_max;
+  });
+  return entries;
+}
+
+Item item_of(const FoundFile& file, const ProbeAnswer& answer) {
+  Item item;
+  item.kind = answer.kind;
+  item.title = answer.title.empty() ? title_of_name(stem_of(file.name)) : answer.title;
+  item.artist = answer.artist;
+  item.album = answer.album;
+  item.track = answer.track;
+  item.duration_ms = answer.duration_ms;
+  item.width = answer.width;
+  item.height = answer.height;
+  item.taken_at_s = answer.taken_at_s;
+  item.mime = mime_of(*file.type, answer);
+  item.extension = file.type->extension;
+  item.art_extension = answer.art_extension;
+  item.details = answer.details;
+  if (file.type->prober == Prober::playlist) {
+    item.kind = ItemKind::container;
+    item.collection = Collection::playlist_file;
+  }
+  if (file.sidecars) {
+    auto& subtitles = item.details.subtitles;
+    const auto& external = file.sidecars->subtitles;
+    subtitles.resize(std::min(subtitles.size(), subtitles_max - external.size()));
+    subtitles.insert(subtitles.end(), external.begin(), external.end());
+  }
+  return item;
+}
+
+/// Whether it was the disk, and not the content, that the prober could not read.
+bool disk_fails(const ProbeLane::Task& task) {
+  char byte = 0;
+  const auto last = static_cast<off_t>(task.seen.size) - 1;
+  return ::pread(task.fd.get(), &byte, 1, 0) < 0 || ::pread(task.fd.get(), &byte, 1, last) < 0;
+}
+
+}  // namespace
+
+ScanRun::ScanRun(const ScannerOptions& options, const StartScan& order, const WalkContext& context,
+                 Findings findings, Scanner::Output output)
+    : order_(order), context_(context), output_(std::move(output)), findings_(std::move(findings)) {
+  for (std::size_t i = 0; i < options.workers; ++i) {
+    lanes_.emplace_back(options.probe);
+  }
+  batch_.run = order_.run;
+  batch_.progress = {ScanState::scanning, findings_.seen.size(),
+                     findings_.seen.size() + findings_.files.size()};
+}
+
+bool ScanRun::advance() {
+  collect();
+  for (std::size_t i = 0; i < steps_at_once && may_probe(); ++i) {
+    take_next();
+  }
+  give_batch();
+  return is_idle() && !batch_out_ && batched() == 0;
+}
+
+void ScanRun::take_next() {
+  if (next_folder_ < findings_.folders.size()) {
+    // A folder on the way to the scope is reported too, because its key may have changed.
+    auto& folder = findings_.folders[next_folder_++];
+    if (folder.has_known_media) {
+      show_folders(&folder);
+    } else if (folder.is_known && !order_.scope.contains(folder.path)) {
+      report_folder(folder);
+    }
+  } else if (!findings_.covers.empty()) {
+    batch_.covers.push_back(std::move(findings_.covers.front()));
+    findings_.covers.pop_front();
+  } else if (!again_.empty()) {
+    send(std::move(again_.front()));
+    again_.pop_front();
+  } else {
+    begin_probe(std::move(findings_.files.front()));
+    findings_.files.pop_front();
+  }
+}
+
+bool ScanRun::has_work() const {
+  return next_folder_ < findings_.folders.size() || !findings_.covers.empty() ||
+         !findings_.files.empty() || !again_.empty();
+}
+
+bool ScanRun::may_probe() const {
+  return has_work() && !context_.stopped() && batched() < batch_files_max &&
+         std::ranges::any_of(lanes_, &ProbeLane::has_room);
+}
+
+bool ScanRun::is_idle() const {
+  return !has_work() && std::ranges::all_of(lanes_, &ProbeLane::is_idle);
+}
+
+Instant ScanRun::wake_at() const {
+  const auto now = clock_now();
+  if (may_probe()) {
+    return now;
+  }
+  auto at = now + 1s;
+  if (!batch_out_ && batched() > 0) {
+    at = std::min(at, batch_given_at_ + batch_delay);
+  }
+  for (const auto& lane : lanes_) {
+    at = std::min(at, lane.deadline().value_or(at));
+  }
+  return at;
+}
+
+// ---- one file ----
+
+void ScanRun::begin_probe(FoundFile file) {
+  const auto& root = order_.scope.folder;
+  const auto path = file.path();
+  auto opened = open_media_file(root, path, file.folder->disk.is_linked);
+  if (const auto* failure = std::get_if<OpenFailure>(&opened)) {
+    // It has changed since the walk, or is leased. A later run decides.
+    keep(file, *failure == OpenFailure::vanished ? "" : "unreadable");
+    if (*failure == OpenFailure::busy) {
+      context_.watcher.mark_changed(path, clock_now());
+    }
+    return;
+  }
+  auto& media = std::get<MediaFile>(opened);
+  const auto [size, mtime_ns, inode] = media.identity;
+  FileSeen seen{root,
+                path,
+                false,
+                size,
+                mtime_ns,
+                inode,
+                disk_state_of(media.fd.get(), *file.folder),
+                fingerprint_of(media)};
+  if (seen.fingerprint == 0) {
+    keep(file, "unreadable");
+    return;
+  }
+  seen.was_written = context_.watcher.take_written(path) && size > fingerprint_bytes &&
+                     file.known != nullptr && file.known->disk.ctime_ns != seen.disk.ctime_ns;
+  send({std::move(file), std::move(seen), item_id_of(root, path), std::move(media.fd)});
+}
+
+void ScanRun::send(ProbeLane::Task task) {
+  auto& lane = *std::ranges::find_if(lanes_, &ProbeLane::has_room);
+  if (!lane.send(task, clock_now())) {  // Our own trouble.
+    keep(task.file, "unreadable");
+  }
+}
+
+/// An item that there is stays, and so do the folders above it.
+void ScanRun::keep(const FoundFile& file, std::string_view problem) {
+  ++batch_.progress.done;
+  findings_.seen.push_back(item_id_of(order_.scope.folder, file.path()));
+  if (!problem.empty()) {
+    context_.ledger.problems[file.path()] = problem;
+  }
+}
+
+void ScanRun::collect() {
+  for (auto& lane : lanes_) {
+    auto outcome = lane.collect(clock_now());
+    for (auto& [task, answer] : outcome.answered) {
+      finish_probe(std::move(task), std::move(answer));
+    }
+    if (const auto& task = outcome.culprit) {
+      // The prober crashed or hung. That may be the machine's bad day, so nothing is stored.
+      keep(task->file, "broken");
+      context_.ledger.fatal[task->seen.path] = task->seen.disk.ctime_ns;
+    }
+    std::ranges::move(outcome.again, std::back_inserter(again_));
+  }
+}
+
+void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
+  if (!answer.readable && disk_fails(task)) {
+    keep(task.file, "unreadable");
+    return;
+  }
+  ++batch_.progress.done;
+  findings_.seen.push_back(task.id);
+  if (!answer.readable) {
+    context_.ledger.problems[task.seen.path] = "broken";
+    batch_.broken.push_back({std::move(task.seen), probe_version});
+    return;
+  }
+  if (task.file.type->prober != Prober::playlist) {
+    show_folders(task.file.folder);
+  }
+  FileProbed probed{std::move(task.seen), item_of(task.file, answer), {}};
+  if (probed.item.art_extension.empty()) {
+    probed.art_path = task.file.cover();
+    probed.item.art_extension = extension_of_cover(probed.art_path);
+  }
+  if (task.file.sidecars) {
+    probed.subtitle_paths = std::move(task.file.sidecars->subtitle_paths);
+  }
+  probed.keywords = std::move(answer.keywords);
+  probed.playlist = storable_playlist(std::move(answer.playlist));
+  probed.probe_version = probe_version;
+  batch_.probed.push_back(std::move(probed));
+}
+
+void ScanRun::show_folders(FoundFolder* folder) {
+  if (folder == nullptr || std::exchange(folder->is_shown, true)) {
+    return;
+  }
+  show_folders(folder->parent);
+  findings_.seen.push_back(item_id_of(order_.scope.folder, folder->path));
+  report_folder(*folder);
+}
+
+void ScanRun::report_folder(FoundFolder& folder) {
+  if (std::exchange(folder.is_unchanged, true) || (folder.path.empty() && !order_.lists_root)) {
+    return;
+  }
+  auto& probed = batch_.probed.emplace_back();
+  probed.file = {order_.scope.folder, folder.path, true, 0, 0, 0, folder.disk};
+  probed.item.title = title_of_name(split_path(join_path(order_.scope.folder, folder.path)).second);
+}
+
+// ---- batches ----
+
+std::size_t ScanRun::batched() const {
+  return batch_.probed.size() + batch_.broken.size() + batch_.covers.size();
+}
+
+void ScanRun::give_batch() {
+  const auto now = clock_now();
+  const bool due = batched() >= batch_files || now >= batch_given_at_ + batch_delay || is_idle();
+  if (batch_out_ || batched() == 0 || !due || context_.stopped()) {
+    return;
+  }
+  auto next = ScanBatch{};
+  next.run = batch_.run;
+  next.progress = batch_.progress;
+  batch_out_ = true;
+  batch_given_at_ = now;
+  output_(std::exchange(batch_, std::move(next)));
+}
+
+ScanFinished ScanRun::finish() {
+  std::sort(findings_.seen.begin(), findings_.seen.end());
+  ScanFinished finished{order_.run, batch_.progress, std::move(findings_.seen), {}, {}};
+  finished.progress.state = ScanState::idle;
+  context_.ledger.report(order_.scope.folder, finished);
+  return finished;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,177 @@
+#include "nodes/home/scan/scanner.hpp"
+
+#include "nodes/home/scan/folder_scanner.hpp"
+#include "nodes/home/scan/scan_report.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <sys/eventfd.h>
+#include <thread>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+constexpr Millis thread_end_patience{200};
+constexpr Millis bar_period{100};
+constexpr Millis monitor_period{1000};
+/// A disk that is silent for so long no longer holds up the scan of other media folders.
+constexpr Millis stalled_after{5000};
+/// The only media folder gets the time that a sleeping disk needs.
+constexpr Millis stalled_alone_after{20'000};
+
+void wake_folder(const FolderMailbox& mailbox) {
+  static_cast<void>(::eventfd_write(mailbox.wake.get(), 1));
+}
+
+}  // namespace
+
+class Scanner::Threads final {
+ public:
+  Threads(ScannerOptions options, Output output) {
+    hub_->options = std::move(options);
+    hub_->output = std::move(output);
+    monitor_ = std::thread([this] { monitor(); });
+  }
+  Threads(const Threads&) = delete;
+  Threads& operator=(const Threads&) = delete;
+
+  ~Threads() {
+    std::unique_lock lock(hub_->mutex);
+    is_stopping_ = true;
+    hub_->output = nullptr;
+    for (const auto& follower : followers_) {
+      follower.mailbox->is_stopped = true;
+      wake_folder(*follower.mailbox);
+    }
+    hub_->changed.notify_all();
+    hub_->changed.wait_for(lock, thread_end_patience, [this] {
+      join_ended();
+      return followers_.empty();
+    });
+    for (auto& follower : followers_) {
+      follower.thread.detach();
+    }
+    lock.unlock();
+    monitor_.join();
+  }
+
+  void start(StartScan order) {
+    const std::lock_guard lock(hub_->mutex);
+    auto& mailbox = hub_->folders[order.scope.folder];
+    if (!mailbox) {
+      mailbox = std::make_shared<FolderMailbox>();
+      mailbox->wake = UniqueFd(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
+      std::thread thread([hub = hub_, own = mailbox, folder = order.scope.folder] {
+        follow_folder(folder, *hub, *own);
+        const std::lock_guard ending(hub->mutex);
+        own->has_ended = true;
+        hub->changed.notify_all();
+      });
+      followers_.push_back({mailbox, std::move(thread)});
+    }
+    mailbox->run = order.run;
+    mailbox->order = std::move(order);
+    mailbox->has_order = true;
+    mailbox->phase = ScanPhase::walking;
+    wake_folder(*mailbox);
+  }
+
+  void resume(ContinueScan order) {
+    const std::lock_guard lock(hub_->mutex);
+    for (const auto& [folder, mailbox] : hub_->folders) {
+      if (mailbox->run == order.run) {
+        mailbox->resumed_run = order.run;
+        wake_folder(*mailbox);
+      }
+    }
+  }
+
+  void forget(const std::string& folder) {
+    const std::lock_guard lock(hub_->mutex);
+    if (const auto removed = hub_->folders.extract(folder)) {
+      removed.mapped()->is_stopped = true;
+      wake_folder(*removed.mapped());
+    }
+  }
+
+  [[nodiscard]] std::vector<int> worker_pids() const {
+    const std::lock_guard lock(hub_->mutex);
+    std::vector<int> alive;
+    for (const auto& [folder, mailbox] : hub_->folders) {
+      std::ranges::copy_if(mailbox->worker_pids, std::back_inserter(alive),
+                           [](int pid) { return pid > 0; });
+    }
+    return alive;
+  }
+
+ private:
+  struct Follower {
+    std::shared_ptr<FolderMailbox> mailbox;
+    std::thread thread;
+  };
+
+  void join_ended() {
+    for (auto& follower : followers_) {
+      if (follower.mailbox->has_ended) {
+        follower.thread.join();
+      }
+    }
+    std::erase_if(followers_, [](const Follower& follower) { return !follower.thread.joinable(); });
+  }
+
+  /// Counts its own ticks rather than time, so that a suspend does not look like a hung disk.
+  void monitor() {
+    const auto period = hub_->options.progress_bar ? bar_period : monitor_period;
+    std::unique_lock lock(hub_->mutex);
+    while (!hub_->changed.wait_for(lock, period, [this] { return is_stopping_; })) {
+      join_ended();
+      const auto patience = hub_->folders.size() > 1 ? stalled_after : stalled_alone_after;
+      ScanProgress sum;
+      for (const auto& [folder, mailbox] : hub_->folders) {
+        mailbox->silence =
+            mailbox->is_alive.exchange(false) ? Millis{0} : mailbox->silence + period;
+        const bool is_stalled = mailbox->silence >= patience;
+        if (std::exchange(mailbox->is_stalled, is_stalled) != is_stalled) {
+          hub_->output(FolderStalled{folder, is_stalled});
+        }
+        sum.done += mailbox->progress.done;
+        sum.total += mailbox->progress.total;
+      }
+      if (hub_->options.progress_bar && sum.done < sum.total) {
+        lock.unlock();  // A paused terminal must not block the home.
+        draw_scan_bar(sum.done, sum.total, false);
+        lock.lock();
+      }
+    }
+  }
+
+  const std::shared_ptr<ScanHub> hub_ = std::make_shared<ScanHub>();
+  std::vector<Follower> followers_;
+  bool is_stopping_ = false;
+  std::thread monitor_;
+};
+
+Scanner::Scanner(ScannerOptions options, Output output)
+    : threads_(std::make_unique<Threads>(std::move(options), std::move(output))) {}
+
+Scanner::~Scanner() = default;
+
+void Scanner::start(StartScan order) {
+  threads_->start(std::move(order));
+}
+
+void Scanner::resume(ContinueScan order) {
+  threads_->resume(order);
+}
+
+void Scanner::forget(const ForgetFolder& order) {
+  threads_->forget(order.folder);
+}
+
+std::vector<int> Scanner::worker_pids() const {
+  return threads_->worker_pids();
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,56 @@
+#pragma once
+// Finds the media files under the home's folders and reads their tags. Real folders are hostile:
+// no link is followed unasked, only regular files are opened, nothing unchanged is opened at
+// all, and what parses untrusted bytes are child processes (probe_worker.hpp).
+
+#include "actors/home/home_ports.hpp"
+#include "messages/base/types.hpp"
+#include "nodes/home/scan/probe_worker.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+struct ScannerOptions {
+  ProbeOptions probe;
+  std::size_t workers = 2;
+  bool progress_bar = false;     ///< On stderr, which must be a terminal; else two log lines a run.
+  bool follow_symlinks = false;  ///< Enter symlinked folders. Symlinked files are never followed.
+  /// The pause between two sweeps of a media folder; zero turns them off. The default is an hour
+  /// where inotify reports every change, and otherwise 30 s or 20 times the duration of the walk.
+  std::optional<Millis> sweep_period = {};
+};
+
+/// Each media folder gets a thread with its first `StartScan`, and is watched from then on. One
+/// more thread notices when a disk stops answering.
+class Scanner final {
+ public:
+  using Output = std::function<void(HomeExternal)>;
+
+  /// `output` is called from the scanner's threads, one at a time, and must not block.
+  Scanner(ScannerOptions options, Output output);
+  /// Stops, also in the middle of a run, and kills the workers. A thread that is stuck on a disk
+  /// is left behind after 200 ms, and never calls `output` again.
+  ~Scanner();
+  Scanner(const Scanner&) = delete;
+  Scanner& operator=(const Scanner&) = delete;
+
+  // From any thread; return at once.
+  void start(StartScan order);
+  void resume(ContinueScan order);
+  void forget(const ForgetFolder& order);
+
+  /// Process ids of the workers that are alive. For tests and metrics.
+  [[nodiscard]] std::vector<int> worker_pids() const;
+
+ private:
+  class Threads;
+  std::unique_ptr<Threads> threads_;
+};
+
+}  // namespace hearth::home

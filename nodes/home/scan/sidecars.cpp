@@ -1,0 +1,266 @@
+#include "nodes/home/scan/sidecars.hpp"
+
+#include "actors/library/catalogue_store.hpp"
+#include "actors/library/scan_scope.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/media_type.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
+#include "nodes/home/scan/skip_rules.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fnmatch.h>
+#include <optional>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+using Films = std::map<std::string, FilmSidecars>;
+
+constexpr std::size_t external_subtitles_max = subtitles_max * 3 / 4;
+constexpr auto cover_extensions =
+    std::to_array<std::string_view>({"jpg", "jpeg", "png", "webp", "gif"});
+/// Best first. A picture with the name of its folder comes last.
+constexpr std::array cover_patterns{"cover",
+                                    "folder",
+                                    "front",
+                                    "poster",
+                                    "album",
+                                    "albumart",
+                                    "coverart",
+                                    "artwork",
+                                    "front[ _-]cover",
+                                    "frontcover",
+                                    "cover[ _-]front",
+                                    "albumart_*_large",
+                                    "*- front",
+                                    "*- cover",
+                                    "*[_-]front",
+                                    "*_cover",
+                                    ".folder",
+                                    ".cover",
+                                    "albumartsmall",
+                                    "albumart_*_small",
+                                    "thumb"};
+constexpr auto poster_suffixes =
+    std::to_array<std::string_view>({"-poster", ".poster", "-cover", ".cover", "", "-thumb"});
+constexpr auto language_codes = std::to_array<std::pair<std::string_view, std::string_view>>(
+    {{"arabic", "ar"},   {"chinese", "zh"},   {"czech", "cs"},   {"danish", "da"},
+     {"deutsch", "de"},  {"dutch", "nl"},     {"english", "en"}, {"finnish", "fi"},
+     {"french", "fr"},   {"german", "de"},    {"greek", "el"},   {"hebrew", "he"},
+     {"hindi", "hi"},    {"hungarian", "hu"}, {"italian", "it"}, {"japanese", "ja"},
+     {"korean", "ko"},   {"norwegian", "no"}, {"polish", "pl"},  {"portuguese", "pt"},
+     {"russian", "ru"},  {"spanish", "es"},   {"swedish", "sv"}, {"turkish", "tr"},
+     {"ukrainian", "uk"}});
+
+bool is_read_by(Prober prober, std::string_view name) {
+  const auto* type = media_type_of(name);
+  return type != nullptr && type->prober == prober;
+}
+
+std::optional<std::ptrdiff_t> cover_extension_rank(std::string_view name) {
+  const auto* found = std::find(cover_extensions.begin(), cover_extensions.end(),
+                                ascii_lower(name.substr(name.rfind('.') + 1)));
+  return found == cover_extensions.end() || stem_of(name) == name
+             ? std::nullopt
+             : std::optional(found - cover_extensions.begin());
+}
+
+/// The lowest is best. Nothing: it is no cover.
+std::optional<std::ptrdiff_t> rank_as_cover(std::string_view folder, std::string_view name) {
+  const auto extension = cover_extension_rank(name);
+  if (!extension) {
+    return std::nullopt;
+  }
+  const auto stem = ascii_lower(stem_of(name));
+  const auto* found = std::ranges::find_if(cover_patterns, [&](const char* pattern) {
+    return ::fnmatch(pattern, stem.c_str(), 0) == 0;
+  });
+  if (found == cover_patterns.end() && stem != ascii_lower(split_path(folder).second)) {
+    return std::nullopt;
+  }
+  return (found - cover_patterns.begin()) * std::ssize(cover_extensions) + *extension;
+}
+
+std::string best_cover(const std::string& folder, const FolderListing& listing,
+                       const SidecarDisk& disk) {
+  std::string best;
+  std::ptrdiff_t best_rank = 0;
+  for (const auto& name : listing.files) {
+    const auto rank = rank_as_cover(folder, name);
+    if (rank && (best.empty() || *rank < best_rank) && disk.is_usable(join_path(folder, name))) {
+      best = join_path(folder, name);
+      best_rank = *rank;
+    }
+  }
+  return best;
+}
+
+/// "en", "deu" and "pt-BR" stay as they are, and "English" becomes "en". Empty: it is no language.
+std::string language_in(const std::string& word) {
+  const auto lower = ascii_lower(word);
+  for (const auto& [name, code] : language_codes) {
+    if (lower == name) {
+      return std::string(code);
+    }
+  }
+  const auto letters =
+      std::min(lower.size(), lower.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
+  const bool is_code =
+      (letters == 2 || letters == 3) && (letters == lower.size() || lower[letters] == '-');
+  return is_code && !is_one_of(lower, "sdh cc sub the") ? word : std::string();
+}
+
+/// `label` is what the file's name says beyond that of the film, such as ".en.forced".
+Subtitle subtitle_labelled(std::string_view label) {
+  Subtitle subtitle{.is_external = true};
+  std::string title;
+  for (auto& word : split_at_any(display_name(label), "._ ()[]")) {
+    word.erase(0, word.find_first_not_of('-'));
+    if (const auto language = language_in(word); subtitle.language.empty() && !language.empty()) {
+      subtitle.language = clean_text(language, limits::name_bytes_max);
+    } else if (word.find_first_not_of("0123456789") != std::string::npos) {
+      title.append(word).append(" ");
+    }
+  }
+  subtitle.title = clean_text(title, limits::name_bytes_max);
+  return subtitle;
+}
+
+/// Gives each subtitle to the film with the longest name that it begins with, else to `fallback`.
+void add_subtitles(const std::string& folder, const FolderListing& listing, const SidecarDisk& disk,
+                   Films& films, FilmSidecars* fallback) {
+  for (const auto& name : listing.files) {
+    if (!is_read_by(Prober::subtitle, name)) {
+      continue;
+    }
+    const std::string stem(stem_of(name));
+    if (ascii_lower(name).ends_with(".sub") &&
+        (std::ranges::binary_search(listing.files, stem + ".idx") ||
+         std::ranges::binary_search(listing.files, stem + ".IDX"))) {
+      continue;  // VobSub holds pictures, not text.
+    }
+    auto key = film_key(name);
+    while (!key.empty() && !films.contains(key)) {
+      const auto cut = key.find_last_of("._-([");
+      key.erase(cut == std::string::npos ? 0 : cut);
+      key.erase(key.find_last_not_of(' ') + 1);
+    }
+    auto* film = key.empty() ? fallback : &films[key];
+    if (film != nullptr && film->subtitles.size() < external_subtitles_max &&
+        disk.is_usable(join_path(folder, name))) {
+      film->subtitle_paths.push_back(join_path(folder, name));
+      film->subtitles.push_back(subtitle_labelled(stem.substr(key.size())));
+    }
+  }
+}
+
+void add_posters(const std::string& folder, const FolderListing& listing, const SidecarDisk& disk,
+                 Films& films) {
+  std::map<std::string, std::string_view> pictures;
+  for (const auto& name : listing.files) {
+    if (cover_extension_rank(name)) {
+      pictures.emplace(film_key(name), name);
+    }
+  }
+  for (auto& [key, film] : films) {
+    for (const auto suffix : poster_suffixes) {
+      const auto found = pictures.find(key + std::string(suffix));
+      if (found != pictures.end() && disk.is_usable(join_path(folder, found->second))) {
+        film.poster = join_path(folder, found->second);
+        break;
+      }
+    }
+  }
+}
+
+}  // namespace
+
+std::string film_key(std::string_view name) {
+  return ascii_lower(stem_of(name));
+}
+
+bool is_film_name(std::string_view name) {
+  return is_read_by(Prober::streams, name);
+}
+
+bool is_cover_path(std::string_view path) {
+  const auto [folder, name] = split_path(path);
+  return rank_as_cover(folder, name).has_value();
+}
+
+bool is_artwork_folder(std::string_view name) {
+  return is_one_of(ascii_lower(name), "art artwork cover covers scan scans");
+}
+
+bool is_subtitle_folder(std::string_view name) {
+  return is_one_of(ascii_lower(name), "sub subs subtitle subtitles");
+}
+
+bool is_disc_folder(std::string_view name) {
+  const auto words = split_at_any(name, " ._-#()[]");
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const auto digit = words[i].find_first_of("0123456789");
+    const auto next = i + 1 < words.size() ? words[i + 1] : std::string();
+    const bool is_numbered = digit != std::string::npos || next.size() == 1 ||
+                             (next[0] >= '0' && next[0] <= '9') ||
+                             is_one_of(ascii_lower(next), "one two three four ii iii iv");
+    const auto word = words[i].substr(0, digit);
+    if (is_numbered &&
+        (is_one_of(ascii_lower(word), "cd disc disk disque dvd") ||
+         (i == 0 && is_one_of(ascii_lower(word),
+                              "disco lp vinyl side part vol volume season staffel saison")))) {
+      return true;
+    }
+  }
+  return is_one_of(ascii_lower(name), "specials video_ts") ||
+         (!words.empty() && ascii_lower(words.front()) == "bonus");
+}
+
+std::string find_cover(const std::string& folder, const FolderListing& listing,
+                       const SidecarDisk& disk) {
+  auto cover = best_cover(folder, listing, disk);
+  for (const auto& name : listing.folders) {
+    if (cover.empty() && is_artwork_folder(name)) {
+      const auto path = join_path(folder, name);
+      cover = best_cover(path, disk.list(path), disk);
+    }
+  }
+  return cover;
+}
+
+Films find_film_sidecars(const std::string& folder, const FolderListing& listing,
+                         const SidecarDisk& disk) {
+  Films films;
+  for (const auto& name : listing.files) {
+    if (is_film_name(name)) {
+      films.try_emplace(film_key(name));
+    }
+  }
+  if (films.empty()) {
+    return films;
+  }
+  add_posters(folder, listing, disk, films);
+  add_subtitles(folder, listing, disk, films, nullptr);
+  for (const auto& name : listing.folders) {
+    if (!is_subtitle_folder(name)) {
+      continue;
+    }
+    const auto path = join_path(folder, name);
+    const auto inside = disk.list(path);
+    add_subtitles(path, inside, disk, films, films.size() == 1 ? &films.begin()->second : nullptr);
+    for (const auto& episode : inside.folders) {
+      if (const auto film = films.find(ascii_lower(episode)); film != films.end()) {
+        const auto own = join_path(path, episode);
+        add_subtitles(own, disk.list(own), disk, films, &film->second);
+      }
+    }
+  }
+  return films;
+}
+
+}  // namespace hearth::home

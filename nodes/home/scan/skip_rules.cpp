@@ -1,0 +1,136 @@
+#include "nodes/home/scan/skip_rules.hpp"
+
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fnmatch.h>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+// clang-format off
+constexpr auto housekeeping_names = std::to_array<std::string_view>({
+    // Synology, QNAP, Asustor, TerraMaster, Western Digital, Buffalo, Samba and others.
+    "#recycle", "#snapshot", "@eadir", "@tmp", "@sharebin", "@sharesnap", "@synologydrive",
+    "@recycle", "@recycle.bin", "@recently-snapshot", "@transcode", "@__thumb", "@thumbnail",
+    ".streams", ".qsync", ".wdmc", ".wdphotos", ".webaxs", ".twonky", "trashbox", ".recycle",
+    ".recycle.bin", ".recyclebin", ".recycle_bin", "network recycle bin", ".deleted",
+    // Snapshots of ZFS, Btrfs, NetApp, CephFS and GlusterFS.
+    ".zfs", ".snapshot", ".snapshots", "~snapshot", "@snapshots", ".snap", ".snaps", ".ckpt",
+    // Windows.
+    "$recycle.bin", "system volume information", "found.000", "thumbs.db", "desktop.ini",
+    // macOS and Netatalk.
+    ".appledouble", ".appledb", ".appledesktop", "__macosx", ".trashes", ".ds_store", ".fseventsd",
+    ".spotlight-v100", ".temporaryitems", ".documentrevisions-v100", "backups.backupdb",
+    "network trash folder", "temporary items",
+    // Linux, Android and photo managers.
+    ".trash", "lost+found", "lost.dir", ".thumbnails", ".thumbnail", ".thumbs", ".thumb", ".cache",
+    ".sh_thumbnails", ".dtrash", ".picasaoriginals", ".actors", "extrathumbs",
+    // Sync tools.
+    ".stversions", ".stfolder", ".sync", ".dropbox.cache", ".git", ".svn", ".rsync-partial"});
+constexpr auto housekeeping_prefixes = std::to_array<std::string_view>({
+    "._", ".@", ".trash-", ".trashed-", ".pending-", "@gmt-", ".synology", ".syncthing.",
+    ".fuse_hidden", ".tmp.drive", ".webaxs_"});
+// clang-format on
+
+std::string comparable_name(std::string_view text) {
+  const auto name = display_name(text);
+  return fold_case(name).value_or(name);
+}
+
+/// A part "**" matches any number of names. Only the last one is retried, which bounds the time.
+bool matches_parts(const std::vector<std::string>& parts, const std::vector<std::string>& names) {
+  std::size_t part = 0;
+  std::size_t retry_part = 0;
+  std::size_t retry_name = 0;
+  for (std::size_t name = 0; name < names.size();) {
+    if (part < parts.size() && parts[part] == "**") {
+      retry_part = ++part;
+      retry_name = name;
+    } else if (part < parts.size() &&
+               (parts[part] == names[name] ||
+                ::fnmatch(parts[part].c_str(), names[name].c_str(), 0) == 0)) {
+      ++part;
+      ++name;
+    } else if (retry_part != 0) {
+      part = retry_part;
+      name = ++retry_name;
+    } else {
+      return false;
+    }
+  }
+  return part == parts.size();
+}
+
+}  // namespace
+
+std::vector<std::string> split_at_any(std::string_view text, std::string_view separators) {
+  std::vector<std::string> parts;
+  for (auto start = text.find_first_not_of(separators); start != std::string_view::npos;) {
+    const auto end = text.find_first_of(separators, start);
+    parts.emplace_back(text.substr(start, end - start));
+    start = text.find_first_not_of(separators, end);
+  }
+  return parts;
+}
+
+bool is_housekeeping(std::string_view name) {
+  // Only in capitals, because "Recycler" and "Recycled" are albums too.
+  if (name == "RECYCLER" || name == "RECYCLED") {
+    return true;
+  }
+  const auto lower = ascii_lower(name);
+  return std::find(housekeeping_names.begin(), housekeeping_names.end(), lower) !=
+             housekeeping_names.end() ||
+         std::ranges::any_of(housekeeping_prefixes,
+                             [&](auto prefix) { return lower.starts_with(prefix); }) ||
+         lower.ends_with(".lrdata") || lower.ends_with(".trickplay");
+}
+
+IgnoreRules::IgnoreRules(std::string_view content, std::string folder, const IgnoreRules* outer)
+    : folder_(std::move(folder)), outer_(outer) {
+  for (auto& line : split_at_any(decode_any_text(content), "\r\n")) {
+    line.erase(line.find_last_not_of(" \t") + 1);
+    line.erase(0, line.find_first_not_of(" \t"));
+    is_blank_ = is_blank_ && line.empty();
+    if (!line.empty() && line.front() != '#') {
+      add(comparable_name(line));
+    }
+  }
+}
+
+void IgnoreRules::add(std::string line) {
+  Pattern pattern;
+  pattern.is_negated = line.starts_with('!');
+  line.erase(0, pattern.is_negated ? 1 : 0);
+  for (auto at = line.find('\\'); at != std::string::npos; at = line.find('\\', at + 1)) {
+    if (std::string_view("#![]? ").find(line[at + 1]) == std::string_view::npos) {
+      line[at] = '/';
+    }
+  }
+  pattern.is_for_folders = line.ends_with('/');
+  pattern.parts = split_at_any(line, "/");
+  if (pattern.parts.size() == 1 && !line.starts_with('/')) {
+    pattern.parts.insert(pattern.parts.begin(), "**");
+  }
+  std::erase(pattern.parts, ".");
+  patterns_.push_back(std::move(pattern));
+}
+
+bool IgnoreRules::ignores(std::string_view path, bool is_folder) const {
+  auto names = split_at_any(path.substr(folder_.size()), "/");
+  std::ranges::transform(names, names.begin(), comparable_name);
+  for (auto pattern = patterns_.rbegin(); pattern != patterns_.rend(); ++pattern) {
+    if ((is_folder || !pattern->is_for_folders) && matches_parts(pattern->parts, names)) {
+      return !pattern->is_negated;
+    }
+  }
+  return outer_ != nullptr && outer_->ignores(path, is_folder);
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,94 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/support/invitation.hpp"
+#include "nodes/home/setup/folder_picker.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <thread>
+
+namespace hearth::setup {
+
+struct JoinWish {
+  Invitation invitation;
+  std::optional<std::string> new_account;  ///< Without it, the home pairs.
+};
+
+/// What the person needs in order to approve this home on a manager.
+struct Pairing {
+  std::string code;
+  std::string words;
+  std::string link;
+  WallTime expires_at;
+};
+
+struct Joined {
+  std::string account;       ///< Its name. Empty if an earlier process joined.
+  std::string recovery_key;  ///< Empty if the person has confirmed it, or has paired.
+};
+
+enum class JoinState : std::uint8_t { idle, working, pairing, done, failed };
+
+struct SetupStatus {
+  bool is_first_run = false;
+  Folders folders;
+  std::string folders_fixed_by;  ///< The flag, file or variable that sets them, if one does.
+  bool can_create_account = true;
+  JoinState state = JoinState::idle;
+  Pairing pairing;               ///< In the state `pairing`.
+  Joined joined;                 ///< In the state `done`.
+  std::optional<Error> problem;  ///< In the state `failed`.
+};
+
+/// What the setup does to the home. All of these block, and what they report as done is durable.
+struct SetupPorts {
+  using ShowPairing = std::function<void(const Pairing&)>;
+
+  std::function<Result<void>(const Folders&)> set_folders;
+  /// Returns soon after the stop request.
+  std::function<Result<Joined>(const JoinWish&, const ShowPairing&, const std::stop_token&)> join;
+  /// Restarts the home as a member, which then calls `HomeSetup::on_serving_as_member`.
+  std::function<void()> restart;
+  std::function<Result<void>()> erase_recovery_key;
+  std::function<Result<void>()> end_first_run;
+};
+
+/// HomeSetup is the state of a home's setup. It outlives the restart that follows a join. `status`
+/// never waits and may be called on any thread; the changes are made one at a time, off the loop.
+class HomeSetup final {
+ public:
+  HomeSetup(SetupStatus status, SetupPorts ports);
+  HomeSetup(const HomeSetup&) = delete;
+  HomeSetup& operator=(const HomeSetup&) = delete;
+  ~HomeSetup() = default;
+
+  [[nodiscard]] SetupStatus status() const;
+
+  /// Precondition: the folders are not fixed.
+  [[nodiscard]] Result<void> set_folders(const Folders& folders);
+  /// Starts the join on a thread of its own. Errors: `change_under_way`, `already_exists` (it has
+  /// joined), `not_allowed` (no account may be created here).
+  [[nodiscard]] Result<void> join(JoinWish wish);
+  /// A join that has got through by then stays.
+  void cancel_join();
+  [[nodiscard]] Result<void> confirm_recovery_key();
+  /// Errors: also `value_invalid` while there is no folder.
+  [[nodiscard]] Result<void> finish();
+
+  void on_serving_as_member();
+
+ private:
+  void run_join(const JoinWish& wish, const std::stop_token& stop);
+
+  SetupPorts ports_;
+  mutable std::mutex mutex_;  ///< Never held while waiting.
+  SetupStatus status_;
+  std::jthread join_;  ///< Last, because its thread uses the others.
+};
+
+}  // namespace hearth::setup

@@ -1,0 +1,209 @@
+// Folders, artists, albums, songs and genres.
+
+#include "actors/library/tag_values.hpp"
+#include "actors/library/text_folding.hpp"
+#include "messages/home/views.hpp"
+#include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/selection.hpp"
+
+#include <map>
+#include <memory>
+#include <utility>
+
+namespace hearth::subsonic {
+
+namespace {
+
+/// LetterIndex groups entries by their first letter without its accent, and all others under "#".
+class LetterIndex {
+ public:
+  explicit LetterIndex(Format format) : format_(format) {}
+
+  void add(std::string_view name, const Element& entry) {
+    const auto folded = home::fold_letters(name);
+    const bool is_letter = !folded.empty() && folded.front() >= 'a' && folded.front() <= 'z';
+    const char letter = is_letter ? static_cast<char>(folded.front() - 'a' + 'A') : '#';
+    groups_.try_emplace(letter, format_, "artist").first->second.add(entry);
+  }
+
+  [[nodiscard]] ElementList groups() const {
+    ElementList list(format_, "index");
+    for (const auto& [letter, entries] : groups_) {
+      list.add(Element(format_).text("name", std::string(1, letter)).list(entries));
+    }
+    return list;
+  }
+
+ private:
+  Format format_;
+  std::map<char, ElementList> groups_;
+};
+
+void get_music_folders(const CallPtr& call) {
+  auto folders = call->list("musicFolder");
+  folders.add(call->element().number("id", music_folder_id).text("name", "Library"));
+  call->succeed("musicFolders", call->element().list(folders));
+}
+
+void get_indexes(const CallPtr& call) {
+  const bool is_conditional = call->parameters().text("ifModifiedSince") != "-1";
+  const auto since_ms = is_conditional ? call->parameters().large_number("ifModifiedSince") : 0;
+  if (!call->check_parameters()) {
+    return;
+  }
+  const auto index = std::make_shared<LetterIndex>(call->format());
+  const auto files = std::make_shared<ElementList>(call->list("child"));
+  const auto add = [call, index, files](const home::Item& item) {
+    if (is_folder(item)) {
+      index->add(item.title, index_entry_of(call->format(), item));
+    } else if (is_playable(item)) {
+      files->add(child_of(call->format(), item));
+    }
+  };
+  read_list(call, {ItemId{}}, {Span{}}, add, [call, index, files, since_ms] {
+    const auto changed_ms = static_cast<std::uint64_t>(call->unchanged_since_ms());
+    auto body = call->element();
+    body.number("lastModified", changed_ms).text("ignoredArticles", "");
+    call->succeed("indexes",
+                  changed_ms > since_ms ? body.list(index->groups()).list(*files) : body);
+  });
+}
+
+void get_artists(const CallPtr& call) {
+  const auto index = std::make_shared<LetterIndex>(call->format());
+  const Listing artists{home::view_id(home::View::artists), {}, {}, short_entries_max};
+  const auto add = [call, index](const home::Item& artist) {
+    index->add(artist.title, artist_of(call->format(), artist));
+  };
+  read_list(call, artists, {Span{}}, add, [call, index] {
+    call->succeed("artists", call->element().text("ignoredArticles", "").list(index->groups()));
+  });
+}
+
+/// The names of an answer's element and of its members, and how a member is described.
+struct ContainerShape {
+  std::string_view name;
+  std::string_view member;
+  Describe describe;
+};
+
+void answer_with_members(const CallPtr& call, const ItemId& container, Element head,
+                         const ContainerShape& shape) {
+  const auto members = std::make_shared<ElementList>(call->list(shape.member));
+  const auto add = [call, members, shape](const home::Item& item) {
+    if (item.kind != home::ItemKind::image) {
+      members->add(shape.describe(call->format(), item));
+    }
+  };
+  read_list(call, {container}, {Span{}}, add,
+            [call, members, shape, body = std::move(head)]() mutable {
+              call->succeed(shape.name, body.list(*members));
+            });
+}
+
+/// Looks up the item `id`, and answers "not found" unless `is_expected` accepts it.
+void with_item(const CallPtr& call, bool (*is_expected)(const home::Item&), Call::OnItem on_item) {
+  const auto id = call->parameters().id("id");
+  if (!call->check_parameters()) {
+    return;
+  }
+  call->show(id, [call, is_expected, found = std::move(on_item)](const home::Item& item) {
+    if (is_expected(item)) {
+      found(item);
+    } else {
+      call->fail(Failure{FailureCode::not_found, "This id belongs to another kind of item."});
+    }
+  });
+}
+
+void get_music_directory(const CallPtr& call) {
+  static constexpr ContainerShape shape{"directory", "child", child_of};
+  const auto id = call->parameters().text("id");
+  if (id == to_text(ItemId{}) || id == std::to_string(music_folder_id)) {
+    answer_with_members(call, {}, call->element().text("id", id).text("name", "Library"), shape);
+    return;
+  }
+  const auto is_container = [](const home::Item& item) {
+    return item.kind == home::ItemKind::container;
+  };
+  with_item(call, is_container, [call](const home::Item& item) {
+    const auto& parent = is_folder(item) ? item.parent : item.context.artist;
+    auto head = index_entry_of(call->format(), item);
+    head.optional_text("parent", parent.is_zero() ? "" : to_text(parent));
+    answer_with_members(call, item.id, head, shape);
+  });
+}
+
+void get_artist(const CallPtr& call) {
+  const auto is_artist = [](const home::Item& item) {
+    return item.collection == home::Collection::artist;
+  };
+  with_item(call, is_artist, [call](const home::Item& artist) {
+    answer_with_members(call, artist.id, artist_of(call->format(), artist),
+                        {"artist", "album", album_of});
+  });
+}
+
+void get_album(const CallPtr& call) {
+  const auto is_album = [](const home::Item& item) {
+    return item.collection == home::Collection::album;
+  };
+  with_item(call, is_album, [call](const home::Item& album) {
+    answer_with_members(call, album.id, album_of(call->format(), album),
+                        {"album", "song", child_of});
+  });
+}
+
+void get_song(const CallPtr& call) {
+  with_item(call, is_playable, [call](const home::Item& song) {
+    call->succeed("song", child_of(call->format(), song));
+  });
+}
+
+void get_videos(const CallPtr& call) {
+  answer_with_members(call, home::view_id(home::View::films), call->element(),
+                      {"videos", "video", child_of});
+}
+
+/// `runs` are the tracks by their genre tag, which may name several genres.
+void answer_genres(const CallPtr& call, const std::vector<Run>& runs) {
+  const auto songs = std::make_shared<std::map<ItemId, std::uint32_t>>();
+  for (const auto& run : runs) {
+    for (const auto name : home::genres_in(run.key)) {
+      (*songs)[home::group_id(home::Collection::genre, name)] += run.span.count;
+    }
+  }
+  const auto genres = std::make_shared<ElementList>(call->list("genre"));
+  const auto add = [call, songs, genres](const home::Item& genre) {
+    genres->add(call->element()
+                    .number("songCount", (*songs)[genre.id])
+                    .number("albumCount", genre.context.child_count)
+                    .content(genre.title));
+  };
+  read_list(call, {home::view_id(home::View::genres), {}, {}, short_entries_max}, {Span{}}, add,
+            [call, genres] { call->succeed("genres", call->element().list(*genres)); });
+}
+
+void get_genres(const CallPtr& call) {
+  find_runs(
+      call, tracks_by_genre(),
+      [](const home::Item& track) { return home::caseless(track.details.genre); },
+      [call](const std::vector<Run>& runs) { answer_genres(call, runs); });
+}
+
+}  // namespace
+
+void add_browsing_methods(Methods& methods) {
+  methods["getMusicFolders"] = get_music_folders;
+  methods["getIndexes"] = get_indexes;
+  methods["getMusicDirectory"] = get_music_directory;
+  methods["getArtists"] = get_artists;
+  methods["getArtist"] = get_artist;
+  methods["getAlbum"] = get_album;
+  methods["getSong"] = get_song;
+  methods["getVideos"] = get_videos;
+  methods["getGenres"] = get_genres;
+}
+
+}  // namespace hearth::subsonic

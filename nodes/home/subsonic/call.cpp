@@ -1,0 +1,220 @@
+#include "nodes/home/subsonic/call.hpp"
+
+#include "nodes/common/http/text.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <variant>
+
+namespace hearth::subsonic {
+
+namespace {
+
+constexpr std::size_t users_max = 4096;
+constexpr std::size_t callback_bytes_max = 128;
+
+bool is_missing(ErrorCode code) {
+  return code == ErrorCode::item_unknown || code == ErrorCode::item_gone;
+}
+
+bool is_callback_name(std::string_view name) {
+  const auto is_allowed = [](char c) {
+    const char lower = http::to_lower(c);
+    return (lower >= 'a' && lower <= 'z') || http::is_digit(c) || c == '_' || c == '$' || c == '.';
+  };
+  return !name.empty() && name.size() <= callback_bytes_max && !http::is_digit(name.front()) &&
+         std::all_of(name.begin(), name.end(), is_allowed);
+}
+
+/// Some apps post a form without naming its type.
+bool has_form(const http::Request& request) {
+  const auto type = http::lower_case(request.fields.find("content-type").value_or(""));
+  return request.method == "POST" &&
+         (type.empty() || type.starts_with("application/x-www-form-urlencoded"));
+}
+
+}  // namespace
+
+std::int64_t unix_now_ms() {
+  const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<Millis>(since_epoch).count();
+}
+
+Call::Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange)
+    : service_(std::move(service)), exchange_(std::move(exchange)) {
+  const auto& request = exchange_->request();
+  parameters_.parse(request.query);
+  if (has_form(request)) {
+    parameters_.parse(request.body);
+  }
+  const auto format = http::lower_case(parameters_.text("f"));
+  format_ = format == "json" || format == "jsonp" ? Format::json : Format::xml;
+  if (format == "jsonp" && is_callback_name(parameters_.text("callback"))) {
+    jsonp_callback_ = parameters_.text("callback");
+  } else if (format == "jsonp") {
+    parameters_.require("callback");
+    parameters_.reject(FailureCode::generic, "The callback must be a JavaScript function's name.");
+  }
+}
+
+void Call::watch_client() {
+  exchange_->on_client_gone([weak = weak_from_this()] {
+    if (const auto self = weak.lock()) {
+      self->is_over_ = true;
+    }
+  });
+}
+
+UserState& Call::user_state() {
+  auto& users = service_->users;
+  const std::pair key{caller_.home, caller_.user};
+  if (users.size() >= users_max && !users.contains(key)) {
+    users.clear();
+  }
+  return users[key];
+}
+
+bool Call::check_parameters() {
+  const auto& failure = parameters_.failure();
+  if (failure) {
+    fail(*failure);
+  }
+  return !failure;
+}
+
+void Call::ask(const home::LibraryQuestion& question, OnPage on_page, IfMissing if_missing) {
+  const auto reply = [self = shared_from_this(), done = std::move(on_page),
+                      if_missing](const Result<home::ItemsPage>& page) {
+    if (self->is_over_) {
+      return;
+    }
+    if (page) {
+      self->revision_ = page.value().revision;
+      done(page.value());
+    } else if (if_missing == IfMissing::empty_page && is_missing(page.error().code)) {
+      done({});
+    } else {
+      self->fail(page.error());
+    }
+  };
+  auto& source = *caller_.source;
+  if (const auto* change = std::get_if<home::ChangePersonal>(&question)) {
+    source.record(caller_.home, *change, reply);
+    return;
+  }
+  source.ask(caller_.home, question, [reply](const Result<home::LibraryAnswer>& answer) {
+    const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
+    if (page != nullptr) {
+      reply(*page);
+    } else {
+      reply(answer ? Error{ErrorCode::message_malformed, ""} : answer.error());
+    }
+  });
+}
+
+void Call::show(const ItemId& id, OnItem on_item) {
+  ask(home::ShowItem{id}, [this, done = std::move(on_item)](const home::ItemsPage& page) {
+    if (page.items.empty()) {
+      fail(Error{ErrorCode::item_unknown, ""});
+    } else {
+      done(page.items.front());
+    }
+  });
+}
+
+void Call::show_to_play(const ItemId& id, OnItem on_item) {
+  if (const auto known = caller().source->recall(caller().home, id, media::recent_age_max)) {
+    on_item(*known);
+  } else {
+    show(id, std::move(on_item));
+  }
+}
+
+std::int64_t Call::unchanged_since_ms() {
+  auto& user = user_state();
+  if (std::exchange(user.revision, revision_) != revision_ || user.revision_seen_at_ms == 0) {
+    user.revision_seen_at_ms = std::max(unix_now_ms(), user.revision_seen_at_ms + 1);
+  }
+  return user.revision_seen_at_ms;
+}
+
+Element Call::envelope(std::string_view status) const {
+  auto root = element();
+  root.optional_text("xmlns", format_ == Format::xml ? "http://subsonic.org/restapi" : "")
+      .text("status", status)
+      .text("version", "1.16.1")
+      .text("type", "hearth")
+      .text("serverVersion", service_->server_version)
+      .flag("openSubsonic", true);
+  return root;
+}
+
+void Call::succeed() {
+  send(envelope("ok"), 200);
+}
+
+void Call::succeed(std::string_view name, const Element& body) {
+  send(envelope("ok").child(name, body), 200);
+}
+
+void Call::succeed(const ElementList& body) {
+  send(envelope("ok").list(body), 200);
+}
+
+void Call::fail(const Failure& failure) {
+  auto error = element();
+  error.number("code", static_cast<std::uint64_t>(failure.code)).text("message", failure.message);
+  send(envelope("failed").child("error", error), failure.http_status);
+}
+
+void Call::fail(const Error& error) {
+  Failure failure{FailureCode::generic,
+                  error.detail.empty() ? std::string(explanation_of(error.code)) : error.detail};
+  if (is_missing(error.code)) {
+    failure = {FailureCode::not_found, "No item has this id: refresh the app's library."};
+  } else if (error.code == ErrorCode::not_allowed) {
+    failure.code = FailureCode::not_authorized;
+  } else if (error.code == ErrorCode::too_many_attempts) {
+    failure.http_status = 429;
+  }
+  fail(failure);
+}
+
+http::Fields Call::common_fields() const {
+  http::Fields fields;
+  fields.add("x-content-type-options", "nosniff");
+  // Credentials are parameters and never cookies, so a foreign page gains nothing that it lacks.
+  if (exchange_->request().is_secure) {
+    fields.add("access-control-allow-origin", "*");
+  }
+  return fields;
+}
+
+void Call::send(const Element& root, unsigned http_status) {
+  if (std::exchange(is_over_, true)) {
+    return;
+  }
+  http::Response response{http_status, common_fields(), {}};
+  response.fields.add("cache-control", "no-store");
+  if (http_status == 429) {
+    response.fields.add("retry-after", "60");
+  } else if (http_status == 405) {
+    response.fields.add("allow", "GET, HEAD, POST, OPTIONS");
+  }
+  auto& body = response.body;
+  if (format_ == Format::xml) {
+    response.fields.add("content-type", "text/xml; charset=utf-8");
+    body = R"(<?xml version="1.0" encoding="UTF-8"?>)";
+    root.write("subsonic-response", body);
+  } else {
+    const bool is_script = !jsonp_callback_.empty();
+    response.fields.add("content-type", is_script ? "application/javascript; charset=utf-8"
+                                                  : "application/json; charset=utf-8");
+    body.append(jsonp_callback_).append(is_script ? "(" : "").append(R"({"subsonic-response":)");
+    root.write({}, body);
+    body.append(is_script ? "});" : "}");
+  }
+  exchange_->respond(std::move(response));
+}
+
+}  // namespace hearth::subsonic

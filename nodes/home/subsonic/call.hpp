@@ -1,0 +1,100 @@
+#pragma once
+
+#include "nodes/home/subsonic/element.hpp"
+#include "nodes/home/subsonic/failure.hpp"
+#include "nodes/home/subsonic/parameters.hpp"
+#include "nodes/home/subsonic/service.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace hearth::subsonic {
+
+/// What the protocol asks about a user and the home does not store. It is kept only in memory.
+struct UserState {
+  std::uint64_t revision = 0;
+  std::int64_t revision_seen_at_ms = 0;
+  ItemId playing = {};
+  std::int64_t playing_since_ms = 0;
+  std::string player = {};
+};
+
+/// What all calls of one handler share.
+struct ServiceState {
+  http::EventLoop& loop;
+  Authenticator authenticate;
+  std::string server_version;
+  std::map<std::pair<NodeId, std::string>, UserState> users = {};
+};
+
+[[nodiscard]] std::int64_t unix_now_ms();
+
+/// Call is one request, from its parameters to its answer. The callbacks that wait for the home
+/// keep it alive. Once it is answered or the client has gone, it calls no more of them.
+class Call final : public std::enable_shared_from_this<Call> {
+ public:
+  using OnPage = std::function<void(const home::ItemsPage&)>;
+  using OnItem = std::function<void(const home::Item&)>;
+  /// What `ask` does when the item in question does not exist.
+  enum class IfMissing : std::uint8_t { fail, empty_page };
+
+  Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange);
+
+  void watch_client();
+  void admit(Caller caller) { caller_ = std::move(caller); }
+
+  [[nodiscard]] bool is_over() const { return is_over_; }
+  [[nodiscard]] Parameters& parameters() { return parameters_; }
+  [[nodiscard]] const Caller& caller() const { return caller_; }
+  [[nodiscard]] const http::ExchangePtr& exchange() const { return exchange_; }
+  [[nodiscard]] http::EventLoop& loop() const { return service_->loop; }
+  [[nodiscard]] UserState& user_state();
+
+  [[nodiscard]] Format format() const { return format_; }
+  [[nodiscard]] Element element() const { return Element(format_); }
+  [[nodiscard]] ElementList list(std::string_view name) const { return {format_, name}; }
+
+  /// If a parameter was missing or bad, answers with that failure and returns false.
+  [[nodiscard]] bool check_parameters();
+
+  /// Asks the home, and answers the request with any error.
+  void ask(const home::LibraryQuestion& question, OnPage on_page,
+           IfMissing if_missing = IfMissing::fail);
+  void show(const ItemId& id, OnItem on_item);
+  /// Like `show`, and saves the round trip if the item was listed a moment ago.
+  void show_to_play(const ItemId& id, OnItem on_item);
+  /// When this service first saw the revision of the last page. The library and the account's lists
+  /// have not changed since.
+  [[nodiscard]] std::int64_t unchanged_since_ms();
+
+  void succeed();
+  void succeed(std::string_view name, const Element& body);
+  void succeed(const ElementList& body);
+  void fail(const Failure& failure);
+  void fail(const Error& error);
+
+  /// The header fields of every answer.
+  [[nodiscard]] http::Fields common_fields() const;
+
+ private:
+  [[nodiscard]] Element envelope(std::string_view status) const;
+  void send(const Element& root, unsigned http_status);
+
+  std::shared_ptr<ServiceState> service_;
+  http::ExchangePtr exchange_;
+  Parameters parameters_;
+  Format format_ = Format::xml;
+  std::string jsonp_callback_;
+  Caller caller_;
+  std::uint64_t revision_ = 0;
+  bool is_over_ = false;
+};
+
+using CallPtr = std::shared_ptr<Call>;
+
+}  // namespace hearth::subsonic

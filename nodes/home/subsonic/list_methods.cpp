@@ -1,0 +1,290 @@
+// Album lists, song lists, stars and search.
+
+#include "actors/library/tag_values.hpp"
+#include "messages/home/views.hpp"
+#include "nodes/common/http/text.hpp"
+#include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/selection.hpp"
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <memory>
+#include <utility>
+
+namespace hearth::subsonic {
+
+namespace {
+
+using home::View;
+using home::view_id;
+
+/// The specification's limit for album and song lists.
+constexpr std::uint32_t list_size_max = 500;
+/// Recent and frequent albums are derived from so many of the recent or most played tracks.
+constexpr std::uint32_t played_tracks_max = 10'000;
+
+/// ListAnswer collects an answer that consists of one list.
+class ListAnswer : public std::enable_shared_from_this<ListAnswer> {
+ public:
+  ListAnswer(CallPtr call, std::string_view name, std::string_view member, Describe describe)
+      : call_(std::move(call)), name_(name), members_(call_->list(member)), describe_(describe) {}
+
+  [[nodiscard]] const CallPtr& call() const { return call_; }
+  void add(const home::Item& item) { members_.add(describe_(call_->format(), item)); }
+  void send() { call_->succeed(name_, call_->element().list(members_)); }
+
+  void send_spans(const Listing& listing, const Spans& spans) {
+    const auto self = shared_from_this();
+    read_list(
+        call_, listing, spans, [self](const home::Item& item) { self->add(item); },
+        [self] { self->send(); });
+  }
+
+  void send_matches(const Listing& listing, const Filter& filter, Span window) {
+    find_matches(call_, listing, filter, [self = shared_from_this(), listing, window](auto& spans) {
+      self->send_spans(listing, slice(spans, window));
+    });
+  }
+
+  void send_random(const Listing& listing, const Filter& filter, std::uint32_t count) {
+    find_matches(call_, listing, filter, [self = shared_from_this(), listing, count](auto& spans) {
+      read_random(self->call_, listing, spans, count,
+                  [self](auto& items) { self->send_all(items); });
+    });
+  }
+
+  /// Skips the places that have no item.
+  void send_all(const std::vector<home::Item>& items) {
+    for (const auto& item : items) {
+      if (!item.id.is_zero()) {
+        add(item);
+      }
+    }
+    send();
+  }
+
+ private:
+  CallPtr call_;
+  std::string_view name_;
+  ElementList members_;
+  Describe describe_;
+};
+
+using ListAnswerPtr = std::shared_ptr<ListAnswer>;
+
+Span window_of(Parameters& parameters, std::string_view count_name) {
+  return {parameters.number("offset", 0),
+          std::min(parameters.number(count_name, 10), list_size_max)};
+}
+
+/// The sum of the marks of an album's tracks.
+struct AlbumPlays {
+  std::uint32_t count = 0;
+  std::int64_t last_at_ms = 0;
+};
+
+void send_ranked_albums(const ListAnswerPtr& answer, const std::map<ItemId, AlbumPlays>& plays,
+                        View view, Span window) {
+  std::vector<std::pair<ItemId, AlbumPlays>> ranked(plays.begin(), plays.end());
+  const auto rank = [view](const AlbumPlays& album) {
+    return std::pair{view == View::most_played ? album.count : 0, album.last_at_ms};
+  };
+  std::stable_sort(ranked.begin(), ranked.end(), [&rank](const auto& left, const auto& right) {
+    return rank(left.second) > rank(right.second);
+  });
+  ranked.erase(ranked.begin(),
+               ranked.begin() + std::min<std::ptrdiff_t>(window.offset, std::ssize(ranked)));
+  ranked.resize(std::min<std::size_t>(ranked.size(), window.count));
+  std::vector<home::LibraryQuestion> questions(ranked.size());
+  std::ranges::transform(ranked, questions.begin(),
+                         [](const auto& album) { return home::ShowItem{album.first}; });
+  const auto albums = std::make_shared<std::vector<home::Item>>(ranked.size());
+  const auto keep = [albums, ranked](std::size_t index, const home::ItemsPage& page) {
+    if (!page.items.empty()) {
+      auto& album = (*albums)[index] = page.items.front();
+      album.context.marks.play_count = ranked[index].second.count;
+      album.context.marks.played_at_ms = ranked[index].second.last_at_ms;
+    }
+  };
+  ask_each(answer->call(), std::move(questions), keep,
+           [answer, albums] { answer->send_all(*albums); });
+}
+
+void send_played_albums(const ListAnswerPtr& answer, View view, Span window) {
+  const auto plays = std::make_shared<std::map<ItemId, AlbumPlays>>();
+  const auto count = [plays](const home::Item& track) {
+    const auto& marks = track.context.marks;
+    if (!track.context.album.is_zero() && marks.play_count != 0) {
+      auto& album = (*plays)[track.context.album];
+      album = {album.count + marks.play_count, std::max(album.last_at_ms, marks.played_at_ms)};
+    }
+  };
+  read_list(answer->call(), {view_id(view)}, {{0, played_tracks_max}}, count,
+            [answer, plays, view, window] { send_ranked_albums(answer, *plays, view, window); });
+}
+
+void send_starred_albums(const ListAnswerPtr& answer, Span window) {
+  const auto add = [answer, window](const home::Item& item) mutable {
+    if (item.collection != home::Collection::album) {
+      return;
+    }
+    if (window.offset != 0) {
+      --window.offset;
+    } else if (window.count != 0) {
+      --window.count;
+      answer->add(item);
+    }
+  };
+  read_list(answer->call(), {view_id(View::favourites), {}, {}, short_entries_max}, {Span{}}, add,
+            [answer] { answer->send(); });
+}
+
+void get_album_list(const ListAnswerPtr& answer) {
+  auto& parameters = answer->call()->parameters();
+  parameters.require("type");
+  const auto type = http::lower_case(parameters.text("type"));
+  const auto window = window_of(parameters, "size");
+  const auto from_year = parameters.number("fromYear", 0);
+  const auto to_year = parameters.number("toYear", 0);
+  if (type == "byyear") {
+    parameters.require("fromYear");
+    parameters.require("toYear");
+  } else if (type == "bygenre") {
+    parameters.require("genre");
+  }
+  if (!answer->call()->check_parameters()) {
+    return;
+  }
+  const auto albums = view_id(View::albums);
+  if (type == "alphabeticalbyname" || type == "newest") {
+    answer->send_spans({type == "newest" ? view_id(View::recent_albums) : albums}, {window});
+  } else if (type == "alphabeticalbyartist") {
+    answer->send_spans({albums, {{home::SortField::artist}}}, {window});
+  } else if (type == "bygenre") {
+    const auto genre = http::trimmed(parameters.text("genre"));
+    answer->send_spans({home::group_id(home::Collection::genre, genre)}, {window});
+  } else if (type == "byyear") {
+    const YearRange years{std::min(from_year, to_year), std::max(from_year, to_year)};
+    answer->send_matches({albums, {{home::SortField::date, from_year > to_year}}}, {{}, years},
+                         window);
+  } else if (type == "random") {
+    answer->send_random({albums}, {}, window.count);
+  } else if (type == "recent" || type == "frequent") {
+    send_played_albums(answer, type == "recent" ? View::history : View::most_played, window);
+  } else if (type == "starred") {
+    send_starred_albums(answer, window);
+  } else if (type == "highest") {
+    answer->send();  // There are no ratings.
+  } else {
+    answer->call()->fail(
+        Failure{FailureCode::generic,
+                "The type must be random, newest, highest, frequent, recent, alphabeticalByName, "
+                "alphabeticalByArtist, starred, byYear or byGenre."});
+  }
+}
+
+void get_random_songs(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  const Filter filter{
+      std::string(http::trimmed(parameters.text("genre"))),
+      {parameters.number("fromYear", 0), parameters.number("toYear", YearRange{}.last)}};
+  const auto count = window_of(parameters, "size").count;
+  if (call->check_parameters()) {
+    std::make_shared<ListAnswer>(call, "randomSongs", "song", child_of)
+        ->send_random(tracks_for(filter), filter, count);
+  }
+}
+
+void get_songs_by_genre(const CallPtr& call) {
+  call->parameters().require("genre");
+  const Filter filter{std::string(http::trimmed(call->parameters().text("genre")))};
+  const auto window = window_of(call->parameters(), "count");
+  if (call->check_parameters()) {
+    std::make_shared<ListAnswer>(call, "songsByGenre", "song", child_of)
+        ->send_matches(tracks_for(filter), filter, window);
+  }
+}
+
+/// MixedAnswer collects artists, albums and songs, for apps that browse by tags or by folders.
+class MixedAnswer {
+ public:
+  MixedAnswer(CallPtr call, std::string_view name, bool by_tags)
+      : call_(std::move(call)), name_(name), by_tags_(by_tags) {}
+
+  void add(const home::Item& item) {
+    const auto format = call_->format();
+    if (is_playable(item)) {
+      songs_.add(child_of(format, item));
+    } else if (item.collection == home::Collection::artist) {
+      artists_.add(by_tags_ ? artist_of(format, item) : index_entry_of(format, item));
+    } else if (item.collection == home::Collection::album || (!by_tags_ && is_folder(item))) {
+      albums_.add(by_tags_ ? album_of(format, item) : child_of(format, item));
+    }
+  }
+
+  void send() { call_->succeed(name_, call_->element().list(artists_).list(albums_).list(songs_)); }
+
+ private:
+  CallPtr call_;
+  std::string_view name_;
+  bool by_tags_;
+  ElementList artists_ = call_->list("artist");
+  ElementList albums_ = call_->list("album");
+  ElementList songs_ = call_->list("song");
+};
+
+void get_starred(const CallPtr& call, std::string_view name, bool by_tags) {
+  const auto answer = std::make_shared<MixedAnswer>(call, name, by_tags);
+  read_list(
+      call, {view_id(View::favourites)}, {Span{}},
+      [answer](const home::Item& item) { answer->add(item); }, [answer] { answer->send(); });
+}
+
+void search_library(const CallPtr& call, std::string_view name, bool by_tags) {
+  auto& parameters = call->parameters();
+  const auto window = [&parameters](const std::string& kind) {
+    return Span{parameters.number(kind + "Offset", 0), parameters.number(kind + "Count", 20)};
+  };
+  const std::array parts{std::pair{View::artists, window("artist")},
+                         std::pair{View::albums, window("album")},
+                         std::pair{View::tracks, window("song")}};
+  if (!call->check_parameters()) {
+    return;
+  }
+  // To list everything, apps send nothing, two quotation marks or an asterisk.
+  auto query = std::string(parameters.text("query"));
+  if (query.find_first_not_of(" \t\"'*") == std::string::npos) {
+    query.clear();
+  }
+  const auto answer = std::make_shared<MixedAnswer>(call, name, by_tags);
+  const auto add = [answer](const home::Item& item) { answer->add(item); };
+  const auto pending = std::make_shared<std::size_t>(parts.size());
+  for (const auto& [view, span] : parts) {
+    read_list(call, {view_id(view), {}, query}, {span}, add, [answer, pending] {
+      if (--*pending == 0) {
+        answer->send();
+      }
+    });
+  }
+}
+
+}  // namespace
+
+void add_list_methods(Methods& methods) {
+  methods["getAlbumList"] = [](const CallPtr& call) {
+    get_album_list(std::make_shared<ListAnswer>(call, "albumList", "album", child_of));
+  };
+  methods["getAlbumList2"] = [](const CallPtr& call) {
+    get_album_list(std::make_shared<ListAnswer>(call, "albumList2", "album", album_of));
+  };
+  methods["getRandomSongs"] = get_random_songs;
+  methods["getSongsByGenre"] = get_songs_by_genre;
+  methods["getStarred"] = [](const CallPtr& call) { get_starred(call, "starred", false); };
+  methods["getStarred2"] = [](const CallPtr& call) { get_starred(call, "starred2", true); };
+  methods["search2"] = [](const CallPtr& call) { search_library(call, "searchResult2", false); };
+  methods["search3"] = [](const CallPtr& call) { search_library(call, "searchResult3", true); };
+}
+
+}  // namespace hearth::subsonic

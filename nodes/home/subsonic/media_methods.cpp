@@ -1,0 +1,142 @@
+// Streams, downloads and covers.
+
+#include "nodes/home/media/serve_media.hpp"
+#include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/stream_choice.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace hearth::subsonic {
+
+namespace {
+
+constexpr std::uint32_t cover_side_min = 16;
+constexpr std::uint32_t cover_side_max = 2048;
+
+/// MediaExchange passes media through, and turns the problem documents of `serve_media` into
+/// Subsonic errors. It keeps the call, and with it the caller's source, alive for the stream.
+class MediaExchange final : public http::Exchange {
+ public:
+  explicit MediaExchange(CallPtr call) : call_(std::move(call)), inner_(*call_->exchange()) {}
+
+  void respond(http::Response response) override {
+    const auto status = response.status;
+    // Players rely on the HTTP statuses of ranges and conditions.
+    if (status < 400 || status == 412 || response.fields.count("content-range") != 0) {
+      inner_.respond(std::move(response));
+      return;
+    }
+    const auto problem = nlohmann::json::parse(response.body, nullptr, false);
+    call_->fail(
+        Failure{status == 404 || status == 410 ? FailureCode::not_found : FailureCode::generic,
+                problem.is_object() ? problem.value("detail", "") : ""});
+  }
+
+  [[nodiscard]] const http::Request& request() const override { return inner_.request(); }
+  void begin(http::Response head, std::uint64_t length) override {
+    inner_.begin(std::move(head), length);
+  }
+  void write(Bytes chunk, std::function<void()> taken) override {
+    inner_.write(std::move(chunk), std::move(taken));
+  }
+  void lend_socket(std::function<void(int socket)> ready) override {
+    inner_.lend_socket(std::move(ready));
+  }
+  void end() override { inner_.end(); }
+  void abort() override { inner_.abort(); }
+  void on_client_gone(std::function<void()> gone) override {
+    inner_.on_client_gone(std::move(gone));
+  }
+
+ private:
+  CallPtr call_;
+  http::Exchange& inner_;
+};
+
+void serve(const CallPtr& call, const home::Item& item, media::Fetch fetch, http::Fields fields) {
+  fetch.home = call->caller().home;
+  fetch.item = item.id;
+  media::serve_media(call->loop(), *call->caller().source, std::move(fetch),
+                     std::make_shared<MediaExchange>(call),
+                     {.fields = std::move(fields), .item = item});
+}
+
+void stream(const CallPtr& call) {
+  const auto id = call->parameters().id("id");
+  const auto options = read_stream_options(call->parameters());
+  if (!call->check_parameters()) {
+    return;
+  }
+  call->show_to_play(id, [call, options](const home::Item& item) {
+    if (!is_playable(item)) {
+      call->fail(Failure{FailureCode::not_found, "No song or film has this id."});
+      return;
+    }
+    media::Fetch fetch;
+    fetch.rendition = choose_rendition(item, options);
+    serve(call, item, fetch, call->common_fields());
+  });
+}
+
+void download(const CallPtr& call) {
+  const auto id = call->parameters().id("id");
+  if (!call->check_parameters()) {
+    return;
+  }
+  call->show(id, [call](const home::Item& item) {
+    if (item.kind == home::ItemKind::container) {
+      call->fail(Failure{FailureCode::generic, "Hearth makes no archives: download each song."});
+      return;
+    }
+    auto fields = call->common_fields();
+    fields.add("content-disposition", attachment_field(item.context.file_name));
+    serve(call, item, {}, std::move(fields));
+  });
+}
+
+/// A `side` of zero asks for a song's cover as it is stored. Older apps send the id of an album or
+/// artist instead of its coverArt.
+void serve_cover(const CallPtr& call, const ItemId& id, std::uint32_t side) {
+  call->show(id, [call, side](const home::Item& item) {
+    const auto& picture = item.context.picture;
+    if (picture.is_zero()) {
+      call->fail(Failure{FailureCode::not_found, "This item has no cover."});
+      return;
+    }
+    if (item.kind == home::ItemKind::container) {
+      serve_cover(call, picture, side);
+      return;
+    }
+    media::Fetch fetch;
+    if (side == 0 && item.kind == home::ItemKind::audio) {
+      fetch.part = home::StreamPart::art;
+    } else {
+      const auto bound =
+          side == 0 ? cover_side_max : std::clamp(side, cover_side_min, cover_side_max);
+      fetch.rendition = {home::RenditionFormat::jpeg, bound, bound};
+    }
+    serve(call, item, fetch, call->common_fields());
+  });
+}
+
+void get_cover_art(const CallPtr& call) {
+  const auto id = call->parameters().id("id");
+  const auto side = call->parameters().number("size", 0);
+  if (call->check_parameters()) {
+    serve_cover(call, id, side);
+  }
+}
+
+}  // namespace
+
+void add_media_methods(Methods& methods) {
+  methods["stream"] = stream;
+  methods["download"] = download;
+  methods["getCoverArt"] = get_cover_art;
+}
+
+}  // namespace hearth::subsonic

@@ -1,0 +1,27 @@
+#pragma once
+// The API's methods, in groups. Each runs for an authenticated call and answers it.
+
+#include "nodes/home/subsonic/call.hpp"
+
+#include <functional>
+#include <map>
+#include <string_view>
+
+namespace hearth::subsonic {
+
+using Method = std::function<void(const CallPtr&)>;
+using Methods = std::map<std::string_view, Method>;
+
+/// The only method that needs no credentials.
+void get_extensions(const CallPtr& call);
+
+void add_system_methods(Methods& methods);
+void add_browsing_methods(Methods& methods);
+void add_list_methods(Methods& methods);
+void add_playlist_methods(Methods& methods);
+void add_personal_methods(Methods& methods);
+void add_media_methods(Methods& methods);
+/// Empty lists and errors for the features that Hearth lacks.
+void add_unsupported_methods(Methods& methods);
+
+}  // namespace hearth::subsonic

@@ -1,0 +1,220 @@
+// Stars, plays, bookmarks and the play queue. They are the account's, so other devices see them.
+
+#include "messages/home/views.hpp"
+#include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/list_reader.hpp"
+#include "nodes/home/subsonic/methods.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+namespace hearth::subsonic {
+
+namespace {
+
+using home::ChangePersonal;
+using home::PersonalAction;
+
+constexpr std::size_t player_name_bytes_max = 64;
+/// A song counts as playing for so long after its end, to allow for pauses.
+constexpr std::int64_t playing_grace_ms = 600'000;
+
+void record_change(const CallPtr& call, const ChangePersonal& change) {
+  if (call->check_parameters()) {
+    call->ask(change, [call](const home::ItemsPage& /*page*/) { call->succeed(); });
+  }
+}
+
+/// Marks the items that exist, and succeeds if they were at least `required`.
+void mark_items(const CallPtr& call, PersonalAction action, const std::vector<ItemId>& ids,
+                std::size_t required) {
+  if (ids.empty()) {
+    call->parameters().require("id");
+  }
+  if (!call->check_parameters()) {
+    return;
+  }
+  std::vector<home::LibraryQuestion> changes(ids.size());
+  std::ranges::transform(ids, changes.begin(), [action](const ItemId& id) {
+    return ChangePersonal{action, id};
+  });
+  const auto marked = std::make_shared<std::size_t>(0);
+  const auto count = [marked](std::size_t /*index*/, const home::ItemsPage& page) {
+    *marked += page.items.size();
+  };
+  ask_each(call, std::move(changes), count, [call, marked, required] {
+    if (*marked >= required) {
+      call->succeed();
+    } else {
+      call->fail(Error{ErrorCode::item_unknown, ""});
+    }
+  });
+}
+
+void set_stars(const CallPtr& call, PersonalAction action) {
+  std::vector<ItemId> ids;
+  for (const auto* name : {"id", "albumId", "artistId"}) {
+    const auto given = call->parameters().ids(name);
+    ids.insert(ids.end(), given.begin(), given.end());
+  }
+  mark_items(call, action, ids, ids.size());
+}
+
+void scrobble(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  if (parameters.flag("submission", true)) {
+    // An app repeats a batch that failed, so one deleted song would count the others again.
+    mark_items(call, PersonalAction::count_play, parameters.ids("id"), 1);
+    return;
+  }
+  const auto id = parameters.id("id");
+  if (call->check_parameters()) {
+    call->show(id, [call](const home::Item& song) {
+      auto& user = call->user_state();
+      user.playing = song.id;
+      user.playing_since_ms = unix_now_ms();
+      user.player = call->parameters().text("c").substr(0, player_name_bytes_max);
+      call->succeed();
+    });
+  }
+}
+
+void get_now_playing(const CallPtr& call) {
+  const auto user = call->user_state();
+  const auto send = [call, user](const home::ItemsPage& page) {
+    const auto elapsed_ms = std::max<std::int64_t>(unix_now_ms() - user.playing_since_ms, 0);
+    auto entries = call->list("entry");
+    for (const auto& song : page.items) {
+      if (is_playable(song) && std::cmp_less(elapsed_ms - playing_grace_ms, song.duration_ms)) {
+        entries.add(child_of(call->format(), song)
+                        .text("username", call->caller().user)
+                        .number("minutesAgo", static_cast<std::uint64_t>(elapsed_ms / 60'000))
+                        .number("playerId", 1)
+                        .text("playerName", user.player));
+      }
+    }
+    call->succeed("nowPlaying", call->element().list(entries));
+  };
+  if (user.playing.is_zero()) {
+    send({});
+  } else {
+    call->ask(home::ShowItem{user.playing}, send, Call::IfMissing::empty_page);
+  }
+}
+
+void get_bookmarks(const CallPtr& call) {
+  const auto bookmarks = std::make_shared<ElementList>(call->list("bookmark"));
+  const auto add = [call, bookmarks](const home::Item& item) {
+    const auto& marks = item.context.marks;
+    if (is_playable(item)) {
+      bookmarks->add(call->element()
+                         .number("position", marks.position_ms)
+                         .text("username", call->caller().user)
+                         .time("created", marks.played_at_ms)
+                         .time("changed", marks.played_at_ms)
+                         .child("entry", child_of(call->format(), item)));
+    }
+  };
+  read_list(call, {home::view_id(home::View::resume)}, {Span{}}, add,
+            [call, bookmarks] { call->succeed("bookmarks", call->element().list(*bookmarks)); });
+}
+
+void create_bookmark(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  ChangePersonal change{PersonalAction::set_position, parameters.id("id")};
+  parameters.require("position");
+  // To the home, position 0 means that there is no bookmark.
+  change.position_ms = std::max<std::uint64_t>(parameters.large_number("position"), 1);
+  record_change(call, change);
+}
+
+/// How a method names the queue's current song.
+enum class CurrentBy : std::uint8_t { id, index };
+
+void save_queue(const CallPtr& call, CurrentBy current_by) {
+  auto& parameters = call->parameters();
+  ChangePersonal change{PersonalAction::set_queue, {}, {}, parameters.ids("id")};
+  const auto& songs = change.items;
+  if (!songs.empty()) {
+    change.position_ms = parameters.large_number("position");
+    if (current_by == CurrentBy::id) {
+      const auto current = std::ranges::find(songs, parameters.id("current"));
+      change.index = static_cast<std::uint32_t>(current - songs.begin());
+    } else {
+      const bool is_index =
+          parameters.has("currentIndex") && !parameters.text("currentIndex").starts_with('-');
+      change.index = is_index ? parameters.number("currentIndex", 0) : UINT32_MAX;
+    }
+    if (change.index >= songs.size()) {
+      parameters.reject(FailureCode::parameter_missing,
+                        "The current song must be one of the queue, counted from 0.");
+    }
+  }
+  record_change(call, change);
+}
+
+/// The queue without its photos. If a photo is current, the next song takes its place.
+struct SongQueue {
+  ElementList entries;
+  std::uint32_t read = 0;
+  std::size_t current_index = 0;
+  ItemId current = {};
+  bool has_reached_current = false;
+};
+
+void send_queue(const CallPtr& call, const home::Item& stored, CurrentBy current_by) {
+  const auto queue = std::make_shared<SongQueue>(SongQueue{call->list("entry")});
+  const auto add = [call, queue, playing = stored.context.queue_index](const home::Item& item) {
+    const bool is_at_or_past_current = queue->read++ >= playing;
+    if (!is_playable(item)) {
+      return;
+    }
+    if (!queue->has_reached_current) {
+      queue->current_index = queue->entries.size();
+      queue->current = item.id;
+      queue->has_reached_current = is_at_or_past_current;
+    }
+    queue->entries.add(child_of(call->format(), item));
+  };
+  const auto send = [call, queue, current_by, marks = stored.context.marks] {
+    auto body = call->element();
+    if (queue->entries.size() != 0 && current_by == CurrentBy::id) {
+      body.text("current", to_text(queue->current));
+    } else if (queue->entries.size() != 0) {
+      body.number("currentIndex", queue->current_index);
+    }
+    body.number("position", marks.position_ms)
+        .text("username", call->caller().user)
+        .time("changed", marks.played_at_ms)
+        .text("changedBy", "Hearth")
+        .list(queue->entries);
+    call->succeed(current_by == CurrentBy::id ? "playQueue" : "playQueueByIndex", body);
+  };
+  read_list(call, {stored.id}, {Span{}}, add, send);
+}
+
+void get_queue(const CallPtr& call, CurrentBy current_by) {
+  call->show(home::view_id(home::View::queue),
+             [call, current_by](const home::Item& queue) { send_queue(call, queue, current_by); });
+}
+
+}  // namespace
+
+void add_personal_methods(Methods& methods) {
+  methods["star"] = [](const CallPtr& call) { set_stars(call, PersonalAction::favourite); };
+  methods["unstar"] = [](const CallPtr& call) { set_stars(call, PersonalAction::unfavourite); };
+  methods["scrobble"] = scrobble;
+  methods["getNowPlaying"] = get_now_playing;
+  methods["getBookmarks"] = get_bookmarks;
+  methods["createBookmark"] = create_bookmark;
+  methods["deleteBookmark"] = [](const CallPtr& call) {
+    record_change(call, {PersonalAction::set_position, call->parameters().id("id")});
+  };
+  methods["getPlayQueue"] = [](const CallPtr& call) { get_queue(call, CurrentBy::id); };
+  methods["getPlayQueueByIndex"] = [](const CallPtr& call) { get_queue(call, CurrentBy::index); };
+  methods["savePlayQueue"] = [](const CallPtr& call) { save_queue(call, CurrentBy::id); };
+  methods["savePlayQueueByIndex"] = [](const CallPtr& call) { save_queue(call, CurrentBy::index); };
+}
+
+}  // namespace hearth::subsonic

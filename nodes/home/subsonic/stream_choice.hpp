@@ -1,0 +1,31 @@
+#pragma once
+
+#include "messages/home/home_messages.hpp"
+#include "nodes/home/subsonic/parameters.hpp"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace hearth::subsonic {
+
+/// The options of the method `stream`. Zero and empty mean no preference.
+struct StreamOptions {
+  std::string format = {};  ///< Lower case.
+  std::uint32_t bitrate_max_kbps = 0;
+  std::uint64_t start_ms = 0;
+  std::uint32_t width_max = 0;
+  std::uint32_t height_max = 0;
+};
+
+[[nodiscard]] StreamOptions read_stream_options(Parameters& parameters);
+
+/// The original if it satisfies `options`, because only that can be served by ranges. A format that
+/// Hearth cannot make is only a preference, and is ignored.
+[[nodiscard]] home::Rendition choose_rendition(const home::Item& item,
+                                               const StreamOptions& options);
+
+/// The Content-Disposition of a download (RFC 6266).
+[[nodiscard]] std::string attachment_field(std::string_view file_name);
+
+}  // namespace hearth::subsonic

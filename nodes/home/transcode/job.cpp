@@ -1,0 +1,278 @@
+#include "nodes/home/transcode/job.hpp"
+
+#include "actors/client/stream_receiver_machine.hpp"
+#include "nodes/common/sandbox/find_program.hpp"
+#include "nodes/common/sandbox/sandbox.hpp"
+#include "nodes/common/support/companion_program.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/home/transcode/ffmpeg_command.hpp"
+
+#include <algorithm>
+#include <boost/asio/buffer.hpp>
+#include <chrono>
+#include <cstdlib>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <string>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::transcode {
+
+namespace {
+
+using Failure = boost::system::error_code;
+
+constexpr std::size_t pipe_read_bytes = 65'536;
+/// A broken connection loses at most the listener's credit and what the sender has read ahead.
+constexpr std::uint64_t tail_bytes_max = client::transcode_credit_max + (1U << 20U);
+constexpr std::chrono::seconds stall_max{60};
+
+/// Stands for the exit status of an FFmpeg that did not finish, if that status is unknown.
+constexpr int exit_unfinished = -1;
+/// Stands for the exit status of an FFmpeg that could not read its input.
+constexpr int exit_unreadable = -2;
+
+/// Returns the end for writing, which is invalid after a failure.
+UniqueFd open_pipe(boost::asio::posix::stream_descriptor& read_end) {
+  int ends[2];
+  if (::pipe2(ends, O_CLOEXEC) != 0) {
+    return {};
+  }
+  UniqueFd write_end(ends[1]);
+  Failure failure;
+  read_end.assign(ends[0], failure);
+  if (failure) {
+    ::close(ends[0]);
+    return {};
+  }
+  return write_end;
+}
+
+Error error_of_exit(int status) {
+  if (status == exit_unreadable) {
+    return {ErrorCode::not_readable,
+            "FFmpeg could not read the file to its end: check the home's disk"};
+  }
+  if (status == exit_unfinished) {
+    return {ErrorCode::not_convertible, "FFmpeg did not finish the file: use the original"};
+  }
+  if (status == sandbox::exit_not_confined) {
+    return {ErrorCode::converter_missing,
+            "the home cannot set up FFmpeg's sandbox: allow it the seccomp and landlock calls"};
+  }
+  if (status == sandbox::exit_not_executed) {
+    return {ErrorCode::converter_missing,
+            "FFmpeg does not start in the home's sandbox: use a binary, not a script or a snap"};
+  }
+  return {
+      ErrorCode::not_convertible,
+      fmt::format("FFmpeg could not convert the file (exit status {}): use the original", status)};
+}
+
+}  // namespace
+
+Job::Job(boost::asio::io_context& io, Request request)
+    : request_(std::move(request)), pipe_(io), exit_(io), stall_timer_(io), message_pipe_(io) {}
+
+Job::~Job() {
+  exit_.release();
+}
+
+bool Job::can_resume(const Request& other) const {
+  if (other.offset == 0 && status_.value_or(0) != 0) {
+    return false;  // A listener who starts again gets a new try, not the old failure.
+  }
+  return child_ && !failure_ && other.listener == request_.listener &&
+         other.item.id == request_.item.id && other.item.version == request_.item.version &&
+         other.rendition == request_.rendition && other.offset >= tail_start_ &&
+         (other.offset <= produced_ || is_reproducible(other.item, other.rendition));
+}
+
+bool Job::has_reached(std::uint64_t offset) const {
+  return offset <= std::max(produced_, furthest_position());
+}
+
+std::uint64_t Job::furthest_position() const {
+  std::uint64_t furthest = 0;
+  for (const auto& [id, reader] : readers_) {
+    furthest = std::max(furthest, reader.position);
+  }
+  return furthest;
+}
+
+Result<void> Job::spawn(const Options& options) {
+  const auto ffmpeg = sandbox::find_program(options.ffmpeg);
+  if (ffmpeg.empty()) {
+    return Error{ErrorCode::converter_missing, "the home cannot find FFmpeg: install it there"};
+  }
+  auto command = ffmpeg_arguments(request_.item, request_.rendition);
+  logs::debug("transcode.started", fmt::format("{} {}", ffmpeg, fmt::join(command, " ")));
+  const auto launcher =
+      options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
+  command.insert(command.begin(), {launcher, std::to_string(::getpid()), ffmpeg, "-progress",
+                                   "pipe:2", "-stats_period", "86400"});
+
+  const Error exhausted{ErrorCode::overloaded, "the home has run out of file descriptors"};
+  const auto write_end = open_pipe(pipe_);
+  const auto message_end = open_pipe(message_pipe_);
+  if (!write_end || !message_end) {
+    return exhausted;
+  }
+  // Each malloc arena reserves 64 MiB of the limited address space.
+  auto child = sandbox::ChildProcess::spawn(
+      std::move(command), {request_.file.get(), write_end.get(), message_end.get()},
+      {"MALLOC_ARENA_MAX=2"});
+  request_.file.reset();
+  if (!child) {
+    return child.error().code == ErrorCode::not_found
+               ? Error{ErrorCode::converter_missing, child.error().detail}
+               : child.error();
+  }
+  child_ = std::move(child.value());
+  Failure failure;
+  exit_.assign(child_->descriptor(), failure);
+  return failure ? exhausted : Result<void>();
+}
+
+void Job::start(const Options& options, std::function<void()> on_exit) {
+  if (const auto spawned = spawn(options); !spawned) {
+    logs::warning("transcode.failed", spawned.error().detail);
+    fail(spawned.error());
+    return;
+  }
+  on_exit_ = std::move(on_exit);
+  read_messages();
+  serve();
+}
+
+void Job::read_messages() {
+  const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
+    messages_.feed({message_buffer_.data(), bytes});
+    ended ? await_exit() : read_messages();
+  };
+  message_pipe_.async_read_some(boost::asio::buffer(message_buffer_), on_read);
+}
+
+void Job::await_exit() {
+  const auto on_ended = [this, self = shared_from_this()](const Failure&) {
+    status_ = child_->exit_status().value_or(0);
+    if (messages_.has_read_error()) {
+      status_ = exit_unreadable;
+    } else if (*status_ == 0 && !messages_.has_finished()) {
+      status_ = exit_unfinished;
+    }
+    if (*status_ != 0 && !failure_) {
+      logs::warning("transcode.failed", error_of_exit(*status_).detail);
+    }
+    on_exit_();
+    serve();
+  };
+  exit_.async_wait(boost::asio::posix::descriptor_base::wait_read, on_ended);
+}
+
+void Job::read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done) {
+  auto& reader = readers_.at(id);
+  reader.wanted_bytes = bytes_max;
+  reader.pending = std::move(done);
+  serve(reader);
+}
+
+void Job::remove_reader(std::uint64_t id) {
+  if (const auto reader = readers_.extract(id); reader && reader.mapped().pending) {
+    reader.mapped().pending(Error{ErrorCode::stopping, "the listener left"});
+  }
+}
+
+void Job::fail(const Error& error) {
+  if (!failure_) {
+    failure_ = error;
+  }
+  if (child_) {
+    child_->kill();
+  }
+  Failure ignored;
+  pipe_.close(ignored);
+  message_pipe_.close(ignored);
+  serve();
+}
+
+void Job::serve() {
+  for (auto& [id, reader] : readers_) {
+    serve(reader);
+  }
+}
+
+void Job::serve(Reader& reader) {
+  if (!reader.pending || is_waiting()) {
+    return;
+  }
+  const auto reply = [&reader](Result<Bytes> result) {
+    std::exchange(reader.pending, nullptr)(std::move(result));
+  };
+  if (failure_) {
+    reply(*failure_);
+  } else if (reader.position < tail_start_) {
+    // The error is transient, so a listener who is still there resumes with a job of its own.
+    reply(Error{ErrorCode::timed_out, "the stream fell behind another one of the same job"});
+  } else if (reader.position < produced_) {
+    reply(take_from_tail(reader));
+  } else if (!is_drained_) {
+    read_pipe();
+  } else if (status_) {
+    reply(outcome(reader));
+  }
+}
+
+void Job::read_pipe() {
+  if (std::exchange(is_reading_, true)) {
+    return;
+  }
+  stall_timer_.expires_after(stall_max);
+  stall_timer_.async_wait([weak = weak_from_this()](const Failure& cancelled) {
+    const auto waits = [](const auto& reader) { return reader.second.pending != nullptr; };
+    if (const auto job = weak.lock();
+        job && !cancelled && std::ranges::any_of(job->readers_, waits)) {
+      job->fail({ErrorCode::timed_out, "FFmpeg produced nothing for a minute"});
+    }
+  });
+  buffer_.resize(pipe_read_bytes);
+  const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
+    is_reading_ = false;
+    is_drained_ = ended.failed();
+    tail_.emplace_back(buffer_.data(), buffer_.data() + bytes);
+    produced_ += bytes;
+    const auto kept = request_.listener == NodeId{} ? 0 : tail_bytes_max;
+    while (!tail_.empty() && tail_start_ + tail_.front().size() + kept <= furthest_position()) {
+      tail_start_ += tail_.front().size();
+      tail_.pop_front();
+    }
+    serve();
+  };
+  pipe_.async_read_some(boost::asio::buffer(buffer_), on_read);
+}
+
+Bytes Job::take_from_tail(Reader& reader) {
+  auto chunk = tail_.rbegin();
+  auto chunk_start = produced_ - chunk->size();
+  while (chunk_start > reader.position) {
+    chunk_start -= (++chunk)->size();
+  }
+  const auto rest =
+      BytesView(*chunk).subspan(static_cast<std::size_t>(reader.position - chunk_start));
+  const auto taken = rest.first(std::min(rest.size(), reader.wanted_bytes));
+  reader.position += taken.size();
+  return {taken.begin(), taken.end()};
+}
+
+Result<Bytes> Job::outcome(const Reader& reader) const {
+  if (*status_ != 0 || produced_ == 0) {
+    return error_of_exit(*status_);
+  }
+  if (reader.position > produced_) {
+    return Error{ErrorCode::range_invalid, "the offset lies after the end of the stream"};
+  }
+  return Bytes();
+}
+
+}  // namespace hearth::transcode

@@ -1,0 +1,87 @@
+#pragma once
+
+#include "nodes/common/sandbox/child_process.hpp"
+#include "nodes/home/transcode/ffmpeg_messages.hpp"
+#include "nodes/home/transcode/transcoder.hpp"
+
+#include <array>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+
+namespace hearth::transcode {
+
+/// Job is one run of FFmpeg and the tail of its output. It reads the pipe only for a pending
+/// `read`, so a slow listener pauses FFmpeg. It lives on the transcoder's thread, and keeps itself
+/// alive until its process is reaped.
+///
+/// It may have several readers, each known by the id of its output. The fastest sets the pace.
+class Job : public std::enable_shared_from_this<Job> {
+ public:
+  Job(boost::asio::io_context& io, Request request);
+  ~Job();
+
+  [[nodiscard]] const Request& request() const { return request_; }
+  [[nodiscard]] bool is_waiting() const { return !child_ && !failure_; }
+  [[nodiscard]] bool is_running() const { return child_ && !status_ && !failure_; }
+  /// Whether this job can give `other` its bytes from `other.offset` on.
+  [[nodiscard]] bool can_resume(const Request& other) const;
+  /// Whether FFmpeg or a reader has got as far as `offset`.
+  [[nodiscard]] bool has_reached(std::uint64_t offset) const;
+  [[nodiscard]] bool has_readers() const { return !readers_.empty(); }
+
+  /// Starts FFmpeg or fails the job. `on_exit` is called once the process is reaped.
+  void start(const Options& options, std::function<void()> on_exit);
+  void add_reader(std::uint64_t id, std::uint64_t offset) { readers_[id].position = offset; }
+  void read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done);
+  /// Fails the reader's pending read, if there is one, but lets FFmpeg live.
+  void remove_reader(std::uint64_t id);
+  /// Kills FFmpeg. This and every later read gets the first error.
+  void fail(const Error& error);
+
+ private:
+  struct Reader {
+    std::uint64_t position = 0;  ///< Of its next byte.
+    std::size_t wanted_bytes = 0;
+    Output::OnRead pending;
+  };
+
+  [[nodiscard]] Result<void> spawn(const Options& options);
+  void read_messages();
+  void await_exit();
+  void serve();
+  void serve(Reader& reader);
+  void read_pipe();
+  [[nodiscard]] std::uint64_t furthest_position() const;
+  [[nodiscard]] Bytes take_from_tail(Reader& reader);
+  [[nodiscard]] Result<Bytes> outcome(const Reader& reader) const;
+
+  Request request_;
+  std::unique_ptr<sandbox::ChildProcess> child_;
+  boost::asio::posix::stream_descriptor pipe_;
+  boost::asio::posix::stream_descriptor exit_;  ///< It borrows the child's descriptor.
+  boost::asio::steady_timer stall_timer_;
+  boost::asio::posix::stream_descriptor message_pipe_;
+  std::array<char, 4096> message_buffer_{};
+  FfmpegMessages messages_;
+  std::function<void()> on_exit_;
+  std::optional<int> status_;
+  std::optional<Error> failure_;
+  bool is_reading_ = false;
+  bool is_drained_ = false;
+
+  Bytes buffer_;
+  std::deque<Bytes> tail_;  ///< The output from `tail_start_` up to `produced_`.
+  std::uint64_t tail_start_ = 0;
+  std::uint64_t produced_ = 0;
+  std::map<std::uint64_t, Reader> readers_;
+};
+
+}  // namespace hearth::transcode

@@ -1,0 +1,58 @@
+#pragma once
+
+#include "nodes/home/transcode/job.hpp"
+#include "nodes/home/transcode/transcoder.hpp"
+
+#include <atomic>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <thread>
+
+namespace hearth::transcode {
+
+/// JobTable decides which jobs run, wait, linger and end. Its public methods may be called from any
+/// thread. They post to the table's own thread, with which every FFmpeg process dies.
+class JobTable {
+ public:
+  explicit JobTable(Options options);
+
+  /// Kills every job and joins the thread. It must be called before the destructor.
+  void stop();
+
+  /// Returns the id of the new output.
+  [[nodiscard]] std::uint64_t open(Request request);
+  void read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done);
+  void close(std::uint64_t id, bool lingers);
+  [[nodiscard]] std::size_t processes() const { return processes_; }
+
+ private:
+  struct Entry {
+    std::shared_ptr<Job> job;
+    boost::asio::steady_timer deadline;  ///< It ends the job's waiting or lingering.
+    bool is_lingering = false;           ///< The job has no reader, but one may resume.
+  };
+  using Entries = std::map<std::uint64_t, Entry>;
+
+  void add(std::uint64_t id, Request request);
+  [[nodiscard]] Result<void> check(const Request& request) const;
+  [[nodiscard]] std::shared_ptr<Job> find_resumable(const Request& request);
+  void start_waiting_jobs();
+  [[nodiscard]] bool make_room();
+  void start(Job& job);
+  void end_waiting(Job& job);
+  void linger(Entries::iterator entry);
+  void remove(Entries::iterator entry);
+
+  Options options_;
+  boost::asio::io_context io_;
+  Entries entries_;  ///< By the id of their output, which is the order of arrival.
+  std::atomic<std::uint64_t> last_id_ = 0;
+  std::atomic<std::size_t> processes_ = 0;
+  std::thread thread_;
+};
+
+}  // namespace hearth::transcode

@@ -1,0 +1,82 @@
+#pragma once
+
+#include "messages/base/ids.hpp"
+#include "messages/base/result.hpp"
+#include "messages/base/types.hpp"
+#include "messages/home/home_messages.hpp"
+#include "messages/home/rendition.hpp"
+#include "nodes/common/support/unique_fd.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+
+namespace hearth::transcode {
+
+struct Options {
+  std::string launcher = {};      ///< The path of `hearth-sandbox`. Empty: the installed one.
+  std::string ffmpeg = "ffmpeg";  ///< A path, or a name to look up in PATH.
+  std::size_t jobs_max = 4;       ///< FFmpeg processes at once. Zero turns transcoding off.
+};
+
+struct Request {
+  UniqueFd file;
+  home::Item item = {};
+  home::Rendition rendition = {};
+  NodeId listener = {};      ///< Zero for the home's own protocols, which never resume.
+  std::uint64_t offset = 0;  ///< Above zero, it resumes an output of the same listener.
+};
+
+class JobTable;
+
+/// Output is a listener's handle on a job. Dropping it kills FFmpeg. It may be used from any
+/// thread, no call blocks, and it may outlive its `Transcoder`.
+class Output {
+ public:
+  /// Empty bytes mark the end. It is called on the transcoder's thread and must only post.
+  using OnRead = std::function<void(Result<Bytes>)>;
+
+  Output(std::weak_ptr<JobTable> table, std::uint64_t id);
+  Output(const Output&) = delete;
+  Output& operator=(const Output&) = delete;
+  ~Output();
+
+  /// Delivers the next 1 to `bytes_max` bytes. One read at a time. `done` may still be called just
+  /// after this handle is dropped, but never after the transcoder's destructor has returned.
+  /// Errors: those of `media::check_transcode`, `overloaded` (the job limit, after half a second),
+  /// `converter_missing`, `not_convertible`, `range_invalid` (the offset cannot be resumed),
+  /// `in_use` (a seek of the listener replaced this request), `not_readable` (the disk failed),
+  /// `timed_out` (FFmpeg stalled, or this output fell behind another one of its job).
+  void read(std::size_t bytes_max, OnRead done);
+
+  /// Call it before dropping the handle if the listener may not have received everything. The job
+  /// then waits a few seconds for a request that resumes it, unless another job needs its place.
+  void keep_for_resume() { keeps_ = true; }
+
+ private:
+  std::weak_ptr<JobTable> table_;
+  std::uint64_t id_;
+  bool keeps_ = false;
+};
+
+/// Transcoder runs a limited number of sandboxed FFmpeg processes from one thread of its own.
+class Transcoder {
+ public:
+  explicit Transcoder(Options options);
+  Transcoder(const Transcoder&) = delete;
+  Transcoder& operator=(const Transcoder&) = delete;
+  ~Transcoder();  ///< Kills every job and fails pending reads with `stopping`.
+
+  /// From any thread. The first `read` reports a refusal, so send no header before it returns.
+  [[nodiscard]] std::unique_ptr<Output> open(Request request);
+
+  /// The number of FFmpeg processes. From any thread.
+  [[nodiscard]] std::size_t jobs_running() const;
+
+ private:
+  std::shared_ptr<JobTable> table_;
+};
+
+}  // namespace hearth::transcode

@@ -1,0 +1,150 @@
+#include "nodes/home/visit/visit_routes.hpp"
+
+#include "messages/base/names.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+
+#include <chrono>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+namespace hearth::visit {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+using Type = gateway::JsonMember::Type;
+using http::ExchangePtr;
+using http::PathValues;
+
+constexpr std::chrono::seconds length_default = std::chrono::hours(12);
+constexpr std::chrono::seconds length_max = std::chrono::days(30);
+
+Json visit_json(VisitService& visits) {
+  const auto* running = visits.current();
+  Json json{{"active", running != nullptr}, {"folders", Json::array()}, {"devices", Json::array()}};
+  if (running == nullptr) {
+    if (const auto reason = visits.last_end()) {
+      json["ended"] = end_word(*reason);
+    }
+    return json;
+  }
+  json["name"] = running->name;
+  json["interface"] = running->lan.name;
+  json["endsAt"] = time_text(running->policy.ends_at());
+  for (const auto& served : running->server->interfaces()) {
+    if (running->lan.contains(served.interface.address)) {
+      json["address"] = served.interface.address;
+      json["descriptionUrl"] = served.url + "/description.xml";
+    }
+  }
+  for (const auto& folder : running->folders) {
+    json["folders"].push_back({{"home", to_text(folder.home)}, {"path", folder.path}});
+    if (!folder.id.is_zero()) {
+      json["folders"].back()["id"] = to_text(folder.id);
+    }
+  }
+  for (const auto& device : running->policy.devices()) {
+    json["devices"].push_back(
+        {{"address", device.address}, {"name", device.name}, {"allowed", device.is_allowed}});
+  }
+  return json;
+}
+
+Result<ChosenFolder> folder_named(const std::string& text) {
+  const auto colon = text.find(':');
+  const auto home = NodeId::parse(text.substr(0, colon));
+  const auto id = colon == std::string::npos ? ItemId{} : gateway::item_of(text.substr(colon + 1));
+  if (!home || !id) {
+    return Error{ErrorCode::value_invalid, "each of folders is HOME_ID or HOME_ID:ITEM_ID"};
+  }
+  return ChosenFolder{*home, id.value()};
+}
+
+Result<VisitRequest> visit_request(const http::Request& request) {
+  const auto parsed = gateway::json_body(request, {{"folders", Type::texts},
+                                                   {"seconds", Type::number},
+                                                   {"interface"},
+                                                   {"name"},
+                                                   {"allow", Type::texts}});
+  if (!parsed) {
+    return parsed.error();
+  }
+  const auto& body = parsed.value();
+  const std::vector<std::string> none;
+  VisitRequest wanted{{},
+                      std::chrono::seconds(body.value("seconds", length_default.count())),
+                      body.value("interface", "auto"),
+                      body.value("name", ""),
+                      body.value("allow", none)};
+  if (wanted.length == Millis(0) || wanted.length > length_max) {
+    return Error{ErrorCode::value_invalid, "a visit lasts from 1 second to 30 days"};
+  }
+  if (const auto named = check_new_name(wanted.name); !named && !wanted.name.empty()) {
+    return named.error();
+  }
+  for (const auto& text : body.value("folders", none)) {
+    const auto folder = folder_named(text);
+    if (!folder) {
+      return folder.error();
+    }
+    wanted.folders.push_back(folder.value());
+  }
+  if (wanted.folders.size() > home::within_max) {
+    return Error{
+        ErrorCode::value_invalid,
+        fmt::format("a visit shows at most {} folders: choose their parent", home::within_max)};
+  }
+  return wanted;
+}
+
+void make_m3u_url(VisitService& visits, const ExchangePtr& exchange, const PathValues& values) {
+  const auto home = gateway::home_of(values);
+  const auto item = home ? gateway::item_of(values.at("item")) : home.error();
+  if (!item) {
+    exchange->respond(http::problem_of(item.error()));
+    return;
+  }
+  visits.m3u_url(home.value(), item.value(), [exchange](const Result<std::string>& url) {
+    exchange->respond(url ? gateway::ok({{"url", url.value()}}) : http::problem_of(url.error()));
+  });
+}
+
+}  // namespace
+
+void add_visit_routes(http::Router& router, VisitService& visits) {
+  // Each of these routes does its work and then answers with the state of the visit.
+  const auto add = [&](const http::Route& route, auto work) {
+    router.add(route, [&visits, work](const ExchangePtr& exchange, const PathValues& /*values*/) {
+      work(exchange->request(), [&visits, exchange](const Result<void>& done) {
+        exchange->respond(done ? gateway::ok(visit_json(visits)) : http::problem_of(done.error()));
+      });
+    });
+  };
+  using Done = media::Reply<void>;
+  add({"GET", "/api/v1/visit"},
+      [](const http::Request& /*request*/, const Done& done) { done({}); });
+  add({"POST", "/api/v1/visit"}, [&visits](const http::Request& request, const Done& done) {
+    const auto wanted = visit_request(request);
+    wanted ? visits.start(wanted.value(), done) : done(wanted.error());
+  });
+  add({"DELETE", "/api/v1/visit"}, [&visits](const http::Request& /*request*/, const Done& done) {
+    visits.end(EndReason::command);
+    done({});
+  });
+  add({"POST", "/api/v1/visit/allow"}, [&visits](const http::Request& request, const Done& done) {
+    const auto body = gateway::json_body(request, {{"device", Type::text, true}});
+    done(body ? visits.allow(body.value().value("device", "")) : body.error());
+  });
+  router.add({"POST", "/api/v1/homes/{home}/items/{item}/m3u"},
+             [&visits](const ExchangePtr& exchange, const PathValues& values) {
+               make_m3u_url(visits, exchange, values);
+             });
+}
+
+}  // namespace hearth::visit

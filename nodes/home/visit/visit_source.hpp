@@ -1,0 +1,55 @@
+#pragma once
+
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/media/media_source.hpp"
+
+#include <map>
+#include <memory>
+#include <set>
+#include <vector>
+
+namespace hearth::visit {
+
+/// The chosen folders of each chosen home. An empty list stands for the whole library.
+using Scope = std::map<NodeId, std::vector<ItemId>>;
+
+/// VisitSource narrows a source to what a visit shows. It sets `within` on every question and
+/// fetch, so the home enforces the folders. It hides other homes and the account's playlists,
+/// favourites, history and positions, and it refuses changes and scans.
+class VisitSource final : public media::MediaSource {
+ public:
+  /// It shows nothing at first, and must live for as long as the loop runs.
+  VisitSource(http::EventLoop& loop, media::MediaSource& whole) : loop_(loop), whole_(whole) {}
+
+  /// Streams that are open go on. Their consumer has to end them.
+  void set_scope(Scope scope);
+  /// Shows one of the account's playlists after all, but only its items in the chosen folders.
+  void reveal(const ItemId& playlist) { revealed_.insert(playlist); }
+
+  void homes(media::Reply<client::HomesView> reply) override;
+  void ask(const NodeId& home, const home::LibraryQuestion& question,
+           media::Reply<home::LibraryAnswer> reply) override;
+  [[nodiscard]] std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
+                                                         media::StreamConsumer& consumer) override;
+
+ private:
+  using Answer = media::Reply<home::LibraryAnswer>;
+
+  void refuse(const Answer& reply, const Error& error);
+  void ask_without_private_data(const NodeId& home, const home::LibraryQuestion& question,
+                                const media::Reply<home::ItemsPage>& reply);
+  void look_up(const NodeId& home, const home::ShowItem& query, const Answer& reply);
+  template <class Query>
+  void list(const NodeId& home, const Query& query, const Answer& reply);
+  template <class Query>
+  void list_playlist_files(const NodeId& home, const Query& query, const home::ItemsPage& so_far,
+                           const Answer& reply);
+
+  http::EventLoop& loop_;
+  media::MediaSource& whole_;
+  Scope scope_;
+  std::set<ItemId> revealed_;
+  std::set<ItemId> public_containers_;  ///< Known not to be private. This saves a round trip.
+};
+
+}  // namespace hearth::visit

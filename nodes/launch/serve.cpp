@@ -1,0 +1,254 @@
+#include "nodes/launch/serve.hpp"
+
+#include "nodes/cluster/admin/edge_domain.hpp"
+#include "nodes/cluster/admin/server_folder.hpp"
+#include "nodes/cluster/roles/store_settings.hpp"
+#include "nodes/common/process/node_options.hpp"
+#include "nodes/common/process/system_clock.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/journal.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/launch/server_edge.hpp"
+#include "nodes/launch/supervisor.hpp"
+
+#include <cstdio>
+#include <fmt/format.h>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+using Port = ServerEntry::Port;
+
+Error needs_address() {
+  return {ErrorCode::value_invalid,
+          "--public is needed at the first start: give the DNS name or IP address at which "
+          "households reach this machine"};
+}
+
+/// What the flags say of this server. What they leave out is empty.
+Result<ServerEntry> entry_from(const ServeFlags& flags) {
+  if (!flags.region.empty() && !seal::is_region(flags.region)) {
+    return Error{ErrorCode::value_invalid, "--region must be 1 to 16 of a-z, 0-9 and '-'"};
+  }
+  const auto address =
+      flags.address.empty() ? Result(seal::Endpoint{}) : parse_server_address(flags.address);
+  return address ? Result(ServerEntry{address.value(), flags.region, {}, {}}) : address.error();
+}
+
+/// Makes the keys that are missing, founds or joins the cluster, and completes `self`.
+Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, ServerEntry& self) {
+  const auto directory = init_node_folder(data / "directory", "directory");
+  const auto super_peer =
+      directory ? init_node_folder(data / "super-peer", "super-peer") : directory;
+  if (!super_peer) {
+    return super_peer.error();
+  }
+  self.directory = directory.value().keys;
+  self.super_peer = super_peer.value().keys;
+  // A region is what fails together, so each server is one by default.
+  self.region = flags.region.empty() ? "site-" + to_text(self.id()).substr(0, 4) : flags.region;
+  Result<void> done;
+  if (flags.invitation) {
+    const auto invitation = read_invitation(*flags.invitation);
+    if (invitation) {
+      done = ServerFolder::join(data, invitation.value());
+    } else if (!ServerFolder::is_set_up(data)) {  // Afterwards its file may be deleted.
+      done = invitation.error();
+    }
+  } else if (!ServerFolder::is_set_up(data)) {
+    done = ServerFolder::found(data, self, SystemClock().now());
+  }
+  auto folder = done ? ServerFolder::open(data) : done.error();
+  if (const auto listed = folder ? folder.value().find(self.id()) : std::nullopt) {
+    self.address = flags.address.empty() ? listed->address : self.address;
+    self.region = flags.region.empty() ? listed->region : self.region;
+  } else if (folder && !flags.invitation) {
+    return Error{ErrorCode::identity_unknown,
+                 fmt::format("the directory in {} is not in the node list: it was retired, never "
+                             "admitted, or has lost its data. Give --public and --join to ask "
+                             "another server to admit it, or restore the accounts from an export",
+                             data.string())};
+  }
+  return folder && self.address.host.empty() ? needs_address() : std::move(folder);
+}
+
+/// Makes the changes to the list that this machine has the keys for.
+Result<void> update_entry(ServerFolder& folder, const ServerEntry& self) {
+  const auto listed = folder.find(self.id());
+  if (!listed || *listed == self) {
+    return {};
+  }
+  if (listed->address == self.address && listed->region == self.region) {
+    return folder.replace_super_peer(self);
+  }
+  const auto root = folder.root_file({});
+  return root ? folder.sign(with_server(folder.list(), self), root.value(), SystemClock().now())
+              : Result<void>();
+}
+
+std::string ports_text(const ServerEntry& self) {
+  return fmt::format("Open these TCP ports in the firewall: {}, {}, {}\n", self.port(Port::control),
+                     self.port(Port::data), self.port(Port::directory));
+}
+
+/// Returns false if a signal came first.
+Result<bool> wait_for_admission(ServerFolder& folder, const ServerEntry& self) {
+  if (folder.find(self.id()) == self) {
+    return true;
+  }
+  write_stderr(
+      fmt::format("{}Then type this on a server that has a root key, usually the first:\n\n"
+                  "    hearth cluster admit '{}'\n\nWaiting to be admitted.\n",
+                  ports_text(self), admission_request(self)));
+  for (StopSignals stop; !stop.wait(Millis{1000});) {
+    auto again = ServerFolder::open(folder.path());
+    if (!again) {
+      return again.error();
+    }
+    folder = std::move(again.value());
+    if (folder.find(self.id()) == self) {
+      return true;
+    }
+  }
+  return false;
+}
+
+up::ProcessPlan process_of(const std::string& role, const fs::path& data, const ServerEntry& self,
+                           const ServeFlags& flags, const ServerEdge& edge) {
+  const bool is_directory = role == "directory";
+  const bool is_edge = role == "edge";
+  const auto admin = self.port(is_edge        ? Port::edge_admin
+                               : is_directory ? Port::directory_admin
+                                              : Port::super_peer_admin);
+  up::ProcessPlan plan{role, role, {}, data / role, {role, "--isolated"}};
+  const auto add = [&plan](const char* flag, const std::string& value) {
+    plan.arguments.insert(plan.arguments.end(), {flag, value});
+  };
+  add("--data", plan.data);
+  add("--cluster", data / "cluster.toml");
+  add("--node-list", data / "node_list");
+  // The edge's port wraps around if the server has one of the highest first ports.
+  add("--admin", fmt::format("127.0.0.1:{}", admin < self.address.port ? 0 : admin));
+  add("--log-level", flags.log_level);
+  add("--log-format", "logfmt");
+  if (is_edge) {
+    add("--listen", to_text(edge.bound()));
+    add("--region", self.region);
+    return plan;
+  }
+  add("--listen",
+      fmt::format("[::]:{}", self.port(is_directory ? Port::directory : Port::control)));
+  if (!is_directory) {
+    add("--data-listen", fmt::format("[::]:{}", self.port(Port::data)));
+  }
+  return plan;
+}
+
+/// `invitation` is empty where it must not or cannot be shown.
+std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
+                         const ServerEdge& edge, const std::string& invitation) {
+  auto text = fmt::format("\nHearth serves at {}.\n{}\n", self.address.host, ports_text(self));
+  text +=
+      invitation.empty()
+          ? "`hearth invite` prints the invitation.\n"
+          : fmt::format("The invitation, with which anybody can create an account here:\n\n{}\n",
+                        invitation);
+  text +=
+      "\nOn the PC with the media:  hearth home --join INVITATION --account NAME --media FOLDER\n"
+      "On every other computer:   hearth gateway --join INVITATION\n";
+  text += edge.is_on() ? edge.instructions(self.address.host) : "";
+  if (folder.root_file({})) {
+    text += fmt::format(
+        "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "
+        "move each to a medium of its own. They are needed only to add, move or\n"
+        "remove a server.\n",
+        folder.path().string());
+  }
+  return text;
+}
+
+std::string edge_json(const ServerEdge& edge, const std::string& host) {
+  return !edge.is_on()
+             ? "null"
+             : json_object({{"domain", json_text(edge.service.domain)},
+                            {"port", std::to_string(edge.service.port)},
+                            {"listen", json_text(to_text(edge.bound()))},
+                            {"dns", json_text(wildcard_record(edge.service.domain, host))}});
+}
+
+Result<void> announce_server(const ServerFolder& folder, const ServerEntry& self,
+                             const ServeFlags& flags, const ServerEdge& edge) {
+  if (auto remembered = edge.remember(folder.path()); !remembered) {
+    return remembered;
+  }
+  const auto invitation = folder.invitation();
+  const auto line = invitation ? invitation_text(invitation.value()) : std::string();
+  const auto shown = is_journal(STDOUT_FILENO) ? std::string() : line;
+  const auto port = [&self](Port which) { return std::to_string(self.port(which)); };
+  const auto ports = json_array({port(Port::control), port(Port::data), port(Port::directory)});
+  const auto text = flags.json ? json_object({{"host", json_text(self.address.host)},
+                                              {"ports", ports},
+                                              {"invitation", json_text_or_null(shown)},
+                                              {"edge", edge_json(edge, self.address.host)}}) +
+                                     "\n"
+                               : summary_text(folder, self, edge, shown);
+  std::fputs(text.c_str(), stdout);  // The server runs on where nobody can read it.
+  std::fflush(stdout);
+  return invitation && !flags.invite_file.empty() ? write_file(flags.invite_file, line + "\n", 0600)
+                                                  : Result<void>();
+}
+
+}  // namespace
+
+Result<int> serve(const ServeFlags& flags) {
+  auto entry = entry_from(flags);
+  if (entry && flags.address.empty() && !ServerFolder::is_set_up(flags.data)) {
+    return needs_address();
+  }
+  const auto store = entry ? shared_store_location(flags.data, flags.store) : entry.error();
+  const auto chosen = store ? ServerEdge::choose(flags) : store.error();
+  up::Supervisor::block_signals();
+  const auto lock = chosen ? DataFolder::open(flags.data, ServerFolder::role) : chosen.error();
+  if (const auto free = lock ? chosen.value().check_port() : lock.error(); !free) {
+    return free.error();
+  }
+  const auto& edge = chosen.value();
+  auto& self = entry.value();
+  const auto& data = lock.value()->path();
+  auto folder = set_up(data, flags, self);
+  const auto updated = folder ? update_entry(folder.value(), self) : folder.error();
+  const auto admitted = updated ? wait_for_admission(folder.value(), self) : updated.error();
+  if (!admitted || !admitted.value()) {
+    return admitted ? Result(static_cast<int>(ExitCode::ok)) : admitted.error();
+  }
+  auto prepared = flags.store.empty() ? Result<void>() : remember_store(data, store.value());
+  if (prepared = prepared ? edge.prepare(data) : prepared; !prepared) {
+    return prepared.error();
+  }
+  up::SupervisorOptions options;
+  options.program = "/proc/self/exe";
+  options.plan.service = {process_of("directory", data, self, flags, edge),
+                          process_of("super-peer", data, self, flags, edge)};
+  if (edge.is_on()) {
+    options.plan.service.push_back(process_of("edge", data, self, flags, edge));
+  }
+  for (auto& process : options.plan.service) {
+    process.arguments.insert(process.arguments.end(), {"--store", store.value()});
+  }
+  options.all_ready = [&, is_first = true](const auto& /*running*/) mutable {
+    return std::exchange(is_first, false) ? announce_server(folder.value(), self, flags, edge)
+                                          : Result<void>();
+  };
+  const auto ending = up::Supervisor(std::move(options)).run();
+  if (!ending.line.empty()) {
+    write_stderr(ending.line + "\n");
+  }
+  return ending.exit_code;
+}
+
+}  // namespace hearth::cli

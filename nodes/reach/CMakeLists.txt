@@ -1,7 +1,0 @@
-# Where a home can be reached without a relay: its own addresses, and what its router forwards.
-pkg_check_modules(MINIUPNPC REQUIRED IMPORTED_TARGET miniupnpc)
-hearth_layer(node_reach FOLDER nodes/reach
-  SOURCES address_list.cpp address_watcher.cpp lease_thread.cpp leases.cpp upnp_router.cpp
-  HEADERS address_list.hpp address_watcher.hpp lease_thread.hpp leases.hpp router.hpp
-  PUBLIC hearth::messages
-  PRIVATE hearth::node_socket PkgConfig::MINIUPNPC Threads::Threads)

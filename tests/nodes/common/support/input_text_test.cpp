@@ -1,0 +1,151 @@
+// Text and values as people type and save them.
+
+#include "messages/base/outside_text.hpp"
+#include "messages/base/user_folders.hpp"
+#include "messages/directory/pairing_code.hpp"
+#include "messages/seal/recovery_key.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/quantity.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "storage/input/toml_text.hpp"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <map>
+#include <random>
+#include <string>
+
+namespace hearth {
+namespace {
+
+using namespace std::string_literals;
+
+TEST(DecodeText, ReadsWhatWindowsEditorsSave) {
+  EXPECT_EQ(decode_text("\uFEFFpass"), "pass");
+  EXPECT_EQ(decode_text("\xFF\xFEp\0\xE4\0\x3D\xD8\x11\xDD"s), "p\u00E4\U0001F511");
+  EXPECT_EQ(decode_text("\xFE\xFF\0p\xD8\x3D"s), "p\uFFFD");
+  EXPECT_EQ(decode_text(" p\xE4 "), " p\xE4 ");
+}
+
+TEST(TypedSecrets, MayHaveAnyDashOrSpace) {
+  const seal::SecretKey key(std::array<std::uint8_t, 32>{7});
+  for (const std::string gap : {"\u2013", "\u2011", "\u2212", "\u00A0", "\u200B", "\r\n", "\t"}) {
+    EXPECT_EQ(directory::read_pairing_code("k7m" + gap + "2px\r"), "K7M2PX");
+    EXPECT_EQ(seal::read_recovery_key(seal::recovery_key_text(key).replace(4, 1, gap)), key);
+  }
+}
+
+TEST(Printable, MasksControlsAndOverridesButNoScript) {
+  EXPECT_EQ(cli::printable("\x1b[1m \xC2\x9B \x9B \u202Ex\u202C \u2067y\u2069\n"),
+            "?[1m ? ? ?x? ?y??");
+  const std::string scripts = "Bj\u00F6rk \u05D0\u200F \u6771 \U0001F469\u200D\U0001F3A4";
+  EXPECT_EQ(cli::printable(scripts), scripts);
+}
+
+TEST(LogLines, EscapeControlsThatJsonAllows) {
+  const std::vector<logs::Field> fields{{"file", "\xC2\x9B\u202E\u202C"}};
+  EXPECT_EQ(logs::format_line(true, fields), R"({"file":"\u009b\u202e\u202c"})");
+  EXPECT_EQ(logs::format_line(false, fields), R"(file="\u009b\u202e\u202c")");
+}
+
+TEST(Quantity, ReadsBytesAsPeopleTypeThem) {
+  EXPECT_EQ(parse_bytes("1.5TB"), 1'500'000'000'000U);
+  EXPECT_EQ(parse_bytes(" 500\u00A0gb\r"), 500'000'000'000U);
+  EXPECT_EQ(parse_bytes("2.5 MiB"), 2'621'440U);
+  EXPECT_EQ(parse_bytes("18446.744073709551615PB"), ~std::uint64_t{0});
+  for (const auto* wrong : {"", "GB", "1,5TB", "1.500", "1.2.3GB", "-1", "1 5GB", "18446.8PB"}) {
+    EXPECT_FALSE(parse_bytes(wrong)) << wrong;
+  }
+}
+
+TEST(Quantity, ReadsRatesAsPeopleTypeThem) {
+  for (const auto* same : {"100Mbit", "100 mbit/s", "0.1 Gbit/s", "100mbps", "100 Mb/s", "100MBit",
+                           "12.5MB/s", "12.5 MBps", "12500 kB", "12.5 MByte/sec"}) {
+    EXPECT_EQ(parse_rate(same), 12'500'000U) << same;
+  }
+  EXPECT_EQ(parse_rate("8 MiB/s"), 8U << 20U);
+  for (const auto* wrong :
+       {"", "100", "1G", "100mb/s", "100MBPS", "Mbit", "1,5Gbit", "9MBbit", "-5Mbit", "5MB/min"}) {
+    EXPECT_FALSE(parse_rate(wrong)) << wrong;
+  }
+}
+
+TEST(Quantity, ReadsDecimalsExactly) {
+  std::mt19937_64 random(1);
+  for (int round = 0; round < 500; ++round) {
+    const auto bytes = random() | (std::uint64_t{1} << 40U);
+    auto text = std::to_string(bytes);
+    EXPECT_EQ(parse_bytes(text.insert(text.size() - 9, ".") + "GB"), bytes);
+  }
+}
+
+TEST(Quantity, ReadsDurationsAsPeopleTypeThem) {
+  EXPECT_EQ(parse_minutes("30D"), 43'200U);
+  EXPECT_EQ(parse_minutes("2 Weeks"), 20'160U);
+  EXPECT_EQ(parse_minutes("1.5h"), 90U);
+  EXPECT_EQ(parse_minutes("6m"), 6U);
+  for (const auto* wrong : {"6M", "6 months", "30", "5ms"}) {
+    EXPECT_FALSE(parse_minutes(wrong)) << wrong;
+  }
+}
+
+TEST(UserFolders, IgnoreEmptyAndRelativeVariables) {
+  std::map<std::string, std::string> variables;
+  const auto lookup = [&variables](const char* name) { return variables[name]; };
+  EXPECT_EQ(user_folder(UserFolder::data, lookup), "/var/lib/hearth");
+  EXPECT_EQ(expand_home("~/Music", lookup), "~/Music");
+  variables = {{"HOME", "/home/ann"}, {"XDG_DATA_HOME", "rel"}, {"XDG_CONFIG_HOME", "/conf"}};
+  EXPECT_EQ(user_folder(UserFolder::data, lookup), "/home/ann/.local/share/hearth");
+  EXPECT_EQ(user_folder(UserFolder::config, lookup), "/conf/hearth");
+  EXPECT_EQ(expand_home("~/Music", lookup), "/home/ann/Music");
+  EXPECT_EQ(expand_home("~ben/Music", lookup), "~ben/Music");
+}
+
+std::string dotted_key(int parts) {
+  std::string key = "a";
+  for (int part = 1; part < parts; ++part) {
+    key += part % 2 == 0 ? ".a" : " . 'a'";
+  }
+  return key;
+}
+
+bool is_taken_as_toml(const std::string& text) {
+  return std::holds_alternative<toml::table>(input::parse_toml(text));
+}
+
+TEST(Nesting, EndsAtThirtyTwoLevels) {
+  for (const int levels : {32, 33, 100'000}) {
+    const auto count = static_cast<std::size_t>(levels);
+    EXPECT_EQ(is_taken_as_toml(dotted_key(levels) + " = 1.5"), levels == 32);
+    EXPECT_EQ(is_taken_as_toml("[[" + dotted_key(levels) + "]]"), levels == 32);
+    EXPECT_EQ(is_taken_as_toml("a = " + std::string(count, '[') + std::string(count, ']')),
+              levels == 32);
+  }
+}
+
+TEST(Nesting, AgreesWithTheParserOnWhereStringsAndCommentsEnd) {
+  const std::array<std::string, 10> pieces{
+      "\"", "'",  R"(""")", std::string(3, '\''), "\\",
+      "#",  "\n", "1",      std::string(40, '.'), std::string(40, '{')};
+  std::mt19937 random(1);
+  int valid = 0;
+  for (int round = 0; round < 20'000; ++round) {
+    std::string text = "x = ";
+    for (auto left = 2 + random() % 5; left > 0; --left) {
+      text += pieces.at(random() % pieces.size());
+    }
+    try {
+      valid += static_cast<int>(toml::parse(text).size());
+    } catch (const toml::parse_error&) {
+      continue;
+    }
+    ASSERT_FALSE(input::find_deep_nesting(text)) << text;
+    ASSERT_TRUE(input::find_deep_nesting(text + "\n" + dotted_key(33))) << text;
+  }
+  EXPECT_GT(valid, 300);
+}
+
+}  // namespace
+
+}  // namespace hearth

@@ -1,0 +1,190 @@
+// The transcoder with the real FFmpeg. tests/system/transcode_test.py checks what it encodes.
+
+#include "nodes/home/transcode/transcoder.hpp"
+
+#include "messages/seal/random.hpp"
+#include "nodes/common/sandbox/child_process.hpp"
+#include "nodes/common/sandbox/sandbox.hpp"
+
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+#include <fcntl.h>
+#include <filesystem>
+#include <fstream>
+#include <future>
+#include <memory>
+#include <poll.h>
+#include <string>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::transcode {
+namespace {
+
+using home::RenditionFormat;
+
+Result<Bytes> read_once(Output& output) {
+  const auto answer = std::make_shared<std::promise<Result<Bytes>>>();
+  auto future = answer->get_future();
+  output.read(5000, [answer](Result<Bytes> bytes) { answer->set_value(std::move(bytes)); });
+  return future.get();
+}
+
+ErrorCode failure_of(Output& output) {
+  const auto bytes = read_once(output);
+  return bytes ? ErrorCode::none : bytes.error().code;
+}
+
+Bytes read_rest(Output& output) {
+  Bytes all;
+  auto bytes = read_once(output);
+  for (; bytes && !bytes.value().empty(); bytes = read_once(output)) {
+    all.insert(all.end(), bytes.value().begin(), bytes.value().end());
+  }
+  EXPECT_TRUE(bytes) << bytes.error().detail;
+  return all;
+}
+
+class Transcoding : public testing::Test {
+ protected:
+  void SetUp() override {
+    ASSERT_NE(::mkdtemp(folder_.data()), nullptr);
+    film_ = folder_ + "/film.mkv";
+    const auto command =
+        "ffmpeg -nostdin -v error -f lavfi -i testsrc=s=160x90:d=3 -f lavfi "
+        "-i anoisesrc=d=3 -c:v ffv1 -c:a flac " +
+        film_;
+    ASSERT_EQ(std::system(command.c_str()), 0);
+  }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
+
+  [[nodiscard]] Request request(const home::Rendition& rendition, std::uint64_t offset = 0) const {
+    Request made{
+        UniqueFd(::open(film_.c_str(), O_RDONLY | O_CLOEXEC)), {}, rendition, listener_, offset};
+    made.item.kind = home::ItemKind::video;
+    return made;
+  }
+
+  std::string folder_ = testing::TempDir() + "hearth-transcode-XXXXXX";
+  std::string film_;
+  NodeId listener_ = seal::random_id<NodeId>();
+  Transcoder transcoder_{{.launcher = HEARTH_SANDBOX, .jobs_max = 1}};
+};
+
+TEST_F(Transcoding, ASecondRunResumesWithTheSameBytes) {
+  for (const auto format : {RenditionFormat::mp3, RenditionFormat::opus, RenditionFormat::mpegts}) {
+    const auto whole = read_rest(*transcoder_.open(request({format})));
+    ASSERT_GT(whole.size(), 20'001U);
+    EXPECT_EQ(read_rest(*transcoder_.open(request({format}, 20'001))),
+              Bytes(whole.begin() + 20'001, whole.end()));
+  }
+}
+
+TEST_F(Transcoding, RateLimitedVideoResumesOnlyFromTheListenersOwnJob) {
+  const home::Rendition limited{.format = RenditionFormat::mpegts, .bitrate_max_kbps = 500};
+  auto first = transcoder_.open(request(limited));
+  const auto whole = read_rest(*first);
+  ASSERT_GT(whole.size(), 777U);
+  first->keep_for_resume();
+  first.reset();
+  auto foreign = request(limited, 777);
+  foreign.listener = seal::random_id<NodeId>();
+  EXPECT_EQ(failure_of(*transcoder_.open(std::move(foreign))), ErrorCode::range_invalid);
+  EXPECT_EQ(read_rest(*transcoder_.open(request(limited, 777))),
+            Bytes(whole.begin() + 777, whole.end()));
+  EXPECT_EQ(failure_of(*transcoder_.open(request(limited, 777))), ErrorCode::range_invalid);
+}
+
+TEST_F(Transcoding, TwoDevicesOfOneListenerBothResume) {
+  const auto whole = read_rest(*transcoder_.open(request({RenditionFormat::lpcm})));
+  ASSERT_GT(whole.size(), 100'000U);
+  auto first = transcoder_.open(request({RenditionFormat::lpcm}, 9000));
+  const auto second = transcoder_.open(request({RenditionFormat::lpcm}, 7000));
+  EXPECT_EQ(read_rest(*first), Bytes(whole.begin() + 9000, whole.end()));
+  first.reset();
+  EXPECT_EQ(read_rest(*second), Bytes(whole.begin() + 7000, whole.end()));
+}
+
+TEST_F(Transcoding, ADeviceThatFallsBehindAnotherResumesWithItsOwnJob) {
+  film_ = folder_ + "/long.wav";
+  const auto command = "ffmpeg -nostdin -v error -f lavfi -i anoisesrc=d=70 " + film_;
+  ASSERT_EQ(std::system(command.c_str()), 0);
+  const auto paused = transcoder_.open(request({RenditionFormat::lpcm}, 100));
+  const auto playing = transcoder_.open(request({RenditionFormat::lpcm}, 100));
+  const auto rest = read_rest(*playing);
+  EXPECT_EQ(kind_of(failure_of(*paused)), ErrorKind::transient);
+  EXPECT_EQ(read_rest(*transcoder_.open(request({RenditionFormat::lpcm}, 100))), rest);
+}
+
+TEST_F(Transcoding, AReadErrorIsNotTheEndOfTheFile) {
+  if (std::system("strace -o /dev/null true") != 0) {
+    GTEST_SKIP() << "strace is missing, or may not trace";
+  }
+  const auto launcher = folder_ + "/failing-disk";
+  std::ofstream(launcher) << "#!/bin/sh\nshift\nexec strace -f -o /dev/null -P " << film_
+                          << " -e inject=read:error=EIO:when=6+ \"$@\"\n";
+  std::filesystem::permissions(launcher, std::filesystem::perms::owner_all);
+  Transcoder failing({.launcher = launcher});
+  const auto output = failing.open(request({RenditionFormat::lpcm}));
+  auto bytes = read_once(*output);
+  ASSERT_TRUE(bytes) << bytes.error().detail;
+  while (bytes && !bytes.value().empty()) {
+    bytes = read_once(*output);
+  }
+  ASSERT_FALSE(bytes);
+  EXPECT_EQ(bytes.error().code, ErrorCode::not_readable);
+}
+
+TEST_F(Transcoding, ADamagedFileStillPlays) {
+  std::fstream(film_).seekp(100'000) << std::string(20'000, 'x');
+  std::filesystem::resize_file(film_, std::filesystem::file_size(film_) - 20'000);
+  EXPECT_GT(read_rest(*transcoder_.open(request({RenditionFormat::lpcm}))).size(), 50'000U);
+}
+
+TEST_F(Transcoding, ALingeringJobGivesUpItsPlace) {
+  auto first = transcoder_.open(request({RenditionFormat::lpcm}));
+  EXPECT_EQ(failure_of(*first), ErrorCode::none);
+  EXPECT_EQ(failure_of(*transcoder_.open(request({RenditionFormat::mp3}))), ErrorCode::overloaded);
+  first->keep_for_resume();
+  first.reset();
+  EXPECT_EQ(failure_of(*transcoder_.open(request({RenditionFormat::mp3}))), ErrorCode::none);
+}
+
+TEST_F(Transcoding, AMissingProgramIsReported) {
+  for (const auto& options :
+       {Options{HEARTH_SANDBOX, "no-such-ffmpeg"}, Options{folder_ + "/none"}}) {
+    EXPECT_EQ(failure_of(*Transcoder(options).open(request({RenditionFormat::mp3}))),
+              ErrorCode::converter_missing);
+  }
+}
+
+TEST_F(Transcoding, AFileThatNamesAnotherFileDoesNotGetIt) {
+  const auto named = std::exchange(film_, folder_ + "/list.mkv");
+  for (const auto& text :
+       {"ffconcat version 1.0\nfile " + named + "\n",
+        "#EXTM3U\n#EXT-X-TARGETDURATION:3\n#EXTINF:3,\n" + named + "\n#EXT-X-ENDLIST\n"}) {
+    std::ofstream(film_) << text;
+    EXPECT_EQ(failure_of(*transcoder_.open(request({RenditionFormat::mp3}))),
+              ErrorCode::not_convertible);
+  }
+}
+
+TEST_F(Transcoding, TheLauncherLetsAProgramReadOnlyItsInput) {
+  if (!sandbox::has_landlock()) {
+    GTEST_SKIP() << "the kernel has no Landlock";
+  }
+  const auto status_of_cat = [this](const std::string& path) {
+    auto child = sandbox::ChildProcess::spawn(
+        {HEARTH_SANDBOX, std::to_string(::getpid()), "/bin/cat", path}, {request({}).file.get()});
+    pollfd ended{child.value()->descriptor(), POLLIN, 0};
+    ::poll(&ended, 1, 30'000);
+    return child.value()->exit_status();
+  };
+  std::filesystem::copy_file(film_, folder_ + "/other.mkv");
+  EXPECT_EQ(status_of_cat(film_), 0);
+  EXPECT_EQ(status_of_cat(folder_ + "/other.mkv"), 1);
+}
+
+}  // namespace
+}  // namespace hearth::transcode

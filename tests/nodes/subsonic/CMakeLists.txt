@@ -1,7 +1,0 @@
-hearth_test(nodes_subsonic
-  SOURCES
-    nodes/subsonic/element_test.cpp nodes/subsonic/parameters_test.cpp
-    nodes/subsonic/service_test.cpp nodes/subsonic/stream_choice_test.cpp
-  LINKS hearth::node_subsonic nlohmann_json::nlohmann_json)
-target_include_directories(nodes_subsonic_tests PRIVATE
-  "${CMAKE_BINARY_DIR}/include_roots/node_subsonic_internal")
