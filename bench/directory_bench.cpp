@@ -20,6 +20,7 @@
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/support/cluster_file.hpp"
 #include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/launch/cluster_plan.hpp"
 
 #include "bench/directory_bench_accounts.hpp"
@@ -308,10 +309,6 @@ bool obey(const std::string& line, DirectoryLoad& load) {
   }
   std::fflush(stdout);
   return true;
-}
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
 }
 
 void prepare(const std::string& data) {

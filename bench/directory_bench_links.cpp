@@ -3,6 +3,7 @@
 #include "actors/runtime/wiring.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/tcp_link.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <caf/scoped_actor.hpp>
 
@@ -14,9 +15,7 @@ namespace hearth::bench {
 namespace {
 
 struct TimeOfDay final : WallClock {
-  [[nodiscard]] WallTime now() const override {
-    return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-  }
+  [[nodiscard]] WallTime now() const override { return wall_now(); }
 };
 const TimeOfDay time_of_day;
 

@@ -1,5 +1,7 @@
 #include "actors/edge/client_hello.hpp"
 
+#include "messages/base/text.hpp"
+
 #include <algorithm>
 #include <cstdint>
 #include <string_view>
@@ -58,10 +60,7 @@ Error hello_too_long() {
 std::string read_server_name(TlsReader extension) {
   auto names = extension.vector(2);
   const bool is_host_name = names.number(1) == 0;
-  auto name = is_host_name ? names.vector(2).text() : std::string();
-  std::transform(name.begin(), name.end(), name.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
+  auto name = is_host_name ? ascii_lower(names.vector(2).text()) : std::string();
   if (name.ends_with('.')) {
     name.pop_back();
   }

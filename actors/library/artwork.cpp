@@ -2,6 +2,7 @@
 
 #include "actors/library/tag_values.hpp"
 #include "actors/library/text_folding.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,6 +3,7 @@
 #include "actors/library/text_folding.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <array>

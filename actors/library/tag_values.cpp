@@ -1,6 +1,7 @@
 #include "actors/library/tag_values.hpp"
 
 #include "actors/library/text_folding.hpp"
+#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 
 #include <algorithm>

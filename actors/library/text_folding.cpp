@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -16,12 +17,8 @@ namespace hearth::home {
 
 namespace {
 
-char lower_ascii_letter(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
-
 char fold_ascii(char c) {
-  return c < ' ' ? ' ' : lower_ascii_letter(c);
+  return c < ' ' ? ' ' : ascii_lower(c);
 }
 
 bool is_printable_ascii(std::string_view text) {
@@ -117,14 +114,6 @@ std::string fold_letters(std::string_view text) {
     text.remove_prefix(text.empty() ? 0 : fold_first(text, folded));
   }
   return folded;
-}
-
-std::string ascii_lower(std::string_view text) {
-  std::string lower(text);
-  for (auto& c : lower) {
-    c = lower_ascii_letter(c);
-  }
-  return lower;
 }
 
 std::string caseless(std::string_view text) {

@@ -13,9 +13,6 @@ namespace hearth::home {
 /// `name_key` with a fast path for ASCII. Accents and punctuation stay significant.
 [[nodiscard]] std::string caseless(std::string_view text);
 
-/// `text` with its ASCII letters in lower case. Offsets into it apply to `text` too.
-[[nodiscard]] std::string ascii_lower(std::string_view text);
-
 /// A file name without its extension.
 [[nodiscard]] std::string_view name_stem(std::string_view name);
 

@@ -1,6 +1,9 @@
 #include "messages/base/text.hpp"
 
+#include "messages/base/fixed_bytes.hpp"
+
 #include <algorithm>
+#include <array>
 #include <cstdlib>
 #include <memory>
 #include <utf8proc.h>
@@ -48,6 +51,71 @@ std::optional<std::string> nfc(std::string_view text) {
 
 std::optional<std::string> fold_case(std::string_view text) {
   return map(text, UTF8PROC_STABLE | UTF8PROC_COMPOSE | UTF8PROC_CASEFOLD);
+}
+
+std::string ascii_lower(std::string_view text) {
+  std::string lower(text);
+  std::ranges::transform(lower, lower.begin(), [](char c) { return ascii_lower(c); });
+  return lower;
+}
+
+std::string percent_encoded(std::string_view text, std::string_view kept, HexCase hex_case) {
+  const std::string_view hex = hex_case == HexCase::upper ? "0123456789ABCDEF" : "0123456789abcdef";
+  std::string encoded;
+  for (const char c : text) {
+    const char lower = ascii_lower(c);
+    if ((c >= '0' && c <= '9') || (lower >= 'a' && lower <= 'z') || c == '-' || c == '.' ||
+        c == '_' || c == '~' || kept.find(c) != std::string_view::npos) {
+      encoded += c;
+    } else {
+      const auto byte = static_cast<std::uint8_t>(c);
+      encoded += {'%', hex[byte >> 4U], hex[byte & 15U]};
+    }
+  }
+  return encoded;
+}
+
+std::optional<std::string> percent_decoded(std::string_view text, BadEscape bad) {
+  std::string decoded;
+  decoded.reserve(text.size());
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const auto byte = text[at] == '%' ? from_hex(text.substr(at + 1, 2)) : std::nullopt;
+    if (byte && !byte->empty()) {
+      decoded += static_cast<char>(byte->front());
+      at += 2;
+    } else if (text[at] != '%' || bad == BadEscape::keep) {
+      decoded += text[at];
+    } else {
+      return std::nullopt;
+    }
+  }
+  return decoded;
+}
+
+std::string markup_escaped(std::string_view text, std::string_view special) {
+  // One search with memchr for each special character is faster than one loop over the bytes.
+  std::array<std::size_t, 8> next{std::string_view::npos};
+  for (std::size_t i = 0; i < special.size(); ++i) {
+    next.at(i) = text.find(special[i]);
+  }
+  std::string escaped;
+  escaped.reserve(text.size() + text.size() / 4);
+  for (std::size_t done = 0;;) {
+    auto& at = *std::min_element(next.begin(), next.begin() + std::ssize(special));
+    escaped += text.substr(done, at - done);
+    if (at == std::string_view::npos) {
+      return escaped;
+    }
+    switch (text[at]) {
+      case '&': escaped += "&amp;"; break;
+      case '<': escaped += "&lt;"; break;
+      case '>': escaped += "&gt;"; break;
+      case '"': escaped += "&quot;"; break;
+      default: escaped += "&#" + std::to_string(static_cast<unsigned char>(text[at])) + ';';
+    }
+    done = at + 1;
+    at = text.find(text[at], done);
+  }
 }
 
 }  // namespace hearth

@@ -1,6 +1,7 @@
 #pragma once
-// Unicode as names and searches need it. Source: Unicode 15, by utf8proc.
+// Unicode as names and searches need it (Unicode 15, by utf8proc), ASCII case, and escaping.
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -16,5 +17,28 @@ namespace hearth {
 /// `text` in NFC and case-folded: equal for texts that people take for the same. Nothing if it is
 /// not UTF-8.
 [[nodiscard]] std::optional<std::string> fold_case(std::string_view text);
+
+[[nodiscard]] constexpr char ascii_lower(char c) {
+  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+}
+
+/// `text` with its ASCII letters in lower case. Offsets into it apply to `text` too.
+[[nodiscard]] std::string ascii_lower(std::string_view text);
+
+enum class HexCase : std::uint8_t { upper, lower };
+
+/// Percent-encodes all but the unreserved characters of RFC 3986 and those in `kept`.
+[[nodiscard]] std::string percent_encoded(std::string_view text, std::string_view kept = {},
+                                          HexCase hex_case = HexCase::upper);
+
+/// What to do with a "%" that is not followed by two hexadecimal digits.
+enum class BadEscape : std::uint8_t { refuse, keep };
+
+/// Undoes percent-encoding; "+" stays as it is. Returns nothing if it refuses a bad escape.
+[[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text,
+                                                         BadEscape bad = BadEscape::refuse);
+
+/// Replaces the characters in `special`, at most eight ASCII ones, with XML or HTML references.
+[[nodiscard]] std::string markup_escaped(std::string_view text, std::string_view special = "&<>");
 
 }  // namespace hearth

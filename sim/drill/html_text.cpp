@@ -1,23 +1,16 @@
 #include "sim/drill/html_text.hpp"
 
+#include "messages/base/text.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 
 namespace hearth::drill {
 
 std::string escaped(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  for (const char c : text) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      case '\'': out += "&#39;"; break;
-      default: out += static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
-    }
-  }
+  auto out = markup_escaped(text, "&<>\"'");
+  std::ranges::replace_if(
+      out, [](unsigned char c) { return c < 0x20; }, ' ');
   return out;
 }
 

@@ -353,10 +353,4 @@ std::string replay_command(const std::string& source, std::uint64_t seed) {
   return fmt::format("hearth drill replay {} --seed {}", source, seed);
 }
 
-std::string_view says_of_promise(std::string_view promise) {
-  const auto found = std::find_if(promises.begin(), promises.end(),
-                                  [promise](const auto& entry) { return entry.first == promise; });
-  return found == promises.end() ? std::string_view{} : found->second;
-}
-
 }  // namespace hearth::drill

@@ -108,9 +108,6 @@ struct Report {
 /// "hearth drill replay region-loss-hard --seed 42"
 [[nodiscard]] std::string replay_command(const std::string& source, std::uint64_t seed);
 
-/// What a promise says, in a few words; empty for a number that is none.
-[[nodiscard]] std::string_view says_of_promise(std::string_view promise);
-
 /// Of the JSON: grows when a program that read the old one could misread the new one.
 inline constexpr std::uint64_t report_format = 1;
 

@@ -1,5 +1,6 @@
 #include "sim/world/folder_tree.hpp"
 
+#include "messages/base/text.hpp"
 #include "sim/world/media.hpp"
 
 #include <algorithm>
@@ -25,11 +26,7 @@ std::string related_path(std::string path, Random& random) {
     case 0: return name;
     case 1: return path + '/' + path.substr(name_at);
     case 2: return name + '/' + path;
-    case 3:
-      if (auto& first = path[name_at]; first >= 'A' && first <= 'Z') {
-        first = static_cast<char>(first - 'A' + 'a');
-      }
-      return path;
+    case 3: path[name_at] = ascii_lower(path[name_at]); return path;
     case 4:
     case 5:
     case 6: return path + '/' + name;

@@ -216,7 +216,6 @@ void Network::transmit(SocketId from, SocketEvent event) {
                       doubled * static_cast<double>(size) / way.bytes_per_ns));
   end.last_arrival =
       std::max(end.last_arrival, end.line_free + travel_time(way, size, random_, pause));
-  bytes_carried_ += size;
   if (event.kind == SocketEvent::Kind::accepted) {
     const auto& listeners = hosts_[index_of(peer.host)].listeners;
     const auto listener = listeners.find(pipe.port);

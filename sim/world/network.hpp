@@ -139,7 +139,6 @@ class Network final {
   [[nodiscard]] bool is_way_open(HostId a, HostId b) const {
     return !routes_.way(a, b).blocked && !routes_.way(b, a).blocked;
   }
-  [[nodiscard]] std::uint64_t bytes_carried() const { return bytes_carried_; }
 
  private:
   struct Host {
@@ -203,7 +202,6 @@ class Network final {
   /// By socket / 2, the order of dialling; null once forgotten. The first is nobody's: no socket is
   /// 0.
   std::vector<std::unique_ptr<Pipe>> pipes_ = std::vector<std::unique_ptr<Pipe>>(1);
-  std::uint64_t bytes_carried_ = 0;
 };
 
 }  // namespace hearth::sim

@@ -13,13 +13,10 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr auto within_region = 500us;
+constexpr double access_bytes_per_ns = 0.0125;  // 100 Mbit/s to and from a host behind NAT.
 constexpr std::size_t packet_bytes = 1448;
 constexpr std::chrono::nanoseconds retransmission_min = 200ms;
 constexpr int retransmissions_max = 6;
-
-std::pair<std::string, std::string> pair_of(const std::string& a, const std::string& b) {
-  return a < b ? std::pair(a, b) : std::pair(b, a);
-}
 
 std::chrono::nanoseconds part_of(std::chrono::nanoseconds whole, Random& random) {
   return std::chrono::nanoseconds(
@@ -60,12 +57,6 @@ const std::string& Routes::region_of(HostId host) const {
   return place(host).region;
 }
 
-void Routes::set_latency(const std::string& a, const std::string& b,
-                         std::chrono::nanoseconds one_way) {
-  between_[pair_of(a, b)] = one_way;
-  ++version_;
-}
-
 void Routes::join_lan(HostId host, std::uint32_t lan) {
   places_[static_cast<std::size_t>(host)].lan = lan;
   ++version_;
@@ -88,17 +79,15 @@ Way Routes::way(HostId from, HostId to) const {
   Way way;
   const bool is_local = here.lan != 0 && here.lan == there.lan;
   way.blocked = here.lan != 0 && there.lan != 0 && !is_local;
+  way.latency = drill::between_regions;
   if (is_local || here.region == there.region) {
     way.latency = within_region;
-  } else {
-    const auto found = between_.find(pair_of(here.region, there.region));
-    way.latency = found == between_.end() ? drill::between_regions : found->second;
   }
   for (const auto& end : {here, there}) {
     if (end.behind_nat && !is_local) {
       way.latency += drill::to_households;
       way.jitter = 2ms;
-      way.bytes_per_ns = access_rate_;
+      way.bytes_per_ns = access_bytes_per_ns;
     }
   }
   way.tail_delay = 10 * (way.latency + way.jitter);

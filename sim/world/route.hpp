@@ -46,13 +46,9 @@ class Routes final {
   void add_host(HostId host, const std::string& region, bool behind_nat);
   [[nodiscard]] const std::string& region_of(HostId host) const;
 
-  /// Between regions, both ways alike; within one it is 0.5 ms, to a home or client 8 ms more.
-  void set_latency(const std::string& a, const std::string& b, std::chrono::nanoseconds one_way);
   /// Hosts of one LAN reach each other within a millisecond, and those of different LANs not at
   /// all. `lan` is not 0.
   void join_lan(HostId host, std::uint32_t lan);
-  /// Of a host behind NAT, to and from it.
-  void set_access_rate(double bytes_per_ns) { access_rate_ = bytes_per_ns; }
 
   WayFaultId add(WayFault fault);
   void remove(WayFaultId fault);
@@ -72,8 +68,6 @@ class Routes final {
   }
 
   std::vector<Place> places_;
-  std::map<std::pair<std::string, std::string>, std::chrono::nanoseconds> between_;
-  double access_rate_ = 0.0125;  // 100 Mbit/s
   std::map<WayFaultId, WayFault> faults_;
   WayFaultId fault_last_ = 0;
   std::uint64_t version_ = 1;

@@ -65,10 +65,6 @@ SimPaths& SimClient::paths_to(const NodeId& home) {
   return *paths;
 }
 
-void SimClient::stop_playing() {
-  players_.clear();
-}
-
 void SimClient::browse(const NodeId& home) {
   client::AskHome question{home, home::BrowseItems{{}, {}, page_items}};
   ask(std::move(question),

@@ -43,7 +43,6 @@ class SimClient final {
   void play(PlaybackId playback, const NodeId& home, const ItemId& item, std::uint64_t offset,
             double rate);
   [[nodiscard]] std::size_t playing() const { return players_.size(); }
-  void stop_playing();
 
   [[nodiscard]] SimPool& pool() { return *pool_; }
   /// When its user last asked each home for something.

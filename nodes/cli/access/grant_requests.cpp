@@ -1,6 +1,7 @@
 #include "nodes/cli/access/grant_requests.hpp"
 
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/common/support/terminal.hpp"
@@ -24,7 +25,7 @@ std::string typed_words(const GrantCall& call) {
 }
 
 std::string grants_path(const GrantCall& call, const std::string& home) {
-  return fmt::format("/homes/{}/{}", url_encoded(home), call.noun.path);
+  return fmt::format("/homes/{}/{}", percent_encoded(home), call.noun.path);
 }
 
 Result<Json> post_to_home(const GrantCall& call, const char* tail, const Json& body) {
@@ -172,7 +173,8 @@ Result<Json> revoke_grant(const GrantCall& call) {
   }
   auto& grant = found.front();
   const auto path = grants_path(call, text_at(grant, "home"));
-  if (auto done = call.api.send("DELETE", path + '/' + url_encoded(text_at(grant, "id"))); !done) {
+  if (auto done = call.api.send("DELETE", path + '/' + percent_encoded(text_at(grant, "id")));
+      !done) {
     return done;
   }
   grant["revoked"] = true;

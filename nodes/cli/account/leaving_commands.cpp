@@ -7,6 +7,7 @@
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
 #include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -17,10 +18,6 @@
 namespace hearth::cli::account {
 
 namespace {
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
 
 /// Nobody else may read it. The account that it is of.
 Result<AccountId> write_export(DirectorySession& session, const NodeId& self,

@@ -11,6 +11,7 @@
 #include "nodes/common/support/exit_code.hpp"
 #include "nodes/common/support/json_text.hpp"
 #include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -27,8 +28,7 @@ namespace {
 constexpr Millis home_patience{12'000};
 
 std::int64_t now_ms() {
-  return std::chrono::duration_cast<Millis>(std::chrono::system_clock::now().time_since_epoch())
-      .count();
+  return wall_now().time_since_epoch().count();
 }
 
 NodeId id_of(const directory::Device& device) {

@@ -1,5 +1,6 @@
 #include "nodes/cli/doctor/media_steps.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/account/questions.hpp"
@@ -224,7 +225,7 @@ Verdict MediaSteps::listing() {
       if (!media_url_.empty()) {
         return {Status::ok, "the home lists media"};
       }
-      queries.push_back("&parent=" + url_encoded(text_at(item, "id")));
+      queries.push_back("&parent=" + percent_encoded(text_at(item, "id")));
     }
   }
   return {

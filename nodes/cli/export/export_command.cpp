@@ -13,6 +13,7 @@
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -48,10 +49,6 @@ struct Exporter {
   SignedList nodes;                ///< The newest: its own, or that of another exporter.
   std::vector<std::string> older;  ///< Files of older ones in the store.
 };
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
 
 /// The store itself has to be there: else a mount that is missing would be taken for an empty one.
 Result<std::shared_ptr<store::ObjectStore>> folder_in(const std::string& location,

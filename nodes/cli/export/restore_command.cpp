@@ -8,6 +8,7 @@
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -56,10 +57,6 @@ struct Scene {
   RestoreReport report;
   std::shared_ptr<store::ObjectStore> folder = {};
 };
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
 
 /// Reads `file` to its end, as a restore would.
 Result<void> read_all(store::ObjectStore& folder, const StoredFile& file,

@@ -2,6 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
@@ -142,7 +143,7 @@ struct Matches {
 
 Result<Matches> search_words(const ApiClient& api, const TypedPlace& place) {
   const auto path =
-      fmt::format("/homes/{}/search?limit=500&q={}", place.home, url_encoded(place.rest));
+      fmt::format("/homes/{}/search?limit=500&q={}", place.home, percent_encoded(place.rest));
   std::vector<std::future<Result<Json>>> searches;
   for (const auto* view : {"&view=albums", "&view=playlists", "&view=artists", ""}) {
     searches.push_back(

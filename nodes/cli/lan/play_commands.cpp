@@ -1,4 +1,5 @@
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
@@ -28,10 +29,10 @@ struct PlayFlags {
 
   [[nodiscard]] std::string what() const { return fmt::format("{}", fmt::join(words, " ")); }
   [[nodiscard]] std::string query() const {
-    return interface.empty() ? "" : "?interface=" + url_encoded(interface);
+    return interface.empty() ? "" : "?interface=" + percent_encoded(interface);
   }
   [[nodiscard]] std::string path(const std::string& tail = {}) const {
-    return "/renderers/" + (on.empty() ? "current" : url_encoded(on)) + tail + query();
+    return "/renderers/" + (on.empty() ? "current" : percent_encoded(on)) + tail + query();
   }
 };
 
@@ -86,7 +87,7 @@ Result<Json> start_playing(const ApiClient& api, const std::string& home, const 
     body["item"] = found.value().item;
   }
   const auto id = text_at(target.value()["renderer"], "id");
-  return api.send("POST", "/renderers/" + url_encoded(id) + "/play", body);
+  return api.send("POST", "/renderers/" + percent_encoded(id) + "/play", body);
 }
 
 /// A typed value, which is relative to the present one if it has a sign.

@@ -1,5 +1,6 @@
 #include "nodes/cli/library/get_command.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/cli/library/output_file.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/support/files.hpp"
@@ -34,7 +35,7 @@ struct Found {
 };
 
 Result<Found> find_item(const ApiClient& api, const std::string& home, const std::string& item) {
-  const auto shown = api.get("/homes/" + home + "/items/" + url_encoded(item));
+  const auto shown = api.get("/homes/" + home + "/items/" + percent_encoded(item));
   if (!shown) {
     return shown.error();
   }

@@ -1,5 +1,6 @@
 #include "nodes/cli/library/open_command.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/support/exit_code.hpp"
 #include "nodes/common/support/files.hpp"
@@ -27,17 +28,13 @@ namespace {
 constexpr Millis opener_patience{1000};
 
 std::string page_forwarding_to(const std::string& link) {
-  std::string escaped;
-  for (const char c : link) {
-    escaped += c == '"' ? "&quot;" : c == '&' ? "&amp;" : std::string{c};
-  }
   return fmt::format(R"(<!doctype html>
 <meta charset="utf-8">
 <meta http-equiv="refresh" content="0;url={0}">
 <title>Hearth</title>
 <a href="{0}">Open Hearth</a>
 )",
-                     escaped);
+                     markup_escaped(link, "&\""));
 }
 
 /// The browser outlives this command, so it gets neither its terminal nor its pipes.
@@ -97,7 +94,7 @@ Result<void> open_page(const Connection& connection, const OpenOptions& options,
     return answer.error();
   }
   const auto link =
-      fmt::format("{}/login?token={}", connection.gateway, url_encoded(connection.token));
+      fmt::format("{}/login?token={}", connection.gateway, percent_encoded(connection.token));
   bool opened = false;
   if (!options.no_browser) {
     const auto started = open_in_browser(link, environment);

@@ -1,6 +1,7 @@
 #include "nodes/cli/library/path_command.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/terminal.hpp"
 
 #include <fmt/format.h>
@@ -66,7 +67,7 @@ Result<Json> ask_path(const ApiClient& api, const Json& home) {
                  "The home is offline, or this device reaches no server. `hearth doctor` tells "
                  "which."};
   }
-  return api.get("/homes/" + url_encoded(text_at(home, "id")) + "/path");
+  return api.get("/homes/" + percent_encoded(text_at(home, "id")) + "/path");
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "nodes/cli/library/personal_commands.hpp"
 
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -135,7 +136,7 @@ Result<void> set_favourite(const ApiClient& api, const LibraryOptions& options,
   if (!home) {
     return home.error();
   }
-  const auto path = "/homes/" + home.value() + "/items/" + url_encoded(item) + "/favourite";
+  const auto path = "/homes/" + home.value() + "/items/" + percent_encoded(item) + "/favourite";
   return print_changed(options, api.send(is_favourite ? "PUT" : "DELETE", path));
 }
 

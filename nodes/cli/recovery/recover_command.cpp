@@ -7,6 +7,7 @@
 #include "nodes/cluster/admin/stopped_directory.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -42,10 +43,6 @@ struct Scene {
   std::unique_ptr<StoppedDirectory> directory;
   RecoveryPlan plan;
 };
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
 
 Result<Survivor> survivor_of(const StoppedDirectory& directory, const Cluster& cluster) {
   auto remains = directory.remains(cluster.groups);

@@ -46,10 +46,6 @@ struct TrustFlags {
   bool json = false;
 };
 
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
-
 // ---- init ----
 
 constexpr const char* next_steps = R"(

@@ -3,6 +3,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/common/support/cluster_file.hpp"
 #include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/drills/live/account_prober.hpp"
 #include "nodes/launch/succession.hpp"
 
@@ -43,7 +44,7 @@ void print(const AccountLine& line) {
 /// is said (`AccountLine`).
 Result<void> command_accounts(const fs::path& data, double per_s) {
   const auto cluster = load_cluster(data / "cluster.toml");
-  const auto wall = std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
+  const auto wall = wall_now();
   const auto listed =
       cluster ? load_current_node_list(data / "node_list", cluster.value(), wall) : cluster.error();
   if (!listed) {

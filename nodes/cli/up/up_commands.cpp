@@ -7,6 +7,7 @@
 #include "nodes/common/support/endpoint_text.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/drills/network/emulated_network.hpp"
 #include "nodes/home/roles/direct_options.hpp"
 #include "nodes/home/roles/home_folder.hpp"
@@ -62,10 +63,6 @@ struct UpFlags {
   std::string store;
   std::string direct = "off";
 };
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
 
 Error refused(std::string detail) {
   return {ErrorCode::value_invalid, std::move(detail)};

@@ -1,12 +1,12 @@
 #include "nodes/cluster/admin/edge_domain.hpp"
 
+#include "messages/base/text.hpp"
 #include "messages/seal/edge_permit.hpp"
 #include "nodes/common/support/address.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <fmt/format.h>
 
@@ -15,9 +15,7 @@ namespace {
 
 /// `typed` in lower case, without the spaces, the scheme and the wildcard around it.
 std::string bare_authority(std::string_view typed) {
-  std::string text(typed);
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](unsigned char each) { return static_cast<char>(std::tolower(each)); });
+  auto text = ascii_lower(typed);
   text.erase(0, text.find_first_not_of(" \t\r\n"));
   text.erase(text.find_last_not_of(" \t\r\n/") + 1);
   for (const std::string_view prefix : {"https://", "*", "."}) {

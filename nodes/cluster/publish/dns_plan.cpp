@@ -1,6 +1,7 @@
 #include "nodes/cluster/publish/dns_plan.hpp"
 
 #include "messages/base/address_range.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/http/text.hpp"
@@ -84,7 +85,7 @@ Result<void> assign(std::vector<DnsRegion>& regions, const std::vector<std::stri
                     Result<void> (*take)(DnsRegion&, const std::string&)) {
   for (const auto& entry : entries) {
     const auto equals = entry.find('=');
-    auto* region = region_named(regions, http::lower_case(http::trimmed(entry.substr(0, equals))));
+    auto* region = region_named(regions, ascii_lower(http::trimmed(entry.substr(0, equals))));
     if (equals == std::string::npos || region == nullptr) {
       std::string known;
       for (const auto& each : regions) {

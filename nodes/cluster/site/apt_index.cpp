@@ -1,5 +1,6 @@
 #include "nodes/cluster/site/apt_index.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/store/object_store.hpp"
 
@@ -20,7 +21,7 @@ std::string_view take_until(std::string_view& rest, std::string_view separator) 
 
 bool is_plain_word(std::string_view text) {
   return !text.empty() && std::all_of(text.begin(), text.end(), [](char c) {
-    const char lower = http::to_lower(c);
+    const char lower = ascii_lower(c);
     return http::is_digit(c) || (lower >= 'a' && lower <= 'z') ||
            std::string_view(".+-_~:/").find(c) != std::string_view::npos;
   });

@@ -1,9 +1,9 @@
 #include "nodes/cluster/site/site_routes.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/cluster/site/file_download.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/public_url.hpp"
-#include "nodes/common/http/text.hpp"
 #include "nodes/common/http/uri.hpp"
 
 #include <utility>
@@ -42,13 +42,13 @@ const IndexedFile* download_at(std::string_view path, const Repository& reposito
   }
   path.remove_prefix(root.size());
   path.remove_prefix(path.starts_with("./") ? 2 : 0);
-  const auto found = repository.files.find(http::percent_decoded(path).value_or(""));
+  const auto found = repository.files.find(percent_decoded(path).value_or(""));
   return found == repository.files.end() ? nullptr : &found->second;
 }
 
 http::Response page_for(const http::Request& request, const SiteView& view, bool came_by_tls) {
   const auto& [domain, port] = view.service;
-  const auto authority = http::lower_case(request.host);
+  const auto authority = ascii_lower(request.host);
   const auto host = authority.substr(0, authority.rfind(':'));
   const bool is_own = host == domain || host == "www." + domain;
   const auto secure = http::PublicUrl{domain, port}.text();

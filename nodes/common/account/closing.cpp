@@ -47,7 +47,7 @@ std::string to_json(const ClosedAccount& closed, WallTime now) {
 }
 
 void print_closed(const ClosedAccount& closed, bool json) {
-  const auto now = std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
+  const auto now = wall_now();
   fmt::print("{}", json ? to_json(closed, now) + "\n" : to_table(closed, now));
 }
 

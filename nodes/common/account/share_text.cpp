@@ -4,9 +4,9 @@
 #include "messages/seal/key_words.hpp"
 #include "nodes/common/account/device_text.hpp"
 #include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/quantity.hpp"
 #include "nodes/common/support/terminal.hpp"
 #include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/typed_duration.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -112,14 +112,13 @@ Result<SharePlace> find_place(const std::vector<directory::Device>& devices,
   return SharePlace{std::move(home.value()), std::move(folder)};
 }
 
-Result<std::chrono::minutes> read_duration(const std::string& text) {
-  const Error invalid{
+Result<std::chrono::seconds> read_duration(const std::string& text) {
+  if (const auto time = parse_duration(text); time && time->count() > 0 && *time <= longest) {
+    return *time;
+  }
+  return Error{
       ErrorCode::value_invalid,
       fmt::format("\"{}\" is no time: like 90m, 12h, 30d or 8w, up to ten years", printable(text))};
-  const auto minutes = parse_minutes(text).value_or(0);
-  return minutes == 0 || minutes > static_cast<std::uint64_t>(longest.count())
-             ? Result<std::chrono::minutes>(invalid)
-             : std::chrono::minutes(minutes);
 }
 
 std::string to_table(const std::vector<GivenShare>& given,

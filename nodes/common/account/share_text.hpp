@@ -25,8 +25,8 @@ struct SharePlace {
 [[nodiscard]] Result<SharePlace> find_place(const std::vector<directory::Device>& devices,
                                             const std::string& text);
 
-/// "90m", "12h", "30d" or "8w". Error: `value_invalid` (also for none at all, or over ten years).
-[[nodiscard]] Result<std::chrono::minutes> read_duration(const std::string& text);
+/// `parse_duration` for a share. Error: `value_invalid` (also for zero, or over ten years).
+[[nodiscard]] Result<std::chrono::seconds> read_duration(const std::string& text);
 
 /// One that this account grants.
 struct GivenShare {

@@ -1,6 +1,7 @@
 #include "nodes/common/client/api_client.hpp"
 
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 
 #include <fmt/format.h>
@@ -64,16 +65,6 @@ bool flag_at(const Json& json, const char* name) {
 Json list_at(const Json& json, const char* name) {
   const auto& field = field_of(json, name);
   return field.is_array() ? field : Json::array();
-}
-
-std::string url_encoded(const std::string& text) {
-  std::string out;
-  for (const char c : text) {
-    const bool plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-                       c == '-' || c == '_' || c == '.' || c == '~';
-    out += plain ? std::string{c} : fmt::format("%{:02X}", static_cast<unsigned char>(c));
-  }
-  return out;
 }
 
 Error error_of_problem(unsigned status, const std::string& body) {
@@ -188,7 +179,7 @@ Result<Json> all_pages(const ApiClient& api, const std::string& path, const std:
   std::string cursor;
   do {
     auto page = api.get(path + "?limit=500" + (query.empty() ? "" : "&" + query) +
-                        (cursor.empty() ? "" : "&cursor=" + url_encoded(cursor)));
+                        (cursor.empty() ? "" : "&cursor=" + percent_encoded(cursor)));
     if (!page) {
       return page;
     }

@@ -36,9 +36,6 @@ class ApiClient {
   Connection connection_;
 };
 
-/// For a value in a path or a query.
-[[nodiscard]] std::string url_encoded(const std::string& text);
-
 /// The error that a refused request stands for. `body` is a problem document, or anything.
 [[nodiscard]] Error error_of_problem(unsigned status, const std::string& body);
 

@@ -1,7 +1,8 @@
 #include "nodes/common/client/http_transfer.hpp"
 
+#include "messages/base/text.hpp"
+
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <curl/curl.h>
 #include <memory>
@@ -31,10 +32,8 @@ struct Progress {
 };
 
 std::string_view value_of(std::string_view line, std::string_view name) {
-  const auto same = [](char a, char b) { return std::tolower(a) == b; };
   if (line.size() <= name.size() || line[name.size()] != ':' ||
-      !std::equal(name.begin(), name.end(), line.begin(),
-                  [&same](char wanted, char given) { return same(given, wanted); })) {
+      ascii_lower(line.substr(0, name.size())) != name) {
     return {};
   }
   line.remove_prefix(name.size() + 1);

@@ -1,5 +1,6 @@
 #include "nodes/common/http/byte_range.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 
 #include <fmt/format.h>
@@ -80,7 +81,7 @@ RangeChoice one_range(std::string_view spec, std::uint64_t size) {
 
 RangeChoice choose_range(std::string_view range, std::uint64_t size) {
   const auto equals = range.find('=');
-  if (equals == std::string_view::npos || lower_case(range.substr(0, equals)) != "bytes") {
+  if (equals == std::string_view::npos || ascii_lower(range.substr(0, equals)) != "bytes") {
     return WholeFile{};
   }
   const auto set = range.substr(equals + 1);

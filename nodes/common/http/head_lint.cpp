@@ -1,5 +1,6 @@
 #include "nodes/common/http/head_lint.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 
 #include <algorithm>
@@ -55,7 +56,7 @@ std::optional<Refusal> lint_field_line(std::string_view line) {
 
 std::optional<Refusal> lint_transfer_coding(const std::string& value) {
   const auto codings = list_elements(value);
-  const auto chunked = [](std::string_view coding) { return lower_case(coding) == "chunked"; };
+  const auto chunked = [](std::string_view coding) { return ascii_lower(coding) == "chunked"; };
   // Without chunked at the very end nobody can tell where the body ends.
   if (codings.empty() || !chunked(codings.back()) ||
       std::count_if(codings.begin(), codings.end(), chunked) != 1) {
@@ -119,7 +120,7 @@ std::optional<Refusal> lint_framing(const Fields& fields, bool http_1_0) {
     return malformed("There must be exactly one Host.");
   }
   const auto expect = fields.find("expect");
-  if (expect && lower_case(*expect) != "100-continue") {
+  if (expect && ascii_lower(*expect) != "100-continue") {
     return Refusal{417, "expectation_failed", "No expectation but 100-continue is known here."};
   }
   return std::nullopt;
@@ -136,10 +137,10 @@ std::optional<Refusal> split_target(std::string_view target, Request& request) {
   }
   request.host = request.fields.find("host").value_or("");
   constexpr std::string_view scheme = "http://";
-  if (lower_case(target.substr(0, scheme.size())) == scheme) {
+  if (ascii_lower(target.substr(0, scheme.size())) == scheme) {
     target.remove_prefix(scheme.size());
     const auto authority = target.substr(0, target.find_first_of("/?"));
-    if (lower_case(authority) != lower_case(request.host) && !request.http_1_0) {
+    if (ascii_lower(authority) != ascii_lower(request.host) && !request.http_1_0) {
       return malformed("The target and Host name different hosts.");
     }
     request.host = authority;

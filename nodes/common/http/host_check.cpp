@@ -1,5 +1,6 @@
 #include "nodes/common/http/host_check.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 
 #include <algorithm>
@@ -14,7 +15,7 @@ namespace {
 
 /// Characters of uri-host and port (RFC 3986 3.2), without user information.
 bool is_authority_char(char c) {
-  const char lower = to_lower(c);
+  const char lower = ascii_lower(c);
   return is_digit(c) || (lower >= 'a' && lower <= 'z') ||
          std::string_view{"-._~%!$&'()*+,;=:[]"}.find(c) != std::string_view::npos;
 }
@@ -49,7 +50,7 @@ bool is_host(const std::string& host) {
 
 std::optional<std::string> parse_host_alias(std::string_view text) {
   constexpr std::string_view scheme = "http://";
-  auto name = lower_case(trimmed(text));
+  auto name = ascii_lower(trimmed(text));
   name.erase(0, name.starts_with(scheme) ? scheme.size() : 0);
   name.erase(name.find_last_not_of('/') + 1);
   if (is_ipv6_literal(name)) {
@@ -75,7 +76,7 @@ HostCheck::HostCheck(std::string_view host, std::uint16_t port, const HostAliase
   const bool is_v6 = host.find(':') != std::string_view::npos;
   const auto written = is_v6 ? fmt::format("[{}]", host) : std::string{host};
   auto names = aliases.names;
-  names.insert(names.begin(), {lower_case(written), "localhost"});
+  names.insert(names.begin(), {ascii_lower(written), "localhost"});
   for (const auto& name : names) {
     auto authority =
         port_colon(name) == std::string::npos ? fmt::format("{}:{}", name, port) : name;
@@ -99,7 +100,7 @@ HostVerdict HostCheck::judge(std::string_view authority) const {
   if (!std::all_of(authority.begin(), authority.end(), is_authority_char)) {
     return HostVerdict::malformed;
   }
-  auto wanted = lower_case(authority);
+  auto wanted = ascii_lower(authority);
   const auto colon = port_colon(wanted);
   if (colon == std::string::npos || colon + 1 == wanted.size()) {
     wanted = fmt::format("{}:80", wanted.substr(0, colon));
@@ -113,7 +114,7 @@ HostVerdict HostCheck::judge(std::string_view authority) const {
 
 bool HostCheck::own_origin(std::string_view origin) const {
   constexpr std::string_view scheme = "http://";
-  return lower_case(origin.substr(0, scheme.size())) == scheme &&
+  return ascii_lower(origin.substr(0, scheme.size())) == scheme &&
          judge(origin.substr(std::min(scheme.size(), origin.size()))) == HostVerdict::served;
 }
 

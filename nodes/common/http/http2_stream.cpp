@@ -1,7 +1,7 @@
 #include "nodes/common/http/http2_stream.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/head_lint.hpp"
-#include "nodes/common/http/text.hpp"
 
 #include <utility>
 
@@ -41,7 +41,7 @@ ReadOutcome Http2Request::take() {
     return *refusal_;
   }
   if (!authority_.empty()) {
-    if (lower_case(request.fields.find("host").value_or(authority_)) != lower_case(authority_)) {
+    if (ascii_lower(request.fields.find("host").value_or(authority_)) != ascii_lower(authority_)) {
       return Refusal{400, "request_malformed", ":authority and Host name different hosts."};
     }
     request.fields.set("host", authority_);

@@ -1,18 +1,18 @@
 #include "nodes/common/http/message.hpp"
 
-#include "nodes/common/http/text.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 
 namespace hearth::http {
 
 void Fields::add(std::string_view name, std::string value) {
-  fields_.push_back({lower_case(name), std::move(value), std::string(name)});
+  fields_.push_back({ascii_lower(name), std::move(value), std::string(name)});
 }
 
 void Fields::set(std::string_view name, std::string value) {
   std::erase_if(fields_,
-                [lower = lower_case(name)](const Field& field) { return field.name == lower; });
+                [lower = ascii_lower(name)](const Field& field) { return field.name == lower; });
   add(name, std::move(value));
 }
 

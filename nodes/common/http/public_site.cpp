@@ -1,5 +1,6 @@
 #include "nodes/common/http/public_site.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 
 #include <algorithm>
@@ -59,7 +60,7 @@ std::optional<Refusal> PublicSite::admit(Request& request) const {
   }
   const auto origin = request.fields.find("origin");
   const bool is_open = !cross_origin_path.empty() && request.path.starts_with(cross_origin_path);
-  if (origin && !is_open && lower_case(*origin) != url.text()) {
+  if (origin && !is_open && ascii_lower(*origin) != url.text()) {
     return Refusal{403, "origin_not_allowed", "Pages of other sites may not use this."};
   }
   request.host = url.authority();

@@ -1,5 +1,6 @@
 #include "nodes/common/http/public_url.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/host_check.hpp"
 #include "nodes/common/http/text.hpp"
 
@@ -9,7 +10,7 @@ namespace hearth::http {
 
 Result<PublicUrl> PublicUrl::parse(std::string_view text) {
   constexpr std::string_view scheme = "https://";
-  auto rest = lower_case(trimmed(text));
+  auto rest = ascii_lower(trimmed(text));
   rest.erase(0, rest.starts_with(scheme) ? scheme.size() : 0);
   if (rest.find("://") != std::string::npos) {
     return Error{ErrorCode::value_invalid,

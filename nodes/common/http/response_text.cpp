@@ -1,6 +1,6 @@
 #include "nodes/common/http/response_text.hpp"
 
-#include "nodes/common/http/text.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -19,7 +19,7 @@ bool is_control(char c) {
 /// "content-type" becomes "Content-Type". A name that has capitals stays as it is.
 std::string capitalised(std::string_view name) {
   std::string text(name);
-  if (text != lower_case(name)) {
+  if (text != ascii_lower(name)) {
     return text;
   }
   for (std::size_t i = 0; i < text.size(); ++i) {

@@ -1,7 +1,7 @@
 #include "nodes/common/http/router.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/http/uri.hpp"
 
 #include <algorithm>
 #include <array>

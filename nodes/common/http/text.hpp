@@ -1,6 +1,8 @@
 #pragma once
 // Characters and lists of RFC 9110 section 5.6, ASCII only whatever the locale.
 
+#include "messages/base/text.hpp"
+
 #include <algorithm>
 #include <cstddef>
 #include <string>
@@ -12,19 +14,10 @@ namespace hearth::http {
 [[nodiscard]] constexpr bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
-[[nodiscard]] constexpr char to_lower(char c) {
-  return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-}
 [[nodiscard]] constexpr bool is_token_char(char c) {
-  const char lower = to_lower(c);
+  const char lower = ascii_lower(c);
   return is_digit(c) || (lower >= 'a' && lower <= 'z') ||
          std::string_view{"!#$%&'*+-.^_`|~"}.find(c) != std::string_view::npos;
-}
-
-[[nodiscard]] inline std::string lower_case(std::string_view text) {
-  std::string out{text};
-  std::transform(out.begin(), out.end(), out.begin(), to_lower);
-  return out;
 }
 
 [[nodiscard]] inline bool all_digits(std::string_view text) {

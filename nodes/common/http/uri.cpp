@@ -1,46 +1,10 @@
 #include "nodes/common/http/uri.hpp"
 
-#include "messages/base/fixed_bytes.hpp"
-#include "nodes/common/http/text.hpp"
+#include "messages/base/text.hpp"
 
 #include <algorithm>
-#include <cstdint>
 
 namespace hearth::http {
-
-std::optional<std::string> percent_decoded(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      out.push_back(text[i]);
-      continue;
-    }
-    const auto hex = text.substr(i + 1, 2);
-    const auto byte = hex.size() == 2 ? from_hex(hex) : std::nullopt;
-    if (!byte) {
-      return std::nullopt;
-    }
-    out.push_back(static_cast<char>(byte->front()));
-    i += 2;
-  }
-  return out;
-}
-
-std::string percent_encoded(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const char lower = to_lower(c);
-    if (is_digit(c) || (lower >= 'a' && lower <= 'z') || c == '-' || c == '.' || c == '_' ||
-        c == '~') {
-      out.push_back(c);
-    } else {
-      const auto byte = static_cast<std::uint8_t>(c);
-      out.append("%").append(to_hex(BytesView{&byte, 1}));
-    }
-  }
-  return out;
-}
 
 std::optional<Query> Query::parse(std::string_view text) {
   Query query;

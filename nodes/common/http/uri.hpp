@@ -8,12 +8,6 @@
 
 namespace hearth::http {
 
-/// Undoes percent-encoding. Nothing where a "%" is not followed by two hexadecimal digits.
-[[nodiscard]] std::optional<std::string> percent_decoded(std::string_view text);
-
-/// Encodes all but the unreserved characters of RFC 3986.
-[[nodiscard]] std::string percent_encoded(std::string_view text);
-
 /// The names and values of a query, decoded ("+" is a space), in order.
 class Query {
  public:

@@ -1,16 +1,13 @@
 #pragma once
 
 #include "actors/runtime/clock.hpp"
-
-#include <chrono>
+#include "nodes/common/support/time_text.hpp"
 
 namespace hearth::cli {
 
 /// The operating system's time of day.
 struct SystemClock final : WallClock {
-  [[nodiscard]] WallTime now() const override {
-    return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-  }
+  [[nodiscard]] WallTime now() const override { return wall_now(); }
 };
 
 }  // namespace hearth::cli

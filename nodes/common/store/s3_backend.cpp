@@ -3,6 +3,7 @@
 
 #include "nodes/common/store/s3_backend.hpp"
 
+#include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/store/s3_http.hpp"
 #include "nodes/common/store/s3_xml.hpp"
@@ -65,15 +66,6 @@ Error refusal_of(long status, const std::string& code) {
   return error(ErrorCode::not_readable, is({"NoSuchBucket"})
                                             ? "the bucket does not exist: create it"
                                             : "check that the endpoint is an S3 service");
-}
-
-/// An ETag is quoted hexadecimal text, but it comes from outside.
-std::string xml_escaped(std::string_view text) {
-  std::string escaped;
-  for (const char c : text) {
-    escaped += c == '&' ? "&amp;" : c == '<' ? "&lt;" : c == '>' ? "&gt;" : std::string(1, c);
-  }
-  return escaped;
 }
 
 class S3Backend final : public Backend {
@@ -248,7 +240,7 @@ class S3Backend final : public Backend {
         return response.error();
       }
       parts += fmt::format("<Part><PartNumber>{}</PartNumber><ETag>{}</ETag></Part>", number,
-                           xml_escaped(response.value().etag));
+                           markup_escaped(response.value().etag));
     }
     return parts;
   }

@@ -1,5 +1,6 @@
 #include "nodes/common/store/s3_http.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/store/s3_xml.hpp"
 
 #include <algorithm>

@@ -1,6 +1,7 @@
 #include "nodes/common/store/s3_settings.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/store/object_store.hpp"
 #include "nodes/common/support/files.hpp"
 
@@ -26,12 +27,6 @@ std::string stripped(std::string_view text) {
   return first == std::string_view::npos
              ? std::string()
              : std::string(text.substr(first, text.find_last_not_of(blanks) + 1 - first));
-}
-
-std::string lowered(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return text;
 }
 
 bool consists_of(std::string_view text, std::string_view beside_alphanumerics) {
@@ -105,7 +100,7 @@ Result<S3Place> parse_s3_location(std::string_view location) {
 /// Other services than AWS seldom have a DNS name for each bucket, so it goes into the path.
 Result<void> use_endpoint(std::string endpoint, S3Place& place) {
   endpoint.erase(endpoint.find_last_not_of('/') + 1);
-  const auto lower = lowered(endpoint);
+  const auto lower = ascii_lower(endpoint);
   const bool has_scheme = lower.starts_with("http://") || lower.starts_with("https://");
   const auto rest = has_scheme ? lower.substr(lower.find("//") + 2) : std::string();
   if (rest.empty() || rest.front() == '/' || !consists_of(rest, ".-_:/[]")) {
@@ -125,7 +120,7 @@ Result<void> use_endpoint(std::string endpoint, S3Place& place) {
 std::string aws_url(const S3Place& place) {
   const auto host =
       "s3." + place.region + ".amazonaws.com" + (place.region.starts_with("cn-") ? ".cn" : "");
-  const bool is_label = consists_of(place.bucket, "-") && lowered(place.bucket) == place.bucket;
+  const bool is_label = consists_of(place.bucket, "-") && ascii_lower(place.bucket) == place.bucket;
   return is_label ? "https://" + place.bucket + "." + host : "https://" + host + "/" + place.bucket;
 }
 
@@ -152,7 +147,7 @@ Section read_aws_section(std::string_view text, std::string_view section) {
       is_inside = stripped(line.substr(1, line.find(']') - 1)) == section;
       parent.clear();
     } else if (is_inside && equals != std::string::npos && line[0] != '#' && line[0] != ';') {
-      const auto name = lowered(stripped(line.substr(0, equals)));
+      const auto name = ascii_lower(stripped(line.substr(0, equals)));
       const auto value = stripped(line.substr(equals + 1));
       if (raw[0] != ' ' && raw[0] != '\t') {
         parent.clear();

@@ -1,8 +1,10 @@
 #include "nodes/common/store/s3_xml.hpp"
 
 #include "messages/base/fixed_bytes.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/time_text.hpp"
 
+#include <algorithm>
 #include <cctype>
 #include <charconv>
 #include <fmt/format.h>
@@ -48,18 +50,9 @@ std::string child_text(xmlNode* parent, std::string_view name) {
 }
 
 /// With `encoding-type=url`, S3 writes a space as a plus sign.
-std::string url_decoded(std::string_view text) {
-  std::string decoded;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    const auto byte = text[at] == '%' ? from_hex(text.substr(at + 1, 2)) : std::nullopt;
-    if (byte && !byte->empty()) {
-      decoded += static_cast<char>(byte->front());
-      at += 2;
-    } else {
-      decoded += text[at] == '+' ? ' ' : text[at];
-    }
-  }
-  return decoded;
+std::string url_decoded(std::string text) {
+  std::ranges::replace(text, '+', ' ');
+  return percent_decoded(text, BadEscape::keep).value_or(text);
 }
 
 }  // namespace
@@ -100,17 +93,6 @@ Result<ObjectPage> read_listing(BytesView xml) {
     }
   }
   return page;
-}
-
-std::string percent_encoded(std::string_view text, std::string_view kept) {
-  std::string encoded;
-  for (const char c : text) {
-    const auto byte = static_cast<unsigned char>(c);
-    const bool is_kept = (byte < 0x80 && std::isalnum(byte) != 0) || c == '-' || c == '.' ||
-                         c == '_' || c == '~' || kept.find(c) != std::string_view::npos;
-    encoded += is_kept ? std::string(1, c) : fmt::format("%{:02X}", byte);
-  }
-  return encoded;
 }
 
 }  // namespace hearth::store

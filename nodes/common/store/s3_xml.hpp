@@ -1,5 +1,5 @@
 #pragma once
-// The XML answers of S3, read by libxml2, and the percent-encoding of its URLs.
+// The XML answers of S3, read by libxml2.
 
 #include "messages/base/result.hpp"
 #include "nodes/common/store/object_store.hpp"
@@ -14,8 +14,5 @@ namespace hearth::store {
 
 /// A page of ListObjectsV2, with whole keys. Errors: `message_malformed`.
 [[nodiscard]] Result<ObjectPage> read_listing(BytesView xml);
-
-/// Encodes all but the unreserved characters of RFC 3986 and those in `kept`, as SigV4 requires.
-[[nodiscard]] std::string percent_encoded(std::string_view text, std::string_view kept = {});
 
 }  // namespace hearth::store

@@ -2,11 +2,11 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/nearest_key.hpp"
+#include "messages/base/text.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/support/toml_file.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <fmt/format.h>
 #include <optional>
 #include <sstream>
@@ -128,12 +128,6 @@ std::vector<std::string> split_commas(const std::string& text) {
   return parts;
 }
 
-std::string lower(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return text;
-}
-
 /// HEARTH_SUPER_PEER__DATA_LISTEN names super-peer.data_listen.
 Result<void> apply_variable(Values& values, const Schema& schema, const ConfigSources& sources,
                             const std::string& entry) {
@@ -144,12 +138,12 @@ Result<void> apply_variable(Values& values, const Schema& schema, const ConfigSo
   if (!variable.starts_with(prefix) || split == std::string::npos || equals == std::string::npos) {
     return {};
   }
-  auto section = lower(variable.substr(prefix.size(), split - prefix.size()));
+  auto section = ascii_lower(variable.substr(prefix.size(), split - prefix.size()));
   std::replace(section.begin(), section.end(), '_', '-');
   if (std::count(sources.foreign_sections.begin(), sources.foreign_sections.end(), section) > 0) {
     return {};
   }
-  const auto name = section + "." + lower(variable.substr(split + 2));
+  const auto name = section + "." + ascii_lower(variable.substr(split + 2));
   const auto* setting = find(schema, name);
   if (setting == nullptr) {
     return unknown_key(schema, name, variable);

@@ -1,6 +1,7 @@
 #include "nodes/common/support/invitation.hpp"
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
 #include "nodes/common/support/files.hpp"
@@ -30,7 +31,7 @@ std::string without_wrapping(std::string_view text) {
   for (const char each : normalize_typed(text)) {
     const auto byte = static_cast<unsigned char>(each);
     if (std::isalnum(byte) != 0 || punctuation.find(each) != std::string_view::npos) {
-      kept += static_cast<char>(std::tolower(byte));
+      kept += ascii_lower(each);
     }
   }
   kept.erase(kept.find_last_not_of(".,/") + 1);

@@ -1,6 +1,7 @@
 #include "nodes/common/support/logging.hpp"
 
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -64,8 +65,7 @@ spdlog::level::level_enum level_of(const Options& options) {
 }
 
 std::string timestamp() {
-  using std::chrono::milliseconds;
-  const auto now = std::chrono::time_point_cast<milliseconds>(std::chrono::system_clock::now());
+  const auto now = wall_now();
   const auto ms = now.time_since_epoch().count() % 1000;
   return fmt::format("{:%Y-%m-%dT%H:%M:%S}.{:03}Z",
                      fmt::gmtime(std::chrono::system_clock::to_time_t(now)), ms);

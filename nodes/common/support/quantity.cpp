@@ -4,16 +4,11 @@
 #include "messages/base/text.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <charconv>
 #include <limits>
-#include <map>
-#include <string>
 
 namespace hearth {
 namespace {
-
-using UnitFactors = std::map<std::string, std::uint64_t>;
 
 std::optional<std::uint64_t> scaled_decimal(std::string_view number, std::uint64_t factor) {
   std::uint64_t whole = 0;
@@ -33,6 +28,8 @@ std::optional<std::uint64_t> scaled_decimal(std::string_view number, std::uint64
   return whole * factor + fraction;
 }
 
+}  // namespace
+
 std::optional<std::uint64_t> parse_quantity(std::string_view typed, const UnitFactors& factors) {
   const auto text = fold_case(normalize_typed(typed)).value_or("");
   const auto number_size = std::min(text.find_first_not_of("0123456789."), text.size());
@@ -40,8 +37,6 @@ std::optional<std::uint64_t> parse_quantity(std::string_view typed, const UnitFa
   return unit == factors.end() ? std::nullopt
                                : scaled_decimal(text.substr(0, number_size), unit->second);
 }
-
-}  // namespace
 
 std::optional<std::uint64_t> parse_bytes(std::string_view text) {
   UnitFactors factors{{"", 1}, {"b", 1}};
@@ -58,7 +53,7 @@ std::optional<std::uint64_t> parse_bytes(std::string_view text) {
 std::optional<std::uint64_t> parse_rate(std::string_view text) {
   auto amount = normalize_typed(text);
   const auto strip = [&amount](std::string_view suffix) {
-    const auto same = [](char lower, unsigned char typed) { return lower == std::tolower(typed); };
+    const auto same = [](char lower, char typed) { return lower == ascii_lower(typed); };
     const bool found = amount.size() >= suffix.size() &&
                        std::equal(suffix.rbegin(), suffix.rend(), amount.rbegin(), same);
     amount.resize(amount.size() - (found ? suffix.size() : 0));
@@ -76,16 +71,6 @@ std::optional<std::uint64_t> parse_rate(std::string_view text) {
   }
   const auto count = parse_bytes(amount + "B");
   return count && is_bits ? *count / 8 : count;
-}
-
-std::optional<std::uint64_t> parse_minutes(std::string_view text) {
-  const UnitFactors words{
-      {"min", 1}, {"minute", 1}, {"hour", 60}, {"day", 24 * 60}, {"week", 7 * 24 * 60}};
-  UnitFactors factors;
-  for (const auto& [word, factor] : words) {
-    factors.insert({{word.substr(0, 1), factor}, {word, factor}, {word + "s", factor}});
-  }
-  return normalize_typed(text).ends_with('M') ? std::nullopt : parse_quantity(text, factors);
 }
 
 }  // namespace hearth

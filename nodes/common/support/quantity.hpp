@@ -3,10 +3,18 @@
 // it may be a decimal or a thousands separator.
 
 #include <cstdint>
+#include <map>
 #include <optional>
+#include <string>
 #include <string_view>
 
 namespace hearth {
+
+using UnitFactors = std::map<std::string, std::uint64_t>;
+
+/// Reads a decimal number and multiplies it by the factor of its unit, whose case is ignored.
+[[nodiscard]] std::optional<std::uint64_t> parse_quantity(std::string_view typed,
+                                                          const UnitFactors& factors);
 
 /// Reads "1500", "500 gb", "1.5TB" or "2GiB". kB to PB are powers of 1000, KiB to PiB of 1024.
 [[nodiscard]] std::optional<std::uint64_t> parse_bytes(std::string_view text);
@@ -14,8 +22,5 @@ namespace hearth {
 /// Reads "100Mbit", "1 Gbit/s", "50 Mbps", "12MB/s" or "8 MiB" as bytes a second. "Mb" is bits and
 /// "MB" is bytes. "100", "100M" and "100mb/s" are refused, because they may mean either.
 [[nodiscard]] std::optional<std::uint64_t> parse_rate(std::string_view text);
-
-/// Reads "90m", "1.5h", "30D" or "8 weeks". "6M" is refused, because it may mean months.
-[[nodiscard]] std::optional<std::uint64_t> parse_minutes(std::string_view text);
 
 }  // namespace hearth

@@ -6,6 +6,10 @@
 
 namespace hearth {
 
+WallTime wall_now() {
+  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
+}
+
 std::string time_text(WallTime time) {
   const auto seconds = std::chrono::floor<std::chrono::seconds>(time.time_since_epoch());
   return fmt::format("{:%Y-%m-%dT%H:%M:%SZ}",

@@ -6,45 +6,54 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <limits>
-#include <optional>
 
 namespace hearth::cli {
 
 namespace {
 
+constexpr std::uint64_t duration_seconds_max = std::numeric_limits<std::uint32_t>::max();
+
 /// Reads one number with its unit.
-std::optional<std::uint64_t> seconds_in(const std::string& typed) {
-  constexpr std::uint64_t number_max = std::numeric_limits<std::uint32_t>::max() / 60;
-  if (const auto minutes = parse_minutes(typed)) {
-    return std::min(*minutes, number_max) * 60;
+std::optional<std::uint64_t> seconds_in(const std::string& term) {
+  if (const auto seconds = parse_quantity(term, {{"s", 1}})) {
+    return std::min(*seconds, duration_seconds_max);
   }
-  if (typed.ends_with('s')) {
-    if (const auto seconds = parse_minutes(typed.substr(0, typed.size() - 1) + 'm')) {
-      return std::min(*seconds, number_max);
-    }
+  const UnitFactors words{
+      {"min", 1}, {"minute", 1}, {"hour", 60}, {"day", 24 * 60}, {"week", 7 * 24 * 60}};
+  UnitFactors factors;
+  for (const auto& [word, factor] : words) {
+    factors.insert({{word.substr(0, 1), factor}, {word, factor}, {word + "s", factor}});
   }
-  return std::nullopt;
+  const auto minutes = term.ends_with('M') ? std::nullopt : parse_quantity(term, factors);
+  return minutes ? std::optional(std::min(*minutes, duration_seconds_max) * 60) : std::nullopt;
 }
 
 }  // namespace
 
-Result<std::uint64_t> duration_seconds(const std::string& flag, const std::string& text) {
+std::optional<std::chrono::seconds> parse_duration(std::string_view text) {
   const auto typed = normalize_typed(text);
-  std::optional<std::uint64_t> total = 0;
-  for (std::size_t at = 0; total && at < typed.size();) {
+  std::uint64_t total = 0;
+  for (std::size_t at = 0; at < typed.size();) {
     const auto end = typed.find_first_of("0123456789", typed.find_first_not_of("0123456789.", at));
     const auto part = seconds_in(normalize_typed(typed.substr(at, end - at)));
-    total = part ? std::optional(*total + *part) : std::nullopt;
+    if (!part) {
+      return std::nullopt;
+    }
+    total = std::min(total + *part, duration_seconds_max);
     at = end;
   }
-  if (total && *total > 0) {
-    return std::min<std::uint64_t>(*total, std::numeric_limits<std::uint32_t>::max());
+  return typed.empty() ? std::nullopt : std::optional(std::chrono::seconds(total));
+}
+
+Result<std::uint64_t> duration_seconds(const std::string& flag, const std::string& text) {
+  if (const auto duration = parse_duration(text); duration && duration->count() > 0) {
+    return static_cast<std::uint64_t>(duration->count());
   }
   return Error{ErrorCode::value_invalid,
                fmt::format("{} \"{}\" is not a valid duration: write it like 90m, 1h30m or 3d. "
                            "The units are s, m (minutes), h, d and w, so a month is 30d and a year "
                            "365d. A value with a space needs quotes: \"2 weeks\"",
-                           flag, typed)};
+                           flag, normalize_typed(text))};
 }
 
 }  // namespace hearth::cli

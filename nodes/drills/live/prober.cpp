@@ -1,5 +1,6 @@
 #include "nodes/drills/live/prober.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 
@@ -39,7 +40,7 @@ Result<std::vector<Title>> find_titles(const cli::ApiClient& api, const std::str
   for (std::size_t i = 0; i < containers.size() && i < containers_max; ++i) {
     const auto& parent = containers[i];
     const auto page = cli::all_pages(api, "/homes/" + home + "/items",
-                                     parent.empty() ? "" : "parent=" + cli::url_encoded(parent));
+                                     parent.empty() ? "" : "parent=" + percent_encoded(parent));
     if (!page) {
       return page.error();
     }

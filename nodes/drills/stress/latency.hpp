@@ -13,7 +13,6 @@ class LatencyHistogram {
   void add(std::chrono::nanoseconds latency);
 
   [[nodiscard]] std::uint64_t count() const { return count_; }
-  [[nodiscard]] double max_ms() const { return max_ms_; }
   /// The smallest latency that `percent` of the samples do not exceed (the nearest rank).
   [[nodiscard]] double percentile_ms(unsigned percent) const;
 

@@ -1,6 +1,7 @@
 #include "nodes/home/api/access.hpp"
 
 #include "messages/base/check.hpp"
+#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
@@ -69,7 +70,7 @@ AccessVerdict Access::judge(const http::Request& request) const {
 AccessVerdict Access::judge_page_file(const http::Request& request) const {
   if (const auto shown = request.fields.find("authorization")) {
     const auto space = std::min(shown->find(' '), shown->size());
-    const auto scheme = http::lower_case(std::string_view{*shown}.substr(0, space));
+    const auto scheme = ascii_lower(std::string_view{*shown}.substr(0, space));
     const auto token = http::trimmed(std::string_view{*shown}.substr(space));
     return scheme == "bearer" && is_token(token) ? AccessVerdict::allowed : AccessVerdict::wrong;
   }

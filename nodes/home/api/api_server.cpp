@@ -1,8 +1,9 @@
 #include "nodes/home/api/api_server.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/router.hpp"
-#include "nodes/common/http/uri.hpp"
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/home/api/access.hpp"
 #include "nodes/home/api/account_routes.hpp"
 #include "nodes/home/api/api.hpp"
@@ -27,10 +28,6 @@ namespace {
 
 /// The ids of the longest playlist fit into one request.
 constexpr std::size_t api_body_bytes_max = 512U << 10U;
-
-WallTime wall_now() {
-  return std::chrono::time_point_cast<Millis>(std::chrono::system_clock::now());
-}
 
 bool starts_with(std::string_view text, std::string_view prefix) {
   return text.substr(0, prefix.size()) == prefix;
@@ -107,7 +104,8 @@ class ApiServer::Impl {
   [[nodiscard]] std::string login_url() const {
     const bool is_v6 = options_.host.find(':') != std::string::npos;
     return fmt::format("http://{}{}{}:{}/login?token={}", is_v6 ? "[" : "", options_.host,
-                       is_v6 ? "]" : "", server_->port(), http::percent_encoded(options_.token));
+                       is_v6 ? "]" : "", server_->port(),
+                       percent_encoded(options_.token, {}, HexCase::lower));
   }
 
  private:

@@ -55,7 +55,7 @@ std::optional<http::Response> refusal_of_other_pages(const http::Request& reques
   const auto site = request.fields.find("sec-fetch-site").value_or("none");
   const auto origin = request.fields.find("origin");
   if ((site != "none" && site != "same-origin") ||
-      (origin && http::lower_case(*origin) != http::lower_case(origin_of(request)))) {
+      (origin && ascii_lower(*origin) != ascii_lower(origin_of(request)))) {
     return http::problem(403, "origin_foreign", "Another site's page cannot use this home.");
   }
   if (request.method != "GET" && request.method != "HEAD" && !request.fields.find("hearth-page")) {
@@ -69,7 +69,7 @@ std::optional<home::ManageAccess> app_question(const subsonic::Credentials& give
   home::ManageAccess question{
       .action = home::AccessAction::verify,
       .grant_kind = home::GrantKind::app_password,
-      .name = http::lower_case(given.user),
+      .name = ascii_lower(given.user),
       .secret = std::string(http::trimmed(given.password + given.token + given.api_key)),
       .salt = given.token.empty() ? "" : given.salt};
   for (const auto* text : {&question.name, &question.secret, &question.salt}) {

@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 10> sort_names{
     "title", "artist", "album", "genre", "track", "date", "added", "duration", "size", "kind"};
 
 Result<ItemId> view_named(const std::string& typed) {
-  auto name = http::lower_case(http::trimmed(typed));
+  auto name = ascii_lower(http::trimmed(typed));
   std::ranges::replace_if(
       name, [](char c) { return c == '_' || c == ' '; }, '-');
   std::string known;
@@ -49,7 +49,7 @@ Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
   std::vector<home::SortKey> keys;
   while (!text.empty()) {
     const auto comma = std::min(text.find(','), text.size());
-    const auto key = http::lower_case(http::trimmed(text.substr(0, comma)));
+    const auto key = ascii_lower(http::trimmed(text.substr(0, comma)));
     text.remove_prefix(std::min(comma + 1, text.size()));
     const bool is_descending = key.starts_with('-');
     const auto* field =

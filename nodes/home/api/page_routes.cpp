@@ -1,5 +1,6 @@
 #include "nodes/home/api/page_routes.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/page/static_files.hpp"
@@ -21,11 +22,11 @@ int wanted(std::string_view accept, std::string_view type) {
   int quality = 0;
   int fit = 0;
   for (const auto element : http::list_elements(accept)) {
-    const auto range = http::lower_case(http::trimmed(element.substr(0, element.find(';'))));
+    const auto range = ascii_lower(http::trimmed(element.substr(0, element.find(';'))));
     const int fits = range == type ? 3 : range == group ? 2 : range == "*/*" ? 1 : 0;
     if (fits > fit) {
       fit = fits;
-      const auto lower = http::lower_case(element);
+      const auto lower = ascii_lower(element);
       const auto at = lower.find("q=");
       quality = at == std::string::npos
                     ? 1000

@@ -1,6 +1,6 @@
 #include "nodes/home/api/rendition_query.hpp"
 
-#include "nodes/common/http/text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 
 #include <algorithm>
@@ -34,8 +34,8 @@ Result<RenditionFormat> format_named(std::string_view name, const http::Query& q
   if (name != "stream") {
     return Error{ErrorCode::not_found, "there is no such rendition: use a URL of the item"};
   }
-  const auto format = http::lower_case(
-      query.find("format").value_or(kind == home::ItemKind::video ? "mpegts" : "mp3"));
+  const auto format =
+      ascii_lower(query.find("format").value_or(kind == home::ItemKind::video ? "mpegts" : "mp3"));
   const auto* stream = std::ranges::find(streams, std::string_view(format), &Named::first);
   if (stream == streams.end()) {
     return Error{ErrorCode::value_invalid, "format must be mp3, aac, opus, lpcm or mpegts"};

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/content_directory.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/services.hpp"
 #include "nodes/home/dlna/sort_criteria.hpp"
@@ -46,7 +47,7 @@ std::size_t add_fragments(const DidlWriter& writer, const ObjectId& container, c
   std::size_t bytes = 0;
   for (auto i = run.begin; i < run.end; ++i) {
     if (cached[i].empty()) {
-      cached[i] = embedded_xml(writer.object(container.child(page.items[i]), page.items[i]));
+      cached[i] = markup_escaped(writer.object(container.child(page.items[i]), page.items[i]));
       page.fragment_bytes += cached[i].capacity();
     }
     bytes += fragments.emplace_back(cached[i]).size();
@@ -200,7 +201,7 @@ void ContentDirectory::browse_list(const JobPtr& job) {
 void ContentDirectory::describe_item(const JobPtr& job) {
   library_.source().show(job->id.home, job->id.item(), [this, job](const Result<home::Item>& item) {
     if (job->survives(item)) {
-      answer(*job, {embedded_xml(job->writer.object(job->id, item.value()))}, 1);
+      answer(*job, {markup_escaped(job->writer.object(job->id, item.value()))}, 1);
     }
   });
 }
@@ -222,7 +223,7 @@ void ContentDirectory::describe_sections(const JobPtr& job, const std::vector<Ob
       home::Item item;
       item.title = title;
       item.context.child_count = children.value().total;
-      (*ready)[{sort_text(item, job->sort), place}] = embedded_xml(job->writer.object(id, item));
+      (*ready)[{sort_text(item, job->sort), place}] = markup_escaped(job->writer.object(id, item));
       if (ready->size() < total) {
         return;
       }
@@ -274,11 +275,11 @@ void ContentDirectory::answer(Job& job, const Listing& listing) {
 
 void ContentDirectory::answer(Job& job, std::vector<std::string_view> fragments,
                               std::size_t total) const {
-  const auto start = fmt::format("<Result>{}", embedded_xml(didl_start));
+  const auto start = fmt::format("<Result>{}", markup_escaped(didl_start));
   const auto end = fmt::format(
       "{}</Result><NumberReturned>{}</NumberReturned><TotalMatches>{}</TotalMatches>"
       "<UpdateID>{}</UpdateID>",
-      embedded_xml(didl_end), fragments.size(), total, library_.update_id());
+      markup_escaped(didl_end), fragments.size(), total, library_.update_id());
   fragments.emplace(fragments.begin(), start);
   fragments.emplace_back(end);
   job.respond(soap_response(directory_service.type, job.criteria ? "Search" : "Browse", fragments));

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/device_profile.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/profile_file.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
@@ -29,7 +30,7 @@ std::set<std::string> mimes_in_sink(std::string_view sink) {
   for (const auto entry : http::list_elements(sink)) {
     const auto fields = split(entry, ':');
     if (fields.size() >= 4 && (fields[0] == "http-get" || fields[0] == "*")) {
-      mimes.insert(http::lower_case(split(fields[2], ';').front()));
+      mimes.insert(ascii_lower(split(fields[2], ';').front()));
     }
   }
   return mimes;
@@ -124,7 +125,7 @@ const DeviceProfile& DeviceProfiles::named(std::string_view name) const {
 
 const DeviceProfile& DeviceProfiles::matching(const std::string& address,
                                               std::string_view text) const {
-  const auto lower = http::lower_case(text);
+  const auto lower = ascii_lower(text);
   const auto occurs = [&lower](const auto& part) { return lower.find(part) != std::string::npos; };
   const auto* best = &profiles_.front();
   for (const auto& profile : profiles_) {

@@ -1,7 +1,7 @@
 #include "nodes/home/dlna/m3u_lists.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 
@@ -42,7 +42,7 @@ Result<std::string> M3uLists::add(const NodeId& home, const ItemId& container) {
 }
 
 void M3uLists::handle(const DeviceRequest& request) {
-  const auto name = http::lower_case(request.exchange->request().path.substr(1));
+  const auto name = ascii_lower(request.exchange->request().path.substr(1));
   const Wish wish{request, name.substr(0, name.find_first_of("-.")),
                   name.ends_with("-mp3.m3u") ? Form::fallback : Form::main};
   if (const auto found = containers_.find(wish.code); found != containers_.end()) {

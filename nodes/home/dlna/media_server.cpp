@@ -1,7 +1,7 @@
 #include "nodes/home/dlna/media_server.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/http/text.hpp"
 #include "nodes/common/support/logging.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/embedded_files.hpp"
@@ -112,7 +112,7 @@ class MediaServer::Impl {
       exchange->respond(std::move(refusal));
     } else if (reads && request.path.starts_with("/m/")) {
       transfers_.handle(device);
-    } else if (reads && http::lower_case(request.path).ends_with(".m3u")) {
+    } else if (reads && ascii_lower(request.path).ends_with(".m3u")) {
       lists_.handle(device);
     } else if (!options_.announces || !call_service(device)) {
       exchange->respond(http::problem(404, "not_found", "Nothing answers this method and path."));

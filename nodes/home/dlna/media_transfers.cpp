@@ -1,8 +1,8 @@
 #include "nodes/home/dlna/media_transfers.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/byte_range.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/services.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
@@ -28,13 +28,13 @@ std::optional<http::Response> negotiate(const DeviceRequest& request, const Reso
                                         http::Fields& fields) {
   const auto& asked = request.exchange->request().fields;
   const std::string usual = resource.is_streamed ? "Streaming" : "Interactive";
-  const auto mode = http::lower_case(asked.find("transfermode.dlna.org").value_or(usual));
+  const auto mode = ascii_lower(asked.find("transfermode.dlna.org").value_or(usual));
   if (asked.find("getcontentfeatures.dlna.org").value_or("1") != "1") {
     return http::problem(400, "request_malformed", "getcontentFeatures.dlna.org must be 1.");
   }
   // Samsung TVs ask for the wrong mode, and DLNA defines none for subtitles.
-  if (mode != http::lower_case(usual) && mode != "background" &&
-      !request.profile.samsung_extensions && resource.variant.form != Form::subtitle) {
+  if (mode != ascii_lower(usual) && mode != "background" && !request.profile.samsung_extensions &&
+      resource.variant.form != Form::subtitle) {
     return http::problem(406, "mode_unsupported",
                          fmt::format("The transfer mode must be {} or Background.", usual));
   }

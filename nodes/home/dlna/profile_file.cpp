@@ -1,6 +1,6 @@
 #include "nodes/home/dlna/profile_file.hpp"
 
-#include "nodes/common/http/text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/toml_file.hpp"
 #include "nodes/home/dlna/embedded_files.hpp"
 #include "nodes/home/dlna/resource.hpp"
@@ -33,7 +33,7 @@ constexpr std::pair<const char*, home::RenditionFormat> audio_targets[] = {
 
 /// Such a name needs no escaping in a URL or in protocolInfo.
 bool is_plain_name(std::string_view name) {
-  return name.size() <= 64 && http::lower_case(name).find_first_not_of(
+  return name.size() <= 64 && ascii_lower(name).find_first_not_of(
                                   "abcdefghijklmnopqrstuvwxyz0123456789-_") == std::string::npos;
 }
 
@@ -87,7 +87,7 @@ class TableReader {
       values.clear();
       const auto* list = node->as_array();
       for (std::size_t i = 0; i < (list != nullptr ? list->size() : 1); ++i) {
-        values.push_back(http::lower_case((list != nullptr ? (*list)[i] : *node).value_or("")));
+        values.push_back(ascii_lower((list != nullptr ? (*list)[i] : *node).value_or("")));
         require(!values.back().empty(), key, "must be a list of strings that are not empty");
       }
     }
@@ -98,7 +98,7 @@ class TableReader {
     if (const auto* node = find(key, toml::node_type::string)) {
       std::vector<std::string_view> names;
       for (const auto& [name, choice] : choices) {
-        if (http::lower_case(node->value_or("")) == name) {
+        if (ascii_lower(node->value_or("")) == name) {
           value = choice;
           return;
         }
@@ -184,7 +184,7 @@ void read_quirks(TableReader& table, DeviceProfile& profile) {
     for (const auto& [ours, theirs] : *names->as_table()) {
       table.require(is_mime_type(ours.str()) && is_mime_type(theirs.value_or("")), "mime_names",
                     "must map MIME types to MIME types");
-      profile.mime_names[canonical_mime(http::lower_case(ours.str()))] = theirs.value_or("");
+      profile.mime_names[canonical_mime(ascii_lower(ours.str()))] = theirs.value_or("");
     }
   }
 }
@@ -194,7 +194,7 @@ void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
   table.read("name", name);
   table.require(!name.empty() && is_plain_name(name), "name",
                 "is required, and consists of up to 64 ASCII letters, digits, - and _");
-  name = http::lower_case(name);
+  name = ascii_lower(name);
   std::map<std::string, DeviceProfile*> known;
   for (auto& each : profiles) {
     known[each.name] = &each;

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/resource.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 #include "nodes/home/media/encoding.hpp"
@@ -18,7 +19,7 @@ constexpr std::string_view streaming_flags = "01700000000000000000000000000000";
 constexpr std::string_view interactive_flags = "00f00000000000000000000000000000";
 
 bool is_alphanumeric(char c) {
-  return http::is_digit(c) || (http::to_lower(c) >= 'a' && http::to_lower(c) <= 'z');
+  return http::is_digit(c) || (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z');
 }
 
 const media::DeviceAbilities& common_abilities() {

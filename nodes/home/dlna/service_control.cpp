@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/service_control.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/home/dlna/sort_criteria.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 
@@ -61,7 +62,7 @@ http::Response constant_answer(const Service& service, const SoapCall& call) {
   }
   std::string xml;
   for (const auto& [name, value] : *outputs) {
-    xml += fmt::format("<{0}>{1}</{0}>", name, embedded_xml(value));
+    xml += fmt::format("<{0}>{1}</{0}>", name, markup_escaped(value));
   }
   return soap_response(service.type, call.action, {xml});
 }
@@ -108,7 +109,7 @@ std::string ServiceControl::property_set(const Service& service) const {
   std::string xml =
       R"(<?xml version="1.0"?><e:propertyset xmlns:e="urn:schemas-upnp-org:event-1-0">)";
   for (const auto& [name, value] : variables) {
-    xml += fmt::format("<e:property><{0}>{1}</{0}></e:property>", name, embedded_xml(value));
+    xml += fmt::format("<e:property><{0}>{1}</{0}></e:property>", name, markup_escaped(value));
   }
   return xml + "</e:propertyset>";
 }

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/wire_text.hpp"
 
+#include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/http/text.hpp"
@@ -60,33 +61,8 @@ std::string one_line(std::string_view text) {
   return line;
 }
 
-std::string embedded_xml(std::string_view xml) {
-  fmt::basic_memory_buffer<char, 2048> escaped;
-  // Three searches with memchr are faster than one loop over the bytes.
-  auto less = xml.find('<');
-  auto greater = xml.find('>');
-  auto ampersand = xml.find('&');
-  std::size_t done = 0;
-  for (std::size_t at = 0; (at = std::min(less, std::min(greater, ampersand))) < xml.size();) {
-    const auto plain = xml.substr(done, at - done);
-    done = at + 1;
-    if (at == less) {
-      append_texts(escaped, plain, "&lt;");
-      less = xml.find('<', done);
-    } else if (at == greater) {
-      append_texts(escaped, plain, "&gt;");
-      greater = xml.find('>', done);
-    } else {
-      append_texts(escaped, plain, "&amp;");
-      ampersand = xml.find('&', done);
-    }
-  }
-  append_texts(escaped, xml.substr(done));
-  return fmt::to_string(escaped);
-}
-
 std::string xml_text(std::string_view text) {
-  return embedded_xml(one_line(text));
+  return markup_escaped(one_line(text));
 }
 
 std::vector<std::string_view> split(std::string_view text, char separator) {

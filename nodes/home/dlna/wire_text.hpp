@@ -19,9 +19,6 @@ namespace hearth::dlna {
 /// Like `xml_text`, but without escaping.
 [[nodiscard]] std::string one_line(std::string_view text);
 
-/// Escapes well-formed XML, so that it can be the value of a SOAP argument.
-[[nodiscard]] std::string embedded_xml(std::string_view xml);
-
 /// Appends texts to a string or buffer. It is several times faster than a format string, which
 /// matters for what is written once for each item of a list. Inlining makes the lengths of literals
 /// constants.

@@ -3,9 +3,9 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/account/own_device.hpp"
-#include "nodes/common/account/share_text.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/quantity.hpp"
+#include "nodes/common/support/typed_duration.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/https_settings.hpp"
 
@@ -33,11 +33,11 @@ bool is_line(std::string_view text) {
 
 /// A home asks twice a minute: with less, one answer that is lost would end what plays.
 std::optional<Millis> offline_grace(const std::string& text) {
-  constexpr std::chrono::minutes least{2};
-  constexpr std::chrono::minutes most = std::chrono::days(7);
-  const auto time = text == "0" ? Result(least) : account::read_duration(text);
-  return time && time.value() <= most ? std::optional<Millis>(std::max(time.value(), least))
-                                      : std::nullopt;
+  constexpr std::chrono::seconds least = std::chrono::minutes(2);
+  const auto time = text == "0" ? least : parse_duration(text).value_or(std::chrono::seconds(0));
+  return time.count() > 0 && time <= std::chrono::days(7)
+             ? std::optional<Millis>(std::max(time, least))
+             : std::nullopt;
 }
 
 std::optional<std::size_t> whole_number(std::string_view text, std::size_t most) {
@@ -48,17 +48,8 @@ std::optional<std::size_t> whole_number(std::string_view text, std::size_t most)
 }
 
 std::optional<Millis> sweep_period(const std::string& text) {
-  constexpr std::size_t seconds_max = 86'400;
-  if (text == "0" || text == "off") {
-    return Millis{0};
-  }
-  if (const auto minutes = account::read_duration(text)) {
-    return minutes.value();
-  }
-  const auto seconds = text.ends_with('s')
-                           ? whole_number(text.substr(0, text.size() - 1), seconds_max)
-                           : std::nullopt;
-  return seconds ? std::optional<Millis>(std::chrono::seconds(*seconds)) : std::nullopt;
+  const auto time = parse_duration(text == "0" || text == "off" ? "0s" : text);
+  return time && *time <= std::chrono::days(3660) ? std::optional<Millis>(*time) : std::nullopt;
 }
 
 Result<void> read_account_settings(const Settings& settings, HomeOptions& options) {

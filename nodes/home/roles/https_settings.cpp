@@ -1,6 +1,7 @@
 #include "nodes/home/roles/https_settings.hpp"
 
 #include "messages/base/address_range.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/settings/node_settings.hpp"
@@ -35,7 +36,7 @@ Result<void> read_acme_settings(const Settings& settings, https::AcmeOptions& ac
   }
   acme.directory = server.value().text() + directory.substr(std::min(path, directory.size()));
   acme.email = trimmed_setting(settings, "home.acme_email");
-  acme.email.erase(0, http::lower_case(acme.email).starts_with("mailto:") ? 7 : 0);
+  acme.email.erase(0, ascii_lower(acme.email).starts_with("mailto:") ? 7 : 0);
   const auto at = acme.email.find('@');
   // lego names a folder after the address.
   if (!acme.email.empty() &&
@@ -127,7 +128,7 @@ void add_https_settings(Schema& schema) {
 
 Result<https::HttpsOptions> https_options(const Settings& settings) {
   https::HttpsOptions options;
-  const auto choice = http::lower_case(trimmed_setting(settings, "home.https"));
+  const auto choice = ascii_lower(trimmed_setting(settings, "home.https"));
   options.is_enabled = choice == "true" || choice == "yes" || choice == "on" || choice == "1";
   if (!options.is_enabled && choice != "false" && choice != "no" && choice != "off" &&
       choice != "0") {

@@ -1,5 +1,7 @@
 #include "nodes/home/scan/media_type.hpp"
 
+#include "messages/base/text.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -274,14 +276,6 @@ constexpr std::array picture_magics{
     PictureMagic{{"bin", "application/octet-stream"}, "", ""},
 };
 
-std::string lower_case(std::string_view text) {
-  std::string lower(text);
-  std::ranges::transform(lower, lower.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return lower;
-}
-
 std::string_view text_of(BytesView bytes) {
   return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
@@ -300,7 +294,7 @@ const MediaType* media_type_of(std::string_view name) {
 }
 
 const MediaType* media_type_of_extension(std::string_view extension) {
-  const auto found = std::ranges::find(media_types, lower_case(extension), &MediaType::extension);
+  const auto found = std::ranges::find(media_types, ascii_lower(extension), &MediaType::extension);
   return found == media_types.end() ? nullptr : &*found;
 }
 

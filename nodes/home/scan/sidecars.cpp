@@ -4,6 +4,7 @@
 #include "actors/library/scan_scope.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/media_type.hpp"
 #include "nodes/home/scan/probe_answer.hpp"

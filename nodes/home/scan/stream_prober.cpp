@@ -1,5 +1,6 @@
 // libavformat on a descriptor: it may read that and open nothing else.
 
+#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"

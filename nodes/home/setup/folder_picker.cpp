@@ -1,7 +1,6 @@
 #include "nodes/home/setup/folder_picker.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/common/http/uri.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
 
@@ -64,7 +63,7 @@ std::array<fs::path, 3> readings(const std::string& typed, const fs::path& home)
   constexpr std::string_view scheme = "file://";
   std::string bare(unquoted(trimmed(typed)));
   if (bare.starts_with(scheme)) {
-    bare = http::percent_decoded(bare.substr(scheme.size())).value_or(bare);
+    bare = percent_decoded(bare.substr(scheme.size())).value_or(bare);
   }
   return {resolved(bare, home), resolved(typed, home), resolved(unescaped(bare), home)};
 }

@@ -1,6 +1,8 @@
 #include "nodes/home/subsonic/call.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -19,7 +21,7 @@ bool is_missing(ErrorCode code) {
 
 bool is_callback_name(std::string_view name) {
   const auto is_allowed = [](char c) {
-    const char lower = http::to_lower(c);
+    const char lower = ascii_lower(c);
     return (lower >= 'a' && lower <= 'z') || http::is_digit(c) || c == '_' || c == '$' || c == '.';
   };
   return !name.empty() && name.size() <= callback_bytes_max && !http::is_digit(name.front()) &&
@@ -28,7 +30,7 @@ bool is_callback_name(std::string_view name) {
 
 /// Some apps post a form without naming its type.
 bool has_form(const http::Request& request) {
-  const auto type = http::lower_case(request.fields.find("content-type").value_or(""));
+  const auto type = ascii_lower(request.fields.find("content-type").value_or(""));
   return request.method == "POST" &&
          (type.empty() || type.starts_with("application/x-www-form-urlencoded"));
 }
@@ -36,8 +38,7 @@ bool has_form(const http::Request& request) {
 }  // namespace
 
 std::int64_t unix_now_ms() {
-  const auto since_epoch = std::chrono::system_clock::now().time_since_epoch();
-  return std::chrono::duration_cast<Millis>(since_epoch).count();
+  return wall_now().time_since_epoch().count();
 }
 
 Call::Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange)
@@ -47,7 +48,7 @@ Call::Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange)
   if (has_form(request)) {
     parameters_.parse(request.body);
   }
-  const auto format = http::lower_case(parameters_.text("f"));
+  const auto format = ascii_lower(parameters_.text("f"));
   format_ = format == "json" || format == "jsonp" ? Format::json : Format::xml;
   if (format == "jsonp" && is_callback_name(parameters_.text("callback"))) {
     jsonp_callback_ = parameters_.text("callback");

@@ -23,23 +23,13 @@ bool is_plain(std::string_view text) {
 /// XML 1.0 cannot carry U+FFFE, U+FFFF or most C0 controls, even as character references.
 void append_xml(std::string_view text, std::string& out) {
   const auto valid = is_utf8(text) ? std::string(text) : mask_controls(text);
-  for (const char c : valid) {
-    switch (c) {
-      case '&': out += "&amp;"; break;
-      case '<': out += "&lt;"; break;
-      case '>': out += "&gt;"; break;
-      case '"': out += "&quot;"; break;
-      case '\t': out += "&#9;"; break;
-      case '\n': out += "&#10;"; break;
-      case '\r': out += "&#13;"; break;
-      default:
-        if (static_cast<unsigned char>(c) < 0x20) {
-          out += "\uFFFD";
-        } else if ((c == '\xBE' || c == '\xBF') && out.ends_with("\xEF\xBF")) {
-          out += '\xBD';
-        } else {
-          out += c;
-        }
+  for (const char c : markup_escaped(valid, "&<>\"\t\n\r")) {
+    if (static_cast<unsigned char>(c) < 0x20) {
+      out += "\uFFFD";
+    } else if ((c == '\xBE' || c == '\xBF') && out.ends_with("\xEF\xBF")) {
+      out += '\xBD';
+    } else {
+      out += c;
     }
   }
 }

@@ -1,6 +1,7 @@
 // Album lists, song lists, stars and search.
 
 #include "actors/library/tag_values.hpp"
+#include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -144,7 +145,7 @@ void send_starred_albums(const ListAnswerPtr& answer, Span window) {
 void get_album_list(const ListAnswerPtr& answer) {
   auto& parameters = answer->call()->parameters();
   parameters.require("type");
-  const auto type = http::lower_case(parameters.text("type"));
+  const auto type = ascii_lower(parameters.text("type"));
   const auto window = window_of(parameters, "size");
   const auto from_year = parameters.number("fromYear", 0);
   const auto to_year = parameters.number("toYear", 0);

@@ -1,7 +1,7 @@
 #include "nodes/home/subsonic/parameters.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
-#include "nodes/common/http/uri.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -45,8 +45,8 @@ void Parameters::parse(std::string_view form) {
     }
     std::string spaced(pair);
     std::ranges::replace(spaced, '+', ' ');
-    auto name = http::percent_decoded(std::string_view(spaced).substr(0, equals));
-    auto value = http::percent_decoded(std::string_view(spaced).substr(equals + 1));
+    auto name = percent_decoded(std::string_view(spaced).substr(0, equals));
+    auto value = percent_decoded(std::string_view(spaced).substr(equals + 1));
     if (name && value) {
       entries_.emplace_back(std::move(*name), std::move(*value));
     } else {
@@ -77,7 +77,7 @@ std::string_view Parameters::text(std::string_view name) const {
 }
 
 bool Parameters::flag(std::string_view name, bool fallback) {
-  const auto value = http::lower_case(http::trimmed(text(name)));
+  const auto value = ascii_lower(http::trimmed(text(name)));
   if (value == "true" || value == "1") {
     return true;
   }
@@ -155,7 +155,7 @@ std::vector<ItemId> Parameters::ids(std::string_view name) {
 Credentials Parameters::credentials() {
   Credentials given{.user = std::string(http::trimmed(text("u"))),
                     .password = decoded_password(text("p")),
-                    .token = http::lower_case(text("t")),
+                    .token = ascii_lower(text("t")),
                     .salt = std::string(text("s")),
                     .api_key = std::string(http::trimmed(text("apiKey")))};
   if ((has("apiKey") && (has("u") || has("p") || has("t") || has("s"))) || (has("p") && has("t"))) {

@@ -1,7 +1,7 @@
 #include "nodes/home/subsonic/stream_choice.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
-#include "nodes/common/http/uri.hpp"
 #include "nodes/home/media/encoding.hpp"
 
 #include <algorithm>
@@ -35,12 +35,12 @@ RenditionFormat format_named(std::string_view name, const home::Item& item) {
 }  // namespace
 
 StreamOptions read_stream_options(Parameters& parameters) {
-  StreamOptions options{http::lower_case(http::trimmed(parameters.text("format"))),
+  StreamOptions options{ascii_lower(http::trimmed(parameters.text("format"))),
                         parameters.number("maxBitRate", 0), parameters.seconds_as_ms("timeOffset")};
   if (const auto size = parameters.text("size"); !size.empty()) {
     const auto* end = size.data() + size.size();
     const auto* cross = std::from_chars(size.data(), end, options.width_max).ptr;
-    if (cross == end || http::to_lower(*cross) != 'x' ||
+    if (cross == end || ascii_lower(*cross) != 'x' ||
         std::from_chars(cross + 1, end, options.height_max).ptr != end) {
       parameters.reject(FailureCode::generic, "The parameter size must be like 640x480.");
     }
@@ -84,7 +84,7 @@ std::string attachment_field(std::string_view file_name) {
   };
   std::ranges::replace_if(ascii, is_unsafe, '_');
   return "attachment; filename=\"" + ascii + "\"; filename*=UTF-8''" +
-         http::percent_encoded(file_name);
+         percent_encoded(file_name, {}, HexCase::lower);
 }
 
 }  // namespace hearth::subsonic

@@ -1,5 +1,6 @@
 // The server, the user and the scan.
 
+#include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -25,8 +26,8 @@ Element user_of(const Call& call) {
 }
 
 void get_user(const CallPtr& call) {
-  const auto name = http::lower_case(http::trimmed(call->parameters().text("username")));
-  if (name.empty() || name == http::lower_case(call->caller().user)) {
+  const auto name = ascii_lower(http::trimmed(call->parameters().text("username")));
+  if (name.empty() || name == ascii_lower(call->caller().user)) {
     call->succeed("user", user_of(*call));
   } else {
     call->fail(Failure{FailureCode::not_authorized, "An app can ask only about its own user."});

@@ -1,5 +1,6 @@
 #include "nodes/home/visit/surroundings.hpp"
 
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/common/support/unique_fd.hpp"
 
 #include <algorithm>
@@ -62,7 +63,7 @@ Moment current_moment() {
   timespec boot{};
   ::clock_gettime(CLOCK_BOOTTIME, &boot);
   return {std::chrono::seconds(boot.tv_sec) + floor<Millis>(std::chrono::nanoseconds(boot.tv_nsec)),
-          floor<Millis>(std::chrono::system_clock::now())};
+          wall_now()};
 }
 
 Result<dlna::LanInterface> choose_lan(const std::string& choice) {

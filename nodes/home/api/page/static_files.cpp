@@ -1,6 +1,7 @@
 #include "nodes/home/api/page/static_files.hpp"
 
 #include "messages/base/check.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/page/built_files.hpp"
@@ -36,7 +37,7 @@ http::Response response_with_policy(std::string_view type, const char* caching) 
 
 /// Whether Accept-Encoding names gzip with a weight above zero. Source: RFC 9110, 12.5.3.
 bool accepts_gzip(const http::Request& request) {
-  const auto accepted = http::lower_case(request.fields.find("accept-encoding").value_or(""));
+  const auto accepted = ascii_lower(request.fields.find("accept-encoding").value_or(""));
   return std::ranges::any_of(http::list_elements(accepted), [](std::string_view element) {
     const auto weight = element.find(';');
     return http::trimmed(element.substr(0, weight)) == "gzip" &&

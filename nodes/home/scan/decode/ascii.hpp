@@ -8,14 +8,6 @@
 
 namespace hearth::home {
 
-[[nodiscard]] inline std::string ascii_lower(std::string_view text) {
-  std::string lower(text);
-  for (auto& c : lower) {
-    c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  }
-  return lower;
-}
-
 /// Drops spaces and control characters at both ends.
 [[nodiscard]] inline std::string_view ascii_trim(std::string_view text) {
   while (!text.empty() && static_cast<std::uint8_t>(text.front()) <= ' ') {

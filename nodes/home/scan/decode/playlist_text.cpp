@@ -2,6 +2,7 @@
 
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 
 #include <algorithm>
@@ -15,20 +16,9 @@ namespace hearth::home {
 namespace {
 
 /// Returns `text` unchanged if a percent sign in it starts no escape.
-std::string percent_decoded(std::string_view text) {
-  std::string bytes;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    auto byte = static_cast<std::uint8_t>(text[i]);
-    if (byte == '%') {
-      const auto* digits = text.data() + i + 1;
-      i += 2;
-      if (i >= text.size() || std::from_chars(digits, digits + 2, byte, 16).ptr != digits + 2) {
-        return std::string(text);
-      }
-    }
-    bytes += static_cast<char>(byte);
-  }
-  return display_name(bytes);
+std::string url_path(std::string_view text) {
+  const auto bytes = percent_decoded(text);
+  return bytes ? display_name(*bytes) : std::string(text);
 }
 
 std::string normal_location(std::string_view entry) {
@@ -39,14 +29,14 @@ std::string normal_location(std::string_view entry) {
   std::ranges::replace(path, '\\', '/');
   const auto scheme = ascii_lower(entry.substr(0, entry.find(':') + 1));
   if (is_one_of(scheme, "file: smb: nfs:") && path[scheme.size()] == '/') {
-    path = percent_decoded(path.substr(scheme.size()));
+    path = url_path(path.substr(scheme.size()));
     if (path.starts_with("//")) {
       path.erase(0, path.find('/', 2));
     }
   } else if (scheme.size() > 2 && entry.substr(scheme.size()).starts_with("//")) {
     return {};
   } else if (std::ranges::all_of(entry, [](char c) { return c > ' ' && c <= '~' && c != '\\'; })) {
-    path = percent_decoded(path);  // VLC writes relative entries as URLs.
+    path = url_path(path);  // VLC writes relative entries as URLs.
   }
   if (const auto drive = path.find(":/"); drive == (path.starts_with('/') ? 2U : 1U)) {
     path.erase(0, drive + 1);

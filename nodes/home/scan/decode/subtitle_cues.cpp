@@ -1,5 +1,6 @@
 #include "nodes/home/scan/decode/subtitle_cues.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 
 #include <algorithm>
@@ -45,7 +46,7 @@ class CueText {
     }
     open_ = wanted_;
     if (escapes_ && (c == '<' || c == '>' || c == '&')) {
-      text_ += c == '<' ? "&lt;" : (c == '>' ? "&gt;" : "&amp;");
+      text_ += markup_escaped({&c, 1});
     } else {
       text_ += c;
     }

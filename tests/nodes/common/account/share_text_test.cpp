@@ -38,6 +38,7 @@ TEST(SharePlace, IsAHomeOrAFolderInIt) {
 
 TEST(ShareDuration, IsANumberAndALetter) {
   EXPECT_EQ(read_duration("90m").value(), 90min);
+  EXPECT_EQ(read_duration("1h30m").value(), 90min);
   EXPECT_EQ(read_duration("12h").value(), 12h);
   EXPECT_EQ(read_duration("30d").value(), 24h * 30);
   EXPECT_EQ(read_duration("30D").value(), 24h * 30);

@@ -1,20 +1,24 @@
 // Text and values as people type and save them.
 
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "messages/base/user_folders.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "messages/seal/recovery_key.hpp"
 #include "nodes/common/support/logging.hpp"
 #include "nodes/common/support/quantity.hpp"
 #include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/typed_duration.hpp"
 #include "storage/input/toml_text.hpp"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <map>
 #include <random>
 #include <string>
+#include <vector>
 
 namespace hearth {
 namespace {
@@ -80,14 +84,63 @@ TEST(Quantity, ReadsDecimalsExactly) {
   }
 }
 
-TEST(Quantity, ReadsDurationsAsPeopleTypeThem) {
-  EXPECT_EQ(parse_minutes("30D"), 43'200U);
-  EXPECT_EQ(parse_minutes("2 Weeks"), 20'160U);
-  EXPECT_EQ(parse_minutes("1.5h"), 90U);
-  EXPECT_EQ(parse_minutes("6m"), 6U);
-  for (const auto* wrong : {"6M", "6 months", "30", "5ms"}) {
-    EXPECT_FALSE(parse_minutes(wrong)) << wrong;
+constexpr std::int64_t longest_duration_s = 4'294'967'295;
+
+std::int64_t typed_seconds(const std::string& text) {
+  return cli::parse_duration(text).value_or(std::chrono::seconds(-1)).count();
+}
+
+TEST(TypedDuration, ReadsEveryFormAndRefusesTheRest) {
+  const std::map<std::int64_t, std::vector<std::string>> forms{
+      {0, {"0s", "0m"}},
+      {30, {"30s", "30 s", "030s"}},
+      {60, {"1m", "1min", "1 minute", "0.02h"}},
+      {5400, {"90m", "90 mins", "90 Minutes", "1.5h", "1h30m", "1 hour 30 min", "30m1H", "5400s"}},
+      {86'400, {"86400s", "24 hours", "1D", "1.d", " 1\u00A0day ", "1d0s"}},
+      {1'209'600, {"2w", "2 Weeks", "14 days", "1 week 7d"}},
+      {longest_duration_s, {"4294967296s", "18446744073709551615m", "9999w9999w"}},
+      {-1,
+       {"", " ", "d", "30", "1h30", "-1d", "1,5h", ".5h", "1.5m", "1.5s", "6M", "6M1s", "6 months",
+        "1y", "5ms", "18446744073709551616s", "999999999999999999h"}}};
+  for (const auto& [seconds, texts] : forms) {
+    for (const auto& text : texts) {
+      EXPECT_EQ(typed_seconds(text), seconds) << text;
+    }
   }
+  EXPECT_EQ(cli::duration_seconds("--for", "1h30m").value(), 5400U);
+  EXPECT_FALSE(cli::duration_seconds("--for", "0s"));
+}
+
+TEST(TypedDuration, IsTheSaturatedSumOfItsTerms) {
+  const std::array<std::pair<const char*, std::int64_t>, 5> units{
+      {{"s", 1}, {" min ", 60}, {"h", 3600}, {"D", 86'400}, {" weeks", 604'800}}};
+  std::mt19937_64 random(33);
+  for (int round = 0; round < 2000; ++round) {
+    std::string text;
+    std::int64_t sum = 0;
+    for (auto terms = 1 + random() % 4; terms > 0; --terms) {
+      const auto& [unit, factor] = units.at(random() % units.size());
+      const auto shift = 24 + random() % 40;
+      const auto number = static_cast<std::int64_t>(random() >> shift);
+      text += std::to_string(number) + unit;
+      sum += number * factor;
+    }
+    ASSERT_EQ(typed_seconds(text), std::min(sum, longest_duration_s)) << text;
+  }
+}
+
+TEST(Escaping, FollowsTheCallersRules) {
+  EXPECT_EQ(ascii_lower("@AZ[\u00C4"), "@az[\u00C4");
+  EXPECT_EQ(percent_encoded("aZ0-._~ /\u00E4"), "aZ0-._~%20%2F%C3%A4");
+  EXPECT_EQ(percent_encoded("/\u00E4", "/", HexCase::lower), "/%c3%a4");
+  EXPECT_EQ(percent_decoded("+%2f%C3%A4%2541"), "+/\u00E4%41");
+  for (const std::string bad : {"%", "%4", "%zz", "%-1"}) {
+    EXPECT_FALSE(percent_decoded("%41" + bad)) << bad;
+    EXPECT_EQ(percent_decoded("%41" + bad, BadEscape::keep), "A" + bad);
+  }
+  EXPECT_EQ(markup_escaped("<<a\"'&>b"), "&lt;&lt;a\"'&amp;&gt;b");
+  EXPECT_EQ(markup_escaped("<\"'\n", "\"'\n"), "<&quot;&#39;&#10;");
+  EXPECT_EQ(markup_escaped(""), "");
 }
 
 TEST(UserFolders, IgnoreEmptyAndRelativeVariables) {

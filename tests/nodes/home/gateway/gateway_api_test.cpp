@@ -1,6 +1,6 @@
 // The gateway's API from outside: who may ask, what is answered, and that openapi.json tells it.
 
-#include "nodes/common/http/text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/home/api/account_routes.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/capability.hpp"
@@ -325,7 +325,7 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   renderer::add_renderer_routes(router, renderers);
   std::set<std::string> served{"get /healthz", "get /readyz"};
   for (const auto& route : router.routes()) {
-    served.insert(http::lower_case(route.method) + " " + route.path);
+    served.insert(ascii_lower(route.method) + " " + route.path);
   }
   std::set<std::string> told;
   const auto document = json("/api/v1/openapi.json");
