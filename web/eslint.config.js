@@ -2,7 +2,7 @@ import js from "@eslint/js";
 import typescript from "typescript-eslint";
 
 export default typescript.config(
-  { ignores: ["dist", "public", "eslint.config.js", "tests/run.js"] },
+  { ignores: ["dist", "generated", "public", "eslint.config.js", "tests/run.js"] },
   js.configs.recommended,
   typescript.configs.recommendedTypeChecked,
   {

@@ -65,6 +65,9 @@ def lint_npm_package(package: Path, names: list[str]) -> bool:
     if not (eslint.exists() and tsc.exists()):
         raise LintError(f"eslint or tsc is missing in {package}: list eslint and typescript in "
                         "its package.json, install npm, and run `npm install` there")
+    if not passes("npm", "run", "--silent", "--if-present", "types", cwd=package):
+        raise LintError(f"`npm run types` failed in {package}: run `npm ci` there, and check the "
+                        "file from which it generates types")
     clean = passes(eslint, "--max-warnings=0", *(Path(name).resolve() for name in names),
                    cwd=package)
     sources = [str(Path(name).resolve()) for name in names if not is_test(name)]

@@ -26,7 +26,8 @@ def make_library(folder, work):
     shutil.copytree(MEDIA, folder)
     make(folder / "Odd/Windows Audio.wma", ["sine=r=16000:d=40"], "-b:a 32k")
     make(folder / "Odd/Uncompressed.wav", ["sine=r=44100:d=600"], "-ac 2")
-    make(folder / f"Odd/{HOSTILE} {'W' * 80}.mp3", ["sine=d=1"])
+    make(folder / f"Odd/{HOSTILE} {'W' * 80}.mp3", ["sine=d=1"],
+         "-metadata composer=<b>Bach</b>")
     make(folder / "Odd/Old Codec.avi", ["testsrc=s=160x90:r=5:d=120", "sine=r=32000:d=120"],
          "-c:v mpeg4 -c:a ac3")
     (folder / "Odd/Old Codec.en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")

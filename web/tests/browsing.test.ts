@@ -143,6 +143,18 @@ test("the search looks for exactly what is typed, and titles stay text", async (
   await inspect(page, "results");
 });
 
+test("a track's menu leads to its details, which show a tag once and as text", async () => {
+  await go(page, "#/search?q=onerror");
+  await page.getByRole("button", { name: `More for ${site.hostile}` }).click();
+  await button(page, "Details").click();
+  const details = page.getByRole("dialog", { name: "Details of" });
+  await details.waitFor();
+  const composers = details.locator('dt:text-is("Composer") + dd');
+  assert.deepEqual(await composers.allTextContents(), ["<b>Bach</b>"]);
+  await inspect(page, "details");
+  await page.keyboard.press("Escape");
+});
+
 test("the keyboard alone finds an album, moves in it and opens a menu", async () => {
   const focused = () =>
     page.evaluate(

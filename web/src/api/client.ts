@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { stored } from "../lib/storage";
+import type { Problem } from "./types";
 
 export class ApiError extends Error {
   /** `status` is 0 if no answer came. */
@@ -53,7 +54,7 @@ export function sentence(text: string): string {
 }
 
 export async function problemOf(response: Response): Promise<ApiError> {
-  const problem = (await response.json().catch(() => ({}))) as { code?: string; detail?: string };
+  const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
   const detail = problem.detail ?? `The server answered with error ${response.status}. Try again.`;
   const code = problem.code ?? "";
   return new ApiError(remedies[code] ?? sentence(detail), response.status, code);

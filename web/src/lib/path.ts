@@ -1,12 +1,5 @@
 // The path to a home, in words.
 
-export interface Path {
-  path: string;
-  reason: string;
-  roundTripMs: number;
-  bytesPerSecond: number | null;
-}
-
 const names = new Map([
   ["lan", "Direct, on the local network"],
   ["ipv6", "Direct, over IPv6"],

@@ -1,11 +1,12 @@
 // The dialogs behind an item's menu. They are fetched when one is first opened.
 
 import { mdiCast, mdiDownload, mdiPlaylistMusic, mdiRefresh, mdiShareVariant } from "@mdi/js";
+import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
 import { childrenOf, fetchAll, fetchFiles, homePath } from "../api/library";
-import type { Item } from "../api/types";
-import { bytes, count, when } from "../lib/format";
+import type { Item, Link, Renderers } from "../api/types";
+import { bytes, count, length, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import * as player from "../player/player";
 import { saveQueue } from "../player/saved_queue";
@@ -50,14 +51,6 @@ function Playlists({ home, items, close }: { home: string; items: string[]; clos
 export function addToPlaylist(first: Item, others: Item[] = []): void {
   const items = [first, ...others].filter(({ home }) => home === first.home).map(({ id }) => id);
   void openDialog((close) => <Playlists home={first.home} items={items} close={close} />);
-}
-
-export interface Link {
-  id: string;
-  url: string;
-  title: string;
-  createdAt: string;
-  expiresAt?: string;
 }
 
 export function LinkDetails({ link }: { link: Link }) {
@@ -110,6 +103,34 @@ function NewLink({ item }: { item: Item }) {
 
 export function shareLink(item: Item): void {
   void openDialog(() => <NewLink item={item} />);
+}
+
+/** "original_artist" as "Original artist". */
+const tagLabel = (name: string) => name.charAt(0).toUpperCase() + name.slice(1).replace(/_/g, " ");
+
+export function showDetails(item: Item): void {
+  const rows = [
+    ["Artist", item.artist],
+    ["Album", item.album],
+    ["Genre", item.genre],
+    ["Year", item.year],
+    ...Object.entries(item.tags ?? {}).map(([name, text]) => [tagLabel(name), text]),
+    ["Length", length(item.durationMs)],
+    ["File", item.fileName],
+    ["Size", bytes(item.size ?? 0)],
+  ].filter(([, value]) => value);
+  void openDialog(() => (
+    <Dialog title={`Details of “${item.title}”`}>
+      <dl>
+        {rows.map(([label, value], at) => (
+          <Fragment key={at}>
+            <dt>{label}</dt>
+            <dd>{value}</dd>
+          </Fragment>
+        ))}
+      </dl>
+    </Dialog>
+  ));
 }
 
 const downloadsMax = 200;
@@ -173,8 +194,8 @@ export function download(item: Item): void {
 }
 
 /** Without an item, the renderer takes over the queue where it stands. */
-function Renderers({ item }: { item?: Item }) {
-  const found = useLoad(() => get<{ renderers: { id: string; name: string }[] }>("/renderers"));
+function PlayOn({ item }: { item?: Item }) {
+  const found = useLoad(() => get<Renderers>("/renderers"));
   const play = async (id: string) => {
     player.pause();
     if (!item) await saveQueue();
@@ -207,5 +228,5 @@ function Renderers({ item }: { item?: Item }) {
 }
 
 export function playOn(item?: Item): void {
-  void openDialog(() => <Renderers item={item} />);
+  void openDialog(() => <PlayOn item={item} />);
 }

@@ -11,6 +11,7 @@ import {
   mdiDownload,
   mdiHeart,
   mdiHeartOutline,
+  mdiInformationOutline,
   mdiLinkVariant,
   mdiPencilOutline,
   mdiPlaylistPlay,
@@ -77,8 +78,9 @@ function openItemMenu(item: Item, place?: Place): void {
       closeDialogs();
       go(hrefOf({ home: item.home, id }));
     };
-  const open = (name: "addToPlaylist" | "download" | "playOn" | "shareLink") => async () =>
-    (await dialogs())[name](item);
+  const open =
+    (name: "addToPlaylist" | "download" | "playOn" | "shareLink" | "showDetails") => async () =>
+      (await dialogs())[name](item);
   openMenu(item.title, [
     hasMusic && { text: "Play next", icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
     hasMusic && { text: "Add to queue", icon: mdiTrayPlus, run: () => enqueue(item, "last") },
@@ -96,6 +98,11 @@ function openItemMenu(item: Item, place?: Place): void {
     can("renderers") && { text: "Play on …", icon: mdiCast, run: open("playOn") },
     can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
     { text: "Download", icon: mdiDownload, run: open("download") },
+    item.kind !== "container" && {
+      text: "Details",
+      icon: mdiInformationOutline,
+      run: open("showDetails"),
+    },
     ...(isOwn && item.collection === "playlist" ? playlistChoices(item) : []),
   ]);
 }

@@ -11,6 +11,7 @@ import {
   mdiVolumePlus,
 } from "@mdi/js";
 import { ApiError, get, send } from "../api/client";
+import type { Playback, Volume } from "../api/types";
 import { facts } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { Words } from "../library/items";
@@ -30,19 +31,9 @@ const states = {
   failed: "Failed",
 };
 
-interface Playback {
-  renderer: { name: string };
-  state: keyof typeof states;
-  length: number;
-  index?: number;
-  item?: { title: string; artist: string; durationMs: number };
-  positionMs?: number;
-  error?: string;
-}
-
 /** Shows nothing for a renderer whose volume cannot be read. */
 function Volume({ path }: { path: string }) {
-  const { value, reload } = useLoad(() => get<{ volume: number }>(path), path);
+  const { value, reload } = useLoad(() => get<Volume>(path), path);
   if (!value) return null;
   const change = (by: number) => () =>
     send("PUT", path, { volume: Math.max(0, Math.min(100, value.volume + by)) }).then(reload);

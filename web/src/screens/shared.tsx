@@ -3,7 +3,7 @@
 import { useEffect } from "preact/hooks";
 import { ApiError, get } from "../api/client";
 import { homePath } from "../api/library";
-import type { Item } from "../api/types";
+import type { Shared } from "../api/types";
 import { when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { PlayerBar } from "../player/controls";
@@ -16,11 +16,7 @@ import { ItemScreen } from "./item";
 const checkMs = 30_000;
 
 export function SharedPage() {
-  const { value, error, reload } = useLoad(
-    () => get<{ item: Item; expiresAt?: string }>(homePath("")),
-    "",
-    checkMs,
-  );
+  const { value, error, reload } = useLoad(() => get<Shared>(homePath("")), "", checkMs);
   const isOver = error instanceof ApiError && [401, 403, 404, 410].includes(error.status);
   useEffect(() => void (isOver && player.load(queueOf([]))), [isOver]);
   if (isOver) {

@@ -2,6 +2,7 @@
 
 import { useEffect, useState } from "preact/hooks";
 import { ApiError, request, send } from "../api/client";
+import type { LoginRequest } from "../api/types";
 import { lastLogin } from "../state/preferences";
 import { Field, Form } from "../ui/controls";
 import { Failure, Loading, Solo } from "../ui/states";
@@ -66,12 +67,7 @@ function Invitation({ secret }: { secret: string }) {
   );
 }
 
-interface Waiting {
-  code: string;
-  request: string;
-}
-
-function Code({ waiting, onOver }: { waiting: Waiting; onOver: (error: unknown) => void }) {
+function Code({ waiting, onOver }: { waiting: LoginRequest; onOver: (error: unknown) => void }) {
   useEffect(() => {
     let isOver = false;
     const poll = async () => {
@@ -108,9 +104,9 @@ function Code({ waiting, onOver }: { waiting: Waiting; onOver: (error: unknown) 
 }
 
 function Request() {
-  const [state, setState] = useState<{ waiting?: Waiting; error?: unknown }>({});
+  const [state, setState] = useState<{ waiting?: LoginRequest; error?: unknown }>({});
   const ask = async (name: string) =>
-    setState({ waiting: await send<Waiting>("POST", "/session/requests", { name }) });
+    setState({ waiting: await send<LoginRequest>("POST", "/session/requests", { name }) });
   if (state.waiting)
     return <Code waiting={state.waiting} onOver={(error) => setState({ error })} />;
   return (

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import { get, withQuery } from "../api/client";
+import type { Event as AccountEvent, Events, Usage } from "../api/types";
 import { bytes, facts, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { can } from "../state/session";
@@ -12,23 +13,11 @@ import { deviceName, fetchHousehold, friendName, type Household } from "./househ
 import { Join, RecoveryKey, useSetup } from "./join";
 import { SharesPanel } from "./shares";
 
-interface AccountEvent {
-  number: number;
-  at: string;
-  what: string;
-  device?: string;
-  name?: string;
-  kind?: string;
-  account?: string;
-  share?: number;
-  by?: string;
-}
-
 /** One page of events, and below it the next one once that is asked for. */
 function Events({ household, cursor }: { household: Household; cursor?: string }) {
   const [showsMore, setShowsMore] = useState(false);
   const path = withQuery("/account/events", { limit: 10, cursor });
-  const page = useLoad(() => get<{ events: AccountEvent[]; next?: string }>(path));
+  const page = useLoad(() => get<Events>(path));
   const entry = ({ number, at, what, device, name, kind, account, share, by }: AccountEvent) => {
     const named = name ?? deviceName(household, device);
     const told = account ? `${named} with ${friendName(household, account)}` : facts(named, kind);
@@ -57,17 +46,9 @@ function Events({ household, cursor }: { household: Household; cursor?: string }
   );
 }
 
-interface MonthUsage {
-  toPlayers: number;
-  toHomes: number;
-  quota?: number;
-  usedUp: boolean;
-  suspended?: boolean;
-}
-
 /** Shows nothing where the usage is not available, as on a device that only looks. */
 function Usage() {
-  const { value } = useLoad(() => get<MonthUsage>("/account/usage"));
+  const { value } = useLoad(() => get<Usage>("/account/usage"));
   if (!value) return null;
   if (value.suspended)
     return (

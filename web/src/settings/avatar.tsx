@@ -2,6 +2,7 @@
 
 import { useRef, useState } from "preact/hooks";
 import { get, request, send } from "../api/client";
+import type { Profile } from "../api/types";
 import { useLoad } from "../lib/use_load";
 import { complain, tell } from "../state/notices";
 import { Avatar } from "../ui/avatar";
@@ -39,7 +40,7 @@ async function shrink(file: File): Promise<Blob> {
 }
 
 export function OwnAvatar({ name, manages }: Household["account"]) {
-  const profile = useLoad(() => get<{ avatar?: string }>("/account/profile"));
+  const profile = useLoad(() => get<Profile>("/account/profile"));
   const chooser = useRef<HTMLInputElement>(null);
   const [isBusy, setBusy] = useState(false);
   const id = profile.value?.avatar;

@@ -2,9 +2,9 @@
 
 import { get } from "../api/client";
 import { homePath } from "../api/library";
-import type { Home } from "../api/types";
+import type { Home, StreamPath } from "../api/types";
 import { homeName } from "../lib/format";
-import { pathName, rate, roundTrip, type Path } from "../lib/path";
+import { pathName, rate, roundTrip } from "../lib/path";
 import { useLoad } from "../lib/use_load";
 import { homes, signedIn } from "../state/session";
 import { Panel } from "../ui/entry";
@@ -37,7 +37,7 @@ function FromHome({ ms }: { ms: number }) {
   );
 }
 
-function FromGateway({ path }: { path: Path }) {
+function FromGateway({ path }: { path: StreamPath }) {
   return (
     <dl>
       <dt>Path</dt>
@@ -54,7 +54,7 @@ function FromGateway({ path }: { path: Path }) {
 
 function PathOf({ home }: { home: Home }) {
   const url = `${homePath(home.id)}/path`;
-  const answer = useLoad(() => timed(() => get<Path>(url)), url, refreshMs);
+  const answer = useLoad(() => timed(() => get<StreamPath>(url)), url, refreshMs);
   return (
     <Loaded of={answer}>
       {([path, ms]) => (path.path === "local" ? <FromHome ms={ms} /> : <FromGateway path={path} />)}

@@ -3,33 +3,30 @@
 import { mdiPencilOutline } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
 import { request, send } from "../api/client";
+import type { Change, Device, Pairing } from "../api/types";
 import { facts } from "../lib/format";
 import { attempt, tell } from "../state/notices";
 import { route } from "../state/router";
 import { Button, Field, Form, verbatim } from "../ui/controls";
 import { askName, confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
-import { tellWithHomes, type Device, type PanelProps } from "./household";
+import { tellWithHomes, type PanelProps } from "./household";
 
-interface Pairing {
-  code: string;
-  device: Device;
-  keys: string;
-  place?: string;
+interface FoundPairing extends Pairing {
   etag: string;
   /** The fingerprint in the link, if the person gave one. */
   linkKeys?: string;
 }
 
 /** `text` is a code, or a link that has a code and the fingerprint of the device's keys. */
-async function lookUp(text: string): Promise<Pairing> {
+async function lookUp(text: string): Promise<FoundPairing> {
   const [, code = text, keys] = /#\/pair\/([^/]+)\/([0-9a-f]{32})$/i.exec(text) ?? [];
   const response = await request(`/pairings/${encodeURIComponent(code)}`);
   const pairing = (await response.json()) as Pairing;
   return { ...pairing, etag: response.headers.get("etag") ?? "", linkKeys: keys?.toLowerCase() };
 }
 
-function Waiting({ pairing, onDone }: { pairing: Pairing; onDone: () => void }) {
+function Waiting({ pairing, onDone }: { pairing: FoundPairing; onDone: () => void }) {
   const { code, device, keys, linkKeys, place, etag } = pairing;
   const isForged = linkKeys !== undefined && linkKeys !== keys;
   const approve = async () => {
@@ -75,7 +72,7 @@ function Waiting({ pairing, onDone }: { pairing: Pairing; onDone: () => void }) 
 }
 
 export function PairingPanel({ reload }: PanelProps) {
-  const [pairing, setPairing] = useState<Pairing>();
+  const [pairing, setPairing] = useState<FoundPairing>();
   const look = async (text: string) => {
     setPairing(undefined);
     setPairing(await lookUp(text));
@@ -121,7 +118,7 @@ export function DevicesPanel({ household, reload }: PanelProps) {
       ))
     )
       return;
-    const { event } = await send<{ event: number }>("DELETE", `/devices/${id}`);
+    const { event } = await send<Change>("DELETE", `/devices/${id}`);
     tellWithHomes(`${name} is revoked.`, event);
     reload();
   };

@@ -3,23 +3,16 @@
 import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline } from "@mdi/js";
 import { useState } from "preact/hooks";
 import { get, send, withQuery } from "../api/client";
-import type { Setup } from "../api/types";
+import type { FolderListing, Setup } from "../api/types";
 import { useLoad } from "../lib/use_load";
 import { Button, Check, Field, Form, verbatim } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Loaded } from "../ui/states";
 
-interface Directory {
-  path: string;
-  parent?: string;
-  folders: { name: string; path: string }[];
-  truncated?: boolean;
-}
-
 function Browser({ onChosen }: { onChosen: (path: string) => void }) {
   const [path, setPath] = useState("");
-  const directory = useLoad(() => get<Directory>(withQuery("/setup/browse", { path })), path);
-  const content = ({ path, parent, folders, truncated }: Directory) => (
+  const directory = useLoad(() => get<FolderListing>(withQuery("/setup/browse", { path })), path);
+  const content = ({ path, parent, folders, truncated }: FolderListing) => (
     <>
       <p role="status">
         <code>{path}</code>

@@ -3,9 +3,10 @@
 import { mdiQrcode } from "@mdi/js";
 import { get, send } from "../api/client";
 import { homePath } from "../api/library";
+import type { AppPassword, AppPasswords, Link, Links } from "../api/types";
 import { facts, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
-import { LinkDetails, type Link } from "../library/dialogs";
+import { LinkDetails } from "../library/dialogs";
 import { tell } from "../state/notices";
 import { homeId } from "../state/session";
 import { Button, Field, Form } from "../ui/controls";
@@ -31,7 +32,7 @@ function RevokeButton(props: { name: string; path: string; effect: string; onDon
 
 export function LinksPage() {
   const path = `${homePath(homeId.value)}/links`;
-  const links = useLoad(() => get<{ links: Link[] }>(path));
+  const links = useLoad(() => get<Links>(path));
   const show = (link: Link) =>
     void openDialog(() => (
       <Dialog title={link.title}>
@@ -69,15 +70,6 @@ export function LinksPage() {
   );
 }
 
-interface AppPassword {
-  id: string;
-  name: string;
-  user: string;
-  createdAt: string;
-  password?: string;
-  url?: string;
-}
-
 function showPassword({ name, url, user, password = "" }: AppPassword): void {
   void openDialog(() => (
     <Dialog title={`Password for ${name}`}>
@@ -94,7 +86,7 @@ function showPassword({ name, url, user, password = "" }: AppPassword): void {
 
 export function AppsPage() {
   const path = `${homePath(homeId.value)}/app-passwords`;
-  const passwords = useLoad(() => get<{ appPasswords: AppPassword[] }>(path));
+  const passwords = useLoad(() => get<AppPasswords>(path));
   const create = async (name: string, form: HTMLFormElement) => {
     showPassword(await send<AppPassword>("POST", path, { name }));
     form.reset();

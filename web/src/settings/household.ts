@@ -1,27 +1,11 @@
 // The account with its devices and shares, as the account's panels read it.
 
 import { get, getAll } from "../api/client";
-import type { Home } from "../api/types";
+import type { Account, Device, Home, Homes, Share } from "../api/types";
 import { tell } from "../state/notices";
 
-export interface Device {
-  id: string;
-  name: string;
-  kind: string;
-  words: string;
-  self: boolean;
-}
-
-export interface Share {
-  number: number;
-  account: { id: string; name?: string; words: string };
-  home: string;
-  folder?: string;
-  expiresAt?: string;
-}
-
 export interface Household {
-  account: { name: string; words: string; manages: boolean; events: number };
+  account: Account;
   devices: Device[];
   shares: Share[];
 }
@@ -33,7 +17,7 @@ export interface PanelProps {
 
 export async function fetchHousehold(): Promise<Household> {
   const [account, devices, shares] = await Promise.all([
-    get<Household["account"]>("/account"),
+    get<Account>("/account"),
     getAll<Device>("/devices", "devices"),
     getAll<Share>("/shares", "shares"),
   ]);
@@ -57,7 +41,7 @@ const confirmationTries = 10;
 async function followHomes(done: string, event: number): Promise<void> {
   const knows = (home: Home) => (home.accountEvents ?? 0) >= event;
   for (let tries = 0; tries < confirmationTries; tries += 1) {
-    const homes = (await get<{ homes: Home[] }>("/homes")).homes.filter(({ owner }) => !owner);
+    const homes = (await get<Homes>("/homes")).homes.filter(({ owner }) => !owner);
     const say = (test: (home: Home) => boolean, words: (names: string) => string) => {
       const names = homes.filter(test).map(({ name }) => name || "a home");
       return names.length > 0 ? ` ${words(names.join(", "))}` : "";

@@ -3,7 +3,7 @@
 import { mdiRefresh } from "@mdi/js";
 import { get, send } from "../api/client";
 import { homePath } from "../api/library";
-import type { Progress, Setup } from "../api/types";
+import type { Scan, Setup } from "../api/types";
 import { count } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
@@ -12,16 +12,6 @@ import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Folders } from "./folders";
-
-interface Scan extends Progress {
-  added: number;
-  changed: number;
-  removed: number;
-  problems: { path: string; reason: string }[];
-  problemsLeftOut: number;
-  skipped?: { reason: string; count: number }[];
-  missing?: { path: string; reason: string; items: number }[];
-}
 
 const reasons: Record<string, string> = {
   broken: "Cannot be parsed, so it may be damaged",

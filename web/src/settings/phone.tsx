@@ -4,6 +4,7 @@ import { mdiQrcode } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
 import { get, send, sentence } from "../api/client";
 import { homePath } from "../api/library";
+import type { HttpsStatus as Https, Login, LoginInvitation, Logins } from "../api/types";
 import { facts, when } from "../lib/format";
 import { useLoad, type Load } from "../lib/use_load";
 import { tell } from "../state/notices";
@@ -14,29 +15,10 @@ import { Entry, Panel } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Failure, Loaded, Loading } from "../ui/states";
 
-export interface Https {
-  enabled: boolean;
-  mode: "edge" | "own";
-  state: "off" | "waiting" | "requesting" | "ready" | "failing";
-  url?: string;
-  expiresAt?: string;
-  problem?: string;
-  retryAt?: string;
-}
-
-interface Login {
-  id: string;
-  name: string;
-  createdAt: string;
-  lastUsedAt?: string;
-  isCurrent: boolean;
-}
-
 const loginsPath = () => `${homePath(homeId.value)}/logins`;
 
 export const useHttps = () => useLoad(() => get<Https>("/https"), "", 1500);
-export const useLogins = () =>
-  useLoad(() => get<{ logins: Login[]; publicUrl?: string }>(loginsPath()), homeId.value, 3000);
+export const useLogins = () => useLoad(() => get<Logins>(loginsPath()), homeId.value, 3000);
 
 /** The home appends what the certificate authority or the system has said, in parentheses. */
 function Problem({ problem, retryAt }: { problem: string; retryAt?: string }) {
@@ -119,9 +101,7 @@ export function Invitation({
 }
 
 function InvitationCode({ onExpired }: { onExpired: () => void }) {
-  const invitation = useLoad(() =>
-    send<{ url: string; expiresAt: string }>("POST", `${loginsPath()}/invitations`),
-  );
+  const invitation = useLoad(() => send<LoginInvitation>("POST", `${loginsPath()}/invitations`));
   useEffect(() => {
     const left = Date.parse(invitation.value?.expiresAt ?? "") - Date.now();
     const timer = left > 0 ? setTimeout(onExpired, left) : undefined;

@@ -1,6 +1,7 @@
 // Folders that the account shares with other accounts.
 
 import { get, send, withQuery } from "../api/client";
+import type { Change, Folder, OtherAccount, Share } from "../api/types";
 import { when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
@@ -8,10 +9,10 @@ import { Avatar } from "../ui/avatar";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
-import { deviceName, tellWithHomes, type PanelProps, type Share } from "./household";
+import { deviceName, tellWithHomes, type PanelProps } from "./household";
 
 const findFolder = (home: string, query: { id?: string; path?: string }) =>
-  get<{ id: string; path: string }>(withQuery(`/homes/${home}/folder`, query));
+  get<Folder>(withQuery(`/homes/${home}/folder`, query));
 
 function ShareEntry({ share, household, reload }: PanelProps & { share: Share }) {
   const { number, home, folder, account, expiresAt } = share;
@@ -22,7 +23,7 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
   const grantee = account.name ?? account.words;
   const revoke = async () => {
     if (!(await confirm(`Stop sharing with ${grantee}?`, what, "Revoke"))) return;
-    const { event } = await send<{ event: number }>("DELETE", `/shares/${number}`);
+    const { event } = await send<Change>("DELETE", `/shares/${number}`);
     tellWithHomes("The share is revoked.", event);
     reload();
   };
@@ -45,9 +46,7 @@ function NewShare({ household, reload }: PanelProps) {
   const homes = household.devices.filter(({ kind }) => kind === "home");
   const share = async (read: (name: string) => string, form: HTMLFormElement) => {
     const [home, path, end] = [read("home"), read("folder"), read("end")];
-    const account = await get<{ id: string; name: string; words: string }>(
-      `/accounts/${encodeURIComponent(read("account"))}`,
-    );
+    const account = await get<OtherAccount>(`/accounts/${encodeURIComponent(read("account"))}`);
     const folder = path ? (await findFolder(home, { path })).id : undefined;
     const title = `Share ${path || "all"} of ${deviceName(household, home)} with ${account.name}?`;
     if (

@@ -3,21 +3,13 @@
 import { useState } from "preact/hooks";
 import { get, send, withQuery } from "../api/client";
 import { fetchAll } from "../api/library";
+import type { Folder, Visit } from "../api/types";
 import { facts, homeName, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { homeId, homes } from "../state/session";
 import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
-
-interface Visit {
-  active: boolean;
-  name?: string;
-  endsAt?: string;
-  folders: { home: string; path: string }[];
-  devices: { address: string; name: string; allowed: boolean }[];
-  ended?: string;
-}
 
 const endings: Record<string, string> = {
   expired: "The last visit ended because its time was up.",
@@ -45,7 +37,7 @@ function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
     const path = read("path");
     if (path)
       folders.push(
-        `${home}:${(await get<{ id: string }>(withQuery(`/homes/${home}/folder`, { path }))).id}`,
+        `${home}:${(await get<Folder>(withQuery(`/homes/${home}/folder`, { path }))).id}`,
       );
     await send("POST", "/visit", {
       folders,

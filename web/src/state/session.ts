@@ -3,7 +3,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { ApiError, get, refusals, withQuery } from "../api/client";
 import { linkSecret } from "../api/library";
-import type { Ability, Home, Item, Session } from "../api/types";
+import type { Ability, Home, Homes, Item, Session } from "../api/types";
 import { chosenHome, lastLogin } from "./preferences";
 import { route } from "./router";
 
@@ -64,7 +64,7 @@ export function watchLogin(): () => void {
 
 export async function loadHomes(): Promise<void> {
   try {
-    const fresh = (await get<{ homes: Home[] }>("/homes")).homes;
+    const fresh = (await get<Homes>("/homes")).homes;
     const hasChanged = JSON.stringify(fresh) !== JSON.stringify(homes.value);
     if (homes.value && (hasChanged || connectionError.value)) revision.value += 1;
     if (hasChanged) homes.value = fresh;
