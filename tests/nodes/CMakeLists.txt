@@ -57,7 +57,7 @@ hearth_test(nodes_support
     nodes/common/support/node_list_file_test.cpp nodes/common/support/node_support_test.cpp
     nodes/common/support/order_socket_test.cpp nodes/common/support/resolver_test.cpp
     nodes/common/support/runtime_socket_test.cpp nodes/common/support/input_file_test.cpp
-    nodes/common/support/input_text_test.cpp
+    nodes/common/support/input_text_test.cpp nodes/common/support/worker_queue_test.cpp
   LINKS hearth::input hearth::node_support)
 hearth_test(nodes_cli
   SOURCES

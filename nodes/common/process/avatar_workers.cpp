@@ -3,6 +3,7 @@
 #include "messages/directory/avatar_messages.hpp"
 #include "nodes/common/support/logging.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -49,42 +50,31 @@ Result<void> list_avatars(store::ObjectStore& store, const std::string& cursor,
 
 }  // namespace
 
-AvatarWorkers::AvatarWorkers(std::shared_ptr<store::ObjectStore> store) : store_(std::move(store)) {
-  while (threads_.size() < thread_count) {
-    threads_.emplace_back([this](const std::stop_token& stop) { run(stop); });
-  }
-}
+AvatarWorkers::AvatarWorkers(std::shared_ptr<store::ObjectStore> store)
+    : store_(std::move(store)),
+      queue_(thread_count, SIZE_MAX,
+             [this](const Job& job, const std::stop_token& stop) { run(job, stop); }) {}
 
 directory::AvatarPort AvatarWorkers::port() {
   return [this](directory::AvatarStoreRequest request, Done done) {
-    const std::lock_guard lock(mutex_);
-    jobs_.push_back({std::move(request), std::move(done), std::chrono::steady_clock::now()});
-    changed_.notify_one();
+    Job job{std::move(request), std::move(done), std::chrono::steady_clock::now()};
+    queue_.push(job);
   };
 }
 
 void AvatarWorkers::stop() {
-  for (auto& thread : threads_) {
-    thread.request_stop();
-  }
-  threads_.clear();
+  queue_.close();
+  queue_.join();
 }
 
-void AvatarWorkers::run(const std::stop_token& stop) {
-  std::unique_lock lock(mutex_);
-  while (changed_.wait(lock, stop, [this] { return !jobs_.empty(); }) && !stop.stop_requested()) {
-    const auto job = std::move(jobs_.front());
-    jobs_.pop_front();
-    lock.unlock();
-    directory::AvatarStoreAnswer answer{job.request.token};
-    const auto outcome = carry_out(job, stop, answer);
-    answer.error = outcome ? ErrorCode::none : outcome.error().code;
-    if (job.request.verb != Verb::get || answer.error != ErrorCode::not_found) {
-      log_outcome(outcome);
-    }
-    job.done(std::move(answer));
-    lock.lock();
+void AvatarWorkers::run(const Job& job, const std::stop_token& stop) {
+  directory::AvatarStoreAnswer answer{job.request.token};
+  const auto outcome = carry_out(job, stop, answer);
+  answer.error = outcome ? ErrorCode::none : outcome.error().code;
+  if (job.request.verb != Verb::get || answer.error != ErrorCode::not_found) {
+    log_outcome(outcome);
   }
+  job.done(std::move(answer));
 }
 
 Result<void> AvatarWorkers::carry_out(const Job& job, const std::stop_token& stop,

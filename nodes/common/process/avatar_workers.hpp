@@ -2,16 +2,12 @@
 
 #include "actors/directory/avatar_port.hpp"
 #include "nodes/common/store/object_store.hpp"
+#include "nodes/common/support/worker_queue.hpp"
 
 #include <atomic>
-#include <condition_variable>
-#include <deque>
 #include <functional>
 #include <memory>
-#include <mutex>
 #include <stop_token>
-#include <thread>
-#include <vector>
 
 namespace hearth::cli {
 
@@ -26,11 +22,6 @@ class AvatarWorkers final {
   static constexpr std::size_t thread_count = 4;
 
   explicit AvatarWorkers(std::shared_ptr<store::ObjectStore> store);
-  AvatarWorkers(const AvatarWorkers&) = delete;
-  AvatarWorkers(AvatarWorkers&&) = delete;
-  AvatarWorkers& operator=(const AvatarWorkers&) = delete;
-  AvatarWorkers& operator=(AvatarWorkers&&) = delete;
-  ~AvatarWorkers() = default;
 
   /// Valid as long as this object.
   [[nodiscard]] directory::AvatarPort port();
@@ -44,17 +35,14 @@ class AvatarWorkers final {
     Instant asked;
   };
 
-  void run(const std::stop_token& stop);
+  void run(const Job& job, const std::stop_token& stop);
   Result<void> carry_out(const Job& job, const std::stop_token& stop,
                          directory::AvatarStoreAnswer& answer);
   void log_outcome(const Result<void>& outcome);
 
   std::shared_ptr<store::ObjectStore> store_;
-  std::mutex mutex_;
-  std::condition_variable_any changed_;
-  std::deque<Job> jobs_;
   std::atomic<ErrorCode> logged_ = ErrorCode::none;
-  std::vector<std::jthread> threads_;  ///< Last, so that they end first.
+  WorkerQueue<Job> queue_;  ///< Last, so that its threads end first.
 };
 
 }  // namespace hearth::cli

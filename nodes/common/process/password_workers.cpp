@@ -3,61 +3,32 @@
 #include "messages/seal/password.hpp"
 
 #include <algorithm>
+#include <thread>
 
 namespace hearth::cli {
+namespace {
 
-PasswordWorkers::PasswordWorkers(std::size_t threads, Derive derive) : derive_(std::move(derive)) {
-  const std::size_t half = std::max(std::thread::hardware_concurrency() / 2, 1U);
-  for (std::size_t i = 0; i < (threads == 0 ? half : threads); ++i) {
-    threads_.emplace_back([this] { run(); });
-  }
+std::size_t password_threads(std::size_t wanted) {
+  return wanted != 0 ? wanted : std::max(std::thread::hardware_concurrency() / 2, 1U);
 }
 
-PasswordWorkers::~PasswordWorkers() {
-  stop();
-}
+}  // namespace
+
+PasswordWorkers::PasswordWorkers(std::size_t threads, Derive derive)
+    : queue_(password_threads(threads), password_threads(threads) * waiting_max,
+             [derive = std::move(derive)](const Job& job, const std::stop_token& /*stop*/) {
+               job.second(derive(job.first));
+             }) {}
 
 void PasswordWorkers::stop() {
-  std::deque<Job> dropped;
-  {
-    const std::lock_guard lock(mutex_);
-    stopping_ = true;
-    dropped.swap(jobs_);
-  }
-  changed_.notify_all();
-  dropped.clear();  // whoever waits for them need not wait for what is under way
-  for (auto& thread : std::exchange(threads_, {})) {
-    thread.join();
-  }
+  queue_.close();  // whoever waits for them need not wait for what is under way
+  queue_.join();
 }
 
 void PasswordWorkers::work(directory::DerivePassword wanted, Done done) {
-  {
-    const std::lock_guard lock(mutex_);
-    if (stopping_) {
-      return;
-    }
-    if (jobs_.size() < threads_.size() * waiting_max) {
-      jobs_.emplace_back(std::move(wanted), std::move(done));
-      changed_.notify_one();
-      return;
-    }
-  }
-  done({wanted.id, Error{ErrorCode::overloaded, "too many passwords wait: ask again"}});
-}
-
-void PasswordWorkers::run() {
-  std::unique_lock lock(mutex_);
-  while (true) {
-    changed_.wait(lock, [this] { return stopping_ || !jobs_.empty(); });
-    if (stopping_) {
-      return;
-    }
-    const auto [wanted, done] = std::move(jobs_.front());
-    jobs_.pop_front();
-    lock.unlock();
-    done(derive_(wanted));
-    lock.lock();
+  Job job{std::move(wanted), std::move(done)};
+  if (queue_.push(job) == Enqueued::full) {
+    job.second({job.first.id, Error{ErrorCode::overloaded, "too many passwords wait: ask again"}});
   }
 }
 

@@ -3,15 +3,11 @@
 // there are processors, so that a flood of them leaves the other half to everything else.
 
 #include "actors/directory/password_port.hpp"
+#include "nodes/common/support/worker_queue.hpp"
 
-#include <condition_variable>
 #include <cstddef>
-#include <deque>
 #include <functional>
-#include <mutex>
-#include <thread>
 #include <utility>
-#include <vector>
 
 namespace hearth::cli {
 
@@ -25,9 +21,6 @@ class PasswordWorkers final {
 
   /// With `threads` 0, half of the processors. `derive` is called on all threads.
   explicit PasswordWorkers(std::size_t threads = 0, Derive derive = with_argon2id);
-  PasswordWorkers(const PasswordWorkers&) = delete;
-  PasswordWorkers& operator=(const PasswordWorkers&) = delete;
-  ~PasswordWorkers();
 
   /// Any thread; returns at once. `done` is called once, on a thread of the workers, or with
   /// `overloaded` before this returns. After `stop` nobody is called.
@@ -42,14 +35,7 @@ class PasswordWorkers final {
  private:
   using Job = std::pair<directory::DerivePassword, Done>;
 
-  void run();
-
-  const Derive derive_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::deque<Job> jobs_;
-  bool stopping_ = false;
-  std::vector<std::thread> threads_;  // last: they start when all else is there
+  WorkerQueue<Job> queue_;
 };
 
 }  // namespace hearth::cli

@@ -4,13 +4,10 @@
 
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/exchange.hpp"
+#include "nodes/common/support/worker_queue.hpp"
 
-#include <condition_variable>
 #include <cstddef>
-#include <deque>
 #include <functional>
-#include <mutex>
-#include <thread>
 
 namespace hearth::gateway {
 
@@ -37,14 +34,9 @@ class AccountThread final {
     http::ExchangePtr exchange;
     Work work;
   };
-  void run();
 
   http::EventLoop& loop_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
-  std::deque<Task> tasks_;
-  bool stopped_ = false;
-  std::thread thread_;
+  WorkerQueue<Task> queue_;
 };
 
 }  // namespace hearth::gateway
