@@ -155,7 +155,8 @@ class SharesTest(unittest.TestCase):
                                       "--yes").returncode, NOT_FOUND)
         self.assertEqual(self.ann.run("share", "create", "Attic", "--to", "bob", "--yes",
                                       "--expires", "soon").returncode, USAGE)
-        asked = self.ann.run("share", "create", "Attic", "--to", "bob")
+        # It gets as far as showing the words only if the duration is accepted.
+        asked = self.ann.run("share", "create", "Attic", "--to", "bob", "--expires", "1h30m")
         self.assertEqual(asked.returncode, USAGE, "nobody at a terminal, and no --yes")
         self.assertIn(self.bob.json("account", "show")["words"].encode(), asked.stderr)
         self.assertEqual(self.ann.json("share", "ls")["given"], [])
