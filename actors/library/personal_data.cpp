@@ -10,6 +10,28 @@
 
 namespace hearth::home {
 
+namespace {
+
+enum class Target { marks, playlist, queue };
+
+Target target_of(PersonalAction action) {
+  switch (action) {
+    case PersonalAction::favourite:
+    case PersonalAction::unfavourite:
+    case PersonalAction::count_play:
+    case PersonalAction::set_position: return Target::marks;
+    case PersonalAction::create_playlist:
+    case PersonalAction::rename_playlist:
+    case PersonalAction::replace_playlist:
+    case PersonalAction::extend_playlist:
+    case PersonalAction::delete_playlist: return Target::playlist;
+    case PersonalAction::set_queue: break;
+  }
+  return Target::queue;
+}
+
+}  // namespace
+
 ItemId subject_of(const ChangePersonal& change) {
   if (change.action == PersonalAction::create_playlist) {
     constexpr std::string_view purpose = "hearth playlist 1";
@@ -21,7 +43,7 @@ ItemId subject_of(const ChangePersonal& change) {
 }
 
 bool is_mark(const ChangePersonal& change) {
-  return change.action <= PersonalAction::set_position;
+  return target_of(change.action) == Target::marks;
 }
 
 PersonalData::PersonalData(PersonalAccount stored)
@@ -65,17 +87,18 @@ Result<void> PersonalData::check(const ChangePersonal& change) const {
       return named;
     }
   }
-  if (is_mark(change)) {
-    if (marks_.size() >= personal_items_max && !marks_.contains(change.item)) {
-      return Error{ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
-    }
-    return {};
-  }
-  if (change.action != PersonalAction::set_queue) {
-    return check_playlist(change);
-  }
-  if (change.index != 0 && change.index >= change.items.size()) {
-    return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
+  switch (target_of(change.action)) {
+    case Target::marks:
+      if (marks_.size() >= personal_items_max && !marks_.contains(change.item)) {
+        return Error{ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
+      }
+      break;
+    case Target::playlist: return check_playlist(change);
+    case Target::queue:
+      if (change.index != 0 && change.index >= change.items.size()) {
+        return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
+      }
+      break;
   }
   return {};
 }
@@ -115,6 +138,21 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
 
   const auto id = subject_of(change);
   switch (change.action) {
+    case PersonalAction::favourite:
+      if (auto& since = marks_[id].favourite_at_ms; since == 0) {
+        since = std::max<std::int64_t>(at_ms, 1);
+      }
+      break;
+    case PersonalAction::unfavourite: marks_[id].favourite_at_ms = 0; break;
+    case PersonalAction::count_play:
+      ++marks_[id].play_count;
+      marks_[id].position_ms = 0;
+      marks_[id].played_at_ms = at_ms;
+      break;
+    case PersonalAction::set_position:
+      marks_[id].position_ms = change.position_ms;
+      marks_[id].played_at_ms = at_ms;
+      break;
     case PersonalAction::create_playlist:
       playlists_.try_emplace(id, Playlist{id, trimmed_name(change.name), change.items, at_ms});
       break;
@@ -132,24 +170,9 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
     case PersonalAction::set_queue:
       queue_ = {change.items, change.index, change.position_ms, at_ms};
       break;
-    default: mark(change, at_ms);
   }
-}
-
-void PersonalData::mark(const ChangePersonal& change, std::int64_t at_ms) {
-  auto& marked = marks_[change.item];
-  if (change.action == PersonalAction::unfavourite) {
-    marked.favourite_at_ms = 0;
-  } else if (change.action != PersonalAction::favourite) {
-    const bool counts = change.action == PersonalAction::count_play;
-    marked.play_count += counts ? 1 : 0;
-    marked.position_ms = counts ? 0 : change.position_ms;
-    marked.played_at_ms = at_ms;
-  } else if (marked.favourite_at_ms == 0) {
-    marked.favourite_at_ms = std::max<std::int64_t>(at_ms, 1);
-  }
-  if (marked == PersonalMarks{}) {
-    marks_.erase(change.item);
+  if (is_mark(change) && marks_[id] == PersonalMarks{}) {
+    marks_.erase(id);
   }
 }
 

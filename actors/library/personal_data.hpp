@@ -32,7 +32,6 @@ class PersonalData {
 
  private:
   [[nodiscard]] Result<void> check_playlist(const ChangePersonal& change) const;
-  void mark(const ChangePersonal& change, std::int64_t at_ms);
 
   std::map<ItemId, PersonalMarks> marks_;
   std::map<ItemId, Playlist> playlists_;
