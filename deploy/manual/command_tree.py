@@ -69,7 +69,7 @@ def read_commands(program: str, *words: str) -> Iterator[Command]:
         usage=rest.splitlines()[0],
         positionals=entries_of(help_text, "Positionals"),
         options=entries_of(help_text, "Options"),
-        subcommands=entries_of(help_text, "Subcommands"),
+        subcommands=entries_of(help_text, r"(?:Sub|\w+ )commands"),
     )
     yield command
     for subcommand in command.subcommands:

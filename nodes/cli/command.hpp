@@ -22,8 +22,8 @@ inline void report(Invocation& invocation, const Result<void>& done) {
   }
 }
 
-/// directory, super-peer, edge, home, gateway.
-void add_role_commands(CLI::App& app, Invocation& invocation);
+/// One of directory, super-peer, edge, home and gateway.
+void add_role_command(CLI::App& app, Invocation& invocation, const std::string& role);
 /// up, and the hidden command by which it enrols its household.
 void add_up_commands(CLI::App& app, Invocation& invocation);
 /// Hidden ones, by which drills do what has to be done in a cluster. In up/drill_tasks.cpp.

@@ -1,4 +1,5 @@
-// hearth: one program for every role and every command. README.md has the exit codes.
+// hearth: one program for every role and every command. docs/troubleshooting.md has the exit
+// codes.
 
 #include "nodes/cli/access/commands.hpp"
 #include "nodes/cli/command.hpp"
@@ -39,14 +40,16 @@ std::string problem_of(const CLI::App& app, const CLI::ParseError& error) {
   return (rest.front().starts_with('-') ? "no such option: " : "no such command: ") + rest.front();
 }
 
-int run(int argc, char** argv) {
-  cli::Invocation invocation;
-  CLI::App app("Hearth: your music, films and photos at home, from anywhere.", "hearth");
-  app.require_subcommand(1);
-  app.set_version_flag("--version", "hearth " + std::string(cli::version));
-  cli::add_up_commands(app, invocation);
-  cli::add_serve_commands(app, invocation);
-  cli::add_role_commands(app, invocation);
+/// `--help` lists the commands in this order, under the product's three uses.
+void add_commands(CLI::App& app, cli::Invocation& invocation) {
+  const auto end_group = [&app](const char* heading) {
+    for (auto* command : app.get_subcommands(
+             [&app](const CLI::App* each) { return each->get_group() == app.get_group(); })) {
+      command->group(heading);
+    }
+  };
+  cli::add_role_command(app, invocation, "home");
+  cli::add_role_command(app, invocation, "gateway");
   cli::add_client_commands(app, invocation);
   cli::add_play_commands(app, invocation);
   cli::add_visit_commands(app, invocation);
@@ -54,14 +57,30 @@ int run(int argc, char** argv) {
   cli::add_access_commands(app, invocation);
   cli::add_account_commands(app, invocation);
   cli::add_doctor_command(app, invocation);
+  cli::add_config_commands(app, invocation);
+  cli::add_version_command(app, invocation);
+  end_group("Home commands");
+  cli::add_serve_commands(app, invocation);
+  cli::add_up_commands(app, invocation);
+  for (const auto* role : {"directory", "super-peer", "edge"}) {
+    cli::add_role_command(app, invocation, role);
+  }
   cli::add_node_commands(app, invocation);
   cli::add_cluster_commands(app, invocation);
   cli::add_service_commands(app, invocation);
   cli::add_event_commands(app, invocation);
-  cli::add_config_commands(app, invocation);
+  end_group("Cluster commands");
   cli::add_drill_command(app, invocation);
   cli::add_stress_command(app, invocation);
-  cli::add_version_command(app, invocation);
+  end_group("Drill commands");
+}
+
+int run(int argc, char** argv) {
+  cli::Invocation invocation;
+  CLI::App app("Hearth: your music, films and photos at home, from anywhere.", "hearth");
+  app.require_subcommand(1);
+  app.set_version_flag("--version", "hearth " + std::string(cli::version));
+  add_commands(app, invocation);
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {

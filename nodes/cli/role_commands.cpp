@@ -142,6 +142,8 @@ std::string title_of(const std::string& role) {
   return titles.at(role);
 }
 
+}  // namespace
+
 void add_role_command(CLI::App& app, Invocation& invocation, const std::string& role) {
   auto* command = app.add_subcommand(role, title_of(role));
   auto flags = std::make_shared<RoleFlags>();
@@ -187,14 +189,6 @@ void add_role_command(CLI::App& app, Invocation& invocation, const std::string& 
         ->excludes("--join", "--account", "--pair");
   }
   command->callback([role, flags, &invocation] { report(invocation, begin_role(role, *flags)); });
-}
-
-}  // namespace
-
-void add_role_commands(CLI::App& app, Invocation& invocation) {
-  for (const auto& role : role_names()) {
-    add_role_command(app, invocation, role);
-  }
 }
 
 }  // namespace hearth::cli

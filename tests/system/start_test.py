@@ -4,6 +4,7 @@ import http.server
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import socket
@@ -276,6 +277,13 @@ class CommandTest(unittest.TestCase):
     def run_program(self, *arguments):
         return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, timeout=20,
                               check=False, text=True)
+
+    def test_help_groups_the_commands_by_use(self):
+        groups = {heading: re.findall(r"(?m)^  (\S+)", lines) for heading, lines in re.findall(
+            r"(?m)^(.*commands):\n((?: .*\n)+)", self.run_program("--help").stdout)}
+        self.assertEqual([(heading, names[0]) for heading, names in groups.items()],
+                         [("Home commands", "home"), ("Cluster commands", "serve"),
+                          ("Drill commands", "drill")])
 
     def test_help_is_everywhere(self):
         for command in ([], ["up"], ["home"], ["super-peer"], ["directory"], ["gateway"],
