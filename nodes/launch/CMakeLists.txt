@@ -9,4 +9,5 @@ hearth_layer(node_launch FOLDER nodes/launch
     test_ca.hpp tls_tools.hpp
   PUBLIC hearth::home_roles hearth::cluster_roles hearth::node_cluster hearth::node_network
   PRIVATE
-    hearth::node_client fmt::fmt nlohmann_json::nlohmann_json OpenSSL::SSL PkgConfig::TOMLPLUSPLUS)
+    hearth::node_client hearth::node_sandbox fmt::fmt nlohmann_json::nlohmann_json
+    OpenSSL::SSL PkgConfig::TOMLPLUSPLUS)

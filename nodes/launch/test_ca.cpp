@@ -1,6 +1,7 @@
 #include "nodes/launch/test_ca.hpp"
 
 #include "nodes/common/client/ready_probe.hpp"
+#include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
 #include "nodes/common/support/ready_pipe.hpp"
@@ -13,7 +14,6 @@
 #include <fmt/format.h>
 #include <sstream>
 #include <sys/prctl.h>
-#include <sys/wait.h>
 #include <unistd.h>
 #include <vector>
 
@@ -43,37 +43,27 @@ bool is_in_path(const char* program) {
   return false;
 }
 
-/// ForeignProgram is a child that writes to `log`, and ends with this object or this process.
-class ForeignProgram {
- public:
-  ForeignProgram(std::vector<std::string> words, int log) {
-    std::vector<char*> arguments;
-    arguments.reserve(words.size() + 1);
-    for (auto& word : words) {
-      arguments.push_back(word.data());
-    }
-    arguments.push_back(nullptr);
-    pid_ = ::fork();
-    if (pid_ == 0) {
-      ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-      ::dup2(log, STDOUT_FILENO);
-      ::dup2(log, STDERR_FILENO);
-      ::execvp(arguments.front(), arguments.data());
-      ::_exit(127);
-    }
+/// Starts a child that writes to `log`, and ends with the result or with this process. It forks,
+/// because posix_spawn cannot set the parent-death signal.
+Result<std::unique_ptr<sandbox::ChildProcess>> start_dependent(std::vector<std::string> words,
+                                                               int log) {
+  std::vector<char*> arguments;
+  arguments.reserve(words.size() + 1);
+  for (auto& word : words) {
+    arguments.push_back(word.data());
   }
-  ForeignProgram(const ForeignProgram&) = delete;
-  ForeignProgram& operator=(const ForeignProgram&) = delete;
-  ~ForeignProgram() {
-    if (pid_ > 0) {
-      ::kill(pid_, SIGKILL);
-      ::waitpid(pid_, nullptr, 0);
-    }
+  arguments.push_back(nullptr);
+  const pid_t child = ::fork();
+  if (child == 0) {
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);
+    ::dup2(log, STDOUT_FILENO);
+    ::dup2(log, STDERR_FILENO);
+    ::execvp(arguments.front(), arguments.data());
+    ::_exit(127);
   }
-
- private:
-  pid_t pid_ = -1;
-};
+  return child > 0 ? sandbox::ChildProcess::adopt(child, words.front())
+                   : Error{ErrorCode::overloaded, "cannot fork"};
+}
 
 Result<void> configure_pebble(const TestCa& ca) {
   const auto pebble =
@@ -140,13 +130,13 @@ Result<void> run_test_ca(const TestCa& ca, int ready_fd) {
     return file_error(errno, log_path, "write");
   }
   const auto dns = loopback_text(ca.dns_port);
-  const ForeignProgram names(
+  const auto names = start_dependent(
       {"pebble-challtestsrv", "-defaultIPv4", ca.edge.host, "-defaultIPv6", "", "-dns01", dns,
        "-http01", "", "-https01", "", "-tlsalpn01", "", "-management", "127.0.0.1:0"},
       log.get());
-  const ForeignProgram pebble({"pebble", "-config", ca.folder / "pebble.json", "-dnsserver", dns},
-                              log.get());
-  int signal = -1;
+  const auto pebble = start_dependent(
+      {"pebble", "-config", ca.folder / "pebble.json", "-dnsserver", dns}, log.get());
+  int signal = names && pebble ? -1 : SIGCHLD;
   for (int look = 0; look < looks_max && signal < 0; ++look) {
     const auto root = root_when_serving(ca);
     if (!root) {

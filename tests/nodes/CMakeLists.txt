@@ -40,7 +40,7 @@ add_dependencies(nodes_prober_tests probe_worker_helper)
 hearth_test(nodes_transcode
   SOURCES
     nodes/home/media/playback_plan_test.cpp nodes/common/sandbox/sandbox_test.cpp
-    nodes/home/transcode/transcoder_test.cpp
+    nodes/home/transcode/transcoder_test.cpp nodes/common/sandbox/program_run_test.cpp
   LINKS hearth::node_sandbox hearth::node_transcode)
 target_compile_definitions(nodes_transcode_tests PRIVATE
   "HEARTH_SANDBOX=\"$<TARGET_FILE:hearth-sandbox>\"")

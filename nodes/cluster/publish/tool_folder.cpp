@@ -1,28 +1,14 @@
 #include "nodes/cluster/publish/tool_folder.hpp"
 
-#include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/sandbox/program_run.hpp"
 
-#include <cerrno>
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <poll.h>
-#include <unistd.h>
 
 namespace hearth::cli {
 namespace {
 
 constexpr std::size_t tool_output_bytes_max = 16U << 20U;
-
-std::vector<std::string> own_environment() {
-  std::vector<std::string> variables;
-  for (char** variable = environ; *variable != nullptr; ++variable) {
-    variables.emplace_back(*variable);
-  }
-  return variables;
-}
 
 }  // namespace
 
@@ -35,27 +21,25 @@ Result<std::string> ToolFolder::run(std::vector<std::string> command,
                  fmt::format("{} is missing: run `sudo apt install {}`", name, debian_package)};
   }
   command.insert(command.begin(), {"/usr/bin/env", "--chdir", folder_.path()});
-  constexpr int flags = O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC;
-  const UniqueFd output(::open(path("output").c_str(), flags, 0600));
-  const UniqueFd errors(::open(path("errors").c_str(), flags, 0600));
-  const auto child = output && errors
-                         ? sandbox::ChildProcess::spawn(command, {-1, output.get(), errors.get()},
-                                                        own_environment())
-                         : file_error(errno, folder_.path(), "cannot write in");
-  if (!child) {
-    return child.error();
+  const auto started = sandbox::run_program(std::move(command), sandbox::own_environment());
+  if (!started) {
+    return started.error();
   }
-  while (!child.value()->exit_status()) {
-    pollfd ended{child.value()->descriptor(), POLLIN, 0};
-    ::poll(&ended, 1, -1);
+  const auto& tool = started.value();
+  while (!tool.wait(Millis{1000})) {
   }
-  if (child.value()->exit_status() != 0) {
-    const auto said = read_trimmed_file(path("errors"), tool_output_bytes_max);
-    return Error{ErrorCode::value_invalid, said && !said.value().empty()
-                                               ? said.value().substr(said.value().rfind('\n') + 1)
-                                               : name + " failed"};
+  if (tool.child->exit_status() != 0) {
+    auto said = sandbox::last_bytes(tool.errors, tool_output_bytes_max);
+    said.erase(said.find_last_not_of(" \t\r\n") + 1);
+    said.erase(0, said.find_first_not_of(" \t\r\n"));
+    return Error{ErrorCode::value_invalid,
+                 said.empty() ? name + " failed" : said.substr(said.rfind('\n') + 1)};
   }
-  return read_text_file(path("output"), tool_output_bytes_max);
+  auto output = sandbox::last_bytes(tool.output, tool_output_bytes_max + 1);
+  if (output.size() > tool_output_bytes_max) {
+    return Error{ErrorCode::value_invalid, name + " printed more than 16 MiB"};
+  }
+  return output;
 }
 
 }  // namespace hearth::cli

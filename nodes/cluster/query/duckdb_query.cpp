@@ -1,8 +1,8 @@
 #include "nodes/cluster/query/duckdb_query.hpp"
 
 #include "messages/base/user_folders.hpp"
-#include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
+#include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/stop_signals.hpp"
 
@@ -90,9 +90,8 @@ Result<std::string> read_output(const fs::path& file) {
 }
 
 /// What follows the message quotes our script, which the user has not written.
-Error duckdb_error(const DuckDbQuery& query, int status) {
-  const auto errors = read_output(query.folder / "errors");
-  auto message = errors ? errors.value().substr(0, errors.value().find("\n\nLINE ")) : "";
+Error duckdb_error(const DuckDbQuery& query, int status, const std::string& errors) {
+  auto message = errors.substr(0, errors.find("\n\nLINE "));
   std::replace(message.begin(), message.end(), '\n', ' ');
   message.erase(message.find_last_not_of(' ') + 1);
   if (message.empty()) {
@@ -121,26 +120,25 @@ Result<void> run_duckdb(const DuckDbQuery& query, const std::string& outputs) {
     return written;
   }
   const UniqueFd input(::open(script.c_str(), O_RDONLY | O_CLOEXEC));
-  const UniqueFd errors(
-      ::open((query.folder / "errors").c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0600));
-  if (!input || !errors) {
+  if (!input) {
     return file_error(errno, query.folder, "open a file in");
   }
   StopSignals stop;
   // It gets none of our environment, which may hold the store's credentials.
-  const auto child = sandbox::ChildProcess::spawn(
-      {query.program, "-batch", "-bail", "-init", "/dev/null"}, {input.get(), -1, errors.get()},
-      {"TZ=UTC", "HOME=" + query.folder.string(), "PATH=" + process_variable("PATH")});
-  if (!child) {
-    return child.error();
+  const auto run = sandbox::run_program(
+      {query.program, "-batch", "-bail", "-init", "/dev/null"},
+      {"TZ=UTC", "HOME=" + query.folder.string(), "PATH=" + process_variable("PATH")}, input.get());
+  if (!run) {
+    return run.error();
   }
-  auto status = child.value()->exit_status();
-  for (; !status; status = child.value()->exit_status()) {
+  auto status = run.value().child->exit_status();
+  for (; !status; status = run.value().child->exit_status()) {
     if (stop.wait(exit_poll_period)) {
       return Error{ErrorCode::stopping, "the query was interrupted"};
     }
   }
-  return *status == 0 ? Result<void>() : duckdb_error(query, *status);
+  const auto errors = sandbox::last_bytes(run.value().errors, result_bytes_max);
+  return *status == 0 ? Result<void>() : duckdb_error(query, *status, errors);
 }
 
 bool is_number_type(std::string_view type) {

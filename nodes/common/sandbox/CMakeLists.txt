@@ -1,8 +1,8 @@
 # sandbox: starting and confining the processes that decode untrusted media.
 pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
 hearth_layer(node_sandbox FOLDER nodes/common/sandbox
-  SOURCES child_process.cpp sandbox.cpp syscall_filter.cpp find_program.cpp
-  HEADERS child_process.hpp find_program.hpp sandbox.hpp
+  SOURCES child_process.cpp sandbox.cpp syscall_filter.cpp find_program.cpp program_run.cpp
+  HEADERS child_process.hpp find_program.hpp program_run.hpp sandbox.hpp
   INTERNAL syscall_filter.hpp
   PUBLIC hearth::node_support
   PRIVATE PkgConfig::SECCOMP)

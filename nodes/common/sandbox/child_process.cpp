@@ -32,7 +32,8 @@ bool redirect(posix_spawn_file_actions_t& actions, int from, int to) {
 }
 
 /// Returns an error number, or zero.
-int start_child(pid_t& pid, char* const* command, ChildStreams streams, char* const* environment) {
+int start_child(pid_t& pid, char* const* command, ChildStreams streams, char* const* environment,
+                ChildSignals handling) {
   posix_spawnattr_t attributes;
   ::posix_spawnattr_init(&attributes);
   sigset_t signals;
@@ -40,8 +41,10 @@ int start_child(pid_t& pid, char* const* command, ChildStreams streams, char* co
   ::posix_spawnattr_setsigmask(&attributes, &signals);
   ::sigfillset(&signals);
   ::posix_spawnattr_setsigdefault(&attributes, &signals);
-  ::posix_spawnattr_setflags(
-      &attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
+  if (handling == ChildSignals::own) {
+    ::posix_spawnattr_setflags(
+        &attributes, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETPGROUP);
+  }
   posix_spawn_file_actions_t actions;
   ::posix_spawn_file_actions_init(&actions);
   const bool is_ready =
@@ -89,13 +92,15 @@ void reap_in_background(UniqueFd child) {
 
 Result<std::unique_ptr<ChildProcess>> ChildProcess::spawn(std::vector<std::string> command,
                                                           ChildStreams streams,
-                                                          std::vector<std::string> environment) {
+                                                          std::vector<std::string> environment,
+                                                          ChildSignals signals) {
   pid_t child = -1;
-  const int failure =
-      start_child(child, pointers_to(command).data(), streams, pointers_to(environment).data());
-  if (failure != 0) {
-    return spawn_error(command.front(), failure);
-  }
+  const int failure = start_child(child, pointers_to(command).data(), streams,
+                                  pointers_to(environment).data(), signals);
+  return failure == 0 ? adopt(child, command.front()) : spawn_error(command.front(), failure);
+}
+
+Result<std::unique_ptr<ChildProcess>> ChildProcess::adopt(pid_t child, const std::string& program) {
   UniqueFd handle(static_cast<int>(::syscall(SYS_pidfd_open, child, 0)));
   if (!handle) {
     const int number = errno;
@@ -103,7 +108,7 @@ Result<std::unique_ptr<ChildProcess>> ChildProcess::spawn(std::vector<std::strin
       ::kill(child, SIGKILL);
       ::waitpid(child, nullptr, 0);
     }
-    return spawn_error(command.front(), number);
+    return spawn_error(program, number);
   }
   return std::make_unique<ChildProcess>(child, std::move(handle));
 }

@@ -19,15 +19,22 @@ struct ChildStreams {
   int errors = -1;
 };
 
+/// A `shared` child stays in this process group, and blocks and ignores the signals that we do.
+enum class ChildSignals { own, shared };
+
 /// ChildProcess owns a child through a pidfd, so it is safe inside a host program that blocks
 /// signals, ignores SIGCHLD or reaps children itself. Use it from one thread at a time.
 class ChildProcess {
  public:
-  /// `command` starts with a path. The child gets its own process group, default signal handling
-  /// and no other descriptors. Errors: `not_found` (the program cannot be run), `overloaded`.
+  /// `command` starts with a path. The child gets no other descriptors and, unless `signals` are
+  /// shared, its own process group and default signal handling. Errors: `not_found` (the program
+  /// cannot be run), `overloaded`.
   [[nodiscard]] static Result<std::unique_ptr<ChildProcess>> spawn(
       std::vector<std::string> command, ChildStreams streams,
-      std::vector<std::string> environment = {});
+      std::vector<std::string> environment = {}, ChildSignals signals = ChildSignals::own);
+  /// Takes over a child that runs `program`. If that fails, the child is killed and reaped.
+  [[nodiscard]] static Result<std::unique_ptr<ChildProcess>> adopt(pid_t child,
+                                                                   const std::string& program);
 
   ChildProcess(pid_t pid, UniqueFd descriptor);
   ChildProcess(const ChildProcess&) = delete;

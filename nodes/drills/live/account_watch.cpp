@@ -1,23 +1,21 @@
 #include "nodes/drills/live/account_watch.hpp"
 
+#include "nodes/common/sandbox/find_program.hpp"
+#include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/support/invitation.hpp"
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
 #include <chrono>
-#include <csignal>
 #include <cstring>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
-#include <spawn.h>
 #include <string>
-#include <sys/wait.h>
 #include <system_error>
 #include <unistd.h>
 #include <utility>
-#include <vector>
 
 namespace hearth::drill {
 namespace {
@@ -32,7 +30,7 @@ constexpr double commands_per_s_max = 1000;
 std::string program() {
   std::error_code error;
   const auto beside = fs::read_symlink("/proc/self/exe", error).parent_path() / "hearth";
-  return fs::exists(beside, error) ? beside.string() : "hearth";
+  return fs::exists(beside, error) ? beside.string() : sandbox::find_program("hearth");
 }
 
 /// Reading end and writing end.
@@ -54,41 +52,31 @@ Result<std::unique_ptr<AccountWatch>> AccountWatch::start(const fs::path& data,
                  fmt::format("cannot make a pipe: {}", std::strerror(errno))};
   }
   const auto rate = fmt::format("{}", std::clamp(commands_per_s, 0.001, commands_per_s_max));
-  std::vector<std::string> words = {"hearth",      "command-accounts", "--data",
-                                    data.string(), "--per-s",          rate};
-  std::vector<char*> arguments;
-  for (auto& word : words) {
-    arguments.push_back(word.data());
+  const auto path = program();
+  if (path.empty()) {
+    return Error{ErrorCode::not_found, "cannot start hearth: No such file or directory"};
   }
-  arguments.push_back(nullptr);
   // The invitation is a secret, which other users could read in the arguments.
   const auto invitation = load_invitation(data);
-  auto variable = "HEARTH_DRILL_INVITATION=" +
-                  (invitation ? invitation_text(invitation.value()) : std::string{});
-  std::vector<char*> variables = {variable.data()};
-  for (char** inherited = environ; *inherited != nullptr; ++inherited) {
-    variables.push_back(*inherited);
-  }
-  variables.push_back(nullptr);
-  posix_spawn_file_actions_t actions;
-  ::posix_spawn_file_actions_init(&actions);
-  ::posix_spawn_file_actions_adddup2(&actions, stdin_end.get(), STDIN_FILENO);
-  ::posix_spawn_file_actions_adddup2(&actions, stdout_end.get(), STDOUT_FILENO);
-  pid_t pid = 0;
+  auto variables = sandbox::own_environment();
+  variables.insert(variables.begin(),
+                   "HEARTH_DRILL_INVITATION=" +
+                       (invitation ? invitation_text(invitation.value()) : std::string{}));
   // Signals that are blocked here are blocked there: after Ctrl-C it still reads the accounts.
-  const int failed = ::posix_spawnp(&pid, program().c_str(), &actions, nullptr, arguments.data(),
-                                    variables.data());
-  ::posix_spawn_file_actions_destroy(&actions);
-  if (failed != 0) {
-    return Error{failed == ENOENT ? ErrorCode::not_found : ErrorCode::overloaded,
-                 fmt::format("cannot start {}: {}", program(), std::strerror(failed))};
+  auto child = sandbox::ChildProcess::spawn(
+      {path, "command-accounts", "--data", data.string(), "--per-s", rate},
+      {stdin_end.get(), stdout_end.get(), STDERR_FILENO}, std::move(variables),
+      sandbox::ChildSignals::shared);
+  if (!child) {
+    return child.error();
   }
   return std::unique_ptr<AccountWatch>(
-      new AccountWatch(pid, std::move(input), std::move(output), history));
+      new AccountWatch(std::move(child.value()), std::move(input), std::move(output), history));
 }
 
-AccountWatch::AccountWatch(pid_t pid, UniqueFd input, UniqueFd output, AccountHistory& history)
-    : pid_(pid),
+AccountWatch::AccountWatch(std::unique_ptr<sandbox::ChildProcess> child, UniqueFd input,
+                           UniqueFd output, AccountHistory& history)
+    : child_(std::move(child)),
       input_(std::move(input)),
       output_(std::move(output)),
       listener_([this, &history] { listen(history); }) {}
@@ -126,9 +114,9 @@ void AccountWatch::finish() {
   while (!has_ended_ && std::chrono::steady_clock::now() < deadline) {
     ::poll(nullptr, 0, look_every_ms);
   }
-  ::kill(pid_, SIGKILL);  // Where it has ended, nobody else has its number yet.
+  child_->kill();
   listener_.join();
-  ::waitpid(pid_, nullptr, 0);
+  child_.reset();
 }
 
 }  // namespace hearth::drill

@@ -3,13 +3,13 @@
 // CAF's sockets, which must not be where the simulator is.
 
 #include "messages/base/result.hpp"
+#include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/support/unique_fd.hpp"
 #include "nodes/drills/live/account_history.hpp"
 
 #include <atomic>
 #include <filesystem>
 #include <memory>
-#include <sys/types.h>
 #include <thread>
 
 namespace hearth::drill {
@@ -33,10 +33,11 @@ class AccountWatch final {
   void finish();
 
  private:
-  AccountWatch(pid_t pid, UniqueFd input, UniqueFd output, AccountHistory& history);
+  AccountWatch(std::unique_ptr<sandbox::ChildProcess> child, UniqueFd input, UniqueFd output,
+               AccountHistory& history);
   void listen(AccountHistory& history);
 
-  pid_t pid_;
+  std::unique_ptr<sandbox::ChildProcess> child_;
   UniqueFd input_;   ///< Closed, it asks for the end.
   UniqueFd output_;  ///< Its lines.
   std::atomic<bool> has_ended_{false};

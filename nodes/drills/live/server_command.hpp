@@ -1,11 +1,9 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/common/sandbox/child_process.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/drills/live/inventory.hpp"
 
-#include <memory>
 #include <optional>
 #include <string>
 
@@ -33,10 +31,7 @@ class ServerCommand final {
 
   std::string label_;
   Instant deadline_;
-  UniqueFd output_;
-  UniqueFd errors_;
-  std::unique_ptr<sandbox::ChildProcess> child_;  ///< Null if it could not be started.
-  std::string not_started_;                       ///< Why not.
+  Result<sandbox::ProgramRun> run_;
 };
 
 }  // namespace hearth::drill
