@@ -1,7 +1,7 @@
 #include "nodes/cli/node_status.hpp"
 
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/client/ready_probe.hpp"
+#include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
@@ -16,16 +16,19 @@ namespace hearth::cli {
 namespace {
 constexpr std::size_t address_bytes_max = 512;
 constexpr Millis probe_budget{2000};
+constexpr std::size_t readiness_bytes_max = 1U << 20U;
 
 void read_readiness(const seal::Endpoint& admin, NodeStatus& status) {
-  const auto answer = fetch(admin, "/readyz", "", probe_budget).value_or("");
-  const auto body = answer.find("\r\n\r\n");
-  if (body == std::string::npos) {
+  TransferRequest request;
+  request.url = "http://" + to_text(admin) + "/readyz";
+  request.budget = probe_budget;
+  const auto answer = transfer_whole(request, readiness_bytes_max);
+  if (!answer) {
     status.problems.push_back(
         {"admin", "the process does not answer on its admin port: if this lasts, restart it"});
     return;
   }
-  const auto json = Json::parse(answer.substr(body), nullptr, false);
+  const auto json = Json::parse(answer.value().body, nullptr, false);
   status.ready = flag_at(json, "ready");
   for (const auto& problem : list_at(json, "problems")) {
     status.problems.push_back({text_at(problem, "check"), printable(text_at(problem, "message"))});

@@ -10,4 +10,4 @@ hearth_layer(node_launch FOLDER nodes/launch
   PUBLIC hearth::home_roles hearth::cluster_roles hearth::node_cluster hearth::node_network
   PRIVATE
     hearth::node_client hearth::node_sandbox fmt::fmt nlohmann_json::nlohmann_json
-    OpenSSL::SSL PkgConfig::TOMLPLUSPLUS)
+    OpenSSL::Crypto PkgConfig::TOMLPLUSPLUS)

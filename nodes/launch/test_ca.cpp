@@ -1,6 +1,5 @@
 #include "nodes/launch/test_ca.hpp"
 
-#include "nodes/common/client/ready_probe.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
@@ -12,8 +11,10 @@
 #include <cstdlib>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <netinet/in.h>
 #include <sstream>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <unistd.h>
 #include <vector>
 
@@ -30,6 +31,14 @@ seal::Endpoint on_loopback(std::uint16_t port) {
 
 std::string loopback_text(std::uint16_t port) {
   return fmt::format("127.0.0.1:{}", port);
+}
+
+bool accepts_on_loopback(std::uint16_t port) {
+  const UniqueFd fd(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+  const timeval patience{1, 0};
+  ::setsockopt(fd.get(), SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);
+  const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+  return ::connect(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
 }
 
 bool is_in_path(const char* program) {
@@ -88,7 +97,7 @@ Result<std::string> root_when_serving(const TestCa& ca) {
   const auto get = [&own](std::uint16_t port, const std::string& path) {
     return fetch_https({on_loopback(port), fmt::format("localhost:{}", port), own.value()}, path);
   };
-  if (!connect_to(on_loopback(ca.dns_port), Millis{1000}) || !get(ca.acme_port, "/dir")) {
+  if (!accepts_on_loopback(ca.dns_port) || !get(ca.acme_port, "/dir")) {
     return Error{ErrorCode::unreachable, "the CA does not answer yet"};
   }
   return get(ca.management_port, "/roots/0");

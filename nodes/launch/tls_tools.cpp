@@ -1,13 +1,12 @@
 #include "nodes/launch/tls_tools.hpp"
 
-#include "nodes/common/client/ready_probe.hpp"
+#include "nodes/common/client/http_transfer.hpp"
+#include "nodes/common/support/endpoint_text.hpp"
 #include "nodes/common/support/files.hpp"
 
-#include <array>
 #include <fmt/format.h>
 #include <memory>
 #include <openssl/pem.h>
-#include <openssl/ssl.h>
 #include <openssl/x509v3.h>
 
 namespace hearth::cli::up {
@@ -16,27 +15,9 @@ namespace {
 template <class T>
 using Owned = std::unique_ptr<T, void (*)(T*)>;
 
-constexpr Millis read_patience{2000};
+constexpr Millis https_patience{2000};
 constexpr std::size_t answer_bytes_max = 64U << 10U;
 constexpr long day_s = 86'400;
-
-/// A client that accepts only a certificate for `host` below `root`. Empty if `root` is no PEM.
-Owned<SSL> verifying_client(const std::string& host, const std::string& root) {
-  const Owned<SSL_CTX> context(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
-  const Owned<BIO> pem(BIO_new_mem_buf(root.c_str(), -1), BIO_free_all);
-  const Owned<X509> trusted(PEM_read_bio_X509(pem.get(), nullptr, nullptr, nullptr), X509_free);
-  if (!context || !trusted ||
-      X509_STORE_add_cert(SSL_CTX_get_cert_store(context.get()), trusted.get()) != 1) {
-    return {nullptr, SSL_free};
-  }
-  SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
-  Owned<SSL> client(SSL_new(context.get()), SSL_free);
-  if (!client || SSL_set1_host(client.get(), host.c_str()) != 1 ||
-      SSL_set_tlsext_host_name(client.get(), host.c_str()) != 1) {
-    client.reset();
-  }
-  return client;
-}
 
 /// Empty if OpenSSL fails.
 Owned<X509> self_signed(EVP_PKEY* key) {
@@ -71,35 +52,22 @@ std::string_view text_in(BIO* memory) {
 }  // namespace
 
 Result<std::string> fetch_https(const HttpsServer& server, const std::string& path) {
-  const auto client =
-      verifying_client(server.authority.substr(0, server.authority.rfind(':')), server.root);
-  if (!client) {
-    return Error{ErrorCode::certificate_invalid, "the CA file holds no certificate"};
+  TransferRequest request;
+  request.url = "https://" + server.authority + path;
+  request.budget = https_patience;
+  request.header = "Hearth-Page: 1";
+  request.connect_to = to_text(server.address);
+  request.trusted_root = server.root;
+  const auto answer = transfer_whole(request, answer_bytes_max);
+  if (!answer) {
+    const auto& [code, detail] = answer.error();
+    return Error{code == ErrorCode::certificate_invalid ? code : ErrorCode::unreachable, detail};
   }
-  const auto fd = connect_to(server.address, read_patience);
-  if (!fd || SSL_set_fd(client.get(), fd.get()) != 1 || SSL_connect(client.get()) != 1) {
-    const auto verdict = SSL_get_verify_result(client.get());
-    return verdict == X509_V_OK
-               ? Error{ErrorCode::unreachable, "the TLS handshake was not completed"}
-               : Error{ErrorCode::certificate_invalid, X509_verify_cert_error_string(verdict)};
+  const auto& [head, body] = answer.value();
+  if (head.status != 200) {
+    return Error{ErrorCode::unreachable, fmt::format("the answer was '{}'", head.status_line)};
   }
-  const auto request =
-      fmt::format("GET {} HTTP/1.1\r\nHost: {}\r\nHearth-Page: 1\r\nConnection: close\r\n\r\n",
-                  path, server.authority);
-  std::string answer;
-  std::array<char, 16384> buffer{};
-  std::size_t count = 0;
-  const bool is_sent = SSL_write_ex(client.get(), request.data(), request.size(), &count) == 1;
-  while (is_sent && answer.size() < answer_bytes_max &&
-         SSL_read_ex(client.get(), buffer.data(), buffer.size(), &count) == 1) {
-    answer.append(buffer.data(), count);
-  }
-  const auto head_end = answer.find("\r\n\r\n");
-  if (!answer.starts_with("HTTP/1.1 200") || head_end == std::string::npos) {
-    return Error{ErrorCode::unreachable,
-                 fmt::format("the answer was '{}'", answer.substr(0, answer.find('\r')))};
-  }
-  return answer.substr(head_end + 4);
+  return body;
 }
 
 Result<void> write_loopback_certificate(const std::filesystem::path& certificate,

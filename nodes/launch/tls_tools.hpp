@@ -16,7 +16,7 @@ struct HttpsServer {
   std::string root;       ///< PEM of the only certificate that is trusted.
 };
 
-/// The body of the answer to GET `path`. Each read may block for 2 s. The caller ignores SIGPIPE.
+/// The body of the answer to GET `path`. It blocks for at most 2 s. The caller ignores SIGPIPE.
 /// Errors: `certificate_invalid`; `unreachable`, also for a status other than 200.
 [[nodiscard]] Result<std::string> fetch_https(const HttpsServer& server, const std::string& path);
 

@@ -69,10 +69,11 @@ hearth_test(nodes_cli
     nodes/common/account/account_page_text_test.cpp nodes/common/process/password_workers_test.cpp
     nodes/common/account/usage_text_test.cpp nodes/cluster/admin/catching_up_test.cpp
     nodes/common/account/pairing_wait_test.cpp nodes/cluster/admin/edge_domain_test.cpp
+    nodes/launch/tls_tools_test.cpp
   ALONE
     nodes/cli/cluster_commands_test.cpp nodes/cluster/admin/export_store_test.cpp
     nodes/common/account/leaving_text_test.cpp nodes/cluster/admin/recovery_plan_test.cpp
-  LINKS hearth::cli nlohmann_json::nlohmann_json)
+  LINKS hearth::cli hearth::node_http nlohmann_json::nlohmann_json)
 
 hearth_test(nodes_storage
   SOURCES

@@ -3,7 +3,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
-#include "nodes/common/client/ready_probe.hpp"
+#include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/text_file.hpp"
@@ -40,6 +40,7 @@ constexpr Millis enrolment_budget{20000};
 constexpr Millis settling_budget{10000};
 constexpr Millis settling_pause{100};
 constexpr Millis settling_patience{2000};
+constexpr std::size_t homes_bytes_max = 1U << 20U;
 constexpr std::size_t token_bytes_max = 4096;
 constexpr std::size_t regions_max = 16;
 
@@ -340,10 +341,13 @@ Result<void> run_settling(const std::string& http, const fs::path& token_file) {
   if (!gateway || !token) {
     return gateway ? token.error() : gateway.error();
   }
-  const auto& bearer = token.value();
+  TransferRequest request;
+  request.url = "http://" + to_text(gateway.value()) + "/api/v1/homes";
+  request.token = token.value();
+  request.budget = settling_patience;
   for (auto left = settling_budget; left > Millis(0); left -= settling_pause) {
-    const auto answer = fetch(gateway.value(), "/api/v1/homes", bearer, settling_patience);
-    if (answer && answer->find("\"online\":true") != std::string::npos) {
+    const auto answer = transfer_whole(request, homes_bytes_max);
+    if (answer && answer.value().body.find("\"online\":true") != std::string::npos) {
       return {};
     }
     ::poll(nullptr, 0, static_cast<int>(settling_pause.count()));

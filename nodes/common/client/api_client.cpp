@@ -77,7 +77,6 @@ Error error_of_problem(unsigned status, const std::string& body) {
 
 Result<Json> ApiClient::send(const char* method, const std::string& path,
                              const Json& content) const {
-  std::string body;
   TransferRequest request;
   request.method = method;
   request.url = connection_.gateway + "/api/v1" + path;
@@ -86,18 +85,15 @@ Result<Json> ApiClient::send(const char* method, const std::string& path,
   if (!content.is_null()) {
     request.json_body = content.dump(-1, ' ', false, Json::error_handler_t::replace);
   }
-  request.on_body = [&body](BytesView bytes) {
-    body.append(bytes.begin(), bytes.end());
-    return body.size() <= answer_bytes_max;
-  };
-  const auto head = transfer(request);
-  if (!head) {
-    return head.error();
+  const auto answer = transfer_whole(std::move(request), answer_bytes_max);
+  if (!answer) {
+    return answer.error();
   }
-  if (head.value().status / 100 != 2) {
-    return error_of_problem(head.value().status, body);
+  const auto& [head, body] = answer.value();
+  if (head.status / 100 != 2) {
+    return error_of_problem(head.status, body);
   }
-  auto json = head.value().status == 204 ? Json::object() : Json::parse(body, nullptr, false);
+  auto json = head.status == 204 ? Json::object() : Json::parse(body, nullptr, false);
   if (json.is_discarded()) {
     return Error{ErrorCode::message_malformed, "the gateway did not answer JSON"};
   }

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <curl/curl.h>
 #include <memory>
@@ -47,6 +48,7 @@ std::size_t take_header(const char* data, std::size_t size, std::size_t count, v
   const std::string_view line{data, size * count};
   if (line.substr(0, 5) == "HTTP/") {
     head = {};  // "100 Continue" had a head of its own
+    head.status_line = line.substr(0, line.find('\r'));
   } else if (const auto etag = value_of(line, "etag"); !etag.empty()) {
     head.etag = etag;
   } else if (const auto length = value_of(line, "content-length"); !length.empty()) {
@@ -97,6 +99,50 @@ Error error_of(CURLcode code, const TransferRequest& request) {
   }
 }
 
+/// `said` is libcurl's message. It quotes OpenSSL's verdict on the chain, unless the chain is valid
+/// and the name is wrong.
+Error handshake_error(CURLcode code, std::string_view said) {
+  constexpr std::string_view verdict = "SSL certificate problem: ";
+  if (code == CURLE_SSL_CACERT_BADFILE) {
+    return {ErrorCode::certificate_invalid, "the CA file holds no certificate"};
+  }
+  if (code != CURLE_PEER_FAILED_VERIFICATION) {
+    return {ErrorCode::unreachable, "the TLS handshake was not completed"};
+  }
+  return {
+      ErrorCode::certificate_invalid,
+      std::string(said.starts_with(verdict) ? said.substr(verdict.size()) : "hostname mismatch")};
+}
+
+void trust_only(CURL* easy, std::string root) {
+  curl_blob pem{root.data(), root.size(), CURL_BLOB_COPY};
+  curl_easy_setopt(easy, CURLOPT_CAINFO_BLOB, &pem);
+  curl_easy_setopt(easy, CURLOPT_CAINFO, nullptr);
+  curl_easy_setopt(easy, CURLOPT_CAPATH, nullptr);
+  curl_easy_setopt(easy, CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
+}
+
+Result<void> perform(CURL* easy, const TransferRequest& request) {
+  const List route{request.connect_to.empty()
+                       ? nullptr
+                       : curl_slist_append(nullptr, ("::" + request.connect_to).c_str())};
+  std::array<char, CURL_ERROR_SIZE> said{};
+  curl_easy_setopt(easy, CURLOPT_CONNECT_TO, route.get());
+  curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, said.data());
+  if (request.trusted_root) {
+    trust_only(easy, *request.trusted_root);
+  }
+  const auto code = curl_easy_perform(easy);
+  curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, nullptr);
+  if (code == CURLE_OK) {
+    return {};
+  }
+  long sent_bytes = 0;
+  curl_easy_getinfo(easy, CURLINFO_REQUEST_SIZE, &sent_bytes);
+  return request.trusted_root && sent_bytes == 0 ? handshake_error(code, said.data())
+                                                 : error_of(code, request);
+}
+
 List header_lines(const TransferRequest& request) {
   List lines;
   const auto add = [&lines](const std::string& line) {
@@ -112,6 +158,9 @@ List header_lines(const TransferRequest& request) {
   }
   if (!request.if_range.empty()) {
     add("If-Range: " + request.if_range);
+  }
+  if (!request.header.empty()) {
+    add(request.header);
   }
   return lines;
 }
@@ -155,14 +204,24 @@ Result<TransferHead> transfer(const TransferRequest& request) {
     set(CURLOPT_CUSTOMREQUEST, request.method.c_str());
     set(CURLOPT_POSTFIELDS, request.json_body.c_str());
   }
-  const auto code = curl_easy_perform(easy.get());
-  if (code != CURLE_OK) {
-    return error_of(code, request);
+  if (const auto done = perform(easy.get(), request); !done) {
+    return done.error();
   }
   if (!tell_head(easy.get(), progress)) {
     return Error{ErrorCode::outcome_unknown, "ended"};
   }
   return progress.head;
+}
+
+Result<TransferAnswer> transfer_whole(TransferRequest request, std::size_t bytes_max) {
+  std::string body;
+  request.on_body = [&body, bytes_max](BytesView bytes) {
+    body.append(bytes.begin(), bytes.end());
+    return body.size() <= bytes_max;
+  };
+  const auto head = transfer(request);
+  return head ? Result<TransferAnswer>(TransferAnswer{head.value(), std::move(body)})
+              : head.error();
 }
 
 }  // namespace hearth::cli

@@ -15,6 +15,7 @@ struct TransferHead {
   unsigned status = 0;
   std::string etag;
   std::optional<std::uint64_t> content_length;
+  std::string status_line = {};
 };
 
 struct TransferRequest {
@@ -30,12 +31,27 @@ struct TransferRequest {
   /// Asked about once a second while nothing comes; false ends the transfer.
   std::function<bool()> on_wait = {};
   std::string json_body = {};  ///< Sent with any method but GET.
+  std::string header = {};     ///< One more "Name: value".
+  /// HOST:PORT to connect to in place of the URL's. With an IP address, libcurl starts no resolver
+  /// thread.
+  std::string connect_to = {};
+  /// PEM of the only CA that is trusted, in place of the system's. The request uses HTTP/1.1.
+  std::optional<std::string> trusted_root = {};
 };
 
 /// Redirects are not followed, proxies not used: a token goes to the gateway that was named.
 ///
 /// Errors: `unreachable` (no connection, or it broke: the answer is not whole), `timed_out`,
-/// `value_invalid` (the URL), `outcome_unknown` (ended by a callback).
+/// `value_invalid` (the URL), `outcome_unknown` (ended by a callback), and with a `trusted_root`
+/// `certificate_invalid`.
 [[nodiscard]] Result<TransferHead> transfer(const TransferRequest& request);
+
+struct TransferAnswer {
+  TransferHead head;
+  std::string body;
+};
+
+/// A `transfer` that collects the body. One of more than `bytes_max` is `outcome_unknown`.
+[[nodiscard]] Result<TransferAnswer> transfer_whole(TransferRequest request, std::size_t bytes_max);
 
 }  // namespace hearth::cli

@@ -17,23 +17,18 @@ constexpr Millis scrape_budget{3000};
 constexpr std::size_t scrape_bytes_max = std::size_t{4} << 20U;
 
 Result<std::string> scrape(const std::string& url, const std::stop_token& stop) {
-  std::string body;
   cli::TransferRequest request;
   request.url = url;
   request.budget = scrape_budget;
-  request.on_body = [&body](BytesView bytes) {
-    body.append(bytes.begin(), bytes.end());
-    return body.size() <= scrape_bytes_max;
-  };
   request.on_wait = [&stop] { return !stop.stop_requested(); };
-  const auto head = cli::transfer(request);
-  if (!head) {
-    return Error{ErrorCode::unreachable, std::string(name_of(head.error().code))};
+  const auto answer = cli::transfer_whole(request, scrape_bytes_max);
+  if (!answer) {
+    return Error{ErrorCode::unreachable, std::string(name_of(answer.error().code))};
   }
-  if (head.value().status != 200) {
-    return Error{ErrorCode::unreachable, fmt::format("HTTP status {}", head.value().status)};
+  if (const auto status = answer.value().head.status; status != 200) {
+    return Error{ErrorCode::unreachable, fmt::format("HTTP status {}", status)};
   }
-  return body;
+  return answer.value().body;
 }
 
 }  // namespace
