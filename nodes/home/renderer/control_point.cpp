@@ -24,6 +24,29 @@ constexpr std::array service_types{"urn:schemas-upnp-org:service:AVTransport:1",
                                    "urn:schemas-upnp-org:service:RenderingControl:1",
                                    "urn:schemas-upnp-org:service:ConnectionManager:1"};
 
+struct Fault {
+  int number;
+  std::string_view meaning;
+  ErrorCode code = ErrorCode::not_convertible;
+};
+
+/// The errors of AVTransport's actions for playing. Many renderers send only the number.
+constexpr std::array transport_faults{Fault{401, "invalid action"},
+                                      Fault{402, "invalid arguments"},
+                                      Fault{501, "action failed", ErrorCode::outcome_unknown},
+                                      Fault{701, "transition not available", ErrorCode::overloaded},
+                                      Fault{702, "no contents"},
+                                      Fault{703, "read error"},
+                                      Fault{704, "format not supported for playback"},
+                                      Fault{705, "transport is locked", ErrorCode::overloaded},
+                                      Fault{710, "seek mode not supported"},
+                                      Fault{711, "illegal seek target"},
+                                      Fault{714, "illegal MIME type"},
+                                      Fault{715, "content busy", ErrorCode::overloaded},
+                                      Fault{716, "resource not found"},
+                                      Fault{717, "play speed not supported"},
+                                      Fault{718, "invalid instance ID"}};
+
 std::string take_string(char* owned) {
   std::string text = owned == nullptr ? "" : owned;
   g_free(owned);
@@ -92,6 +115,15 @@ struct SoapCall {
   media::Reply<Outputs> reply;  ///< Is called on the GLib thread.
 };
 
+Error refusal_of(const SoapCall& call, const GError& error) {
+  const auto* known = std::ranges::find(transport_faults, error.code, &Fault::number);
+  const bool is_known =
+      call.action.service == Service::transport && known != transport_faults.end();
+  return {is_known && call.action.results.empty() ? known->code : ErrorCode::not_convertible,
+          fmt::format("{} refused {}: {} (error {})", call.target.name, call.action.name,
+                      label_of(is_known ? known->meaning : error.message), error.code)};
+}
+
 void on_soap_answer(GObject* proxy, GAsyncResult* result, void* data) {
   const std::unique_ptr<SoapCall> call(static_cast<SoapCall*>(data));
   g_autoptr(GError) error = nullptr;
@@ -113,9 +145,7 @@ void on_soap_answer(GObject* proxy, GAsyncResult* result, void* data) {
   } else if (error->domain == G_IO_ERROR) {
     call->reply(no_answer_from(call->target));
   } else {
-    call->reply(Error{ErrorCode::not_convertible,
-                      fmt::format("{} refused {}: {} (error {})", call->target.name,
-                                  call->action.name, label_of(error->message), error->code)});
+    call->reply(refusal_of(*call, *error));
   }
 }
 

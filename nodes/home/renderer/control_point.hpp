@@ -55,7 +55,9 @@ class ControlPoint final {
 
   /// Every renderer that answers is reported, also one that was found before.
   void search(const std::vector<dlna::LanInterface>& lans);
-  /// Errors: `unreachable` without an answer; `not_convertible` if the renderer refuses.
+  /// Errors: `unreachable` without an answer; `not_convertible` if the renderer refuses. An
+  /// AVTransport action without results may also fail with `overloaded` if the renderer is busy,
+  /// and with `outcome_unknown` if it gives no reason (UPnP error 501).
   void call(const Renderer& target, const Action& action, const media::Reply<Outputs>& reply);
 
  private:

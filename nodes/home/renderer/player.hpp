@@ -31,7 +31,7 @@ struct PlayerContext {
 class Player final {
  public:
   Player(const PlayerContext& context, ControlPoint& control)
-      : context_(context), remote_(control) {}
+      : context_(context), remote_(context.loop, control) {}
 
   /// Replaces the queue, and replies when the renderer has accepted the first track.
   void play(const PlayRequest& request, const Done& done);

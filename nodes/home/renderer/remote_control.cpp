@@ -3,6 +3,7 @@
 #include "nodes/home/renderer/clock_text.hpp"
 
 #include <charconv>
+#include <optional>
 
 namespace hearth::renderer {
 
@@ -10,6 +11,16 @@ namespace {
 
 /// A TV may answer SetAVTransportURI, Play and Seek only after it has fetched from the stream.
 constexpr Millis buffering_deadline{10'000};
+/// How long an action is repeated while the renderer is busy. The two Stops, SetAVTransportURI and
+/// Play of one `hearth play` must fit into the 30 s for which a command waits.
+constexpr Millis busy_patience{10'000};
+/// How long it is repeated without a sign of that, because such a refusal may well be final.
+constexpr Millis refusal_patience{1500};
+constexpr Millis repeat_interval{250};
+
+Action play_action() {
+  return {.name = "Play", .arguments = {{"Speed", "1"}}, .deadline = buffering_deadline};
+}
 
 template <class Value>
 bool is_silence(const Result<Value>& answer) {
@@ -34,10 +45,69 @@ Observation observation_of(const Outputs& transport, const Outputs& track) {
 
 }  // namespace
 
+/// A transport action, and how long it is repeated.
+struct RemoteControl::Attempt {
+  Action action;
+  std::optional<Transport> goal = {};  ///< In this state, a refusal does not matter.
+  std::optional<Action> set_uri = {};  ///< Is repeated once if the action fails without a reason.
+  Instant busy_until = http::EventLoop::now() + busy_patience;
+  std::optional<Instant> refused_until = {};  ///< Counts from the first refusal or last busy sign.
+};
+
 void RemoteControl::send(const Action& action, const Done& done) {
   control_.call(target_, action, [done](const Result<Outputs>& answer) {
     done(answer ? Result<void>() : answer.error());
   });
+}
+
+void RemoteControl::send_patiently(const Attempt& attempt, const Done& done) {
+  send(attempt.action, [this, attempt, done](const Result<void>& sent) {
+    if (sent || is_silence(sent)) {
+      done(sent);
+      return;
+    }
+    poll([this, attempt, sent, done](const Result<Observation>& seen) {
+      is_silence(seen)
+          ? done(seen.error())
+          : on_refusal(attempt, sent.error(), seen ? seen.value() : Observation{}, done);
+    });
+  });
+}
+
+void RemoteControl::on_refusal(Attempt attempt, const Error& refusal, const Observation& seen,
+                               const Done& done) {
+  const auto now = http::EventLoop::now();
+  const bool is_final = refusal.code == ErrorCode::not_convertible;
+  const bool is_changing = seen.transport == Transport::transitioning;
+  const bool is_play = attempt.goal == Transport::playing;
+  // Some TVs start by themselves when they get a URI, and then refuse Play.
+  if (seen.transport == attempt.goal || (is_play && is_final && is_changing)) {
+    done({});
+    return;
+  }
+  // Renderers also answer 701 if they cannot pause a stream, seek in it or decode it.
+  const bool loads = attempt.action.name == "SetAVTransportURI" || (is_play && !seen.has_error);
+  if (!attempt.refused_until || is_changing || (loads && refusal.code == ErrorCode::overloaded)) {
+    attempt.refused_until = now + refusal_patience;
+  }
+  if (is_final || now >= *attempt.refused_until) {
+    done(Error{ErrorCode::not_convertible, refusal.detail});
+    return;
+  }
+  if (now >= attempt.busy_until) {
+    done(Error{ErrorCode::overloaded, refusal.detail + ", and stays busy: try again later"});
+    return;
+  }
+  // After a track has ended, gmediarender starts the next URI by itself, and forgets it as soon as
+  // it has read the whole file. Play then fails until the URI is set again.
+  const auto set_uri = refusal.code == ErrorCode::outcome_unknown && !is_changing
+                           ? std::exchange(attempt.set_uri, {})
+                           : std::nullopt;
+  const Done repeat = [this, attempt, done](const Result<void>& set) {
+    is_silence(set) ? done(set) : send_patiently(attempt, done);
+  };
+  retry_timer_ = loop_.after(
+      repeat_interval, [this, set_uri, repeat] { set_uri ? send(*set_uri, repeat) : repeat({}); });
 }
 
 void RemoteControl::poll(const media::Reply<Observation>& reply) {
@@ -71,40 +141,32 @@ void RemoteControl::start(const dlna::Offer& offer, const Done& done) {
       .name = "SetAVTransportURI",
       .arguments = {{"CurrentURI", offer.url}, {"CurrentURIMetaData", offer.metadata}},
       .deadline = buffering_deadline};
-  send(action, [this, done](const Result<void>& set) { set ? play(done) : done(set); });
-}
-
-void RemoteControl::play(const Done& done) {
-  const Action action{
-      .name = "Play", .arguments = {{"Speed", "1"}}, .deadline = buffering_deadline};
-  send(action, [this, done](const Result<void>& played) {
-    if (played || is_silence(played)) {
-      done(played);
-      return;
-    }
-    // Some TVs start by themselves when they get a URI, and then refuse Play.
-    poll([done, played](const Result<Observation>& seen) {
-      const auto state = seen ? seen.value().transport : Transport::stopped;
-      done(state == Transport::playing || state == Transport::transitioning ? Result<void>()
-                                                                            : played);
-    });
+  send_patiently({action}, [this, action, done](const Result<void>& set) {
+    set ? send_patiently({play_action(), Transport::playing, action}, done) : done(set);
   });
 }
 
+void RemoteControl::play(const Done& done) {
+  send_patiently({play_action(), Transport::playing}, done);
+}
+
 void RemoteControl::pause(const Done& done) {
-  send({"Pause"}, done);
+  send_patiently({{"Pause"}, Transport::paused}, done);
 }
 
 void RemoteControl::stop(const Done& done) {
-  send({"Stop"},
-       [done](const Result<void>& sent) { done(is_silence(sent) ? sent : Result<void>()); });
+  send_patiently(
+      {.action = {"Stop"},
+       .goal = Transport::stopped,
+       .busy_until = http::EventLoop::now() + refusal_patience},
+      [done](const Result<void>& sent) { done(is_silence(sent) ? sent : Result<void>()); });
 }
 
 void RemoteControl::seek(Millis position, const Done& done) {
-  send({.name = "Seek",
-        .arguments = {{"Unit", "REL_TIME"}, {"Target", clock_text(position)}},
-        .deadline = buffering_deadline},
-       done);
+  const Action action{.name = "Seek",
+                      .arguments = {{"Unit", "REL_TIME"}, {"Target", clock_text(position)}},
+                      .deadline = buffering_deadline};
+  send_patiently({action}, done);
 }
 
 void RemoteControl::volume(const media::Reply<unsigned>& reply) {

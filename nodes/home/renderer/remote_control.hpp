@@ -4,6 +4,7 @@
 #include "nodes/home/renderer/control_point.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 
+#include <memory>
 #include <string>
 #include <utility>
 
@@ -12,10 +13,12 @@ namespace hearth::renderer {
 using Done = media::Reply<void>;
 
 /// RemoteControl speaks AVTransport, RenderingControl and ConnectionManager to one renderer.
-/// It must outlive its calls. Errors: those of `ControlPoint::call`.
+/// It repeats a transport action that the renderer refuses for the moment. Make one call at a time,
+/// and keep the object until it is answered. Errors: `unreachable` without an answer, `overloaded`
+/// if the renderer stays busy, and `not_convertible` if it refuses.
 class RemoteControl {
  public:
-  explicit RemoteControl(ControlPoint& control) : control_(control) {}
+  RemoteControl(http::EventLoop& loop, ControlPoint& control) : loop_(loop), control_(control) {}
 
   void set_target(Renderer target) { target_ = std::move(target); }
   [[nodiscard]] const Renderer& target() const { return target_; }
@@ -34,10 +37,16 @@ class RemoteControl {
   void set_volume(unsigned level, const Done& done);
 
  private:
-  void send(const Action& action, const Done& done);
+  struct Attempt;
 
+  void send(const Action& action, const Done& done);
+  void send_patiently(const Attempt& attempt, const Done& done);
+  void on_refusal(Attempt attempt, const Error& refusal, const Observation& seen, const Done& done);
+
+  http::EventLoop& loop_;
   ControlPoint& control_;
   Renderer target_;
+  std::shared_ptr<void> retry_timer_;
 };
 
 }  // namespace hearth::renderer
