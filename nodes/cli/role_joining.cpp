@@ -4,13 +4,13 @@
 #include "nodes/cli/account/commands.hpp"
 #include "nodes/cli/account/joining.hpp"
 #include "nodes/common/account/device_name.hpp"
-#include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/account/questions.hpp"
 #include "nodes/common/support/exit_code.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
 #include "nodes/common/support/terminal.hpp"
 #include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/home_join.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <algorithm>
@@ -191,17 +191,16 @@ Result<void> join_by_invitation(const std::string& role, const Settings& setting
   const auto& data = node.options.data;
   const auto invitation = read_invitation(*flags.invitation);
   const auto remembered = invitation ? remembered_flags(settings, node) : invitation.error();
-  auto done = remembered ? make_keys(role, node) : remembered.error();
-  if (done && node.options.is_standalone) {
-    account::forget_cluster(data);  // An earlier attempt may have been at another server.
-  }
-  done = done ? account::join_cluster(invitation.value(), data) : done;
-  if (done && !is_there(data / joined_file)) {
-    node.options.cluster = data / "cluster.toml";
-    node.options.node_list = data / "node_list";
-    done = enter_account(node, flags, invitation.value());
-  }
-  return done ? write_file(data / joined_file, remembered.value(), 0600) : done;
+  const auto made = remembered ? make_keys(role, node) : remembered.error();
+  node.options.cluster = data / "cluster.toml";
+  node.options.node_list = data / "node_list";
+  const auto enter = [&] {
+    return is_there(data / joined_file) ? Result<void>()
+                                        : enter_account(node, flags, invitation.value());
+  };
+  return made ? join_home({data, invitation.value(), node.options.is_standalone, remembered.value(),
+                           enter})
+              : made;
 }
 
 /// A home without folders leaves their choice to its page. Plain `hearth home` does so only for a

@@ -69,7 +69,7 @@ hearth_test(nodes_cli
     nodes/common/account/account_page_text_test.cpp nodes/common/process/password_workers_test.cpp
     nodes/common/account/usage_text_test.cpp nodes/cluster/admin/catching_up_test.cpp
     nodes/common/account/pairing_wait_test.cpp nodes/cluster/admin/edge_domain_test.cpp
-    nodes/launch/tls_tools_test.cpp
+    nodes/launch/tls_tools_test.cpp nodes/home/roles/home_join_test.cpp
   ALONE
     nodes/cli/cluster_commands_test.cpp nodes/cluster/admin/export_store_test.cpp
     nodes/common/account/leaving_text_test.cpp nodes/cluster/admin/recovery_plan_test.cpp

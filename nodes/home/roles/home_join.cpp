@@ -82,6 +82,20 @@ Result<JoinedAccount> found_account(const JoinRequest& request, const account::J
   return JoinedAccount{visible_name(*request.new_account), made.value().account};
 }
 
+Result<JoinedAccount> pair_or_found(const JoinRequest& request, const JoinObserver& observer,
+                                    const std::stop_token& stop) {
+  const auto identity = load_identity(request.data / "identity");
+  if (!identity) {
+    return identity.error();
+  }
+  constexpr auto kind = directory::DeviceKind::home;
+  const account::Joiner home{
+      identity.value(), Role::home, kind,
+      account::joining_device_name(request.home_name, kind, identity.value().id)};
+  return request.new_account ? found_account(request, home, observer, stop)
+                             : pair_home(request, home, observer, stop);
+}
+
 }  // namespace
 
 Result<seal::SecretKey> stored_recovery_key(const fs::path& file) {
@@ -96,28 +110,29 @@ Result<seal::SecretKey> stored_recovery_key(const fs::path& file) {
                      file.string() + " holds no recovery key: move it aside"};
 }
 
+Result<void> join_home(const JoinSteps& steps, const std::stop_token& stop) {
+  if (steps.is_standalone) {
+    account::forget_cluster(steps.data);  // An earlier attempt may have been at another server.
+  }
+  auto done = account::join_cluster(steps.invitation, steps.data, stop);
+  done = done ? steps.enter_account() : done;
+  done = done ? write_file(steps.data / joined_file, steps.flags, 0600) : done;
+  if (done) {
+    end_standalone(steps.data);
+  }
+  return done;
+}
+
 Result<JoinedAccount> join_home(const JoinRequest& request, const JoinObserver& observer,
                                 const std::stop_token& stop) {
-  account::forget_cluster(request.data);  // An earlier attempt may have been at another server.
-  const auto known = account::join_cluster(request.invitation, request.data, stop);
-  const auto identity = known ? load_identity(request.data / "identity") : known.error();
-  if (!identity) {
-    return identity.error();
-  }
-  constexpr auto kind = directory::DeviceKind::home;
-  const account::Joiner home{
-      identity.value(), Role::home, kind,
-      account::joining_device_name(request.home_name, kind, identity.value().id)};
-  auto joined = request.new_account ? found_account(request, home, observer, stop)
-                                    : pair_home(request, home, observer, stop);
-  constexpr std::string_view no_flags = "# This home joined while it ran, so it has no flags.\n";
-  const auto saved =
-      joined ? write_file(request.data / joined_file, no_flags, 0600) : joined.error();
-  if (!saved) {
-    return saved.error();
-  }
-  end_standalone(request.data);
-  return joined;
+  Result<JoinedAccount> joined = JoinedAccount{};
+  const auto enter = [&] {
+    joined = pair_or_found(request, observer, stop);
+    return joined ? Result<void>() : joined.error();
+  };
+  constexpr auto no_flags = "# This home joined while it ran, so it has no flags.\n";
+  const auto done = join_home({request.data, request.invitation, true, no_flags, enter}, stop);
+  return done ? joined : done.error();
 }
 
 }  // namespace hearth::cli

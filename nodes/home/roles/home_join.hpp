@@ -34,6 +34,18 @@ struct JoinedAccount {
   AccountId id;
 };
 
+struct JoinSteps {
+  std::filesystem::path data;  ///< Of a home or gateway that has its keys.
+  Invitation invitation;
+  bool is_standalone = true;  ///< Then the cluster of an earlier attempt is forgotten.
+  std::string flags;          ///< The text of `joined_file`.
+  std::function<Result<void>()> enter_account;
+};
+
+/// Every join by invitation: the folder learns the cluster, enters an account, and is marked as
+/// joined, in this order. It may be repeated after any error.
+[[nodiscard]] Result<void> join_home(const JoinSteps& steps, const std::stop_token& stop = {});
+
 /// Brings a home into a cluster and an account, and leaves its folder as `hearth home --join` does.
 /// It blocks, and returns soon after `stop`. It may be repeated after any error.
 [[nodiscard]] Result<JoinedAccount> join_home(const JoinRequest& request,
