@@ -11,6 +11,7 @@ import subprocess
 from pathlib import Path
 
 import network
+from drill_test import limits_of
 from household import MEDIA
 from machine import AS_USER, SOURCE, Machine, eventually, run, step
 from systemd_server import USER, SystemdServer, control_group, make_key
@@ -41,7 +42,10 @@ def create_network():
 
 def drill_of_the_manual():
     page = (SOURCE / "docs/drills/deployed.md").read_text()
-    return re.search(r"```toml\n(drill .*?)```", page, re.DOTALL)[1]
+    drill = re.search(r"```toml\n(drill .*?)```", page, re.DOTALL)[1]
+    assert limits_of(drill) == ("tolerance=within at_least=0.99 at_least=0.99 rto=3s percentile=95 "
+                                "hold=5s rpo_events=0 converge_within=40s"), limits_of(drill)
+    return drill
 
 
 class Rehearsal:

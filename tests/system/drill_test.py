@@ -2,6 +2,7 @@
 
 import json
 import pathlib
+import re
 import shlex
 import signal
 import subprocess
@@ -10,10 +11,22 @@ import unittest
 from cluster import MEDIA, PROGRAM, Cluster, media_files, wait_for
 
 PAGE = pathlib.Path(__file__).parents[2] / "docs" / "drills" / "live.md"
+# The page supplies the drills, but it must not be able to loosen what they demand.
+LIMITS = [
+    "tolerance=within at_least=0.9 at_least=0.9 rto=30s hold=4s converge_within=30s",
+    "tolerance=within at_least=0.95 at_most=5s rto=30s hold=4s rpo_events=0 converge_within=30s",
+    "tolerance=within at_least=0.9 rto=30s hold=4s converge_within=30s"]
+
+
+def limits_of(drill):
+    keys = "tolerance|at_least|at_most|rto|percentile|hold|rpo_events|converge_within"
+    return " ".join(map("=".join, re.findall(rf'^({keys}) *= *"?([\w.]+)', drill, re.MULTILINE)))
 
 
 def drill_of_the_page(number=0):
-    return PAGE.read_text().split("```toml\n")[number + 1].split("```")[0]
+    drill = PAGE.read_text().split("```toml\n")[number + 1].split("```")[0]
+    assert limits_of(drill) == LIMITS[number], limits_of(drill)
+    return drill
 
 
 def commands_of_the_page(program="hearth"):

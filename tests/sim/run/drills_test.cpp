@@ -8,7 +8,6 @@
 #include "checkout_paths.hpp"
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <string>
 #include <vector>
 
@@ -30,18 +29,6 @@ std::vector<std::string> names() {
   return names;
 }
 
-/// Whether the table "Known misses" of the catalogue has a row for this drill and objective.
-bool is_known_to_miss(const std::string& name, const std::string& objective) {
-  std::ifstream page(std::filesystem::path(HEARTH_SOURCE_DIR) / "docs/drills/catalogue.md");
-  const auto row = "| `" + name + "` | `" + objective + "` ";
-  for (std::string line; std::getline(page, line);) {
-    if (line.starts_with(row)) {
-      return true;
-    }
-  }
-  return false;
-}
-
 class ShippedDrill : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(ShippedDrill, Holds) {
@@ -51,14 +38,7 @@ TEST_P(ShippedDrill, Holds) {
     const auto run = run_drill(drill.value(), seed);
     RecordProperty("rto_ms", run.outcome.rto ? std::to_string(run.outcome.rto->count()) : "never");
     EXPECT_LE(run.outcome.rto_from_detection, run.outcome.rto);
-    auto failures = drill::failures_of(drill.value(), run.outcome);
-    std::erase_if(failures, [](const std::string& failure) {
-      return (failure.starts_with("recovery took longer than its objective") &&
-              is_known_to_miss(GetParam(), "rto")) ||
-             (failure.starts_with("fewer commands succeeded during the fault") &&
-              is_known_to_miss(GetParam(), "commands_success_ratio"));
-    });
-    for (const auto& failure : failures) {
+    for (const auto& failure : drill::failures_of(drill.value(), run.outcome)) {
       ADD_FAILURE() << failure << "\n  hearth drill replay " << GetParam() << " --seed " << seed;
     }
     for (const auto& who : run.outcome.waiting_for) {
