@@ -27,6 +27,14 @@ def fetch(machine, item):
     return digest(machine.folder / "fetched")
 
 
+def fetch_one_of(machine, item, originals):
+    """Other bytes raise no AssertionError, because `eventually` would try again."""
+    fetched = fetch(machine, item)
+    if fetched not in map(digest, originals):
+        raise ValueError(f"item {item} has the bytes of none of {originals}")
+    return fetched
+
+
 def stored_list(machine, folder):
     """The path of the newest node list in a data folder, relative to the user's home."""
     newest = DATA / folder / "node_list_newest"
@@ -58,12 +66,14 @@ class Household:
         found = self.laptop.json("library", "search", "tones", "dawn")["items"]
         assert len(found) == 1, found
         self.track = found[0]["id"]
-        assert fetch(self.laptop, self.track) == digest(TRACK)
+        fetch_one_of(self.laptop, self.track, [TRACK])
 
     def assert_friend_plays(self):
         items = self.friend.json("library", "ls", "--recursive")["items"]
-        played = [fetch(self.friend, item["id"]) for item in items if item["kind"] != "container"]
-        assert sorted(played) == sorted(map(digest, (MEDIA / SHARED).iterdir())), items
+        shared = list((MEDIA / SHARED).iterdir())
+        played = [fetch_one_of(self.friend, item["id"], shared)
+                  for item in items if item["kind"] != "container"]
+        assert sorted(played) == sorted(map(digest, shared)), items
 
     def assert_both_play(self):
         eventually(self.assert_laptop_plays)

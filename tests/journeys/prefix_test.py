@@ -38,12 +38,12 @@ class PrefixTest(unittest.TestCase):
         self.addCleanup(user.close)
         user.start("up", "--quiet", "--media", MEDIA, "--http", "127.0.0.1:0", until="Ctrl-C")
 
-        def plays():
+        def find():
             found = user.json("library", "search", "tones", "dawn")["items"]
             self.assertEqual([item.get("artist") for item in found], ["The Test Tones"])
-            self.assertEqual(fetch(user, found[0]["id"]), digest(TRACK))
+            return found[0]["id"]
 
-        eventually(plays)
+        self.assertEqual(eventually(lambda: fetch(user, find())), digest(TRACK))
         user.stop()
         printed = user.log.read_text()
         self.assertEqual(printed.count("/login?token="), 1, printed)

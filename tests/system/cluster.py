@@ -27,6 +27,14 @@ MEDIA = pathlib.Path(os.environ["HEARTH_MEDIA"])
 MEDIA_ENDINGS = {".mp3", ".flac", ".m4a", ".ogg", ".opus", ".mp4", ".jpg", ".png", ".gif", ".webp"}
 
 
+class Refused(AssertionError):
+    """An HTTP answer with an error status."""
+
+    def __init__(self, path, status, body):
+        super().__init__(f"{path}: {status} {body[:300]}")
+        self.path, self.status = path, status
+
+
 def wait_for(what, condition, patience=10.0, pause=0.05):
     """The first true value of `condition()`; fails the test after `patience` seconds."""
     end = time.monotonic() + patience
@@ -184,7 +192,7 @@ class Cluster:
     def api(self, path):
         status, _, body = self.request("/api/v1/" + path)
         if status != 200:
-            raise AssertionError(f"{path}: {status} {body[:300]}")
+            raise Refused(path, status, body)
         return json.loads(body)
 
     def home(self):
@@ -226,7 +234,7 @@ class Cluster:
     def fetch(self, item, headers=None):
         status, _, body = self.request(item["mediaUrl"], headers or {})
         if status not in (200, 206):
-            raise AssertionError(f"{item['title']}: {status}")
+            raise Refused(item["mediaUrl"], status, body)
         return body
 
     def run(self, *arguments, timeout=60):

@@ -9,7 +9,7 @@ import threading
 import time
 import unittest
 
-from cluster import ClusterTest, alive, in_background, sha256, wait_for
+from cluster import ClusterTest, Refused, alive, in_background, sha256, wait_for
 
 PATIENCE = 10  # Seconds until everything works again.
 PLAYER_PATIENCE = 3  # Seconds that its read-ahead covers, by far.
@@ -69,7 +69,7 @@ class CrashTest(ClusterTest):
         while not victim_gone():
             try:
                 ids = {item["id"] for item in self.cluster.items()}
-            except (OSError, AssertionError, http.client.HTTPException, ValueError):
+            except (OSError, Refused, http.client.HTTPException):
                 continue
             self.assertLessEqual(ids, set(self.ids))
 
@@ -80,9 +80,11 @@ class CrashTest(ClusterTest):
                 if pid in [process["pid"] for process in ready["processes"]]:
                     return False
                 small = min(self.cluster.media_items(), key=lambda item: item["size"])
+                ids = sorted(item["id"] for item in self.cluster.items())
+                self.assertLessEqual(set(ids), set(self.ids))
                 return (self.cluster.home()["online"] and self.cluster.fetch(small)
-                        and sorted(item["id"] for item in self.cluster.items()) == self.ids)
-            except (OSError, AssertionError, http.client.HTTPException, ValueError):
+                        and ids == self.ids)
+            except (OSError, Refused, http.client.HTTPException, ValueError):
                 return False
         wait_for("everything to work again", works, PATIENCE)
 

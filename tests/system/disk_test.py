@@ -4,15 +4,17 @@ import http.client
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
 import urllib.request
 
-from cluster import MEDIA, PROGRAM, Cluster, padded_film, wait_for
+from cluster import MEDIA, PROGRAM, Cluster, Refused, padded_film, wait_for
 from compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[1] / "golden/folders/87576f2"
@@ -66,8 +68,14 @@ class DiskTest(unittest.TestCase):
     def items(self):
         try:
             return by_path(self.cluster.items())
-        except AssertionError:  # A folder went between two pages.
-            return by_path(self.cluster.items())
+        except Refused as refusal:
+            folder = re.search(r"\?parent=([^&]+)", refusal.path)
+            if refusal.status != 404 or not folder:
+                raise
+            # The folder may have vanished between its parent's listing and its own.
+            items = self.cluster.items()
+            self.assertNotIn(folder[1], [item["id"] for item in items])
+            return by_path(items)
 
     def ids(self):
         return {path: item["id"] for path, item in self.items().items()}
@@ -76,10 +84,10 @@ class DiskTest(unittest.TestCase):
         return wait_for(path, lambda: self.items().get(path), PATIENCE)
 
     def expect(self, actual, expected):
-        try:
-            wait_for("the library", lambda: actual() == expected, PATIENCE)
-        except AssertionError:
-            self.assertEqual(actual(), expected)
+        end = time.monotonic() + PATIENCE
+        while (found := actual()) != expected and time.monotonic() < end:
+            time.sleep(0.05)
+        self.assertEqual(found, expected)
 
     def expect_ids(self, expected):
         self.expect(lambda: {k: v for k, v in self.ids().items() if k in expected}, expected)
