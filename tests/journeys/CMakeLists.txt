@@ -19,7 +19,7 @@ target_link_libraries(embed_host PRIVATE hearth-home hearth_warnings)
 foreach(file IN ITEMS household_test.py prefix_test.py standalone_test.py embed_test.py)
   cmake_path(GET file STEM stem)
   add_test(NAME journey_${stem} COMMAND "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh"
-    $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}")
+    $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}" -v)
   set_tests_properties(journey_${stem} PROPERTIES
     LABELS journeys FIXTURES_REQUIRED demo_library TIMEOUT 300 COST 90 ENVIRONMENT "${environment}")
 endforeach()

@@ -26,6 +26,6 @@ def main(work):
 if __name__ == "__main__":
     probe = ["unshare", "--net", "--mount-proc", "--pid", "--fork", "true"]
     if os.geteuid() != 0 or subprocess.call(probe) != 0:
-        print("skipped: network namespaces need root")
+        print("network namespaces need root")
         sys.exit(SKIPPED)
     network.run_isolated(main)

@@ -18,8 +18,11 @@ def run_engine_tests(_work):
     for test in sorted((SOURCE / "tests/service").glob("*_test.py")):
         with step(f"tests/service/{test.name}"):
             ended = subprocess.run([SOURCE / "tests/system/own_loopback.sh", sys.executable, "-B",
-                                    test], capture_output=True, text=True, check=False)
+                                    test, "-v"], capture_output=True, text=True, check=False)
             assert ended.returncode == 0, ended.stdout + ended.stderr
+            for line in ended.stderr.splitlines():
+                if "skipped" in line:
+                    print(f"\n  {line} ", end="")
 
 
 PARTS = {"engines": run_engine_tests, "regions": run_regions, "upgrade": run_upgrade}

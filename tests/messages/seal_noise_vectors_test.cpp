@@ -20,10 +20,11 @@ namespace {
 
 using Json = nlohmann::json;
 
+constexpr const char* golden_vectors = HEARTH_SOURCE_DIR "/tests/golden/noise_vectors.json";
+
 std::string vectors_path() {
   const char* const named = std::getenv("HEARTH_NOISE_VECTORS");
-  return named != nullptr ? named
-                          : std::string(HEARTH_SOURCE_DIR) + "/tests/golden/noise_vectors.json";
+  return named != nullptr ? named : golden_vectors;
 }
 
 /// Every record with messages, of every list in the file.
@@ -179,11 +180,8 @@ TEST(NoiseVectors, AreReproducedByBothSides) {
 }
 
 TEST(NoiseVectors, CoverEveryPatternThatIsOffered) {
-  if (std::getenv("HEARTH_NOISE_VECTORS") != nullptr) {
-    GTEST_SKIP() << "another file may hold fewer";
-  }
   std::size_t applicable = 0;
-  for (const auto& record : read_records(vectors_path())) {
+  for (const auto& record : read_records(golden_vectors)) {
     applicable += applicable_pattern(record) ? 1U : 0U;
   }
   EXPECT_EQ(applicable, 36U);

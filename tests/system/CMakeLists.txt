@@ -2,6 +2,7 @@
 # do. Each other file is one test of the label `system`, except compat_site.py, which the
 # compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
 # friends_lan.py lays out the network for the tests of visits and renderers.
+# busy_tv.py puts a TV that refuses actions in front of a real renderer.
 # paired_household.py runs a home and a gateway.
 # prober_client.py talks to hearth-prober directly, and upnp.py is a UPnP control point.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
@@ -17,7 +18,7 @@ add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_libra
 set_tests_properties(system_demo_library PROPERTIES
   LABELS system FIXTURES_SETUP demo_library COST 100)
 
-foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
+foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     transcode_test.py  # with ffmpeg_tools.py
     drill_network_test.py drill_test.py events_test.py export_test.py input_test.py tour_test.py
@@ -36,8 +37,9 @@ foreach(file IN ITEMS compat_test.py lint_test.py personal_test.py serve_test.py
     small_objects_test.py stream_leak_test.py
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
   cmake_path(GET file STEM stem)
+  # With -v, unittest prints the names and reasons that .ci/skips.py lists.
   add_test(NAME system_${stem} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
-    $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}")
+    $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}" -v)
   set_tests_properties(system_${stem} PROPERTIES
     LABELS system FIXTURES_REQUIRED demo_library TIMEOUT 300 ENVIRONMENT "${environment}")
 endforeach()
