@@ -5,10 +5,11 @@ import signal
 import subprocess
 import unittest
 
+import busy_tv
 import upnp
 from cluster import Cluster, wait_for
 from friends_lan import PHONE, TV, LanTest, end
-from people import NOT_FOUND, UNREACHABLE, USAGE
+from people import NOT_FOUND, TRY_AGAIN, UNREACHABLE, USAGE
 
 TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.mp3", 1),
           ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100),
@@ -21,7 +22,7 @@ audio = [{ mime = ["audio/mpeg", "audio/x-flac"] }]
 """
 
 
-class RendererTest(LanTest):
+class GmediarenderTest(LanTest):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
@@ -68,6 +69,8 @@ class RendererTest(LanTest):
     def device_reaches(self, clock):
         wait_for(clock, lambda: self.transport("GetPositionInfo")["RelTime"] >= clock, 20, 0.2)
 
+
+class RendererTest(GmediarenderTest):
     def test_an_album_of_short_tracks_plays_through_and_is_counted(self):
         self.assertRegex(self.run_hearth("renderer", "ls").stdout, rf"^Kitchen\?Radio +{TV}")
         self.assertEqual(self.hearth("play", "short", "--on", "KITCHEN")["length"], 3)
@@ -174,6 +177,76 @@ class RendererTest(LanTest):
         self.hearth("play", "long/intro.mp3", "--on", TV)
         self.process.send_signal(signal.SIGSTOP)
         self.fails(UNREACHABLE, "Radio .* does not answer", "renderer", "stop")
+
+
+class BusyRendererTest(GmediarenderTest):
+    def setUp(self):
+        super().setUp()
+        self.tv = self.enterContext(busy_tv.BusyTv(self.device))
+        self.addCleanup(self.run_hearth, "renderer", "stop")
+
+    def play(self, title):
+        return self.hearth("play", title, "--on", busy_tv.NAME)
+
+    def assert_plays(self, playback, index):
+        self.assertEqual((playback["index"], playback.get("error")), (index, None))
+        self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"], "PLAYING")
+
+    def test_short_tracks_play_although_the_device_forgets_the_uri_before_play(self):
+        # After a track's end, gmediarender reads the next URI at once, and then drops it.
+        self.tv.delays["Play"] = 0.3
+        self.play("Short")
+        ended = wait_for("the end", lambda: (now := self.hearth("renderer", "status"))["state"]
+                         in ("finished", "failed") and now, 30, 0.2)
+        self.assertEqual((ended["state"], ended.get("error")), ("finished", None))
+
+    def test_play_waits_for_a_device_that_is_busy_after_the_uri(self):
+        self.tv.busy_after["SetAVTransportURI"] = 3
+        self.assert_plays(self.play("Long"), 0)
+        self.assertEqual(self.tv.calls["SetAVTransportURI"], 1)
+
+    def test_the_uri_waits_for_a_device_that_is_busy_after_stop(self):
+        self.play("Pruned")
+        self.tv.busy_after["Stop"] = 1
+        self.assert_plays(self.hearth("renderer", "next"), 1)
+
+    def test_passing_refusals_skip_no_track(self):
+        self.tv.faults.update(SetAVTransportURI=[705, 715], Play=[501])
+        self.assert_plays(self.play("Long"), 0)
+
+    def test_seek_and_pause_are_repeated(self):
+        self.play("Long")
+        self.reaches("playing", 3000)
+        self.tv.faults.update(Seek=[701], Pause=[701])
+        self.hearth("renderer", "seek", "0:40")
+        self.device_reaches("0:00:40")
+        self.hearth("renderer", "pause")
+        self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"],
+                         "PAUSED_PLAYBACK")
+
+    def test_a_device_may_start_by_itself_and_refuse_play(self):
+        self.tv.starts_by_itself = True
+        self.tv.busy_after["SetAVTransportURI"] = 1
+        self.tv.faults["Play"] = [701] * 100
+        self.assert_plays(self.play("Long"), 0)
+
+    def test_a_refused_format_is_skipped_at_once(self):
+        self.tv.faults["SetAVTransportURI"] = [714]
+        playback = self.play("Long")
+        self.assertEqual((playback["index"], self.tv.calls["SetAVTransportURI"]), (1, 2))
+        self.assertRegex(playback["error"], r"Intro.*illegal MIME type \(error 714\)")
+
+    def test_a_track_that_always_fails_is_skipped(self):
+        self.tv.faults["Play"] = [501] * 100
+        self.fails(1, r"Ballad.*action failed \(error 501\)", "play", "Long", "--on", busy_tv.NAME)
+
+    def test_a_device_that_stays_busy_keeps_the_queue(self):
+        self.tv.busy_after["SetAVTransportURI"] = 1000
+        self.fails(TRY_AGAIN, r"First.*transition not available \(error 701\), and stays busy",
+                   "play", "Pruned", "--on", busy_tv.NAME)
+        self.tv.busy_after.clear()
+        self.tv.be_busy(0)
+        self.assert_plays(self.hearth("renderer", "resume"), 0)
 
 
 if __name__ == "__main__":
