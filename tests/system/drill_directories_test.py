@@ -4,11 +4,11 @@ import json
 import unittest
 
 from cluster import MEDIA, Cluster, wait_for
-from drill_test import LiveTest, drill_of_the_page
+from drill_test import LiveTest, drill_text
 
 
 class FailoverTest(LiveTest):
-    """The drill `failover` of docs/drills/live.md."""
+    """The drill drills/failover.toml."""
 
     options = ["--drills"]
     regions = "eu,us,ap"
@@ -49,7 +49,7 @@ class FailoverTest(LiveTest):
 
     def test_a_region_is_lost(self):
         leader = 'fault = "process.kill"\nleads = 0\n'
-        text = drill_of_the_page(1)
+        text = drill_text("failover")
         self.assertIn(leader, text)
         (self.cluster.work / "region.toml").write_text(
             text.replace(leader, 'fault = "region.kill"\nregion = "us"\n'))

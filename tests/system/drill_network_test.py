@@ -7,7 +7,7 @@ import subprocess
 import unittest
 
 from cluster import MEDIA, Cluster, alive, wait_for
-from drill_test import LiveTest, commands_of_the_page, drill_of_the_page
+from drill_test import LiveTest, commands_of_the_page, drill_text
 
 
 def interfaces():
@@ -34,6 +34,7 @@ class NetworkTest(LiveTest):
     def test_links_are_cut_and_slowed_while_processes_live_on(self):
         pids = {process["pid"] for process in self.cluster.ready["processes"]}
         command = commands_of_the_page("sudo hearth")[0].removeprefix("sudo ")
+        command = command.replace("stumble.toml", "inter-region.toml")
         code, out, err = self.run_to_end(command + " --seeds 1 --json")
         self.assertEqual(code, 0, out[:2000] + err)
         report = json.loads(out)
@@ -44,7 +45,7 @@ class NetworkTest(LiveTest):
         self.assertEqual({process["pid"] for process in self.cluster.ready["processes"]}, pids)
 
     def test_a_delay_is_felt_by_whoever_asks_for_a_page(self):
-        text = drill_of_the_page(2)
+        text = drill_text("inter-region")
         text = text.replace('fault = "link.partition"', 'fault = "link.loss"\nratio = 0.01')
         text = text.replace('add   = "100ms"', 'add   = "600ms"')
         text = text.replace('[objectives]', """[[steady_state]]
