@@ -1,6 +1,6 @@
 #pragma once
 // What `hearth drill run --on` may ask of `hearth up --drills`: one JSON object an order.
-// docs/drills/live.md has them all.
+// docs/dev/drills.md has them all.
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"

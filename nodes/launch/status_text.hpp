@@ -15,7 +15,7 @@ struct ProcessStatus {
   ProcessState state = ProcessState::starting;
 };
 
-/// What a drill learns of the cluster: one JSON object. docs/drills/live.md has its fields.
+/// What a drill learns of the cluster: one JSON object. docs/dev/drills.md has its fields.
 [[nodiscard]] std::string status_text(const ClusterPlan& plan,
                                       const std::vector<ProcessStatus>& processes,
                                       std::uint64_t error_lines);

@@ -3,7 +3,7 @@
 // defaults are compiled in, so that a build and a seed give the same run everywhere; a measured
 // profile (`hearth drill calibrate`) is used where it is asked for.
 //
-// Files: docs/drills/format.md.
+// Files: docs/dev/drills.md.
 
 #include "messages/base/result.hpp"
 #include "messages/envelope/message_kind.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 // A cluster on its own machines, as a drill sees it. It takes the orders of `hearth up --drills`
-// (docs/drills/live.md), and carries them out by the commands of an inventory.
+// (docs/dev/drills.md), and carries them out by the commands of an inventory.
 
 #include "messages/base/result.hpp"
 #include "nodes/drills/live/inventory.hpp"

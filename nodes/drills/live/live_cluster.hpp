@@ -1,6 +1,6 @@
 #pragma once
 // A running `hearth up --drills`, as a drill sees it: what runs there, and the orders that it
-// takes. docs/drills/live.md has the orders.
+// takes. docs/dev/drills.md has the orders.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
