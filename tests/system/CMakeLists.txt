@@ -1,6 +1,7 @@
 # system: real processes, seen from outside; cluster.py starts them, people.py types what persons
 # do. Each other file is one test of the label `system`, except compat_site.py, which the
 # compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
+# compat_served.py extends compat_site.py with a server, an edge, personal data and grants.
 # friends_lan.py lays out the network for the tests of visits and renderers.
 # busy_tv.py puts a TV that refuses actions in front of a real renderer.
 # paired_household.py runs a home and a gateway.

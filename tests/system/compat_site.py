@@ -5,9 +5,11 @@ Only commands and flags of the oldest supported version are used.
 
 import json
 import os
+import pathlib
 import re
 import shutil
 import signal
+import struct
 import subprocess
 
 from cluster import MEDIA, sha256, wait_for
@@ -31,6 +33,9 @@ COMMANDS = {
     **{name: ["gateway", "--http", HTTP[name]] for name in HTTP if name != "up"},
 }
 PATIENCE = 60  # Seconds.
+DAY = 86_400  # Seconds.
+TESTS = pathlib.Path(__file__).resolve().parents[1]
+GOLDEN = TESTS / "golden/folders"
 
 
 def without(entries, *keys):
@@ -64,6 +69,14 @@ class Site:
         for process in self.processes.values():
             process.kill()
             process.wait()
+
+    def shift_clock(self, seconds):
+        """Shifts the wall clock of every program that starts from now on."""
+        library, offsets = self.work / "clock_shift.so", self.work / "clocks"
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, TESTS / "journeys/clock_shift.c"],
+                       check=True)
+        offsets.write_bytes(struct.pack("3q", round(seconds * 1000), 0, 0))
+        self.environment.update(LD_PRELOAD=str(library), CLOCK_SHIFT_FILE=str(offsets))
 
     def run(self, role, *arguments, check=True):
         """Returns the output. With `check` off, a failure returns None."""
@@ -152,11 +165,14 @@ class Site:
         self.person(owner, "device", "rename", json.loads(status)["id"],
                     "Attic" if name == "home" else name)
 
-    def populate(self):
-        """Ann has a home, revokes a gateway, and shares her photos, but no longer her music."""
+    def add_media(self):
         for name, sample in SAMPLES.items():
             (self.folder / "media" / name).parent.mkdir(parents=True, exist_ok=True)
             shutil.copy(MEDIA / sample, self.folder / "media" / name)
+
+    def populate(self):
+        """Ann has a home, revokes a gateway, and shares her photos, but no longer her music."""
+        self.add_media()
         for name in ("ann", "bob"):
             self.person(name, "account", "create", name, "--name", "desk",
                         "--recovery-key-file", f"{name}.recovery-key")

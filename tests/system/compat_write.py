@@ -2,24 +2,14 @@
 
 import json
 import pathlib
-import struct
-import subprocess
 import sys
 import tarfile
 import tempfile
+import time
 
 from cluster import PROGRAM
-from compat_site import HOUSEHOLDS, SERVERS, Site
-
-CLOCK_SHIFT = pathlib.Path(__file__).resolve().parents[1] / "journeys/clock_shift.c"
-
-
-def past_clock(work):
-    """Returns an environment that sets the wall clock back by 1,000 days."""
-    library, offsets = f"{work}/clock_shift.so", f"{work}/clocks"
-    subprocess.run(["cc", "-shared", "-fPIC", "-o", library, CLOCK_SHIFT], check=True)
-    pathlib.Path(offsets).write_bytes(struct.pack("3q", -1000 * 86_400_000, 0, 0))
-    return {"LD_PRELOAD": library, "CLOCK_SHIFT_FILE": offsets}
+from compat_served import ServedSite
+from compat_site import DAY, HOUSEHOLDS, SERVERS, Site
 
 
 def anonymous(member):
@@ -28,16 +18,34 @@ def anonymous(member):
     return member
 
 
-def write(stem):
-    with tempfile.TemporaryDirectory() as work, Site(pathlib.Path(work), PROGRAM) as site:
-        site.environment.update(past_clock(work))
-        site.found()
-        site.populate()
-        content = {"households": site.content()}
-        site.stop(*HOUSEHOLDS, *SERVERS)
-        site.start_up()
-        content["up"] = site.library("up")
-        site.stop("up")
+def record_founded(site):
+    site.shift_clock(-1000 * DAY)
+    site.found()
+    site.populate()
+    content = {"households": site.content()}
+    site.stop(*HOUSEHOLDS, *SERVERS)
+    site.start_up()
+    content["up"] = site.library("up")
+    site.stop("up")
+    return content
+
+
+def record_served(site):
+    site.found()
+    site.populate()
+    site.report()  # This uses each grant, so that the next report has the times of use.
+    content = {"report": site.report(), "credentials": site.credentials}
+    site.stop(*HOUSEHOLDS, "serve", "ca")
+    return {"writtenAt": round(time.time()), **content}
+
+
+LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served)}
+
+
+def write(layout, stem):
+    make_site, record = LAYOUTS[layout]
+    with tempfile.TemporaryDirectory() as work, make_site(pathlib.Path(work), PROGRAM) as site:
+        content = record(site)
         for file in site.folder.rglob("*"):
             assert not file.is_file() or work.encode() not in file.read_bytes(), file
         with tarfile.open(f"{stem}.tar.xz", "x:xz") as archive:
@@ -47,6 +55,6 @@ def write(stem):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 2:
-        sys.exit("usage: compat_write.py tests/golden/folders/VERSION")
-    write(sys.argv[1])
+    if len(sys.argv) != 3 or sys.argv[1] not in LAYOUTS:
+        sys.exit("usage: compat_write.py founded|served tests/golden/folders/VERSION")
+    write(*sys.argv[1:])
