@@ -4,6 +4,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import tempfile
 import unittest
@@ -11,9 +12,37 @@ import urllib.request
 
 import upnp
 from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
-from compat_site import HOUSEHOLDS, ROLES, SERVERS, Site, known_part
+from compat_served import ServedSite
+from compat_site import GOLDEN, HOUSEHOLDS, ROLES, SERVERS, Site, known_part
+from friends_lan import ip
+from home_api import download
+from host_program import running_example
+from machine import eventually, run
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
+OLD_SOURCE = os.environ.get("HEARTH_OLD_SOURCE")
+# A prebuilt program does not tell its commit. Only 87576f2 lacks `hearth serve`.
+IS_FIRST_RELEASE = not re.search(r"(?m)^ +serve ", run(OLD_PROGRAM, "--help"))
+
+
+def title_of(node):
+    while isinstance(node, dict):  # A Subsonic bookmark has its title in its entry.
+        node = node.get("title") or node.get("name") or node.get("entry", "")
+    return node
+
+
+def comparable(node):
+    """Drops what differs between two runs of one scenario: ids, URLs, times and the order by time.
+
+    Containers still list their children in order, and SHA-256 digests stay.
+    """
+    if isinstance(node, dict):
+        return {key: value if key in ("children", "sha256") else comparable(value)
+                for key, value in node.items()}
+    if isinstance(node, list):
+        return sorted(map(comparable, node), key=title_of)
+    varies = isinstance(node, str) and re.fullmatch(r"[0-9a-f]{10,}|https://.*|[-\d]+T.*Z", node)
+    return "*" if varies else node
 
 
 class MixedVersionsTest(unittest.TestCase):
@@ -43,7 +72,8 @@ class MixedVersionsTest(unittest.TestCase):
         site, _ = self.play(old=["home", "client"])
         site.programs["client"] = PROGRAM
         shown = json.loads(site.through("ann-gateway", "path", "Attic", "--json"))
-        self.assertEqual((shown["path"], shown["reasonCode"]), ("relay", "home_outdated"))
+        self.assertEqual((shown["path"], shown["reasonCode"]),
+                         ("relay", "home_outdated" if IS_FIRST_RELEASE else "not_allowed"))
         self.assertGreater(shown["roundTripMs"], 0)
         site.programs["client"] = OLD_PROGRAM
         album = site.folder / "media/Music"
@@ -58,10 +88,15 @@ class MixedVersionsTest(unittest.TestCase):
             self.assertEqual(got.read(), pathlib.Path(cover).read_bytes())
 
     @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-    def test_an_old_home_is_refused_for_a_visit_and_does_not_spoil_a_search(self):
+    def test_an_old_home_is_visited_if_it_can_be_and_does_not_spoil_a_search(self):
         site, _ = self.play(old=["home"])
-        with self.assertRaisesRegex(AssertionError, "Attic is too old for a visit"):
-            site.through("ann-gateway", "visit", "start", "--interface", "lo")
+        visit = ("ann-gateway", "visit", "start", "--interface", "lo", "--allow", "127.0.0.1")
+        if IS_FIRST_RELEASE:
+            with self.assertRaisesRegex(AssertionError, "Attic is too old for a visit"):
+                site.through(*visit)
+        else:
+            server = upnp.Server(json.loads(site.through(*visit, "--json"))["descriptionUrl"])
+            self.assertEqual(server.search('dc:title = "Песня"').total, 1)
 
         site.programs["home"] = PROGRAM
         site.spawn("cellar", "home", "--name", "Cellar", "--media", MEDIA / "Films", "--pair",
@@ -81,6 +116,20 @@ class MixedVersionsTest(unittest.TestCase):
 
     def test_an_old_gateway_plays_from_a_new_home(self):
         self.play(old=["gateway"])
+
+    @unittest.skipIf(IS_FIRST_RELEASE, "87576f2 has no direct paths")
+    @unittest.skipUnless(upnp.has_own_network(), "it needs a network namespace of its own")
+    def test_old_and_new_play_on_a_direct_path(self):
+        # Loopback is never a direct path.
+        ip("link add lan type veth peer name switch", "address add 192.168.77.1/24 dev lan",
+           "link set switch up", "link set lan up")
+        self.addCleanup(ip, "link delete lan")
+        for old in ("home", "gateway"):
+            site, content = self.play(old=[old])
+            shown = json.loads(site.through("ann-gateway", "path", "Attic", "--json"))
+            self.assertEqual(shown["path"], "lan", old)
+            self.assertEqual(site.library("ann-gateway"), content["ann"]["library"])
+            site.stop(*HOUSEHOLDS, *SERVERS)
 
     def test_new_households_use_old_servers(self):
         self.play(old=SERVERS)
@@ -103,8 +152,11 @@ class MixedVersionsTest(unittest.TestCase):
         order("suspend")
         wait_for("the old super-peer's refusal", lambda: not plays(), 60, 1)
         restart("directory", OLD_PROGRAM)
-        with self.assertRaisesRegex(AssertionError, "runs an older version"):
-            order("unsuspend")
+        if IS_FIRST_RELEASE:
+            with self.assertRaisesRegex(AssertionError, "runs an older version"):
+                order("unsuspend")
+        else:
+            self.assertTrue(site.person("ann", "account", "usage")["suspended"])
         restart("directory", PROGRAM)
         restart("super-peer", PROGRAM)
         self.assertTrue(site.person("ann", "account", "usage")["suspended"])
@@ -120,6 +172,58 @@ class MixedVersionsTest(unittest.TestCase):
             site.start(server)
             site.start(*HOUSEHOLDS)
             self.assertEqual(known_part(site.content(), before), before, server)
+
+
+@unittest.skipIf(IS_FIRST_RELEASE, "87576f2 has no edge, views, personal data or grants")
+class ServedVersionsTest(unittest.TestCase):
+    maxDiff = None
+
+    def play(self, old):
+        """Repeats the scenario of the folders of 9c91c23, and expects what that commit reported."""
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        site = self.enterContext(ServedSite(work, PROGRAM))
+        site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
+        site.add_media = lambda: run("tar", "-xf", GOLDEN / "9c91c23.tar.xz", "-C", work,
+                                     "site/media")
+        site.found()
+        site.populate()
+        site.report()  # This uses each grant, as the recorded run did.
+        report = comparable(site.report())
+        site.stop(*HOUSEHOLDS, "serve", "ca")  # Their children free the fixed ports.
+        recorded = comparable(json.loads((GOLDEN / "9c91c23.json").read_bytes())["report"])
+        for part in ("catalogue", "grants", "edge"):
+            self.assertEqual(known_part(report[part], recorded[part]), recorded[part], part)
+
+    def test_new_gateways_and_a_new_edge_use_an_old_home(self):
+        self.play(old=["home", "client"])
+
+    def test_old_gateways_and_an_old_edge_use_a_new_home(self):
+        self.play(old=["serve", "gateway"])
+
+
+@unittest.skipIf(IS_FIRST_RELEASE, "87576f2 has no libhearth-home")
+@unittest.skipUnless(OLD_SOURCE, "a prebuilt program comes without its header and example")
+class EmbeddingTest(unittest.TestCase):
+    def test_the_old_example_runs_with_todays_library_on_its_old_data(self):
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        old, new = (pathlib.Path(program).parent for program in (OLD_PROGRAM, PROGRAM))
+        (source,) = pathlib.Path(OLD_SOURCE).glob("nodes/**/embed/examples/embed.c")
+        run("cc", source, "-I", source.parents[1], "-L", old, "-lhearth-home", "-o", work / "embed")
+
+        def play(libraries):
+            with running_example("sh", "-c", 'echo $$ >"$0" && exec "$@"', work / "pid", "env",
+                                 f"LD_LIBRARY_PATH={libraries}", work / "embed", work / "data",
+                                 MEDIA / "Music") as api:
+                maps = pathlib.Path(f"/proc/{int((work / 'pid').read_text())}/maps").read_text()
+                self.assertEqual(set(re.findall(r"/.*/libhearth-home\.so.*", maps)),
+                                 {str((libraries / "libhearth-home.so.1").resolve())})
+                track = eventually(lambda: api.find("dawn"))
+                self.assertEqual(download(track["mediaUrl"]),
+                                 next(MEDIA.rglob("01 - Dawn.mp3")).read_bytes())
+                return api.home, track["id"]
+
+        before = play(old)
+        self.assertEqual(play(new), before)
 
 
 if __name__ == "__main__":
