@@ -92,4 +92,5 @@ hearth_layer(messages FOLDER messages
     seal/node_list_codec.hpp seal/noise_nonce.hpp seal/noise_pattern.hpp seal/noise_symmetric.hpp
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
   PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC PkgConfig::CRYPTO)
-hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp seal/md5.cpp)
+hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp seal/md5.cpp
+  seal/certificate.cpp seal/ticket.cpp)

@@ -19,7 +19,8 @@ target_precompile_headers(hearth_tests_precompiled PRIVATE <gtest/gtest.h> <gmoc
 
 # Compiled together, a test's local may be called as another test's helper.
 add_library(hearth_tests_warnings INTERFACE)
-target_compile_options(hearth_tests_warnings INTERFACE $<$<BOOL:${HEARTH_UNITY}>:-Wno-shadow>)
+target_compile_options(hearth_tests_warnings INTERFACE
+  $<$<AND:$<BOOL:${HEARTH_UNITY}>,$<CXX_COMPILER_ID:GNU>>:-Wno-shadow=local>)
 
 # A test is a process, unless it costs more to start one than to test, as it does with sanitizers.
 option(HEARTH_WHOLE_PROGRAMS "Run the tests of a layer in one process" OFF)

@@ -15,14 +15,16 @@ function(hearth_link_headers root folder)
   endforeach()
 endfunction()
 
-# A layer's sources are compiled six at a time, because their headers cost more than they do. Off in
-# the clang preset, where each must stand alone, and in dev, where one file changes at a time.
+# A layer's sources are compiled sixteen at a time, because the headers and templates that they
+# share cost more than they do. Off in the clang preset, where each must stand alone, and in dev,
+# where one file changes at a time.
 option(HEARTH_UNITY "Compile groups of sources as one" ON)
 if(HEARTH_UNITY)
   # A source's own types are not of the unit's main file then, which is harmless.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
   # Neighbours' local names are not hidden by mistake.
-  target_compile_options(hearth_warnings INTERFACE $<$<CXX_COMPILER_ID:Clang>:-Wno-shadow>)
+  target_compile_options(hearth_warnings INTERFACE
+    -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
 endif()
 
 # hearth_alone(<source>...): those whose local names clash with their neighbours'.
@@ -42,7 +44,7 @@ function(hearth_layer name)
   add_library(hearth_${name} STATIC ${ARG_SOURCES})
   add_library(hearth::${name} ALIAS hearth_${name})
   set_target_properties(hearth_${name} PROPERTIES
-    UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_BATCH_SIZE 6)
+    UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_BATCH_SIZE 16)
   target_sources(hearth_${name} PUBLIC
     FILE_SET HEADERS BASE_DIRS "${root}" FILES ${ARG_HEADERS})
   target_include_directories(hearth_${name} PRIVATE "${internal_root}")

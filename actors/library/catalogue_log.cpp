@@ -20,7 +20,8 @@ static_assert(rows_marker.size() % 8 != 0);
 
 using CatalogueRows = std::map<std::string, std::optional<Bytes>>;
 
-std::string key_with(std::string key, const ItemId& id) {
+std::string key_with(std::string_view prefix, const ItemId& id) {
+  std::string key(prefix);
   key.append(reinterpret_cast<const char*>(id.bytes.data()), ItemId::size);
   return key;
 }

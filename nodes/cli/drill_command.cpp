@@ -34,7 +34,7 @@ Error become(std::vector<std::string> words) {
   if (errno == ENOENT) {
     return {ErrorCode::not_found,
             fmt::format("{} is neither in {} nor on PATH: it comes with hearth and plays the "
-                        "drills; install or build it there",
+                        "drills; install it there, or in a checkout run `./dev drill`",
                         program, beside.parent_path().string())};
   }
   return {ErrorCode::not_readable, fmt::format("cannot run {}: {}", program, std::strerror(errno))};

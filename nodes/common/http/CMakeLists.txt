@@ -27,3 +27,4 @@ hearth_layer(node_http FOLDER nodes/common
   PRIVATE fmt::fmt nlohmann_json::nlohmann_json PkgConfig::HTTPS_LIBRARIES)
 target_compile_definitions(hearth_node_http PUBLIC
   BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
+hearth_alone(head_lint.cpp)
