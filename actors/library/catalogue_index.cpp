@@ -35,12 +35,14 @@ class EntryTexts {
  public:
   void put(const CatalogueStore& store, Slot slot, SearchIndex& index) {
     const auto& entry = store.at(slot);
-    const std::array tags{entry.artist, entry.album, entry.album_artist, entry.genre,
-                          entry.composer};
+    const std::array tags{entry.artist, entry.album, entry.album_artist, entry.genre, entry.tags};
     if (std::exchange(tags_, tags) != tags) {
       SearchText shared;
-      for (const auto tag : tags) {
+      for (const auto tag : {entry.artist, entry.album, entry.album_artist, entry.genre}) {
         shared.add(store.text(tag));
+      }
+      for (const auto& [name, value] : store.tags(slot)) {
+        shared.add(value);
       }
       shared_ = shared.joined();
     }

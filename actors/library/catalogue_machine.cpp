@@ -33,7 +33,7 @@ bool has_same_bytes(const CatalogueEntry& before, const CatalogueEntry& after) {
   const auto tags = [](const CatalogueEntry& entry) {
     const auto& item = entry.item;
     return std::tie(item.artist, item.album, item.track, item.taken_at_s, item.details.album_artist,
-                    item.details.genre, item.details.composer, item.details.disc, item.details.year,
+                    item.details.genre, item.details.tags, item.details.disc, item.details.year,
                     entry.keywords);
   };
   const bool has_same_tags = tags(before) == tags(after) &&

@@ -12,7 +12,7 @@ namespace {
 constexpr std::array pooled_texts{
     &StoredEntry::folder,      &StoredEntry::directory,    &StoredEntry::artist,
     &StoredEntry::album,       &StoredEntry::album_artist, &StoredEntry::genre,
-    &StoredEntry::composer,    &StoredEntry::art_path,     &StoredEntry::art_extension,
+    &StoredEntry::tags,        &StoredEntry::art_path,     &StoredEntry::art_extension,
     &StoredEntry::mime,        &StoredEntry::extension,    &StoredEntry::container,
     &StoredEntry::audio_codec, &StoredEntry::video_codec};
 
@@ -37,7 +37,6 @@ void visit_item_fields(AnyItem& item, const Visit& visit) {
   visit(&StoredEntry::size, item.size);
   visit(&StoredEntry::album_artist, item.details.album_artist);
   visit(&StoredEntry::genre, item.details.genre);
-  visit(&StoredEntry::composer, item.details.composer);
   visit(&StoredEntry::container, item.details.container);
   visit(&StoredEntry::audio_codec, item.details.audio_codec);
   visit(&StoredEntry::video_codec, item.details.video_codec);
@@ -120,6 +119,11 @@ StoredEntry CatalogueStore::compact(const CatalogueEntry& entry) {
   visit_item_fields(item, packer);
   visit_entry_fields(entry, packer);
   packer(&StoredEntry::directory, directory);
+  std::string tags;
+  for (const auto& [tag, value] : item.details.tags) {
+    tags.append(tag).append(1, '\0').append(value).append(1, '\0');
+  }
+  packer(&StoredEntry::tags, tags);
   stored.has_taken_at = item.taken_at_s.has_value();
   stored.taken_at_s = item.taken_at_s.value_or(0);
 
@@ -238,11 +242,27 @@ std::string CatalogueStore::path(Slot slot) const {
   return joined;
 }
 
+TextTags CatalogueStore::tags(Slot slot) const {
+  TextTags tags;
+  std::string_view rest = text(entries_[slot].tags);
+  const auto take = [&rest] {
+    const auto field = rest.substr(0, rest.find('\0'));
+    rest.remove_prefix(std::min(rest.size(), field.size() + 1));
+    return field;
+  };
+  while (!rest.empty()) {
+    const auto name = take();
+    tags.emplace(name, take());
+  }
+  return tags;
+}
+
 Item CatalogueStore::item(Slot slot) const {
   const auto& stored = entries_[slot];
   Item whole;
   visit_item_fields(whole, FieldUnpacker{stored, texts_});
   whole.title = stored.title();
+  whole.details.tags = tags(slot);
   if (stored.has_taken_at) {
     whole.taken_at_s = stored.taken_at_s;
   }

@@ -40,7 +40,7 @@ struct StoredEntry {
   TextId album = {};
   TextId album_artist = {};
   TextId genre = {};
-  TextId composer = {};
+  TextId tags = {};  ///< Each name and each value, followed by a zero byte.
   TextId art_path = {};
   TextId art_extension = {};
   TextId mime = {};
@@ -150,6 +150,7 @@ class CatalogueStore {
   [[nodiscard]] const std::string& text(TextId id) const { return texts_[id]; }
   [[nodiscard]] std::uint32_t hash_of(TextId id) const { return texts_.hash_of(id); }
   [[nodiscard]] std::string path(Slot slot) const;
+  [[nodiscard]] TextTags tags(Slot slot) const;
   [[nodiscard]] Item item(Slot slot) const;
   [[nodiscard]] CatalogueEntry entry(Slot slot) const;
   [[nodiscard]] bool is_in(const LibraryScope& scope, Slot slot) const;

@@ -23,10 +23,13 @@ std::size_t blob_bytes(std::size_t size) {
 }
 
 std::size_t details_bytes(const ItemDetails& details) {
-  auto bytes = struct_bytes<wire::ItemDetails>() + sizeof(capnp::word);
-  for (const auto* text : {&details.album_artist, &details.genre, &details.composer,
-                           &details.container, &details.audio_codec, &details.video_codec}) {
+  auto bytes = struct_bytes<wire::ItemDetails>() + 2 * sizeof(capnp::word);
+  for (const auto* text : {&details.album_artist, &details.genre, &details.container,
+                           &details.audio_codec, &details.video_codec}) {
     bytes += blob_bytes(text->size());
+  }
+  for (const auto& [name, value] : details.tags) {
+    bytes += struct_bytes<wire::TextTag>() + blob_bytes(name.size()) + blob_bytes(value.size());
   }
   for (const auto& subtitle : details.subtitles) {
     bytes += struct_bytes<wire::Subtitle>() + blob_bytes(subtitle.language.size()) +

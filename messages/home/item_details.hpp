@@ -4,12 +4,16 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hearth::home {
 
 inline constexpr std::size_t subtitles_max = 64;
+inline constexpr std::size_t tags_max = 32;
 inline constexpr std::size_t playlist_items_max = 10'000;
 
 /// What a container holds. Files have the value `folder`. Numbers are stored: append only.
@@ -33,12 +37,16 @@ struct Subtitle {
   friend bool operator==(const Subtitle&, const Subtitle&) = default;
 };
 
+/// Text tags by name, such as "composer". No name or value is empty. Only the prober knows which
+/// names there are (nodes/home/scan/text_tags.hpp); everything else passes them on.
+using TextTags = std::map<std::string, std::string, std::less<>>;
+
 /// The tags and stream properties that `Item` has no field for. Several values of one tag are
 /// joined by "; ". Zero or empty means unknown.
 struct ItemDetails {
   std::string album_artist = {};
   std::string genre = {};
-  std::string composer = {};
+  TextTags tags = {};  ///< At most `tags_max`.
   std::uint32_t disc = 0;
   std::uint32_t year = 0;
   bool is_compilation = false;
@@ -54,6 +62,12 @@ struct ItemDetails {
   std::uint32_t channels = 0;
   std::uint32_t bit_depth = 0;  ///< Of the samples, or of a film's pixels.
   std::vector<Subtitle> subtitles = {};
+
+  /// Empty if the item has no such text tag.
+  [[nodiscard]] std::string tag(std::string_view name) const {
+    const auto found = tags.find(name);
+    return found == tags.end() ? "" : found->second;
+  }
   friend bool operator==(const ItemDetails&, const ItemDetails&) = default;
 };
 

@@ -6,6 +6,44 @@ namespace hearth {
 
 using namespace home;  // NOLINT(google-build-using-namespace): specialisations live here.
 
+namespace {
+
+constexpr std::string_view composer_tag = "composer";
+
+void write_tags(wire::ItemDetails::Builder to, const TextTags& tags) {
+  auto list = to.initTags(static_cast<unsigned>(tags.size() - tags.count(composer_tag)));
+  unsigned next = 0;
+  for (const auto& [name, value] : tags) {
+    if (name == composer_tag) {
+      to.setComposer(text_of(value));
+    } else {
+      list[next].setName(text_of(name));
+      list[next++].setValue(text_of(value));
+    }
+  }
+}
+
+TextTags read_tags(wire::ItemDetails::Reader from, FieldReader& in) {
+  TextTags tags;
+  const auto add = [&](std::string_view name, capnp::Text::Reader value) {
+    if (!name.empty() && value.size() != 0) {
+      tags.emplace(name, in.text(value, limits::title_bytes_max, "tag"));
+    }
+  };
+  add(composer_tag, from.getComposer());
+  const auto list = from.getTags();
+  if (tags.size() + list.size() > tags_max) {
+    in.refuse("tags", "has too many elements");
+    return {};
+  }
+  for (const auto tag : list) {
+    add(in.text(tag.getName(), limits::name_bytes_max, "tag name"), tag.getValue());
+  }
+  return tags;
+}
+
+}  // namespace
+
 void Codec<Subtitle>::write(Wire::Builder to, const Subtitle& from) {
   to.setLanguage(text_of(from.language));
   to.setTitle(text_of(from.title));
@@ -25,7 +63,7 @@ Subtitle Codec<Subtitle>::read(Wire::Reader from, FieldReader& in) {
 void Codec<ItemDetails>::write(Wire::Builder to, const ItemDetails& from) {
   to.setAlbumArtist(text_of(from.album_artist));
   to.setGenre(text_of(from.genre));
-  to.setComposer(text_of(from.composer));
+  write_tags(to, from.tags);
   to.setDisc(from.disc);
   to.setYear(from.year);
   to.setIsCompilation(from.is_compilation);
@@ -45,7 +83,7 @@ ItemDetails Codec<ItemDetails>::read(Wire::Reader from, FieldReader& in) {
   return {
       .album_artist = in.text(from.getAlbumArtist(), limits::title_bytes_max, "album_artist"),
       .genre = in.text(from.getGenre(), limits::title_bytes_max, "genre"),
-      .composer = in.text(from.getComposer(), limits::title_bytes_max, "composer"),
+      .tags = read_tags(from, in),
       .disc = from.getDisc(),
       .year = from.getYear(),
       .is_compilation = from.getIsCompilation(),

@@ -22,6 +22,11 @@ struct Subtitle {
   stream @3 :UInt32;
 }
 
+struct TextTag {
+  name @0 :Text;
+  value @1 :Text;
+}
+
 struct ItemDetails {
   albumArtist @0 :Text;
   genre @1 :Text;
@@ -39,6 +44,7 @@ struct ItemDetails {
   channels @13 :UInt32;
   bitDepth @14 :UInt32;
   subtitles @15 :List(Subtitle);
+  tags @16 :List(TextTag);  # All but the composer, whom older readers expect in its own field.
 }
 
 struct PersonalMarks {

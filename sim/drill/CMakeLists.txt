@@ -25,4 +25,4 @@ hearth_layer(drill FOLDER sim
 target_precompile_headers(hearth_drill PRIVATE
   <algorithm> <fmt/format.h> <fmt/ranges.h> <map> <optional> <string> <variant> <vector>)
 hearth_alone(control.cpp fault_rules.cpp html_style.cpp probe_meter.cpp report_html.cpp
-  report_json.cpp summary.cpp warnings.cpp)
+  report_json.cpp summary.cpp warnings.cpp writer.cpp)

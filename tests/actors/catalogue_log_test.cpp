@@ -51,7 +51,7 @@ TEST_F(CatalogueLogTest, EveryFieldSurvivesTheStoreAndARestart) {
                                     1,
                                     {"band",
                                      "genre",
-                                     "composer",
+                                     {{"composer", "Bach"}, {"mood", "calm"}},
                                      2,
                                      3,
                                      true,

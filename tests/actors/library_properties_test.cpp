@@ -33,12 +33,15 @@ class LibraryProperties : public ::testing::TestWithParam<unsigned>,
       return testing::playlist_at(
           path, {any_path(), "../" + any_path(), "/c/" + any_path(), "a.X", "a.x"});
     }
-    auto entry =
-        testing::track_at(path, {one_of({"", "Ann", "ANN", "Bo; Ann", "Cy"}),
-                                 one_of({"", "Sea", "sea", "Land"}),
-                                 below(5),
-                                 {one_of({"", "", "", "Bo"}), one_of({"", "Jazz", "Pop/jazz"}), "",
-                                  below(3), below(3), below(9) == 0}});
+    auto entry = testing::track_at(path, {one_of({"", "Ann", "ANN", "Bo; Ann", "Cy"}),
+                                          one_of({"", "Sea", "sea", "Land"}),
+                                          below(5),
+                                          {one_of({"", "", "", "Bo"}),
+                                           one_of({"", "Jazz", "Pop/jazz"}),
+                                           {},
+                                           below(3),
+                                           below(3),
+                                           below(9) == 0}});
     entry.item.kind = static_cast<ItemKind>(below(2) == 0 ? 1 : 1 + below(3));
     entry.item.taken_at_s = below(4) * 2'000'000;
     entry.item.added_at_ms = below(4);

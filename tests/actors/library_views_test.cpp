@@ -207,15 +207,20 @@ TEST_F(LibraryViews, AndFindsItsContractions) {
 
 TEST_F(LibraryViews, SearchCoversAllTagsAndTheFileName) {
   auto track =
-      track_at("a/b/Lighthouse S01E01.mp3", {"Red", "Shore", 1, {"Band", "Folk", "Bach", 1, 1999}});
+      track_at("a/b/Lighthouse S01E01.mp3",
+               {"Red",
+                "Shore",
+                1,
+                {"Band", "Folk", {{"composer", "Bach"}, {"lyricist", "Picander"}}, 1, 1999}});
   track.item.title = "Main";
   track.keywords = "Karajan";
   put({track, track_at("c/x.flac")});
-  for (const auto* words :
-       {"lighthouse", "s01e01.mp3", "mp3", "red - main", "band folk bach shore", "1999", "karaj"}) {
+  for (const auto* words : {"lighthouse", "s01e01.mp3", "mp3", "red - main", "band folk bach shore",
+                            "1999", "karaj", "picander"}) {
     EXPECT_EQ(find(words), "Main") << words;
   }
   EXPECT_EQ(find("3"), "");
+  EXPECT_EQ(find("lyricist"), "");
   EXPECT_EQ(find("99"), "");
   EXPECT_EQ(find("main", id_at("a")), "Main");
   EXPECT_EQ(find("main", id_at("c")), "");

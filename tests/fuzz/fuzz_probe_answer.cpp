@@ -28,6 +28,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     HEARTH_CHECK(is_clean(answer.value().album));
     HEARTH_CHECK(is_clean(answer.value().keywords));
     HEARTH_CHECK(is_clean(answer.value().details.genre));
+    for (const auto& [name, value] : answer.value().details.tags) {
+      HEARTH_CHECK(is_clean(name) && is_clean(value));
+    }
     const auto again =
         hearth::home::decode_probe_answer(hearth::home::encode_probe_answer(answer.value()));
     HEARTH_CHECK(again.ok() && again.value() == answer.value());

@@ -24,29 +24,34 @@ Bytes read_file(const std::filesystem::path& path) {
   return {std::istreambuf_iterator<char>(file), {}};
 }
 
-/// Compares `current` with the newest golden file of `name`, and returns the bytes of the oldest.
-/// A struct that has gained fields has a second file, NAME.2.bin. The first is never rewritten.
-Bytes golden(const std::string& name, BytesView current) {
-  const auto first = golden_path(name);
-  const auto second = golden_path(name + ".2");
-  if (std::getenv("HEARTH_WRITE_GOLDEN") != nullptr &&
-      to_hex(read_file(first)) != to_hex(current)) {
-    std::ofstream(std::filesystem::exists(first) ? second : first, std::ios::binary)
+/// Compares `current` with the newest golden file of `name`, and returns the bytes of them all.
+/// A struct that gains fields gets a further file: NAME.2.bin, NAME.3.bin. None is ever rewritten.
+std::vector<Bytes> golden(const std::string& name, BytesView current) {
+  std::vector<Bytes> kept;
+  auto next = golden_path(name);
+  while (std::filesystem::exists(next)) {
+    kept.push_back(read_file(next));
+    next = golden_path(name + "." + std::to_string(kept.size() + 1));
+  }
+  const auto newest = kept.empty() ? "" : to_hex(kept.back());
+  if (std::getenv("HEARTH_WRITE_GOLDEN") != nullptr && newest != to_hex(current)) {
+    std::ofstream(next, std::ios::binary)
         .write(reinterpret_cast<const char*>(current.data()),
                static_cast<std::streamsize>(current.size()));
+  } else {
+    EXPECT_EQ(newest, to_hex(current));
   }
-  EXPECT_EQ(to_hex(read_file(std::filesystem::exists(second) ? second : first)), to_hex(current));
-  return read_file(first);
+  return kept;
 }
 
 template <class Record>
 void expect_golden(const std::string& name, const Record& record) {
   SCOPED_TRACE(name);
-  const auto current = encode(record);
-  const auto kept = golden("records/" + name, current);
-  const auto decoded = decode<Record>(kept);
-  ASSERT_TRUE(decoded) << decoded.error().detail;
-  EXPECT_EQ(decoded.value(), record);
+  for (const auto& kept : golden("records/" + name, encode(record))) {
+    const auto decoded = decode<Record>(kept);
+    ASSERT_TRUE(decoded) << decoded.error().detail;
+    EXPECT_EQ(decoded.value(), record);
+  }
 }
 
 TEST(Golden, EveryMessageHasTheBytesItAlwaysHad) {
@@ -55,12 +60,14 @@ TEST(Golden, EveryMessageHasTheBytesItAlwaysHad) {
     SCOPED_TRACE(name_of(Message::kind));
     const auto message = usual<Message>();
     const auto current = pack(usual_header(), message);
-    const auto kept = golden("messages/" + std::string(name_of(Message::kind)), current.bytes());
-    const auto envelope = Envelope::from_bytes(kept);
-    ASSERT_TRUE(envelope) << envelope.error().detail;
-    const auto unpacked = unpack<Message>(envelope.value());
-    ASSERT_TRUE(unpacked) << unpacked.error().detail;
-    EXPECT_EQ(unpacked.value(), message);
+    const auto name = "messages/" + std::string(name_of(Message::kind));
+    for (const auto& kept : golden(name, current.bytes())) {
+      const auto envelope = Envelope::from_bytes(kept);
+      ASSERT_TRUE(envelope) << envelope.error().detail;
+      const auto unpacked = unpack<Message>(envelope.value());
+      ASSERT_TRUE(unpacked) << unpacked.error().detail;
+      EXPECT_EQ(unpacked.value(), message);
+    }
   });
 }
 
@@ -119,8 +126,8 @@ TEST(Golden, PersonalDataHasTheBytesItAlwaysHad) {
 TEST(Golden, ViewsAndRenditionsHaveTheBytesTheyAlwaysHad) {
   auto item = usual<home::Item>();
   item.collection = home::Collection::album;
-  item.details = {"a", "b", "c", 1, 2, true, -3, "d",
-                  "e", "f", 4,   5, 6, 7,    8,  {{"g", "h", true, 9}}};
+  item.details = {"a", "b", {{"composer", "c"}},  1, 2, true, -3, "d", "e", "f", 4, 5, 6,
+                  7,   8,   {{"g", "h", true, 9}}};
   item.context = {true, "i", ItemId{{1}}, ItemId{{2}}, ItemId{{3}}, 4, 5, {6, 7, 8, 9}};
   const home::ItemsPage page{{item}, "", 1, 2};
   expect_golden("view_page", page);
@@ -136,6 +143,21 @@ TEST(Golden, ViewsAndRenditionsHaveTheBytesTheyAlwaysHad) {
   auto header = usual<home::StreamHeader>();
   header.error = static_cast<std::uint16_t>(ErrorCode::item_unavailable);
   expect_golden("stream_unavailable", header);
+}
+
+TEST(Golden, TextTagsHaveTheBytesTheyAlwaysHadAndALimit) {
+  home::ItemsPage page{{usual<home::Item>()}, ""};
+  auto& item = page.items.front();
+  item.details.tags = {{"arranger", "a"}, {"composer", "b"}, {"mood", "c"}};
+  expect_golden("tagged_page", page);
+  while (item.details.tags.size() < home::tags_max) {
+    item.details.tags.emplace(std::to_string(item.details.tags.size()),
+                              std::string(limits::title_bytes_max, 'x'));
+  }
+  EXPECT_EQ(decode<home::ItemsPage>(encode(page)).value(), page);
+  EXPECT_LE(encode(page).size(), encode(home::ItemsPage{}).size() + encoded_bytes_max(item));
+  item.details.tags.emplace("one more", "d");
+  EXPECT_FALSE(decode<home::ItemsPage>(encode(page)));
 }
 
 TEST(Golden, AnEntryOfAGroupHasTheBytesItAlwaysHad) {

@@ -35,11 +35,11 @@ inline std::string object_violation(const Json& document, const Json& schema, co
   }
   const auto properties = schema.value("properties", Json::object());
   for (const auto& [name, part] : value.items()) {
-    if (!properties.contains(name)) {
+    const auto described = properties.value(name, schema.value("additionalProperties", Json{}));
+    if (!described.is_object()) {
       return place + " has " + name + ", which is not documented";
     }
-    if (auto found = violation(document, properties[name], part, place + "." + name);
-        !found.empty()) {
+    if (auto found = violation(document, described, part, place + "." + name); !found.empty()) {
       return found;
     }
   }

@@ -124,12 +124,26 @@ class ContentCases:
         ffmpeg("-f", "lavfi", "-i", "testsrc=d=2:s=64x48", "-f", "srt", "-i", "-",
                folder / "Film.mkv", data=CUE.format("Inside").encode())
         (folder / "Film.de.srt").write_text(CUE.format("Draußen"))
+        ffmpeg("-f", "lavfi", "-i", "sine=d=1", "-metadata", "composer=Dvořák",
+               folder / "Symphony.flac")
         cls.site = cls.site_type([folder])
         cls.addClassCleanup(cls.site.close)
-        cls.site.start().scanned(9)
+        cls.site.start().scanned(10)
 
     def lpcm_url(self, title="Long"):
         return with_query(self.site.item(title)["transcodeUrl"], "format=lpcm")
+
+    def test_text_tags_are_shown_and_found(self):
+        item = self.site.item("Symphony")
+        self.assertEqual(item["tags"], {"composer": "Dvořák"})
+        self.assertEqual(item["composer"], "Dvořák")
+        self.assertNotIn("tags", self.site.item("Long"))
+        for name, value in item["tags"].items():
+            found = self.site.pages(
+                f"homes/{self.site.home()['id']}/search?q={urllib.parse.quote(value)}")
+            self.assertEqual([one["id"] for one in found], [item["id"]])
+            self.assertRegex(self.site.run("library", "show", item["id"]).stdout.decode(),
+                             rf"(?m)^{name} +{value}$")
 
     def test_ranges_of_any_size_follow_each_other_on_one_connection(self):
         target = target_of(self.site.item("Long")["mediaUrl"])

@@ -1,6 +1,6 @@
-"""Talks to a real hearth-prober as a home does. nodes/home/scan/probe_answer.cpp has the layout."""
+"""Talks to a real hearth-prober as a home does."""
 
-import io
+import json
 import os
 import pathlib
 import socket
@@ -8,28 +8,31 @@ import struct
 import subprocess
 
 DESCRIBE, ART, JPEG, WEBVTT, SRT = range(1, 6)
+SCHEMA = pathlib.Path(__file__).parents[2] / "messages/schema/home.capnp"
 
 
 def decode(data):
-    source, answer = io.BytesIO(data), {}
-
-    def numbers(layout):
-        return struct.unpack("<" + layout, source.read(struct.calcsize("<" + layout)))
-
-    def text():
-        return source.read(*numbers("H")).decode(errors="replace")
-
-    def fields(names, layout=None):
-        values = numbers(layout) if layout else [text() for _ in names.split()]
-        answer.update(zip(names.split(), values, strict=True))
-
-    fields("version readable kind has_date track ms width height taken", "B?B?IQIIq")
-    fields("title artist album art album_artist genre composer container audio video")
-    fields("disc year level kbps rate channels depth compilation offset", "7I?h")
-    answer["subtitles"] = [(text(), text(), *numbers("H")) for _ in range(*numbers("H"))]
-    fields("keywords true_extension")
-    answer["playlist"] = [text() for _ in range(*numbers("H"))]
-    return answer
+    """Reads the `CatalogueSnapshot` of an answer with Cap'n Proto's own tool."""
+    entries = json.loads(subprocess.check_output(
+        ["capnp", "convert", "binary:json", SCHEMA, "CatalogueSnapshot"], input=data))["entries"]
+    if not entries:
+        return {"readable": False}
+    entry, item = entries[0], entries[0]["item"]
+    details = item["details"]
+    return {
+        **item, **details, **{tag["name"]: tag["value"] for tag in details["tags"]},
+        "readable": True, "kind": ["container", "audio", "video", "image"].index(item["kind"]),
+        "ms": int(item["durationMs"]), "art": item["artExtension"],
+        "has_date": "atS" in item["taken"], "taken": int(item["taken"].get("atS", 0)),
+        "true_extension": item["extension"], "album_artist": details["albumArtist"],
+        "audio": details["audioCodec"], "video": details["videoCodec"],
+        "level": details["videoLevel"], "kbps": details["bitrateKbps"],
+        "rate": details["sampleRateHz"], "depth": details["bitDepth"],
+        "compilation": details["isCompilation"], "offset": details["utcOffsetMin"],
+        "subtitles": [(one["language"], one["title"], one["stream"])
+                      for one in details["subtitles"]],
+        "keywords": entry["keywords"],
+        "playlist": [bytes(path).decode() for path in entry["playlist"]]}
 
 
 class Prober:

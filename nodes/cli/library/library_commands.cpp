@@ -3,6 +3,7 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/common/support/terminal.hpp"
 
 #include <algorithm>
@@ -70,8 +71,8 @@ void print_items(const LibraryOptions& options, Json page) {
 
 Result<Json> chosen_items(const ApiClient& api, const std::string& path, std::string query,
                           const ListChoice& choice) {
-  query += choice.view.empty() ? "" : "&view=" + url_encoded(choice.view);
-  query += choice.sort.empty() ? "" : "&sort=" + url_encoded(choice.sort);
+  query += choice.view.empty() ? "" : "&view=" + percent_encoded(choice.view);
+  query += choice.sort.empty() ? "" : "&sort=" + percent_encoded(choice.sort);
   return choice.limit == 0 ? all_pages(api, path, query)
                            : api.get(fmt::format("{}?{}&limit={}", path, query, choice.limit));
 }
@@ -116,7 +117,7 @@ Result<void> print_paths(const ApiClient& api, const LibraryOptions& options,
                          const std::vector<ListedItem>& items) {
   std::string top;
   for (auto id = container; !id.empty() && top.size() < limits::path_bytes_max;) {
-    const auto above = api.get("/homes/" + home + "/items/" + url_encoded(id));
+    const auto above = api.get("/homes/" + home + "/items/" + percent_encoded(id));
     if (!above) {
       return above.error();
     }
@@ -201,7 +202,7 @@ Error with_listing_hint(const ApiClient& api, const std::string& home, const std
     error.detail = fmt::format(
         "\"{}\" is not an id: give one from `hearth library ls`, or a view as in `--view albums`",
         container);
-  } else if (const auto item = api.get("/homes/" + home + "/items/" + url_encoded(container));
+  } else if (const auto item = api.get("/homes/" + home + "/items/" + percent_encoded(container));
              item && text_at(item.value(), "kind") != "container") {
     error.detail = fmt::format("this is a file: use `hearth library show {}`", container);
   }
@@ -246,7 +247,7 @@ Result<void> list_library(const ApiClient& api, const LibraryOptions& options,
     return home.error();
   }
   auto page = chosen_items(api, "/homes/" + home.value() + "/items",
-                           "parent=" + url_encoded(container), choice);
+                           "parent=" + percent_encoded(container), choice);
   if (!page) {
     return with_listing_hint(api, home.value(), container, page.error());
   }
@@ -269,8 +270,8 @@ Result<void> search_library(const ApiClient& api, const LibraryOptions& options,
   if (!home) {
     return home.error();
   }
-  auto page =
-      chosen_items(api, "/homes/" + home.value() + "/search", "q=" + url_encoded(words), choice);
+  auto page = chosen_items(api, "/homes/" + home.value() + "/search", "q=" + percent_encoded(words),
+                           choice);
   if (!page) {
     return page.error();
   }
@@ -287,7 +288,7 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
   if (!home) {
     return home.error();
   }
-  auto shown = api.get("/homes/" + home.value() + "/items/" + url_encoded(item));
+  auto shown = api.get("/homes/" + home.value() + "/items/" + percent_encoded(item));
   if (!shown) {
     return shown.error();
   }
@@ -295,6 +296,13 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
   if (options.json) {
     print_json(options, shown.value());
     return {};
+  }
+  if (auto& fields = shown.value(); fields.contains("tags")) {
+    const auto tags = fields["tags"];
+    fields.erase("tags");
+    for (const auto& [name, value] : tags.items()) {
+      fields.emplace(printable(name), Json(value));
+    }
   }
   for (const auto& [name, value] : shown.value().items()) {
     fmt::print(options.out, "{:<12}  {}\n", name,

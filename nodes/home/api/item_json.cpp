@@ -1,7 +1,7 @@
 #include "nodes/home/api/item_json.hpp"
 
+#include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
-#include "nodes/common/http/uri.hpp"
 #include "nodes/common/support/json_text.hpp"
 
 #include <array>
@@ -52,13 +52,13 @@ std::string url(const MediaUrls& urls, const MediaName& name, std::string_view e
       urls.capability.empty() ? urls.capabilities.make(name, urls.now) : urls.capability;
   return fmt::format("{}/{}/{}/{}/{}{}{}", urls.origin, art ? "art" : "media", capability,
                      to_text(name.home), to_text(name.item), extension.empty() ? "" : ".",
-                     http::percent_encoded(extension));
+                     percent_encoded(extension, {}, HexCase::lower));
 }
 
 void add_details(Json& json, const home::ItemDetails& details) {
   add_text(json, "albumArtist", details.album_artist);
   add_text(json, "genre", details.genre);
-  add_text(json, "composer", details.composer);
+  add_text(json, "composer", details.tag("composer"));
   add_text(json, "audioCodec", details.audio_codec);
   add_text(json, "videoCodec", details.video_codec);
   add_number(json, "disc", details.disc);
@@ -67,6 +67,9 @@ void add_details(Json& json, const home::ItemDetails& details) {
   add_number(json, "sampleRateHz", details.sample_rate_hz);
   add_number(json, "channels", details.channels);
   add_number(json, "bitDepth", details.bit_depth);
+  for (const auto& [name, value] : details.tags) {
+    json["tags"][name] = value;
+  }
   if (details.is_compilation) {
     json["compilation"] = true;
   }

@@ -95,7 +95,7 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
   }
   // The ctime shows an edit by a tool that keeps the size and restores the mtime.
   const auto name =
-      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", probe_version, static_cast<int>(job.task),
+      fmt::format("{} {} {}x{} {} {} {} {} {}/{}", decoder_version, static_cast<int>(job.task),
                   job.parameters.width_max, job.parameters.height_max, job.parameters.stream,
                   file->identity().size, file->identity().mtime_ns, file->ctime_ns(), source.folder,
                   source.path);

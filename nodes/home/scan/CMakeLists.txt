@@ -14,7 +14,7 @@ hearth_layer(node_scan FOLDER nodes/home/scan
     scan_ledger.cpp sidecars.cpp skip_rules.cpp
   HEADERS
     decode/ascii.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp
-    probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp
+    probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp text_tags.hpp
   INTERNAL
     drive_watcher.hpp folder_scanner.hpp folder_walk.hpp folder_watcher.hpp probe_lane.hpp
     scan_ledger.hpp scan_report.hpp scan_run.hpp

@@ -2,90 +2,23 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
+#include "messages/envelope/codec.hpp"
+#include "messages/home/catalogue_events.hpp"
 #include "nodes/home/scan/media_type.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
+#include <tuple>
 
 namespace hearth::home {
 
 namespace {
-
-// version 1 | readable 1 | kind 1 | has date 1 | track 4 | duration 8 | width 4 | height 4 | date 8
-// | title, artist, album, extension of the cover, each: length 2, text | details | keywords
-// | true extension | count 2, playlist entries. Little-endian.
-constexpr std::uint8_t answer_version = 2;
 
 constexpr std::uint64_t duration_ms_max = 1000ULL * 3600 * 24 * 366;
 constexpr std::uint32_t pixels_max = 1'000'000;
 constexpr std::uint32_t track_max = 100'000;
 constexpr std::int64_t year_1800_s = -5'364'662'400;
 constexpr std::int64_t year_2200_s = 7'258'118'400;
-
-class Writer {
- public:
-  void number(std::uint64_t value, std::size_t bytes) {
-    for (std::size_t i = 0; i < bytes; ++i) {
-      out_.push_back(static_cast<std::uint8_t>(value >> (8 * i)));
-    }
-  }
-  void text(std::string_view value, std::size_t bytes_max = limits::title_bytes_max) {
-    value = value.substr(0, bytes_max + 4);  // The reader cuts it between two characters.
-    number(value.size(), 2);
-    out_.insert(out_.end(), value.begin(), value.end());
-  }
-  [[nodiscard]] Bytes take() { return std::move(out_); }
-
- private:
-  Bytes out_;
-};
-
-/// Reads zeros past the end, and remembers that it did.
-class Reader {
- public:
-  explicit Reader(BytesView bytes) : rest_(bytes) {}
-
-  std::uint64_t number(std::size_t bytes) {
-    const auto taken = take(bytes);
-    std::uint64_t value = 0;
-    for (std::size_t i = 0; i < taken.size(); ++i) {
-      value |= std::uint64_t{taken[i]} << (8 * i);
-    }
-    return value;
-  }
-  std::string text(std::size_t bytes_max = limits::title_bytes_max) {
-    const auto taken = take(static_cast<std::size_t>(number(2)));
-    return clean_text({reinterpret_cast<const char*>(taken.data()), taken.size()}, bytes_max);
-  }
-  /// The length of a list. One beyond `max` makes the answer incomplete.
-  std::size_t count(std::size_t max) {
-    const auto value = static_cast<std::size_t>(number(2));
-    short_ = short_ || value > max;
-    return short_ ? 0 : value;
-  }
-  [[nodiscard]] bool complete() const { return !short_ && rest_.empty(); }
-
- private:
-  BytesView take(std::size_t bytes) {
-    if (bytes > rest_.size()) {
-      short_ = true;
-      rest_ = {};
-      return {};
-    }
-    const auto taken = rest_.first(bytes);
-    rest_ = rest_.subspan(bytes);
-    return taken;
-  }
-
-  BytesView rest_;
-  bool short_ = false;
-};
-
-template <class Number>
-Number within(std::uint64_t value, Number max) {
-  return value <= max ? static_cast<Number>(value) : Number{0};
-}
 
 /// Bytes of the well-formed character at the start of `text`, 0 for none.
 std::size_t character_bytes(std::string_view text) {
@@ -123,56 +56,81 @@ std::string printable(std::string_view text) {
   return out;
 }
 
-void write_details(Writer& out, const ItemDetails& details) {
-  out.text(details.album_artist);
-  out.text(details.genre);
-  out.text(details.composer);
-  out.text(details.container);
-  out.text(details.audio_codec);
-  out.text(details.video_codec);
-  out.number(details.disc, 4);
-  out.number(details.year, 4);
-  out.number(details.video_level, 4);
-  out.number(details.bitrate_kbps, 4);
-  out.number(details.sample_rate_hz, 4);
-  out.number(details.channels, 4);
-  out.number(details.bit_depth, 4);
-  out.number(details.is_compilation ? 1 : 0, 1);
-  out.number(static_cast<std::uint16_t>(details.utc_offset_min), 2);
-  out.number(details.subtitles.size(), 2);
-  for (const auto& subtitle : details.subtitles) {
-    out.text(subtitle.language, limits::name_bytes_max);
-    out.text(subtitle.title, limits::name_bytes_max);
-    out.number(subtitle.stream, 2);
+template <class Number>
+void zero_above(Number& value, std::uint64_t max) {
+  value = value <= max ? value : 0;
+}
+
+void clean(std::string& text, std::size_t bytes_max = limits::title_bytes_max) {
+  // Four more bytes let `clean_text` cut between two characters.
+  text = clean_text(std::string_view(text).substr(0, bytes_max + 4), bytes_max);
+}
+
+void clean(ItemDetails& details) {
+  constexpr int utc_offset_min_max = 18 * 60;
+  clean(details.album_artist);
+  clean(details.genre);
+  TextTags known;
+  for (const auto& tag : text_tags) {
+    auto value = details.tag(tag.name);
+    if (clean(value); !value.empty()) {
+      known.emplace(tag.name, std::move(value));
+    }
+  }
+  details.tags = std::move(known);
+  for (auto* name : {&details.container, &details.audio_codec, &details.video_codec}) {
+    clean(*name, limits::name_bytes_max);
+  }
+  zero_above(details.disc, track_max);
+  zero_above(details.year, 9999);
+  zero_above(details.video_level, 1000);
+  zero_above(details.bitrate_kbps, 100'000'000);
+  zero_above(details.sample_rate_hz, 100'000'000);
+  zero_above(details.channels, 1024);
+  zero_above(details.bit_depth, 64);
+  if (std::abs(std::int64_t{details.utc_offset_min}) > utc_offset_min_max) {
+    details.utc_offset_min = 0;
+  }
+  for (auto& subtitle : details.subtitles) {
+    clean(subtitle.language, limits::name_bytes_max);
+    clean(subtitle.title, limits::name_bytes_max);
+    subtitle.is_external = false;
+    zero_above(subtitle.stream, 0xFFFF);
   }
 }
 
-ItemDetails read_details(Reader& in) {
-  constexpr int utc_offset_min_max = 18 * 60;
-  ItemDetails details;
-  details.album_artist = in.text();
-  details.genre = in.text();
-  details.composer = in.text();
-  details.container = in.text(limits::name_bytes_max);
-  details.audio_codec = in.text(limits::name_bytes_max);
-  details.video_codec = in.text(limits::name_bytes_max);
-  details.disc = within(in.number(4), track_max);
-  details.year = within(in.number(4), 9999U);
-  details.video_level = within(in.number(4), 1000U);
-  details.bitrate_kbps = within(in.number(4), 100'000'000U);
-  details.sample_rate_hz = within(in.number(4), 100'000'000U);
-  details.channels = within(in.number(4), 1024U);
-  details.bit_depth = within(in.number(4), 64U);
-  details.is_compilation = in.number(1) == 1;
-  const auto offset = static_cast<std::int16_t>(in.number(2));
-  details.utc_offset_min = std::abs(offset) <= utc_offset_min_max ? offset : 0;
-  details.subtitles.resize(in.count(subtitles_max));
-  for (auto& subtitle : details.subtitles) {
-    subtitle.language = in.text(limits::name_bytes_max);
-    subtitle.title = in.text(limits::name_bytes_max);
-    subtitle.stream = static_cast<std::uint32_t>(in.number(2));
+/// The prober calls it because the codec refuses bad text, and the home because a file may have
+/// taken the prober over.
+void clean(ProbeAnswer& answer) {
+  clean(answer.title);
+  clean(answer.artist);
+  clean(answer.album);
+  clean(answer.keywords, keywords_bytes_max);
+  clean(answer.details);
+  zero_above(answer.track, track_max);
+  zero_above(answer.duration_ms, duration_ms_max);
+  zero_above(answer.width, pixels_max);
+  zero_above(answer.height, pixels_max);
+  if (answer.taken_at_s < year_1800_s || answer.taken_at_s >= year_2200_s) {
+    answer.taken_at_s.reset();
   }
-  return details;
+  for (auto& entry : answer.playlist) {
+    clean(entry, limits::path_bytes_max);
+  }
+  std::erase(answer.playlist, std::string{});
+}
+
+void swap_fields(ProbeAnswer& answer, CatalogueEntry& entry) {
+  auto& item = entry.item;
+  auto ours = std::tie(answer.kind, answer.title, answer.artist, answer.album, answer.track,
+                       answer.duration_ms, answer.width, answer.height, answer.taken_at_s,
+                       answer.art_extension, answer.details, answer.true_extension, answer.keywords,
+                       answer.playlist);
+  auto theirs =
+      std::tie(item.kind, item.title, item.artist, item.album, item.track, item.duration_ms,
+               item.width, item.height, item.taken_at_s, item.art_extension, item.details,
+               item.extension, entry.keywords, entry.playlist);
+  ours.swap(theirs);
 }
 
 }  // namespace
@@ -200,66 +158,31 @@ std::string_view mime_of(const MediaType& type, const ProbeAnswer& answer) {
   return mime_of(true_type != nullptr ? *true_type : type, answer.kind);
 }
 
-Bytes encode_probe_answer(const ProbeAnswer& answer) {
-  Writer out;
-  out.number(answer_version, 1);
-  out.number(answer.readable ? 1 : 0, 1);
-  out.number(static_cast<std::uint8_t>(answer.kind), 1);
-  out.number(answer.taken_at_s ? 1 : 0, 1);
-  out.number(answer.track, 4);
-  out.number(answer.duration_ms, 8);
-  out.number(answer.width, 4);
-  out.number(answer.height, 4);
-  out.number(static_cast<std::uint64_t>(answer.taken_at_s.value_or(0)), 8);
-  out.text(answer.title);
-  out.text(answer.artist);
-  out.text(answer.album);
-  out.text(answer.art_extension);
-  write_details(out, answer.details);
-  out.text(answer.keywords, keywords_bytes_max);
-  out.text(answer.true_extension);
-  out.number(answer.playlist.size(), 2);
-  for (const auto& entry : answer.playlist) {
-    out.text(entry, limits::path_bytes_max);
+Bytes encode_probe_answer(ProbeAnswer answer) {
+  CatalogueSnapshot sent;
+  if (answer.readable) {
+    clean(answer);
+    swap_fields(answer, sent.entries.emplace_back());
   }
-  return out.take();
+  return encode(sent);
 }
 
 Result<ProbeAnswer> decode_probe_answer(BytesView bytes) {
-  Reader in(bytes);
-  const auto version = in.number(1);
+  auto received = decode<CatalogueSnapshot>(bytes);
+  if (!received) {
+    return received.error();
+  }
   ProbeAnswer answer;
-  answer.readable = in.number(1) == 1;
-  const auto kind = in.number(1);
-  const bool has_date = in.number(1) == 1;
-  answer.track = within(in.number(4), track_max);
-  answer.duration_ms = within(in.number(8), duration_ms_max);
-  answer.width = within(in.number(4), pixels_max);
-  answer.height = within(in.number(4), pixels_max);
-  const auto date = static_cast<std::int64_t>(in.number(8));
-  if (has_date && date >= year_1800_s && date < year_2200_s) {
-    answer.taken_at_s = date;
+  answer.readable = !received.value().entries.empty();
+  if (answer.readable) {
+    swap_fields(answer, received.value().entries.front());
+    clean(answer);
   }
-  answer.title = in.text();
-  answer.artist = in.text();
-  answer.album = in.text();
-  answer.art_extension = in.text();
-  answer.details = read_details(in);
-  answer.keywords = in.text(keywords_bytes_max);
-  answer.true_extension = in.text();
-  answer.playlist.resize(in.count(playlist_items_max));
-  for (auto& entry : answer.playlist) {
-    entry = in.text(limits::path_bytes_max);
-  }
-  std::erase(answer.playlist, std::string{});
-  const bool known_kind = kind >= static_cast<std::uint8_t>(ItemKind::audio) &&
-                          kind <= static_cast<std::uint8_t>(ItemKind::image);
   const bool known_art = answer.art_extension.empty() || is_picture_extension(answer.art_extension);
-  if (!in.complete() || version != answer_version || !known_kind || !known_art) {
+  if (answer.kind == ItemKind::container || !known_art) {
     return Error{ErrorCode::message_malformed, "not an answer of a probe worker"};
   }
-  answer.kind = static_cast<ItemKind>(kind);
-  return answer.readable ? answer : ProbeAnswer{};
+  return answer;
 }
 
 }  // namespace hearth::home

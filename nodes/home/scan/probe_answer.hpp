@@ -5,6 +5,7 @@
 #include "messages/base/types.hpp"
 #include "messages/home/home_messages.hpp"
 #include "nodes/home/scan/media_type.hpp"
+#include "nodes/home/scan/text_tags.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -13,9 +14,11 @@
 
 namespace hearth::home {
 
-/// Raise it when the prober reads more or reads better: files that an older version described or
-/// rejected are then probed again.
-inline constexpr std::uint32_t probe_version = 1;
+/// Raise it when the prober reads or converts better: cached renditions are then made again.
+inline constexpr std::uint32_t decoder_version = 1;
+/// Files that a lower version described or rejected are probed again. It must never fall, so raise
+/// `decoder_version` by two when a text tag is removed.
+inline constexpr std::uint32_t probe_version = decoder_version + std::size(text_tags);
 
 struct ProbeAnswer {
   bool readable = false;  ///< False: no prober can open the file; all else is empty.
@@ -41,13 +44,15 @@ struct ProbeAnswer {
 
 inline constexpr std::size_t keywords_bytes_max = 1024;
 inline constexpr std::size_t playlist_bytes_max = std::size_t{2} << 20U;  ///< All entries together.
-inline constexpr std::size_t probe_answer_bytes_max = playlist_bytes_max + (128U << 10U);
+inline constexpr std::size_t probe_answer_bytes_max = playlist_bytes_max + (512U << 10U);
 inline constexpr std::size_t art_bytes_max = std::size_t{16} << 20U;
 
 /// The MIME type of a probed file. The content decides where it contradicts the extension.
 [[nodiscard]] std::string_view mime_of(const MediaType& type, const ProbeAnswer& answer);
 
-[[nodiscard]] Bytes encode_probe_answer(const ProbeAnswer& answer);
+/// A `CatalogueSnapshot` with one entry, or with none for a file that is not readable. The entry's
+/// extension is `true_extension`.
+[[nodiscard]] Bytes encode_probe_answer(ProbeAnswer answer);
 
 /// Numbers that make no sense become 0, texts are cleaned: what comes out may be shown to anyone.
 /// Errors: `message_malformed`.

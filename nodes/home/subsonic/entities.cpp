@@ -80,7 +80,7 @@ void add_song(Format format, Element& element, const home::Item& song) {
       .number("samplingRate", details.sample_rate_hz)
       .number("channelCount", details.channels)
       .text("displayAlbumArtist", details.album_artist)
-      .text("displayComposer", details.composer);
+      .text("displayComposer", details.tag("composer"));
   add_credits(format, element, song);
 }
 

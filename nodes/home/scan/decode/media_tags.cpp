@@ -76,6 +76,11 @@ std::string common_tag_name(std::string_view name) {
   auto common = ascii_lower(name);
   std::erase_if(common,
                 [](char c) { return c == ' ' || c == '_' || c == '-' || c == '.' || c == '/'; });
+  for (const auto& tag : text_tags) {
+    if (is_one_of(common, tag.keys)) {
+      return std::string(tag.name);
+    }
+  }
   for (const auto& [synonym, meaning] : tag_synonyms) {
     if (common == synonym) {
       return std::string(meaning);
@@ -185,13 +190,17 @@ void MediaTags::fill(ProbeAnswer& answer) && {
   answer.track = leading_number(track);
   details.album_artist = take("albumartist");
   details.genre = take("genre");
-  details.composer = take("composer");
+  for (const auto& tag : text_tags) {
+    if (const std::string name(tag.name); has(name)) {
+      details.tags.emplace(name, take(name));
+    }
+  }
   details.disc = leading_number(take("disc"));
   read_vinyl_position(track, answer);
   details.year = year_in(take(values_.contains("date") ? "date" : "originaldate"));
   details.is_compilation = is_one_of(ascii_lower(take("compilation")), "1 true yes");
 
-  // Short values come first, so that lyrics cannot push a conductor out.
+  // Short values come first, so that lyrics cannot push a name out.
   std::vector<std::string_view> others;
   for (const auto& tag : values_) {
     others.insert(others.end(), tag.second.begin(), tag.second.end());

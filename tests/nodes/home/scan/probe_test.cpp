@@ -1,5 +1,7 @@
 // What the probers read from real files, and what of it is believed.
 
+#include "messages/envelope/codec.hpp"
+#include "messages/home/catalogue_events.hpp"
 #include "nodes/common/support/unique_fd.hpp"
 #include "nodes/home/scan/media_type.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
@@ -133,6 +135,21 @@ TEST(ProbeAnswer, NumbersThatMakeNoSenseAreZero) {
   EXPECT_EQ(read.value().duration_ms, 0U);
   EXPECT_EQ(read.value().track, 0U);
   EXPECT_FALSE(read.value().taken_at_s);
+}
+
+TEST(ProbeAnswer, IsCleanedEvenIfTheWorkerDidNotCleanIt) {
+  CatalogueSnapshot sent;
+  auto& item = sent.entries.emplace_back().item;
+  item.kind = ItemKind::audio;
+  item.title = "a\x1B[2J";
+  item.details.year = 10'000;
+  item.details.tags = {{"composer", " b\n"}, {"no such tag", "c"}};
+  item.details.subtitles = {{"en", "", true, 1}};
+  const auto read = decode_probe_answer(encode(sent));
+  ASSERT_TRUE(read);
+  EXPECT_EQ(read.value().title, "a [2J");
+  EXPECT_EQ(read.value().details,
+            (ItemDetails{.tags = {{"composer", "b"}}, .subtitles = {{"en", "", false, 1}}}));
 }
 
 TEST(CleanText, KeepsTextAndDropsWhatIsNone) {

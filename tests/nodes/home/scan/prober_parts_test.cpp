@@ -107,8 +107,9 @@ TEST(SubtitleCues, NestMarkupAndDropDrawings) {
 TEST(ProbeAnswer, CarriesDetailsAndDecidesTheMimeType) {
   ProbeAnswer answer;
   answer.readable = true;
-  answer.details = {"a",   "b",    "c", 1, 1999, true, -210, "mp4",
-                    "aac", "h264", 41,  5, 6,    7,    8,    {{"en", "SDH", false, 3}}};
+  answer.details = {
+      "a", "b", {{"composer", "c"}},      1, 1999, true, -210, "mp4", "aac", "h264", 41, 5, 6,
+      7,   8,   {{"en", "SDH", false, 3}}};
   answer.keywords = "live";
   answer.playlist = {"a/b.mp3"};
   answer.true_extension = "mp4";
