@@ -125,7 +125,7 @@ class ContentCases:
                folder / "Film.mkv", data=CUE.format("Inside").encode())
         (folder / "Film.de.srt").write_text(CUE.format("Draußen"))
         ffmpeg("-f", "lavfi", "-i", "sine=d=1", "-metadata", "composer=Dvořák",
-               folder / "Symphony.flac")
+               "-metadata", "conductor=Kubelík", folder / "Symphony.flac")
         cls.site = cls.site_type([folder])
         cls.addClassCleanup(cls.site.close)
         cls.site.start().scanned(10)
@@ -135,7 +135,7 @@ class ContentCases:
 
     def test_text_tags_are_shown_and_found(self):
         item = self.site.item("Symphony")
-        self.assertEqual(item["tags"], {"composer": "Dvořák"})
+        self.assertEqual(item["tags"], {"composer": "Dvořák", "conductor": "Kubelík"})
         self.assertEqual(item["composer"], "Dvořák")
         self.assertNotIn("tags", self.site.item("Long"))
         for name, value in item["tags"].items():

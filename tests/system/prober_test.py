@@ -177,6 +177,20 @@ class ProberTest(unittest.TestCase):
         for name in self.make(TONE, tags + "a.wav", tags + "-rf64 always b.wav"):
             self.expect(name, **common, audio="pcm_s16le", depth=16, rate=48000)
 
+    def test_reads_the_conductor_as_taggers_write_it(self):
+        outputs = ["a.flac", "a.ogg", "a.opus", "a.wv", "a.mka", "a.mp3"]
+        names = self.make(TONE, *("-metadata CONDUCTOR=Abbado " + name for name in outputs),
+                          "-metadata WM/Conductor=Abbado a.wma")
+        self.make(TONE, "-id3v2_version 0 plain.mp3", "-metadata comment=" + "x" * 55 + " a.m4a")
+        names.append(self.put("b.mp3", id3v2((b"TPE3", b"\3Abbado")) + self.get("plain.mp3")))
+        # FFmpeg writes no free-form atom, so one replaces a comment of the same size.
+        free = b"----" + box(b"mean", bytes(4), b"com.apple.iTunes")
+        free += box(b"name", bytes(4), b"CONDUCTOR") + box(b"data", b"\0\0\0\1\0\0\0\0Abbado")
+        before, _, after = self.get("a.m4a").partition(b"\xa9cmt")
+        names.append(self.put("b.m4a", before + free + after[len(free) - 4:]))
+        for name in names:
+            self.expect(name, conductor="Abbado", keywords="")
+
     def test_lists_rarer_audio(self):
         names = self.make(TONE, "a.caf", "a.ac3", "a.eac3", "a.mp2", "a.w64", "a.au", "a.voc",
                           "a.aifc", "a.ra", "-strict -2 a.dts", "-ar 8000 a.gsm", "a.webm",

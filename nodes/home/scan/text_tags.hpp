@@ -18,6 +18,7 @@ struct TextTag {
 
 inline constexpr TextTag text_tags[] = {
     {"composer", "composer"},
+    {"conductor", "conductor wmconductor"},
 };
 static_assert(std::size(text_tags) <= tags_max);
 
