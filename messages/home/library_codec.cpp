@@ -11,7 +11,9 @@ namespace {
 constexpr std::string_view composer_tag = "composer";
 
 void write_tags(wire::ItemDetails::Builder to, const TextTags& tags) {
-  auto list = to.initTags(static_cast<unsigned>(tags.size() - tags.count(composer_tag)));
+  // Even an empty list takes a word, and most items have no tags.
+  const auto count = static_cast<unsigned>(tags.size() - tags.count(composer_tag));
+  auto list = count == 0 ? to.getTags() : to.initTags(count);
   unsigned next = 0;
   for (const auto& [name, value] : tags) {
     if (name == composer_tag) {

@@ -31,7 +31,8 @@ TRACKS = {
         **ALBUM, "title": "Été <live>", "artist": "Åsa Söder feat. Хор", "track": 2,
         "genre": "Folk", "comment": "Encore"},
     "Music/Песня.ogg": {
-        "title": "Песня", "artist": "Хор", "album": "Разное", "track": "B1", "compilation": 1},
+        "title": "Песня", "artist": "Хор", "album": "Разное",
+        "track": "B1", "compilation": 1},
 }
 SEARCHES = ("soder", "noel", "karajan", "blossoms", "песня", "holiday")
 # HTTP statuses, and Subsonic's code for a wrong password. All other credentials work.
@@ -151,7 +152,8 @@ class ServedSite(Site):
         self.add_grants(ids)
 
     def add_personal_data(self, ids):
-        spring, summer, song, film = map(ids.get, ("Frühling", "Été <live>", "Песня", "Holiday"))
+        spring, summer, song, film = map(
+            ids.get, ("Frühling", "Été <live>", "Песня", "Holiday"))
         kept, deleted = (
             self.api("ann", "playlists", "POST", {"name": name, "items": [song]})["id"]
             for name in ("Sunday", "Deleted"))

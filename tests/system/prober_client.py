@@ -20,7 +20,7 @@ def decode(data):
     entry, item = entries[0], entries[0]["item"]
     details = item["details"]
     return {
-        **item, **details, **{tag["name"]: tag["value"] for tag in details["tags"]},
+        **item, **details, **{tag["name"]: tag["value"] for tag in details.get("tags", [])},
         "readable": True, "kind": ["container", "audio", "video", "image"].index(item["kind"]),
         "ms": int(item["durationMs"]), "art": item["artExtension"],
         "has_date": "atS" in item["taken"], "taken": int(item["taken"].get("atS", 0)),
