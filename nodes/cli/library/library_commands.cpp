@@ -297,16 +297,21 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
     print_json(options, shown.value());
     return {};
   }
-  if (auto& fields = shown.value(); fields.contains("tags")) {
-    const auto tags = fields["tags"];
-    fields.erase("tags");
-    for (const auto& [name, value] : tags.items()) {
-      fields.emplace(printable(name), Json(value));
-    }
-  }
+  const auto print_field = [&options](const std::string& name, const Json& value) {
+    fmt::print(options.out, "{:<12}  {}
+", printable(name),
+               printable(value.is_string() ? value.get<std::string>() : value.dump()));
+  };
   for (const auto& [name, value] : shown.value().items()) {
-    fmt::print(options.out, "{:<12}  {}\n", name,
-               value.is_string() ? printable(value.get<std::string>()) : printable(value.dump()));
+    if (name != "tags") {
+      print_field(name, value);
+      continue;
+    }
+    for (const auto& [tag, text] : value.items()) {
+      if (!shown.value().contains(tag)) {
+        print_field(tag, text);
+      }
+    }
   }
   return {};
 }
