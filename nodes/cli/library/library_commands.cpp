@@ -298,8 +298,7 @@ Result<void> show_item(const ApiClient& api, const LibraryOptions& options,
     return {};
   }
   const auto print_field = [&options](const std::string& name, const Json& value) {
-    fmt::print(options.out, "{:<12}  {}
-", printable(name),
+    fmt::print(options.out, "{:<12}  {}\n", printable(name),
                printable(value.is_string() ? value.get<std::string>() : value.dump()));
   };
   for (const auto& [name, value] : shown.value().items()) {
