@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -19,10 +20,6 @@ namespace {
 
 constexpr std::string_view complaint = "hearth: ";
 constexpr std::string_view at_level_error = R"("level":"error")";  // Children log JSON to pipes.
-
-Instant now() {
-  return std::chrono::steady_clock::now();
-}
 
 sigset_t watched_signals() {
   sigset_t set;
@@ -62,9 +59,9 @@ Ending Supervisor::run() {
     add(plan);
   }
   while (!stopping_) {
-    start_due(now());
-    go_on_due(now());
-    wait_for_events(now());
+    start_due(steady_now());
+    go_on_due(steady_now());
+    wait_for_events(steady_now());
     advance();
   }
   stop_all();
@@ -74,7 +71,7 @@ Ending Supervisor::run() {
 void Supervisor::add(const ProcessPlan& plan) {
   Slot slot;
   slot.plan = plan;
-  slot.start_at = now();
+  slot.start_at = steady_now();
   slots_.push_back(std::move(slot));
 }
 
@@ -134,7 +131,7 @@ void Supervisor::wait_for_events(Instant now) {
   }
   handle_signals();
   if (options_.orders) {
-    options_.orders->serve([this](std::string_view order) { return obey(order, up::now()); });
+    options_.orders->serve([this](std::string_view order) { return obey(order, steady_now()); });
   }
 }
 
@@ -185,7 +182,7 @@ void Supervisor::reap() {
     int status = 0;
     ::waitpid(slot.child->pid(), &status, 0);
     read_pipes(slot);
-    ended(slot, status, now());
+    ended(slot, status, steady_now());
   }
   siginfo_t info{};
   if (options_.vital > 0 &&
@@ -288,17 +285,17 @@ void Supervisor::stop_all() {
       go_on(slot);  // Who stands still hears nothing.
     }
   }
-  const auto until = now() + options_.stop_patience;
+  const auto until = steady_now() + options_.stop_patience;
   const auto any_left = [this] {
     return std::any_of(slots_.begin(), slots_.end(),
                        [](const Slot& slot) { return slot.child.has_value(); });
   };
-  while (any_left() && now() < until) {
+  while (any_left() && steady_now() < until) {
     std::vector<pollfd> fds{{signals_.get(), POLLIN, 0}};
     for (const auto& slot : slots_) {
       fds.push_back({slot.child ? slot.child->log_fd() : -1, POLLIN, 0});
     }
-    const auto left = std::chrono::ceil<Millis>(until - now()).count();
+    const auto left = std::chrono::ceil<Millis>(until - steady_now()).count();
     ::poll(fds.data(), fds.size(), static_cast<int>(std::max<Millis::rep>(left, 0)));
     for (auto& slot : slots_) {
       read_pipes(slot);

@@ -1,6 +1,7 @@
 #include "nodes/launch/test_ca.hpp"
 
 #include "nodes/common/sandbox/child_process.hpp"
+#include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
 #include "nodes/common/support/ready_pipe.hpp"
@@ -12,7 +13,6 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <netinet/in.h>
-#include <sstream>
 #include <sys/prctl.h>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -39,17 +39,6 @@ bool accepts_on_loopback(std::uint16_t port) {
   ::setsockopt(fd.get(), SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);
   const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
   return ::connect(fd.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0;
-}
-
-bool is_in_path(const char* program) {
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "/usr/bin:/bin" : path);
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    if (::access((std::filesystem::path(folder) / program).c_str(), X_OK) == 0) {
-      return true;
-    }
-  }
-  return false;
 }
 
 /// Starts a child that writes to `log`, and ends with the result or with this process. It forks,
@@ -111,7 +100,7 @@ std::string TestCa::directory_url() const {
 
 Result<void> check_test_ca_programs() {
   for (const auto* program : {"pebble", "pebble-challtestsrv", "lego"}) {
-    if (!is_in_path(program)) {
+    if (sandbox::find_program(program).empty()) {
       return Error{ErrorCode::not_found,
                    fmt::format("--edge needs the program {}, which is not in PATH: install it "
                                "with `sudo apt install pebble lego`",

@@ -10,7 +10,7 @@ hearth_layer(node_http FOLDER nodes/common
     http/session.cpp http/session_exchange.cpp http/uri.cpp
     http/public_url.cpp http/connection_budget.cpp
     http/listener.cpp http/transport.cpp http/tls_transport.cpp http/tls_certificate.cpp
-    http/public_site.cpp http/source_census.cpp http/http2_stream.cpp http/http2_exchange.cpp
+    http/public_site.cpp http/http2_stream.cpp http/http2_exchange.cpp
     http/http2_session.cpp http/public_server.cpp http/delivery_window.cpp
     http/http2_callbacks.cpp
   HEADERS
@@ -18,13 +18,12 @@ hearth_layer(node_http FOLDER nodes/common
     http/host_check.hpp http/message.hpp http/problem.hpp http/request_reader.hpp
     http/response_text.hpp http/router.hpp http/server.hpp http/text.hpp http/uri.hpp
     http/public_url.hpp http/connection_budget.hpp
-    http/public_server.hpp http/public_site.hpp http/source_census.hpp http/tls_certificate.hpp
+    http/public_server.hpp http/public_site.hpp http/tls_certificate.hpp
     http/delivery_window.hpp http/all_at_once.hpp
   INTERNAL http/head_lint.hpp http/session.hpp http/session_exchange.hpp http/connection.hpp
     http/http2_exchange.hpp http/http2_session.hpp http/http2_stream.hpp http/listener.hpp
     http/tls_transport.hpp http/transport.hpp
   PUBLIC hearth::messages Threads::Threads
-  PRIVATE fmt::fmt nlohmann_json::nlohmann_json PkgConfig::HTTPS_LIBRARIES)
+  PRIVATE hearth::machines fmt::fmt nlohmann_json::nlohmann_json PkgConfig::HTTPS_LIBRARIES)
 target_compile_definitions(hearth_node_http PUBLIC
   BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED)
-hearth_alone(head_lint.cpp)

@@ -14,11 +14,6 @@ Refusal malformed(std::string detail) {
   return {400, "request_malformed", std::move(detail)};
 }
 
-bool is_control(char c) {
-  const auto byte = static_cast<unsigned char>(c);
-  return (byte < 0x20 && c != '\t') || byte == 0x7F;
-}
-
 std::optional<Refusal> lint_request_line(std::string_view line) {
   const auto first = line.find(' ');
   const auto last = line.rfind(' ');

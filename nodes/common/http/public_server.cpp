@@ -1,11 +1,10 @@
 #include "nodes/common/http/public_server.hpp"
 
+#include "actors/runtime/source_table.hpp"
 #include "nodes/common/http/http2_session.hpp"
 #include "nodes/common/http/listener.hpp"
 #include "nodes/common/http/session.hpp"
-#include "nodes/common/http/source_census.hpp"
 
-#include <algorithm>
 #include <map>
 #include <unistd.h>
 #include <utility>
@@ -94,9 +93,9 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
     client.is_proxy = context_->site->is_proxy(address.address());
     client.authenticated = std::move(authenticated);
     client.lifetime = context_->loop.after(limits_.lifetime, bound(&Impl::retire, number));
-    strangers_.add(client.source, number);
-    const auto* crowd = strangers_.crowd(
-        client.source, client.is_proxy ? SIZE_MAX : limits_.per_source_max, limits_.total_max);
+    strangers_.add(number, client.source);
+    const auto source = client.source;
+    const auto per_source_max = client.is_proxy ? SIZE_MAX : limits_.per_source_max;
     if (certificate_) {
       shake_hands(number, std::make_shared<TlsTransport>(std::move(socket), address.address(),
                                                          budget_for(number)));
@@ -105,9 +104,9 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
           std::make_shared<Transport>(std::move(socket), address.address(), budget_for(number));
       serve(number, client);
     }
-    if (crowd != nullptr) {
+    if (const auto* crowd = crowded_source(strangers_, source, per_source_max, limits_.total_max)) {
       context_->count_refusal("stranger_evicted");
-      drop(*crowd->begin());
+      drop(strangers_.oldest_of(*crowd));
     }
   }
 
@@ -157,11 +156,20 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
 
   void cut_off(std::uint64_t number, Client& /*client*/) { drop(number); }
 
+  /// The source that must give up a connection after `source` has added one, or null.
+  static const std::string* crowded_source(const SourceTable& table, const std::string& source,
+                                           std::size_t per_source_max, std::size_t total_max) {
+    if (table.count_of(source) > per_source_max) {
+      return &source;
+    }
+    return table.size() > total_max ? &table.heaviest() : nullptr;
+  }
+
   void promote(std::uint64_t number, Client& client) {
     client.is_stranger = false;
     client.lifetime.reset();
-    strangers_.remove(client.source, number);
-    members_.add(client.source, number);
+    strangers_.remove(number);
+    members_.add(number, client.source);
     if (client.authenticated) {
       client.authenticated();
     }
@@ -171,14 +179,21 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
   /// Closes an idle connection if the crowd has one, and spares those that have played longest.
   void limit_members(std::uint64_t /*number*/, Client& client) {
     const auto most = context_->limits.connections_max;
-    const auto* crowd = members_.crowd(client.source, client.is_proxy ? most : most / 2, most);
-    if (crowd != nullptr) {
-      const auto idle = std::find_if(crowd->begin(), crowd->end(), [this](std::uint64_t other) {
-        return clients_.at(other).session->waiting();
-      });
-      context_->count_refusal(idle != crowd->end() ? "evicted" : "connections_full");
-      drop(idle != crowd->end() ? *idle : *crowd->rbegin());
+    const auto* crowd =
+        crowded_source(members_, client.source, client.is_proxy ? most : most / 2, most);
+    if (crowd == nullptr) {
+      return;
     }
+    std::uint64_t victim = 0;
+    bool is_idle = false;
+    for (const auto& [number, other] : clients_) {
+      if (!is_idle && !other.is_stranger && other.source == *crowd) {
+        victim = number;
+        is_idle = other.session->waiting();
+      }
+    }
+    context_->count_refusal(is_idle ? "evicted" : "connections_full");
+    drop(victim);
   }
 
   void limit_memory_soon(std::uint64_t number, Client& /*client*/) {
@@ -188,7 +203,7 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
   void limit_memory(std::uint64_t /*number*/, Client& /*client*/) {
     while (held_by_strangers() > limits_.held_bytes_max) {
       context_->count_refusal("stranger_memory");
-      drop(*strangers_.heaviest()->begin());
+      drop(strangers_.victim());
     }
   }
 
@@ -201,7 +216,7 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
   }
 
   void forget(std::uint64_t number, Client& client) {
-    (client.is_stranger ? strangers_ : members_).remove(client.source, number);
+    (client.is_stranger ? strangers_ : members_).remove(number);
     clients_.erase(number);
   }
 
@@ -220,8 +235,8 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
   std::shared_ptr<Listener> listener_;
   std::shared_ptr<const SessionContext> context_;
   std::map<std::uint64_t, Client> clients_;
-  SourceCensus strangers_;
-  SourceCensus members_;
+  SourceTable strangers_;
+  SourceTable members_;
   std::uint64_t last_number_ = 0;
 };
 

@@ -1,6 +1,7 @@
 #include "nodes/common/http/response_text.hpp"
 
 #include "messages/base/text.hpp"
+#include "nodes/common/http/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,11 +11,6 @@
 namespace hearth::http {
 
 namespace {
-
-bool is_control(char c) {
-  const auto byte = static_cast<unsigned char>(c);
-  return (byte < 0x20 && c != '\t') || byte == 0x7F;
-}
 
 /// "content-type" becomes "Content-Type". A name that has capitals stays as it is.
 std::string capitalised(std::string_view name) {

@@ -14,6 +14,9 @@ namespace hearth::http {
 [[nodiscard]] constexpr bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
+[[nodiscard]] constexpr bool is_control(char c) {
+  return (static_cast<unsigned char>(c) < 0x20 && c != '\t') || c == 0x7F;
+}
 [[nodiscard]] constexpr bool is_token_char(char c) {
   const char lower = ascii_lower(c);
   return is_digit(c) || (lower >= 'a' && lower <= 'z') ||

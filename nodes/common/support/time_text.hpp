@@ -9,6 +9,9 @@ namespace hearth {
 
 /// The operating system's time of day.
 [[nodiscard]] WallTime wall_now();
+[[nodiscard]] inline Instant steady_now() {
+  return std::chrono::steady_clock::now();
+}
 
 /// "2026-11-28T07:08:57Z", RFC 3339.
 [[nodiscard]] std::string time_text(WallTime time);

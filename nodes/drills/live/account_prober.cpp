@@ -12,6 +12,7 @@
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <caf/send.hpp>
 
@@ -34,10 +35,6 @@ namespace {
 using client::ManagerMachine;
 using directory::DeviceKind;
 using Kind = AccountLine::Kind;
-
-Instant now() {
-  return std::chrono::steady_clock::now();
-}
 
 std::vector<std::string> regions_of(const seal::NodeList& nodes) {
   std::vector<std::string> regions;
@@ -199,7 +196,7 @@ void AccountProber::State::send(const Waiting& command, Manager& manager, client
     id = ++command_last;
     waiting.emplace(id, command);
     if (command.kind && command.kind != Kind::kept) {
-      tell({*command.kind, id, command.account, 0, command.name, now()});
+      tell({*command.kind, id, command.account, 0, command.name, steady_now()});
     }
   }
   manager.input.post({id, std::move(wish)});
@@ -225,7 +222,7 @@ void AccountProber::State::take(const client::AccountAnswer& answer) {
 
 void AccountProber::State::tell_answer(std::uint64_t id, const Waiting& command,
                                        const Result<client::AccountReply>& answer) const {
-  AccountLine line{Kind::failed, id, command.account, 0, command.name, now()};
+  AccountLine line{Kind::failed, id, command.account, 0, command.name, steady_now()};
   if (!answer) {
     return tell(line);
   }
@@ -251,10 +248,10 @@ void AccountProber::State::tell_events(std::size_t account,
         read ? std::get_if<directory::DeviceRenamed>(&read.value().event.action) : nullptr;
     if (renamed != nullptr) {
       tell({Kind::kept, 0, account, read.value().event.number - regions.size(),
-            number_in(renamed->name), now()});
+            number_in(renamed->name), steady_now()});
     }
   }
-  tell({Kind::whole, 0, account, listed.events.size() - regions.size(), 0, now()});
+  tell({Kind::whole, 0, account, listed.events.size() - regions.size(), 0, steady_now()});
 }
 
 /// False: it was not done by then.
@@ -278,7 +275,7 @@ AccountProber::~AccountProber() {
 }
 
 Result<void> AccountProber::open(Millis budget) {
-  const auto deadline = now() + budget;
+  const auto deadline = steady_now() + budget;
   const auto map = directory::founding_map(state_->groups);
   const auto secret = sign_up_secret(state_->nodes);
   if (!secret) {
@@ -312,7 +309,7 @@ void AccountProber::ask() {
 }
 
 Result<void> AccountProber::read_all(Millis budget) {
-  const auto deadline = now() + budget;
+  const auto deadline = steady_now() + budget;
   const auto all_are_answered = [this] { return state_->waiting.empty(); };
   if (!state_->wait(deadline - budget / 2, all_are_answered)) {
     // What is acknowledged from now on may come after the account was read: it would seem lost.

@@ -3,6 +3,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/client/api_client.hpp"
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/drills/live/server_command.hpp"
 
 #include <algorithm>
@@ -23,10 +24,6 @@ constexpr Millis recheck_healthy{10'000};
 constexpr Millis recheck_unhealthy{1000};
 /// An older answer proves nothing. The simulator may run for minutes before the first fault.
 constexpr Millis answer_life{30'000};
-
-Instant steady_now() {
-  return std::chrono::steady_clock::now();
-}
 
 class DeployedCluster final {
  public:

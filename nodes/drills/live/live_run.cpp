@@ -1,5 +1,6 @@
 #include "nodes/drills/live/live_run.hpp"
 
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/drills/live/account_watch.hpp"
 #include "nodes/drills/live/live_driver.hpp"
 #include "nodes/drills/live/live_record.hpp"
@@ -25,10 +26,6 @@ constexpr Millis look_every{100};
 constexpr Millis renew_every_most{60'000};
 /// With fewer requests a second, an outage of 2 s could pass unseen.
 constexpr double requests_per_s_min = 4;
-
-Instant now() {
-  return std::chrono::steady_clock::now();
-}
 
 /// When the outage began, if `reading` at the time `at` is outside `bound`. A request that hangs
 /// shows only at its deadline, so this errs on the early side by that much.
@@ -68,7 +65,7 @@ class LiveRun final {
   }
 
   RunOutcome play() {
-    const auto deadline = now() + start_patience;
+    const auto deadline = steady_now() + start_patience;
     if (const auto library = reach(deadline)) {
       give_up_on(driver_.lay_distances());
       Prober prober(*library, drill_.topology, drill_.workload, record_);
@@ -101,7 +98,7 @@ class LiveRun final {
       if (!rest()) {
         return std::nullopt;
       }
-      if (now() > deadline) {
+      if (steady_now() > deadline) {
         return abort("the cluster did not come up");
       }
     }
@@ -109,7 +106,7 @@ class LiveRun final {
 
   std::optional<Library> find(const ClusterStatus& status, Instant deadline) {
     auto library = find_library(status.gateway, status.token, drill_.workload, [this, deadline] {
-      return now() < deadline && !is_asked_to_stop();
+      return steady_now() < deadline && !is_asked_to_stop();
     });
     if (!library) {
       return abort(library.error().detail);
@@ -166,11 +163,11 @@ class LiveRun final {
   }
 
   bool wait_for_steady_state(Instant deadline) {
-    while (!holds(now())) {
+    while (!holds(steady_now())) {
       if (!rest()) {
         return false;
       }
-      if (now() > deadline) {
+      if (steady_now() > deadline) {
         abort("the steady state was never reached");
         return false;
       }
@@ -191,7 +188,7 @@ class LiveRun final {
   }
 
   void disturb() {
-    zero_ = now();
+    zero_ = steady_now();
     record_.begin();
     accounts_.begin();
     quiet_since_ = rollback_at(drill_);
@@ -230,9 +227,8 @@ class LiveRun final {
   void look_for_outage(Millis at) {
     auto onset = Millis::max();
     for (const auto& bound : drill_.steady_state) {
-      onset = std::min(
-          onset,
-          outage_onset(bound, read(bound.probe, now(), bound.window), at).value_or(Millis::max()));
+      onset = std::min(onset, outage_onset(bound, read(bound.probe, steady_now(), bound.window), at)
+                                  .value_or(Millis::max()));
     }
     if (onset != Millis::max()) {
       awaits_outage_ = false;
@@ -270,7 +266,7 @@ class LiveRun final {
 
   void watch() {
     const auto read_bound = [this](const SteadyState& bound) {
-      return read(bound.probe, now(), bound.window);
+      return read(bound.probe, steady_now(), bound.window);
     };
     const auto at = since_zero();
     if (awaits_outage_) {
@@ -291,7 +287,7 @@ class LiveRun final {
     record_.saw_error_lines(status.value().error_lines);
     all_serve_ = status.value().all_serve();
     for (const auto& probe : probes()) {
-      if (const auto value = read(probe.name, now()).shown) {
+      if (const auto value = read(probe.name, steady_now()).shown) {
         sampled_.by_probe[std::string(probe.name)].push_back({at, *value});
         abort_if(probe.name, *value);
       }
@@ -358,7 +354,7 @@ class LiveRun final {
       abort("nobody commands the accounts any more");
     }
     // Distances last from before the steady state on.
-    if (const auto at = now(); at >= next_renewal_) {
+    if (const auto at = steady_now(); at >= next_renewal_) {
       next_renewal_ = at + renew_every();
       give_up_on(driver_.renew());
     }
@@ -366,7 +362,7 @@ class LiveRun final {
   }
 
   [[nodiscard]] Millis since_zero() const {
-    return std::chrono::duration_cast<Millis>(now() - zero_);
+    return std::chrono::duration_cast<Millis>(steady_now() - zero_);
   }
   [[nodiscard]] Millis renew_every() const {
     return std::min(drill_.live.fault_ttl / 3, renew_every_most);

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/client/http_transfer.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -24,10 +25,6 @@ constexpr int search_pause_ms = 250;
 constexpr std::size_t titles_max = 16;
 constexpr std::size_t containers_max = 64;
 constexpr double bytes_per_mbit = 125'000;
-
-Instant now() {
-  return std::chrono::steady_clock::now();
-}
 
 bool is_good(unsigned status) {
   return status == 200 || status == 206;
@@ -137,20 +134,21 @@ bool Prober::wait_until(Instant at) {
 /// One page after the other, as a person asks: the next one is due `every` later, or as soon as
 /// this one came or failed.
 void Prober::browse(std::size_t person, Instant::duration first, Instant::duration every) {
-  for (auto due = now() + first; wait_until(due); due = std::max(due + every, now())) {
+  for (auto due = steady_now() + first; wait_until(due);
+       due = std::max(due + every, steady_now())) {
     TransferRequest request;
     request.url = library_.page_url;
     request.token = library_.token;
     request.budget = page_budget;
     request.on_body = [](BytesView) { return true; };
     request.on_wait = [this] { return !stopping(); };
-    const auto begin = now();
+    const auto begin = steady_now();
     record_.page_requested(person, begin);
     const auto head = cli::transfer(request);
     if (stopping()) {
       return;
     }
-    const auto end = now();
+    const auto end = steady_now();
     const bool came = head && head.value().status == 200;
     record_.asked_page(
         person, end,
@@ -163,13 +161,13 @@ void Prober::play(std::size_t player, double bytes_per_s) {
     if (!play_on(player, library_.titles[next % library_.titles.size()], bytes_per_s)) {
       return;
     }
-    record_.stream_ended(player, now());
+    record_.stream_ended(player, steady_now());
   }
 }
 
 /// Plays a title to its end, over as many transfers as it takes.
 bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s) {
-  const auto begin = now();
+  const auto begin = steady_now();
   std::uint64_t offset = 0;
   bool changed = false;
   std::string etag;
@@ -180,9 +178,9 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
     request.url = title.url;
     request.range = fmt::format("{}-{}", offset, title.size - 1);
     request.if_range = etag;
-    request.on_wait = [this, player, asked = now()] {
-      return !stopping() &&
-             (now() - asked < stream_patience || record_.waits(player, now()) < stream_patience);
+    request.on_wait = [this, player, asked = steady_now()] {
+      return !stopping() && (steady_now() - asked < stream_patience ||
+                             record_.waits(player, steady_now()) < stream_patience);
     };
     request.on_head = [&](const TransferHead& head) {
       good = is_good(head.status);
@@ -191,26 +189,26 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
       return good && !changed;
     };
     request.on_body = [&](BytesView bytes) {
-      record_.got_bytes(player, now(), bytes.size());
+      record_.got_bytes(player, steady_now(), bytes.size());
       offset += bytes.size();
       const auto due =
           begin + std::chrono::duration_cast<Instant::duration>(
                       std::chrono::duration<double>(static_cast<double>(offset) / bytes_per_s));
-      if (now() - due > ProbeMeter::deadline) {
-        record_.fell_behind(player, now());
+      if (steady_now() - due > ProbeMeter::deadline) {
+        record_.fell_behind(player, steady_now());
       }
       const bool goes_on = wait_until(due);
-      record_.wants_bytes(player, now());
+      record_.wants_bytes(player, steady_now());
       return goes_on;
     };
-    record_.wants_bytes(player, now());
+    record_.wants_bytes(player, steady_now());
     static_cast<void>(cli::transfer(request));
     if (stopping()) {
       return false;
     }
     if (offset < title.size && !changed) {
-      record_.stream_broke(player, now());
-      if (!wait_until(now() + pause_after_failure)) {
+      record_.stream_broke(player, steady_now());
+      if (!wait_until(steady_now() + pause_after_failure)) {
         return false;
       }
     }

@@ -1,5 +1,6 @@
 #include "nodes/drills/network/emulator.hpp"
 
+#include "nodes/common/support/time_text.hpp"
 #include "nodes/drills/network/network_order.hpp"
 
 #include <algorithm>
@@ -38,10 +39,6 @@ struct Waiting {
     return std::pair(at, number) > std::pair(other.at, other.number);
   }
 };
-
-Instant now() {
-  return std::chrono::steady_clock::now();
-}
 
 Chance fresh_chance() {
   return
@@ -86,7 +83,7 @@ class Emulator final {
     if (waiting_.empty()) {
       return std::nullopt;
     }
-    const auto left = std::max(waiting_.top().at - now(), Instant::duration::zero());
+    const auto left = std::max(waiting_.top().at - steady_now(), Instant::duration::zero());
     const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(left);
     return timespec{seconds.count(), std::chrono::nanoseconds(left - seconds).count()};
   }
@@ -117,7 +114,7 @@ class Emulator final {
   }
 
   void send(Host from, Host to, const std::uint8_t* packet, std::size_t bytes) {
-    const auto at = now();
+    const auto at = steady_now();
     for (const auto arrival : ways_.arrivals(from, to, bytes, at)) {
       if (arrival <= at) {
         hand_over(to, packet, bytes);
@@ -129,7 +126,8 @@ class Emulator final {
   }
 
   void hand_out() {
-    for (const auto at = now(); !waiting_.empty() && waiting_.top().at <= at; waiting_.pop()) {
+    for (const auto at = steady_now(); !waiting_.empty() && waiting_.top().at <= at;
+         waiting_.pop()) {
       const auto& next = waiting_.top();
       hand_over(next.to, next.packet.data(), next.packet.size());
       waiting_bytes_ -= next.packet.size();
@@ -151,7 +149,7 @@ class Emulator final {
       case OrderKind::end: ways_.end(order.name); break;
       case OrderKind::heal: ways_.heal(); break;
       case OrderKind::disturb:
-        if (!ways_.disturb(order.name, order.disturbance, now() + order.lasts)) {
+        if (!ways_.disturb(order.name, order.disturbance, steady_now() + order.lasts)) {
           return order_answer(Error{ErrorCode::limit_reached, "too many disturbances at once"});
         }
     }

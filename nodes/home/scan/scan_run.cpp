@@ -3,6 +3,7 @@
 #include "actors/library/catalogue_store.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -22,10 +23,6 @@ constexpr auto batch_delay = 200ms;            ///< After which a smaller one is
 constexpr std::size_t steps_at_once = 4096;
 /// Of a playlist's entries with their encoding overhead. A log record holds at most 1 MiB.
 constexpr std::size_t stored_playlist_bytes_max = std::size_t{960} << 10U;
-
-Instant clock_now() {
-  return std::chrono::steady_clock::now();
-}
 
 std::string title_of_name(std::string_view name) {
   return clean_text(display_name(name), limits::title_bytes_max);
@@ -134,7 +131,7 @@ bool ScanRun::is_idle() const {
 }
 
 Instant ScanRun::wake_at() const {
-  const auto now = clock_now();
+  const auto now = steady_now();
   if (may_probe()) {
     return now;
   }
@@ -158,7 +155,7 @@ void ScanRun::begin_probe(FoundFile file) {
     // It has changed since the walk, or is leased. A later run decides.
     keep(file, *failure == OpenFailure::vanished ? "" : "unreadable");
     if (*failure == OpenFailure::busy) {
-      context_.watcher.mark_changed(path, clock_now());
+      context_.watcher.mark_changed(path, steady_now());
     }
     return;
   }
@@ -183,7 +180,7 @@ void ScanRun::begin_probe(FoundFile file) {
 
 void ScanRun::send(ProbeLane::Task task) {
   auto& lane = *std::ranges::find_if(lanes_, &ProbeLane::has_room);
-  if (!lane.send(task, clock_now())) {  // Our own trouble.
+  if (!lane.send(task, steady_now())) {  // Our own trouble.
     keep(task.file, "unreadable");
   }
 }
@@ -199,7 +196,7 @@ void ScanRun::keep(const FoundFile& file, std::string_view problem) {
 
 void ScanRun::collect() {
   for (auto& lane : lanes_) {
-    auto outcome = lane.collect(clock_now());
+    auto outcome = lane.collect(steady_now());
     for (auto& [task, answer] : outcome.answered) {
       finish_probe(std::move(task), std::move(answer));
     }
@@ -266,7 +263,7 @@ std::size_t ScanRun::batched() const {
 }
 
 void ScanRun::give_batch() {
-  const auto now = clock_now();
+  const auto now = steady_now();
   const bool due = batched() >= batch_files || now >= batch_given_at_ + batch_delay || is_idle();
   if (batch_out_ || batched() == 0 || !due || context_.stopped()) {
     return;
