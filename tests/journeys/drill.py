@@ -11,7 +11,6 @@ import subprocess
 from pathlib import Path
 
 import network
-from drill_test import limits_of
 from household import MEDIA
 from machine import AS_USER, SOURCE, Machine, eventually, run, step
 from systemd_server import USER, SystemdServer, control_group, make_key
@@ -40,7 +39,13 @@ def create_network():
         network.configure(host, "wan", address)
 
 
+def limits_of(drill):
+    keys = "tolerance|at_least|at_most|rto|percentile|hold|rpo_events|converge_within"
+    return " ".join(map("=".join, re.findall(rf'^({keys}) *= *"?([\w.]+)', drill, re.MULTILINE)))
+
+
 def drill_of_the_manual():
+    """The page supplies the drill, but must not be able to loosen what it demands."""
     page = (SOURCE / "docs/drills/deployed.md").read_text()
     drill = re.search(r"```toml\n(drill .*?)```", page, re.DOTALL)[1]
     assert limits_of(drill) == ("tolerance=within at_least=0.99 at_least=0.99 rto=3s percentile=95 "
