@@ -70,7 +70,7 @@ class DiskTest(unittest.TestCase):
             return by_path(self.cluster.items())
         except Refused as refusal:
             folder = re.search(r"\?parent=([^&]+)", refusal.path)
-            if refusal.status != 404 or not folder:
+            if refusal.status not in (404, 410) or not folder:
                 raise
             # The folder may have vanished between its parent's listing and its own.
             items = self.cluster.items()
