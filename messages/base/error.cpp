@@ -101,6 +101,8 @@ std::string_view library_explanation_of(ErrorCode code) {
     case ErrorCode::cursor_invalid: return "the cursor was never given: begin with the first page";
     case ErrorCode::item_unavailable:
       return "the drive with this file is not available: connect or mount it at the home";
+    case ErrorCode::disk_full:
+      return "the home's disk is full, so nothing was changed: free some space there and try again";
     case ErrorCode::home_outdated:
       return "the home runs an older version of Hearth: upgrade it to use this";
     case ErrorCode::not_convertible:

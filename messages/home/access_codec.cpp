@@ -4,6 +4,9 @@
 #include "messages/home/access_messages.hpp"
 #include "messages/schema/access.capnp.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace hearth {
 
 namespace {
@@ -30,11 +33,14 @@ struct Codec<home::Grant> {
     to.setUsedAtMs(from.used_at_ms);
     to.setSecret(text_of(from.secret));
     to.setIsLanOnly(from.is_lan_only);
+    to.setPerson(text_of(from.person));
+    write_ids(to.initFolders(count_of(from.folders)), from.folders);
+    write_ids(to.initCreators(count_of(from.creators)), from.creators);
   }
   static home::Grant read(Wire::Reader from, FieldReader& in) {
     return {
         .id = in.id_or_zero<home::GrantId>(from.getId(), "id"),
-        .kind = in.enumeration(from.getKind(), home::GrantKind::request, "kind"),
+        .kind = in.enumeration(from.getKind(), home::GrantKind::person, "kind"),
         .account = in.id_or_zero<AccountId>(from.getAccount(), "account"),
         .device = in.id_or_zero<NodeId>(from.getDevice(), "device"),
         .name = in.text(from.getName(), limits::name_bytes_max, "name"),
@@ -45,6 +51,9 @@ struct Codec<home::Grant> {
         .used_at_ms = from.getUsedAtMs(),
         .secret = in.text(from.getSecret(), limits::password_bytes_max, "secret"),
         .is_lan_only = from.getIsLanOnly(),
+        .person = in.text(from.getPerson(), limits::name_bytes_max, "person"),
+        .folders = in.ids<ItemId>(from.getFolders(), home::person_folders_max, "folders"),
+        .creators = in.ids<home::GrantId>(from.getCreators(), shown_grants_max, "creators"),
     };
   }
 };
@@ -64,11 +73,14 @@ struct Codec<home::ManageAccess> {
     to.setCode(text_of(from.code));
     to.setSource(text_of(from.source));
     to.setNonce(data_or_none(from.nonce));
+    to.setPerson(text_of(from.person));
+    write_ids(to.initFolders(count_of(from.folders)), from.folders);
+    to.setWithCreated(from.with_created);
   }
   static home::ManageAccess read(Wire::Reader from, FieldReader& in) {
     return {
         .action = in.enumeration(from.getAction(), home::AccessAction::collect, "action"),
-        .grant_kind = in.enumeration(from.getGrantKind(), home::GrantKind::request, "grant_kind"),
+        .grant_kind = in.enumeration(from.getGrantKind(), home::GrantKind::person, "grant_kind"),
         .grant = in.id_or_zero<home::GrantId>(from.getGrant(), "grant"),
         .name = in.text(from.getName(), limits::name_bytes_max, "name"),
         .item = in.id_or_zero<ItemId>(from.getItem(), "item"),
@@ -78,6 +90,9 @@ struct Codec<home::ManageAccess> {
         .code = in.text(from.getCode(), limits::pairing_code_size, "code"),
         .source = in.text(from.getSource(), limits::source_bytes_max, "source"),
         .nonce = in.id_or_zero<home::ChangeId>(from.getNonce(), "nonce"),
+        .person = in.text(from.getPerson(), limits::name_bytes_max, "person"),
+        .folders = in.ids<ItemId>(from.getFolders(), home::person_folders_max, "folders"),
+        .with_created = from.getWithCreated(),
     };
   }
 };
@@ -101,12 +116,21 @@ template <>
 struct Codec<home::AccessChanged> {
   using Wire = wire::AccessChanged;
   static void write(Wire::Builder to, const home::AccessChanged& from) {
-    write_list(to.initPut(count_of(from.put)), from.put);
+    std::vector<home::Grant> of_accounts;
+    std::vector<home::Grant> of_persons;
+    std::ranges::partition_copy(from.put, std::back_inserter(of_accounts),
+                                std::back_inserter(of_persons),
+                                [](const home::Grant& grant) { return grant.person.empty(); });
+    write_list(to.initPut(count_of(of_accounts)), of_accounts);
+    write_list(to.initPutOfPersons(count_of(of_persons)), of_persons);
     write_ids(to.initRemoved(count_of(from.removed)), from.removed);
   }
   static home::AccessChanged read(Wire::Reader from, FieldReader& in) {
+    auto put = in.list<home::Grant>(from.getPut(), stored_grants_max, "put");
+    std::ranges::move(in.list<home::Grant>(from.getPutOfPersons(), stored_grants_max, "persons"),
+                      std::back_inserter(put));
     return {
-        .put = in.list<home::Grant>(from.getPut(), stored_grants_max, "put"),
+        .put = std::move(put),
         .removed = in.ids<home::GrantId>(from.getRemoved(), stored_grants_max, "removed"),
     };
   }

@@ -1,5 +1,5 @@
 #pragma once
-// Logins, share links and app passwords: docs/dev/formats/access.md.
+// Logins, share links, app passwords and persons: docs/dev/formats/access.md.
 
 #include "messages/base/ids.hpp"
 #include "messages/envelope/message_kind.hpp"
@@ -22,7 +22,10 @@ enum class GrantKind : std::uint8_t {
   app_password = 2,  ///< For a Subsonic app.
   invitation = 3,    ///< Admits one browser.
   request = 4,       ///< A browser that waits for approval. It is never stored.
+  person = 5,        ///< A member of the owner's family. It has no secret and admits nobody.
 };
+
+inline constexpr std::size_t person_folders_max = 64;
 
 /// Grant is the permission of somebody without a device key to use a home. Times are Unix time.
 struct Grant {
@@ -34,23 +37,27 @@ struct Grant {
   ItemId item = {};            ///< Of a link.
   std::string extension = {};  ///< Of a link to a file.
   std::int64_t created_at_ms = 0;
-  std::int64_t expires_at_ms = 0;  ///< Zero: never.
-  std::int64_t used_at_ms = 0;     ///< To within an hour. Zero: never.
-  std::string secret = {};         ///< Only in answers. It is derived, and never stored.
-  bool is_lan_only = false;        ///< It holds only at the home's address in its own network.
+  std::int64_t expires_at_ms = 0;    ///< Zero: never.
+  std::int64_t used_at_ms = 0;       ///< To within an hour. Zero: never.
+  std::string secret = {};           ///< Only in answers. It is derived, and never stored.
+  bool is_lan_only = false;          ///< It holds only at the home's address in its own network.
+  std::string person = {};           ///< The name of the person whose it is. Empty: the account's.
+  std::vector<ItemId> folders = {};  ///< Of a person: the folders that they see. Empty: all.
+  /// The login that created it, after the logins from which that one descends.
+  std::vector<GrantId> creators = {};
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 
 /// Each action names the fields of `ManageAccess` that it uses. Numbers travel: append only.
 enum class AccessAction : std::uint8_t {
   list = 0,     ///< `grant_kind`. Only links come with their secrets.
-  create = 1,   ///< `grant_kind`, `nonce`, and `name` or `item` and `lifetime_s`
-  revoke = 2,   ///< `grant_kind`, `grant`
+  create = 1,   ///< `grant_kind`, `nonce`, `person`, and `name` or `item` and `lifetime_s`
+  revoke = 2,   ///< `grant_kind`, `grant`, `with_created`
   verify = 3,   ///< `grant_kind`, `grant`, `secret`. An app password: `name` is its user, `salt`.
   check = 4,    ///< `grant`: whether it still holds.
   redeem = 5,   ///< `grant` and `secret` of an invitation, `name`, `nonce`
   request = 6,  ///< `code`, `name`, `source`, `nonce`
-  approve = 7,  ///< `code`, `nonce`
+  approve = 7,  ///< `code`, `nonce`, `person`
   collect = 8,  ///< `grant` and `secret` of a request. No grant comes back while it waits.
 };
 
@@ -74,6 +81,10 @@ struct ManageAccess {
   /// The question comes through the home's address in its own network, or is meant for it. Only
   /// the home's own API sets this, so it does not travel.
   bool in_lan = false;
+  std::string person = {};  ///< A name. A person who is new is added.
+  /// Of a person who is created. They replace those of a person who exists.
+  std::vector<ItemId> folders = {};
+  bool with_created = false;  ///< All that a login has created ends too, even after the login.
   friend bool operator==(const ManageAccess&, const ManageAccess&) = default;
 };
 

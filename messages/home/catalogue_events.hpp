@@ -38,6 +38,7 @@ struct CatalogueEntry {
   std::uint32_t probe_version = 0;  ///< Of the prober that read the file.
   std::uint64_t fingerprint = 0;    ///< Of the content, to recognise a moved file.
   DiskState disk = {};
+  std::uint32_t sound = 0;  ///< A hash of some of its audio, which retagging keeps. Zero: unknown.
   friend bool operator==(const CatalogueEntry&, const CatalogueEntry&) = default;
 };
 

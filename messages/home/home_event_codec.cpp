@@ -34,6 +34,7 @@ struct Codec<CatalogueEntry> {
     to.setDiskKey(from.disk.key);
     to.setMountBytes(from.disk.mount_bytes);
     to.setIsLinked(from.disk.is_linked);
+    to.setSound(from.sound);
   }
   static CatalogueEntry read(Wire::Reader from, FieldReader& in) {
     return {
@@ -49,6 +50,7 @@ struct Codec<CatalogueEntry> {
         .probe_version = from.getProbeVersion(),
         .fingerprint = from.getFingerprint(),
         .disk = {from.getCtimeNs(), from.getDiskKey(), from.getMountBytes(), from.getIsLinked()},
+        .sound = from.getSound(),
     };
   }
 };

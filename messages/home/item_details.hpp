@@ -91,6 +91,7 @@ struct ItemContext {
   std::uint32_t child_count = 0;  ///< Of a container.
   std::uint32_t queue_index = 0;  ///< Of the queue: which of its children is playing.
   PersonalMarks marks = {};
+  bool is_missing = false;  ///< Its file is gone, and only personal data remembers it.
   friend bool operator==(const ItemContext&, const ItemContext&) = default;
 };
 

@@ -127,18 +127,20 @@ void Codec<ItemContext>::write(Wire::Builder to, const ItemContext& from) {
   to.setChildCount(from.child_count);
   to.setQueueIndex(from.queue_index);
   Codec<PersonalMarks>::write(to.initMarks(), from.marks);
+  to.setIsMissing(from.is_missing);
 }
 
 ItemContext Codec<ItemContext>::read(Wire::Reader from, FieldReader& in) {
   return {
       .is_unavailable = from.getIsUnavailable(),
-      .file_name = in.text(from.getFileName(), limits::title_bytes_max, "file_name"),
+      .file_name = in.text(from.getFileName(), limits::path_bytes_max, "file_name"),
       .album = in.id_or_zero<ItemId>(from.getAlbum(), "album"),
       .artist = in.id_or_zero<ItemId>(from.getArtist(), "artist"),
       .picture = in.id_or_zero<ItemId>(from.getPicture(), "picture"),
       .child_count = from.getChildCount(),
       .queue_index = from.getQueueIndex(),
       .marks = Codec<PersonalMarks>::read(from.getMarks(), in),
+      .is_missing = from.getIsMissing(),
   };
 }
 
@@ -191,6 +193,8 @@ void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
   to.setOffset(from.offset);
   write_list(to.initSort(count_of(from.sort)), from.sort);
   to.setCounts(from.counts);
+  to.setWithMissing(from.with_missing);
+  to.setForExport(from.for_export);
 }
 
 ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
@@ -198,6 +202,8 @@ ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
       .offset = from.getOffset(),
       .sort = in.list<SortKey>(from.getSort(), sort_keys_max, "sort"),
       .counts = from.getCounts(),
+      .with_missing = from.getWithMissing(),
+      .for_export = from.getForExport(),
   };
 }
 

@@ -17,6 +17,10 @@ Result<LibraryQuestion> unpack_as(const Envelope& envelope) {
 
 }  // namespace
 
+Error no_room_for_changes() {
+  return {ErrorCode::disk_full, std::string(explanation_of(ErrorCode::disk_full))};
+}
+
 Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelope) {
   switch (kind) {
     case BrowseItems::kind: return unpack_as<BrowseItems>(envelope);
@@ -33,8 +37,9 @@ Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelo
 
 bool needs_views(const LibraryQuestion& question) {
   if (const auto* browse = std::get_if<BrowseItems>(&question)) {
+    const ListOptions plain{.with_missing = browse->options.with_missing};
     return view_with_id(browse->parent) ||
-           *browse != BrowseItems{browse->parent, browse->cursor, browse->limit};
+           *browse != BrowseItems{browse->parent, browse->cursor, browse->limit, plain};
   }
   if (const auto* search = std::get_if<SearchItems>(&question)) {
     return *search != SearchItems{search->query, search->cursor, search->limit};
@@ -47,6 +52,18 @@ bool needs_views(const LibraryQuestion& question) {
 
 bool needs_views(const StreamRequest& request) {
   return request.rendition != Rendition{} || !request.within.empty();
+}
+
+bool needs_persons(const LibraryQuestion& question) {
+  if (const auto* manage = std::get_if<ManageAccess>(&question)) {
+    return manage->grant_kind == GrantKind::person || !manage->person.empty() ||
+           manage->with_created;
+  }
+  if (const auto* change = std::get_if<ChangePersonal>(&question)) {
+    return change->action >= PersonalAction::import_marks;
+  }
+  const auto* browse = std::get_if<BrowseItems>(&question);
+  return browse != nullptr && browse->options.for_export;
 }
 
 }  // namespace hearth::home

@@ -15,6 +15,9 @@ using LibraryQuestion = std::variant<BrowseItems, SearchItems, ShowItem, StartRe
                                      FindFolder, ChangePersonal, ManageAccess>;
 using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound, AccessShown>;
 
+/// The answer to a question that would change something while the home's disk is full.
+[[nodiscard]] Error no_room_for_changes();
+
 /// Errors: `message_malformed`.
 [[nodiscard]] Result<LibraryQuestion> unpack_question(MessageKind kind, const Envelope& envelope);
 
@@ -22,5 +25,7 @@ using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound, AccessShow
 /// the fields that it does not know, and answer a different question.
 [[nodiscard]] bool needs_views(const LibraryQuestion& question);
 [[nodiscard]] bool needs_views(const StreamRequest& request);
+/// Likewise for `link::feature_persons`.
+[[nodiscard]] bool needs_persons(const LibraryQuestion& question);
 
 }  // namespace hearth::home

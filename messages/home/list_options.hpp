@@ -34,6 +34,10 @@ struct ListOptions {
   std::uint32_t offset = 0;        ///< Items to skip. Only without a cursor.
   std::vector<SortKey> sort = {};  ///< Empty: the order of the list itself.
   bool counts = false;             ///< Whether `ItemsPage::total` is wanted.
+  /// Playlists and the favourites also list their missing files. An older home ignores this.
+  bool with_missing = false;
+  /// Every personal list has its missing items, and `ItemContext::file_name` is a path.
+  bool for_export = false;
   friend bool operator==(const ListOptions&, const ListOptions&) = default;
 };
 

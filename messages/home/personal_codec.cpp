@@ -20,17 +20,54 @@ struct Codec<ChangePersonal> {
     to.setIndex(from.index);
     to.setPositionMs(from.position_ms);
     to.setId(data_or_none(from.id));
+    to.setKeepsPosition(from.keeps_position);
+    to.setWithMissing(from.with_missing);
+    write_list(to.initImported(count_of(from.imported)), from.imported);
+    to.setOffset(from.offset);
+    to.setAtMs(from.at_ms);
   }
   static ChangePersonal read(Wire::Reader from, FieldReader& in) {
     return {
-        .action = in.enumeration(from.getAction(), PersonalAction::set_queue, "action"),
+        .action = in.enumeration(from.getAction(), PersonalAction::import_queue, "action"),
         .item = in.id_or_zero<ItemId>(from.getItem(), "item"),
         .name = in.text(from.getName(), limits::name_bytes_max, "name"),
         .items = in.ids<ItemId>(from.getItems(), playlist_items_max, "items"),
         .index = from.getIndex(),
         .position_ms = from.getPositionMs(),
         .id = in.id_or_zero<ChangeId>(from.getId(), "id"),
+        .keeps_position = from.getKeepsPosition(),
+        .with_missing = from.getWithMissing(),
+        .imported = in.list<Item>(from.getImported(), imported_items_max, "imported"),
+        .offset = from.getOffset(),
+        .at_ms = from.getAtMs(),
     };
+  }
+};
+
+template <>
+struct Codec<MarkedItem> {
+  using Wire = wire::MarkedItem;
+  static void write(Wire::Builder to, const MarkedItem& from) {
+    to.setItem(data_or_none(from.item));
+    Codec<PersonalMarks>::write(to.initMarks(), from.marks);
+  }
+  static MarkedItem read(Wire::Reader from, FieldReader& in) {
+    return {
+        .item = in.id_or_zero<ItemId>(from.getItem(), "item"),
+        .marks = Codec<PersonalMarks>::read(from.getMarks(), in),
+    };
+  }
+};
+
+template <>
+struct Codec<Relink> {
+  using Wire = wire::Relink;
+  static void write(Wire::Builder to, const Relink& from) {
+    to.setFrom(data_of(from.from));
+    to.setTo(data_of(from.to));
+  }
+  static Relink read(Wire::Reader from, FieldReader& in) {
+    return {in.id<ItemId>(from.getFrom(), "from"), in.id<ItemId>(from.getTo(), "to")};
   }
 };
 
@@ -41,12 +78,16 @@ struct Codec<PersonalChanged> {
     to.setAccount(data_or_none(from.account));
     to.setAtMs(from.at_ms);
     Codec<ChangePersonal>::write(to.initChange(), from.change);
+    write_list(to.initImported(count_of(from.imported)), from.imported);
+    write_list(to.initRelinks(count_of(from.relinks)), from.relinks);
   }
   static PersonalChanged read(Wire::Reader from, FieldReader& in) {
     return {
         .account = in.id_or_zero<AccountId>(from.getAccount(), "account"),
         .at_ms = from.getAtMs(),
         .change = Codec<ChangePersonal>::read(from.getChange(), in),
+        .imported = in.list<MarkedItem>(from.getImported(), imported_items_max, "imported"),
+        .relinks = in.list<Relink>(from.getRelinks(), relinks_max, "relinks"),
     };
   }
 };
@@ -85,21 +126,6 @@ struct Codec<PlayQueue> {
         .index = from.getIndex(),
         .position_ms = from.getPositionMs(),
         .changed_at_ms = from.getChangedAtMs(),
-    };
-  }
-};
-
-template <>
-struct Codec<MarkedItem> {
-  using Wire = wire::MarkedItem;
-  static void write(Wire::Builder to, const MarkedItem& from) {
-    to.setItem(data_or_none(from.item));
-    Codec<PersonalMarks>::write(to.initMarks(), from.marks);
-  }
-  static MarkedItem read(Wire::Reader from, FieldReader& in) {
-    return {
-        .item = in.id_or_zero<ItemId>(from.getItem(), "item"),
-        .marks = Codec<PersonalMarks>::read(from.getMarks(), in),
     };
   }
 };

@@ -15,11 +15,29 @@ inline constexpr std::size_t personal_items_max = 250'000;
 /// So many of an account's latest changes are recognised when they come again.
 inline constexpr std::size_t recent_changes_max = 256;
 
+struct MarkedItem {
+  ItemId item = {};
+  PersonalMarks marks = {};
+  friend bool operator==(const MarkedItem&, const MarkedItem&) = default;
+};
+
+/// All that an account has recorded about the item `from` now belongs to the item `to`.
+struct Relink {
+  ItemId from = {};
+  ItemId to = {};
+  friend bool operator==(const Relink&, const Relink&) = default;
+};
+
+inline constexpr std::size_t relinks_max = 10'000;  ///< In one record.
+
 /// A record of the stream "personal".
 struct PersonalChanged {
   AccountId account = {};  ///< Zero: the home's owner.
   std::int64_t at_ms = 0;
+  /// A record with one of the lists below unmarks the id zero, which no item has.
   ChangePersonal change = {};
+  std::vector<MarkedItem> imported = {};
+  std::vector<Relink> relinks = {};
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
 };
 
@@ -37,12 +55,6 @@ struct PlayQueue {
   std::uint64_t position_ms = 0;
   std::int64_t changed_at_ms = 0;
   friend bool operator==(const PlayQueue&, const PlayQueue&) = default;
-};
-
-struct MarkedItem {
-  ItemId item = {};
-  PersonalMarks marks = {};
-  friend bool operator==(const MarkedItem&, const MarkedItem&) = default;
 };
 
 struct PersonalAccount {

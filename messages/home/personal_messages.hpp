@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/envelope/message_kind.hpp"
-#include "messages/home/item_details.hpp"
+#include "messages/home/home_messages.hpp"
 
 #include <cstdint>
 #include <string>
@@ -14,15 +14,21 @@ namespace hearth::home {
 enum class PersonalAction : std::uint8_t {
   favourite = 0,         ///< `item`
   unfavourite = 1,       ///< `item`
-  count_play = 2,        ///< `item`. Its position is reset.
+  count_play = 2,        ///< `item`, `keeps_position`
   set_position = 3,      ///< `item`, `position_ms`
   create_playlist = 4,   ///< `name`, `items`
   rename_playlist = 5,   ///< `item`, `name`
-  replace_playlist = 6,  ///< `item`, `items`
+  replace_playlist = 6,  ///< `item`, `items`, `with_missing`
   extend_playlist = 7,   ///< `item`, `items`
   delete_playlist = 8,   ///< `item`
   set_queue = 9,         ///< `items`, `index`, `position_ms`
+  // These are stored as the actions above. Their answer lists the imported items that are missing.
+  import_marks = 10,     ///< `imported`, each with its marks
+  import_playlist = 11,  ///< `imported`, `offset`, `name`, and `at_ms` when it was created
+  import_queue = 12,     ///< `imported`, `offset`, `index`, `position_ms`, `at_ms`
 };
+
+inline constexpr std::size_t imported_items_max = 200;  ///< In one change.
 
 using ChangeId = FixedBytes<struct ChangeIdTag, 16>;
 
@@ -39,6 +45,13 @@ struct ChangePersonal {
   std::uint64_t position_ms = 0;
   /// Random. A retry with the same id takes effect once.
   ChangeId id = {};
+  bool keeps_position = false;
+  /// The caller was shown the missing entries, so those that it leaves out are removed.
+  bool with_missing = false;
+  /// As `ListOptions::for_export` described them, perhaps at another home.
+  std::vector<Item> imported = {};
+  std::uint32_t offset = 0;  ///< Of the first of `imported` in its list.
+  std::int64_t at_ms = 0;
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };
 

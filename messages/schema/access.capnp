@@ -10,6 +10,7 @@ enum GrantKind {
   appPassword @2;
   invitation @3;
   request @4;
+  person @5;
 }
 
 struct Grant {
@@ -25,6 +26,9 @@ struct Grant {
   usedAtMs @9 :Int64;
   secret @10 :Text;
   isLanOnly @11 :Bool;
+  person @12 :Text;
+  folders @13 :List(Data);
+  creators @14 :List(Data);
 }
 
 enum AccessAction {
@@ -51,6 +55,9 @@ struct ManageAccess {
   code @8 :Text;
   source @9 :Text;
   nonce @10 :Data;
+  person @11 :Text;
+  folders @12 :List(Data);
+  withCreated @13 :Bool;
 }
 
 struct AccessShown {
@@ -61,4 +68,6 @@ struct AccessShown {
 struct AccessChanged {
   put @0 :List(Grant);
   removed @1 :List(Data);
+  # Persons and their grants. A reader that knows no persons would take them for the owner.
+  putOfPersons @2 :List(Grant);
 }

@@ -192,6 +192,7 @@ struct CatalogueEntry {
   diskKey @12 :UInt64;
   mountBytes @13 :UInt16;
   isLinked @14 :Bool;
+  sound @15 :UInt32;
 }
 
 struct ItemAdded {

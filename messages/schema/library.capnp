@@ -63,6 +63,7 @@ struct ItemContext {
   childCount @5 :UInt32;
   queueIndex @6 :UInt32;
   marks @7 :PersonalMarks;
+  isMissing @8 :Bool;
 }
 
 enum RenditionFormat {
@@ -114,6 +115,8 @@ struct ListOptions {
   offset @0 :UInt32;
   sort @1 :List(SortKey);
   counts @2 :Bool;
+  withMissing @3 :Bool;
+  forExport @4 :Bool;
 }
 
 struct SkipCount {

@@ -2,6 +2,7 @@
 # What a home keeps for each account. The headers in messages/home describe each field.
 
 using Cxx = import "/capnp/c++.capnp";
+using Home = import "home.capnp";
 using Library = import "library.capnp";
 $Cxx.namespace("hearth::wire");
 
@@ -16,6 +17,9 @@ enum PersonalAction {
   extendPlaylist @7;
   deletePlaylist @8;
   setQueue @9;
+  importMarks @10;
+  importPlaylist @11;
+  importQueue @12;
 }
 
 struct ChangePersonal {
@@ -26,12 +30,24 @@ struct ChangePersonal {
   index @4 :UInt32;
   positionMs @5 :UInt64;
   id @6 :Data;
+  keepsPosition @7 :Bool;
+  withMissing @8 :Bool;
+  imported @9 :List(Home.Item);
+  offset @10 :UInt32;
+  atMs @11 :Int64;
+}
+
+struct Relink {
+  from @0 :Data;
+  to @1 :Data;
 }
 
 struct PersonalChanged {
   account @0 :Data;
   atMs @1 :Int64;
   change @2 :ChangePersonal;
+  imported @3 :List(MarkedItem);
+  relinks @4 :List(Relink);
 }
 
 struct Playlist {
