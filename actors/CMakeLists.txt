@@ -50,7 +50,9 @@ hearth_layer(machines FOLDER actors
     library/catalogue_index.cpp library/catalogue_machine.cpp library/catalogue_order.cpp
     library/item_id.cpp library/folder_ids.cpp library/library_answers.cpp
     library/library_machine.cpp library/library_scope.cpp library/library_view.cpp
-    library/personal_data.cpp library/personal_log.cpp
+    library/personal_data.cpp library/personal_log.cpp library/personal_library.cpp
+    library/personal_import.cpp library/known_items.cpp library/recording.cpp
+    library/recording_tracker.cpp
     library/slot_index.cpp library/text_pool.cpp
     library/artwork.cpp library/untagged_tracks.cpp
     library/catalogue_store.cpp library/catalogue_log.cpp
@@ -82,6 +84,7 @@ hearth_layer(machines FOLDER actors
     link/data_pool_machine.cpp link/parking_policy.cpp link/parking_wish.cpp
     relay/parked_table.cpp home/home_parking.cpp
     link/spare_table.cpp
+    client/lan_search.cpp home/lan_admission.cpp home/unconfirmed_accounts.cpp
   HEADERS
     client/object_window.hpp home/object_requests.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
@@ -128,7 +131,9 @@ hearth_layer(machines FOLDER actors
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
     link/name_history.hpp link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
-    library/personal_data.hpp library/personal_log.hpp
+    library/personal_data.hpp library/personal_log.hpp library/personal_library.hpp
+    library/personal_import.hpp library/known_items.hpp library/recording.hpp
+    library/recording_tracker.hpp
     library/slot_index.hpp library/text_pool.hpp
     library/artwork.hpp library/untagged_tracks.hpp
     library/catalogue_store.hpp library/catalogue_log.hpp
@@ -156,6 +161,7 @@ hearth_layer(machines FOLDER actors
     link/data_pool_machine.hpp link/parking_policy.hpp link/parking_wish.hpp
     relay/parked_table.hpp home/home_parking.hpp home/closing_page.hpp
     client/path_choice.hpp home/door_machine.hpp
+    client/lan_search.hpp home/lan_admission.hpp home/unconfirmed_accounts.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE

@@ -12,6 +12,7 @@
 #include "messages/home/home_messages.hpp"
 #include "messages/home/library_question.hpp"
 #include "messages/home/object_messages.hpp"
+#include "messages/home/path_beacon.hpp"
 #include "messages/home/path_messages.hpp"
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/stream_keys.hpp"
@@ -51,6 +52,7 @@ struct FileProbed {
   std::vector<std::string> subtitle_paths = {};
   std::vector<std::string> playlist = {};
   std::uint32_t probe_version = 0;
+  std::uint32_t sound = 0;
 };
 
 /// A file with a media extension that no prober can open.
@@ -122,6 +124,11 @@ struct SetMediaFolders {
   std::vector<std::string> folders;
 };
 
+/// Whether the log's disk has no room. While it has none, changes are refused and scans wait.
+struct SetDiskFull {
+  bool is_full = false;
+};
+
 // ---- the owner at the home itself ----
 
 /// The machine answers with one `LocalAnswer` of the same id.
@@ -150,6 +157,7 @@ struct SetDirectAddresses {
   AddressesShown shown = {};
   std::vector<AddressRange> subnets = {};  ///< Of the home's own interfaces.
   bool allows_internet = false;            ///< Connections may come from outside `subnets`.
+  bool carries_sessions = false;           ///< The node can pass connections on to its link.
 };
 
 /// A connection at the door has proven the key of `client` and asks for a stream. The machine
@@ -168,7 +176,7 @@ struct ObjectRead {
 
 using HomeExternal = std::variant<ScanBatch, ScanFinished, ScanWalked, FolderChanged, FolderStalled,
                                   SetMediaFolders, LocalQuestion, LocateStream, SetPublicUrl,
-                                  ObjectRead, SetDirectAddresses, OpenDirect>;
+                                  ObjectRead, SetDirectAddresses, OpenDirect, SetDiskFull>;
 
 // ---- machine to node (commands) ----
 
@@ -287,6 +295,8 @@ struct SetDoor {
   std::vector<AddressRange> subnets;
   bool allows_internet = false;
   std::vector<DoorKey> keys;
+  bool takes_sessions = false;  ///< From `subnets` only.
+  std::vector<Beacon> beacons = {};
 };
 
 struct RefuseDirect {

@@ -2,9 +2,9 @@
 
 #include "actors/library/artwork.hpp"
 #include "actors/library/catalogue_order.hpp"
-#include "actors/library/container_files.hpp"
 #include "actors/library/item_context.hpp"
 #include "actors/library/library_lists.hpp"
+#include "actors/library/recording.hpp"
 #include "actors/library/scope_index.hpp"
 #include "actors/library/search_index.hpp"
 #include "actors/library/untagged_tracks.hpp"
@@ -42,7 +42,7 @@ class EntryTexts {
         shared.add(store.text(tag));
       }
       for (const auto& [name, value] : store.tags(slot)) {
-        shared.add(value);
+        shared.add(name == recording_id_tag ? std::string() : value);
       }
       shared_ = shared.joined();
     }
@@ -97,6 +97,9 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
                       options.offset,
                       query.limit,
                       options.counts};
+  if (words.empty() && (options.with_missing || options.for_export)) {
+    request.choice.missing = options.for_export ? Missing::exported : Missing::shown;
+  }
   if (!query.cursor.empty()) {
     const auto position = read_cursor(request.cursor_scope, query.cursor);
     if (!position) {
@@ -133,7 +136,7 @@ ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const O
   auto at = page_start(request, list, refs);
   const auto end = std::min(at + request.limit, refs.size());
   page.items.reserve(end - at);
-  ItemDescriber describer(items);
+  ItemDescriber describer(items, request.choice.missing == Missing::exported);
   for (std::size_t bytes = 0; at < end; ++at) {
     auto item = describer.describe(refs[at]);
     bytes += encoded_bytes_max(item);
@@ -319,9 +322,8 @@ bool CatalogueIndex::lists(const ItemId& container, const ItemId& item,
   return std::find(members.begin(), members.end(), *member) != members.end();
 }
 
-Result<std::vector<ItemId>> CatalogueIndex::files_of(const std::vector<ItemId>& ids,
-                                                     const LibraryView& view) const {
-  return expand_containers(LibraryItems(view, index_of(view)), ids);
+LibraryItems CatalogueIndex::items(const LibraryView& view) const {
+  return {view, index_of(view)};
 }
 
 }  // namespace hearth::home

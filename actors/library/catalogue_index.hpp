@@ -10,6 +10,7 @@
 
 namespace hearth::home {
 
+class LibraryItems;
 class ScopeIndex;
 
 /// CatalogueIndex answers browse, search and show. It follows the store through `update`. Questions
@@ -40,9 +41,8 @@ class CatalogueIndex {
   /// Whether `item` is a direct member of `container`.
   [[nodiscard]] bool lists(const ItemId& container, const ItemId& item,
                            const LibraryView& view) const;
-  /// See `expand_containers`.
-  [[nodiscard]] Result<std::vector<ItemId>> files_of(const std::vector<ItemId>& ids,
-                                                     const LibraryView& view) const;
+  /// Valid while `view` is, and until this is asked about another scope.
+  [[nodiscard]] LibraryItems items(const LibraryView& view) const;
 
  private:
   struct State;

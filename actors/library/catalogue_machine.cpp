@@ -213,7 +213,8 @@ CatalogueEntry CatalogueMachine::entry_of(const FileProbed& probed, const ItemId
                        probed.playlist,
                        probed.probe_version,
                        file.fingerprint,
-                       file.disk};
+                       file.disk,
+                       probed.sound};
   const auto alive = find(id);
   entry.item.id = id;
   entry.item.parent = parent_of(file.folder, file.path);

@@ -60,6 +60,7 @@ void visit_entry_fields(AnyEntry& entry, const Visit& visit) {
   visit(&StoredEntry::probe_version, entry.probe_version);
   visit(&StoredEntry::fingerprint, entry.fingerprint);
   visit(&StoredEntry::disk, entry.disk);
+  visit(&StoredEntry::sound, entry.sound);
 }
 
 struct FieldPacker {

@@ -61,6 +61,7 @@ struct StoredEntry {
   std::uint32_t channels = 0;
   std::uint32_t bit_depth = 0;
   std::uint32_t probe_version = 0;
+  std::uint32_t sound = 0;
   bool is_compilation = false;
   bool has_taken_at = false;
   bool is_unavailable = false;

@@ -47,7 +47,10 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
                                               const std::vector<ItemId>& ids) {
   std::vector<PendingRef> stack;
   for (const auto& id : ids) {
-    const auto ref = items.look_up(id);
+    const auto missing = items.find_missing(id);
+    const auto ref = missing && items.view().known()->at(missing->slot()).is_media()
+                         ? *missing
+                         : items.look_up(id);
     if (!ref) {
       return ref.error();
     }
@@ -70,7 +73,9 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   for (std::size_t steps = 0; !stack.empty(); ++steps) {
     const auto next = stack.back();
     stack.pop_back();
-    if (!items.is_media(next.ref)) {
+    if (next.ref.is_missing()) {
+      files.push_back(items.id(next.ref));
+    } else if (!items.is_media(next.ref)) {
       push_members(next);
     } else if (const auto& entry = store.at(next.ref.slot());
                next.holder == nullptr ||

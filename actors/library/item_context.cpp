@@ -1,8 +1,10 @@
 #include "actors/library/item_context.hpp"
 
 #include "actors/library/library_lists.hpp"
+#include "actors/library/missing_places.hpp"
 #include "actors/library/tag_values.hpp"
 #include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
 #include "messages/home/views.hpp"
 
 #include <algorithm>
@@ -31,6 +33,10 @@ void describe_queue(const LibraryItems& items, ItemContext& context) {
 Item ItemDescriber::describe(Ref ref) {
   auto item = items_.item(ref);
   item.context.marks = items_.marks(ref);
+  if (ref.is_missing()) {
+    item.context.file_name = name_of(*items_.view().known(), ref.slot());
+    return item;
+  }
   if (items_.is_media(ref)) {
     describe_file(ref.slot(), item);
   } else if (items_.is_folder(ref)) {
@@ -44,9 +50,28 @@ Item ItemDescriber::describe(Ref ref) {
     describe_list(ref, item);
   }
   if (ref.is_entry() && !items_.is_folder(ref)) {
-    item.context.file_name = display_name(items_.store().at(ref.slot()).name());
+    item.context.file_name = name_of(items_.store(), ref.slot());
   }
   return item;
+}
+
+/// Only the owner learns where a media folder is, and nobody what lies above their scope.
+std::string ItemDescriber::name_of(const CatalogueStore& store, Slot file) const {
+  if (!with_paths_) {
+    return display_name(store.at(file).name());
+  }
+  const auto& folder = store.text(store.at(file).folder);
+  auto path = store.path(file);
+  if (items_.view().account().is_zero() && items_.view().scope().is_all() && !folder.empty()) {
+    path = join_path(folder, path);
+  }
+  for (const auto& place : items_.view().scope().places()) {
+    if (LibraryScope({place}).contains(folder, path)) {
+      path.erase(0, place.path.rfind('/') + 1);
+      break;
+    }
+  }
+  return shown_path(path.substr(0, limits::path_bytes_max));
 }
 
 void ItemDescriber::describe_file(Slot slot, Item& item) {

@@ -10,11 +10,14 @@ namespace hearth::home {
 /// ItemDescriber makes the items of one answer, each with its `ItemContext`.
 class ItemDescriber {
  public:
-  explicit ItemDescriber(const LibraryItems& items) : items_(items) {}
+  /// With `with_paths`, the name of a file is its path.
+  explicit ItemDescriber(const LibraryItems& items, bool with_paths = false)
+      : items_(items), with_paths_(with_paths) {}
 
   [[nodiscard]] Item describe(Ref ref);
 
  private:
+  [[nodiscard]] std::string name_of(const CatalogueStore& store, Slot file) const;
   void describe_file(Slot slot, Item& item);
   void describe_group(Slot slot, Item& item);
   void describe_list(Ref ref, Item& item) const;
@@ -23,6 +26,7 @@ class ItemDescriber {
   ItemId artist_id(const std::string& tag);
 
   const LibraryItems& items_;
+  bool with_paths_;
   std::map<std::string, ItemId> artist_ids_;  ///< By tag. A page has few distinct artists.
 };
 

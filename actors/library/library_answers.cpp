@@ -27,24 +27,6 @@ Result<LibraryAnswer> as_answer(Result<Value> value) {
   return value ? Result<LibraryAnswer>(std::move(value.value())) : value.error();
 }
 
-LibraryView view_for(const LibraryCaller& caller, const CatalogueMachine& catalogue,
-                     const PersonalLog& personal) {
-  LibraryView view(catalogue, caller.scope);
-  view.set_account(caller.account, personal.of(caller.account));
-  return view;
-}
-
-/// A player goes on saving its queue after a track was deleted. Readers do not see that entry.
-bool is_queue_of_files(const ChangePersonal& change, const LibraryView& view) {
-  const auto is_or_was_file = [&view](const ItemId& id) {
-    const auto entry = view.look_up(id);
-    return entry ? entry.value().item.kind != ItemKind::container
-                 : entry.error().code == ErrorCode::item_gone;
-  };
-  return change.action == PersonalAction::set_queue && change.items.size() <= playlist_items_max &&
-         std::ranges::all_of(change.items, is_or_was_file);
-}
-
 StreamSource file_source(const CatalogueEntry& entry, const Item& shown) {
   StreamSource source{entry.folder, entry.path, shown.size, entry.mtime_ns, entry.inode};
   source.item = shown;
@@ -57,7 +39,14 @@ StreamSource file_source(const CatalogueEntry& entry, const Item& shown) {
 
 Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects) {
-  const auto view = view_for(caller, catalogue_, personal_);
+  const PersonalStep step{catalogue_, index_, effects.appends};
+  if (!is_disk_full_) {
+    personal_.meet(caller, step);
+  } else if (std::holds_alternative<ChangePersonal>(question) ||
+             std::holds_alternative<StartRescan>(question)) {
+    return no_room_for_changes();
+  }
+  const auto view = personal_.view_for(caller, catalogue_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
     return as_answer(index_.browse(
         *query, HEARTH_MUTANT("browse-past-the-share") ? LibraryView(catalogue_) : view));
@@ -74,7 +63,7 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
     return as_answer(find_folder(*query, view));
   }
   if (const auto* wanted = std::get_if<ChangePersonal>(&question)) {
-    return as_answer(change(*wanted, caller, effects));
+    return as_answer(personal_.change(*wanted, caller, step));
   }
   if (!caller.scope.is_all()) {
     return Error{ErrorCode::not_allowed, "a guest may look for items, no more"};
@@ -86,41 +75,9 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
 }
 
 LinkedItem LibraryMachine::linked(const ItemId& root) const {
-  return {index_, view_for({LibraryScope::all()}, catalogue_, personal_), root};
-}
-
-Result<ItemsPage> LibraryMachine::show(const ItemId& item, const LibraryCaller& caller) const {
-  return index_.show({item}, view_for(caller, catalogue_, personal_));
-}
-
-Result<ItemsPage> LibraryMachine::change(const ChangePersonal& wanted, const LibraryCaller& caller,
-                                         HomeEffects& effects) {
-  if (!personal_.of(caller.account).has_applied(wanted)) {
-    if (is_mark(wanted) && view_with_id(wanted.item)) {
-      return Error{ErrorCode::value_invalid, "a view cannot be marked: give one of its items"};
-    }
-    if (auto item = is_mark(wanted) ? show(wanted.item, caller) : ItemsPage{}; !item) {
-      return item;
-    }
-    const auto view = view_for(caller, catalogue_, personal_);
-    auto files = index_.files_of(wanted.items, view);
-    if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
-      files = wanted.items;
-    }
-    if (!files) {
-      return files.error();
-    }
-    PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
-    event.change.items = std::move(files.value());
-    auto append = personal_.record(event);
-    if (!append) {
-      return append.error();
-    }
-    index_.forget_personal(caller.account);
-    effects.appends.push_back(std::move(append.value()));
-  }
-  return wanted.action == PersonalAction::delete_playlist ? ItemsPage{}
-                                                          : show(subject_of(wanted), caller);
+  auto owner = personal_.view_for({LibraryScope::all()}, catalogue_);
+  owner.set_account({}, owner.personal());
+  return {index_, owner, root};
 }
 
 // ---- folders ----

@@ -66,12 +66,28 @@ Result<Ref> LibraryItems::look_up(const ItemId& id) const {
   return entry ? Error{ErrorCode::item_unknown, "no item " + to_text(id)} : entry.error();
 }
 
-Refs LibraryItems::files_among(const std::vector<ItemId>& ids) const {
+std::optional<Ref> LibraryItems::find_missing(const ItemId& id) const {
+  const auto* known = view_.known();
+  const auto slot = known != nullptr && store().find(id) == no_slot ? known->find(id) : no_slot;
+  if (slot == no_slot) {
+    return std::nullopt;
+  }
+  // A file without a media folder was imported by the one account that knows its id.
+  const auto& entry = known->at(slot);
+  const bool is_seen = entry.is_folder()
+                           ? view_.scope().is_all() && groups().find(id) == no_slot
+                           : entry.folder == TextId::empty || known->is_in(view_.scope(), slot);
+  return is_seen ? std::optional(Ref(Ref::Table::missing, slot)) : std::nullopt;
+}
+
+Refs LibraryItems::files_among(const std::vector<ItemId>& ids, bool with_missing) const {
   Refs files;
   for (const auto& each : ids) {
     const auto slot = store().find(each);
     if (slot != no_slot && index_.has({Ref::Table::entries, slot}) && store().at(slot).is_media()) {
       files.emplace_back(Ref::Table::entries, slot);
+    } else if (const auto missing = with_missing ? find_missing(each) : std::nullopt) {
+      files.push_back(*missing);
     }
   }
   return files;
@@ -86,12 +102,20 @@ ItemId LibraryItems::id(Ref ref) const {
     case Ref::Table::entries: return store().at(ref.slot()).id;
     case Ref::Table::groups: return groups().at(ref.slot()).id;
     case Ref::Table::playlists: return playlist(ref).id;
+    case Ref::Table::missing: return view_.known()->at(ref.slot()).id;
     case Ref::Table::views: break;
   }
   return view_id(static_cast<View>(ref.slot()));
 }
 
 Item LibraryItems::item(Ref ref) const {
+  if (ref.is_missing()) {
+    auto missing = view_.known()->item(ref.slot());
+    missing.parent = {};
+    missing.track = missing.kind == ItemKind::container ? 0 : missing.track;
+    missing.context.is_unavailable = missing.context.is_missing = true;
+    return missing;
+  }
   auto shown = ref.is_entry() ? view_.shown(ref.slot()) : Item();
   if (ref.is_group()) {
     shown = group_item(store(), groups().at(ref.slot()));

@@ -24,8 +24,10 @@ class LibraryItems {
   [[nodiscard]] std::optional<Ref> find(const ItemId& id) const;
   /// Errors: as `LibraryView::look_up`.
   [[nodiscard]] Result<Ref> look_up(const ItemId& id) const;
+  /// An item that personal data remembers, that is gone, and that the caller could see last.
+  [[nodiscard]] std::optional<Ref> find_missing(const ItemId& id) const;
   /// The media files among `ids` that the caller may see, in order and with repeats.
-  [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids) const;
+  [[nodiscard]] Refs files_among(const std::vector<ItemId>& ids, bool with_missing = false) const;
 
   [[nodiscard]] bool is_media(Ref ref) const {
     return ref.is_entry() && store().at(ref.slot()).is_media();

@@ -202,11 +202,21 @@ std::int64_t mark_rank(View view, const PersonalMarks& marks) {
   }
 }
 
-ListSource marks_source(const LibraryItems& items, View view) {
-  const auto candidates = [&items, view] {
+std::optional<Ref> find_marked(const LibraryItems& items, const ItemId& id, View view,
+                               Missing missing) {
+  const auto gone = missing == Missing::hidden ? std::nullopt : items.find_missing(id);
+  const bool is_listed =
+      gone && (missing == Missing::exported ||
+               (view == View::favourites && items.view().known()->at(gone->slot()).is_media()));
+  return is_listed ? gone : items.find(id);
+}
+
+ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
+  const auto candidates = [&items, view, missing] {
     Refs refs;
     for (const auto& [id, marks] : items.view().personal().marks()) {
-      const auto ref = mark_rank(view, marks) == 0 ? std::nullopt : items.find(id);
+      const auto ref =
+          mark_rank(view, marks) == 0 ? std::nullopt : find_marked(items, id, view, missing);
       if (ref && ref->table() != Ref::Table::views) {
         refs.push_back(*ref);
       }
@@ -219,8 +229,9 @@ ListSource marks_source(const LibraryItems& items, View view) {
   return {candidates, {}, key_of};
 }
 
-ListSource sequence_source(const LibraryItems& items, const std::vector<ItemId>& ids) {
-  return {[&items, &ids] { return items.files_among(ids); }, {}, {}};
+ListSource sequence_source(const LibraryItems& items, const std::vector<ItemId>& ids,
+                           bool with_missing = false) {
+  return {[&items, &ids, with_missing] { return items.files_among(ids, with_missing); }, {}, {}};
 }
 
 ListSource playlist_file_source(const LibraryItems& items, Slot playlist) {
@@ -232,7 +243,7 @@ ListSource playlist_file_source(const LibraryItems& items, Slot playlist) {
   return {candidates, {}, {}};
 }
 
-ListSource view_source(const LibraryItems& items, View view) {
+ListSource view_source(const LibraryItems& items, View view, Missing missing) {
   switch (view) {
     case View::artists: return groups_source(items, Collection::artist);
     case View::albums: return groups_source(items, Collection::album);
@@ -250,18 +261,20 @@ ListSource view_source(const LibraryItems& items, View view) {
     case View::most_played:
     case View::resume: break;
   }
-  return marks_source(items, view);
+  return marks_source(items, view, missing);
 }
 
 /// Precondition: `container` is neither a folder nor the root.
-ListSource collection_source(const LibraryItems& items, Ref container) {
+ListSource collection_source(const LibraryItems& items, Ref container, Missing missing) {
   switch (container.table()) {
     case Ref::Table::entries: return playlist_file_source(items, container.slot());
     case Ref::Table::groups: return group_source(items, container.slot());
-    case Ref::Table::playlists: return sequence_source(items, items.playlist(container).items);
+    case Ref::Table::playlists:
+      return sequence_source(items, items.playlist(container).items, missing != Missing::hidden);
+    case Ref::Table::missing:
     case Ref::Table::views: break;
   }
-  return view_source(items, static_cast<View>(container.slot()));
+  return view_source(items, static_cast<View>(container.slot()), missing);
 }
 
 /// FieldKeys builds the keys for an order that the caller chose. Of a media file it reads only the
@@ -361,10 +374,13 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   auto& lists = items.index().lists();
   OpenList list;
   if (!is_root && !items.is_folder(container)) {
-    list.source = collection_source(items, container);
-    list.name = is_personal(container)
-                    ? to_text(view.account()) + (view.is_narrowed() ? " narrowed " : " ")
-                    : "";
+    list.source = collection_source(items, container, choice.missing);
+    list.name = is_personal(container) ? to_text(view.account()) +
+                                             (view.known() != nullptr
+                                                  ? std::to_string(static_cast<int>(choice.missing))
+                                                  : "0") +
+                                             (view.is_narrowed() ? " narrowed " : " ")
+                                       : "";
   } else if (choice.is_recursive) {
     list.source =
         is_root ? items.index().tree(items.store()) : subtree_source(items, container.slot());

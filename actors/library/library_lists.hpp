@@ -5,12 +5,16 @@
 #include "actors/library/sorted_list.hpp"
 #include "messages/home/list_options.hpp"
 
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 namespace hearth::home {
+
+/// Which personal lists have their missing items, as `ListOptions` says.
+enum class Missing : std::uint8_t { hidden, shown, exported };
 
 /// Selects a list and its order.
 struct ListChoice {
@@ -19,6 +23,7 @@ struct ListChoice {
   bool is_recursive = false;  ///< For a folder or the root: everything below it.
   /// For a folder: whether it is in track order. Without a value, its content decides.
   std::optional<bool> by_track = {};
+  Missing missing = Missing::hidden;
 };
 
 /// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.

@@ -27,7 +27,28 @@ void LibraryMachine::start_scan(HomeEffects& effects) {
 
 std::vector<ItemId> LibraryMachine::take(const HomeExternal& input, WallTime now,
                                          HomeEffects& effects) {
-  step_scan(now, effects, [&](ScanStep& step) { scan_.take(input, step); });
+  const auto* disk = std::get_if<SetDiskFull>(&input);
+  is_disk_full_ = disk != nullptr ? disk->is_full : is_disk_full_;
+  const bool is_half_done =
+      std::holds_alternative<ScanWalked>(input) || std::holds_alternative<ScanBatch>(input);
+  if (is_disk_full_ && (is_half_done || std::holds_alternative<ScanFinished>(input))) {
+    put_off_.push_back(input);
+    return {};
+  }
+  const PersonalStep personal{catalogue_, index_, effects.appends};
+  if (!is_disk_full_) {
+    personal_.begin(personal);
+  }
+  step_scan(now, effects, [&](ScanStep& step) {
+    for (const auto& each :
+         is_disk_full_ ? std::vector<HomeExternal>() : std::exchange(put_off_, {})) {
+      scan_.take(each, step);
+    }
+    scan_.take(input, step);
+  });
+  if (!is_disk_full_ && !is_half_done && !scan_.is_awaited()) {
+    personal_.settle(personal);
+  }
   return scan_.take_moved();
 }
 
@@ -58,6 +79,7 @@ void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
   flush();
   if (!touched.empty()) {
     index_.update(catalogue_.store(), touched);
+    personal_.touch(touched);
   }
 }
 
@@ -67,6 +89,13 @@ LibraryScope LibraryMachine::scope_of(const std::vector<FolderId>& folders) cons
     std::erase(settled, folders_.id_of(folder));
   }
   return folders_.scope_of(settled);
+}
+
+LibraryScope LibraryMachine::scope_of_items(const std::vector<ItemId>& folders) const {
+  std::vector<FolderId> ids(folders.size());
+  std::ranges::transform(folders, ids.begin(),
+                         [this](const auto& id) { return folders_.id_of(id); });
+  return scope_of(ids);
 }
 
 std::vector<ItemId> LibraryMachine::moved_out_of(const LibraryScope& scope,

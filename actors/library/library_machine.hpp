@@ -9,7 +9,7 @@
 #include "actors/library/folder_ids.hpp"
 #include "actors/library/library_scan.hpp"
 #include "actors/library/library_view.hpp"
-#include "actors/library/personal_log.hpp"
+#include "actors/library/personal_library.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/header.hpp"
 #include "messages/seal/identity.hpp"
@@ -29,13 +29,6 @@ struct LibraryLimits {
   std::uint64_t snapshot_after = 20'000;
 };
 
-/// Who asks the library, and when.
-struct LibraryCaller {
-  LibraryScope scope;
-  AccountId account = {};  ///< Zero: the home's owner.
-  WallTime now = {};
-};
-
 class LinkedItem;
 
 class LibraryMachine {
@@ -50,17 +43,21 @@ class LibraryMachine {
 
   /// Starts a run, or another one after that which goes on: it may be past what changed since.
   void start_scan(HomeEffects& effects);
-  /// Takes what the scanner says, or `SetMediaFolders`. Returns the items that moved or went.
+  /// Takes what the scanner says, `SetMediaFolders` or `SetDiskFull`. Returns the items that moved
+  /// or went.
   std::vector<ItemId> take(const HomeExternal& input, WallTime now, HomeEffects& effects);
   /// Those of the `moved` items whose streams a caller with `scope` has to open anew, sorted.
   [[nodiscard]] std::vector<ItemId> moved_out_of(const LibraryScope& scope,
                                                  std::vector<ItemId> moved) const;
 
+  [[nodiscard]] bool is_disk_full() const { return is_disk_full_; }
   /// What the library knows of it: the account is another's.
   [[nodiscard]] HomeDescribed describe() const;
 
   /// What shares of these folders show now.
   [[nodiscard]] LibraryScope scope_of(const std::vector<FolderId>& folders) const;
+  /// Likewise for folders that are named by their items.
+  [[nodiscard]] LibraryScope scope_of_items(const std::vector<ItemId>& folders) const;
 
   /// Answers a client's question about the library, of which it sees its scope. Who does not see
   /// all may look for items and nothing else. Errors: those that home_messages.hpp names at each;
@@ -78,9 +75,6 @@ class LibraryMachine {
   [[nodiscard]] LinkedItem linked(const ItemId& root) const;
 
  private:
-  [[nodiscard]] Result<ItemsPage> show(const ItemId& item, const LibraryCaller& caller) const;
-  Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
-                           HomeEffects& effects);
   [[nodiscard]] ScanShown shown() const { return scan_.shown(); }
   void step_scan(WallTime now, HomeEffects& effects, const std::function<void(ScanStep&)>& work);
   [[nodiscard]] static Found find_rendition(const CatalogueEntry& entry, const Item& shown,
@@ -97,8 +91,10 @@ class LibraryMachine {
   CatalogueMachine catalogue_;
   CatalogueIndex index_;
   FolderIds folders_;
-  PersonalLog personal_;
+  PersonalLibrary personal_;
   LibraryScan scan_;
+  bool is_disk_full_ = false;
+  std::vector<HomeExternal> put_off_;  ///< Findings that wait for room: a few for each run.
 };
 
 }  // namespace hearth::home

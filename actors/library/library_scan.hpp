@@ -32,6 +32,8 @@ class LibraryScan {
   /// Takes what the scanner says, or `SetMediaFolders`.
   void take(const HomeExternal& input, ScanStep& step);
 
+  /// Whether a requested scan is under way.
+  [[nodiscard]] bool is_awaited() const { return scans_begun_ > scans_finished_; }
   [[nodiscard]] ScanProgress progress() const;
   [[nodiscard]] ScanShown shown() const;
   /// The items that moved or went since the last call.

@@ -52,8 +52,10 @@ Item LibraryView::shown(Slot slot) const {
   return item;
 }
 
-void LibraryView::set_account(const AccountId& account, const PersonalData& personal) {
+void LibraryView::set_account(const AccountId& account, const PersonalData& personal,
+                              const CatalogueStore* known) {
   account_ = account;
+  known_ = known;
   personal_ = &personal;
 }
 

@@ -16,8 +16,10 @@ class LibraryView {
  public:
   explicit LibraryView(const CatalogueMachine& machine, LibraryScope scope = LibraryScope::all());
 
-  /// Adds the caller's playlists, marks and queue. `personal` outlives the view.
-  void set_account(const AccountId& account, const PersonalData& personal);
+  /// Adds the caller's playlists, marks and queue, and the descriptions of their items. Both
+  /// outlive the view.
+  void set_account(const AccountId& account, const PersonalData& personal,
+                   const CatalogueStore* known = nullptr);
   /// The view of only those of `folders` that are in this one. No folders, or the root among them,
   /// leave it as it is.
   [[nodiscard]] LibraryView within(const std::vector<ItemId>& folders) const;
@@ -26,6 +28,8 @@ class LibraryView {
   [[nodiscard]] const CatalogueStore& store() const { return machine_.store(); }
   [[nodiscard]] const AccountId& account() const { return account_; }
   [[nodiscard]] const PersonalData& personal() const;
+  /// See `KnownItems`. Null: nothing is shown as missing.
+  [[nodiscard]] const CatalogueStore* known() const { return is_narrowed_ ? nullptr : known_; }
   [[nodiscard]] bool is_narrowed() const { return is_narrowed_; }
 
   [[nodiscard]] std::optional<CatalogueEntry> find(const ItemId& id) const;
@@ -43,6 +47,7 @@ class LibraryView {
   LibraryScope scope_;
   AccountId account_;
   const PersonalData* personal_ = nullptr;
+  const CatalogueStore* known_ = nullptr;
   bool is_narrowed_ = false;
 };
 

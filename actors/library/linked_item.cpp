@@ -42,6 +42,7 @@ Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
   auto query = *browse;
   query.parent = query.parent.is_zero() ? root_ : query.parent;
   query.within.clear();
+  query.options.for_export = false;
   return contains(query.parent) ? redacted(index_.browse(query, view_)) : outside_the_link();
 }
 

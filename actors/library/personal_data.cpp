@@ -4,6 +4,9 @@
 #include "messages/home/views.hpp"
 #include "messages/seal/digest.hpp"
 
+#include <range/v3/range/conversion.hpp>
+#include <range/v3/view/map.hpp>
+
 #include <algorithm>
 #include <string_view>
 #include <utility>
@@ -12,7 +15,7 @@ namespace hearth::home {
 
 namespace {
 
-enum class Target { marks, playlist, queue };
+enum class Target { marks, playlist, queue, several };
 
 Target target_of(PersonalAction action) {
   switch (action) {
@@ -25,9 +28,29 @@ Target target_of(PersonalAction action) {
     case PersonalAction::replace_playlist:
     case PersonalAction::extend_playlist:
     case PersonalAction::delete_playlist: return Target::playlist;
+    case PersonalAction::import_marks:
+    case PersonalAction::import_playlist:
+    case PersonalAction::import_queue: return Target::several;
     case PersonalAction::set_queue: break;
   }
   return Target::queue;
+}
+
+/// The earlier favourite and the later position count. The caller decides on the play count.
+void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count) {
+  if (marks.favourite_at_ms == 0 ||
+      (other.favourite_at_ms != 0 && other.favourite_at_ms < marks.favourite_at_ms)) {
+    marks.favourite_at_ms = other.favourite_at_ms;
+  }
+  if (other.played_at_ms > marks.played_at_ms) {
+    marks.played_at_ms = other.played_at_ms;
+    marks.position_ms = other.position_ms;
+  }
+  marks.play_count = static_cast<std::uint32_t>(std::min<std::uint64_t>(play_count, UINT32_MAX));
+}
+
+Error too_many_marks() {
+  return {ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
 }
 
 }  // namespace
@@ -44,6 +67,10 @@ ItemId subject_of(const ChangePersonal& change) {
 
 bool is_mark(const ChangePersonal& change) {
   return target_of(change.action) == Target::marks;
+}
+
+bool is_import(const ChangePersonal& change) {
+  return target_of(change.action) == Target::several;
 }
 
 PersonalData::PersonalData(PersonalAccount stored)
@@ -90,7 +117,7 @@ Result<void> PersonalData::check(const ChangePersonal& change) const {
   switch (target_of(change.action)) {
     case Target::marks:
       if (marks_.size() >= personal_items_max && !marks_.contains(change.item)) {
-        return Error{ErrorCode::value_invalid, "an account marks at most 250000 items of a home"};
+        return too_many_marks();
       }
       break;
     case Target::playlist: return check_playlist(change);
@@ -99,8 +126,18 @@ Result<void> PersonalData::check(const ChangePersonal& change) const {
         return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
       }
       break;
+    case Target::several: return Error{ErrorCode::value_invalid, "an import is not stored as such"};
   }
   return {};
+}
+
+Result<void> PersonalData::check(const PersonalChanged& event) const {
+  const auto added = std::ranges::count_if(
+      event.imported, [this](const MarkedItem& each) { return !marks_.contains(each.item); });
+  if (marks_.size() + static_cast<std::size_t>(added) > personal_items_max) {
+    return too_many_marks();
+  }
+  return event.imported.empty() ? check(event.change) : Result<void>();
 }
 
 Result<void> PersonalData::check_playlist(const ChangePersonal& change) const {
@@ -146,7 +183,7 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
     case PersonalAction::unfavourite: marks_[id].favourite_at_ms = 0; break;
     case PersonalAction::count_play:
       ++marks_[id].play_count;
-      marks_[id].position_ms = 0;
+      marks_[id].position_ms = change.keeps_position ? marks_[id].position_ms : 0;
       marks_[id].played_at_ms = at_ms;
       break;
     case PersonalAction::set_position:
@@ -170,10 +207,57 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
     case PersonalAction::set_queue:
       queue_ = {change.items, change.index, change.position_ms, at_ms};
       break;
+    case PersonalAction::import_marks:
+    case PersonalAction::import_playlist:
+    case PersonalAction::import_queue: break;
   }
   if (is_mark(change) && marks_[id] == PersonalMarks{}) {
     marks_.erase(id);
   }
+}
+
+void PersonalData::apply(const PersonalChanged& event) {
+  if (event.imported.empty() && event.relinks.empty()) {
+    apply(event.change, event.at_ms);
+    return;
+  }
+  ++revision_;
+  for (const auto& [item, marks] : event.imported) {
+    merge_marks(marks_[item], marks, std::max(marks_[item].play_count, marks.play_count));
+  }
+  relink(event.relinks);
+}
+
+void PersonalData::relink(const std::vector<Relink>& relinks) {
+  std::map<ItemId, ItemId> heirs;
+  for (const auto& [from, to] : relinks) {
+    heirs.emplace(from, to);
+    if (const auto taken = marks_.extract(from)) {
+      auto& marks = marks_[to];
+      merge_marks(marks, taken.mapped(),
+                  std::uint64_t{marks.play_count} + taken.mapped().play_count);
+    }
+  }
+  const auto replace_in = [&heirs](std::vector<ItemId>& ids) {
+    for (auto& id : ids) {
+      const auto heir = heirs.find(id);
+      id = heir == heirs.end() ? id : heir->second;
+    }
+  };
+  for (auto& [id, playlist] : playlists_) {
+    replace_in(playlist.items);
+  }
+  replace_in(queue_.items);
+}
+
+std::vector<ItemId> PersonalData::referenced() const {
+  auto ids = marks_ | ranges::views::keys | ranges::to<std::vector>();
+  for (const auto& [id, playlist] : playlists_) {
+    ids.insert(ids.end(), playlist.items.begin(), playlist.items.end());
+  }
+  std::ranges::sort(ids);
+  ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
+  return ids;
 }
 
 }  // namespace hearth::home

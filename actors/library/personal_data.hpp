@@ -20,8 +20,12 @@ class PersonalData {
   [[nodiscard]] bool has_applied(const ChangePersonal& change) const;
   /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
   [[nodiscard]] Result<void> check(const ChangePersonal& change) const;
-  /// Precondition: `check` has passed.
+  [[nodiscard]] Result<void> check(const PersonalChanged& event) const;
+  /// Precondition: `check` has passed. Relinks need none.
   void apply(const ChangePersonal& change, std::int64_t at_ms);
+  void apply(const PersonalChanged& event);
+  /// The ids that have marks or are in a playlist, sorted.
+  [[nodiscard]] std::vector<ItemId> referenced() const;
   [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;
 
   [[nodiscard]] const std::map<ItemId, PersonalMarks>& marks() const { return marks_; }
@@ -32,6 +36,7 @@ class PersonalData {
 
  private:
   [[nodiscard]] Result<void> check_playlist(const ChangePersonal& change) const;
+  void relink(const std::vector<Relink>& relinks);
 
   std::map<ItemId, PersonalMarks> marks_;
   std::map<ItemId, Playlist> playlists_;
@@ -45,5 +50,6 @@ class PersonalData {
 [[nodiscard]] ItemId subject_of(const ChangePersonal& change);
 /// Whether `change` alters the marks of an item, and not a playlist or the queue.
 [[nodiscard]] bool is_mark(const ChangePersonal& change);
+[[nodiscard]] bool is_import(const ChangePersonal& change);
 
 }  // namespace hearth::home

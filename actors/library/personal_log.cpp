@@ -33,7 +33,7 @@ Result<void> PersonalLog::recover(const storage::LogReader& log) {
     if (!event) {
       return event.error();
     }
-    accounts_[event.value().account].apply(event.value().change, event.value().at_ms);
+    accounts_[event.value().account].apply(event.value());
     sequence_ = number;
     bytes_since_snapshot_ += bytes.size();
     return {};
@@ -46,15 +46,15 @@ const PersonalData& PersonalLog::of(const AccountId& account) const {
   return found == accounts_.end() ? nothing : found->second;
 }
 
-Result<storage::Append> PersonalLog::record(const PersonalChanged& event) {
-  if (const auto checked = of(event.account).check(event.change); !checked) {
-    return checked.error();
-  }
-  accounts_[event.account].apply(event.change, event.at_ms);
+void PersonalLog::add(const PersonalChanged& event) {
+  accounts_[event.account].apply(event);
   ++sequence_;
-  storage::Append append{stream, 0, {encode(event)}, {}, {}, 0};
-  bytes_since_snapshot_ += append.records.front().size();
-  if (bytes_since_snapshot_ >= personal_snapshot_after_bytes) {
+  bytes_since_snapshot_ += unwritten_.emplace_back(encode(event)).size();
+}
+
+storage::Append PersonalLog::take_append() {
+  storage::Append append{stream, 0, std::exchange(unwritten_, {}), {}, {}, 0};
+  if (!append.records.empty() && bytes_since_snapshot_ >= personal_snapshot_after_bytes) {
     add_snapshot(append);
   }
   return append;

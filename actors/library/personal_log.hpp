@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <map>
+#include <vector>
 
 namespace hearth::home {
 
@@ -17,13 +18,17 @@ class PersonalLog {
   /// Errors: those of the log and of the codecs.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   [[nodiscard]] const PersonalData& of(const AccountId& account) const;
-  /// Applies a change and returns what makes it durable. Errors: as `PersonalData::check`.
-  [[nodiscard]] Result<storage::Append> record(const PersonalChanged& event);
+  [[nodiscard]] const std::map<AccountId, PersonalData>& accounts() const { return accounts_; }
+  /// Applies a change. Precondition: as for `PersonalData::apply`.
+  void add(const PersonalChanged& event);
+  /// Returns what makes the changes since the last call durable.
+  [[nodiscard]] storage::Append take_append();
 
  private:
   void add_snapshot(storage::Append& append);
 
   std::map<AccountId, PersonalData> accounts_;
+  std::vector<Bytes> unwritten_;
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
   std::size_t bytes_since_snapshot_ = 0;

@@ -22,6 +22,7 @@ class Ref {
     groups,     ///< A slot of the scope's `LibraryGroups`.
     playlists,  ///< A position among the playlists of the caller's account.
     views,      ///< The number of a `View`. Zero is the root.
+    missing,    ///< A slot of the `KnownItems`.
   };
 
   Ref(Table table, Slot slot) : bits_(static_cast<std::uint32_t>(table) << slot_bits | slot) {}
@@ -31,10 +32,11 @@ class Ref {
   [[nodiscard]] Slot slot() const { return bits_ & ((1U << slot_bits) - 1); }
   [[nodiscard]] bool is_entry() const { return table() == Table::entries; }
   [[nodiscard]] bool is_group() const { return table() == Table::groups; }
+  [[nodiscard]] bool is_missing() const { return table() == Table::missing; }
   friend auto operator<=>(const Ref&, const Ref&) = default;
 
  private:
-  static constexpr unsigned slot_bits = 30;
+  static constexpr unsigned slot_bits = 29;
   std::uint32_t bits_;
 };
 

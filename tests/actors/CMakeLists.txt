@@ -35,7 +35,7 @@ hearth_test(library
   SOURCES
     actors/catalogue_index_test.cpp actors/catalogue_log_test.cpp
     actors/library_properties_test.cpp actors/library_views_test.cpp
-    actors/personal_views_test.cpp actors/personal_log_test.cpp
+    actors/personal_views_test.cpp actors/personal_log_test.cpp actors/personal_following_test.cpp
   LINKS hearth::machines)
 
 hearth_test(avatars SOURCES actors/avatar_test.cpp LINKS hearth::machines)
@@ -61,6 +61,7 @@ hearth_test(resume
 
 hearth_test(paths
   SOURCES actors/direct_door_test.cpp actors/path_choice_test.cpp
+    actors/lan_search_test.cpp actors/lan_sessions_test.cpp actors/unconfirmed_accounts_test.cpp
   LINKS hearth::machines)
 
 hearth_test(parking

@@ -16,26 +16,49 @@ ChangePersonal numbered_change(PersonalAction action, unsigned number) {
   return change;
 }
 
+Result<storage::Append> record(PersonalLog& log, const PersonalChanged& event) {
+  if (const auto checked = log.of(event.account).check(event); !checked) {
+    return checked.error();
+  }
+  log.add(event);
+  return log.take_append();
+}
+
 TEST(PersonalLog, KeepsAccountsApartAndRecognisesARetry) {
   PersonalLog log;
   const AccountId guest{{7}};
   const auto play = numbered_change(PersonalAction::count_play, 1);
-  ASSERT_TRUE(log.record({guest, 5, play}));
+  ASSERT_TRUE(record(log, {guest, 5, play}));
   EXPECT_TRUE(log.of(guest).has_applied(play));
   EXPECT_EQ(log.of(guest).marks().at(play.item), (PersonalMarks{0, 1, 5, 0}));
   EXPECT_FALSE(log.of({}).has_applied(play));
   EXPECT_TRUE(log.of({}).marks().empty());
 }
 
+TEST(PersonalLog, ARelinkAddsPlaysAndAnImportDoesNot) {
+  PersonalData data;
+  const ItemId old_copy{{1}};
+  const ItemId new_copy{{2}};
+  const PersonalChanged imported{
+      .imported = {{old_copy, {7, 3, 20, 500}}, {new_copy, {9, 2, 10, 0}}}};
+  data.apply(decode<PersonalChanged>(encode(imported)).value());
+  data.apply(imported);
+  EXPECT_EQ(data.marks().at(old_copy), (PersonalMarks{7, 3, 20, 500}));
+  data.apply(
+      decode<PersonalChanged>(encode(PersonalChanged{.relinks = {{old_copy, new_copy}}})).value());
+  EXPECT_EQ(data.referenced(), std::vector{new_copy});
+  EXPECT_EQ(data.marks().at(new_copy), (PersonalMarks{7, 5, 20, 500}));
+}
+
 TEST(PersonalLog, AFullPlaylistRefusesMoreAndLosesNothing) {
   PersonalLog log;
   auto create = numbered_change(PersonalAction::create_playlist, 1);
   create.items.assign(playlist_items_max, ItemId{{2}});
-  ASSERT_TRUE(log.record({{}, 1, create}));
+  ASSERT_TRUE(record(log, {{}, 1, create}));
   auto extend = numbered_change(PersonalAction::extend_playlist, 2);
   extend.item = subject_of(create);
   extend.items = {ItemId{{3}}};
-  EXPECT_EQ(log.record({{}, 2, extend}).error().code, ErrorCode::value_invalid);
+  EXPECT_EQ(record(log, {{}, 2, extend}).error().code, ErrorCode::value_invalid);
   EXPECT_EQ(log.of({}).playlists().at(extend.item).items, create.items);
 }
 
@@ -51,7 +74,7 @@ TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {
     change.items.assign(random() % 400, change.item);
     change.position_ms = random() % 3;
     playlist = change.action == PersonalAction::create_playlist ? subject_of(change) : playlist;
-    const auto append = log.record({{}, number, change});
+    const auto append = record(log, {{}, number, change});
     if (append && append.value().snapshot) {
       ++snapshots;
       replayed =

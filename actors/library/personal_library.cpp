@@ -1,0 +1,225 @@
+#include "actors/library/personal_library.hpp"
+
+#include "actors/library/container_files.hpp"
+#include "actors/library/personal_import.hpp"
+#include "messages/home/views.hpp"
+
+#include <range/v3/range/conversion.hpp>
+#include <range/v3/view/chunk.hpp>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// A player goes on saving its queue after a track was deleted. Readers do not see that entry.
+bool is_queue_of_files(const ChangePersonal& change, const LibraryView& view) {
+  const auto is_or_was_file = [&view](const ItemId& id) {
+    const auto entry = view.look_up(id);
+    return entry ? entry.value().item.kind != ItemKind::container
+                 : entry.error().code == ErrorCode::item_gone;
+  };
+  return change.action == PersonalAction::set_queue && change.items.size() <= playlist_items_max &&
+         std::ranges::all_of(change.items, is_or_was_file);
+}
+
+/// Puts the entries that the caller was not shown back at their places in the new list.
+void keep_unseen_entries(ChangePersonal& change, const LibraryItems& items) {
+  const auto& playlists = items.view().personal().playlists();
+  const auto playlist = playlists.find(change.item);
+  if (change.action != PersonalAction::replace_playlist || playlist == playlists.end()) {
+    return;
+  }
+  const std::set<ItemId> given(change.items.begin(), change.items.end());
+  std::ptrdiff_t place = 0;
+  for (const auto& id : playlist->second.items) {
+    if (!items.find(id) && !given.contains(id) &&
+        !(change.with_missing && items.find_missing(id))) {
+      change.items.insert(change.items.begin() + std::min(place, std::ssize(change.items)), id);
+    }
+    ++place;
+  }
+}
+
+}  // namespace
+
+Result<void> PersonalLibrary::recover(const storage::LogReader& log) {
+  const auto recovered = log_.recover(log);
+  return recovered ? tracker_.known().recover(log, PersonalLog::stream) : recovered;
+}
+
+LibraryView PersonalLibrary::view_for(const LibraryCaller& caller,
+                                      const CatalogueMachine& catalogue) const {
+  LibraryView view(catalogue, caller.scope);
+  view.set_account(caller.account, log_.of(caller.account), &tracker_.known().store());
+  return view;
+}
+
+Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const LibraryCaller& caller,
+                                          const PersonalStep& step) {
+  if (is_import(wanted)) {
+    return take_import(wanted, caller, step);
+  }
+  const auto view = view_for(caller, step.catalogue);
+  const auto items = step.index.items(view);
+  const bool drops_missing =
+      wanted.action == PersonalAction::unfavourite && items.find_missing(wanted.item);
+  if (!view.personal().has_applied(wanted)) {
+    if (is_mark(wanted) && view_with_id(wanted.item)) {
+      return Error{ErrorCode::value_invalid, "a view cannot be marked: give one of its items"};
+    }
+    if (is_mark(wanted) && !drops_missing && !items.find(wanted.item)) {
+      return items.look_up(wanted.item).error();
+    }
+    auto files = expand_containers(items, wanted.items);
+    if (!files && files.error().code == ErrorCode::item_gone && is_queue_of_files(wanted, view)) {
+      files = wanted.items;
+    }
+    if (!files) {
+      return files.error();
+    }
+    PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
+    event.change.items = std::move(files.value());
+    event.change.imported.clear();
+    keep_unseen_entries(event.change, items);
+    if (const auto recorded = record(event, items, step); !recorded) {
+      return recorded.error();
+    }
+  }
+  return wanted.action == PersonalAction::delete_playlist || drops_missing
+             ? ItemsPage{}
+             : step.index.show({subject_of(wanted)}, view_for(caller, step.catalogue));
+}
+
+Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
+                                               const LibraryCaller& caller,
+                                               const PersonalStep& step) {
+  const auto view = view_for(caller, step.catalogue);
+  const auto items = step.index.items(view);
+  const auto ids = tracker_.adopt(wanted.imported, items);
+  ItemsPage missing;
+  for (std::size_t i = 0; i < ids.size(); ++i) {
+    if (wanted.imported[i].collection != Collection::playlist && !items.find(ids[i])) {
+      missing.items.push_back(wanted.imported[i]);
+    }
+  }
+  const auto event = import_event(wanted, ids, caller, view.personal());
+  if (const auto recorded = event ? record(*event, items, step) : Result<void>(); !recorded) {
+    forget_unreferenced();
+    return recorded.error();
+  }
+  return missing;
+}
+
+Result<void> PersonalLibrary::record(const PersonalChanged& event, const LibraryItems& items,
+                                     const PersonalStep& step) {
+  if (auto checked = log_.of(event.account).check(event); !checked) {
+    return checked;
+  }
+  log_.add(event);
+  step.index.forget_personal(event.account);
+  if (event.change.action != PersonalAction::set_queue) {
+    tracker_.track(event.change.item, items);
+    for (const auto& id : event.change.items) {
+      tracker_.track(id, items);
+    }
+  }
+  for (const auto& marked : event.imported) {
+    tracker_.track(marked.item, items);
+  }
+  if (tracker_.known().store().size() > 2 * known_after_forgetting_ + playlist_items_max) {
+    forget_unreferenced();
+  }
+  write(step);
+  return {};
+}
+
+void PersonalLibrary::begin(const PersonalStep& step) {
+  if (std::exchange(has_begun_, true)) {
+    return;
+  }
+  const LibraryView whole(step.catalogue);
+  for (const auto& [account, data] : log_.accounts()) {
+    for (const auto& id : data.referenced()) {
+      tracker_.track(id, step.index.items(whole));
+    }
+  }
+  write(step);
+}
+
+void PersonalLibrary::touch(const std::vector<Slot>& slots) {
+  is_settled_ = is_settled_ && slots.empty();
+  touched_.insert(touched_.end(), slots.begin(), slots.end());
+}
+
+void PersonalLibrary::settle(const PersonalStep& step) {
+  if (std::exchange(is_settled_, true)) {
+    return;
+  }
+  const auto touched = std::exchange(touched_, {});
+  const auto detached = tracker_.review(step.catalogue.store());
+  for (const auto& [account, data] : log_.accounts()) {
+    relink(account, detached, step);
+    if (const auto scope = scopes_.find(account); scope != scopes_.end()) {
+      follow({scope->second, account}, &touched, step);
+    }
+  }
+  forget_unreferenced();
+  write(step);
+}
+
+void PersonalLibrary::meet(const LibraryCaller& caller, const PersonalStep& step) {
+  const auto known = scopes_.find(caller.account);
+  if (caller.account.is_zero() || (known != scopes_.end() && known->second == caller.scope)) {
+    return;
+  }
+  scopes_.insert_or_assign(caller.account, caller.scope);
+  if (log_.accounts().contains(caller.account)) {
+    follow(caller, nullptr, step);
+    write(step);
+  }
+}
+
+void PersonalLibrary::follow(const LibraryCaller& caller, const std::vector<Slot>* changed,
+                             const PersonalStep& step) {
+  const auto view = view_for(caller, step.catalogue);
+  relink(caller.account, tracker_.follow(step.index.items(view), changed), step);
+}
+
+void PersonalLibrary::relink(const AccountId& account, std::vector<Relink> relinks,
+                             const PersonalStep& step) {
+  const auto referenced = relinks.empty() ? std::vector<ItemId>() : log_.of(account).referenced();
+  std::erase_if(relinks, [&](const Relink& each) {
+    return !std::ranges::binary_search(referenced, each.from);
+  });
+  for (const auto part : relinks | ranges::views::chunk(relinks_max)) {
+    log_.add({.account = account,
+              .change = {PersonalAction::unfavourite},
+              .relinks = part | ranges::to<std::vector>()});
+    step.index.forget_personal(account);
+  }
+}
+
+void PersonalLibrary::forget_unreferenced() {
+  std::vector<ItemId> referenced;
+  for (const auto& [account, data] : log_.accounts()) {
+    const auto own = data.referenced();
+    referenced.insert(referenced.end(), own.begin(), own.end());
+  }
+  tracker_.forget_all_but(std::move(referenced));
+  known_after_forgetting_ = tracker_.known().store().size();
+}
+
+/// Records and descriptions share one append, so that no crash can separate them.
+void PersonalLibrary::write(const PersonalStep& step) {
+  auto append = log_.take_append();
+  append.rows = tracker_.known().take_rows();
+  if (!append.records.empty() || !append.rows.empty()) {
+    step.appends.push_back(std::move(append));
+  }
+}
+
+}  // namespace hearth::home

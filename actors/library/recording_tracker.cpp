@@ -1,0 +1,246 @@
+#include "actors/library/recording_tracker.hpp"
+
+#include "actors/library/container_files.hpp"
+#include "actors/library/recording.hpp"
+#include "actors/library/tag_values.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// The containers of one kind that hold the file, in an order that retagging and moving keep.
+std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryItems& items) {
+  const auto& store = items.store();
+  const auto& entry = store.at(file);
+  std::vector<ItemId> holders;
+  const auto add = [&](const std::vector<std::string_view>& names) {
+    for (const auto name : names) {
+      holders.push_back(group_id(collection, name));
+    }
+  };
+  if (collection == Collection::artist) {
+    add(artists_in(store.text(entry.artist)));
+    add(artists_in(store.text(entry.album_artist)));
+  } else if (collection == Collection::genre) {
+    add(genres_in(store.text(entry.genre)));
+  } else if (collection == Collection::folder) {
+    for (auto at = store.find(entry.parent); at != no_slot; at = store.find(store.at(at).parent)) {
+      holders.push_back(store.at(at).id);
+    }
+  } else if (const auto group = items.groups().group_of(file); group != no_slot) {
+    holders.push_back(items.groups().at(group).id);
+  }
+  return holders;
+}
+
+bool is_described_alike(const CatalogueStore& known, Slot before, const CatalogueStore& store,
+                        Slot after) {
+  const auto& one = known.at(before);
+  const auto& other = store.at(after);
+  return one.version == other.version && one.probe_version == other.probe_version &&
+         one.fingerprint == other.fingerprint && one.name() == other.name() &&
+         known.text(one.directory) == store.text(other.directory) &&
+         known.text(one.folder) == store.text(other.folder);
+}
+
+/// The id of a container that was exported. Those of groups are the same at every home.
+ItemId container_like(const Item& imported, const LibraryItems& items) {
+  const auto& store = items.store();
+  std::vector<ItemId> namesakes;
+  const bool is_lost = imported.collection == Collection::folder && !items.find(imported.id);
+  for (const auto slot : is_lost ? store.slots() : std::vector<Slot>()) {
+    if (store.at(slot).is_folder() && store.at(slot).title() == imported.title &&
+        store.is_in(items.view().scope(), slot)) {
+      namesakes.push_back(store.at(slot).id);
+    }
+  }
+  return namesakes.size() == 1 ? namesakes.front() : imported.id;
+}
+
+/// An imported file has no media folder, and an id that only its account can arrive at.
+CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account) {
+  CatalogueEntry entry;
+  entry.item = imported;
+  entry.path = imported.context.file_name;
+  entry.item.id = item_id_of(
+      to_text(account) + to_text(imported.id),
+      imported.title + '\n' + imported.artist + '\n' + imported.album + '\n' + entry.path);
+  return entry;
+}
+
+}  // namespace
+
+void RecordingTracker::track(const ItemId& id, const LibraryItems& items) {
+  const auto ref = known_.store().find(id) == no_slot ? items.find(id) : std::nullopt;
+  if (ref && (ref->is_group() || items.is_folder(*ref))) {
+    choose_witness(*ref, items);
+  } else if (ref && ref->is_entry()) {
+    known_.put(items.store().entry(ref->slot()));
+  }
+}
+
+void RecordingTracker::choose_witness(Ref container, const LibraryItems& items) {
+  auto entry = container.is_entry() ? items.store().entry(container.slot()) : CatalogueEntry();
+  entry.item = items.item(container);
+  entry.item.parent = {};
+  const auto files = expand_containers(items, {entry.item.id});
+  for (const auto& file : files ? files.value() : std::vector<ItemId>()) {
+    const auto holders = holders_of(items.store().find(file), entry.item.collection, items);
+    if (const auto at = std::ranges::find(holders, entry.item.id); at != holders.end()) {
+      entry.item.parent = file;
+      entry.item.track = static_cast<std::uint32_t>(at - holders.begin());
+      track(file, items);
+      break;
+    }
+  }
+  known_.put(std::move(entry));
+}
+
+void RecordingTracker::relink_witnesses(const std::vector<Relink>& relinks) {
+  for (const auto& [from, to] : relinks) {
+    for (const auto slot : known_.store().children(from)) {
+      auto entry = known_.store().entry(slot);
+      entry.item.parent = to;
+      known_.put(std::move(entry));
+    }
+  }
+}
+
+std::vector<Relink> RecordingTracker::review(const CatalogueStore& store) {
+  const auto& known = known_.store();
+  std::vector<Relink> detached;
+  for (const auto slot : known.slots()) {
+    const auto id = known.at(slot).id;
+    const auto now = known.at(slot).is_folder() ? no_slot : store.find(id);
+    if (now == no_slot || is_described_alike(known, slot, store, now)) {
+      continue;
+    }
+    if (known.at(slot).version != store.at(now).version &&
+        is_replaced({known, slot}, {store, now})) {
+      auto former = known.entry(slot);
+      former.item.id = item_id_of(to_text(id), to_text(former.item.version));
+      detached.push_back({id, former.item.id});
+      known_.put(std::move(former));
+    }
+    known_.put(store.entry(now));
+  }
+  relink_witnesses(detached);
+  return detached;
+}
+
+std::vector<Relink> RecordingTracker::find_files(const std::set<ItemId>& missing,
+                                                 const LibraryItems& items,
+                                                 const std::vector<Slot>& candidates) const {
+  std::vector<Recording> wanted;
+  wanted.reserve(missing.size());
+  for (const auto& id : missing) {
+    wanted.emplace_back(known_.store(), known_.store().find(id));
+  }
+  std::vector<Relink> relinks;
+  auto id = missing.begin();
+  for (const auto slot : find_recordings(wanted, items.view(), candidates)) {
+    if (const auto from = *id++; slot != no_slot) {
+      relinks.push_back({from, items.store().at(slot).id});
+    }
+  }
+  return relinks;
+}
+
+std::vector<Relink> RecordingTracker::follow(const LibraryItems& items,
+                                             const std::vector<Slot>* changed) {
+  const auto& known = known_.store();
+  const auto& store = items.store();
+  std::set<ItemId> missing;
+  std::vector<ItemId> containers;
+  for (auto id : items.view().personal().referenced()) {
+    track(id, items);
+    if (const auto slot = known.find(id); slot != no_slot && known.at(slot).is_folder()) {
+      containers.push_back(std::exchange(id, known.at(slot).parent));
+    }
+    if (store.find(id) == no_slot && known.find(id) != no_slot) {
+      missing.insert(id);
+    }
+  }
+  auto& sought = sought_[items.view().account()];
+  const bool is_news = changed == nullptr || !std::ranges::includes(sought, missing);
+  auto relinks = find_files(missing, items, is_news ? store.slots() : *changed);
+  sought = std::move(missing);
+  relink_witnesses(relinks);
+  for (const auto& [from, to] : relinks) {
+    track(to, items);
+  }
+  for (const auto& id : containers) {
+    const auto& described = known.at(known.find(id));
+    const auto witness = items.find(described.parent);
+    const auto holders = witness && witness->is_entry()
+                             ? holders_of(witness->slot(), described.collection, items)
+                             : std::vector<ItemId>();
+    const auto heir = described.track < holders.size() ? holders[described.track] : ItemId{};
+    if (const auto ref = items.find(id); ref && heir != id) {
+      choose_witness(*ref, items);
+    } else if (!ref && !heir.is_zero() && store.find(id) == no_slot && items.find(heir)) {
+      relinks.push_back({id, heir});
+      track(heir, items);
+    }
+  }
+  return relinks;
+}
+
+std::vector<ItemId> RecordingTracker::adopt(const std::vector<Item>& imported,
+                                            const LibraryItems& items) {
+  CatalogueStore described;
+  std::vector<Slot> slots;
+  slots.reserve(imported.size());
+  for (const auto& item : imported) {
+    slots.push_back(described.put(entry_of_imported(item, items.view().account())));
+  }
+  const auto& store = items.store();
+  std::vector<ItemId> ids(imported.size());
+  std::vector<Recording> wanted;
+  std::vector<std::size_t> places;
+  for (std::size_t i = 0; i < imported.size(); ++i) {
+    const auto here = items.find(imported[i].id);
+    if (described.at(slots[i]).is_folder()) {
+      ids[i] = container_like(imported[i], items);
+    } else if (here && here->is_entry() &&
+               !is_replaced({described, slots[i]}, {store, here->slot()})) {
+      ids[i] = imported[i].id;
+    } else {
+      wanted.emplace_back(described, slots[i]);
+      places.push_back(i);
+    }
+  }
+  const auto found = find_recordings(wanted, items.view(), store.slots());
+  for (std::size_t each = 0; each < places.size(); ++each) {
+    const auto i = places[each];
+    if (found[each] != no_slot) {
+      ids[i] = store.at(found[each]).id;
+    } else if (items.find_missing(imported[i].id)) {
+      ids[i] = imported[i].id;
+    } else {
+      ids[i] = described.at(slots[i]).id;
+      known_.put(described.entry(slots[i]));
+    }
+  }
+  return ids;
+}
+
+void RecordingTracker::forget_all_but(std::vector<ItemId> referenced) {
+  const auto& known = known_.store();
+  std::ranges::sort(referenced);
+  const auto is_referenced = [&](Slot slot) {
+    return std::ranges::binary_search(referenced, known.at(slot).id);
+  };
+  for (const auto slot : known.slots()) {
+    if (!is_referenced(slot) &&
+        std::ranges::none_of(known.children(known.at(slot).id), is_referenced)) {
+      known_.erase(known.at(slot).id);
+    }
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,50 @@
+#pragma once
+
+#include "actors/library/known_items.hpp"
+#include "actors/library/library_items.hpp"
+#include "messages/home/personal_events.hpp"
+
+#include <map>
+#include <set>
+#include <vector>
+
+namespace hearth::home {
+
+/// RecordingTracker decides to which item personal data belongs after files have changed. After a
+/// scan call `review`, then `follow` for each account, then `forget_all_but`.
+///
+/// An album, artist, genre, month or folder is followed by one of its files, its witness. In its
+/// description, `Item::parent` is the witness, and `Item::track` says which of the witness's
+/// artists, genres or folders it is.
+class RecordingTracker {
+ public:
+  [[nodiscard]] KnownItems& known() { return known_; }
+  [[nodiscard]] const KnownItems& known() const { return known_; }
+
+  /// Remembers what the item is, unless that is known.
+  void track(const ItemId& id, const LibraryItems& items);
+  /// Updates the descriptions. Where an id holds another recording now, the former recording gets
+  /// an id of its own, to which every account must be relinked.
+  [[nodiscard]] std::vector<Relink> review(const CatalogueStore& store);
+  /// Finds the account's missing items among those that it sees. What an earlier call did not find
+  /// is looked for only in the `changed` slots, if they are given.
+  [[nodiscard]] std::vector<Relink> follow(const LibraryItems& items,
+                                           const std::vector<Slot>* changed);
+  /// Returns the ids here of items that another home, or this one, has exported. A file that is not
+  /// found is known as missing from now on.
+  [[nodiscard]] std::vector<ItemId> adopt(const std::vector<Item>& imported,
+                                          const LibraryItems& items);
+  void forget_all_but(std::vector<ItemId> referenced);
+
+ private:
+  void choose_witness(Ref container, const LibraryItems& items);
+  void relink_witnesses(const std::vector<Relink>& relinks);
+  [[nodiscard]] std::vector<Relink> find_files(const std::set<ItemId>& missing,
+                                               const LibraryItems& items,
+                                               const std::vector<Slot>& candidates) const;
+
+  KnownItems known_;
+  std::map<AccountId, std::set<ItemId>> sought_;  ///< The missing files of the last `follow`.
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,367 @@
+// Personal data while people change their files: a real library machine over a model of two disks.
+
+#include "actors/library/tag_values.hpp"
+#include "tests/support/stored_library.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <random>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+namespace {
+
+/// A file. The genre, which no rule looks at, says which recording it truly is.
+struct ModelFile {
+  Item item;
+  std::uint64_t key = 0;
+  std::uint64_t bytes = 0;
+  std::uint32_t sound = 0;
+};
+
+class ChangingHome {
+ public:
+  ChangingHome() { restart(); }
+
+  ModelFile song(unsigned recording, const std::string& title, const std::string& artist,
+                 const std::string& album) {
+    ModelFile file{{}, new_key(), new_key(), static_cast<std::uint32_t>(new_key())};
+    file.item.kind = ItemKind::audio;
+    file.item.title = title;
+    file.item.artist = artist;
+    file.item.album = album;
+    file.item.duration_ms = 200'000;
+    file.item.details.genre = std::to_string(recording);
+    return file;
+  }
+  std::uint64_t new_key() { return last_key_ += 2; }
+
+  void restart() {
+    library_.emplace("attic", std::vector<std::string>(), seal::SecretKey());
+    ASSERT_TRUE(library_->recover(log_.log));
+  }
+
+  void lose_the_catalogue() {
+    log_.write({CatalogueLog::stream, 0, {}, {}, {}, 0, true});
+    restart();
+  }
+
+  std::vector<HomeCommand> take(const HomeExternal& input) {
+    HomeEffects effects;
+    static_cast<void>(library_->take(input, caller.now += Millis(1), effects));
+    write(effects);
+    return std::move(effects.commands);
+  }
+
+  void scan(const std::vector<std::string>& folders = {"/a", "/b"}) {
+    for (auto commands = take(SetMediaFolders{folders}); !commands.empty();) {
+      const auto command = std::move(commands.back());
+      commands.pop_back();
+      if (const auto* order = std::get_if<StartScan>(&command)) {
+        for (const auto& finding : findings(*order)) {
+          std::ranges::move(take(finding), std::back_inserter(commands));
+        }
+      }
+    }
+  }
+
+  Result<ItemsPage> ask(const LibraryQuestion& question) {
+    HomeEffects effects;
+    caller.now += Millis(1);
+    const auto answer = library_->answer(question, caller, effects);
+    write(effects);
+    return answer ? Result<ItemsPage>(std::get<ItemsPage>(answer.value())) : answer.error();
+  }
+  Result<ItemsPage> change(ChangePersonal wanted) {
+    wanted.id = {
+        {1, static_cast<std::uint8_t>(++changes_), static_cast<std::uint8_t>(changes_ >> 8U)}};
+    return ask(wanted);
+  }
+  std::vector<Item> list(const ItemId& parent,
+                         const ListOptions& options = {.with_missing = true}) {
+    return ask(BrowseItems{parent, "", 500, options}).value().items;
+  }
+  /// The recordings of a list, with a question mark after each that is missing.
+  std::string recordings(const ItemId& parent,
+                         const ListOptions& options = {.with_missing = true}) {
+    std::string text;
+    for (const auto& item : list(parent, options)) {
+      text += item.details.genre + (item.context.is_missing ? "? " : " ");
+    }
+    return text;
+  }
+  ItemId playlist_of_all() {
+    return change({PersonalAction::create_playlist, {}, "All", {view_id(View::tracks)}})
+        .value()
+        .items.at(0)
+        .id;
+  }
+
+  std::map<std::string, ModelFile> disk;  ///< By "/a/name" or "/b/name".
+  LibraryCaller caller{LibraryScope::all()};
+  std::size_t appends = 0;
+
+ private:
+  void write(const HomeEffects& effects) {
+    for (const auto& append : effects.appends) {
+      log_.write(append);
+      ++appends;
+    }
+  }
+
+  std::vector<HomeExternal> findings(const StartScan& order) const {
+    const auto& folder = order.scope.folder;
+    std::map<ItemId, KnownFile> known(order.known.begin(), order.known.end());
+    ScanWalked walked;
+    ScanBatch batch;
+    ScanFinished finished;
+    walked.run = batch.run = finished.run = order.run;
+    finished.seen = {item_id_of(folder, "")};
+    known.erase(finished.seen.front());
+    batch.probed.emplace_back().file = {folder, "", true, 0, 0, 0, {0, folder == "/a" ? 1U : 3U}};
+    for (const auto& [path, file] : disk) {
+      if (!path.starts_with(folder)) {
+        continue;
+      }
+      finished.seen.push_back(item_id_of(folder, path.substr(3)));
+      const auto before = known.extract(finished.seen.back());
+      if (!before || before.mapped().disk.key != file.key) {
+        walked.arrived.push_back(file.key);
+      }
+      if (before && before.mapped().disk.key != file.key) {
+        walked.replaced.push_back(before.mapped().id);
+      }
+      auto& probed = batch.probed.emplace_back();
+      probed.file = {folder, path.substr(3), false, file.bytes, 9, 9, {0, file.key}, file.bytes};
+      probed.item = file.item;
+      probed.sound = file.sound;
+    }
+    for (const auto& [place, file] : known) {
+      walked.absent.push_back(file.id);
+    }
+    std::ranges::sort(walked.arrived);
+    std::ranges::sort(finished.seen);
+    return {walked, batch, finished};
+  }
+
+  test::Disk log_;
+  std::optional<LibraryMachine> library_;
+  std::uint64_t last_key_ = 3;
+  unsigned changes_ = 0;
+};
+
+/// Does to one file what people do. What is deleted or overwritten goes into `attic`.
+void change_a_file(ChangingHome& home, std::vector<ModelFile>& attic, std::mt19937& chance) {
+  const auto put = [&](const std::string& path, const ModelFile& file) {
+    if (const auto before = home.disk.extract(path)) {
+      attic.push_back(before.mapped());
+    }
+    home.disk[path] = file;
+  };
+  const auto anywhere = (chance() % 2 == 0 ? "/a/" : "/b/") + std::to_string(chance() % 8);
+  const auto action = chance() % 8;
+  if (home.disk.empty() || (action < 2 && !attic.empty())) {
+    std::swap(attic[chance() % attic.size()], attic.back());
+    auto back = std::move(attic.back());
+    attic.pop_back();
+    const auto overwritten = home.disk.find(anywhere);
+    back.key =
+        overwritten != home.disk.end() && action == 0 ? overwritten->second.key : home.new_key();
+    put(anywhere, back);
+    return;
+  }
+  auto taken = home.disk.extract(
+      std::next(home.disk.begin(), static_cast<std::ptrdiff_t>(chance() % home.disk.size())));
+  auto& file = taken.mapped();
+  auto path = anywhere;
+  if (action == 2) {  // It is deleted.
+    attic.push_back(file);
+    return;
+  }
+  if (action == 3) {  // It is copied to another disk.
+    file.key = home.new_key();
+  } else if (action == 4) {  // A better copy takes its place.
+    file = {file.item, home.new_key(), home.new_key(), static_cast<std::uint32_t>(home.new_key())};
+    file.item.duration_ms = 199'000 + chance() % 2000;
+  } else if (action == 5) {  // It is retagged where it is.
+    file.item.title += "!x";
+    file.item.album += "y";
+    file.bytes = home.new_key();
+    path = taken.key();
+  } else if (action == 6) {  // A tagger files a corrected copy.
+    file.item.album += "z";
+    file.bytes = home.new_key();
+    file.key = home.new_key();
+  }
+  put(path, file);
+}
+
+TEST(PersonalFollowing, EveryEntryAndMarkStaysWithItsRecordingWhateverHappensToTheFiles) {
+  constexpr unsigned recordings = 6;
+  for (unsigned seed = 1; seed <= 60; ++seed) {
+    std::mt19937 chance(seed);
+    ChangingHome home;
+    for (unsigned i = 0; i < recordings; ++i) {  // Any two share a title, an artist or an album.
+      home.disk["/a/" + std::to_string(i)] =
+          home.song(i, "Song " + std::to_string(i / 2), i % 2 == 0 ? "Ann" : "Bob", "Best");
+    }
+    home.scan();
+    const auto playlist = home.playlist_of_all();
+    const auto entries = home.list(playlist);
+    for (const auto& entry : entries) {
+      ASSERT_TRUE(home.change({PersonalAction::favourite, entry.id}));
+      for (auto plays = std::stoul(entry.details.genre); plays > 0; --plays) {
+        ASSERT_TRUE(home.change({PersonalAction::count_play, entry.id}));
+      }
+    }
+    std::vector<ModelFile> attic;
+    for (unsigned step = 0; step < 40; ++step) {
+      SCOPED_TRACE("seed " + std::to_string(seed) + ", step " + std::to_string(step));
+      if (const auto trouble = chance() % 12; trouble == 0) {
+        home.scan({"/b"});
+      } else if (trouble == 1) {
+        home.lose_the_catalogue();
+      } else if (trouble < 5) {
+        home.restart();
+      }
+      change_a_file(home, attic, chance);
+      home.scan();
+      std::string expected;
+      for (const auto& entry : entries) {
+        const auto is_it = [&](const ModelFile& file) {
+          return file.item.details.genre == entry.details.genre;
+        };
+        expected += entry.details.genre + (std::ranges::any_of(attic, is_it) ? "? " : " ");
+      }
+      ASSERT_EQ(home.recordings(playlist), expected);
+      const auto favourites = home.list(view_id(View::favourites));
+      ASSERT_EQ(favourites.size(), recordings);
+      for (const auto& each : favourites) {
+        ASSERT_EQ(std::to_string(each.context.marks.play_count), each.details.genre);
+      }
+    }
+  }
+}
+
+class PersonalFollowingTwo : public ::testing::Test {
+ public:
+  void SetUp() override {
+    home.disk = {{"/a/1", home.song(1, "One", "Ann", "First")},
+                 {"/a/2", home.song(2, "Two", "Ann", "First")}};
+    home.scan();
+  }
+
+  ChangingHome home;
+};
+
+TEST_F(PersonalFollowingTwo, OnlyAnEditThatSawAMissingEntryRemovesIt) {
+  const auto playlist = home.playlist_of_all();
+  const auto entries = home.list(playlist);
+  home.disk.erase("/a/1");
+  home.scan();
+  EXPECT_EQ(home.recordings(playlist, {}), "2 ");
+  ChangePersonal edit{
+      PersonalAction::replace_playlist, playlist, {}, {entries[1].id, entries[1].id}};
+  ASSERT_TRUE(home.change(edit));
+  EXPECT_EQ(home.recordings(playlist), "1? 2 2 ");
+  edit.with_missing = true;
+  edit.items = {entries[1].id, entries[0].id};
+  ASSERT_TRUE(home.change(edit));
+  EXPECT_EQ(home.recordings(playlist), "2 1? ");
+  edit.items.pop_back();
+  ASSERT_TRUE(home.change(edit));
+  EXPECT_EQ(home.recordings(playlist), "2 ");
+}
+
+TEST_F(PersonalFollowingTwo, AnotherVersionOfTheSongInheritsNothing) {
+  home.disk["/a/1"].item.details.tags["musicbrainz_recording_id"] = "studio";
+  home.disk["/a/1"].item.details.year = 1994;
+  home.disk["/a/1"].bytes = home.new_key();
+  home.scan();
+  const auto playlist = home.playlist_of_all();
+  home.disk.erase("/a/1");
+  for (const auto* name : {"/a/live", "/a/long", "/a/id", "/a/year"}) {
+    home.disk[name] = home.song(9, "One", "Ann", "First");
+  }
+  home.disk["/a/live"].item.album = "Live";
+  home.disk["/a/long"].item.duration_ms += 20'000;
+  home.disk["/a/id"].item.details.tags["musicbrainz_recording_id"] = "demo";
+  home.disk["/a/year"].item.details.year = 2001;
+  home.scan();
+  EXPECT_EQ(home.recordings(playlist), "1? 2 ");
+  home.disk["/b/x"] = home.song(1, "Eins", "Anna", "Hits");
+  home.disk["/b/x"].item.details.tags["musicbrainz_recording_id"] = "STUDIO";
+  home.scan();
+  EXPECT_EQ(home.recordings(playlist), "1 2 ");
+}
+
+TEST_F(PersonalFollowingTwo, AFavouriteAlbumAndArtistFollowTheirRetaggedTracks) {
+  ASSERT_TRUE(
+      home.change({PersonalAction::favourite, group_id(Collection::album, "First", "Ann")}));
+  ASSERT_TRUE(home.change({PersonalAction::favourite, group_id(Collection::artist, "Ann")}));
+  home.disk.erase("/a/1");
+  home.scan();
+  home.restart();
+  auto& file = home.disk["/a/2"];
+  file.item.album = "Debut";
+  file.item.artist = "Anne Söder";
+  file.bytes = home.new_key();
+  home.scan();
+  EXPECT_EQ(testing::titles_in(home.ask(BrowseItems{view_id(View::favourites), "", 9})),
+            "Anne Söder|Debut");
+}
+
+TEST_F(PersonalFollowingTwo, AGuestLearnsNothingOfACopyOutsideTheShare) {
+  home.caller = {LibraryScope({LibraryPlace{"/a", ""}}), AccountId{{7}}};
+  const auto playlist = home.playlist_of_all();
+  home.disk["/b/1"] = home.song(1, "One", "Ann", "First");
+  home.disk.erase("/a/1");
+  home.scan();
+  EXPECT_EQ(home.recordings(playlist), "1? 2 ");
+  EXPECT_EQ(home.list(playlist, {.for_export = true}).at(1).context.file_name, "2");
+  home.restart();
+  home.caller.scope = LibraryScope({LibraryPlace{"/b", ""}});
+  EXPECT_EQ(home.recordings(playlist), "1 ");
+}
+
+TEST_F(PersonalFollowingTwo, AnImportFindsItsFilesAtAnotherHomeAndCanBeRepeated) {
+  const auto exported = home.list(home.playlist_of_all(), {.for_export = true});
+  EXPECT_EQ(exported.at(0).context.file_name, "/a/1");
+  ChangingHome other;
+  other.disk["/b/zwei"] = other.song(2, "two", "Ann", "First");
+  other.scan();
+  for (int round = 0; round < 2; ++round) {
+    EXPECT_EQ(
+        testing::titles_in(other.change(
+            {.action = PersonalAction::import_playlist, .name = "All", .imported = exported})),
+        "One");
+  }
+  const auto playlists = other.list(view_id(View::playlists));
+  ASSERT_EQ(playlists.size(), 1U);
+  other.restart();
+  EXPECT_EQ(other.recordings(playlists.front().id), "1? 2 ");
+  other.disk["/a/eins"] = other.song(1, "One", "Ann", "First");
+  other.scan();
+  EXPECT_EQ(other.recordings(playlists.front().id), "1 2 ");
+}
+
+TEST_F(PersonalFollowingTwo, AFullDiskRefusesChangesAndPutsScansOff) {
+  const auto playlist = home.playlist_of_all();
+  home.take(SetDiskFull{true});
+  const auto appends = home.appends;
+  home.disk.erase("/a/1");
+  home.scan();
+  EXPECT_EQ(home.change({PersonalAction::delete_playlist, playlist}).error().code,
+            ErrorCode::disk_full);
+  EXPECT_EQ(home.recordings(playlist), "1 2 ");
+  EXPECT_EQ(home.appends, appends);
+  home.take(SetDiskFull{false});
+  EXPECT_EQ(home.recordings(playlist), "1? 2 ");
+}
+
+}  // namespace
+}  // namespace hearth::home
