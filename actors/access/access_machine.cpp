@@ -7,7 +7,9 @@
 #include "actors/directory/guess_limit.hpp"
 #include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/library_question.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::home {
@@ -61,7 +63,14 @@ class AccessMachine::Impl {
   [[nodiscard]] GrantLog& log() { return log_; }
   void set_public_url(std::string url) { public_url_ = std::move(url); }
 
+  [[nodiscard]] const Grant* find_person(const std::string& name) const {
+    return log_.find(key_.id_of_person(name));
+  }
+
   Result<AccessShown> answer(const AccessStep& step) {
+    if (step.context.is_disk_full && is_change(step.question)) {
+      return no_room_for_changes();
+    }
     auto grants = may_ask(step) ? decide(step) : Error{ErrorCode::not_allowed, ""};
     if (!grants) {
       return grants.error();
@@ -75,6 +84,15 @@ class AccessMachine::Impl {
     if (action == AccessAction::redeem || action == AccessAction::request ||
         action == AccessAction::collect) {
       return step.caller.is_home();
+    }
+    const auto& question = step.question;
+    if (!step.caller.person.empty() && !HEARTH_MUTANT("let-persons-manage-grants") &&
+        (action != AccessAction::revoke || question.grant != step.caller.grant)) {
+      return false;
+    }
+    if (!step.caller.account.is_zero() && action != AccessAction::list &&
+        (question.grant_kind == GrantKind::person || !question.person.empty())) {
+      return false;
     }
     const auto* asking = log_.find(step.caller.grant);
     return step.caller.grant.is_zero() ||
@@ -92,8 +110,10 @@ class AccessMachine::Impl {
   Result<Grants> decide(const AccessStep& step) {
     switch (step.question.action) {
       case AccessAction::list: return list(step);
-      case AccessAction::create: return only(create(step));
-      case AccessAction::revoke: return only(revoke(step));
+      case AccessAction::create:
+        return only(step.question.grant_kind == GrantKind::person ? set_person(step)
+                                                                  : create(step));
+      case AccessAction::revoke: return revoke(step);
       case AccessAction::verify: return only(verify(step));
       case AccessAction::check:
         return only(if_holding(visible(log_.find(step.question.grant), step), step.context));
@@ -105,9 +125,13 @@ class AccessMachine::Impl {
     return collect(step);
   }
 
+  /// A gateway serves the grants that it verifies with its own rights, so it gets no person's.
   static const Grant* visible(const Grant* grant, const AccessStep& step) {
     const bool may_see =
-        grant != nullptr && (step.caller.is_home() || grant->account == step.caller.account);
+        grant != nullptr &&
+        (step.caller.is_home() ||
+         (grant->account == step.caller.account &&
+          (grant->person.empty() || HEARTH_MUTANT("verify-a-person-at-a-gateway"))));
     return may_see ? grant : nullptr;
   }
 
@@ -132,12 +156,64 @@ class AccessMachine::Impl {
 
   [[nodiscard]] Grant draft(GrantKind kind, const AccessCaller& from,
                             const AccessStep& step) const {
+    const auto* creator = log_.find(from.grant);
+    auto creators = creator != nullptr ? creator->creators : std::vector<GrantId>();
+    if (creator != nullptr && creator->kind == GrantKind::login) {
+      constexpr std::ptrdiff_t generations_max = 100;
+      creators.erase(creators.begin(),
+                     creators.end() - std::min(std::ssize(creators), generations_max - 1));
+      creators.push_back(creator->id);
+    }
     return {.id = key_.id_for(kind, from.account, step.question.nonce),
             .kind = kind,
             .account = from.account,
             .device = from.device,
             .created_at_ms = step.now_ms(),
-            .is_lan_only = is_in_lan(step)};
+            .is_lan_only = is_in_lan(step),
+            .creators = std::move(creators)};
+  }
+
+  /// Adds the person that the question names, or replaces their folders.
+  Result<Grant> set_person(const AccessStep& step) {
+    const auto& question = step.question;
+    for (const auto& id : question.folders) {
+      const auto item = step.context.find_item(id);
+      if (!item || item.value().kind != ItemKind::container ||
+          item.value().collection != Collection::folder) {
+        return Error{ErrorCode::folder_unknown, "a person can be limited only to folders"};
+      }
+    }
+    const auto* known = find_person(question.person);
+    if (known == nullptr &&
+        log_.of({}, GrantKind::person).size() >= grants_max(GrantKind::person)) {
+      return Error{ErrorCode::limit_reached, ""};
+    }
+    auto person = known != nullptr ? *known
+                                   : Grant{.id = key_.id_of_person(question.person),
+                                           .kind = GrantKind::person,
+                                           .name = visible_name(question.person),
+                                           .created_at_ms = step.now_ms()};
+    if (const auto named = check_new_name(person.name); !named) {
+      return named.error();
+    }
+    person.person = person.name;
+    person.folders = question.folders;
+    step.appends.push_back(log_.record({{person}, {}}));
+    return person;
+  }
+
+  /// Makes `grant` that of the person whom the question names, if it names one.
+  Result<void> give_to_person(const AccessStep& step, Grant& grant) {
+    if (step.question.person.empty()) {
+      return {};
+    }
+    if (grant.kind == GrantKind::link) {
+      return Error{ErrorCode::value_invalid, "a link belongs to no person"};
+    }
+    const auto* known = find_person(step.question.person);
+    const auto person = known != nullptr ? *known : set_person(step);
+    grant.person = person ? person.value().name : "";
+    return person ? Result<void>() : person.error();
   }
 
   static Result<void> give_name(const std::string& name, Grant& grant) {
@@ -192,23 +268,37 @@ class AccessMachine::Impl {
 
   Result<Grant> create(const AccessStep& step) {
     auto grant = draft(step.question.grant_kind, step.caller, step);
-    const auto filled = fill_in(step, grant);
+    auto filled = fill_in(step, grant);
+    filled = filled ? give_to_person(step, grant) : filled;
     const auto added = filled ? add(grant, step) : filled.error();
     return added ? with_secret(added.value()) : added;
   }
 
-  Result<Grant> revoke(const AccessStep& step) {
+  /// Returns the revoked grant, and then those that ended with it.
+  Result<Grants> revoke(const AccessStep& step) {
+    const auto is_callers = [&step](const Grant& grant) {
+      return grant.account == step.caller.account || HEARTH_MUTANT("revoke-anothers-grant");
+    };
     const auto* found = log_.find(step.question.grant);
-    if (found == nullptr ||
-        (found->account != step.caller.account && !HEARTH_MUTANT("revoke-anothers-grant")) ||
-        found->kind != step.question.grant_kind) {
+    if (found != nullptr && (!is_callers(*found) || found->kind != step.question.grant_kind)) {
       return Error{ErrorCode::not_found, ""};
     }
-    auto grant = *found;
-    if (!HEARTH_MUTANT("keep-a-revoked-grant")) {
-      step.appends.push_back(log_.record({{}, {grant.id}}));
+    auto ended = found != nullptr ? Grants{*found} : Grants{};
+    for (const auto& [id, grant] : log_.all()) {
+      if (&grant != found && is_callers(grant) && ends_with(grant, step.question, found)) {
+        ended.push_back(grant);
+      }
     }
-    return grant;
+    if (ended.empty()) {
+      return Error{ErrorCode::not_found, ""};
+    }
+    if (!HEARTH_MUTANT("keep-a-revoked-grant")) {
+      std::vector<GrantId> ids(ended.size());
+      std::ranges::transform(ended, ids.begin(), &Grant::id);
+      step.appends.push_back(log_.record({{}, std::move(ids)}));
+    }
+    ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // They fit an answer.
+    return ended;
   }
 
   /// Returns the grant of this kind that the question proves to know, or null.
@@ -216,7 +306,8 @@ class AccessMachine::Impl {
     const auto& question = step.question;
     const auto is_proven = [&](const Grant* grant) {
       return visible(grant, step) != nullptr && grant->kind == kind &&
-             (question.in_lan || !grant->is_lan_only) &&
+             (question.in_lan || !grant->is_lan_only ||
+              HEARTH_MUTANT("use-a-lan-grant-anywhere")) &&
              key_.proves(*grant, question.secret, question.salt);
     };
     const bool is_app = kind == GrantKind::app_password;
@@ -235,7 +326,8 @@ class AccessMachine::Impl {
 
   Result<Grant> verify(const AccessStep& step) {
     auto grant = if_holding(proven(step.question.grant_kind, step), step.context);
-    if (grant && step.now_ms() - grant.value().used_at_ms >= grant_use_period.count()) {
+    if (grant && !step.context.is_disk_full &&
+        step.now_ms() - grant.value().used_at_ms >= grant_use_period.count()) {
       grant.value().used_at_ms = step.now_ms();
       step.appends.push_back(log_.record({{grant.value()}, {}}));
     }
@@ -248,7 +340,8 @@ class AccessMachine::Impl {
       return invitation.error();
     }
     const auto& from = invitation.value();
-    auto login = draft(GrantKind::login, {from.account, from.device}, step);
+    auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
+    login.person = HEARTH_MUTANT("sign-a-person-in-as-the-owner") ? "" : from.person;
     const auto named = give_name(step.question.name, login);
     const auto added =
         named
@@ -295,7 +388,8 @@ class AccessMachine::Impl {
     }
     login.name = waiting->grant.name;
     login.is_lan_only = waiting->grant.is_lan_only;
-    auto added = add(login, step);
+    const auto given = give_to_person(step, login);
+    auto added = given ? add(login, step) : given.error();
     waiting->login = added ? login.id : GrantId{};
     return added;
   }
@@ -324,6 +418,12 @@ class AccessMachine::Impl {
   std::string public_url_;
 };
 
+AccountId AccessCaller::personal_account() const {
+  return person.empty() || HEARTH_MUTANT("give-persons-the-owners-data")
+             ? account
+             : account_of_person(person);
+}
+
 AccessMachine::AccessMachine(const seal::Identity& home) : impl_(std::make_unique<Impl>(home)) {}
 AccessMachine::AccessMachine(AccessMachine&& other) noexcept = default;
 AccessMachine& AccessMachine::operator=(AccessMachine&& other) noexcept = default;
@@ -349,6 +449,11 @@ Result<Grant> AccessMachine::holding(const GrantId& id, const AccessContext& con
 bool AccessMachine::is_link(const GrantId& id) const {
   const auto* grant = impl_->log().find(id);
   return grant != nullptr && grant->kind == GrantKind::link;
+}
+
+const std::vector<ItemId>* AccessMachine::folders_of(const std::string& person) const {
+  const auto* found = impl_->find_person(person);
+  return found == nullptr ? nullptr : &found->folders;
 }
 
 void AccessMachine::review(const AccessContext& context, Appends& appends) {

@@ -22,12 +22,16 @@ enum class Standing : std::uint8_t {
 
 /// AccessCaller says who asks a home.
 struct AccessCaller {
-  AccountId account = {};  ///< Zero: the home's owner.
-  NodeId device = {};      ///< Over whose session, or with whose grant, it asks. Zero: the home.
-  GrantId grant = {};      ///< Its login or app password, if it has no key of its own.
+  AccountId account = {};   ///< Zero: the home's owner.
+  NodeId device = {};       ///< Over whose session, or with whose grant, it asks. Zero: the home.
+  GrantId grant = {};       ///< Its login or app password, if it has no key of its own.
+  std::string person = {};  ///< Whose that grant is. Empty: the account's.
 
   /// The home's own process verifies the credentials of every account.
   [[nodiscard]] bool is_home() const { return device.is_zero() && grant.is_zero(); }
+  [[nodiscard]] bool is_owner() const { return account.is_zero() && person.empty(); }
+  /// Under which id the library keeps its playlists, marks and queue.
+  [[nodiscard]] AccountId personal_account() const;
 };
 
 /// AccessContext is what the rest of the home knows during one step.
@@ -36,11 +40,12 @@ struct AccessContext {
   WallTime time = {};
   std::function<Standing(const Grant&)> standing;
   std::function<Result<Item>(const ItemId&)> find_item;  ///< In the owner's library.
+  bool is_disk_full = false;
 };
 
-/// AccessMachine decides on a home's logins, share links and app passwords, and keeps them in the
-/// stream "access". Call `recover` first. What a call adds to `appends` must be durable before its
-/// answer leaves. Pure.
+/// AccessMachine decides on a home's logins, share links, app passwords and persons, and keeps them
+/// in the stream "access". Call `recover` first. What a call adds to `appends` must be durable
+/// before its answer leaves. Pure.
 class AccessMachine {
  public:
   static constexpr storage::StreamId stream{4};
@@ -62,6 +67,8 @@ class AccessMachine {
   /// Returns the grant if it holds now. Errors: `login_needed`, `item_gone`, `home_offline`.
   [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
   [[nodiscard]] bool is_link(const GrantId& id) const;
+  /// Returns the folders of a person, which are none if they see all, or null for a stranger.
+  [[nodiscard]] const std::vector<ItemId>* folders_of(const std::string& person) const;
   /// Removes the grants that have ended, so that a new share or enrolment does not revive them.
   void review(const AccessContext& context, Appends& appends);
 

@@ -2,6 +2,7 @@
 
 #include "messages/base/little_endian.hpp"
 #include "messages/base/mutant.hpp"
+#include "messages/base/names.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/md5.hpp"
 
@@ -56,7 +57,14 @@ GrantId CredentialKey::id_for(GrantKind kind, const AccountId& account,
   return id;
 }
 
+GrantId CredentialKey::id_of_person(std::string_view name) const {
+  return id_for(GrantKind::person, account_of_person(name), {});
+}
+
 std::string CredentialKey::secret_of(const Grant& grant) const {
+  if (grant.kind == GrantKind::person) {
+    return {};
+  }
   // With the time in it, a revoked grant does not get its secret back if its nonce is replayed.
   std::array<std::uint8_t, 8> created{};
   put_le(created.data(), static_cast<std::uint64_t>(grant.created_at_ms));
@@ -76,6 +84,10 @@ bool CredentialKey::proves(const Grant& grant, std::string_view secret,
   }
   return !expected.empty() &&
          seal::equal_in_constant_time(labelled(expected, {}), labelled(secret, {}));
+}
+
+AccountId account_of_person(std::string_view name) {
+  return seal::digest_as<AccountId>(labelled("hearth person 1" + name_key(name), {}));
 }
 
 std::string user_of(const GrantId& id) {

@@ -18,6 +18,8 @@ class CredentialKey {
   /// The same arguments give the same id. It begins with the first two bytes of the home's id.
   [[nodiscard]] GrantId id_for(GrantKind kind, const AccountId& account,
                                const ChangeId& nonce) const;
+  /// The id of the person with this name, however it is typed.
+  [[nodiscard]] GrantId id_of_person(std::string_view name) const;
   /// 100 bits that people can type for an app password, else 128 bits in hexadecimal.
   [[nodiscard]] std::string secret_of(const Grant& grant) const;
   /// Whether `secret` is that of `grant`, or with a `salt`, its Subsonic token.
@@ -28,6 +30,9 @@ class CredentialKey {
   NodeId home_;
   seal::SecretKey key_;
 };
+
+/// Returns the id under which a person's playlists, marks and queue are kept.
+[[nodiscard]] AccountId account_of_person(std::string_view name);
 
 /// Returns the user name of an app password: the first ten digits of its id.
 [[nodiscard]] std::string user_of(const GrantId& id);

@@ -45,6 +45,22 @@ storage::Append GrantLog::record(const AccessChanged& change) {
   return append;
 }
 
+storage::Append GrantLog::end_credentials() {
+  AccessChanged change;
+  for (const auto& [id, grant] : grants_) {
+    if (grant.kind != GrantKind::person) {
+      change.removed.push_back(id);
+    }
+  }
+  return record(change);
+}
+
+std::size_t GrantLog::credential_count() const {
+  return static_cast<std::size_t>(std::ranges::count_if(grants_, [](const auto& each) {
+    return each.second.kind != GrantKind::person && each.second.kind != GrantKind::invitation;
+  }));
+}
+
 void GrantLog::apply(const AccessChanged& change) {
   for (const auto& id : change.removed) {
     grants_.erase(id);

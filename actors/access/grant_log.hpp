@@ -22,6 +22,10 @@ class GrantLog {
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
   /// Applies a change and returns what makes it durable.
   [[nodiscard]] storage::Append record(const AccessChanged& change);
+  /// Removes every grant that admits somebody, and returns what makes that durable. Persons stay.
+  [[nodiscard]] storage::Append end_credentials();
+  /// The number of logins, links and app passwords.
+  [[nodiscard]] std::size_t credential_count() const;
 
   [[nodiscard]] const std::map<GrantId, Grant>& all() const { return grants_; }
   /// These return null if there is none. The pointer is valid until the next change.

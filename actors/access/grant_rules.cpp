@@ -40,4 +40,17 @@ Result<void> point_at(const Item& item, Grant& link) {
   return {};
 }
 
+bool is_change(const ManageAccess& question) {
+  return question.action == AccessAction::create || question.action == AccessAction::revoke ||
+         question.action == AccessAction::redeem || question.action == AccessAction::approve;
+}
+
+bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* revoked) {
+  if (revoked != nullptr && revoked->kind == GrantKind::person) {
+    return grant.person == revoked->person && !HEARTH_MUTANT("keep-a-removed-persons-grants");
+  }
+  return question.with_created && std::ranges::count(grant.creators, question.grant) != 0 &&
+         !HEARTH_MUTANT("keep-what-a-login-created");
+}
+
 }  // namespace hearth::home

@@ -21,5 +21,11 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, an artist or a genre.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
+/// Whether the question can add or remove a stored grant.
+[[nodiscard]] bool is_change(const ManageAccess& question);
+/// Whether `grant` ends with the grant that `question` revokes. `revoked` is that one, or null if
+/// it has ended before.
+[[nodiscard]] bool ends_with(const Grant& grant, const ManageAccess& question,
+                             const Grant* revoked);
 
 }  // namespace hearth::home

@@ -31,7 +31,8 @@ Result<Answer> read_addresses(const Envelope& envelope, const HomeSession* sessi
   if (!shown) {
     return shown.error();
   }
-  return Answer{HomeAddresses{std::move(shown.value()), session->direct_key(), round_trip, false}};
+  return Answer{HomeAddresses{std::move(shown.value()), session->direct_key(), round_trip, false,
+                              session->is_in_lan()}};
 }
 
 }  // namespace
@@ -59,6 +60,9 @@ std::uint64_t features_for(const Question& question) {
   const auto* ask = std::get_if<AskHome>(&question);
   if (ask == nullptr) {
     return home::needs_views(std::get<PlanStream>(question).request) ? link::feature_views : 0;
+  }
+  if (home::needs_persons(ask->question)) {
+    return link::feature_persons;
   }
   if (std::holds_alternative<home::ManageAccess>(ask->question)) {
     return link::feature_access;

@@ -1,6 +1,5 @@
 // HomeMachine: who asks the library, be it a device, a login, an app password or a link.
 
-#include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/library/linked_item.hpp"
 #include "messages/base/mutant.hpp"
@@ -53,7 +52,8 @@ AccessContext HomeMachine::access_context(Instant now) const {
     return page ? Result<Item>(page.value().items.front()) : page.error();
   };
   return {now, time_.at(now).value_or(clock_.now()),
-          [this, now](const Grant& grant) { return standing_of(grant, now); }, find_item};
+          [this, now](const Grant& grant) { return standing_of(grant, now); }, find_item,
+          library_.is_disk_full()};
 }
 
 /// A grant made at the home itself depends on no directory, so the offline grace does not apply.
@@ -61,7 +61,7 @@ Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (trust_.chain().is_closed()) {
     return Standing::ended;
   }
-  if (alarm_ == unverified_closing) {
+  if (unconfirmed_.may_be_closed()) {
     return Standing::unknown;
   }
   if (grant.device.is_zero() || HEARTH_MUTANT("grant-outlives-its-device")) {
@@ -96,10 +96,16 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
       !HEARTH_MUTANT("take-a-link-for-a-login")) {
     return Error{ErrorCode::not_allowed, "only a login or an app password acts for an account"};
   }
-  return AccessCaller{held.value().account, held.value().device, grant};
+  return AccessCaller{held.value().account, held.value().device, grant, held.value().person};
 }
 
 LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
+  if (!caller.person.empty() && !HEARTH_MUTANT("ignore-a-persons-folders")) {
+    const auto* folders = access_.folders_of(caller.person);
+    if (folders == nullptr || !folders->empty()) {
+      return folders == nullptr ? LibraryScope() : library_.scope_of_items(*folders);
+    }
+  }
   return caller.device.is_zero() ? LibraryScope::all() : scope_of(caller.device, now);
 }
 
@@ -109,17 +115,18 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto* manage = std::get_if<ManageAccess>(&question)) {
     return library_answer(access_.answer(*manage, caller, access_context(now), effects.appends));
   }
-  if (!caller.account.is_zero() && !is_for_guests(question) && !HEARTH_MUTANT("let-guests-scan")) {
+  if (!caller.is_owner() && !is_for_guests(question) && !HEARTH_MUTANT("let-guests-scan")) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   auto scope = scope_of(caller, now);
   if (const auto id = sole_id(question);
-      caller.account.is_zero() && scope.is_all() && access_.is_link(id)) {
+      caller.is_owner() && scope.is_all() && access_.is_link(id)) {
     const auto link = access_.holding(id, access_context(now));
     return link ? library_answer(library_.linked(link.value().item).answer(question))
                 : link.error();
   }
-  return library_.answer(question, {std::move(scope), caller.account, clock_.now()}, effects);
+  return library_.answer(question, {std::move(scope), caller.personal_account(), clock_.now()},
+                         effects);
 }
 
 LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
@@ -134,7 +141,7 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
   }
   const auto scope = scope_of(caller.value(), now);
   const auto id = sole_id(request.within);
-  if (!caller.value().account.is_zero() || !scope.is_all() || !access_.is_link(id)) {
+  if (!caller.value().is_owner() || !scope.is_all() || !access_.is_link(id)) {
     return library_.find(request, scope);
   }
   const auto link = access_.holding(id, access_context(now));

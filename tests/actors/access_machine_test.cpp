@@ -281,6 +281,61 @@ TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
 }
 
 // The expected values were computed with Python's hmac and hashlib from docs/dev/formats/access.md.
+TEST_F(Access, APersonManagesNothingAndHoldsOnlyAtTheHome) {
+  auto wanted = creation(GrantKind::app_password);
+  wanted.person = " Ben ";
+  const auto password = ask(wanted, laptop).value().grants.at(0);
+  EXPECT_EQ(code_of(ask(wanted, guest)), ErrorCode::not_allowed);
+  EXPECT_EQ(code_of(ask(showing(password), laptop)), ErrorCode::login_needed);
+  wanted.grant_kind = GrantKind::invitation;
+  wanted.person = "BEN";
+  const auto login =
+      ask(showing(ask(wanted).value().grants.at(0), AccessAction::redeem)).value().grants.at(0);
+  restart();
+  EXPECT_EQ(ask(showing(login)).value().grants.at(0).person, "Ben");
+  const AccessCaller ben{{}, {}, login.id, "Ben"};
+  for (const auto& question :
+       {ManageAccess{}, creation(GrantKind::invitation), showing(password, AccessAction::revoke)}) {
+    EXPECT_EQ(code_of(ask(question, ben)), ErrorCode::not_allowed);
+  }
+  EXPECT_TRUE(ask(showing(login, AccessAction::revoke), ben));
+  const auto persons = ask({.grant_kind = GrantKind::person}).value().grants;
+  ASSERT_EQ(persons.size(), 1U);
+  EXPECT_EQ(code_of(ask(showing(persons.front()))), ErrorCode::login_needed);
+  EXPECT_TRUE(ask(showing(password)));
+  EXPECT_TRUE(ask(showing(persons.front(), AccessAction::revoke)));
+  EXPECT_EQ(code_of(ask(showing(password))), ErrorCode::login_needed);
+}
+
+TEST_F(Access, WhatALoginCreatedCanBeEndedAlsoAfterThatLogin) {
+  const auto stolen = sign_in();
+  const auto own = sign_in();
+  const auto second = sign_in({{}, {}, stolen.id});
+  const auto third = sign_in({{}, {}, second.id});
+  const auto link = create(GrantKind::link, {{}, {}, third.id});
+  for (const auto& login : {second, stolen}) {
+    ASSERT_TRUE(ask(showing(login, AccessAction::revoke)));
+  }
+  restart();
+  EXPECT_TRUE(ask(showing(link)));
+  auto thorough = showing(stolen, AccessAction::revoke);
+  thorough.with_created = true;
+  EXPECT_EQ(code_of(ask(thorough, guest)), ErrorCode::not_found);
+  EXPECT_EQ(ask(thorough).value().grants.size(), 2U);
+  EXPECT_FALSE(ask(showing(third)));
+  EXPECT_FALSE(ask(showing(link)));
+  EXPECT_TRUE(ask(showing(own)));
+}
+
+TEST_F(Access, AFullDiskRefusesChangesAndStillAdmits) {
+  const auto login = sign_in();
+  context.is_disk_full = true;
+  const auto before = written;
+  EXPECT_EQ(code_of(ask(showing(login, AccessAction::revoke))), ErrorCode::disk_full);
+  EXPECT_TRUE(ask(showing(login)));
+  EXPECT_EQ(written, before);
+}
+
 TEST(AccessFormat, IdsAndSecretsAreDerivedAsDocumented) {
   auto home = hearth::testing::identity_of(7);
   home.id = NodeId{{0xab, 0xcd}};
@@ -304,11 +359,17 @@ TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
   const AccessChanged record{{{GrantId{{1}}, GrantKind::link, AccountId{{2}}, NodeId{{3}}, "Title",
                                ItemId{{4}}, "mp3", 5, 6, 7}},
                              {GrantId{{8}}}};
-  std::ifstream file(std::string(HEARTH_SOURCE_DIR) + "/tests/golden/records/access_changed.bin",
-                     std::ios::binary);
-  const Bytes golden(std::istreambuf_iterator<char>(file), {});
-  ASSERT_EQ(to_hex(encode(record)), to_hex(golden));
-  EXPECT_EQ(decode<AccessChanged>(golden).value(), record);
+  const auto golden = [](const std::string& name) {
+    std::ifstream file(std::string(HEARTH_SOURCE_DIR) + "/tests/golden/records/" + name,
+                       std::ios::binary);
+    return Bytes(std::istreambuf_iterator<char>(file), {});
+  };
+  EXPECT_EQ(decode<AccessChanged>(golden("access_changed.bin")).value(), record);
+  auto with_person = record;
+  with_person.put.push_back(
+      {.id = GrantId{{9}}, .person = "Ben", .folders = {ItemId{{4}}}, .creators = {GrantId{{8}}}});
+  ASSERT_EQ(to_hex(encode(with_person)), to_hex(golden("access_changed.2.bin")));
+  EXPECT_EQ(decode<AccessChanged>(golden("access_changed.2.bin")).value(), with_person);
 }
 
 }  // namespace
