@@ -27,7 +27,7 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     decode/audio_frames.cpp decode/byte_source.cpp decode/capture_time.cpp decode/media_tags.cpp
     decode/photo_metadata.cpp decode/playlist_text.cpp decode/subtitle_cues.cpp
     decode/av_input.cpp decode/av_picture.cpp decode/camera_raw.cpp decode/pixels.cpp
-    decode/subtitle_converter.cpp
+    decode/sound_hash.cpp decode/subtitle_converter.cpp
     picture_prober.cpp probe_child.cpp prober.cpp stream_prober.cpp tag_prober.cpp
   HEADERS
     decode/audio_frames.hpp decode/byte_source.hpp decode/capture_time.hpp decode/media_tags.hpp
@@ -35,10 +35,10 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     probe_child.hpp prober.hpp
   INTERNAL
     decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
-    decode/subtitle_converter.hpp
+    decode/sound_hash.hpp decode/subtitle_converter.hpp
   PUBLIC hearth::node_scan
   PRIVATE
-    fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS
+    fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS PkgConfig::XXHASH
     ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
 add_executable(hearth-prober prober_main.cpp)
 target_link_libraries(hearth-prober PRIVATE hearth::node_prober)

@@ -38,6 +38,7 @@ struct ProbeAnswer {
   std::vector<std::string> playlist = {};
   /// The extension that the content should have, if the file has that of another format.
   std::string true_extension = {};
+  std::uint32_t sound = 0;  ///< As in `CatalogueEntry`.
 
   friend bool operator==(const ProbeAnswer&, const ProbeAnswer&) = default;
 };

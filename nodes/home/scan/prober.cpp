@@ -3,6 +3,7 @@
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_picture.hpp"
 #include "nodes/home/scan/decode/playlist_text.hpp"
+#include "nodes/home/scan/decode/sound_hash.hpp"
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
 
 #include <algorithm>
@@ -106,6 +107,7 @@ ProbeAnswer probe_playable(const ByteSource& file, const MediaType& type) {
         static_cast<std::uint32_t>((bits + answer.duration_ms / 2) / answer.duration_ms);
   }
   answer.true_extension = true_extension_of(answer, type);
+  answer.sound = sound_hash(file, answer);
   return answer;
 }
 

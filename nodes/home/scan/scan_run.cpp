@@ -235,6 +235,7 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
   probed.keywords = std::move(answer.keywords);
   probed.playlist = storable_playlist(std::move(answer.playlist));
   probed.probe_version = probe_version;
+  probed.sound = answer.sound;
   batch_.probed.push_back(std::move(probed));
 }
 

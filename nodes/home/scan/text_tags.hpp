@@ -19,6 +19,7 @@ struct TextTag {
 inline constexpr TextTag text_tags[] = {
     {"composer", "composer"},
     {"conductor", "conductor wmconductor"},
+    {"musicbrainz_recording_id", "musicbrainztrackid"},
 };
 static_assert(std::size(text_tags) <= tags_max);
 

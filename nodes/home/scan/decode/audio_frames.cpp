@@ -65,20 +65,6 @@ AudioFrame parse_audio_frame(std::uint64_t header) {
   return frame;
 }
 
-/// The offset of the APE and ID3v1 tags at the end.
-std::uint64_t end_of_audio(const ByteSource& file) {
-  auto end = file.size();
-  if (end >= 128 && file.read(end - 128, 3) == "TAG") {
-    end -= 128;
-  }
-  if (const auto footer = file.read(end - 32, 32); footer.starts_with("APETAGEX")) {
-    const auto bytes =
-        number_at(footer, 12, 4, false) + (number_at(footer, 23, 1) >= 0x80 ? 32 : 0);
-    end -= bytes < end ? bytes : 0;
-  }
-  return end;
-}
-
 /// Finds frames through a small window on the file.
 class AudioFrameReader {
  public:
@@ -175,6 +161,19 @@ double counted_seconds(AudioFrameReader& reader, const AudioFrame& first) {
 }
 
 }  // namespace
+
+std::uint64_t end_of_audio(const ByteSource& file) {
+  auto end = file.size();
+  if (end >= 128 && file.read(end - 128, 3) == "TAG") {
+    end -= 128;
+  }
+  if (const auto footer = file.read(end - 32, 32); footer.starts_with("APETAGEX")) {
+    const auto bytes =
+        number_at(footer, 12, 4, false) + (number_at(footer, 23, 1) >= 0x80 ? 32 : 0);
+    end -= bytes < end ? bytes : 0;
+  }
+  return end;
+}
 
 std::uint64_t id3v2_bytes(const ByteSource& file, std::uint64_t offset) {
   const auto head = file.read(offset, 10);

@@ -7,6 +7,9 @@
 
 namespace hearth::home {
 
+/// The offset of the APE and ID3v1 tags at the end.
+[[nodiscard]] std::uint64_t end_of_audio(const ByteSource& file);
+
 /// The size of the ID3v2 tag at `offset`, or zero if there is none.
 [[nodiscard]] std::uint64_t id3v2_bytes(const ByteSource& file, std::uint64_t offset);
 
