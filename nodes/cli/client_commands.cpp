@@ -6,6 +6,7 @@
 #include "nodes/cli/library/open_command.hpp"
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/library/personal_commands.hpp"
+#include "nodes/cli/library/transfer_commands.hpp"
 #include "nodes/common/client/connection.hpp"
 
 #include <CLI/Config.hpp>
@@ -123,6 +124,26 @@ void add_playlist_commands(CLI::App& app, Invocation& invocation) {
       ->add_option("name", given->new_name, "The new name")
       ->required();
   add("delete", "Delete a playlist", PlaylistCommand::erase);
+  add("export", "Write a playlist as M3U, with the paths of its files", PlaylistCommand::write)
+      ->add_option("file", given->file, "Such as Sunday.m3u8 [standard output]");
+}
+
+void add_personal_commands(CLI::App& app, Invocation& invocation) {
+  auto* group =
+      app.add_subcommand("personal", "Export or import playlists, favourites and history");
+  group->require_subcommand(1);
+  const auto file = std::make_shared<std::string>();
+  const auto add = [&](const ApiCommand& command, auto* run, const char* file_help) {
+    add_api_command(
+        *group, invocation, command,
+        [file, run](const auto& api, const auto& options) { return run(api, options, *file); })
+        ->add_option("file", *file, file_help)
+        ->required();
+  };
+  add({"export", "Write all your personal data as JSON"}, export_personal,
+      "The file to write, or - for standard output");
+  add({"import", "Add what such a file has, and remove nothing"}, import_personal,
+      "A file that an export wrote, here or at another home");
 }
 
 }  // namespace
@@ -142,6 +163,7 @@ void add_client_commands(CLI::App& app, Invocation& invocation) {
       ->add_option("home,--home", flags->home, "Id or name of a home, or NAME@ACCOUNT [all]");
   add_library_commands(app, invocation, flags);
   add_playlist_commands(app, invocation);
+  add_personal_commands(app, invocation);
 
   auto* open = app.add_subcommand("open", "Print the login link and open it in a browser");
   add_gateway_choice(*open, flags->connection);

@@ -41,11 +41,20 @@ class GrantCommands {
     return add_api_command(group_, invocation_, command, action);
   }
 
-  void add_ls_and_revoke(const char* ls_help, const char* revoke_help, const char* what_help) {
+  CLI::App* add_for_person(const ApiCommand& command, GrantRequest request, GrantText text) {
+    auto* added = add(command, request, text);
+    added->add_option_function<std::string>(
+        "--person", [flags = flags_](const std::string& name) { flags->person = name; },
+        "For this family member, with their own playlists and no right to manage [the owner]");
+    return added;
+  }
+
+  /// Returns the command `revoke`.
+  CLI::App* add_ls_and_revoke(const char* ls_help, const char* revoke_help, const char* what_help) {
     add({"ls", ls_help}, list_grants, list_text)->alias("list");
-    add({"revoke", revoke_help}, revoke_grant, revoked_text)
-        ->add_option("id", flags_->words, what_help)
-        ->required();
+    auto* revoke = add({"revoke", revoke_help}, revoke_grant, revoked_text);
+    revoke->add_option("id", flags_->words, what_help)->required();
+    return revoke;
   }
 
  private:
@@ -57,7 +66,7 @@ class GrantCommands {
 
 void add_link_commands(CLI::App& app, Invocation& invocation) {
   GrantCommands links(*app.add_subcommand("link", "Share an item with people who have no account"),
-                      invocation, {"link", "link", "links", "links"});
+                      invocation, link_noun);
   auto* create = links.add({"create", "Make a link to a file, folder, album or playlist"},
                            create_link, new_link_text);
   create->add_option("item", links.flags().words, "Its whole title, its path or its id")
@@ -70,11 +79,10 @@ void add_link_commands(CLI::App& app, Invocation& invocation) {
 
 void add_app_password_commands(CLI::App& app, Invocation& invocation) {
   GrantCommands passwords(*app.add_subcommand("app-password", "Let a Subsonic app use a home"),
-                          invocation,
-                          {"app password", "app-password", "app-passwords", "appPasswords"});
+                          invocation, app_password_noun);
   passwords
-      .add({"create", "Make a user and a password for one app"}, create_app_password,
-           new_password_text)
+      .add_for_person({"create", "Make a user and a password for one app"}, create_app_password,
+                      new_password_text)
       ->add_option("name", passwords.flags().words, "Which app or phone it is for")
       ->required();
   passwords.add_ls_and_revoke("List the app passwords", "End an app password and its streams",
@@ -83,16 +91,46 @@ void add_app_password_commands(CLI::App& app, Invocation& invocation) {
 
 void add_login_commands(CLI::App& app, Invocation& invocation) {
   GrantCommands logins(*app.add_subcommand("login", "Sign phones and other browsers in to a home"),
-                       invocation, {"login", "login", "logins", "logins"});
+                       invocation, login_noun);
   logins
-      .add({"invite", "Show a QR code that signs one browser in"}, invite_browser, invitation_text)
+      .add_for_person({"invite", "Show a QR code that signs one browser in"}, invite_browser,
+                      invitation_text)
       ->add_flag("--lan", logins.flags().is_for_lan,
                  "For the home's address in its own network, even if it has a public one");
-  logins.add({"approve", "Sign in the browser that shows a code"}, approve_code, approved_text)
+  logins
+      .add_for_person({"approve", "Sign in the browser that shows a code"}, approve_code,
+                      approved_text)
       ->add_option("code", logins.flags().words, "The six characters that the browser shows")
       ->required();
-  logins.add_ls_and_revoke("List the browsers that are signed in",
-                           "Sign a browser out and end its streams", "Its id or name");
+  logins
+      .add_ls_and_revoke("List the browsers that are signed in",
+                         "Sign a browser out and end its streams", "Its id or name")
+      ->add_flag("--with-created", logins.flags().with_created,
+                 "Also end the logins, links and app passwords that it has created");
+}
+
+void add_person_commands(CLI::App& app, Invocation& invocation) {
+  GrantCommands persons(*app.add_subcommand("person", "Give family members their own playlists"),
+                        invocation, person_noun);
+  const auto add_named = [&persons](const ApiCommand& command, GrantRequest request,
+                                    GrantText text) {
+    auto* added = persons.add(command, request, text);
+    added->add_option("name", persons.flags().words, "The person's name")->required();
+    return added;
+  };
+  for (auto* command : {add_named({"add", "Add a person"}, add_person, person_text),
+                        add_named({"limit", "Replace the folders that a person sees"}, limit_person,
+                                  person_text)}) {
+    command
+        ->add_option(
+            "--folder", persons.flags().folders,
+            "A folder that they see, by path or id. Repeat it for more [the whole library]")
+        ->allow_extra_args(false);
+  }
+  persons.add({"ls", "List the persons and their folders"}, list_persons, persons_text)
+      ->alias("list");
+  add_named({"remove", "Remove a person, with their logins and app passwords"}, revoke_grant,
+            removed_text);
 }
 
 }  // namespace
@@ -101,6 +139,7 @@ void add_access_commands(CLI::App& app, Invocation& invocation) {
   add_login_commands(app, invocation);
   add_link_commands(app, invocation);
   add_app_password_commands(app, invocation);
+  add_person_commands(app, invocation);
 }
 
 }  // namespace hearth::cli

@@ -4,7 +4,7 @@
 
 namespace hearth::cli {
 
-/// link, login and app-password.
+/// link, login, app-password and person.
 void add_access_commands(CLI::App& app, Invocation& invocation);
 
 }  // namespace hearth::cli

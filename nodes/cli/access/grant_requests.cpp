@@ -1,5 +1,6 @@
 #include "nodes/cli/access/grant_requests.hpp"
 
+#include "messages/base/ids.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cli/access/grant_text.hpp"
@@ -12,6 +13,7 @@
 #include <fmt/format.h>
 #include <iterator>
 #include <optional>
+#include <unistd.h>
 
 namespace hearth::cli {
 
@@ -29,9 +31,40 @@ std::string grants_path(const GrantCall& call, const std::string& home) {
   return fmt::format("/homes/{}/{}", percent_encoded(home), call.noun.path);
 }
 
+/// Returns null for a person who is new.
+Result<Json> find_person(const GrantCall& call, const std::string& home, const std::string& name) {
+  const auto listed = call.api.get("/homes/" + home + "/persons");
+  if (!listed) {
+    return listed.error();
+  }
+  const auto found = match_by_name(list_at(listed.value(), "persons").get<std::vector<Json>>(),
+                                   name, [](const Json& each) { return text_at(each, "name"); });
+  return found.empty() ? Json() : found.front();
+}
+
+/// A mistyped name makes a new person without the limits of the one who was meant, so say it.
+Result<Json> post_for_person(const GrantCall& call, const std::string& home, const char* tail,
+                             Json body) {
+  const auto& person = call.flags.person;
+  const auto known = person ? find_person(call, home, *person) : Json::object();
+  if (!known) {
+    return known.error();
+  }
+  if (person) {
+    body["person"] = *person;
+  }
+  auto created = call.api.send("POST", grants_path(call, home) + tail, body);
+  if (created && known.value().is_null()) {
+    fmt::print(stderr,
+               "{} is a new person and sees the whole library. See `hearth person limit --help`.\n",
+               printable(text_at(created.value(), "person")));
+  }
+  return created;
+}
+
 Result<Json> post_to_home(const GrantCall& call, const char* tail, const Json& body) {
   const auto home = choose_home(call.api, call.options.home);
-  return home ? call.api.send("POST", grants_path(call, home.value()) + tail, body) : home.error();
+  return home ? post_for_person(call, home.value(), tail, body) : home.error();
 }
 
 /// Without a public URL, the URL is that of the gateway or home that the command talks to.
@@ -47,7 +80,7 @@ Result<Json> create_grant(const GrantCall& call, const std::string& home, const 
                    "running gateway or home with --to for a URL that works only there"};
     }
   }
-  auto created = call.api.send("POST", grants_path(call, home), body);
+  auto created = post_for_person(call, home, "", body);
   if (created && !created.value().contains("publicUrl")) {
     fmt::print(stderr,
                "The home has no public address, so this URL is {}. To reach the home from "
@@ -93,7 +126,111 @@ std::vector<Json> grants_named(const std::vector<Json>& all, const std::string& 
   });
 }
 
+Json with_folder_paths(const GrantCall& call, const std::string& home, Json person) {
+  auto paths = Json::array();
+  for (const auto& folder : list_at(person, "folders")) {
+    std::string path;
+    for (auto id = folder.is_string() ? folder.get<std::string>() : "";
+         !id.empty() && path.size() < 4096;) {
+      const auto item = call.api.get("/homes/" + home + "/items/" + percent_encoded(id));
+      path.insert(0, (item ? text_at(item.value(), "title") : "(a folder that is gone)") +
+                         (path.empty() ? "" : "/"));
+      id = item ? text_at(item.value(), "parent") : "";
+    }
+    paths.push_back(path);
+  }
+  person["folderPaths"] = std::move(paths);
+  return person;
+}
+
+Result<Json> set_person(const GrantCall& call, bool is_new) {
+  const auto name = typed_words(call);
+  const auto home = choose_home(call.api, call.options.home);
+  const auto known = home ? find_person(call, home.value(), name) : home.error();
+  if (!known) {
+    return known.error();
+  }
+  if (known.value().is_null() != is_new) {
+    return is_new ? Error{ErrorCode::name_taken,
+                          fmt::format(
+                              "there is a person \"{}\" already: see `hearth person limit --help`",
+                              name)}
+                  : Error{ErrorCode::not_found,
+                          fmt::format("there is no person \"{}\": see `hearth person ls`", name)};
+  }
+  auto folders = Json::array();
+  for (const auto& typed : call.flags.folders) {
+    const auto found = locate_item_to_link(call.api, home.value(), typed);
+    if (!found) {
+      return found.error();
+    }
+    folders.push_back(found.value().item);
+  }
+  auto person = call.api.send("POST", grants_path(call, home.value()),
+                              {{"name", name}, {"folders", folders}});
+  return person ? with_folder_paths(call, home.value(), std::move(person.value())) : person;
+}
+
+/// The logins, links and app passwords that descend from a login.
+Json created_by(const GrantCall& call, const std::string& home, const std::string& login) {
+  auto created = Json::array();
+  for (const auto& noun : {login_noun, link_noun, app_password_noun}) {
+    const auto listed = call.api.get(fmt::format("/homes/{}/{}", home, noun.path));
+    for (auto grant : listed ? list_at(listed.value(), noun.member) : Json::array()) {
+      if (const auto creators = list_at(grant, "createdBy");
+          std::count(creators.begin(), creators.end(), login) != 0) {
+        grant["kind"] = noun.word;
+        grant.erase("url");
+        grant.erase("mediaUrl");
+        created.push_back(std::move(grant));
+      }
+    }
+  }
+  return created;
+}
+
+/// Revokes `grant`. Of a login it ends what that has created too, if the user wants that.
+Result<Json> revoke(const GrantCall& call, Json grant) {
+  const auto home = text_at(grant, "home");
+  const auto id = text_at(grant, "id");
+  bool with_created = call.flags.with_created;
+  if (const auto created = std::string_view(call.noun.word) == login_noun.word
+                               ? created_by(call, home, id)
+                               : Json::array();
+      !created.empty()) {
+    with_created =
+        with_created ||
+        (!call.options.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1 &&
+         agrees("This login has created:\n" + created_lines(created) + "End these too? [y/N] "));
+    grant[with_created ? "ended" : "created"] = created;
+  }
+  const auto path = grants_path(call, home) + '/' + percent_encoded(id);
+  if (auto done = call.api.send("DELETE", path + (with_created ? "?withCreated=true" : ""));
+      !done) {
+    return done;
+  }
+  grant["revoked"] = true;
+  return grant;
+}
+
 }  // namespace
+
+Result<Json> add_person(const GrantCall& call) {
+  return set_person(call, true);
+}
+
+Result<Json> limit_person(const GrantCall& call) {
+  return set_person(call, false);
+}
+
+Result<Json> list_persons(const GrantCall& call) {
+  auto persons = list_grants(call);
+  for (std::size_t i = 0; persons && i < persons.value().size(); ++i) {
+    auto& person = persons.value()[i];
+    person = with_folder_paths(call, text_at(person, "home"), person);
+  }
+  return persons;
+}
 
 Result<Json> create_link(const GrantCall& call) {
   Json body = Json::object();
@@ -169,6 +306,11 @@ Result<Json> revoke_grant(const GrantCall& call) {
   }
   const auto typed = typed_words(call);
   auto found = grants_named(all.value().get<std::vector<Json>>(), typed);
+  if (found.empty() && call.flags.with_created && ItemId::parse(typed)) {  // It has ended before.
+    const auto home = choose_home(call.api, call.options.home);
+    return home ? revoke(call, {{"id", typed}, {"name", typed}, {"home", home.value()}})
+                : home.error();
+  }
   if (found.empty()) {
     return Error{ErrorCode::not_found,
                  fmt::format("there is no {} \"{}\", or it has ended already: see `hearth {} ls`",
@@ -179,14 +321,7 @@ Result<Json> revoke_grant(const GrantCall& call) {
                  fmt::format("\"{}\" matches {} {}s: give one of these ids:{}", typed, found.size(),
                              call.noun.word, id_lines(found))};
   }
-  auto& grant = found.front();
-  const auto path = grants_path(call, text_at(grant, "home"));
-  if (auto done = call.api.send("DELETE", path + '/' + percent_encoded(text_at(grant, "id")));
-      !done) {
-    return done;
-  }
-  grant["revoked"] = true;
-  return grant;
+  return revoke(call, std::move(found.front()));
 }
 
 }  // namespace hearth::cli

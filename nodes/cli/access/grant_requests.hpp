@@ -1,8 +1,10 @@
 #pragma once
-// What the commands link, login and app-password ask of the API. Each returns what --json prints.
+// What the commands link, login, app-password and person ask of the API. Each returns what --json
+// prints.
 
 #include "nodes/cli/library/library_commands.hpp"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,10 +18,19 @@ struct GrantNoun {
   const char* member;  ///< Of the list in the answer.
 };
 
+inline constexpr GrantNoun login_noun{"login", "login", "logins", "logins"};
+inline constexpr GrantNoun link_noun{"link", "link", "links", "links"};
+inline constexpr GrantNoun app_password_noun{"app password", "app-password", "app-passwords",
+                                             "appPasswords"};
+inline constexpr GrantNoun person_noun{"person", "person", "persons", "persons"};
+
 struct GrantFlags {
   std::vector<std::string> words;  ///< People leave out the quotes around names.
   std::string expires = "never";
   bool is_for_lan = false;
+  std::optional<std::string> person;
+  std::vector<std::string> folders;
+  bool with_created = false;
 };
 
 struct GrantCall {
@@ -33,6 +44,11 @@ struct GrantCall {
 [[nodiscard]] Result<Json> create_app_password(const GrantCall& call);
 [[nodiscard]] Result<Json> invite_browser(const GrantCall& call);
 [[nodiscard]] Result<Json> approve_code(const GrantCall& call);
+
+// These return persons with the `folderPaths` of their folders.
+[[nodiscard]] Result<Json> add_person(const GrantCall& call);
+[[nodiscard]] Result<Json> limit_person(const GrantCall& call);
+[[nodiscard]] Result<Json> list_persons(const GrantCall& call);
 
 // Without --home, these cover every home that is online.
 [[nodiscard]] Result<Json> list_grants(const GrantCall& call);

@@ -30,6 +30,7 @@ std::string label_of(const Json& grant) {
 
 std::string user_note(const Json& grant) {
   return (grant.contains("user") ? " (user " + shown_at(grant, "user") + ")" : "") +
+         (grant.contains("person") ? " (for " + shown_at(grant, "person") + ")" : "") +
          (grant.contains("lanOnly") ? " (home network only)" : "");
 }
 
@@ -57,8 +58,9 @@ std::string new_password_text(const GrantNoun& /*noun*/, const Json& password) {
 
 std::string invitation_text(const GrantNoun& /*noun*/, const Json& invitation) {
   const auto url = shown_at(invitation, "url");
-  return fmt::format("{}{}\nOpen this on the phone within 10 minutes. It signs in one browser.\n",
-                     ::isatty(STDOUT_FILENO) == 1 ? account::qr_text(url) : "", url);
+  return fmt::format("{}{}\nOpen this on the phone within 10 minutes. It signs in one browser{}.\n",
+                     ::isatty(STDOUT_FILENO) == 1 ? account::qr_text(url) : "", url,
+                     invitation.contains("person") ? " as " + shown_at(invitation, "person") : "");
 }
 
 std::string approved_text(const GrantNoun& /*noun*/, const Json& login) {
@@ -86,7 +88,50 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
 }
 
 std::string revoked_text(const GrantNoun& noun, const Json& grant) {
-  return fmt::format("The {} \"{}\" is revoked.\n", noun.word, label_of(grant));
+  auto text = fmt::format("The {} \"{}\" is revoked.\n", noun.word, label_of(grant));
+  if (grant.contains("ended")) {
+    text += "So is what it had created:\n" + created_lines(list_at(grant, "ended"));
+  } else if (grant.contains("created")) {
+    text += fmt::format(
+        "What it has created still works:\n{}To end that too, run `hearth login revoke {} "
+        "--with-created`.\n",
+        created_lines(list_at(grant, "created")), shown_at(grant, "id"));
+  }
+  return text;
+}
+
+std::string person_text(const GrantNoun& /*noun*/, const Json& person) {
+  std::string folders;
+  for (const auto& path : list_at(person, "folderPaths")) {
+    folders += (folders.empty() ? "" : ", ") + printable(path.get<std::string>());
+  }
+  return fmt::format("{} sees {}.\n", label_of(person),
+                     folders.empty() ? "the whole library" : "only " + folders);
+}
+
+std::string persons_text(const GrantNoun& noun, const Json& persons) {
+  std::string text =
+      persons.empty() ? "There are no persons. See `hearth person add --help`.\n" : "";
+  for (const auto& person : persons) {
+    text += person_text(noun, person);
+  }
+  return text;
+}
+
+std::string removed_text(const GrantNoun& /*noun*/, const Json& person) {
+  return fmt::format(
+      "{} is removed and signed out everywhere. Adding the name again brings their playlists "
+      "back.\n",
+      label_of(person));
+}
+
+std::string created_lines(const Json& grants) {
+  std::string text;
+  for (const auto& grant : grants) {
+    text += fmt::format("  the {} \"{}\"{}\n", shown_at(grant, "kind"), label_of(grant),
+                        user_note(grant));
+  }
+  return text;
 }
 
 std::string id_lines(const std::vector<Json>& grants) {

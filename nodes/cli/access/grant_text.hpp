@@ -1,5 +1,5 @@
 #pragma once
-// What the commands link, login and app-password print for people. Control characters are masked.
+// What the commands link, login, app-password and person print. Control characters are masked.
 
 #include "nodes/cli/access/grant_requests.hpp"
 
@@ -14,6 +14,12 @@ namespace hearth::cli {
 [[nodiscard]] std::string approved_text(const GrantNoun& noun, const Json& login);
 [[nodiscard]] std::string list_text(const GrantNoun& noun, const Json& grants);
 [[nodiscard]] std::string revoked_text(const GrantNoun& noun, const Json& grant);
+[[nodiscard]] std::string person_text(const GrantNoun& noun, const Json& person);
+[[nodiscard]] std::string persons_text(const GrantNoun& noun, const Json& persons);
+[[nodiscard]] std::string removed_text(const GrantNoun& noun, const Json& person);
+
+/// A line for each of the grants that a login has created.
+[[nodiscard]] std::string created_lines(const Json& grants);
 
 /// A line for each of `grants` that tells it from its namesakes. Each begins with a line break.
 [[nodiscard]] std::string id_lines(const std::vector<Json>& grants);

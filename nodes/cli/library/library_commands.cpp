@@ -39,6 +39,9 @@ std::string line_of(const Json& item, const std::string& folder = {}) {
       line += " · " + text;
     }
   }
+  if (flag_at(item, "missing")) {
+    return line + " (missing)";
+  }
   return item.contains("available") && !flag_at(item, "available") ? line + " (unavailable)" : line;
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
+#include "nodes/cli/library/transfer_commands.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -124,6 +125,10 @@ Result<void> run_playlist_command(const ApiClient& api, const LibraryOptions& op
   const auto playlist = find_playlist(api, base, given.playlist);
   if (!playlist) {
     return playlist.error();
+  }
+  if (command == PlaylistCommand::write) {
+    return export_playlist(api, options, base + "/playlists/" + text_at(playlist.value(), "id"),
+                           given.file);
   }
   return command == PlaylistCommand::list
              ? list_library(api, options, text_at(playlist.value(), "id"), false)

@@ -8,12 +8,13 @@
 
 namespace hearth::cli {
 
-enum class PlaylistCommand : std::uint8_t { list, create, add, remove, rename, erase };
+enum class PlaylistCommand : std::uint8_t { list, create, add, remove, rename, erase, write };
 
 struct PlaylistArguments {
   std::string playlist;  ///< A name as typed, or an id.
   std::vector<std::string> items;
   std::string new_name;
+  std::string file = "-";  ///< For `write`, which exports it.
 };
 
 [[nodiscard]] Result<void> run_playlist_command(const ApiClient& api, const LibraryOptions& options,

@@ -50,6 +50,7 @@ unsigned status_of(ErrorCode error) {
     case ErrorCode::object_damaged:
     case ErrorCode::chain_forked: return 502;
     case ErrorCode::timed_out: return 504;
+    case ErrorCode::disk_full: return 507;
     default: break;
   }
   switch (kind_of(error)) {

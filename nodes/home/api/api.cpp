@@ -11,6 +11,7 @@
 #include "nodes/home/api/page_arguments.hpp"
 #include "nodes/home/api/path_route.hpp"
 #include "nodes/home/api/personal_routes.hpp"
+#include "nodes/home/api/transfer_routes.hpp"
 
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -183,6 +184,7 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
                show_item(context, exchange, values);
              });
   add_personal_routes(router, context);
+  add_transfer_routes(router, context);
   router.add({"GET", "/api/v1/homes/{home}/search"},
              page_route(context, search_question, &media::MediaSource::search));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"}, item_route(context));

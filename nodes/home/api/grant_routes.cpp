@@ -3,6 +3,7 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "messages/base/names.hpp"
+#include "messages/base/text.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -41,11 +42,15 @@ constexpr std::array grant_routes{
     GrantRoute{"GET", "app-passwords", AccessAction::list, GrantKind::app_password},
     GrantRoute{"POST", "app-passwords", AccessAction::create, GrantKind::app_password},
     GrantRoute{"DELETE", "app-passwords/{id}", AccessAction::revoke, GrantKind::app_password},
+    GrantRoute{"GET", "persons", AccessAction::list, GrantKind::person},
+    GrantRoute{"POST", "persons", AccessAction::create, GrantKind::person},
+    GrantRoute{"DELETE", "persons/{id}", AccessAction::revoke, GrantKind::person},
 };
 
 const char* noun_for(GrantKind kind) {
   return kind == GrantKind::link           ? "link"
          : kind == GrantKind::app_password ? "app password"
+         : kind == GrantKind::person       ? "person"
                                            : "login";
 }
 
@@ -71,6 +76,8 @@ Error with_remedy(const Error& error, GrantKind kind) {
       return kind == GrantKind::link
                  ? Error{error.code, "a link leads to a file, a folder, an album or a playlist"}
                  : error;
+    case ErrorCode::folder_unknown:
+      return {error.code, "a person can be limited only to folders that the library has now"};
     default: return error;
   }
 }
@@ -91,8 +98,15 @@ Result<void> read_link(const http::Request& request, home::ManageAccess& questio
   return {};
 }
 
+/// An empty name must not turn what was meant for a person into the owner's.
+Result<void> read_person(const nlohmann::json& body, const char* member,
+                         home::ManageAccess& question) {
+  question.person = trimmed_name(body.value(member, ""));
+  return body.contains(member) ? check_new_name(question.person) : Result<void>();
+}
+
 Result<void> read_code(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"code", JsonMember::Type::text, true}});
+  const auto body = json_body(request, {{"code", JsonMember::Type::text, true}, {"person"}});
   if (!body) {
     return body.error();
   }
@@ -101,22 +115,53 @@ Result<void> read_code(const http::Request& request, home::ManageAccess& questio
     return Error{ErrorCode::value_invalid,
                  "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
   }
-  return {};
+  return read_person(body.value(), "person", question);
 }
 
 Result<void> read_name(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(request, {{"name", JsonMember::Type::text, true}});
+  const auto body = json_body(request, {{"name", JsonMember::Type::text, true}, {"person"}});
   if (!body) {
     return body.error();
   }
   question.name = trimmed_name(body.value().value("name", ""));
-  return check_new_name(question.name);
+  const auto named = check_new_name(question.name);
+  return named ? read_person(body.value(), "person", question) : named;
 }
 
-/// The route takes any body, and reads only this from it.
-bool asks_for_lan(const http::Request& request) {
-  const auto body = json_body(request, {{"lan", JsonMember::Type::flag}});
-  return body && body.value().value("lan", false);
+/// The route takes any body that does not speak of a person.
+Result<void> read_invitation(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(request, {{"lan", JsonMember::Type::flag}, {"person"}});
+  if (!body) {
+    return ascii_lower(request.body).find("person") == std::string::npos ? Result<void>()
+                                                                         : body.error();
+  }
+  question.in_lan = body.value().value("lan", false);
+  return read_person(body.value(), "person", question);
+}
+
+Result<void> read_limits(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(
+      request, {{"name", JsonMember::Type::text, true}, {"folders", JsonMember::Type::texts}});
+  if (!body) {
+    return body.error();
+  }
+  for (const auto& text : body.value().value("folders", std::vector<std::string>())) {
+    const auto folder = item_of(text);
+    if (!folder || question.folders.size() == home::person_folders_max) {
+      return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
+    }
+    question.folders.push_back(folder.value());
+  }
+  return read_person(body.value(), "name", question);
+}
+
+Result<void> read_revocation(const http::Request& request, home::ManageAccess& question) {
+  const auto query = http::Query::parse(request.query);
+  const auto flag = query ? query->find("withCreated").value_or("false") : "";
+  question.with_created = flag == "true";
+  return question.with_created || flag == "false"
+             ? Result<void>()
+             : Error{ErrorCode::value_invalid, "withCreated is true or false"};
 }
 
 Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Request& request,
@@ -125,6 +170,7 @@ Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Requ
   Result<void> read;
   if (route.action == AccessAction::revoke) {
     question.grant = home::GrantId::parse(values.at("id")).value_or(home::GrantId{});
+    read = read_revocation(request, question);
   } else if (route.action == AccessAction::approve) {
     read = read_code(request, question);
   } else if (route.action == AccessAction::create && route.kind == GrantKind::link) {
@@ -132,9 +178,19 @@ Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Requ
   } else if (route.action == AccessAction::create && route.kind == GrantKind::app_password) {
     read = read_name(request, question);
   } else if (route.kind == GrantKind::invitation) {
-    question.in_lan = asks_for_lan(request);
+    read = read_invitation(request, question);
+  } else if (route.action == AccessAction::create) {
+    read = read_limits(request, question);
   }
   return read ? Result<home::ManageAccess>(std::move(question)) : read.error();
+}
+
+Json ids_json(const std::vector<ItemId>& ids) {
+  Json texts = Json::array();
+  for (const auto& id : ids) {
+    texts.push_back(to_text(id));
+  }
+  return texts;
 }
 
 /// GrantWriter turns a home's answer into the response to one request.
@@ -172,6 +228,8 @@ struct GrantWriter {
       json["url"] = origin_for(grant) + "/#/signin/" + home::token_of(grant);
     } else if (grant.kind == GrantKind::login) {
       json.update({{"name", grant.name}, {"isCurrent", grant.id == current}});
+    } else if (grant.kind == GrantKind::person) {
+      json.update({{"name", grant.name}, {"folders", ids_json(grant.folders)}});
     } else {
       json.update({{"name", grant.name}, {"user", home::user_of(grant.id)}});
     }
@@ -180,6 +238,12 @@ struct GrantWriter {
     }
     if (grant.is_lan_only) {
       json["lanOnly"] = true;
+    }
+    if (!grant.person.empty() && grant.kind != GrantKind::person) {
+      json["person"] = grant.person;
+    }
+    if (!grant.creators.empty()) {
+      json["createdBy"] = ids_json(grant.creators);
     }
     for (const auto& [name, at_ms] :
          {std::pair{"createdAt", grant.created_at_ms}, std::pair{"expiresAt", grant.expires_at_ms},

@@ -16,16 +16,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string_view name_of(home::ItemKind kind) {
-  switch (kind) {
-    case home::ItemKind::audio: return "audio";
-    case home::ItemKind::video: return "video";
-    case home::ItemKind::image: return "image";
-    case home::ItemKind::container: break;
-  }
-  return "container";
-}
-
 std::string_view name_of(home::ScanState state) {
   return state == home::ScanState::scanning ? "scanning" : "idle";
 }
@@ -79,8 +69,6 @@ void add_details(Json& json, const home::ItemDetails& details) {
 }
 
 void add_context(Json& json, const home::Item& item) {
-  constexpr std::array collections{"folder", "view",  "artist",       "album",
-                                   "genre",  "month", "playlistFile", "playlist"};
   const auto& context = item.context;
   const auto add_id = [&json](const char* name, const ItemId& id) {
     add_text(json, name, id.is_zero() ? "" : to_text(id));
@@ -89,10 +77,13 @@ void add_context(Json& json, const home::Item& item) {
     add_text(json, name, unix_ms == 0 ? "" : time_text(unix_ms));
   };
   if (item.kind == home::ItemKind::container && item.collection != home::Collection::folder) {
-    json["collection"] = collections.at(static_cast<std::size_t>(item.collection));
+    json["collection"] = collection_names.at(static_cast<std::size_t>(item.collection));
   }
   if (context.is_unavailable) {
     json["available"] = false;
+  }
+  if (context.is_missing) {
+    json["missing"] = true;
   }
   if (item.id == home::view_id(home::View::queue)) {
     json["index"] = context.queue_index;
@@ -177,7 +168,7 @@ Json item_json(const home::Item& item, const MediaUrls& urls) {
   if (!item.parent.is_zero()) {
     json["parent"] = to_text(item.parent);
   }
-  json["kind"] = name_of(item.kind);
+  json["kind"] = kind_names.at(static_cast<std::size_t>(item.kind));
   json["title"] = item.title;
   add_text(json, "artist", item.artist);
   add_text(json, "album", item.album);

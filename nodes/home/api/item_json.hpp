@@ -5,11 +5,17 @@
 #include "messages/home/home_messages.hpp"
 #include "nodes/home/api/capability.hpp"
 
+#include <array>
 #include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
 namespace hearth::gateway {
+
+/// In the order of `home::ItemKind` and `home::Collection`.
+inline constexpr std::array kind_names{"container", "audio", "video", "image"};
+inline constexpr std::array collection_names{"folder", "view",  "artist",       "album",
+                                             "genre",  "month", "playlistFile", "playlist"};
 
 /// Makes the absolute URLs of a home's items, for one answer.
 struct MediaUrls {

@@ -76,7 +76,7 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
   }
   const bool counts = given.query.find("offset").has_value();
   return home::BrowseItems{
-      parent.value(), given.cursor, given.limit, {offset.value(), sort.value(), counts}};
+      parent.value(), given.cursor, given.limit, {offset.value(), sort.value(), counts, true}};
 }
 
 }  // namespace
@@ -132,7 +132,8 @@ Result<home::SearchItems> search_question(const http::Request& request,
   if (words.size() > limits::query_bytes_max || !is_utf8(words)) {
     return Error{ErrorCode::value_invalid, "q is too long or not UTF-8"};
   }
-  const auto& list = listing.value();
+  auto list = listing.value();
+  list.options.with_missing = false;
   return home::SearchItems{std::move(words), list.cursor, list.limit, list.parent, list.options};
 }
 

@@ -15,6 +15,10 @@ std::pair<std::string_view, std::string_view> words_for(client::PathReason reaso
     case same_network: return {"same_network", "This device and the home are on the same network."};
     case ipv6: return {"ipv6", "The home answers at its IPv6 address."};
     case port_mapped: return {"port_mapped", "The home answers at a port of its public address."};
+    case no_server:
+      return {"no_server",
+              "No server connects this device to the home, so it uses the local network alone "
+              "until the home's offline grace ends."};
     case home_outdated:
       return {"home_outdated", "The home is too old for direct paths. Update Hearth there."};
     case turned_off:

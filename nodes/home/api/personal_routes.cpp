@@ -58,6 +58,7 @@ std::vector<PersonalRoute> personal_routes() {
 /// A remote home sends error codes without their details, so what can be checked here is.
 Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   home::ChangePersonal change;
+  change.with_missing = true;
   change.name = body.value("name", "");
   change.index = body.value("index", 0U);
   change.position_ms = body.value("positionMs", 0U);

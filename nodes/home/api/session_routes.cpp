@@ -46,11 +46,18 @@ http::Response no_content() {
 }
 
 http::Response login_session(const home::Grant& login) {
-  const bool is_owner = login.account.is_zero();
+  const bool is_person = !login.person.empty();
+  const bool is_owner = login.account.is_zero() && !is_person;
+  SessionJson shown{{"id", to_text(login.id)}, {"name", login.name}};
+  if (is_person) {
+    shown["person"] = login.person;
+  }
   return ok({{"signedIn", true},
-             {"kind", is_owner ? "owner" : "guest"},
+             {"kind", is_person  ? "person"
+                      : is_owner ? "owner"
+                                 : "guest"},
              {"role", "home"},
-             {"login", {{"id", to_text(login.id)}, {"name", login.name}}},
+             {"login", std::move(shown)},
              {"can",
               {{"account", false},
                {"renderers", false},
@@ -58,7 +65,8 @@ http::Response login_session(const home::Grant& login) {
                {"setup", false},
                {"https", false},
                {"lan", false},
-               {"logins", true},
+               {"logins", !is_person},
+               {"persons", is_owner},
                {"links", is_owner},
                {"scan", is_owner}}}});
 }
@@ -156,6 +164,7 @@ void add_local_session_routes(http::Router& router, const Access& access, bool i
                               {"https", has("https")},
                               {"lan", has("lan")},
                               {"logins", true},
+                              {"persons", true},
                               {"links", true},
                               {"scan", true}}}};
   router.add({"GET", session_path}, [session](const auto& exchange, const auto& /*values*/) {

@@ -22,6 +22,10 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
   return question;
 }
 
+bool is_owners(const home::Grant& grant) {
+  return grant.account.is_zero() && grant.person.empty() && grant.kind != home::GrantKind::link;
+}
+
 /// A home that is merely slow has not withdrawn anything.
 bool is_withdrawal(const Error& error) {
   return kind_of(error.code) == ErrorKind::refused || error.code == ErrorCode::home_offline;
@@ -115,7 +119,7 @@ class GrantSource::Stream final : public MediaStream,
 
   /// The owner plays on when the file is deleted, as with any other of the owner's streams.
   void check_item() {
-    if (source_.grant_.account.is_zero() && source_.grant_.kind != home::GrantKind::link) {
+    if (is_owners(source_.grant_)) {
       check_later();
       return;
     }
@@ -140,7 +144,7 @@ GrantSource::GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId
     : loop_(loop), below_(below), home_(home), grant_(std::move(grant)) {}
 
 void GrantSource::homes(Reply<client::HomesView> reply) {
-  const bool is_owner = grant_.account.is_zero() && grant_.kind != home::GrantKind::link;
+  const bool is_owner = is_owners(grant_);
   below_.homes([id = home_, is_owner, done = std::move(reply)](Result<client::HomesView> view) {
     if (view) {
       auto& homes = view.value().homes;

@@ -37,7 +37,8 @@ void mark_items(const CallPtr& call, PersonalAction action, const std::vector<It
   }
   std::vector<home::LibraryQuestion> changes(ids.size());
   std::ranges::transform(ids, changes.begin(), [action](const ItemId& id) {
-    return ChangePersonal{action, id};
+    // Apps send a scrobble when a listener leaves a book, and delete bookmarks themselves.
+    return ChangePersonal{.action = action, .item = id, .keeps_position = true};
   });
   const auto marked = std::make_shared<std::size_t>(0);
   const auto count = [marked](std::size_t /*index*/, const home::ItemsPage& page) {

@@ -1,0 +1,246 @@
+#include "nodes/home/api/personal_file.hpp"
+
+#include "actors/library/recording.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/base/names.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/scan/probe_answer.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <limits>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+using FileJson = nlohmann::ordered_json;
+
+/// Pairs each member of an exported item with its field. A time is in milliseconds.
+template <class AnyItem, class Visit>
+void visit_members(AnyItem& item, Visit& visit) {
+  visit.text("title", item.title);
+  visit.text("artist", item.artist);
+  visit.text("album", item.album);
+  visit.text("albumArtist", item.details.album_artist);
+  visit.number("disc", item.details.disc);
+  visit.number("track", item.track);
+  visit.number("year", item.details.year);
+  visit.number("durationMs", item.duration_ms);
+  visit.number("size", item.size);
+  visit.text("path", item.context.file_name);
+}
+
+template <class Marks, class Visit>
+void visit_marks(Marks& marks, Visit& visit) {
+  visit.time("favouriteAt", marks.favourite_at_ms);
+  visit.number("playCount", marks.play_count);
+  visit.time("playedAt", marks.played_at_ms);
+  visit.number("positionMs", marks.position_ms);
+}
+
+struct MemberWriter {
+  FileJson& json;
+
+  void text(const char* name, const std::string& value) const { put(name, value, value.empty()); }
+  void number(const char* name, std::uint64_t value) const { put(name, value, value == 0); }
+  void time(const char* name, std::int64_t ms) const { put(name, time_text(ms), ms == 0); }
+  void put(const char* name, FileJson value, bool is_absent) const {
+    if (!is_absent) {
+      json[name] = std::move(value);
+    }
+  }
+};
+
+/// MemberReader reads the members of one object. An absent one leaves its field alone.
+class MemberReader {
+ public:
+  /// The first mistake goes into `problem`.
+  MemberReader(const FileJson& json, std::string place, std::string& problem)
+      : json_(json), place_(std::move(place)), problem_(problem) {
+    expect(json.is_object(), "", "an object");
+  }
+
+  void text(const char* name, std::string& value) {
+    if (const auto* member = find(name);
+        member != nullptr && expect(member->is_string(), name, "a text")) {
+      value = home::clean_text(member->get_ref<const std::string&>(), limits::title_bytes_max);
+    }
+  }
+
+  template <class Number>
+  void number(const char* name, Number& value) {
+    if (const auto* member = find(name);
+        member != nullptr &&
+        expect(member->is_number_unsigned() && *member <= std::numeric_limits<Number>::max(), name,
+               "a whole number that is not negative")) {
+      value = member->get<Number>();
+    }
+  }
+
+  void time(const char* name, std::int64_t& ms) {
+    constexpr std::size_t seconds_size = 19;
+    std::string given;
+    if (text(name, given); given.empty()) {
+      return;
+    }
+    const auto whole = read_time(given.substr(0, seconds_size) + 'Z');
+    const auto rest = given.substr(std::min(given.size(), seconds_size));
+    const bool has_ms = rest.size() == 5 && rest.find_first_not_of("0123456789", 1) == 4;
+    if (expect(whole && rest.ends_with('Z') && (rest.size() == 1 || has_ms), name,
+               "a time such as 2026-01-31T18:30:00Z")) {
+      ms = whole.value_or(WallTime()).time_since_epoch().count() +
+           (has_ms ? std::stoi(rest.substr(1)) : 0);
+    }
+  }
+
+  template <class Enum, class Names>
+  void choice(const char* name, const Names& names, Enum& value) {
+    std::string given;
+    text(name, given);
+    const auto found = std::ranges::find(names, given);
+    if (!given.empty() &&
+        expect(found != names.end(), name, fmt::format("one of {}", fmt::join(names, ", ")))) {
+      value = static_cast<Enum>(found - names.begin());
+    }
+  }
+
+  [[nodiscard]] std::vector<MemberReader> objects(const char* name) {
+    std::vector<MemberReader> readers;
+    if (const auto* list = find(name);
+        list != nullptr && expect(list->is_array(), name, "a list")) {
+      for (const auto& each : *list) {
+        readers.emplace_back(each, fmt::format("{}/{}/{}", place_, name, readers.size()), problem_);
+      }
+    }
+    return readers;
+  }
+
+  bool expect(bool holds, std::string_view name, std::string_view what) {
+    if (!holds && problem_.empty()) {
+      problem_ = fmt::format("{}/{} must be {}", place_, name, what);
+    }
+    return holds;
+  }
+
+  [[nodiscard]] const FileJson* find(const char* name) const {
+    const auto found = json_.find(name);
+    return found == json_.end() || found->is_null() ? nullptr : &*found;
+  }
+
+ private:
+  const FileJson& json_;
+  std::string place_;
+  std::string& problem_;
+};
+
+home::Item read_item(MemberReader& in) {
+  home::Item item;
+  item.kind = home::ItemKind::audio;
+  in.choice("kind", kind_names, item.kind);
+  in.choice("collection", collection_names, item.collection);
+  item.kind = item.collection == home::Collection::folder ? item.kind : home::ItemKind::container;
+  visit_members(item, in);
+  visit_marks(item.context.marks, in);
+  in.time("createdAt", item.added_at_ms);
+  std::string id;
+  std::string recording;
+  std::int64_t taken_at_ms = 0;
+  in.text("id", id);
+  in.text("recordingId", recording);
+  in.time("takenAt", taken_at_ms);
+  item.id = ItemId::parse(id).value_or(ItemId{});
+  if (!recording.empty()) {
+    item.details.tags.emplace(home::recording_id_tag, std::move(recording));
+  }
+  item.taken_at_s = taken_at_ms == 0 ? std::nullopt : std::optional(taken_at_ms / 1000);
+  in.expect(!item.title.empty(), "title", "given");
+  return item;
+}
+
+/// Divides the list `name` among as many copies of `change` as it takes.
+void add_changes(MemberReader& in, const char* name, home::ChangePersonal change,
+                 std::vector<home::ChangePersonal>& changes) {
+  changes.push_back(change);
+  for (auto& each : in.objects(name)) {
+    if (changes.back().imported.size() == home::imported_items_max) {
+      change.offset += home::imported_items_max;
+      changes.push_back(change);
+    }
+    changes.back().imported.push_back(read_item(each));
+  }
+}
+
+}  // namespace
+
+FileJson exported_json(const home::Item& item, bool with_marks) {
+  FileJson json{{"id", to_text(item.id)},
+                {"kind", kind_names.at(static_cast<std::size_t>(item.kind))}};
+  const MemberWriter out{json};
+  out.put("collection", collection_names.at(static_cast<std::size_t>(item.collection)),
+          item.kind != home::ItemKind::container);
+  visit_members(item, out);
+  out.text("recordingId", item.details.tag(home::recording_id_tag));
+  out.time("takenAt", item.taken_at_s.value_or(0) * 1000);
+  out.time("createdAt", item.collection == home::Collection::playlist ? item.added_at_ms : 0);
+  out.put("missing", true, !item.context.is_missing);
+  if (with_marks) {
+    visit_marks(item.context.marks, out);
+  }
+  return json;
+}
+
+std::string m3u_entry(const home::Item& item) {
+  const auto& path = item.context.file_name;
+  const auto label = item.artist.empty() ? item.title : item.artist + " - " + item.title;
+  if (path.empty() || path.find_first_of("\r\n") != std::string::npos) {
+    return fmt::format("# No path can be written for {}\n", home::clean_text(label, label.size()));
+  }
+  return fmt::format("#EXTINF:{},{}\n{}{}\n", (item.duration_ms + 500) / 1000,
+                     home::clean_text(label, label.size()), path.starts_with('#') ? "./" : "",
+                     path);
+}
+
+Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view text) {
+  constexpr int depth_max = 8;
+  const auto json = FileJson::parse(
+      text, [](int depth, auto /*event*/, auto& /*parsed*/) { return depth <= depth_max; }, false);
+  if (!json.is_object() || !json.contains("format") || json["format"] != personal_file_format) {
+    return Error{ErrorCode::value_invalid,
+                 "this is no JSON file of Hearth's personal data: give one that an export wrote"};
+  }
+  std::string problem;
+  MemberReader in(json, "", problem);
+  std::uint32_t version = 0;
+  in.number("version", version);
+  in.expect(version == personal_file_version, "version", "1: upgrade Hearth for a later one");
+  std::vector<home::ChangePersonal> changes;
+  for (auto& playlist : in.objects("playlists")) {
+    home::ChangePersonal change{home::PersonalAction::import_playlist};
+    playlist.text("name", change.name);
+    playlist.expect(check_new_name(change.name).ok(), "name", "a name of 1 to 256 bytes");
+    playlist.time("createdAt", change.at_ms);
+    playlist.number("offset", change.offset);
+    add_changes(playlist, "items", std::move(change), changes);
+  }
+  add_changes(in, "marks", {home::PersonalAction::import_marks}, changes);
+  if (const auto* given = in.find("queue")) {
+    MemberReader queue(*given, "/queue", problem);
+    home::ChangePersonal change{home::PersonalAction::import_queue};
+    queue.number("index", change.index);
+    queue.number("positionMs", change.position_ms);
+    queue.time("changedAt", change.at_ms);
+    queue.number("offset", change.offset);
+    add_changes(queue, "items", std::move(change), changes);
+  }
+  if (!problem.empty()) {
+    return Error{ErrorCode::value_invalid, problem};
+  }
+  return changes;
+}
+
+}  // namespace hearth::gateway

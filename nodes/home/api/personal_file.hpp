@@ -1,0 +1,27 @@
+#pragma once
+// The files in which people take their personal data with them: docs/dev/formats/personal.md.
+
+#include "messages/base/result.hpp"
+#include "messages/home/personal_messages.hpp"
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::gateway {
+
+inline constexpr std::string_view personal_file_format = "hearth personal data";
+inline constexpr int personal_file_version = 1;
+
+/// Describes an item of a listing `for_export`, with or without its marks.
+[[nodiscard]] nlohmann::ordered_json exported_json(const home::Item& item, bool with_marks);
+
+/// The lines of an M3U file for an item of such a listing.
+[[nodiscard]] std::string m3u_entry(const home::Item& item);
+
+/// Returns the changes that import `text`, which is an exported file or a part of one.
+/// Errors: `value_invalid`, with the place of the mistake.
+[[nodiscard]] Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view text);
+
+}  // namespace hearth::gateway

@@ -1,0 +1,214 @@
+#include "nodes/home/api/transfer_routes.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/home/views.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/api/personal_file.hpp"
+
+#include <fmt/format.h>
+#include <functional>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+using home::Item;
+using home::View;
+using TransferJson = nlohmann::ordered_json;
+
+std::string dumped(const TransferJson& json) {
+  return json.dump(-1, ' ', false, TransferJson::error_handler_t::replace);
+}
+
+/// Transfer is one request that takes many questions. It lives while one is under way, and an error
+/// answers the request.
+class Transfer final : public std::enable_shared_from_this<Transfer> {
+ public:
+  Transfer(media::MediaSource& library, const NodeId& home, http::ExchangePtr exchange)
+      : library_(library), home_(home), exchange_(std::move(exchange)) {}
+
+  void export_m3u(const ItemId& id) {
+    library_.show(home_, id, unless_failed<Item>([this](const Item& playlist) {
+                    if (playlist.collection != home::Collection::playlist &&
+                        playlist.collection != home::Collection::playlist_file) {
+                      exchange_->respond(
+                          http::problem_of({ErrorCode::item_unknown, "no playlist has this id"}));
+                      return;
+                    }
+                    text_ = "#EXTM3U\n";
+                    read(
+                        playlist.id, [this](const Item& item) { text_ += m3u_entry(item); },
+                        [this, name = playlist.title] {
+                          exchange_->respond(ok({{"name", name}, {"m3u", text_}}));
+                        });
+                  }));
+  }
+
+  /// The file is written as text, because its JSON values would take ten times the memory.
+  void export_all() {
+    text_ = fmt::format(R"({{"format":"{}","version":{},"playlists":[)", personal_file_format,
+                        personal_file_version);
+    const auto keep_own = [this](const Item& playlist) {
+      if (playlist.collection == home::Collection::playlist) {
+        playlists_.push_back(playlist);
+      }
+    };
+    read(view_id(View::playlists), keep_own, [this] { write_playlist(0); });
+  }
+
+  void import_all(std::vector<home::ChangePersonal> changes) {
+    changes_ = std::move(changes);
+    import_change(0);
+  }
+
+ private:
+  using Done = std::function<void()>;
+  using OnItem = std::function<void(const Item&)>;
+
+  template <class Value>
+  media::Reply<Value> unless_failed(std::function<void(const Value&)> next) {
+    return [self = shared_from_this(), next = std::move(next)](const Result<Value>& answer) {
+      answer ? next(answer.value()) : self->exchange_->respond(http::problem_of(answer.error()));
+    };
+  }
+
+  void read(const ItemId& list, const OnItem& each, const Done& done, std::string cursor = {}) {
+    const home::BrowseItems query{
+        list, std::move(cursor), limits::page_items_max, {.for_export = true}};
+    const auto on_page = [this, list, each, done](const home::ItemsPage& page) {
+      std::ranges::for_each(page.items, each);
+      page.next.empty() ? done() : read(list, each, done, page.next);
+    };
+    library_.browse(home_, query, unless_failed<home::ItemsPage>(on_page));
+  }
+
+  void write_element(const std::string& element) {
+    text_.append(text_.back() == '[' ? "\n" : ",\n").append(element);
+  }
+
+  /// Writes `head` with the items of `list` as its last member.
+  void write_list(const TransferJson& head, const ItemId& list, const Done& done) {
+    text_ += dumped(head);
+    text_.replace(text_.size() - 1, 1, R"(,"items":[)");
+    read(
+        list, [this](const Item& item) { write_element(dumped(exported_json(item, false))); },
+        [this, done] {
+          text_ += "]}";
+          done();
+        });
+  }
+
+  void write_playlist(std::size_t index) {
+    if (index == playlists_.size()) {
+      text_ += "],\n\"marks\":[";
+      write_marks(View::favourites,
+                  [this] { write_marks(View::history, [this] { write_queue(); }); });
+      return;
+    }
+    const auto& playlist = playlists_[index];
+    write_element("");
+    write_list({{"name", playlist.title}, {"createdAt", time_text(playlist.added_at_ms)}},
+               playlist.id, [this, index] { write_playlist(index + 1); });
+  }
+
+  void write_marks(View view, const Done& done) {
+    const auto write_once = [this](const Item& item) {
+      if (written_.insert(item.id).second) {
+        write_element(dumped(exported_json(item, true)));
+      }
+    };
+    read(view_id(view), write_once, done);
+  }
+
+  void write_queue() {
+    library_.show(home_, view_id(View::queue), unless_failed<Item>([this](const Item& queue) {
+                    text_ += "],\n\"queue\":";
+                    write_list({{"index", queue.context.queue_index},
+                                {"positionMs", queue.context.marks.position_ms},
+                                {"changedAt", time_text(queue.context.marks.played_at_ms)}},
+                               queue.id,
+                               [this] { exchange_->respond(json_response(200, text_ + "}\n")); });
+                  }));
+  }
+
+  void import_change(std::size_t index) {
+    if (index == changes_.size()) {
+      exchange_->respond(ok({{"missing", missing_}}));
+      return;
+    }
+    const auto next = [this, index](const home::ItemsPage& page) {
+      for (const auto& item : page.items) {
+        missing_.push_back(exported_json(item, false));
+      }
+      import_change(index + 1);
+    };
+    library_.record(home_, std::move(changes_[index]), unless_failed<home::ItemsPage>(next));
+  }
+
+  media::MediaSource& library_;
+  NodeId home_;
+  http::ExchangePtr exchange_;
+  std::string text_;
+  std::vector<Item> playlists_;
+  std::set<ItemId> written_;
+  std::vector<home::ChangePersonal> changes_;
+  TransferJson missing_ = TransferJson::array();
+};
+
+using StartTransfer = Result<void> (*)(Transfer&, const http::Request&, const http::PathValues&);
+
+http::RouteHandler transfer_route(const ApiContext& context, StartTransfer start) {
+  return [context, start](const http::ExchangePtr& exchange, const http::PathValues& values) {
+    const auto home = home_of(values);
+    const auto started =
+        home ? start(*std::make_shared<Transfer>(context.library, home.value(), exchange),
+                     exchange->request(), values)
+             : home.error();
+    if (!started) {
+      exchange->respond(http::problem_of(started.error()));
+    }
+  };
+}
+
+Result<void> start_export(Transfer& transfer, const http::Request& /*request*/,
+                          const http::PathValues& /*values*/) {
+  transfer.export_all();
+  return {};
+}
+
+Result<void> start_import(Transfer& transfer, const http::Request& request,
+                          const http::PathValues& /*values*/) {
+  auto changes = read_personal_file(request.body);
+  if (!changes) {
+    return changes.error();
+  }
+  transfer.import_all(std::move(changes.value()));
+  return {};
+}
+
+Result<void> start_m3u(Transfer& transfer, const http::Request& /*request*/,
+                       const http::PathValues& values) {
+  const auto playlist = item_of(values.at("item"));
+  if (!playlist) {
+    return playlist.error();
+  }
+  transfer.export_m3u(playlist.value());
+  return {};
+}
+
+}  // namespace
+
+void add_transfer_routes(http::Router& router, const ApiContext& context) {
+  const std::string home = "/api/v1/homes/{home}";
+  router.add({"GET", home + "/personal"}, transfer_route(context, start_export));
+  router.add({"POST", home + "/personal"}, transfer_route(context, start_import));
+  router.add({"GET", home + "/playlists/{item}/export"}, transfer_route(context, start_m3u));
+}
+
+}  // namespace hearth::gateway
