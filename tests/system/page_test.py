@@ -11,7 +11,7 @@ import unittest
 
 from cluster import MEDIA, Cluster, EdgeCluster, free_port, wait_for
 from ffmpeg_tools import make
-from friends_lan import LAPTOP, LanTest, end
+from friends_lan import LAPTOP, LIBC, LanTest, end
 from people import OK, Person, Waiting
 from prober_test import heic_from, tiff
 from serve_test import Machine
@@ -19,6 +19,7 @@ from serve_test import Machine
 WEB = pathlib.Path(__file__).resolve().parents[2] / "web"
 HOSTILE = "<img src=x onerror=alert(1)> & \"it's\" 100%"
 LONG_LIST = 450
+CLONE_NEWNS = 0x20000
 
 
 def make_library(folder, work):
@@ -110,6 +111,24 @@ class AccountTest(unittest.TestCase):
         run_steps("account", login=login_link(self.cluster), pairing=waiting.link,
                   pairingLog=waiting.log, homeCode=home.code)
         self.assertEqual(waiting.process.wait(timeout=20), OK)
+
+
+class FamilyTest(LanTest):
+    def test_persons_their_data_and_a_full_disk(self):
+        pc = Machine(self.work / "pc")
+        media = shutil.copytree(MEDIA, self.work / "Media")
+        pc.data.mkdir(parents=True)
+        if LIBC.unshare(CLONE_NEWNS) != 0:
+            self.skipTest("a small disk needs a mount namespace of its own")
+        subprocess.run(["mount", "--make-rprivate", "/"], check=True)
+        subprocess.run(["mount", "-t", "tmpfs", "-o", "size=128m,mode=700", "tmpfs", pc.data],
+                       check=True)
+        self.addCleanup(subprocess.run, ["umount", pc.data], check=True)
+        self.addCleanup(pc.stop)
+        started = pc.start("home", "--standalone", "--lan", "auto", "--media", media,
+                           "--admin", "127.0.0.1:0", until=r"(http://127\S+/login\?token=\w+)")
+        run_steps("family", login=started.group(1), url=f"http://{LAPTOP}:24378", media=media,
+                  data=pc.data)
 
 
 class FirstRunTest(LanTest):

@@ -12,6 +12,7 @@ import { keepQueueAtHome } from "./player/saved_queue";
 import { SharedPage } from "./screens/shared";
 import { LockedScreen, SignInScreen } from "./screens/sign_in";
 import { Shell } from "./shell";
+import { tell } from "./state/notices";
 import { go, replace, route } from "./state/router";
 import {
   can,
@@ -35,7 +36,12 @@ const FirstRun = lazy(async () => (await import("./settings/first_run")).FirstRu
 function SignedIn() {
   const setup = useLoad(async () => can("setup") && (await get<Setup>("/setup")).firstRun);
   const isAtSignIn = route.value.parts[0] === "signin";
-  useEffect(() => void (isAtSignIn && replace("#/")), [isAtSignIn]);
+  useEffect(() => {
+    if (!isAtSignIn) return;
+    replace("#/");
+    // The code may be meant for another person than the one who is signed in.
+    tell("This browser is signed in already. To use the code, first sign out under Settings.");
+  }, [isAtSignIn]);
   useEffect(
     () => () => {
       player.pause();

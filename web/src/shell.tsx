@@ -11,7 +11,7 @@ import { PhotosScreen } from "./screens/photos";
 import { places } from "./screens/places";
 import { FoundScreen, SearchScreen } from "./screens/search";
 import { route } from "./state/router";
-import { connectionError, home, homeId, homes } from "./state/session";
+import { can, connectionError, home, homeId, homes } from "./state/session";
 import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
 
@@ -124,7 +124,7 @@ function Banner() {
   }
   if (state !== "scanning") return null;
   return (
-    <a class="banner" href="#/settings/library">
+    <a class="banner" href={can("scan") ? "#/settings/library" : undefined}>
       <span class="spinner" />
       Scanning: {done.toLocaleString()} of {total.toLocaleString()} files
     </a>

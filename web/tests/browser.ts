@@ -9,7 +9,16 @@ import axe from "axe-core";
 import { chromium, type BrowserContext, type Locator, type Page } from "playwright-core";
 
 type SiteKey =
-  "login" | "homeLogin" | "homeCode" | "url" | "hostile" | "pairing" | "pairingLog" | "invitation";
+  | "login"
+  | "homeLogin"
+  | "homeCode"
+  | "url"
+  | "hostile"
+  | "pairing"
+  | "pairingLog"
+  | "invitation"
+  | "media"
+  | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
 
 export const phone = { width: 360, height: 740 };

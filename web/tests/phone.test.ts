@@ -110,6 +110,22 @@ test("an app password opens the Subsonic API, until it is revoked", async () => 
   assert.match(await ping(), /status="failed"/);
 });
 
+test("a gateway gives a new person an app password for the home's own address", async () => {
+  await go(pc, "#/settings/apps");
+  await pc.getByLabel("For whom").selectOption("new");
+  await pc.getByLabel("Name", { exact: true }).fill("Mia");
+  await pc.getByRole("checkbox", { name: "Odd" }).check();
+  await confirm(pc, "Add");
+  await pc.getByRole("dialog").waitFor({ state: "hidden" });
+  await pc.getByLabel("Name of the app or phone").fill("Radio");
+  await button(pc, "Create password").click();
+  assert.equal(await pc.getByRole("textbox", { name: "Server" }).inputValue(), site.url);
+  await says(pc, /^For Mia · User/);
+  await go(pc, "#/settings/persons");
+  await says(pc, "Sees only Odd");
+  await go(pc, "#/settings/phone");
+});
+
 test("the connection page does not call the way through the edge local", async () => {
   await go(own, "#/settings/connection");
   await says(own, "Over the home's web address");

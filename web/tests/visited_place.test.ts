@@ -26,10 +26,11 @@ test("a renderer takes over the queue, and is controlled from the page", async (
 
 test("a visit shows the chosen folder, until it is ended", async () => {
   await go(page, "#/settings/visit");
-  await page.getByRole("checkbox", { name: "Music" }).check();
+  await button(page, "Open Music").click();
+  await page.getByRole("checkbox", { name: "Märchen" }).check();
   await inspect(page, "visit-start");
   await button(page, "Start the visit").click();
-  await says(page, /It shows .*Music until/);
+  await says(page, /It shows .*Music\/Märchen until/);
   await inspect(page, "visit");
   await button(page, "End the visit").click();
   await button(page, "Start the visit").waitFor();

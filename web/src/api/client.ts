@@ -25,6 +25,13 @@ export const refusals = signal(0);
 
 const patienceMs = 30_000;
 
+/** Changes with every sign-in. All tabs of a browser share it, as they share the login's cookie. */
+const signInAtLoad = stored.get("sign-in");
+
+export function announceSignIn(): void {
+  stored.set("sign-in", `${Date.now()}`);
+}
+
 const remedies: Record<string, string> = {
   account_suspended:
     "The account of this device or of the home is suspended. Contact the server's operator.",
@@ -72,13 +79,20 @@ interface Options {
   /** Sent as it is, in place of a JSON body. */
   file?: Blob;
   headers?: Record<string, string>;
+  /** How long to wait for the answer to begin. */
+  patienceMs?: number;
 }
 
 export async function request(path: string, options: Options = {}): Promise<Response> {
+  // What this tab holds, such as its queue, must not be saved for whoever has signed in since.
+  if (stored.get("sign-in") !== signInAtLoad && !path.startsWith("/shared/")) {
+    location.reload();
+    throw new ApiError("This browser has signed in again.", 401);
+  }
   const body = options.body === undefined ? undefined : JSON.stringify(options.body);
   const pageKey = stored.get("page-key");
   const abort = new AbortController();
-  const timer = setTimeout(() => abort.abort(), patienceMs);
+  const timer = setTimeout(() => abort.abort(), options.patienceMs ?? patienceMs);
   const response = await fetch(`/api/v1${path}`, {
     method: options.method,
     body: options.file ?? body,

@@ -35,6 +35,12 @@ export async function fetchItem(home: string, id: string): Promise<Item> {
   return { ...(await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`)), home };
 }
 
+/** The folders above an item, from the top. */
+export async function ancestorsOf({ home, parent }: Item): Promise<Item[]> {
+  const above = parent ? await fetchItem(home, parent) : undefined;
+  return above ? [...(await ancestorsOf(above)), above] : [];
+}
+
 /** Up to `most` entries of a list, from `offset` on. */
 export async function fetchAll(listing: Listing, most = Infinity, offset = 0): Promise<Item[]> {
   const items: Item[] = [];
@@ -58,7 +64,7 @@ export async function fetchFiles(
   const expand = async (item: Item) => {
     if (item.kind === "container")
       return fetchFiles(childrenOf(item), most - files.length, isWanted);
-    return isWanted(item) ? [item] : [];
+    return !item.missing && isWanted(item) ? [item] : [];
   };
   const atOnce = Math.min(most, 4);
   let cursor: string | undefined;
@@ -96,6 +102,7 @@ export async function mayHoldMusic(container: Item): Promise<boolean> {
 
 /** The URL of a picture of at least `size` pixels. Few sizes are used, so that caches hit. */
 export function pictureUrl(item: Item, size: 128 | 320 | 800 | 2048): string | undefined {
+  if (item.missing) return undefined;
   if (item.thumbnailUrl) return withQuery(item.thumbnailUrl, { size });
   return item.artUrl ?? (item.kind === "image" ? item.mediaUrl : undefined);
 }

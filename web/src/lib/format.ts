@@ -57,6 +57,7 @@ export function homeName(home: Home | undefined): string {
 
 /** The line below an item's title. */
 export function about(item: Item): string {
+  if (item.missing) return facts("Missing", item.artist, item.album);
   if (item.available === false) return "Drive not connected";
   if (item.kind === "audio") return facts(item.artist, item.album);
   if (item.kind === "image") return facts("Photo", item.width && `${item.width} × ${item.height}`);

@@ -9,6 +9,8 @@ interface Grant {
 /** For a line in a list. */
 export const lanOnlyNote = ({ lanOnly }: Grant) => lanOnly && "Home network only";
 
+export const personNote = ({ person }: { person?: string }) => person && `For ${person}`;
+
 /** Says where `url` works, unless that is everywhere. */
 export function reachOf({ url, lanOnly, lanUrl }: Grant): string {
   if (lanOnly) return "It works only in the home's network.";

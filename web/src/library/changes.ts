@@ -22,13 +22,19 @@ export async function toggleFavourite(item: Item): Promise<void> {
   revision.value += 1;
 }
 
+/** Call this when marks have changed in another way, so that the home's are shown. */
+export function rereadMarks(): void {
+  marks.value = {};
+  revision.value += 1;
+}
+
 /** Sends a change of the playlist `id`, or of the home's playlists if it is empty. */
 export async function changePlaylist(home: string, method: string, id: string, body?: unknown) {
   await send(method, `${homePath(home)}/playlists${id && `/${id}`}`, body);
   revision.value += 1;
 }
 
-/** Moves the entry at `from` to `to`, or removes it. */
+/** Moves the entry at `from` to `to`, or removes it. Missing entries stay by being sent along. */
 export async function moveEntry(playlist: Item, entry: Item, from: number, to?: number) {
   const items = (await fetchAll(childrenOf(playlist))).map(({ id }) => id);
   if (items[from] !== entry.id) {

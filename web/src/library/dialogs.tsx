@@ -5,9 +5,10 @@ import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
 import { childrenOf, fetchAll, fetchFiles, homePath } from "../api/library";
-import type { Item, Link, Renderers } from "../api/types";
+import type { Item, Link, PlaylistExport, Renderers } from "../api/types";
 import { bytes, count, length, when } from "../lib/format";
 import { reachOf } from "../lib/reach";
+import { saveText, saveUrl } from "../lib/save";
 import { useLoad } from "../lib/use_load";
 import * as player from "../player/player";
 import { saveQueue } from "../player/saved_queue";
@@ -136,10 +137,7 @@ export function showDetails(item: Item): void {
 const downloadsMax = 200;
 
 function saveFile({ mediaUrl, fileName, title }: Item): void {
-  Object.assign(document.createElement("a"), {
-    href: mediaUrl,
-    download: fileName ?? title,
-  }).click();
+  saveUrl(fileName ?? title, mediaUrl);
 }
 
 /** Browsers drop downloads that start in quick succession. */
@@ -191,6 +189,11 @@ function Downloads({ item }: { item: Item }) {
 export function download(item: Item): void {
   if (item.kind === "container") void openDialog(() => <Downloads item={item} />);
   else saveFile(item);
+}
+
+export async function exportM3u({ home, id }: Item): Promise<void> {
+  const { name, m3u } = await get<PlaylistExport>(`${homePath(home)}/playlists/${id}/export`);
+  saveText(`${name}.m3u8`, "application/vnd.apple.mpegurl", m3u);
 }
 
 /** Without an item, the renderer takes over the queue where it stands. */

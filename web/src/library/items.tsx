@@ -32,6 +32,7 @@ function Opener({
   index,
   ...rest
 }: ItemProps & { class: string; children: ComponentChildren }) {
+  if (item.missing) return <div class={`${rest.class} missing`}>{rest.children}</div>;
   if (item.kind === "container" || item.kind === "video") {
     return (
       <a class={rest.class} href={hrefOf(item, item.kind === "video" ? "watch" : "item")}>
@@ -61,11 +62,12 @@ export function Words({ title, about }: { title: string; about?: string }) {
 }
 
 function Row(props: ItemProps) {
-  const { item, within, index } = props;
+  const { item, list, within, index } = props;
   const isCurrent = current.value?.id === item.id;
   const album = within?.collection === "album" && item.available !== false ? within : undefined;
   const number = (item.disc ?? 1) > 1 ? `${item.disc}.${item.track ?? ""}` : item.track;
-  const place = within?.collection === "playlist" ? { playlist: within, index } : undefined;
+  const isLast = index + 1 === list.total;
+  const place = within?.collection === "playlist" ? { playlist: within, index, isLast } : undefined;
   const text = !album ? about(item) : item.artist === album.artist ? "" : item.artist;
   return (
     <div class="row" aria-current={isCurrent || undefined}>

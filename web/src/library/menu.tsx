@@ -9,6 +9,7 @@ import {
   mdiDeleteOutline,
   mdiDotsVertical,
   mdiDownload,
+  mdiExport,
   mdiHeart,
   mdiHeartOutline,
   mdiInformationOutline,
@@ -39,11 +40,11 @@ export async function dialogs() {
 export interface Place {
   playlist: Item;
   index: number;
+  isLast: boolean;
 }
 
-function entryChoices(item: Item, { playlist, index }: Place): (Choice | false)[] {
+function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice | false)[] {
   const moveTo = (to?: number) => () => moveEntry(playlist, item, index, to);
-  const isLast = index + 1 === playlist.childCount;
   return [
     index > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(index - 1) },
     !isLast && { text: "Move down", icon: mdiArrowDown, run: moveTo(index + 1) },
@@ -79,25 +80,31 @@ function openItemMenu(item: Item, place?: Place): void {
       go(hrefOf({ home: item.home, id }));
     };
   const open =
-    (name: "addToPlaylist" | "download" | "playOn" | "shareLink" | "showDetails") => async () =>
+    (name: "addToPlaylist" | "download" | "exportM3u" | "playOn" | "shareLink" | "showDetails") =>
+    async () =>
       (await dialogs())[name](item);
+  const favourite = {
+    text: isFavourite(item) ? "Remove from favourites" : "Add to favourites",
+    icon: isFavourite(item) ? mdiHeart : mdiHeartOutline,
+    run: () => toggleFavourite(item),
+  };
+  const inPlaylist = place ? entryChoices(item, place) : [];
+  if (item.missing) return openMenu(item.title, [isFavourite(item) && favourite, ...inPlaylist]);
+  const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
   openMenu(item.title, [
     hasMusic && { text: "Play next", icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
     hasMusic && { text: "Add to queue", icon: mdiTrayPlus, run: () => enqueue(item, "last") },
     isOwn &&
       hasMusic && { text: "Add to playlist", icon: mdiPlaylistPlus, run: open("addToPlaylist") },
-    isOwn && {
-      text: isFavourite(item) ? "Remove from favourites" : "Add to favourites",
-      icon: isFavourite(item) ? mdiHeart : mdiHeartOutline,
-      run: () => toggleFavourite(item),
-    },
-    ...(place ? entryChoices(item, place) : []),
+    isOwn && favourite,
+    ...inPlaylist,
     isOwn && item.albumId && { text: "Go to album", icon: mdiAlbum, run: goTo(item.albumId) },
     isOwn &&
       item.artistId && { text: "Go to artist", icon: mdiAccountMusic, run: goTo(item.artistId) },
     can("renderers") && { text: "Play on …", icon: mdiCast, run: open("playOn") },
     can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
     { text: "Download", icon: mdiDownload, run: open("download") },
+    isOwn && isPlaylist && { text: "Export as M3U", icon: mdiExport, run: open("exportM3u") },
     item.kind !== "container" && {
       text: "Details",
       icon: mdiInformationOutline,
@@ -108,13 +115,14 @@ function openItemMenu(item: Item, place?: Place): void {
 }
 
 export function MoreButton({ item, place }: { item: Item; place?: Place }) {
+  if (item.missing && (linkSecret || (!place && !isFavourite(item)))) return null;
   const open = () => openItemMenu(item, place);
   return <Button icon={mdiDotsVertical} label={`More for ${item.title}`} onClick={open} />;
 }
 
 export function FavouriteButton({ item }: { item: Item }) {
-  if (linkSecret) return null;
   const isMarked = isFavourite(item);
+  if (linkSecret || (item.missing && !isMarked)) return null;
   const icon = isMarked ? mdiHeart : mdiHeartOutline;
   return (
     <Button

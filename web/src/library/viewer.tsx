@@ -16,6 +16,7 @@ import type { Sequence } from "./paged_list";
 
 /** A JPEG rendition is small and upright, and every browser shows it. It cannot move, though. */
 function largeUrl(item: Item): string | undefined {
+  if (item.missing) return undefined;
   const isSmall = (item.size ?? 0) < 1_000_000 && /^image\/(png|webp)$/.test(item.mime ?? "");
   return isSmall || item.mime === "image/gif" ? item.mediaUrl : pictureUrl(item, 2048);
 }
@@ -45,6 +46,7 @@ export function Picture({ item }: { item: Item }) {
 }
 
 function Slide({ item }: { item: Item }) {
+  if (item.missing) return <Failure error="This file is missing from the library." />;
   if (item.kind === "image") return <Picture item={item} />;
   return (
     <div class="slide-other">

@@ -36,7 +36,7 @@ async function write(): Promise<void> {
     });
     knownChange = saved.playedAt;
   } catch (error) {
-    isUnsaved = error instanceof ApiError && error.isPassing;
+    isUnsaved = error instanceof ApiError && (error.isPassing || error.code === "disk_full");
     throw error;
   }
 }

@@ -3,7 +3,7 @@
 import { mdiFolderOpenOutline, mdiPlay } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { childrenOf, fetchItem, linkSecret, mayHoldMusic } from "../api/library";
+import { ancestorsOf, childrenOf, fetchItem, linkSecret, mayHoldMusic } from "../api/library";
 import type { Item } from "../api/types";
 import { about, count, facts, length, takenAt } from "../lib/format";
 import { useLoad } from "../lib/use_load";
@@ -30,11 +30,6 @@ const kinds: Record<string, string> = {
   playlist: "Playlist",
   playlistFile: "Playlist",
 };
-
-async function ancestorsOf({ home, parent }: Item): Promise<Item[]> {
-  const above = parent ? await fetchItem(home, parent) : undefined;
-  return above ? [...(await ancestorsOf(above)), above] : [];
-}
 
 function Trail({ folder }: { folder: Item }) {
   const ancestors = useLoad(() => ancestorsOf(folder), folder.id).value ?? [];
@@ -105,7 +100,8 @@ function Container({ item }: { item: Item }) {
   const children = firstOf(list);
   const isMusic =
     ["album", "artist", "genre"].includes(item.collection ?? "") ||
-    children.some(({ kind }) => kind === "audio");
+    children.some(({ kind, missing }) => kind === "audio" && !missing) ||
+    (item.collection === "playlist" && !!item.childCount && children.every((one) => one.missing));
   const mustSearch = !isMusic && children.some(({ kind }) => kind === "container");
   const below = useLoad(async () => mustSearch && mayHoldMusic(item), `${mustSearch}`);
   const canPlay = isMusic || below.value === true || below.error !== undefined;

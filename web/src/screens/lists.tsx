@@ -10,7 +10,7 @@ import { useList, type PagedList } from "../library/paged_list";
 import { playAll, shuffleAll } from "../player/commands";
 import { chosenHome } from "../state/preferences";
 import { replace, route } from "../state/router";
-import { home, homeId, homes, signedIn } from "../state/session";
+import { can, home, homeId, homes, signedIn } from "../state/session";
 import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { askName } from "../ui/dialog";
@@ -98,6 +98,7 @@ export function StartScreen() {
   const isOutdated =
     error instanceof ApiError && ["home_outdated", "item_unknown"].includes(error.code);
   const owner = home.value?.owner;
+  const person = signedIn()?.login?.person;
   const retry = () => lists.forEach(({ list }) => list.refresh());
   return (
     <>
@@ -112,6 +113,7 @@ export function StartScreen() {
           This library is shared with you. You see what its owner has chosen.
         </p>
       )}
+      {person && <p class="about">Signed in as {person}</p>}
       {isOutdated && (
         <Empty icon={mdiFolder}>
           This home runs an older Hearth. Upgrade it, or <a href="#/folders">browse its folders</a>.
@@ -127,7 +129,8 @@ export function StartScreen() {
       )}
       {lists.every(({ list }) => list.total === 0) && (
         <Empty icon={mdiFolder}>
-          No music, film or photo has been found yet. <a href="#/settings/library">See the scan</a>.
+          No music, film or photo has been found yet.{" "}
+          {can("scan") && <a href="#/settings/library">See the scan.</a>}
         </Empty>
       )}
     </>

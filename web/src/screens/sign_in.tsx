@@ -1,6 +1,6 @@
 // Signing in at the public or LAN address: with the secret of a QR code, or with a short code.
 
-import { send } from "../api/client";
+import { announceSignIn, send } from "../api/client";
 import { lastLogin } from "../state/preferences";
 import { Field, Form } from "../ui/controls";
 import { lazy, Solo } from "../ui/states";
@@ -9,6 +9,7 @@ const Request = lazy(async () => (await import("./sign_in_code")).Request);
 
 /** The reload drops the secret from the address, and whatever an earlier login left in memory. */
 export function enter(): void {
+  announceSignIn();
   if (location.hash.startsWith("#/signin")) history.replaceState(history.state, "", "#/");
   location.reload();
 }
@@ -57,7 +58,7 @@ export function NameField() {
 function Invitation({ secret }: { secret: string }) {
   return (
     <>
-      <p>This signs the browser in to your library, until you revoke it.</p>
+      <p>This signs the browser in to the library, until the login is revoked.</p>
       <Form submit="Sign in" onSubmit={(read) => signIn(secret, read("name"))}>
         <NameField />
       </Form>

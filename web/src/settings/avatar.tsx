@@ -1,12 +1,12 @@
 // The account's picture: shown, chosen and removed.
 
-import { useRef, useState } from "preact/hooks";
 import { get, request, send } from "../api/client";
 import type { Profile } from "../api/types";
 import { useLoad } from "../lib/use_load";
-import { complain, tell } from "../state/notices";
+import { tell } from "../state/notices";
 import { Avatar } from "../ui/avatar";
 import { Button } from "../ui/controls";
+import { FileButton } from "../ui/file_button";
 import type { Household } from "./household";
 
 const fileBytesMax = 50_000_000;
@@ -41,22 +41,11 @@ async function shrink(file: File): Promise<Blob> {
 
 export function OwnAvatar({ name, manages }: Household["account"]) {
   const profile = useLoad(() => get<Profile>("/account/profile"));
-  const chooser = useRef<HTMLInputElement>(null);
-  const [isBusy, setBusy] = useState(false);
   const id = profile.value?.avatar;
   const upload = async (file: File) => {
     await request("/account/avatar", { method: "PUT", file: await shrink(file) });
     tell("The picture is saved.");
     profile.reload();
-  };
-  const onChosen = (input: HTMLInputElement) => {
-    const file = input.files?.[0];
-    input.value = "";
-    if (!file) return;
-    setBusy(true);
-    upload(file)
-      .catch(complain)
-      .finally(() => setBusy(false));
   };
   const remove = async () => {
     await send("DELETE", "/account/avatar");
@@ -68,17 +57,9 @@ export function OwnAvatar({ name, manages }: Household["account"]) {
       <Avatar name={name} path={id && "/account/avatar"} version={id} isLarge />
       {manages && (
         <>
-          <input
-            ref={chooser}
-            type="file"
-            accept="image/*"
-            aria-label="Avatar"
-            hidden
-            onChange={(event) => onChosen(event.currentTarget)}
-          />
-          <Button disabled={isBusy} onClick={() => chooser.current?.click()}>
+          <FileButton accept="image/*" onChosen={upload}>
             {id ? "Change picture" : "Add a picture"}
-          </Button>
+          </FileButton>
           {id && <Button onClick={remove}>Remove picture</Button>}
         </>
       )}

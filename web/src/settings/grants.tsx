@@ -5,16 +5,17 @@ import { get, send } from "../api/client";
 import { homePath } from "../api/library";
 import type { AppPassword, AppPasswords, Link, Links } from "../api/types";
 import { facts, when } from "../lib/format";
-import { lanOnlyNote, reachOf } from "../lib/reach";
+import { lanOnlyNote, personNote, reachOf } from "../lib/reach";
 import { useLoad } from "../lib/use_load";
 import { LinkDetails } from "../library/dialogs";
 import { tell } from "../state/notices";
-import { homeId } from "../state/session";
+import { homeId, signedIn } from "../state/session";
 import { Button, Field, Form } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
+import { useForWhom } from "./persons";
 
 function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
   const { name, path, effect, onDone } = props;
@@ -75,12 +76,17 @@ export function LinksPage() {
 }
 
 function showPassword(created: AppPassword): void {
-  const { name, url, user, password = "", lanUrl } = created;
-  const reach = reachOf(created);
+  const { name, url, user, password = "", person, publicUrl, lanUrl } = created;
+  // If the home has no address, `url` is that of this page, and a gateway lets no person in.
+  const lacksServer = person && signedIn()?.role === "gateway" && !publicUrl && !lanUrl;
+  const reach = lacksServer
+    ? `${person}'s password works only at the home's own addresses, not at a gateway. ` +
+      "Turn one on in the home's own page."
+    : reachOf(created);
   void openDialog(() => (
     <Dialog title={`Password for ${name}`}>
       <p>Enter these in the app. The password is shown only this once.</p>
-      {url && <Copyable label="Server" text={url} />}
+      {url && !lacksServer && <Copyable label="Server" text={url} />}
       <Copyable label="User" text={user} />
       <Copyable label="Password" text={password} />
       {reach && <p>{reach}</p>}
@@ -97,16 +103,17 @@ function showPassword(created: AppPassword): void {
 export function AppsPage() {
   const path = `${homePath(homeId.value)}/app-passwords`;
   const passwords = useLoad(() => get<AppPasswords>(path));
+  const { person, field } = useForWhom();
   const create = async (name: string, form: HTMLFormElement) => {
-    showPassword(await send<AppPassword>("POST", path, { name }));
+    showPassword(await send<AppPassword>("POST", path, { name, person }));
     form.reset();
     passwords.reload();
   };
-  const entry = ({ id, name, user, createdAt, lanOnly }: AppPassword) => (
+  const entry = ({ id, name, user, createdAt, ...rest }: AppPassword) => (
     <Entry
       key={id}
       title={name}
-      about={facts(lanOnlyNote({ lanOnly }), `User ${user}`, `since ${when(createdAt)}`)}
+      about={facts(personNote(rest), lanOnlyNote(rest), `User ${user}`, `since ${when(createdAt)}`)}
     >
       <RevokeButton
         name={name}
@@ -123,6 +130,7 @@ export function AppsPage() {
           Apps for Subsonic or OpenSubsonic servers can play this library. Give each its own
           password.
         </p>
+        {field}
         <Form submit="Create password" onSubmit={(read, form) => create(read("name"), form)}>
           <Field label="Name of the app or phone" name="name" required maxLength={64} />
         </Form>

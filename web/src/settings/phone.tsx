@@ -6,7 +6,7 @@ import { get, send, sentence } from "../api/client";
 import { homePath } from "../api/library";
 import type { HttpsStatus as Https, Login, LoginInvitation, Logins, Setup } from "../api/types";
 import { facts, when } from "../lib/format";
-import { lanOnlyNote } from "../lib/reach";
+import { lanOnlyNote, personNote } from "../lib/reach";
 import { useLoad, type Load } from "../lib/use_load";
 import { tell } from "../state/notices";
 import { can, homeId, loadSession } from "../state/session";
@@ -17,6 +17,8 @@ import { Copyable, QrCode } from "../ui/secret";
 import { Failure, Loaded, Loading } from "../ui/states";
 import { NeedsServer } from "./join";
 import { LanSwitch, useLan } from "./lan";
+import { useForWhom } from "./persons";
+import { revokeLogin } from "./revoke_login";
 
 const loginsPath = () => `${homePath(homeId.value)}/logins`;
 
@@ -84,10 +86,12 @@ export function Invitation({
   logins,
   isForLan,
   isShownAtOnce,
+  person,
 }: {
   logins?: Login[];
   isForLan?: boolean;
   isShownAtOnce?: boolean;
+  person?: string;
 }) {
   const [isShown, setShown] = useState(isShownAtOnce);
   const [known, setKnown] = useState(logins);
@@ -98,7 +102,8 @@ export function Invitation({
     tell(`${newcomer.name} is signed in.`);
     setShown(false);
   }, [logins]);
-  if (isShown) return <InvitationCode isForLan={isForLan} onExpired={() => setShown(false)} />;
+  if (isShown)
+    return <InvitationCode isForLan={isForLan} person={person} onExpired={() => setShown(false)} />;
   return (
     <Button icon={mdiQrcode} class="primary" onClick={() => setShown(true)}>
       Show a QR code
@@ -106,8 +111,9 @@ export function Invitation({
   );
 }
 
-function InvitationCode({ isForLan, onExpired }: { isForLan?: boolean; onExpired: () => void }) {
-  const body = isForLan ? { lan: true } : undefined;
+function InvitationCode(props: { isForLan?: boolean; person?: string; onExpired: () => void }) {
+  const { isForLan, person, onExpired } = props;
+  const body = { lan: isForLan || undefined, person };
   const invitation = useLoad(
     () => send<LoginInvitation>("POST", `${loginsPath()}/invitations`, body),
     isForLan ? "lan" : "",
@@ -124,7 +130,8 @@ function InvitationCode({ isForLan, onExpired }: { isForLan?: boolean; onExpired
           <QrCode label="QR code that signs a phone in" text={url} />
           <p>
             Scan it with the phone's camera. It works once, until {when(expiresAt)}. Whoever scans
-            it gets into your library.{lanOnly && " The phone must be in the home's network."}
+            it gets into your library{person && ` as ${person}`}.
+            {lanOnly && " The phone must be in the home's network."}
           </p>
           <Copyable label="Sign-in link" text={url} />
         </>
@@ -134,17 +141,16 @@ function InvitationCode({ isForLan, onExpired }: { isForLan?: boolean; onExpired
 }
 
 function Logins({ logins, reload }: { logins: Login[]; reload: () => void }) {
-  const revoke = async ({ id, name, isCurrent }: Login) => {
-    const text = `${isCurrent ? "This browser" : "It"} is signed out, and what it plays stops.`;
-    if (!(await confirm(`Revoke ${name}?`, text, "Revoke"))) return;
-    await send("DELETE", `${loginsPath()}/${id}`);
-    tell(`${name} is revoked.`);
-    if (isCurrent) await loadSession();
-    else reload();
+  const revoke = async (login: Login) => {
+    if (!(await revokeLogin(login))) return;
+    // This browser's login may be the revoked one, or may have ended with it.
+    await loadSession();
+    reload();
   };
-  const aboutOf = ({ isCurrent, createdAt, lastUsedAt, lanOnly }: Login) =>
+  const aboutOf = ({ isCurrent, createdAt, lastUsedAt, lanOnly, person }: Login) =>
     facts(
       isCurrent && "This browser",
+      personNote({ person }),
       lanOnlyNote({ lanOnly }),
       `Since ${when(createdAt)}`,
       lastUsedAt && `last used ${when(lastUsedAt)}`,
@@ -194,7 +200,7 @@ const addresses: [string, string][] = [
 ];
 
 /** A login that holds only at the LAN address can let others in only there. */
-function Invitations({ logins, publicUrl, lanUrl }: Logins) {
+function Invitations({ logins, publicUrl, lanUrl, person }: Logins & { person?: string }) {
   const [address, setAddress] = useState("public");
   const isLanOnly = logins.some(({ isCurrent, lanOnly }) => isCurrent && lanOnly);
   const hasBoth = !!publicUrl && !!lanUrl && !isLanOnly;
@@ -203,20 +209,28 @@ function Invitations({ logins, publicUrl, lanUrl }: Logins) {
       {hasBoth && (
         <Select label="The phone plays" options={addresses} value={address} onChange={setAddress} />
       )}
-      <Invitation logins={logins} isForLan={hasBoth ? address === "lan" : !!lanUrl} />
+      <Invitation
+        key={person}
+        person={person}
+        logins={logins}
+        isForLan={hasBoth ? address === "lan" : !!lanUrl}
+      />
     </>
   );
 }
 
 export function PhonePage() {
   const logins = useLogins();
+  const { person, field } = useForWhom();
   const approve = async (code: string, form: HTMLFormElement) => {
-    const { name } = await send<Login>("POST", `${loginsPath()}/approve`, { code });
+    const { name } = await send<Login>("POST", `${loginsPath()}/approve`, { code, person });
     form.reset();
     tell(`${name} is signed in.`);
     logins.reload();
   };
-  const hint = "Approve only a code on a screen that you see. That browser gets into your library.";
+  const hint =
+    "Approve only a code on a screen that you see. " +
+    `That browser gets into your library${person ? ` as ${person}` : ""}.`;
   const hasAddress = logins.value?.publicUrl ?? logins.value?.lanUrl;
   return (
     <>
@@ -224,7 +238,8 @@ export function PhonePage() {
       {can("https") && <HttpsPanel />}
       {logins.value && hasAddress && (
         <Panel title="Sign in a phone">
-          <Invitations {...logins.value} />
+          {field}
+          <Invitations {...logins.value} person={person} />
           <Form submit="Approve" onSubmit={(read, form) => approve(read("code"), form)}>
             <Field
               label="Or enter the code that a browser shows"

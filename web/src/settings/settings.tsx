@@ -2,6 +2,7 @@
 
 import {
   mdiAccountCircle,
+  mdiAccountGroup,
   mdiApps,
   mdiCast,
   mdiCellphone,
@@ -10,6 +11,7 @@ import {
   mdiLinkVariant,
   mdiLogout,
   mdiPower,
+  mdiSwapVertical,
   mdiTelevision,
   mdiTune,
 } from "@mdi/js";
@@ -26,8 +28,10 @@ import { Heading, Loading } from "../ui/states";
 import { AccountPage } from "./account";
 import { AutostartPage } from "./autostart";
 import { ConnectionPage } from "./connection";
+import { DataPage } from "./data";
 import { AppsPage, LinksPage } from "./grants";
 import { LibraryPage } from "./library";
+import { PersonsPage } from "./persons";
 import { PhonePage } from "./phone";
 import { PlaybackPage } from "./playback";
 import { VisitPage } from "./visit";
@@ -57,6 +61,23 @@ const pages: SettingsPage[] = [
     icon: mdiLanConnect,
     needsHome: true,
     Page: ConnectionPage,
+  },
+  {
+    name: "data",
+    title: "Your data",
+    about: "Export or import your playlists",
+    icon: mdiSwapVertical,
+    needsHome: true,
+    Page: DataPage,
+  },
+  {
+    name: "persons",
+    title: "Persons",
+    about: "A place for each family member",
+    icon: mdiAccountGroup,
+    needs: ["persons"],
+    needsHome: true,
+    Page: PersonsPage,
   },
   {
     name: "phone",
@@ -150,7 +171,9 @@ function Menu() {
       </ul>
       {login && (
         <div class="buttons spaced">
-          <span class="about">Signed in as {login.name}</span>
+          <span class="about">
+            Signed in as {login.person ? `${login.person} on ${login.name}` : login.name}
+          </span>
           <Button icon={mdiLogout} onClick={signOut}>
             Sign out
           </Button>
@@ -165,7 +188,11 @@ function Menu() {
 
 function Content({ page }: { page: SettingsPage }) {
   if (!isOffered(page)) {
-    return <p>This login cannot do that. Open Hearth on the home's computer, or at a gateway.</p>;
+    const remedy =
+      signedIn()?.kind === "person"
+        ? "Ask the home's owner."
+        : "Open Hearth on the home's computer, or at a gateway.";
+    return <p>This login cannot do that. {remedy}</p>;
   }
   if (page.needsHome && !homeId.value)
     return homes.value ? <p>No home is connected yet.</p> : <Loading />;

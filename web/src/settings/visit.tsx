@@ -1,15 +1,15 @@
 // A visit shows folders to the TVs of the network that this computer is in.
 
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../api/client";
-import { fetchAll } from "../api/library";
-import type { Folder, Visit } from "../api/types";
+import { get, send } from "../api/client";
+import type { Visit } from "../api/types";
 import { facts, homeName, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { homeId, homes } from "../state/session";
-import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
+import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
+import { FolderChoice } from "./folder_choice";
 
 const endings: Record<string, string> = {
   expired: "The last visit ended because its time was up.",
@@ -24,23 +24,12 @@ const durations: [string, string][] = [
   ["168", "A week"],
 ];
 
-const foldersOffered = 30;
-
 function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
   const home = homeId.value;
   const [chosen, setChosen] = useState<string[]>([]);
-  const top = useLoad(async () => (home ? fetchAll({ home }, foldersOffered) : []), home);
-  const tick = (name: string, isOn: boolean) =>
-    setChosen([...chosen.filter((other) => other !== name), ...(isOn ? [name] : [])]);
   const start = async (read: (name: string) => string) => {
-    const folders = [...chosen];
-    const path = read("path");
-    if (path)
-      folders.push(
-        `${home}:${(await get<Folder>(withQuery(`/homes/${home}/folder`, { path }))).id}`,
-      );
     await send("POST", "/visit", {
-      folders,
+      folders: chosen.map((id) => `${home}:${id}`),
       seconds: Number(read("hours")) * 3600,
       interface: read("interface") || undefined,
     });
@@ -53,20 +42,14 @@ function Start({ visit, reload }: { visit: Visit; reload: () => void }) {
         library, once you allow them.
       </p>
       <Form submit="Start the visit" onSubmit={start}>
-        <fieldset>
-          <legend>Folders to show. If you choose none, everything is shown.</legend>
-          {top.value
-            ?.filter(({ kind }) => kind === "container")
-            .map(({ id, title }) => (
-              <Check
-                key={id}
-                label={title}
-                checked={chosen.includes(`${home}:${id}`)}
-                onChange={(isOn) => tick(`${home}:${id}`, isOn)}
-              />
-            ))}
-        </fieldset>
-        <Field label="Another folder" name="path" placeholder="Films/Holiday" {...verbatim} />
+        {home && (
+          <FolderChoice
+            home={home}
+            legend="Folders to show. If you choose none, everything is shown."
+            chosen={chosen}
+            onChange={setChosen}
+          />
+        )}
         <Select label="Duration" name="hours" options={durations} />
         <Field
           label="Network interface"
@@ -125,7 +108,7 @@ export function VisitPage() {
         value.active ? (
           <Running visit={value} reload={visit.reload} />
         ) : (
-          <Start visit={value} reload={visit.reload} />
+          <Start key={homeId.value} visit={value} reload={visit.reload} />
         )
       }
     </Loaded>

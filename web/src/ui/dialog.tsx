@@ -114,11 +114,18 @@ export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
   );
 }
 
-export async function confirm(title: string, text: string, yes: string): Promise<boolean> {
+/** `more` is shown between the text and the buttons. */
+export async function confirm(
+  title: string,
+  text: string,
+  yes: string,
+  more?: ComponentChildren,
+): Promise<boolean> {
   let isConfirmed = false;
   await openDialog((close) => (
     <Dialog title={title}>
       <p>{text}</p>
+      {more}
       <div class="buttons end">
         <Button onClick={close}>Cancel</Button>
         <Button

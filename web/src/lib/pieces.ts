@@ -1,0 +1,37 @@
+// Divides a file of personal data into pieces, each of which fits a request and is a file itself.
+
+import type { PersonalFile, PersonalItem } from "../api/types";
+
+/** A request may have 512 KiB. */
+const pieceBytesMax = 400 * 1024;
+
+const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value)).length;
+
+/** Runs of `items` that fit a request, with the place of each. There is always one. */
+function runsOf(items: PersonalItem[] = []): { items: PersonalItem[]; offset: number }[] {
+  let run = { items: [] as PersonalItem[], offset: 0 };
+  const runs = [run];
+  let bytes = 0;
+  items.forEach((item, offset) => {
+    const size = bytesOf(item) + 1;
+    if ((bytes += size) > pieceBytesMax && run.items.length > 0) {
+      runs.push((run = { items: [], offset }));
+      bytes = size;
+    }
+    run.items.push(item);
+  });
+  return runs;
+}
+
+/** Playlists go first, because a mark may be that of a playlist. */
+export function piecesOf(file: PersonalFile): PersonalFile[] {
+  if (bytesOf(file) <= pieceBytesMax) return [file];
+  const { format, version, playlists = [], marks, queue } = file;
+  return [
+    ...playlists.flatMap((list) =>
+      runsOf(list.items).map((run) => ({ playlists: [{ ...list, ...run }] })),
+    ),
+    ...runsOf(marks).map(({ items }) => ({ marks: items })),
+    ...runsOf(queue?.items).map((run) => ({ queue: { ...queue, ...run } })),
+  ].map((piece) => ({ format, version, ...piece }));
+}

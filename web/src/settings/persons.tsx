@@ -1,0 +1,161 @@
+// Members of the owner's family, who have personal data of their own and manage nothing.
+
+import { mdiFolderOutline, mdiPlus } from "@mdi/js";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { get, send } from "../api/client";
+import { homePath } from "../api/library";
+import type { Person, Persons } from "../api/types";
+import { useLoad } from "../lib/use_load";
+import { tell } from "../state/notices";
+import { can, home, homeId } from "../state/session";
+import { Button, Field, Form, Select } from "../ui/controls";
+import { confirm, Dialog, openDialog } from "../ui/dialog";
+import { Entry, Panel } from "../ui/entry";
+import { Loaded } from "../ui/states";
+import { FolderChoice, folderPath } from "./folder_choice";
+
+const personsPath = () => `${homePath(homeId.value)}/persons`;
+const fetchPersons = async () => (await get<Persons>(personsPath())).persons;
+
+/** A gateway also reaches the homes of other accounts, where it is a guest. */
+const hasPersons = () => can("persons") && !home.value?.owner;
+
+/** Like the home, this ignores case, composition, spacing and invisible characters. */
+const nameKey = (name: string) =>
+  name
+    .replace(/[\s\p{Default_Ignorable_Code_Point}]+/gu, (run) => (/\s/.test(run) ? " " : ""))
+    .trim()
+    .toUpperCase()
+    .normalize();
+
+function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: Person) => void }) {
+  const [folders, setFolders] = useState(person?.folders ?? []);
+  const save = async (name: string) => {
+    // Adding a name again would replace that person's folders.
+    if (!person && (await fetchPersons()).some((other) => nameKey(other.name) === nameKey(name)))
+      throw new Error("There is a person of this name already. Choose another name.");
+    onSaved(await send<Person>("POST", personsPath(), { name, folders }));
+  };
+  return (
+    <Dialog title={person ? `Folders of ${person.name}` : "New person"}>
+      <Form
+        submit={person ? "Save" : "Add"}
+        onSubmit={(read) => save(person?.name ?? read("name"))}
+      >
+        {!person && <Field label="Name" name="name" required maxLength={64} />}
+        <FolderChoice
+          home={homeId.value}
+          legend="Folders that they see. If you choose none, they see the whole library."
+          chosen={folders}
+          onChange={setFolders}
+        />
+      </Form>
+    </Dialog>
+  );
+}
+
+/** Changes the folders of `person`, or adds a new one. Gives nothing if that is cancelled. */
+async function editPerson(person?: Person): Promise<Person | undefined> {
+  let result: Person | undefined;
+  await openDialog((close) => (
+    <PersonDialog
+      person={person}
+      onSaved={(saved) => {
+        result = saved;
+        close();
+      }}
+    />
+  ));
+  return result;
+}
+
+/**
+ * The choice of whom a login or an app password is for. `person` is absent for the account itself,
+ * and `field` where the home offers no persons.
+ */
+export function useForWhom(): { person?: string; field?: VNode } {
+  const persons = useLoad(async () => (hasPersons() ? fetchPersons() : undefined));
+  const [{ chosen, isAdding }, setState] = useState<{ chosen?: Person; isAdding?: boolean }>({});
+  const all = persons.value;
+  if (!all) return {};
+  const choose = async (id: string) => {
+    if (id !== "new") return setState({ chosen: all.find((person) => person.id === id) });
+    setState({ chosen, isAdding: true });
+    const added = await editPerson();
+    if (added) persons.set([...all, added]);
+    setState({ chosen: added ?? chosen });
+  };
+  const options = all.map(({ id, name }): [string, string] => [id, name]);
+  const field = (
+    <Select
+      label="For whom"
+      options={[["", "Me"], ...options, ["new", "A new person …"]]}
+      value={isAdding ? "new" : (chosen?.id ?? "")}
+      onChange={(id) => void choose(id)}
+    />
+  );
+  return { person: chosen?.name, field };
+}
+
+function PersonEntry({ person, reload }: { person: Person; reload: () => void }) {
+  const { id, name, folders } = person;
+  const paths = useLoad(
+    () => Promise.all(folders.map((folder) => folderPath(homeId.value, folder))),
+    folders.join(),
+  );
+  const remove = async () => {
+    const effect =
+      "Their phones are signed out, and their app passwords stop working. " +
+      "Their playlists and favourites return if you add this name again.";
+    if (!(await confirm(`Remove ${name}?`, effect, "Remove"))) return;
+    await send("DELETE", `${personsPath()}/${id}`);
+    tell(`${name} is removed.`);
+    reload();
+  };
+  const some = paths.value?.join(", ") ?? "some folders";
+  return (
+    <Entry title={name} about={folders.length ? `Sees only ${some}` : "Sees the whole library"}>
+      <Button
+        icon={mdiFolderOutline}
+        label={`Choose the folders of ${name}`}
+        onClick={() => editPerson(person).then(reload)}
+      />
+      <Button label={`Remove ${name}`} onClick={remove}>
+        Remove
+      </Button>
+    </Entry>
+  );
+}
+
+function PersonList() {
+  const persons = useLoad(fetchPersons);
+  const content = (all: Person[]) => (
+    <>
+      {all.length > 0 && (
+        <ul class="entries">
+          {all.map((person) => (
+            <PersonEntry key={person.id} person={person} reload={persons.reload} />
+          ))}
+        </ul>
+      )}
+      <Button icon={mdiPlus} class="primary" onClick={() => editPerson().then(persons.reload)}>
+        Add a person
+      </Button>
+    </>
+  );
+  return (
+    <Panel title="Your family">
+      <p>
+        Each person has their own playlists, favourites, history and queue, and manages nothing.
+        Sign in their phone under “Phones and browsers”, or give them a password under “Subsonic
+        apps”.
+      </p>
+      <Loaded of={persons}>{content}</Loaded>
+    </Panel>
+  );
+}
+
+export function PersonsPage() {
+  return hasPersons() ? <PersonList /> : <p>Only the owner of this home can add persons to it.</p>;
+}

@@ -1,0 +1,55 @@
+// Revokes a login, and on request what it has created.
+
+import { get, send, withQuery } from "../api/client";
+import { homePath } from "../api/library";
+import type { AppPasswords, Links, Login, Logins } from "../api/types";
+import { facts } from "../lib/format";
+import { personNote } from "../lib/reach";
+import { tell } from "../state/notices";
+import { can, homeId } from "../state/session";
+import { confirm } from "../ui/dialog";
+import { Entry } from "../ui/entry";
+
+/** The logins, links and app passwords that descend from the login with this id. */
+async function createdBy(path: string, id: string) {
+  const [{ logins }, { links }, { appPasswords }] = await Promise.all([
+    get<Logins>(`${path}/logins`),
+    can("links") ? get<Links>(`${path}/links`) : { links: [] },
+    get<AppPasswords>(`${path}/app-passwords`),
+  ]);
+  return [
+    ...logins.map((login) => ({
+      ...login,
+      about: facts(login.isCurrent ? "This browser" : "Login", personNote(login)),
+    })),
+    ...links.map((link) => ({ ...link, name: link.title, about: "Share link" })),
+    ...appPasswords.map((app) => ({ ...app, about: facts("App password", personNote(app)) })),
+  ].filter((grant) => grant.createdBy?.includes(id));
+}
+
+/** Asks first, and says whether the login was revoked. */
+export async function revokeLogin({ id, name, isCurrent }: Login): Promise<boolean> {
+  const path = homePath(homeId.value);
+  const created = await createdBy(path, id);
+  let withCreated = false;
+  const offer = created.length > 0 && (
+    <>
+      <p>It has created these, which otherwise keep working:</p>
+      <ul class="entries">
+        {created.map((grant) => (
+          <Entry key={grant.id} title={grant.name} about={grant.about} />
+        ))}
+      </ul>
+      <label class="check">
+        <input type="checkbox" onChange={(event) => (withCreated = event.currentTarget.checked)} />
+        <span>Revoke these too, as for a lost phone</span>
+      </label>
+    </>
+  );
+  const text = `${isCurrent ? "This browser" : "It"} is signed out, and what it plays stops.`;
+  if (!(await confirm(`Revoke ${name}?`, text, "Revoke", offer))) return false;
+  const query = { withCreated: withCreated ? "true" : undefined };
+  await send("DELETE", withQuery(`${path}/logins/${id}`, query));
+  tell(withCreated ? `${name} and all that it created are revoked.` : `${name} is revoked.`);
+  return true;
+}
