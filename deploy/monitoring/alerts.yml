@@ -58,7 +58,7 @@ groups:
           runbook: docs/operating/alerts.md#hearthnodelistexpiring
 
       - alert: HearthCheckFailing
-        expr: hearth_health_check_ok{check!~"node_list|quorum|events"} == 0
+        expr: hearth_health_check_ok{check!~"node_list|quorum|events|export"} == 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -84,6 +84,31 @@ groups:
         annotations:
           summary: "The object store is down, slow or full, or refuses the credentials."
           runbook: docs/operating/alerts.md#hearthstorefailing
+
+      # Several directories without any export count from the start of the oldest process.
+      - alert: HearthExportOld
+        expr: |
+          time() - (
+            max by (environment) (hearth_export_success_timestamp_seconds > 0)
+            or min by (environment) (
+              process_start_time_seconds
+              and on (instance) hearth_export_success_timestamp_seconds
+              and on (instance) hearth_servers_listed{role="directory"} > 0
+            )
+          ) > 3600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No directory has exported the accounts for over an hour."
+          runbook: docs/operating/alerts.md#hearthexportold
+
+      - alert: HearthExportFailing
+        expr: hearth_export_failed == 1
+        for: 20m
+        labels: {severity: warning}
+        annotations:
+          summary: "The exports of {{ $labels.instance }} fail."
+          runbook: docs/operating/alerts.md#hearthexportfailing
 
       - alert: HearthObjectDamaged
         expr: increase(hearth_store_requests_total{result="damaged"}[1h]) > 0

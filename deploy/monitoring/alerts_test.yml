@@ -221,3 +221,57 @@ tests:
             exp_annotations:
               summary: "a keeps restarting."
               runbook: docs/operating/alerts.md#hearthrestarting
+
+  # In "stopped" the exports end, in "lost" the only exporter vanishes, in "shared" another
+  # directory takes over, and "single" is one server whose folder may be copied instead.
+  - interval: 1m
+    input_series:
+      - series: hearth_export_success_timestamp_seconds{instance="a",environment="stopped"}
+        values: "60x90"
+      - series: hearth_export_success_timestamp_seconds{instance="b",environment="lost"}
+        values: "60+60x64 stale"
+      - series: hearth_export_success_timestamp_seconds{instance="c",environment="lost"}
+        values: "0x90"
+      - series: process_start_time_seconds{instance="c",environment="lost"}
+        values: "0x90"
+      - series: hearth_servers_listed{instance="c",environment="lost",role="directory"}
+        values: "2x90"
+      - series: hearth_export_success_timestamp_seconds{instance="d",environment="shared"}
+        values: "60x90"
+      - series: hearth_export_success_timestamp_seconds{instance="e",environment="shared"}
+        values: "60+60x90"
+      - series: hearth_export_success_timestamp_seconds{instance="f",environment="single"}
+        values: "0x90"
+      - series: process_start_time_seconds{instance="f",environment="single"}
+        values: "0x90"
+      - series: hearth_servers_listed{instance="f",environment="single",role="directory"}
+        values: "0x90"
+    alert_rule_test:
+      - {alertname: HearthExportOld, eval_time: 64m, exp_alerts: []}
+      - alertname: HearthExportOld
+        eval_time: 75m
+        exp_alerts:
+          - exp_labels: {severity: warning, environment: stopped}
+            exp_annotations:
+              summary: "No directory has exported the accounts for over an hour."
+              runbook: docs/operating/alerts.md#hearthexportold
+          - exp_labels: {severity: warning, environment: lost}
+            exp_annotations:
+              summary: "No directory has exported the accounts for over an hour."
+              runbook: docs/operating/alerts.md#hearthexportold
+
+  - interval: 1m
+    input_series:
+      - series: hearth_export_failed{instance="a"}
+        values: "0x4 1x25"
+      - series: hearth_export_failed{instance="once"}
+        values: "0x4 1x14 0x10"
+    alert_rule_test:
+      - {alertname: HearthExportFailing, eval_time: 19m, exp_alerts: []}
+      - alertname: HearthExportFailing
+        eval_time: 27m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The exports of a fail."
+              runbook: docs/operating/alerts.md#hearthexportfailing

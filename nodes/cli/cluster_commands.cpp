@@ -1,8 +1,13 @@
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
+#include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -10,6 +15,7 @@
 #include <fmt/format.h>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <poll.h>
 #include <set>
 #include <string>
@@ -52,14 +58,38 @@ Result<ExitCode> status(const ClusterFlags& flags) {
   return ExitCode::ok;
 }
 
+/// What the directory finds, and whether the edge of its server runs.
+Result<std::vector<std::string>> server_problems(const ClusterClient& client) {
+  auto problems = client.problems();
+  for (const auto& folder : client.folders()) {
+    const auto server = exports::server_above(folder);
+    if (problems && server && is_there(*server / exports::saved_edge) &&
+        !is_in_use(*server / "edge")) {
+      problems.value().emplace_back(
+          "this server has a domain, but its edge does not run, so phones cannot connect through "
+          "it: read the log of `hearth serve`, and restart it");
+    }
+  }
+  return problems;
+}
+
+std::optional<exports::LastExport> newest_local_export(const ClusterClient& client) {
+  std::optional<exports::LastExport> newest;
+  for (const auto& folder : client.folders()) {
+    const auto last = exports::read_last_export(folder);
+    newest = last && (!newest || last->time > newest->time) ? last : newest;
+  }
+  return newest;
+}
+
 /// Super-peers that were started together with the directory get a moment to connect to it.
 Result<std::vector<std::string>> lasting_problems(const ClusterClient& client) {
   constexpr int looks_max = 10;
   constexpr int look_pause_ms = 200;
-  auto problems = client.problems();
+  auto problems = server_problems(client);
   for (int look = 0; look < looks_max && problems && !problems.value().empty(); ++look) {
     ::poll(nullptr, 0, look_pause_ms);
-    problems = client.problems();
+    problems = server_problems(client);
   }
   return problems;
 }
@@ -72,8 +102,15 @@ Result<ExitCode> check(const ClusterFlags& flags) {
     return surveys.error();
   }
   const auto cluster = health_of(surveys.value());
-  const auto& others = problems.value();
-  fmt::print("{}", flags.json ? check_json(cluster, others) + "\n" : check_text(cluster, others));
+  const auto now = wall_now();
+  const auto exported = newest_local_export(client.value());
+  const auto warnings = exports::export_warnings(exported, now);
+  auto others = problems.value();
+  if (const auto finding = exports::export_finding(exported, now)) {
+    others.push_back(*finding);
+  }
+  fmt::print("{}", flags.json ? check_json(cluster, others, warnings) + "\n"
+                              : check_text(cluster, others, warnings));
   return findings_of(cluster, others).empty() ? ExitCode::ok : ExitCode::degraded;
 }
 

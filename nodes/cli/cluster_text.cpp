@@ -262,26 +262,30 @@ std::vector<std::string> findings_of(const ClusterHealth& cluster,
   return texts;
 }
 
-std::string check_text(const ClusterHealth& cluster, const std::vector<std::string>& others) {
+std::string check_text(const ClusterHealth& cluster, const std::vector<std::string>& others,
+                       const std::vector<std::string>& warnings) {
   const auto findings = findings_of(cluster, others);
-  if (findings.empty()) {
-    return "healthy: " + summary_of(cluster);
-  }
-  std::string text;
+  auto text = findings.empty() ? "healthy: " + summary_of(cluster) : std::string();
   for (const auto& finding : findings) {
     text += "- " + finding + "\n";
+  }
+  for (const auto& warning : warnings) {
+    text += "warning: " + warning + "\n";
   }
   return text;
 }
 
-std::string check_json(const ClusterHealth& cluster, const std::vector<std::string>& others) {
-  std::vector<std::string> findings;
-  for (const auto& finding : findings_of(cluster, others)) {
-    findings.push_back(json_text(finding));
-  }
+std::string check_json(const ClusterHealth& cluster, const std::vector<std::string>& others,
+                       const std::vector<std::string>& warnings) {
+  const auto texts_json = [](std::vector<std::string> texts) {
+    std::transform(texts.begin(), texts.end(), texts.begin(), json_text);
+    return json_array(texts);
+  };
+  const auto findings = findings_of(cluster, others);
   return json_object({{"healthy", json_bool(findings.empty())},
                       {"hasQuorum", json_bool(weakest(cluster).has_quorum())},
-                      {"findings", json_array(findings)}});
+                      {"findings", texts_json(findings)},
+                      {"warnings", texts_json(warnings)}});
 }
 
 }  // namespace hearth::cli

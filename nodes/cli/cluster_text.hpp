@@ -20,10 +20,12 @@ using ClusterHealth = std::vector<replication::GroupHealth>;
 [[nodiscard]] std::vector<std::string> findings_of(const ClusterHealth& cluster,
                                                    const std::vector<std::string>& others = {});
 
-/// The findings, or that there are none.
+/// The findings, or that there are none, and then `warnings`, which leave a cluster healthy.
 [[nodiscard]] std::string check_text(const ClusterHealth& cluster,
-                                     const std::vector<std::string>& others = {});
+                                     const std::vector<std::string>& others = {},
+                                     const std::vector<std::string>& warnings = {});
 [[nodiscard]] std::string check_json(const ClusterHealth& cluster,
-                                     const std::vector<std::string>& others = {});
+                                     const std::vector<std::string>& others = {},
+                                     const std::vector<std::string>& warnings = {});
 
 }  // namespace hearth::cli

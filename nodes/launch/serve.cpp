@@ -50,8 +50,7 @@ Result<ServerFolder> set_up(const fs::path& data, const ServeFlags& flags, Serve
   }
   self.directory = directory.value().keys;
   self.super_peer = super_peer.value().keys;
-  // A region is what fails together, so each server is one by default.
-  self.region = flags.region.empty() ? "site-" + to_text(self.id()).substr(0, 4) : flags.region;
+  self.region = flags.region.empty() ? self.own_region() : flags.region;
   Result<void> done;
   if (flags.invitation) {
     const auto invitation = read_invitation(*flags.invitation);
@@ -165,8 +164,8 @@ std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
   if (folder.root_file({})) {
     text += fmt::format(
         "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "
-        "move each to a medium of its own. They are needed only to add, move or\n"
-        "remove a server.\n",
+        "move each to a medium of its own, with a copy of cluster.toml.\n"
+        "They are needed only to add, move, remove or restore a server.\n",
         folder.path().string());
   }
   return text;

@@ -89,6 +89,8 @@ class PodsTest(unittest.TestCase):
         exported = first.log("export")
         wait_for("another export", lambda: first.log("export") != exported, 30, 0.5)
         self.assertNotIn("export.failed", first.log("export").removeprefix(exported))
+        self.assertNotIn(b"has not exported",
+                         first.exec("hearth", "cluster", "check", check=False).stdout)
         self.operator.lose_directories()
         self.operator.restore()
         wait_for("the super-peers to join again",

@@ -43,9 +43,12 @@ class StoreTest(unittest.TestCase):
         lost.store = self.s3.location("exports/")
         lost.site.environment["AWS_SECRET_ACCESS_KEY"] = "a-wrong-secret"
         self.assertNotIn("a-wrong-secret", lost.export(eu, AUTH))
+        self.assertRegex(*lost.checked(eu)["warnings"], "^the last export failed")
+        self.assertNotIn("a-wrong-secret", (eu.data / "last_export").read_text())
         lost.site.environment.update(self.s3.environment())
         lost.create("ann")
         self.assertEqual(lost.export(eu)["folder"], self.s3.location("exports/total-loss"))
+        self.assertEqual(lost.checked(eu)["warnings"], [])
         lost.create("bob")
         self.assertRegex(lost.export(us)["files"][0]["file"], r"^00000002-.*\.changes$")
         lost.create("cid")

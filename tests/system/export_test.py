@@ -4,11 +4,13 @@ import json
 import shutil
 import subprocess
 import unittest
+from datetime import UTC, datetime, timedelta
 
 from cluster import PROGRAM, wait_for
 from founding_test import AUTH, CONFLICT, OK, USAGE, Site
+from health_test import admin
 
-NOT_FOUND, UNREACHABLE, TRY_AGAIN = 3, 6, 75
+NOT_FOUND, UNREACHABLE, DEGRADED, TRY_AGAIN = 3, 6, 7, 75
 CLUSTER = "total-loss"
 
 
@@ -68,6 +70,10 @@ class ExportTest(unittest.TestCase):
                               env=self.site.environment, capture_output=True,
                               check=False).returncode == OK
 
+    def checked(self, node, code=OK):
+        return json.loads(
+            self.site.run("cluster", "check", "--json", "--data", node.data, code=code).stdout)
+
     def files(self):
         return sorted(path.name for path in (self.store / CLUSTER).iterdir())
 
@@ -111,6 +117,41 @@ class ExportTest(unittest.TestCase):
         self.site.run("cluster", "member", "add", other.id(), "--data", new.data)
         wait_for("a healthy cluster", lambda: self.is_healthy(other), 30)
         self.check_after(other)
+
+    def test_failed_and_old_exports_are_reported(self):
+        def shows(sample):
+            wait_for(sample, lambda: sample in admin(eu.data, "/metrics")[1], 15, 0.3)
+
+        def exported_ago(**age):
+            then = f"{datetime.now(UTC) - timedelta(**age):%Y-%m-%dT%H:%M:%SZ}"
+            (eu.data / "last_export").write_text(f"exported {then}\n\n")
+            return then
+
+        eu = self.directories[0]
+        wait_for("a healthy cluster", lambda: self.is_healthy(eu), 30)
+        self.assertRegex(self.site.run("cluster", "check", "--data", eu.data).stdout,
+                         r"^healthy: .*\nwarning: this server has not exported")
+        shows("hearth_export_success_timestamp_seconds 0\n")
+        self.export(eu, NOT_FOUND)
+        self.assertRegex(*self.checked(eu)["warnings"], "the last export failed: .* mount it")
+        shows("hearth_export_failed 1")
+
+        then = exported_ago(hours=2)
+        self.assertIn(then, *self.checked(eu)["warnings"])
+        then = exported_ago(hours=27)
+        self.export(eu, NOT_FOUND)
+        self.assertIn(then, *self.checked(eu, DEGRADED)["findings"])
+        shows('hearth_health_check_ok{check="export"} 0')
+        self.assertEqual(admin(eu.data, "/readyz")[0], 200)
+
+        (eu.data / "last_export").write_bytes(b"\xff" * 9000)
+        self.assertIn("has not exported", *self.checked(eu)["warnings"])
+        self.store.mkdir()
+        self.export(eu)
+        self.assertEqual(self.checked(eu),
+                         {"healthy": True, "hasQuorum": True, "findings": [], "warnings": []})
+        shows('hearth_health_check_ok{check="export"} 1')
+        self.assertRegex(admin(eu.data, "/metrics")[1], r"\nhearth_export_success_\w+ [1-9]")
 
     def check_refusals(self, node):
         self.assertIn("make it, or mount it", self.export(node, NOT_FOUND))

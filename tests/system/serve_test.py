@@ -13,7 +13,7 @@ import unittest
 
 from cluster import MEDIA, PROGRAM, wait_for
 
-OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE = 0, 2, 3, 4, 5, 6
+OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE, DEGRADED = 0, 2, 3, 4, 5, 6, 7
 
 
 class Machine:
@@ -187,7 +187,7 @@ class ServeTest(unittest.TestCase):
         second.stop()
         self.server.stop()
 
-        new = self.machine("new")  # As docs/operating/backup.md says.
+        new = self.machine("new")  # By hand, from files that the operator has saved.
         new.data = new.folder
         for name in ("role", "cluster.toml", "node_list", "invitation", "edge.toml"):
             shutil.copy2(lost / name, new.data)
@@ -204,6 +204,66 @@ class ServeTest(unittest.TestCase):
         new.start("serve", until="hearth://")
         socket.create_connection(("localhost", 21443)).close()
         self.assertIn("ann", ann.run("account", "show"))
+
+    def test_one_command_rebuilds_a_server_with_all_that_it_remembered(self):
+        lost, objects = self.server.data, self.work / "objects"
+        key, store = self.work / "exports.key", self.work / "store"
+        store.mkdir()
+        self.server.stop()
+        settings = lost / "cluster.toml"
+        settings.write_text(settings.read_text().replace("quota_bytes = 0", "quota_bytes = 777000"))
+        self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443", "--store",
+                          objects, until="hearth://")
+        ann = self.machine("ann")
+        ann.run("account", "create", "ann", "--recovery-key-file", "key", "--join", self.invitation)
+        invitation = self.server.operate("invite", "--replace")
+        self.server.run("cluster", "export-key", key)
+        self.server.operate("cluster", "export", "--to", store, "--key", f"{key}.pub")
+        (saved,) = store.glob("*/server-*")
+        self.assertNotIn(invitation[-32:].encode(), saved.read_bytes())
+        second = self.add_server("second", "localhost:21100", self.server)
+        ann.run("account", "show")  # She now follows a list that no export holds.
+        second.stop()
+        self.server.stop()
+
+        new = self.machine("new")
+        restore = ["cluster", "restore", "--from", store, "--key", key,
+                   "--public", "localhost:21000"]
+        root = ["--root", lost / "root-2.key"]
+        anchor = ["--cluster", next(ann.folder.rglob("cluster.toml"))]
+        confirm = ["--yes-lose", saved.parent.name]
+        self.assertIn("--root", new.operate(*restore, *anchor, code=USAGE))
+        self.assertIn("--cluster", new.operate(*restore, *root, code=NOT_FOUND))
+        self.assertIn("no root key", new.operate(*restore, *anchor, "--root", key, code=AUTH))
+        restore += root + anchor
+        self.assertIn("--yes-lose", new.operate(*restore, code=USAGE))
+        whole = saved.read_bytes()
+        saved.write_bytes(whole[:-1])
+        self.assertRegex(new.operate(*restore, "--dry-run"),
+                         f"missing: {saved.name}.*\nno edge.toml: .*--domain")
+        saved.write_bytes(whole)
+        self.assertFalse(new.data.exists())
+
+        self.assertIn("homes.example:21443", new.operate(*restore, *confirm))
+        self.assertIn("nothing to do", new.operate(*restore, *confirm))
+        self.assertEqual(new.start("serve", until=r"hearth://\S+").group(), invitation)
+        socket.create_connection(("localhost", 21443)).close()
+        self.assertIn(str(objects), (new.data / "store.toml").read_text())
+        self.assertIn("ann", ann.run("account", "show"))
+        self.assertEqual(json.loads(new.operate("cluster", "quota", "ann", "--json"))["quota"],
+                         777000)
+        self.assertIn("was replaced", self.sign_up("late", "--join", self.invitation, code=AUTH))
+        self.assertIn("has not exported", new.operate("cluster", "check"))
+        new.stop()
+        listed = (new.data / "node_list").read_bytes()
+        self.assertIn("has accounts already", new.operate(*restore, *confirm, code=CONFLICT))
+        self.assertEqual((new.data / "node_list").read_bytes(), listed)
+
+    def test_check_notices_a_domain_without_an_edge(self):
+        (self.server.data / "edge.toml").write_text('domain = "homes.example:21443"\n')
+        checked = self.server.attempt("cluster", "check")
+        self.assertEqual(checked.returncode, DEGRADED)
+        self.assertIn("its edge does not run", checked.stdout)
 
     def test_households_follow_servers_that_come_and_go(self):
         home, laptop = self.household()

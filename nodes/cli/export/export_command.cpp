@@ -6,11 +6,14 @@
 #include "nodes/cli/recovery/stopped_folder.hpp"
 #include "nodes/cluster/admin/catching_up.hpp"
 #include "nodes/cluster/admin/key_file.hpp"
+#include "nodes/cluster/admin/last_export.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
 #include "nodes/common/process/log_copy.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/store/open_store.hpp"
 #include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/exit_code.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/node_list_file.hpp"
 #include "nodes/common/support/time_text.hpp"
@@ -183,6 +186,18 @@ std::vector<std::string> delete_all(store::ObjectStore& folder, std::vector<std:
   return files;
 }
 
+/// A directory that belongs to no `hearth serve` has no such files.
+Result<void> export_server_files(const Exporter& exporter, WallTime time) {
+  const auto server = exports::server_above(exporter.data);
+  if (!server) {
+    return {};
+  }
+  const auto files = exports::read_server_files(*server);
+  return files ? exports::save_server_files(*exporter.folder, files.value(), exporter.identity,
+                                            exporter.key, time)
+               : files.error();
+}
+
 Result<ExportReport> export_cluster(const Exporter& exporter) {
   const auto time = wall_now();  // What was acknowledged until now will be in it.
   const auto client = ClusterClient::find(exporter.data);
@@ -205,8 +220,8 @@ Result<ExportReport> export_cluster(const Exporter& exporter) {
   const auto listed =
       exporter.folder->put(exports::list_name(exporter.nodes.list), exporter.nodes.bytes, {});
   auto files = listed ? write_files(exporter, copy.value()->log(), next, time) : listed.error();
-  if (!files) {
-    return files.error();
+  if (const auto saved = files ? export_server_files(exporter, time) : files.error(); !saved) {
+    return saved.error();
   }
   if (!exports::needs_older_lists(store, deleted)) {
     const auto lists = delete_all(*exporter.folder, exporter.older);
@@ -216,15 +231,37 @@ Result<ExportReport> export_cluster(const Exporter& exporter) {
                       std::move(deleted)};
 }
 
+/// An export that cannot be recorded is still good. A mistyped folder gets no record.
+void record_attempt(const fs::path& data, WallTime time, const Result<void>& outcome) {
+  const auto role = role_of_folder(data);
+  if (!role || role.value() != "directory") {
+    return;
+  }
+  if (const auto recorded = exports::record_export(data, time, outcome); !recorded && outcome) {
+    write_stderr("`hearth cluster check` will not know of this export: " + recorded.error().detail +
+                 "\n");
+  }
+}
+
 Result<void> run_export(const ExportFlags& flags) {
+  const auto data = role_folder(flags.folder.data, "directory");
+  const auto began = wall_now();
   // First, whatever fails then: it fills the disk of a directory that serves.
-  LogCopy::clear_left_over(role_folder(flags.folder.data, "directory"));
+  LogCopy::clear_left_over(data);
+  if (!exports::read_last_export(data)) {  // Otherwise exports that are always killed leave no age.
+    record_attempt(data, began,
+                   Error{ErrorCode::timed_out, "it was interrupted, unless it still runs"});
+  }
   const auto exporter = exporter_of(flags);
   const auto report =
       exporter ? export_cluster(exporter.value()) : Result<ExportReport>(exporter.error());
   if (!report) {
+    if (report.error().code != ErrorCode::in_use) {  // The export that runs records its own end.
+      record_attempt(data, began, report.error());
+    }
     return report.error();
   }
+  record_attempt(data, began, {});
   fmt::print("{}", flags.json ? exports::export_json(report.value())
                               : exports::export_text(report.value()));
   return {};

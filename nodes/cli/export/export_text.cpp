@@ -2,6 +2,7 @@
 
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
 #include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
@@ -56,6 +57,26 @@ std::uint64_t bytes_of(const Chain& chain) {
       [](std::uint64_t sum, const StoredFile& file) { return sum + file.bytes; });
 }
 
+/// Settings are shown, because a stolen server could have exported its own.
+std::string server_files_text(const ServerFiles& files) {
+  const auto line = [&files](const char* name, const char* without) {
+    const auto found = files.find(name);
+    if (found == files.end()) {
+      return fmt::format("no {}: {}\n", name, without);
+    }
+    auto content = found->second.substr(0, found->second.find_last_not_of('\n') + 1);
+    std::replace(content.begin(), content.end(), '\n', ' ');
+    return fmt::format("{}: {}\n", name, printable(content));
+  };
+  return line(saved_edge,
+              "if the server had a domain, start it with --domain, or phones cannot connect") +
+         line(saved_store,
+              "avatars, packages and events are lost, unless you start it with its old --store") +
+         (files.contains(saved_invitation)
+              ? "invitation: it stays valid\n"
+              : "no invitation: make one with `hearth invite --replace` when the server runs\n");
+}
+
 }  // namespace
 
 std::string export_text(const ExportReport& report) {
@@ -108,6 +129,7 @@ std::string restore_text(const RestoreReport& report) {
   for (const auto& file : report.found.missing) {
     text += fmt::format("missing: {}: {}\n", file.file, file.why);
   }
+  text += report.server_files ? server_files_text(*report.server_files) : "";
   text += fmt::format("changes that were acknowledged after {}, behind these entries, are lost\n",
                       time_text(newest.time));
   for (const auto& node : report.lost_but_listed) {
@@ -136,6 +158,13 @@ std::string restore_json(const RestoreReport& report, std::optional<bool> done) 
                                {"groups", groups_json(newest)},
                                {"missing", missing_json(report.found.missing)},
                                {"lostButListed", list_json(report.lost_but_listed, id_json)}});
+  if (report.server_files) {
+    std::vector<std::string> names;
+    for (const auto& [name, content] : *report.server_files) {
+      names.push_back(name);
+    }
+    fields.emplace_back("serverFiles", names_json(names));
+  }
   return json_object(fields) + "\n";
 }
 

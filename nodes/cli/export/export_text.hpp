@@ -3,6 +3,7 @@
 
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/store_plan.hpp"
 
 #include <cstdint>
@@ -41,6 +42,8 @@ struct RestoreReport {
   std::uint64_t list_serial = 0;  ///< Of the node list that names who made the exports.
   Restorable found;               ///< With a chain.
   std::vector<seal::ListedNode> lost_but_listed;
+  /// What a `hearth serve` will have afterwards. Nothing if this restore is not for one.
+  std::optional<ServerFiles> server_files = {};
 };
 
 [[nodiscard]] std::string restore_text(const RestoreReport& report);

@@ -4,6 +4,9 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/export/export_text.hpp"
 #include "nodes/cli/recovery/stopped_folder.hpp"
+#include "nodes/cluster/admin/list_signing.hpp"
+#include "nodes/cluster/admin/server_files.hpp"
+#include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
@@ -14,6 +17,7 @@
 #include <CLI/Formatter.hpp>
 #include <algorithm>
 #include <chrono>
+#include <filesystem>
 #include <fmt/format.h>
 #include <memory>
 #include <set>
@@ -38,6 +42,8 @@ struct RestoreFlags {
   std::string key;
   std::string exported_under;
   std::string yes_lose;
+  std::string root;  ///< With `address`: make a whole `hearth serve` in `folder.data`.
+  std::string address;
   bool dry_run = false;
   bool json = false;
 };
@@ -56,6 +62,8 @@ struct Scene {
   bool was_done = false;
   RestoreReport report;
   std::shared_ptr<store::ObjectStore> folder = {};
+  SignedList lost = {};         ///< The list under which the exports were made.
+  seal::Endpoint address = {};  ///< Of a `hearth serve`.
 };
 
 /// Reads `file` to its end, as a restore would.
@@ -182,6 +190,63 @@ Result<Target> target_of(const RestoreFlags& flags, const NodeOptions& options,
              : listed.error();
 }
 
+/// A server that is rebuilt needs no settings but cluster.toml.
+Result<NodeOptions> restore_options(const RestoreFlags& flags) {
+  if (flags.root.empty()) {
+    return options_of(flags.folder);
+  }
+  NodeOptions options;
+  options.data = std::filesystem::path(flags.folder.data) / "directory";
+  options.cluster = flags.folder.cluster.empty() ? options.data.parent_path() / trust::cluster_file
+                                                 : std::filesystem::path(flags.folder.cluster);
+  if (!is_there(options.cluster)) {
+    return Error{ErrorCode::not_found, options.cluster.string() +
+                                           " is not there: give --cluster a copy of cluster.toml, "
+                                           "which every server and every household has"};
+  }
+  return options;
+}
+
+/// Its directory is there only if the command is repeated. A wrong root key fails here, before
+/// anything is written, unless it comes from a pipe, which can be read only once.
+Result<Target> rebuilt_target_of(const RestoreFlags& flags, const NodeOptions& options,
+                                 const Cluster& cluster) {
+  if (std::error_code ignored; !std::filesystem::is_fifo(flags.root, ignored)) {
+    if (const auto root = trust::load_root(flags.root, cluster); !root) {
+      return root.error();
+    }
+  }
+  if (!is_there(options.data / "identity")) {
+    return Target{};
+  }
+  auto directory = open_stopped(options.data);
+  return directory ? Result<Target>(Target{{}, std::move(directory.value())}) : directory.error();
+}
+
+/// Finds the files of a `hearth serve`. Those that its folder has already stay.
+Result<void> look_for_server_files(const RestoreFlags& flags, Scene& scene) {
+  const auto& directory = scene.target.directory;
+  const auto server = directory ? exports::server_above(directory->data()) : std::nullopt;
+  for (const auto& listed : servers_of(scene.target.nodes)) {
+    scene.address = listed.id() == directory->id() ? listed.address : scene.address;
+  }
+  auto own = server ? exports::read_server_files(*server) : Result(exports::ServerFiles{});
+  auto saved =
+      own ? exports::load_server_files(*scene.folder, scene.lost.list, scene.key, scene.address)
+          : own.error();
+  if (!saved) {
+    return saved.error();
+  }
+  auto& [files, bad] = saved.value();
+  if (server || !flags.root.empty() || (!directory && !files.empty())) {
+    own.value().merge(files);
+    scene.report.server_files = std::move(own.value());
+  }
+  auto& missing = scene.report.found.missing;
+  missing.insert(missing.end(), bad.begin(), bad.end());
+  return {};
+}
+
 /// Whether `directory` is as a restore of `groups` leaves it; else it has to be new.
 Result<bool> is_done(const StoppedDirectory& directory,
                      const std::vector<replication::ExportedGroup>& groups) {
@@ -223,10 +288,13 @@ std::vector<seal::ListedNode> lost_but_listed(const std::vector<SignedList>& bef
 }
 
 Result<Scene> look(const RestoreFlags& flags) {
-  const auto options = options_of(flags.folder);
+  const auto address =
+      flags.root.empty() ? Result(seal::Endpoint{}) : parse_server_address(flags.address);
+  const auto options = address ? restore_options(flags) : address.error();
   auto cluster = options ? load_cluster(options.value().cluster) : options.error();
   auto key = cluster ? load_identity(flags.key) : cluster.error();
-  auto target = key ? target_of(flags, options.value(), cluster.value()) : key.error();
+  const auto find_target = flags.root.empty() ? target_of : rebuilt_target_of;
+  auto target = key ? find_target(flags, options.value(), cluster.value()) : key.error();
   const auto opened =
       target ? exports::open_exports(flags.from, cluster.value().name) : target.error();
   if (!opened) {
@@ -243,6 +311,10 @@ Result<Scene> look(const RestoreFlags& flags) {
   Scene scene{std::move(cluster.value()), key.value(), std::move(target.value()), false, {}};
   scene.report = {scene.cluster.name, {}, folder.location(), serial, std::move(restorable), {}};
   scene.folder = opened.value();
+  scene.address = address.value();
+  for (const auto& each : lists.value()) {
+    scene.lost = each.list.serial == serial ? each : scene.lost;
+  }
   if (const auto& directory = scene.target.directory) {
     const auto done = is_done(*directory, scene.report.found.chain.back().header.groups);
     if (!done) {
@@ -252,7 +324,8 @@ Result<Scene> look(const RestoreFlags& flags) {
     scene.report.directory = NewDirectory{directory->id(), directory->data()};
     scene.report.lost_but_listed = lost_but_listed(lists.value(), scene.target);
   }
-  return scene;
+  const auto looked = look_for_server_files(flags, scene);
+  return looked ? Result<Scene>(std::move(scene)) : looked.error();
 }
 
 /// Writes the rows of all groups, which mean nothing yet.
@@ -293,8 +366,32 @@ Result<void> make_them_count(const Scene& scene) {
   return scene.target.directory->write(std::move(appends));
 }
 
+/// Makes a server that is listed alone, and its directory the target.
+Result<void> rebuild(const RestoreFlags& flags, Scene& scene) {
+  scene.target = {};
+  const auto lock = DataFolder::open(flags.folder.data, ServerFolder::role);
+  auto nodes =
+      lock ? exports::rebuild_server(
+                 {lock.value()->path(), scene.address, flags.root}, scene.cluster, scene.lost,
+                 scene.report.server_files.value_or(exports::ServerFiles{}), wall_now())
+           : lock.error();
+  auto directory = nodes ? open_stopped(lock.value()->path() / "directory") : nodes.error();
+  if (!directory) {
+    return directory.error();
+  }
+  scene.report.directory = NewDirectory{directory.value()->id(), directory.value()->data()};
+  scene.target = {std::move(nodes.value()), std::move(directory.value())};
+  return {};
+}
+
+Result<void> bring_server_files(const Scene& scene) {
+  const auto server = exports::server_above(scene.target.directory->data());
+  const auto& files = scene.report.server_files;
+  return server && files ? exports::restore_server_files(*server, *files) : Result<void>();
+}
+
 /// Interrupted anywhere, it leaves a new directory that can be restored, or all groups restored.
-Result<void> carry_out(const RestoreFlags& flags, const Scene& scene) {
+Result<void> carry_out(const RestoreFlags& flags, Scene& scene) {
   const auto& listed = scene.report.lost_but_listed;
   auto done = listed.empty()
                   ? confirm_loss(flags.yes_lose, scene.cluster.name)
@@ -302,6 +399,8 @@ Result<void> carry_out(const RestoreFlags& flags, const Scene& scene) {
                           fmt::format("the node list still names {} of the directories that are "
                                       "lost: sign one without them, and give it to all nodes",
                                       listed.size())};
+  done = done && !flags.root.empty() ? rebuild(flags, scene) : done;
+  done = done ? bring_server_files(scene) : done;
   done = done ? follow_node_list(scene.target.directory->data(), scene.cluster, scene.target.nodes)
               : done;
   done = done ? bring_rows(scene) : done;
@@ -312,7 +411,7 @@ Result<void> carry_out(const RestoreFlags& flags, const Scene& scene) {
 }
 
 Result<void> restore(const RestoreFlags& flags) {
-  const auto scene = look(flags);
+  auto scene = look(flags);
   if (!scene) {
     return scene.error();
   }
@@ -325,6 +424,11 @@ Result<void> restore(const RestoreFlags& flags) {
   auto carried = acts ? carry_out(flags, scene.value()) : Result<void>();
   if (flags.json) {
     fmt::print("{}", exports::restore_json(scene.value().report, was_done || (acts && carried)));
+  } else if (carried && acts && scene.value().report.server_files) {
+    fmt::print(
+        "done: this server is the only one\nnext: start `hearth serve`, resume the exports, and "
+        "add "
+        "other servers with empty folders.\nNever start the lost ones again.\n");
   } else if (carried) {
     fmt::print("{}", outcome_text(was_done, acts));
   }
@@ -349,6 +453,12 @@ void add_restore_command(CLI::App& cluster, Invocation& invocation) {
                       "The node list of before the loss [the newest in the store]");
   command->add_option("--yes-lose", flags->yes_lose,
                       "Name of the cluster: all others are gone for good [asks on a terminal]");
+  auto* root = command->add_option("--root", flags->root,
+                                   "File of a root key: make a whole `hearth serve` in --data");
+  auto* address = command->add_option("--public", flags->address,
+                                      "With --root: HOST or HOST:PORT of a lost server");
+  root->needs(address)->needs("--data");
+  address->needs(root);
   command->add_flag("--dry-run", flags->dry_run, "Only say what would come back, and what is lost");
   command->add_flag("--json", flags->json, "Print JSON");
   command->callback([flags, &invocation] { report(invocation, restore(*flags)); });

@@ -97,6 +97,13 @@ Result<std::vector<std::string>> ClusterClient::problems() const {
   return found;
 }
 
+std::vector<fs::path> ClusterClient::folders() const {
+  std::vector<fs::path> found(sockets_.size());
+  std::transform(sockets_.begin(), sockets_.end(), found.begin(),
+                 [](const auto& socket) { return socket.parent_path(); });
+  return found;
+}
+
 Result<std::string> ClusterClient::send(std::string_view text) const {
   Error last = nobody_runs();
   for (const auto& socket : sockets_) {

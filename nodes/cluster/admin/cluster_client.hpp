@@ -26,6 +26,9 @@ class ClusterClient {
   /// finds nothing. Errors: `unreachable`, `timed_out`.
   [[nodiscard]] Result<std::vector<std::string>> problems() const;
 
+  /// The data folders of the directories that it asks.
+  [[nodiscard]] std::vector<std::filesystem::path> folders() const;
+
   /// Blocks likewise. Errors: what the leader says, see `GroupReplica::change`; or the above.
   [[nodiscard]] Result<replication::MembersProposed> change(
       const replication::ChangeMembers& change) const;

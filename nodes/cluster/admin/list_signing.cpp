@@ -104,7 +104,8 @@ Result<ListSigned> sign_nodes(const ListOrder& order, std::vector<seal::ListedNo
   if (!before) {
     return before.error();
   }
-  ListSigned done{{before.value().serial + 1, now + order.life, std::move(nodes)},
+  const auto serial = std::max(before.value().serial + 1, order.serial_least);
+  ListSigned done{{serial, now + order.life, std::move(nodes)},
                   std::move(before.value().nodes),
                   cluster.value().founders.empty()};
   if (order.delegates.value_or(before.value().is_delegated())) {

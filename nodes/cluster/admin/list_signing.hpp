@@ -39,6 +39,7 @@ struct ListOrder {
   /// Whether directories may renew and amend the list. Nothing: as in the list before.
   std::optional<bool> delegates = {};
   std::optional<SigningKey> sign_up_key = {};  ///< Nothing: as in the list before.
+  std::uint64_t serial_least = 0;
 };
 
 struct ListSigned {

@@ -32,6 +32,8 @@ struct ServerEntry {
 
   [[nodiscard]] std::uint16_t port(Port which) const;
   [[nodiscard]] NodeId id() const { return seal::node_id_of(directory.signing); }
+  /// A region is what fails together, so each server is one by default.
+  [[nodiscard]] std::string own_region() const { return "site-" + to_text(id()).substr(0, 4); }
   /// The directory, then the super-peer.
   [[nodiscard]] std::vector<seal::ListedNode> nodes() const;
 };

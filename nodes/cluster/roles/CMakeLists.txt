@@ -1,9 +1,9 @@
 # roles: a directory, a super-peer and an edge, each as its machines wired to this machine's ports.
 hearth_layer(cluster_roles FOLDER nodes/cluster/roles
   SOURCES bandwidth_settings.cpp directory_role.cpp edge_role.cpp edge_site.cpp event_settings.cpp
-    fleet_settings.cpp replica_health.cpp store_settings.cpp super_peer_role.cpp
+    export_health.cpp fleet_settings.cpp replica_health.cpp store_settings.cpp super_peer_role.cpp
   HEADERS bandwidth_settings.hpp edge_role.hpp edge_site.hpp event_settings.hpp fleet_settings.hpp
-    replica_health.hpp roles.hpp store_settings.hpp
+    export_health.hpp replica_health.hpp roles.hpp store_settings.hpp
   PUBLIC hearth::node_fleet hearth::node_process hearth::node_settings hearth::node_site
     hearth::node_events
   PRIVATE

@@ -2,6 +2,7 @@
 #include "actors/roles/roles.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/fleet/admission.hpp"
+#include "nodes/cluster/roles/export_health.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/common/process/avatar_workers.hpp"
@@ -66,6 +67,7 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   auto& socket = *listening.value();
   const auto health = std::make_shared<ReplicaHealth>(process.membership().groups, post, emit);
   process.watch(health);
+  process.watch(std::make_shared<ExportHealth>(process.data()));
   const auto answer = [&socket, health](const replication::OperatorReply& reply) {
     reply.id == ReplicaHealth::request_id ? health->take(reply.answer) : socket.answer(reply);
   };
