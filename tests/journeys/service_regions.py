@@ -27,7 +27,8 @@ LOCATIONS = {"eu": "50.1,8.7", "us": "39.0,-77.5", "ap": "1.3,103.8"}
 PACKAGES = Path(os.environ["HEARTH_PACKAGES"])
 PATH = f"{Path(PROGRAM).parent}:/usr/bin:/bin"
 STRESS_HOMES = 30
-STRESS_CLIENTS = 12
+# A home moves to the third super-peer with a chance of 1/3. None of 30 does in 5 runs of a million.
+STRESS_CLIENTS = STRESS_HOMES
 TRACK_BYTES = 8_000_000
 
 
@@ -190,7 +191,12 @@ class Service:
                 "--for", "10m",
                 "--stream-size", f"{TRACK_BYTES}B", "--stream-rate", "1MB", "--pause", "0",
                 "--state", self.work / "stress", stdout=subprocess.PIPE, stderr=errors)
-        wait_for("the load", lambda: "running" in log.read_text(), 120, 0.2)
+
+        def total(name):
+            return sum(metric(pod, name) for each in self.regions.values()
+                       for pod in each.pods["super-peer"])
+
+        wait_for("the load", lambda: total("hearth_splice_active") >= STRESS_CLIENTS, 120, 0.5)
         began, new = time.monotonic(), region.add("super-peer")
         wait_for("streams on the new super-peer",
                  lambda: metric(new, "hearth_splice_bytes_total") > 1e6, 30, 0.3)
@@ -202,13 +208,9 @@ class Service:
         assert region.remove(old) == 0, old.log()
         print(f"\n  the old one left after {time.monotonic() - began:.1f} s", end="")
         self.scrape_all()
-
-        def relayed():
-            return sum(metric(pod, "hearth_splice_bytes_total") for each in self.regions.values()
-                       for pod in each.pods["super-peer"])
-
-        enough = relayed() + STRESS_CLIENTS * TRACK_BYTES
-        wait_for("another track for each client", lambda: relayed() > enough, 60, 0.5)
+        enough = total("hearth_splice_bytes_total") + STRESS_CLIENTS * TRACK_BYTES
+        wait_for("another track for each client",
+                 lambda: total("hearth_splice_bytes_total") > enough, 60, 0.5)
         stress.send_signal(signal.SIGINT)
         streams = json.loads(stress.communicate(timeout=60)[0])["streams"]
         print(f"\n  {streams} ", end="")

@@ -86,6 +86,25 @@ TEST_F(TunnelFailover, MovesWithoutADirectoryWhileItsTicketIsBeingRenewed) {
   EXPECT_EQ(complete_move(4, 5), relay_b.id);
 }
 
+TEST_F(TunnelFailover, StreamsMoveToANewPrimaryInAnotherRegionThanTheTunnel) {
+  const auto& newcomer = relay_c;
+  seal::NodeList list;
+  list.revision = 1;
+  list.nodes = {{relay_a.keys, Role::super_peer, "us", {{"a", 1}}, {{"a", 2}}, false},
+                {newcomer.keys, Role::super_peer, "eu", {{"b", 1}}, {{"b", 2}}, false}};
+  take(bench.step(NodesListed{list}));
+  std::uint64_t question = 0;
+  const auto route_with = [&](const std::vector<NodeId>& super_peers) {
+    tick(25s);
+    answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, super_peers)});
+    connect(newcomer, 5, 17ms);
+    ask_ui(++question, PlanStream{attic.id, {}});
+    return std::get<StreamPlan>(answer_to(question)->value()).route.super_peer;
+  };
+  EXPECT_EQ(route_with({relay_a.id, newcomer.id}), relay_a.id) << "a new standby relieves nobody";
+  EXPECT_EQ(route_with({newcomer.id, relay_a.id}), newcomer.id);
+}
+
 class TunnelDrain : public TunnelFailover {
  public:
   /// Drains the super-peer of the tunnel, and returns the request for the next tunnel.
