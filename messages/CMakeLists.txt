@@ -50,7 +50,7 @@ hearth_layer(messages FOLDER messages
     directory/avatar_codec.cpp directory/avatar_image.cpp directory/suspension_codec.cpp
     fleet/fleet_codec.cpp seal/join_token.cpp
     seal/node_list_rules.cpp
-    base/address_range.cpp home/path_codec.cpp
+    base/address_range.cpp home/path_codec.cpp home/path_beacon.cpp
     seal/aes_gcm.cpp seal/media_frames.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
@@ -82,7 +82,7 @@ hearth_layer(messages FOLDER messages
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp
     fleet/fleet_messages.hpp seal/join_token.hpp
-    base/address_range.hpp home/path_messages.hpp
+    base/address_range.hpp home/path_messages.hpp home/path_beacon.hpp
     seal/aes_gcm.hpp seal/media_frames.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp

@@ -52,6 +52,45 @@ void ClientMachine::wish_parking(Instant now, ClientEffects& effects) {
   }
 }
 
+void ClientMachine::on_lan_seen(const LanSeen& seen, Instant now, ClientEffects& effects) {
+  lan_.set_subnets(seen.subnets);
+  for (auto& [id, home] : homes_) {
+    if (seen.beacon) {
+      lan_.heard(*home.session, *seen.beacon, now, effects);
+    }
+  }
+}
+
+void ClientMachine::search_lan(Instant now, ClientEffects& effects) {
+  for (auto& [id, home] : homes_) {
+    const auto is_for_it = [&home_id = id](const auto& entry) {
+      return home_of(entry.second.question.question) == home_id;
+    };
+    const bool is_awaited =
+        !home.session->up() &&
+        (!surveys_.empty() || std::any_of(waiting_.begin(), waiting_.end(), is_for_it));
+    lan_.advance(*home.session, is_awaited, now, effects);
+  }
+}
+
+bool ClientMachine::is_over(const Survey& survey, Instant now) const {
+  if (now >= survey.deadline) {
+    return true;
+  }
+  // Where a home was found without the servers, nothing more is to be expected of them.
+  const bool is_offline = (!directory() || super_peers_up_.empty()) &&
+                          std::any_of(homes_.begin(), homes_.end(), [](const auto& entry) {
+                            return entry.second.session->is_in_lan();
+                          });
+  // A home that is attached somewhere may be about to come; one that is nowhere is not.
+  const auto settled = [&](const auto& entry) {
+    const auto& [id, home] = entry;
+    return survey.views.contains(id) || survey.failed.contains(id) ||
+           (!home.session->up() && (is_offline || !home.session->attached()));
+  };
+  return (homes_told_ || is_offline) && std::all_of(homes_.begin(), homes_.end(), settled);
+}
+
 /// Who keeps a ticket may have a stream: it has to hear at once when its way to the home is lost.
 void ClientMachine::rest(bool is_at_rest, ClientEffects& effects) {
   is_at_rest = is_at_rest && std::none_of(homes_.begin(), homes_.end(), [](const auto& entry) {
@@ -189,6 +228,7 @@ void ClientMachine::forget_others(const std::map<NodeId, HomeRemembered>& presen
     if (!present.contains(id)) {
       HEARTH_PROBE(true, "client: a home is forgotten");
       forgotten.emplace_back(HomeForgotten{id});
+      lan_.forget(id, effects);
     }
   }
   for (const auto& [account, follower] : granters_) {

@@ -47,6 +47,9 @@ std::vector<NodeId> ClientMachine::nearest_directories() const {
 }
 
 Result<void> ClientMachine::recover(const storage::LogReader& log) {
+  if (auto recovered = lan_.recover(log); !recovered) {
+    return recovered;
+  }
   return log.replay(stream, 0, [this](storage::Sequence, BytesView record) -> Result<void> {
     auto event = decode<ClientEvent>(record);
     if (!event) {
@@ -151,7 +154,7 @@ ClientEffects ClientMachine::step(const PeerUp& input, Instant now) {
     homes_due_ = now;
   } else if (peer.role == Role::super_peer) {
     super_peers_up_.insert_or_assign(peer.node, peer);
-  } else if (auto* session = session_of(peer.node); session != nullptr && peer.tunnelled) {
+  } else if (auto* session = session_of(peer.node); session != nullptr) {
     session->peer_up(peer);
   }
   advance(now, effects);
@@ -223,6 +226,10 @@ void ClientMachine::on_answer(const Answered& input, Instant now, ClientEffects&
 
 ClientEffects ClientMachine::step(const UiQuestion& input, Instant now) {
   ClientEffects effects;
+  if (const auto* seen = std::get_if<LanSeen>(&input.question)) {
+    on_lan_seen(*seen, now, effects);
+    return effects;
+  }
   questioned_at_ = now;
   homes_due_ = std::min(homes_due_, homes_polled_at_ + homes_period);
   if (waiting_.size() + surveys_.size() >= questions_max) {
@@ -264,6 +271,7 @@ void ClientMachine::advance(Instant now, ClientEffects& effects) {
     advance_survey(survey, now, effects);
   }
   std::erase_if(surveys_, [](const Survey& survey) { return survey.id == 0; });
+  search_lan(now, effects);
   hedge_reads(now, effects);
   set_timer(now, effects);
 }
@@ -300,7 +308,7 @@ void ClientMachine::connect_super_peers(ClientEffects& effects) {
 /// An idle client is one of many: it wakes when something is due, not to see whether it is.
 void ClientMachine::set_timer(Instant now, ClientEffects& effects) {
   auto wake = homes_token_ == 0 && directory() ? homes_due_ : Instant::max();
-  wake = std::min(wake, reads_.wake_at());
+  wake = std::min({wake, reads_.wake_at(), lan_.wake_at()});
   for (const auto& [id, home] : homes_) {
     wake = std::min(wake, home.session->wake_at());
   }
@@ -379,7 +387,12 @@ void ClientMachine::on_home_answer(const Answered& input, Instant now, ClientEff
   }
   const auto& asked = found->second.question.question;
   const auto took = std::chrono::ceil<std::chrono::microseconds>(now - found->second.asked_at);
-  answer(id, read_answer(asked, input.answer.value(), session_of(home_of(asked)), took), effects);
+  const auto* session = session_of(home_of(asked));
+  auto read = read_answer(asked, input.answer.value(), session, took);
+  if (const auto* listed = read ? std::get_if<HomeAddresses>(&read.value()) : nullptr) {
+    lan_.listed(*session, listed->shown, effects);
+  }
+  answer(id, std::move(read), effects);
 }
 
 Error ClientMachine::why_unanswered(const Waiting& waiting) {
@@ -429,19 +442,6 @@ void ClientMachine::on_described(const Answered& input, ClientEffects& effects) 
       survey.failed.insert(home);
     }
   }
-}
-
-bool ClientMachine::is_over(const Survey& survey, Instant now) const {
-  if (now >= survey.deadline) {
-    return true;
-  }
-  // A home that is attached somewhere may be about to come; one that is nowhere is not.
-  const auto settled = [&](const auto& entry) {
-    const auto& [id, home] = entry;
-    return survey.views.contains(id) || survey.failed.contains(id) ||
-           (!home.session->up() && !home.session->attached());
-  };
-  return homes_told_ && std::all_of(homes_.begin(), homes_.end(), settled);
 }
 
 void ClientMachine::advance_survey(Survey& survey, Instant now, ClientEffects& effects) {

@@ -7,6 +7,7 @@
 #include "actors/chain/chain_follower.hpp"
 #include "actors/client/hedged_reads.hpp"
 #include "actors/client/home_session.hpp"
+#include "actors/client/lan_search.hpp"
 #include "actors/runtime/server_time.hpp"
 #include "messages/client/client_messages.hpp"
 #include "messages/envelope/header.hpp"
@@ -87,6 +88,8 @@ class ClientMachine {
   void remember(const ClientEvent& event, ClientEffects& effects);
   void on_answer(const Answered& input, Instant now, ClientEffects& effects);
   void advance(Instant now, ClientEffects& effects);
+  void on_lan_seen(const LanSeen& seen, Instant now, ClientEffects& effects);
+  void search_lan(Instant now, ClientEffects& effects);
   void hedge_reads(Instant now, ClientEffects& effects);
   void poll_homes(Instant now, ClientEffects& effects);
   void connect_super_peers(ClientEffects& effects);
@@ -135,6 +138,7 @@ class ClientMachine {
   std::map<NodeId, PeerInfo> directories_up_;
   std::set<NodeId> silent_;  ///< Servers that are connected and answer no pings.
   HedgedReads reads_;
+  LanSearch lan_{stream};
   link::ParkingWishes parking_;
   SuperPeersUp super_peers_up_;
   std::set<NodeId> super_peers_wanted_;

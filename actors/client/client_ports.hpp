@@ -3,6 +3,7 @@
 // answers go out. The gateway's HTTP side is such a user interface.
 
 #include "actors/link/parking_wish.hpp"
+#include "messages/base/address_range.hpp"
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
@@ -10,6 +11,7 @@
 #include "messages/home/home_messages.hpp"
 #include "messages/home/library_question.hpp"
 #include "messages/home/object_messages.hpp"
+#include "messages/home/path_beacon.hpp"
 #include "messages/home/path_messages.hpp"
 #include "messages/seal/node_list.hpp"
 #include "messages/seal/stream_keys.hpp"
@@ -62,7 +64,14 @@ struct AskObject {
   home::StreamRequest request;
 };
 
-using Question = std::variant<ShowHomes, AskHome, PlanStream, AskAddresses, AskObject>;
+/// What the node sees of its own network. It is no question: it comes with id 0 and has no answer.
+/// A client that is never told looks for no home there.
+struct LanSeen {
+  std::vector<AddressRange> subnets;
+  std::optional<home::Beacon> beacon = {};
+};
+
+using Question = std::variant<ShowHomes, AskHome, PlanStream, AskAddresses, AskObject, LanSeen>;
 
 /// External input of the client machine. Exactly one `UiAnswer` with the same id comes back,
 /// within `limits::request_budget_max`.
@@ -117,6 +126,7 @@ struct HomeAddresses {
   seal::DataKey key;                        ///< Opens the home's door while this session lasts.
   std::chrono::microseconds round_trip{0};  ///< Of this question, through the super-peer.
   bool is_outdated = false;                 ///< The home's version has no direct paths.
+  bool is_lan_session = false;              ///< The session itself bypasses the super-peers.
 };
 
 /// Why streams take the path that they take.
@@ -125,6 +135,7 @@ enum class PathReason : std::uint8_t {
   same_network,
   ipv6,
   port_mapped,
+  no_server,
   // The rest explain the relay.
   home_outdated,
   turned_off,

@@ -244,15 +244,23 @@ void HomeSession::on_tunnel_opened(const Answered& input, Instant now) {
   enter(Phase::attaching, now);
 }
 
+void HomeSession::dial(const seal::Endpoint& endpoint, ClientEffects& effects) {
+  lan_port_ = endpoint.port;
+  effects.link.emplace_back(DialHome{keys_, endpoint});
+}
+
 void HomeSession::peer_up(const PeerInfo& peer) {
   peer_ = peer;
+  stream_last_ = 0;
+  is_over_quota_ = false;
+  if (!peer.tunnelled) {
+    return;  // The search for a tunnel goes on.
+  }
   move_.reset();
   phase_ = Phase::up;
   HEARTH_PROBE(pending_ != 0, "client: a session is up before its answer");
   pending_ = 0;  // what was asked for on the way here is no longer needed
   attach_due_ = false;
-  stream_last_ = 0;
-  is_over_quota_ = false;
   failures_ = 0;
   refusal_ = ErrorCode::none;
 }
@@ -370,9 +378,11 @@ std::vector<const PeerInfo*> HomeSession::for_streams(const SuperPeersUp& super_
   std::stable_partition(candidates.begin(), candidates.end(),
                         [this](const auto* super_peer) { return super_peer->node == via_; });
   // Where super-peers join by token, one that came after the tunnel is there to relieve its region.
+  // The tunnel may be in another one, on the standby, if that connected before the home's primary.
   std::stable_partition(candidates.begin(), candidates.end(), [&](const auto* super_peer) {
     return nodes.revision > 0 && super_peer->session > peer_->session &&
-           share_a_region(nodes, super_peer->node, via_);
+           (super_peer->node == ticket_super_peers_.front() ||
+            share_a_region(nodes, super_peer->node, via_));
   });
   return candidates;
 }
@@ -380,7 +390,7 @@ std::vector<const PeerInfo*> HomeSession::for_streams(const SuperPeersUp& super_
 std::vector<link::DataPlace> HomeSession::parking_places(const SuperPeersUp& super_peers,
                                                          const seal::NodeList& nodes) const {
   std::vector<link::DataPlace> places;
-  if (!peer_ || !keeps_ticket_) {
+  if (!peer_ || is_in_lan() || !keeps_ticket_) {
     return places;
   }
   for (const auto* super_peer : for_streams(super_peers, nodes)) {
@@ -403,6 +413,11 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
     return Error{ErrorCode::unreachable, "the watched super-peer still answers"};
   }
   streams_until_ = now + stream_longest;
+  if (is_in_lan()) {  // However slow this path is, there is no other.
+    const home::DirectAddress address{home::PathKind::lan, {peer_->source, lan_port_}};
+    return seal_plan(question.request, {{address.endpoint}, direct_key()},
+                     {{}, stream_longest, 0, address});
+  }
   if (now - ticket_since_ >= limits::ticket_life) {
     HEARTH_PROBE(true, "client: a stream waits for a ticket");
     return Error{ErrorCode::ticket_invalid, "the home gives another ticket first"};
@@ -426,17 +441,22 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
   if (listed == nullptr) {
     return Error{ErrorCode::unreachable, "super-peer is not in the node list"};
   }
+  return seal_plan(question.request, {listed->data, seal::data_key(super_peer.exported)}, route);
+}
+
+StreamPlan HomeSession::seal_plan(const home::StreamRequest& request, link::DataPlace place,
+                                  const StreamRoute& route) {
   seal::StreamContext context{peer_->exported, peer_->handshake_hash,
                               HEARTH_MUTANT("reuse-a-stream-number") ? 1 : ++stream_last_};
-  auto sealed = home::seal_request(context, question.request);
-  return StreamPlan{listed->data,
-                    seal::data_key(super_peer.exported),
+  auto sealed = home::seal_request(context, request);
+  return StreamPlan{std::move(place.endpoints),
+                    place.key,
                     home_,
-                    ticket_,
+                    route.direct ? Bytes{} : ticket_,
                     std::move(sealed.bytes),
                     std::move(context),
                     std::move(sealed.grants),
-                    question.request,
+                    request,
                     route};
 }
 

@@ -1,7 +1,8 @@
 #pragma once
 // How a client comes to have a session with one home, and keeps it: a ticket of the directory, a
 // tunnel through one of the super-peers that the ticket names, Noise inside the tunnel, then new
-// tickets from the home itself. Pure; part of the client machine.
+// tickets from the home itself. A session in the home's own network stands in until a tunnel
+// displaces it. Pure; part of the client machine.
 
 #include "actors/client/client_ports.hpp"
 #include "actors/client/relay_choice.hpp"
@@ -43,6 +44,8 @@ class HomeSession {
 
   /// True if the token was this session's.
   bool answered(const Answered& input, Instant now);
+  /// Tries to open a session in the home's own network.
+  void dial(const seal::Endpoint& endpoint, ClientEffects& effects);
   void peer_up(const PeerInfo& peer);
   void peer_down(const PeerDown& down, Instant now);
   /// That super-peer drains: what begins now takes another one, where there is one.
@@ -57,6 +60,8 @@ class HomeSession {
   void reroute(const SuperPeersUp& super_peers, bool is_quiet, Instant now, ClientEffects& effects);
 
   [[nodiscard]] bool up() const { return peer_.has_value(); }
+  /// Whether the session runs in the home's own network, without a super-peer.
+  [[nodiscard]] bool is_in_lan() const { return peer_ && !peer_->tunnelled; }
   /// What the home announced. Zero while the session is down.
   [[nodiscard]] std::uint64_t features() const { return peer_ ? peer_->features : 0; }
   /// The key of direct connections to the home. Zero while the session is down.
@@ -79,7 +84,8 @@ class HomeSession {
   void add_wanted(std::set<NodeId>& super_peers) const;
 
   /// Leave and keys for one stream through a super-peer that is up: the one of the tunnel first,
-  /// unless it was slow, turning to the others with `attempt`. Uses up a stream number.
+  /// unless it was slow, turning to the others with `attempt`. Uses up a stream number. The
+  /// streams of a session in the home's own network go to the address of that session.
   ///
   /// Errors: `home_offline`, `unreachable`, `ticket_invalid`: the next one is on its way.
   [[nodiscard]] Result<StreamPlan> plan(const PlanStream& question, const SuperPeersUp& super_peers,
@@ -109,6 +115,8 @@ class HomeSession {
                                   Instant now) const;
   void ask_ticket(const NodeId& to, Instant now, ClientEffects& effects);
   void open_tunnel(const SuperPeersUp& super_peers, Instant now, ClientEffects& effects);
+  [[nodiscard]] StreamPlan seal_plan(const home::StreamRequest& request, link::DataPlace place,
+                                     const StreamRoute& route);
   void take_ticket(Bytes ticket, Instant now);
   void renew(const SuperPeersUp& super_peers, Instant now, ClientEffects& effects);
   [[nodiscard]] bool has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers) const;
@@ -160,6 +168,7 @@ class HomeSession {
   std::uint64_t tunnel_ = 0;
   bool attach_due_ = false;
   std::optional<PeerInfo> peer_;
+  std::uint16_t lan_port_ = 0;  ///< Of the last `dial`.
   std::uint64_t stream_last_ = 0;
   RelayChoice relays_;
 };

@@ -203,7 +203,7 @@ link::DataPlace PathChoice::place_of(const Candidate& candidate) const {
 
 void PathChoice::route(StreamPlan& plan, Instant now) {
   used(now);
-  if (!is_allowed_ || !has_answered_ || home_.is_outdated) {
+  if (!is_allowed_ || !has_answered_ || home_.is_outdated || plan.route.direct) {
     return;
   }
   if (seal::data_key(plan.context.master).name != home_.key.name) {
@@ -287,6 +287,9 @@ bool PathChoice::is_settled() const {
 std::optional<PathView> PathChoice::view(Instant now) const {
   if (!has_answered_) {
     return std::nullopt;
+  }
+  if (home_.is_lan_session) {
+    return PathView{PathKind::lan, PathReason::no_server, home_.round_trip};
   }
   if (const auto* best = usable(now)) {
     return PathView{best->address.kind, reason_for(best->address.kind), best->round_trip};

@@ -13,8 +13,8 @@ inline constexpr const char* unverified_closing =
 /// Whether `page` says that its account was deleted, be that verifiable or not.
 ///
 /// A closing erases the events before it, so a home that has not heard of its signer can never
-/// verify it, nor learn whom those events revoked. Such a home ends its offline grace at once and
-/// suspends all grants. A directory that lies stops it only until a page says otherwise.
+/// verify it, nor learn whom those events revoked. Such a home adds the account to its
+/// `UnconfirmedAccounts`. A directory that lies stops it only until a page says otherwise.
 [[nodiscard]] inline bool tells_of_closing(const directory::ChainPage& page) {
   if (page.events.empty()) {
     return false;

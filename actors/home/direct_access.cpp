@@ -3,6 +3,7 @@
 #include "messages/base/mutant.hpp"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
 namespace hearth::home {
@@ -12,6 +13,12 @@ void DirectAccess::set(const SetDirectAddresses& input, Commands& out) {
   auto& listed = addresses_.shown.addresses;
   listed.resize(std::min(listed.size(), direct_addresses_max));
   tell_door(out);
+}
+
+void DirectAccess::take_sessions(bool takes, Commands& out) {
+  if (std::exchange(takes_sessions_, takes) != takes) {
+    tell_door(out);
+  }
 }
 
 AddressesShown DirectAccess::show(const ClientSessions& sessions, std::uint64_t session,
@@ -62,7 +69,12 @@ bool DirectAccess::is_waiting() const {
 }
 
 void DirectAccess::tell_door(Commands& out) const {
-  SetDoor door{addresses_.subnets, addresses_.allows_internet, {}};
+  SetDoor door{addresses_.subnets, addresses_.allows_internet, {}, takes_sessions_};
+  for (const auto& [kind, endpoint] : addresses_.shown.addresses) {
+    if (takes_sessions_ && kind == PathKind::lan && endpoint.host.find(':') == std::string::npos) {
+      door.beacons.push_back(make_beacon(home_, endpoint));
+    }
+  }
   if (!addresses_.shown.addresses.empty()) {
     for (const auto& [session, key] : keys_) {
       door.keys.push_back(key);

@@ -21,7 +21,12 @@ class DirectAccess {
   /// it has had no session for so long although the home is attached to a super-peer.
   static constexpr Millis session_lease{40'000};
 
+  explicit DirectAccess(const ExchangeKey& home) : home_(home) {}
+
   void set(const SetDirectAddresses& input, Commands& out);
+  [[nodiscard]] bool carries_sessions() const { return addresses_.carries_sessions; }
+  /// Whether the door takes sessions from the home's subnets, and announces itself there.
+  void take_sessions(bool takes, Commands& out);
   /// Answers `ShowAddresses`, and makes the door accept the key of that session.
   [[nodiscard]] AddressesShown show(const ClientSessions& sessions, std::uint64_t session,
                                     Commands& out);
@@ -34,7 +39,9 @@ class DirectAccess {
  private:
   void tell_door(Commands& out) const;
 
+  ExchangeKey home_;
   SetDirectAddresses addresses_;
+  bool takes_sessions_ = false;
   std::map<std::uint64_t, DoorKey> keys_;  ///< By session.
   /// By client that was served directly. Empty while it has a session or cannot have one.
   std::map<NodeId, std::optional<Instant>> absent_since_;

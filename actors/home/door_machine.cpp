@@ -1,5 +1,6 @@
 #include "actors/home/door_machine.hpp"
 
+#include "actors/link/prelude.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -25,10 +26,18 @@ DoorEffects DoorMachine::set(SetDoor door) {
   return out;
 }
 
-bool DoorMachine::admits(const AddressRange& source) const {
+bool DoorMachine::is_near(const AddressRange& source) const {
   const auto has_it = [&source](const AddressRange& subnet) { return subnet.contains(source); };
-  return !door_.keys.empty() &&
-         (door_.allows_internet || std::any_of(door_.subnets.begin(), door_.subnets.end(), has_it));
+  return std::any_of(door_.subnets.begin(), door_.subnets.end(), has_it);
+}
+
+bool DoorMachine::admits_session(const AddressRange& source) const {
+  return door_.takes_sessions && is_near(source);
+}
+
+bool DoorMachine::admits(const AddressRange& source) const {
+  return admits_session(source) ||
+         (!door_.keys.empty() && (door_.allows_internet || is_near(source)));
 }
 
 const DoorKey* DoorMachine::find_key(const link::DataKeyName& name) const {
@@ -60,6 +69,15 @@ std::size_t DoorMachine::wants(DoorId id) const {
 DoorEffects DoorMachine::received(DoorId id, BytesView bytes, Instant now) {
   DoorEffects out;
   auto& connection = connections_.at(id);
+  if (auto& first = connection.first; first.size() < link::data_prelude_bytes) {
+    first.insert(first.end(), bytes.begin(), bytes.end());
+    if (first.size() == link::data_prelude_bytes && link::may_begin_prelude(first) &&
+        admits_session(connection.source)) {
+      out.sessions.emplace_back(id, std::move(first));
+      closed(id);
+      return out;
+    }
+  }
   auto& preface = connection.preface;
   auto answer = preface.feed(bytes, [this](Role role, const link::DataKeyName& name) {
     const auto* known = role == Role::client ? find_key(name) : nullptr;
@@ -162,11 +180,15 @@ DoorEffects DoorMachine::tick(Instant now) {
   for (const auto id : late) {
     close(id, out);
   }
+  if (!door_.beacons.empty() && now >= beacons_due_) {
+    beacons_due_ = now + beacon_period;
+    out.beacons = door_.beacons;
+  }
   return out;
 }
 
 std::optional<Instant> DoorMachine::next_tick() const {
-  std::optional<Instant> next;
+  auto next = door_.beacons.empty() ? std::nullopt : std::optional(beacons_due_);
   for (const auto& [id, connection] : connections_) {
     next = std::min(next.value_or(Instant::max()), connection.deadline);
   }

@@ -22,6 +22,9 @@ struct DoorEffects {
   std::vector<std::pair<DoorId, Bytes>> sends;
   std::vector<DoorId> closes;
   std::vector<OpenDirect> opens;  ///< For the home machine.
+  /// Connections that are the link's from now on, each with the bytes that were read from it.
+  std::vector<std::pair<DoorId, Bytes>> sessions = {};
+  std::vector<Beacon> beacons = {};  ///< To be broadcast.
 };
 
 struct DoorCounts {
@@ -32,7 +35,8 @@ struct DoorCounts {
 
 /// DoorMachine is the responder of the data preface at a home's direct port. It owns a connection
 /// from `accepted` until it is closed or handed over, and sends nothing to a peer without a key.
-/// The home machine decides on each stream. See docs/dev/formats/direct_path.md. It is pure.
+/// The home machine decides on each stream, and on whether sessions are passed on to the link. See
+/// docs/dev/formats/direct_path.md. It is pure.
 class DoorMachine {
  public:
   /// Beyond this, the source with the most unproven connections loses its oldest.
@@ -44,6 +48,7 @@ class DoorMachine {
   static constexpr Millis proof_patience{3000};
   static constexpr Millis answer_patience{5000};
   static constexpr Millis parked_life = std::chrono::minutes{20};
+  static constexpr Millis beacon_period{1000};
 
   [[nodiscard]] DoorEffects set(SetDoor door);
   [[nodiscard]] DoorEffects accepted(DoorId id, const AddressRange& source, Instant now);
@@ -73,8 +78,11 @@ class DoorMachine {
     link::DataResponder preface = {};
     State state = State::unproven;
     NodeId client = {};
+    Bytes first = {};  ///< What was read of the prelude.
   };
 
+  [[nodiscard]] bool admits_session(const AddressRange& source) const;
+  [[nodiscard]] bool is_near(const AddressRange& source) const;
   [[nodiscard]] bool admits(const AddressRange& source) const;
   [[nodiscard]] const DoorKey* find_key(const link::DataKeyName& name) const;
   void park(DoorId id, Instant now, DoorEffects& out);
@@ -85,6 +93,7 @@ class DoorMachine {
   std::map<DoorId, Connection> connections_;
   SourceTable unproven_;
   DoorCounts counts_;
+  Instant beacons_due_{};
 };
 
 }  // namespace hearth::home

@@ -17,7 +17,8 @@ namespace hearth::home {
 
 bool HomeMachine::has_heard(Instant now) const {
   const auto grace = config_.offline_grace / (HEARTH_MUTANT("halve-the-grace") ? 2 : 1);
-  return now - devices_heard_ < grace || HEARTH_MUTANT("grace-never-ends");
+  return (now - devices_heard_ < grace || HEARTH_MUTANT("grace-never-ends")) &&
+         !unconfirmed_.contains({});
 }
 
 bool HomeMachine::is_trusted(const PublicKeys& keys, Instant now) const {
@@ -41,12 +42,15 @@ std::optional<PublicKeys> HomeMachine::keys_of(const NodeId& client) const {
 
 void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
   // The home judges last, whatever tickets said: only keys that it trusts, only end to end.
-  if (!peer.tunnelled || !is_trusted(peer.keys, now)) {
+  if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
     HEARTH_PROBE(true, "home: a stranger is turned away");
     effects.link.emplace_back(DropPeer{peer.node, peer.session});
     return;
   }
   sessions_.add(peer);
+  if (!peer.tunnelled) {  // Its streams have no other way than the door.
+    static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
+  }
 }
 
 Result<ServeStream> HomeMachine::admit(const NodeId& client, BytesView sealed_request,
@@ -118,7 +122,7 @@ void HomeMachine::on_page(const directory::ChainPage& page, const NodeId& from, 
   const auto fresh = trust_.decide(page);
   if (!fresh && tells_of_closing(page)) {
     raise_alarm({fresh.error().code, unverified_closing}, effects);
-    devices_heard_ = now - config_.offline_grace;
+    unconfirmed_.add({}, effects.appends);
     drop_strangers(now, effects);
     return;
   }
@@ -128,10 +132,11 @@ void HomeMachine::on_page(const directory::ChainPage& page, const NodeId& from, 
   }
   trust(fresh.value(), effects);
   if (page.length >= known) {
-    if (alarm_ == unverified_closing) {
-      alarm_.clear();
+    if (page.length <= trust_.chain().length()) {
+      confirm_account(effects);
     }
     devices_heard_ = now;
+    lan_.heard(effects.appends);
   } else if (!is_pending(Purpose::handing, from)) {
     const auto missing = trust_.chain().after(page.length).front();
     ask(Purpose::handing, from, pack(header_to(from, "accounts"), directory::ReturnEvent{missing}),
@@ -142,6 +147,20 @@ void HomeMachine::on_page(const directory::ChainPage& page, const NodeId& from, 
     wake_within(tick_busy, now, effects);
   }
   drop_strangers(now, effects);
+}
+
+/// The restored histories of guests may lack revocations too, so each waits for its own page.
+void HomeMachine::confirm_account(HomeEffects& effects) {
+  if (alarm_ == unverified_closing) {
+    alarm_.clear();
+  }
+  if (unconfirmed_.is_restored()) {
+    for (const auto& [grantee, shares] : trust_.shares(WallTime{})) {
+      unconfirmed_.add(grantee, effects.appends);
+    }
+    hasten_grantees();
+  }
+  unconfirmed_.remove({}, effects.appends);
 }
 
 void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effects) {
@@ -155,13 +174,37 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
       end_streams(before, trust_.devices(), effects);
     }
     effects.appends.push_back({trust_stream, 0, {encode(event)}, {}, {}, 0});
+    if (const auto* forgotten = std::get_if<directory::AccountForgotten>(&event)) {
+      unconfirmed_.remove(forgotten->account, effects.appends);
+    }
   }
   if (trust_.chain().is_closed()) {  // also when it was so before the home started
     raise_alarm({ErrorCode::account_closed, "the account was deleted"}, effects);
   }
 }
 
+void HomeMachine::review_lan(Instant now, HomeEffects& effects) {
+  if (!direct_.carries_sessions()) {
+    return;
+  }
+  const bool is_served = !attached_.empty() && !directories_up_.empty() && unheard_ == 0;
+  lan_.review(is_served, std::chrono::duration_cast<Millis>(now - devices_heard_), now,
+              effects.appends);
+  // The home is a device of its own account: if it may not come in, nobody may.
+  direct_.take_sessions(lan_.is_open() && may_come_in(config_.self.id, now), effects.commands);
+  for (const auto& peer : lan_.keeps_sessions() ? std::vector<PeerInfo>{} : sessions_.all()) {
+    if (!peer.tunnelled) {
+      sessions_.remove(peer.session);
+      effects.link.emplace_back(DropPeer{peer.node, peer.session});
+      if (lan_.is_grace_over()) {
+        effects.commands.emplace_back(EndStreams{peer.node});
+      }
+    }
+  }
+}
+
 void HomeMachine::drop_strangers(Instant now, HomeEffects& effects) {
+  review_lan(now, effects);
   review_guests(now, effects);
   access_.review(access_context(now), effects.appends);
   for (const auto& peer : sessions_.all()) {

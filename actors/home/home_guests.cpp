@@ -37,7 +37,8 @@ void HomeMachine::review_guests(Instant now, HomeEffects& effects) {
   }
   for (auto& [grantee, followed] : followed_) {
     const auto found = shares.find(grantee);
-    const bool is_live = found != shares.end() && now - followed.heard < config_.offline_grace;
+    const bool is_live = found != shares.end() && now - followed.heard < config_.offline_grace &&
+                         !unconfirmed_.contains(grantee);
     auto live = is_live ? found->second : std::vector<directory::Share>{};
     if (HEARTH_MUTANT("keep-a-revoked-share") && live.size() < followed.shares.size()) {
       continue;
@@ -141,19 +142,23 @@ bool HomeMachine::take_grantee(const Answered& input, Instant now, HomeEffects& 
     if (!page) {
       turn_from(followed.directory);
     } else if (tells_of_closing(page.value())) {
-      followed.heard = now - config_.offline_grace;
+      unconfirmed_.add(grantee, effects.appends);
       drop_strangers(now, effects);
     }
     wake_within(guests_retry, now, effects);
     return true;
   }
-  if (page.value().length >= trust_.length_of(grantee)) {
+  const bool is_behind = page.value().length < trust_.length_of(grantee);
+  if (!is_behind) {
     followed.heard = now;
     followed.due = HEARTH_MUTANT("ask-after-guests-once") ? Instant::max() : now + guests_period;
   }
   const auto length = page.value().length;
   const auto account = grantee;
   trust(fresh.value(), effects);
+  if (!is_behind && length <= trust_.length_of(account)) {
+    unconfirmed_.remove(account, effects.appends);
+  }
   if (!fresh.value().empty() && length > trust_.length_of(account)) {
     followed.due = now;  // there is more
     ask_directory(now, effects);

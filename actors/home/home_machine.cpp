@@ -1,5 +1,6 @@
 #include "actors/home/home_machine.hpp"
 
+#include "actors/home/closing_page.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/limits.hpp"
@@ -44,6 +45,8 @@ HomeMachine::HomeMachine(Config config, const WallClock& clock)
       library_(config_.home_name, config_.media_folders,
                seal::folder_key(config_.self.signing_seed), config_.library),
       access_(config_.self),
+      direct_(config_.self.keys.exchange),
+      lan_(config_.offline_grace),
       choice_(Neighbourhood(super_peers_around())) {}
 
 std::vector<NodeId> HomeMachine::nearest_directories() const {
@@ -74,8 +77,10 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
   if (auto replayed = log.replay(trust_stream, 0, visit); !replayed) {
     return replayed;
   }
-  if (auto recovered = access_.recover(log); !recovered) {
-    return recovered;
+  for (auto recovered : {unconfirmed_.recover(log), lan_.recover(log), access_.recover(log)}) {
+    if (!recovered) {
+      return recovered;
+    }
   }
   return library_.recover(log);
 }
@@ -84,6 +89,9 @@ HomeEffects HomeMachine::start(Instant now) {
   devices_heard_ = now;
   used_at_ = now;
   HomeEffects effects;
+  if (unconfirmed_.may_be_closed()) {
+    raise_alarm({ErrorCode::chain_forked, unverified_closing}, effects);
+  }
   move_connections({}, directories_, effects.link);
   connect_super_peers(effects);
   wake_within(tick_busy, now, effects);
@@ -163,7 +171,8 @@ HomeEffects HomeMachine::step(const TimerFired& /*input*/, Instant now) {
 
 /// Guests keep it awake: what is shared with them may end at any time.
 bool HomeMachine::is_idle(Instant now) const {
-  return now - used_at_ > idle_after && followed_.empty() && !direct_.is_waiting();
+  return now - used_at_ > idle_after && followed_.empty() && !direct_.is_waiting() &&
+         !lan_.is_waiting();
 }
 
 void HomeMachine::on_use(Instant now, HomeEffects& effects) {

@@ -7,9 +7,11 @@
 #include "actors/home/client_sessions.hpp"
 #include "actors/home/direct_access.hpp"
 #include "actors/home/home_parking.hpp"
+#include "actors/home/lan_admission.hpp"
 #include "actors/home/object_requests.hpp"
 #include "actors/home/super_peer_choice.hpp"
 #include "actors/home/trust_machine.hpp"
+#include "actors/home/unconfirmed_accounts.hpp"
 #include "actors/library/library_machine.hpp"
 #include "actors/runtime/clock.hpp"
 #include "actors/runtime/server_time.hpp"
@@ -141,10 +143,12 @@ class HomeMachine {
   void connect_super_peers(HomeEffects& effects);
   void wish_parking(Instant now, HomeEffects& effects);
   void trust(const std::vector<TrustEvent>& events, HomeEffects& effects);
+  void confirm_account(HomeEffects& effects);
+  void review_lan(Instant now, HomeEffects& effects);
   void drop_strangers(Instant now, HomeEffects& effects);
   static void end_streams(const std::vector<directory::Device>& trusted,
                           const std::vector<directory::Device>& still, HomeEffects& effects);
-  /// Of a directory, within the grace.
+  /// Of a directory, within the grace, and the account is not unconfirmed.
   [[nodiscard]] bool has_heard(Instant now) const;
   [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
   [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
@@ -183,11 +187,13 @@ class HomeMachine {
   std::vector<NodeId> directories_;  ///< Nearest first.
   ServerTime time_;
   TrustMachine trust_;
+  UnconfirmedAccounts unconfirmed_;
   LibraryMachine library_;
   AccessMachine access_;
   ClientSessions sessions_;
   ObjectRequests objects_;
   DirectAccess direct_;
+  LanAdmission lan_;
   HomeParking parking_;
   SuperPeerChoice choice_;
   std::vector<NodeId> super_peers_kept_;  ///< Connected, as the link was told.

@@ -188,7 +188,7 @@ std::optional<Rejection> ChannelMachine::refusal_of(const Prelude& prelude) cons
     return Rejection::region;
   }
   // Listed nodes prove the listed key (KK) on connections of their own. Homes and clients call
-  // nodes; only clients call homes, and only through a tunnel.
+  // nodes; only clients call homes, and only with the purpose `tunnel`.
   const auto from = prelude.initiator_role;
   const bool right_role = prelude.purpose == Purpose::tunnel
                               ? from == Role::client && self_->role == Role::home

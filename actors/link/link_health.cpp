@@ -10,7 +10,7 @@ namespace hearth::link {
 void LinkMachine::start_probing(const LinkSession& session) {
   const bool between_directories =
       self_.role == Role::directory && session.peer->role == Role::directory;
-  const bool to_a_server = self_.role == Role::client && session.dialled && !session.via;
+  const bool to_a_server = self_.role == Role::client && is_listed(session.peer->role);
   if (between_directories || to_a_server) {
     probes_.emplace(session.number, PeerProbe(session.peer->round_trip));
   }

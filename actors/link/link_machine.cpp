@@ -25,7 +25,8 @@ LinkMachine::LinkMachine(LinkOptions options)
       plan_(options.seed) {
   self_.features = feature_time | feature_views | feature_edge | feature_access | feature_fleet |
                    feature_service | feature_parking | feature_direct | feature_spares |
-                   feature_small | (signed_list().empty() ? 0 : feature_node_lists);
+                   feature_small | feature_persons | feature_lan |
+                   (signed_list().empty() ? 0 : feature_node_lists);
 }
 
 void LinkMachine::ask(std::uint64_t asker, const Ask& ask, const LinkTime& at) {
@@ -159,6 +160,8 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
       }
       dial_due(at);
     }
+  } else if (const auto* home = std::get_if<DialHome>(&order)) {
+    dial_home(*home, at.now);
   } else if (const auto* left = std::get_if<LetGo>(&order)) {
     let_go(left->node, at);
   } else if (const auto* tunnel = std::get_if<AttachTunnel>(&order)) {

@@ -147,6 +147,7 @@ class LinkMachine final {
   void expect(LinkSession& session, const NodeId& peer);
   void dial_due(const LinkTime& at);
   void dial(const DialPlan::Try& attempt, const LinkTime& at);
+  void dial_home(const DialHome& order, Instant now);
   void dial_spares(const LinkSession& session, Instant now);
   LinkSession& connect(const seal::ListedNode& node, std::uint32_t attempt,
                        const std::optional<SessionTag>& spare_of, Instant now);

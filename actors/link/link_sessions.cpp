@@ -64,8 +64,9 @@ void LinkMachine::expect(LinkSession& session, const NodeId& peer) {
 
 std::uint64_t LinkMachine::accepted(const std::string& source, const LinkTime& at) {
   make_room(source, at);
-  auto& session =
-      add_session(ChannelMachine(self_, Purpose::control, nodes_, std::nullopt), at.now);
+  // A home's only callers are clients, with the channel that they would run in a tunnel.
+  const auto purpose = self_.role == Role::home ? Purpose::tunnel : Purpose::control;
+  auto& session = add_session(ChannelMachine(self_, purpose, nodes_, std::nullopt), at.now);
   session.source = source;
   strangers_.insert(session.number);
   ++strangers_by_source_[source];
@@ -102,6 +103,19 @@ void LinkMachine::dial(const DialPlan::Try& attempt, const LinkTime& at) {
     return;
   }
   expect(connect(*node, attempt.number, std::nullopt, at.now), attempt.node);
+}
+
+void LinkMachine::dial_home(const DialHome& order, Instant now) {
+  auto& session =
+      add_session(ChannelMachine(self_, Purpose::tunnel, Contact{order.keys, Role::home, {}}), now);
+  session.dialled = true;
+  session.source = order.endpoint.host;
+  expect(session, seal::node_id_of(order.keys.signing));
+  count(LinkCount::dialled);
+  outputs_.emplace_back(OpenConnection{session.number, order.endpoint});
+  Bytes hello;
+  session.channel.open(hello);
+  transmit(session, std::move(hello));
 }
 
 void LinkMachine::dial_spares(const LinkSession& session, Instant now) {

@@ -18,7 +18,7 @@ enum class Pattern : std::uint8_t { kk = 1, ik = 2 };
 
 enum class Purpose : std::uint8_t {
   control = 1,  ///< On a connection of its own.
-  tunnel = 2,   ///< Inside a session with a super-peer.
+  tunnel = 2,   ///< From a client to a home: through a super-peer, or in the home's own network.
   spare = 4,    ///< Repeats the bytes of a session between directories.
 };
 

@@ -40,7 +40,7 @@ struct PeerInfo {
   WallTime wall;  ///< The peer's clock, as its introduction told it.
   seal::HandshakeHash handshake_hash{};
   seal::SecretKey exported;    ///< Master for keys of this session.
-  std::string source = {};     ///< Address that it came from; empty where we dialled, or tunnelled.
+  std::string source = {};     ///< Address that it came from, or that of `DialHome`; else empty.
   Millis round_trip{0};        ///< To the peer and back, in the handshake.
   std::uint16_t load = 0;      ///< Of a super-peer, when the session began: of `link::load_full`.
   std::uint64_t features = 0;  ///< The `link::feature_*` bits that it announced.
@@ -136,6 +136,10 @@ struct Timer {
 struct Dial {  ///< Keep a connection to this node of the node list.
   NodeId node;
 };
+struct DialHome {  ///< Try once to open a session with a home at an address of its own network.
+  PublicKeys keys;
+  seal::Endpoint endpoint;
+};
 struct LetGo {  ///< Keep no connection to this node any longer; one that there is ends.
   NodeId node;
 };
@@ -173,8 +177,8 @@ struct Rest {  ///< Of a client or home: whether nobody uses it. Then it seldom 
                ///< that serve it are still there.
   bool is_at_rest = false;
 };
-using LinkOrder =
-    std::variant<Dial, LetGo, AttachTunnel, BridgeTunnel, EndBridge, DropPeer, TellLoad, Rest>;
+using LinkOrder = std::variant<Dial, LetGo, AttachTunnel, BridgeTunnel, EndBridge, DropPeer,
+                               TellLoad, Rest, DialHome>;
 
 /// What a step wants, in the order in which it is done. All but `timers` wait until the appends
 /// of this step and of all steps before it are durable.

@@ -286,5 +286,32 @@ TEST_F(LinkTunnel, StaysUpWhileNothingIsSaid) {
   EXPECT_TRUE(device->is_up(*house));
 }
 
+TEST_F(LinkTunnel, DisplacesASessionInTheHomesOwnNetwork) {
+  world.order(*device, DialHome{home_pc.identity.keys, {"home", 24377}});
+  world.run();
+  ASSERT_TRUE(device->is_up(*house) && house->is_up(*device));
+  EXPECT_FALSE(house->up.at(device->id()).tunnelled);
+  EXPECT_EQ(device->up.at(house->id()).source, "home");
+  world.pass(Millis{20'000});
+  world.ask(*device, 1, *house, question());
+  world.run();
+  EXPECT_EQ(house->delivered.size(), 1U);
+  EXPECT_FALSE(device->health.contains(house->id())) << "only servers are probed";
+
+  open_tunnel();
+  EXPECT_TRUE(house->up.at(device->id()).tunnelled);
+  EXPECT_TRUE(device->up.at(house->id()).tunnelled);
+}
+
+TEST_F(LinkTunnel, AHomeAnswersNoCallerThatLacksItsKey) {
+  world.on_bytes = [this](const LinkNode& from, const LinkNode&, Bytes&) {
+    EXPECT_NE(&from, house);
+  };
+  world.order(*device, DialHome{identity_of(80).keys, {"home", 24377}});
+  world.run();
+  EXPECT_EQ(house->rejected[Rejection::handshake], 1);
+  EXPECT_FALSE(device->is_up(*house));
+}
+
 }  // namespace
 }  // namespace hearth::link

@@ -29,11 +29,13 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     renderer_test.py visit_test.py
     drill_inventory_test.py drill_outage_test.py
     addresses_test.py login_link_test.py content_test.py
-    stress_test.py parking_test.py direct_test.py
+    stress_test.py parking_test.py direct_test.py offline_lan_test.py
     prober_test.py access_test.py edge_test.py setup_test.py site_test.py
     acme_test.py https_test.py  # With https_site.py as their fixture.
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
+    family_test.py recordings_test.py  # With family_site.py as their fixture.
     fair_shares_test.py lan_test.py computer_test.py
+    backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
     fleet_test.py  # With paired_household.py.
     small_objects_test.py stream_leak_test.py
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
@@ -48,7 +50,7 @@ endforeach()
 set_tests_properties(system_accounts_test system_start_test system_hostile_test
   system_library_test system_membership_test system_quorum_loss_test system_shares_test
   system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
-  system_serve_test system_edge_test system_acme_test PROPERTIES COST 90)
+  system_serve_test system_edge_test system_acme_test system_offline_lan_test PROPERTIES COST 90)
 # subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The
 # tests have no network, so a fixture installs the one from npm.
 add_test(NAME system_subsonic_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund

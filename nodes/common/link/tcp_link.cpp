@@ -7,6 +7,7 @@
 #include <caf/event_based_actor.hpp>
 #include <caf/io/broker.hpp>
 #include <caf/io/middleman.hpp>
+#include <caf/send.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -70,6 +71,10 @@ LinkMaker tcp_link_maker(TcpLinkOptions options) {
     root->link_to(link);
     return link;
   };
+}
+
+void adopt_connection(const caf::actor& link, UniqueFd socket, Bytes first) {
+  caf::anon_send(link, AdoptTcp{std::make_shared<UniqueFd>(std::move(socket)), std::move(first)});
 }
 
 }  // namespace hearth

@@ -30,4 +30,7 @@ struct TcpLinkOptions {
 /// Precondition: the system's configuration has loaded `caf::io::middleman`.
 [[nodiscard]] LinkMaker tcp_link_maker(TcpLinkOptions options);
 
+/// Makes `socket` an accepted connection of `link`, whose first bytes were `first`. Any thread.
+void adopt_connection(const caf::actor& link, UniqueFd socket, Bytes first);
+
 }  // namespace hearth

@@ -45,6 +45,7 @@ caf::message_handler TcpWire::handlers() {
       [this](const CloseTcp& m) { on_close(m); },
       [this](const StopTcp& m) { self_->quit(m.reason); },
       [this](const DialEnded& m) { on_dial_ended(m); },
+      [this](const AdoptTcp& m) { on_adopt(m); },
   };
 }
 
@@ -92,6 +93,15 @@ void TcpWire::on_accept(Handle handle) {
   tune_connection(fd);
   const auto number = shell_->accepted(source_of(fd));
   adopt(number, connections_[number], handle);
+}
+
+void TcpWire::on_adopt(const AdoptTcp& order) {
+  if (stopping_) {
+    return;
+  }
+  const auto handle = self_->add_scribe(order.socket->release());
+  on_accept(handle);
+  shell_->received(numbers_.at(handle), order.first);
 }
 
 void TcpWire::on_data(Handle handle, std::vector<char>& bytes) {

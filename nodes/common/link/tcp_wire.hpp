@@ -35,6 +35,12 @@ struct DialEnded {
   std::shared_ptr<UniqueFd> socket;  ///< Holds no descriptor if every address failed.
 };
 
+/// From the node: a connection that it has accepted, and the bytes that it has read from it.
+struct AdoptTcp {
+  std::shared_ptr<UniqueFd> socket;
+  Bytes first;
+};
+
 class TcpWire final : public link::Wire {
  public:
   TcpWire(caf::io::broker* self, std::shared_ptr<Connector> connector);
@@ -67,6 +73,7 @@ class TcpWire final : public link::Wire {
   [[nodiscard]] Connection* find(std::uint64_t number);
   [[nodiscard]] std::optional<std::uint64_t> number_of(Handle handle) const;
   void on_accept(Handle handle);
+  void on_adopt(const AdoptTcp& order);
   void on_data(Handle handle, std::vector<char>& bytes);
   void on_closed(Handle handle);
   void on_out_of_tokens(Handle handle);
@@ -92,3 +99,4 @@ CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::ResumeTcp)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::CloseTcp)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::StopTcp)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::DialEnded)
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::AdoptTcp)

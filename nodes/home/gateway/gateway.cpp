@@ -1,15 +1,28 @@
 #include "nodes/home/gateway/gateway.hpp"
 
+#include "nodes/home/gateway/beacon_listener.hpp"
 #include "nodes/home/gateway/session_source.hpp"
 
+#include <optional>
 #include <utility>
 
 namespace hearth::gateway {
 
 class Gateway::Impl {
  public:
-  Impl(LibraryClient::Post post, bool is_direct)
-      : library_(loop_, std::move(post)), source_(loop_, pool_, library_, is_direct) {}
+  explicit Impl(const GatewayOptions& options)
+      : library_(loop_,
+                 [this, post = options.post](client::UiQuestion question) {
+                   if (beacons_) {
+                     beacons_->watch_subnets();
+                   }
+                   post(std::move(question));
+                 }),
+        source_(loop_, pool_, library_, options.is_direct) {
+    if (options.searches_lan) {
+      beacons_.emplace(loop_, options.post);
+    }
+  }
 
   ~Impl() { stop(); }
 
@@ -47,13 +60,14 @@ class Gateway::Impl {
  private:
   DataPool pool_{Role::client};  // before all that refers to them
   http::EventLoop loop_;
+  std::optional<BeaconListener> beacons_;
   LibraryClient library_;
   SessionSource source_;
   std::unique_ptr<ApiServer> server_;
 };
 
 Result<std::unique_ptr<Gateway>> Gateway::listen(GatewayOptions options) {
-  auto impl = std::make_unique<Impl>(std::move(options.post), options.is_direct);
+  auto impl = std::make_unique<Impl>(options);
   if (auto listening = impl->listen(options); !listening) {
     return listening.error();
   }

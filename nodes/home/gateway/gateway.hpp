@@ -20,7 +20,8 @@ namespace hearth::gateway {
 struct GatewayOptions : ApiOptions {
   /// Hands a question to the client actor. Must not block. Its answers go to `on_answer`.
   std::function<void(client::UiQuestion)> post;
-  bool is_direct = true;  ///< Streams may bypass the super-peers.
+  bool is_direct = true;      ///< Streams may bypass the super-peers.
+  bool searches_lan = false;  ///< So may sessions, with homes that have no server.
 };
 
 class Gateway final {

@@ -21,7 +21,7 @@ namespace hearth::home {
 
 class DoorListener::Impl {
  public:
-  explicit Impl(Post post) : post_(std::move(post)) {}
+  Impl(Post post, Adopt adopt) : post_(std::move(post)), adopt_(std::move(adopt)) {}
   Impl(const Impl&) = delete;
   Impl& operator=(const Impl&) = delete;
 
@@ -197,9 +197,30 @@ class DoorListener::Impl {
     for (auto& open : effects.opens) {
       post_(std::move(open));
     }
+    for (auto& [id, first] : effects.sessions) {
+      adopt_(std::move(sockets_.extract(id).mapped()), std::move(first));
+    }
+    for (const auto& beacon : effects.beacons) {
+      broadcast(beacon);
+    }
+  }
+
+  /// The source address selects the interface. A beacon that cannot be sent is like a lost one.
+  static void broadcast(const Beacon& beacon) {
+    const auto from = numeric_address({beacon.source, 0});
+    const auto to = numeric_address({"255.255.255.255", beacon_port});
+    const UniqueFd socket(::socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    const int on = 1;
+    if (from && to && socket &&
+        ::setsockopt(socket.get(), SOL_SOCKET, SO_BROADCAST, &on, sizeof on) == 0 &&
+        ::bind(socket.get(), reinterpret_cast<const sockaddr*>(&from->bytes), from->size) == 0) {
+      ::sendto(socket.get(), beacon.bytes.data(), beacon.bytes.size(), 0,
+               reinterpret_cast<const sockaddr*>(&to->bytes), to->size);
+    }
   }
 
   Post post_;
+  Adopt adopt_;
   mutable std::mutex mutex_;
   DoorMachine machine_;
   std::map<DoorId, UniqueFd> sockets_;
@@ -210,7 +231,8 @@ class DoorListener::Impl {
   std::jthread thread_;
 };
 
-DoorListener::DoorListener(Post post) : impl_(std::make_unique<Impl>(std::move(post))) {}
+DoorListener::DoorListener(Post post, Adopt adopt)
+    : impl_(std::make_unique<Impl>(std::move(post), std::move(adopt))) {}
 
 DoorListener::~DoorListener() = default;
 

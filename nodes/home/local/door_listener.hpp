@@ -9,14 +9,18 @@
 
 namespace hearth::home {
 
-/// DoorListener runs a `DoorMachine` on the home's direct port. Its one thread starts with
-/// `listen`. Call the other functions from any thread, in the order of the home machine's commands.
+/// DoorListener runs a `DoorMachine` on the home's direct port, and broadcasts its beacons. Its one
+/// thread starts with `listen`. Call the other functions from any thread, in the order of the home
+/// machine's commands.
 class DoorListener final {
  public:
   /// Hands an input to the home machine. It must neither block nor call the listener.
   using Post = std::function<void(OpenDirect)>;
+  /// Hands the link a connection that begins a session, with the bytes that were read from it. The
+  /// same rules apply.
+  using Adopt = std::function<void(UniqueFd socket, Bytes first)>;
 
-  explicit DoorListener(Post post);
+  DoorListener(Post post, Adopt adopt);
   DoorListener(const DoorListener&) = delete;
   DoorListener& operator=(const DoorListener&) = delete;
   /// Closes the port and the connections that were not taken.

@@ -91,7 +91,7 @@ Result<void> run_gateway(const GatewayOptions& options, StopSignals& stop) {
   http.capability_secret = capability_secret(process.identity());
   http.post = [&input](client::UiQuestion question) { input.post(std::move(question)); };
   http.account = account_port(process.identity().id, account, options.signer);
-  http.is_direct = options.is_direct;
+  http.is_direct = http.searches_lan = options.is_direct;
   http.ready = [] { return true; };
   http.observer.refused = [&metrics = process.metrics()](std::string_view reason) {
     metrics.count("hearth_http_refused_total", {{"reason", std::string(reason)}});

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "actors/client/home_session.hpp"
+#include "messages/base/address_range.hpp"
+#include "messages/home/path_beacon.hpp"
+#include "storage/event_log.hpp"
+
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+namespace hearth::client {
+
+/// LanSearch dials homes in the client's own network while they have no session: when their beacon
+/// is heard, and at the address that they last told while somebody waits for them. The latter
+/// passes a firewall that drops beacons. It does nothing before `set_subnets` has named a network.
+/// It is pure, and part of the client machine.
+class LanSearch {
+ public:
+  /// The relay has so long to bring a session before a remembered address is dialled.
+  static constexpr Millis guess_after{1000};
+  /// The least time between two dials of one home.
+  static constexpr Millis dial_pause{2000};
+
+  /// The addresses are rows of `stream`.
+  explicit LanSearch(storage::StreamId stream) : stream_(stream) {}
+
+  /// Errors: `log_corrupt`.
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  void set_subnets(std::vector<AddressRange> subnets) { subnets_ = std::move(subnets); }
+  /// Takes any datagram; it may be another home's, or no beacon at all.
+  void heard(HomeSession& session, const home::Beacon& beacon, Instant now, ClientEffects& effects);
+  /// The home has told its addresses in `session`.
+  void listed(const HomeSession& session, const home::AddressesShown& shown,
+              ClientEffects& effects);
+  void forget(const NodeId& home, ClientEffects& effects);
+
+  /// Call it for every home after every input, and at `wake_at`. `is_awaited`: the session is down,
+  /// and a question waits for it.
+  void advance(HomeSession& session, bool is_awaited, Instant now, ClientEffects& effects);
+  [[nodiscard]] Instant wake_at() const;
+
+ private:
+  struct Place {
+    home::DirectAddress address;
+    std::optional<home::DirectAddress> stored = {};
+    Instant next_dial{};
+    std::optional<Instant> guess_at = {};
+  };
+
+  static void dial(HomeSession& session, Place& place, Instant now, ClientEffects& effects);
+
+  storage::StreamId stream_;
+  std::vector<AddressRange> subnets_;
+  std::map<NodeId, Place> places_;
+};
+
+}  // namespace hearth::client
