@@ -46,6 +46,7 @@ void add_https_routes(http::Router& router, std::optional<HttpsService>& service
       exchange->respond(http::problem_of({ErrorCode::unreachable, "the home is stopping"}));
       return;
     }
+    service->update();
     const auto& request = exchange->request();
     const auto done = request.method == "PUT" ? switch_https(*service, request) : Result<void>();
     exchange->respond(done ? status_response(service->status()) : http::problem_of(done.error()));

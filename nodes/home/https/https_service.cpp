@@ -159,6 +159,14 @@ void HttpsService::update() {
   publish(std::move(status));
 }
 
+bool HttpsService::is_cut_off() {
+  if (ports_.has_super_peer()) {
+    connecting_until_ = {};
+    return false;
+  }
+  return http::EventLoop::now() >= connecting_until_;
+}
+
 void HttpsService::update_own(HttpsStatus& status) {
   const auto& own = options_.own;
   const auto url = http::PublicUrl::parse(own.url).value();
@@ -219,6 +227,11 @@ void HttpsService::update_edge(HttpsStatus& status) {
     status.problem = {
         "this home has joined no service, so no edge leads to it; join one, or set "
         "home.public_url for a reverse proxy or certificate of your own"};
+  } else if (is_cut_off()) {
+    status.retry_at.reset();
+    status.problem = {
+        "the home is connected to no server, so its public address leads nowhere; check the "
+        "network and that the server runs, which `hearth doctor` tests"};
   } else if (edge_ == Edge::absent) {
     status.retry_at.reset();
     status.problem = {

@@ -4,6 +4,7 @@
 #include "nodes/home/https/acme_certificate.hpp"
 #include "nodes/home/https/own_certificate.hpp"
 
+#include <chrono>
 #include <functional>
 #include <optional>
 #include <string>
@@ -22,6 +23,8 @@ class HttpsService final {
     /// The URL that is being served, or an empty one.
     std::function<void(const std::string& url)> url_changed;
     std::function<void(const HttpsStatus&)> status_changed;
+    /// Whether the home is connected to a super-peer, through which edges reach it.
+    std::function<bool()> has_super_peer = [] { return true; };
   };
 
   /// It keeps its files in `folder`, which it makes when it first needs it.
@@ -34,6 +37,8 @@ class HttpsService final {
   /// asked the home to wait. Errors: those of `write_file`.
   [[nodiscard]] Result<void> choose(bool is_enabled);
   [[nodiscard]] const HttpsStatus& status() const { return status_; }
+  /// Brings `status` up to date. While HTTPS is on, that also happens every second.
+  void update();
 
   /// The home's URL at the edge, as a directory has just told it. Empty: there is no edge.
   void on_edge_url(const std::string& url);
@@ -44,7 +49,7 @@ class HttpsService final {
   enum class Edge { unknown, absent, present };
 
   [[nodiscard]] bool is_own() const { return !options_.own.url.empty(); }
-  void update();
+  [[nodiscard]] bool is_cut_off();
   void update_own(HttpsStatus& status);
   void update_edge(HttpsStatus& status);
   void open_server(const http::PublicUrl& url, std::shared_ptr<const http::TlsCertificate> tls);
@@ -61,6 +66,8 @@ class HttpsService final {
   std::optional<Error> state_error_;  ///< The owner's choice is unknown, so HTTPS stays off.
   std::optional<Error> listen_error_;
   Edge edge_ = Edge::unknown;
+  /// A home that has just started may be without a super-peer until then.
+  Instant connecting_until_ = http::EventLoop::now() + std::chrono::seconds(5);
   std::optional<OwnCertificate> own_;
   std::optional<AcmeCertificate> acme_;
   std::optional<http::PublicServer> server_;

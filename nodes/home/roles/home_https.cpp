@@ -64,6 +64,7 @@ class HomeHttps::Impl {
       loop.post([tell, url] { tell(url); });
     };
     ports.status_changed = [health](const https::HttpsStatus& status) { health->take(status); };
+    ports.has_super_peer = [&process] { return process.is_connected_to(Role::super_peer); };
     if (!options.node.is_standalone) {
       dialler_.emplace(loop, pool, dialler_ports());
       ports.want_edge = [this](bool is_wanted) { dialler_->set_enabled(is_wanted); };
