@@ -152,7 +152,7 @@ Result<void> RocksEventLog::create(const RocksOptions& options) {
 
 Result<std::unique_ptr<RocksEventLog>> RocksEventLog::open(const RocksOptions& options,
                                                            CommitEngine& engine) {
-  auto opened = open_log(options);
+  auto opened = options.access == LogAccess::write ? open_log(options) : read_log(options);
   if (!opened) {
     return opened.error();
   }
@@ -168,6 +168,10 @@ RocksEventLog::~RocksEventLog() = default;
 /// A batch that is derived as a whole is written and no more.
 CommitSteps RocksEventLog::Core::steps(const std::shared_ptr<Core>& core, Batch batch) {
   const auto number = batch.number;
+  if (!core->mark_) {  // The log is only read.
+    const auto discard = [] { return Result<void>(); };
+    return {discard, discard, nullptr, nullptr};
+  }
   const bool is_derived = std::all_of(batch.appends.begin(), batch.appends.end(),
                                       [](const Append& append) { return append.is_derived; });
   const auto shared = std::make_shared<const Batch>(std::move(batch));
@@ -317,6 +321,29 @@ Result<void> RocksEventLog::purge(std::atomic<bool>& cancelled) {
 
 Result<void> RocksEventLog::copy_to(const std::string& folder) const {
   return make_checkpoint(core_->db(), core_->last_batch(), folder);
+}
+
+Result<void> RocksEventLog::visit_stored(std::optional<StreamId> stream,
+                                         const RowVisitor& visit) const {
+  const auto end_key = stream_end(stream.value_or(StreamId{UINT64_MAX}));
+  const auto end = slice(view(end_key));
+  rocksdb::ReadOptions how;
+  how.iterate_upper_bound = &end;
+  how.fill_cache = false;
+  const std::unique_ptr<rocksdb::Iterator> pairs(core_->db().NewIterator(how));
+  for (pairs->Seek(slice(view(head_key(stream.value_or(StreamId{0}))))); pairs->Valid();
+       pairs->Next()) {
+    const auto key = view_of(pairs->key());
+    const auto value = view_of(pairs->value());
+    const auto checked = open_value(key, value);
+    if (auto visited = checked ? visit(key, {reinterpret_cast<const std::uint8_t*>(value.data()),
+                                             value.size()})
+                               : checked.error();
+        !visited) {
+      return visited;
+    }
+  }
+  return to_result(pairs->status(), "cannot read the log");
 }
 
 std::unique_ptr<FrozenRows> RocksEventLog::freeze(StreamId stream) const {

@@ -7,7 +7,9 @@
 
 #include <atomic>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace rocksdb {
@@ -15,6 +17,15 @@ class Env;
 }
 
 namespace hearth::storage {
+
+enum class LogAccess : std::uint8_t {
+  write,
+  /// The log as it is at one moment, even if another writer has it open. Nothing is locked or
+  /// written: commits succeed and are discarded, so no change that counts may depend on one.
+  read,
+  /// Likewise, for a log that may lack acknowledged batches at its end.
+  salvage,
+};
 
 struct RocksOptions {
   std::string folder;  ///< Of the log alone.
@@ -29,6 +40,8 @@ struct RocksOptions {
   /// Flushes and compactions run on threads that end with the log. Otherwise they run on RocksDB's
   /// global pool, which lives as long as the process. Only without `env`.
   bool has_own_threads = false;
+
+  LogAccess access = LogAccess::write;
 };
 
 /// Threads: as EventLog. Engines may hold on to steps: the folder is free for another `open` when
@@ -73,6 +86,10 @@ class RocksEventLog final : public EventLog {
   /// commits go on beside it. Until the copy is deleted it keeps the room of what is deleted here.
   /// Errors: `disk_full`, `disk_failed`; what there is of the copy then has to be deleted.
   Result<void> copy_to(const std::string& folder) const;
+
+  /// Visits the keys and values of `stream`, or of all streams, as they are stored, for a
+  /// `LogBuilder`. Errors: `log_corrupt`, `format_newer`, `disk_failed`, or what `visit` returned.
+  Result<void> visit_stored(std::optional<StreamId> stream, const RowVisitor& visit) const;
 
  private:
   class Core;

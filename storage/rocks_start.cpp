@@ -2,6 +2,7 @@
 
 #include "messages/base/probe.hpp"
 #include "storage/key_codec.hpp"
+#include "storage/rocks_continuity.hpp"
 #include "storage/rocks_staged.hpp"
 #include "storage/rocks_status.hpp"
 #include "storage/rocks_store.hpp"
@@ -12,6 +13,8 @@
 #include <rocksdb/write_batch.h>
 
 #include <csignal>
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -119,8 +122,10 @@ Error unmarked(const std::string& folder) {
                                       ": nobody can tell whether the log is complete"};
 }
 
+/// `earlier` is the mark from before `db` was opened, where a writer may have raised it since.
 /// Errors: as `RocksEventLog::open`.
-Result<void> check_against_mark(FileSystem& files, DB& db, const std::string& folder) {
+Result<void> check_against_mark(FileSystem& files, DB& db, const std::string& folder,
+                                const std::optional<Result<BatchNumber>>& earlier = {}) {
   const auto found = read_last_batch(db);
   if (!found) {
     return found.error();
@@ -131,7 +136,7 @@ Result<void> check_against_mark(FileSystem& files, DB& db, const std::string& fo
   if (auto known = check_stored_format(db); !known) {
     return known;
   }
-  const auto acked = AckedMark::read(files, folder);
+  const auto acked = earlier ? *earlier : AckedMark::read(files, folder);
   if (!acked) {
     return acked.error();
   }
@@ -144,19 +149,63 @@ Result<void> check_against_mark(FileSystem& files, DB& db, const std::string& fo
   return {};
 }
 
-/// What keeps the log from being opened. Errors: as `RocksEventLog::open`.
-Result<void> check_before_open(const rocksdb::Options& rocks, const std::string& folder) {
-  auto& files = files_of(rocks);
+Result<void> check_database_exists(FileSystem& files, const std::string& folder) {
   if (!exists(files, folder + "/CURRENT")) {
     const bool was_there = exists(files, folder + "/" + AckedMark::file_name);
     return was_there ? lost(folder, "the database of the log is missing") : not_created(folder);
+  }
+  return {};
+}
+
+Result<void> check_no_gap(DB& db, const std::string& folder) {
+  return has_gap(db) ? lost(folder, "batches in the middle of the log are missing")
+                     : Result<void>();
+}
+
+/// What keeps the log from being opened. Errors: as `RocksEventLog::open`.
+Result<void> check_before_open(const rocksdb::Options& rocks, const std::string& folder) {
+  auto& files = files_of(rocks);
+  if (auto there = check_database_exists(files, folder); !there) {
+    return there;
   }
   const FolderLock lock(files, folder);
   if (!lock.free()) {
     return in_use(folder);
   }
   const auto db = peek(rocks, folder);
-  return db ? check_against_mark(files, *db.value(), folder) : db.error();
+  const auto marked = db ? check_against_mark(files, *db.value(), folder) : db.error();
+  return marked ? check_no_gap(*db.value(), folder) : marked;
+}
+
+/// Changes before a writer deletes any file of the database.
+std::string manifest_state(FileSystem& files, const std::string& folder) {
+  std::string current;
+  std::uint64_t bytes = 0;
+  rocksdb::ReadFileToString(&files, folder + "/CURRENT", &current).PermitUncheckedError();
+  files.GetFileSize(folder + "/" + current.substr(0, current.find('\n')), io, &bytes, nullptr)
+      .PermitUncheckedError();
+  return current + std::to_string(bytes);
+}
+
+/// The outcome means nothing if a writer has changed the manifest meanwhile.
+Result<OpenedLog> read_once(const rocksdb::Options& rocks, const RocksOptions& options) {
+  auto& files = files_of(rocks);
+  const auto& folder = options.folder;
+  const auto acked = AckedMark::read(files, folder);
+  const auto there = check_database_exists(files, folder);
+  auto db = there ? peek(rocks, folder) : there.error();
+  if (!db) {
+    return db.error();
+  }
+  auto fit = options.access == LogAccess::read
+                 ? check_against_mark(files, *db.value(), folder, acked)
+                 : check_stored_format(*db.value());
+  fit = fit ? check_no_gap(*db.value(), folder) : fit;
+  const auto last = fit ? read_last_batch(*db.value()) : fit.error();
+  if (!last) {
+    return last.error();
+  }
+  return OpenedLog{nullptr, nullptr, std::move(db.value()), nullptr, last.value()};
 }
 
 Result<std::unique_ptr<DB>> open_database(const rocksdb::Options& rocks,
@@ -246,6 +295,26 @@ Result<OpenedLog> open_log(const RocksOptions& options) {
   }
   return OpenedLog{threads, std::move(env), std::move(db.value()), std::move(mark.value()),
                    last.value()};
+}
+
+Result<OpenedLog> read_log(const RocksOptions& options) {
+  constexpr int attempts_max = 50;
+  const auto threads = options.has_own_threads ? env_with_own_threads() : nullptr;
+  auto rocks = rocks_options(options);
+  rocks.env = threads ? threads.get() : rocks.env;
+  rocks.max_open_files = -1;  // All tables are opened at once, so a writer may delete them later.
+  for (int attempt = 0; attempt < attempts_max; ++attempt) {
+    const auto before = manifest_state(files_of(rocks), options.folder);
+    auto opened = read_once(rocks, options);
+    if (manifest_state(files_of(rocks), options.folder) == before) {
+      if (opened) {
+        opened.value().threads = threads;
+      }
+      return opened;
+    }
+  }
+  return Error{ErrorCode::overloaded,
+               "the log in " + options.folder + " changes too fast to be read: try again later"};
 }
 
 }  // namespace hearth::storage

@@ -14,7 +14,7 @@ struct OpenedLog {
   std::shared_ptr<rocksdb::Env> threads;  ///< Below `env`, if the log has threads of its own.
   std::unique_ptr<rocksdb::Env> env;      ///< Of `db`, which it outlives.
   std::unique_ptr<rocksdb::DB> db;
-  std::unique_ptr<AckedMark> mark;
+  std::unique_ptr<AckedMark> mark;  ///< Null if the log is only read.
   BatchNumber last_batch = 0;
 };
 
@@ -23,5 +23,8 @@ Result<void> create_log(const RocksOptions& options);
 
 /// See `RocksEventLog::open`.
 Result<OpenedLog> open_log(const RocksOptions& options);
+
+/// Likewise, for `LogAccess::read` and `LogAccess::salvage`.
+Result<OpenedLog> read_log(const RocksOptions& options);
 
 }  // namespace hearth::storage

@@ -5,7 +5,7 @@ hearth_test(storage
     storage/rocks_acked_mark_test.cpp
     storage/rocks_disk_failure_test.cpp storage/rocks_kill_test.cpp storage/rocks_purge_test.cpp
     storage/rocks_start_test.cpp support/golden_file.cpp
-    storage/rocks_copy_test.cpp
+    storage/rocks_copy_test.cpp storage/rocks_reading_test.cpp
   LINKS hearth::storage hearth::storage_rocks RocksDB::rocksdb-shared)
 # Helpers that know RocksDB stay with the tests that may.
 file(CREATE_LINK "${CMAKE_CURRENT_SOURCE_DIR}" "${CMAKE_BINARY_DIR}/test_root/tests/storage"
