@@ -3,8 +3,8 @@ foreach(folder IN ITEMS
     common/http common/support common/link common/sandbox common/store common/process common/client
     common/account common/settings
     home/reach home/scan home/media home/subsonic home/api home/dlna home/transcode home/visit
-    home/renderer home/https home/lan home/setup home/local home/gateway home/roles
-    home/embed
+    home/renderer home/https home/lan home/setup home/local home/gateway home/backup
+    home/roles home/embed
     cluster/events cluster/relay cluster/site cluster/edge cluster/fleet cluster/admin cluster/roles
     cluster/publish cluster/query
     drills/network drills/live drills/stress

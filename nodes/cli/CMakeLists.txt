@@ -12,7 +12,7 @@ hearth_layer(cli FOLDER nodes/cli
     https/commands.cpp lan/item_lookup.cpp lan/lan_command.cpp lan/play_commands.cpp
     lan/visit_commands.cpp library_access.cpp local_nodes.cpp node_commands.cpp node_status.cpp
     quota_command.cpp recovery/recover_command.cpp recovery/stopped_folder.cpp role_commands.cpp
-    autostart_commands.cpp role_flags.cpp
+    autostart_commands.cpp role_flags.cpp backup/commands.cpp doctor/data_steps.cpp
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
@@ -23,7 +23,7 @@ hearth_layer(cli FOLDER nodes/cli
     events/commands.hpp export/export_text.hpp https/commands.hpp lan/commands.hpp
     lan/item_lookup.hpp lan/lan_command.hpp library_access.hpp local_nodes.hpp node_status.hpp
     recovery/stopped_folder.hpp role_flags.hpp role_joining.hpp
-    service/commands.hpp store_lookup.hpp
+    service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
@@ -40,9 +40,9 @@ set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY
 # The commands that need only the API of a running gateway.
 hearth_layer(cli_library FOLDER nodes/cli/library
   SOURCES get_command.cpp library_commands.cpp output_file.cpp open_command.cpp
-    personal_commands.cpp path_command.cpp
+    personal_commands.cpp path_command.cpp transfer_commands.cpp
   HEADERS get_command.hpp library_commands.hpp output_file.hpp open_command.hpp
-    personal_commands.hpp path_command.hpp
+    personal_commands.hpp path_command.hpp transfer_commands.hpp
   PUBLIC hearth::node_client
   PRIVATE hearth::node_support fmt::fmt)
 

@@ -2,6 +2,7 @@
 // codes.
 
 #include "nodes/cli/access/commands.hpp"
+#include "nodes/cli/backup/commands.hpp"
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/doctor/doctor_command.hpp"
 #include "nodes/cli/events/commands.hpp"
@@ -57,6 +58,7 @@ void add_commands(CLI::App& app, cli::Invocation& invocation) {
   cli::add_https_commands(app, invocation);
   cli::add_access_commands(app, invocation);
   cli::add_account_commands(app, invocation);
+  cli::add_backup_commands(app, invocation);
   cli::add_doctor_command(app, invocation);
   cli::add_config_commands(app, invocation);
   cli::add_version_command(app, invocation);

@@ -3,6 +3,7 @@
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
+#include "nodes/home/backup/damage.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
@@ -36,6 +37,8 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
     auto lasting = flags;  // The home remembers these, and its page may change them.
     lasting.values.erase("home.media");
     lasting.values.erase("home.lan");
+    lasting.values.erase("home.backup_folder");
+    options.value().is_behind_gateway = flags.ready_fd >= 0;
     options.value().service_flags = service_flags(lasting, settings);
     if (flags.isolated && options.value().http_may_move) {
       options.value().http.port = 0;  // `hearth up` leaves the usual port to a real home.
@@ -112,6 +115,16 @@ Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
                            ended.error().detail, choice)};
 }
 
+Result<void> begin_home(const RoleFlags& flags) {
+  const auto data = data_folder_of("home", flags);
+  if (!data) {
+    return begin_role("home", flags);  // It says which setting is wrong.
+  }
+  auto ended = backup::prepare_start(data.value());
+  ended = ended ? begin_role("home", flags) : ended;
+  return ended ? ended : backup::with_damage_remedy(ended.error(), data.value());
+}
+
 std::string title_of(const std::string& role) {
   static const std::map<std::string, std::string> titles{
       {"directory", "Run a directory: accounts, devices, where homes are"},
@@ -153,7 +166,9 @@ void add_role_command(CLI::App& app, Invocation& invocation, const std::string& 
                    "Run without a server or an account. A later --join keeps the library")
         ->excludes("--join", "--account", "--pair");
   }
-  command->callback([role, flags, &invocation] { report(invocation, begin_role(role, *flags)); });
+  command->callback([role, flags, &invocation] {
+    report(invocation, role == "home" ? begin_home(*flags) : begin_role(role, *flags));
+  });
 }
 
 }  // namespace hearth::cli

@@ -28,7 +28,9 @@ void add_setting_flags(CLI::App& command, const std::string& role, RoleFlags& fl
   command.add_option("--config", flags.config, "One more configuration file, above the others");
 }
 
-Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
+namespace {
+
+ConfigSources sources_with(const std::string& role, const RoleFlags& flags) {
   auto sources = sources_of(role);
   if (flags.isolated) {  // A child of `serve` or `up` takes only the settings that they lack.
     sources.files.clear();
@@ -48,7 +50,18 @@ Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
       sources.flags[name] = values;
     }
   }
-  return load_role_settings(role, sources);
+  return sources;
+}
+
+}  // namespace
+
+Result<Settings> settings_of(const std::string& role, const RoleFlags& flags) {
+  return load_role_settings(role, sources_with(role, flags));
+}
+
+Result<std::filesystem::path> data_folder_of(const std::string& role, const RoleFlags& flags) {
+  const auto settings = load_settings(schema_of(role), sources_with(role, flags));
+  return settings ? absolute_path(settings.value().text("node.data")) : settings.error();
 }
 
 std::vector<std::string> service_flags(RoleFlags flags, const Settings& settings) {

@@ -86,7 +86,10 @@ target_include_directories(subsonic_fuzz PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_subsonic_internal")
 hearth_fuzz(public_site
   SOURCES fuzz_public_site.cpp SEEDS fuzz/corpus/public_site LINKS hearth::node_https)
+hearth_fuzz(personal_file
+  SOURCES fuzz_personal_file.cpp SEEDS fuzz/corpus/personal_file LINKS hearth::node_api)
 hearth_fuzz(apt_index
   SOURCES fuzz_apt_index.cpp SEEDS fuzz/corpus/apt_index LINKS hearth::node_site)
 hearth_fuzz(event_object
   SOURCES fuzz_event_object.cpp SEEDS fuzz/corpus/event_object LINKS hearth::node_events)
+hearth_fuzz(backup SOURCES fuzz_backup.cpp SEEDS fuzz/corpus/backup LINKS hearth::node_backup)

@@ -245,14 +245,29 @@ class EmbedTest(unittest.TestCase):
         self.assert_survives_disk(self.home, lambda: limit(1),
                                   lambda: limit(resource.RLIM_INFINITY))
 
-    def test_a_full_disk_is_an_error_event(self):
+    def test_a_full_disk_is_a_warning_and_passes(self):
         home, _ = self.run_host("unshare", "--mount", "--map-root-user", "sh", "-ec",
                                 'mount --mkdir -t tmpfs -o size=2m tmpfs small; exec "$0"')
         home.create("small/data", self.music)
         filler = Path(f"/proc/{home.pid}/cwd/small/filler")
-        self.assert_survives_disk(
-            home, lambda: self.assertRaises(OSError, filler.write_bytes, bytes(2 << 20)),
-            filler.unlink)
+        api = home.start()
+        track = api.find("dawn")
+        self.assertRaises(OSError, filler.write_bytes, bytes(2 << 20))
+        home.wait_for("warning")
+        self.assertRaises(OSError, api.call, f"items/{track['id']}/plays", "POST")
+        home.call("stop")
+        home.call("start")
+        self.assertTrue(download(track["mediaUrl"]))
+        filler.unlink()
+
+        def play():
+            try:
+                api.call(f"items/{track['id']}/plays", "POST")
+            except (OSError, http.client.HTTPException) as error:
+                self.fail(error)
+
+        eventually(play)
+        self.assertEqual(home.status().state, "running")
 
     def test_a_host_may_ignore_sigchld_or_run_out_of_descriptors(self):
         home, _ = self.run_host("--ignore-signal=CHLD")

@@ -1,5 +1,6 @@
 #include "nodes/cli/doctor/doctor_command.hpp"
 
+#include "nodes/cli/doctor/data_steps.hpp"
 #include "nodes/cli/doctor/machine_steps.hpp"
 #include "nodes/cli/doctor/media_steps.hpp"
 #include "nodes/cli/doctor/network_steps.hpp"
@@ -67,6 +68,12 @@ ExitCode run_doctor(const DoctorFlags& flags) {
   doctor::MediaSteps media(machine);
   const auto joined = machine.joined(flags.data);
   std::vector<DoctorStep> steps{{"joined", [&] { return doctor::Verdict(joined); }}};
+  const auto* home = machine.find("home");
+  auto findings = doctor::examine_home_data(home != nullptr ? home->data.string() : flags.data);
+  // They come first, because damage can break any later step.
+  for (auto finding = findings.rbegin(); finding != findings.rend(); ++finding) {
+    steps.insert(steps.begin(), {finding->step, [verdict = finding->verdict] { return verdict; }});
+  }
   if (const auto kernel = machine.kernel()) {
     steps.insert(steps.begin(), {"kernel", [verdict = *kernel] { return verdict; }});
   }

@@ -31,7 +31,9 @@ Result<void> NodeListKeeper::load() {
   auto done = link::is_listed(role_) ? check_server() : Result<void>();
   // Only the file's serial is followed, so that a release that knows only the file still starts.
   done = done ? follow_node_list(options_.data, cluster_, configured.value().list) : done;
-  return done ? store_node_list(options_.data, current_) : done;
+  done = done ? store_node_list(options_.data, current_) : done;
+  const bool plays_on = !done && role_ == Role::home && done.error().code == ErrorCode::disk_full;
+  return plays_on ? Result<void>() : done;
 }
 
 Result<void> NodeListKeeper::check_server() {

@@ -40,6 +40,7 @@ struct NodeOptions {
   bool is_standalone = false;   ///< It runs without a cluster, and reads neither of its files.
   bool is_embedded = false;     ///< The process belongs to another program.
   std::shared_ptr<store::ObjectStore> store = {};  ///< Of a server. Homes and gateways have none.
+  bool is_log_read_only = false;                   ///< Of a home whose disk is full.
 };
 
 /// Makes what a data folder of a role begins with: an empty event log, and then the keys, which

@@ -118,8 +118,9 @@ struct NodeProcess::State {
   SystemConfig config;
   std::optional<caf::actor_system> system;
   Bytes first_list;       ///< The one that the link started with.
-  std::mutex root_mutex;  ///< For changes of `root`, and for other threads that read it.
+  std::mutex root_mutex;  ///< For changes of `root` and `link`, and for other threads.
   caf::actor root;
+  caf::actor link;
   std::atomic<bool> serving{false};
   std::unique_ptr<AdminServer> admin;
 
@@ -176,12 +177,16 @@ Result<void> NodeProcess::State::bind(const std::vector<seal::Endpoint>& listen)
 
 Result<void> NodeProcess::State::open_log() {
   commits.emplace();
-  auto opened = storage::RocksEventLog::open(log_options(options.data, role_name), *commits);
+  auto how = log_options(options.data, role_name);
+  how.access = options.is_log_read_only ? storage::LogAccess::read : storage::LogAccess::write;
+  auto opened = storage::RocksEventLog::open(how, *commits);
   if (!opened) {
     return opened.error();
   }
   log = std::move(opened.value());
-  purge.emplace([this](std::atomic<bool>& cancelled) { purge_log(cancelled); });
+  if (!options.is_log_read_only) {
+    purge.emplace([this](std::atomic<bool>& cancelled) { purge_log(cancelled); });
+  }
   return {};
 }
 
@@ -190,6 +195,8 @@ void NodeProcess::State::purge_log(std::atomic<bool>& cancelled) {
   const auto purged = log->purge(cancelled);
   if (purged) {
     logs::info("log.purged", "what was deleted is off the disk");
+  } else if (role == Role::home && purged.error().code == ErrorCode::log_corrupt) {
+    stop.fail(purged.error());  // It repairs its log now, instead of failing the next change.
   } else if (!cancelled) {
     logs::warning("log.not_purged", "what was deleted is still on the disk",
                   {{"why", purged.error().detail}});
@@ -216,7 +223,13 @@ LinkMaker NodeProcess::State::link_maker() {
   tcp.listeners = std::move(listeners);
   tcp.wall = &clock;
   tcp.counters = counters;
-  return tcp_link_maker(std::move(tcp));
+  return [this, make = tcp_link_maker(std::move(tcp))](caf::event_based_actor* parent,
+                                                       std::function<void(const Error&)> failed) {
+    auto made = make(parent, std::move(failed));
+    const std::lock_guard lock(root_mutex);
+    link = made;
+    return made;
+  };
 }
 
 void NodeProcess::State::take_nodes() {
@@ -327,10 +340,16 @@ void NodeProcess::offer_list(Bytes signed_list) {
     caf::anon_send(state_->root, link::OfferNodeList{std::move(signed_list)});
   }
 }
-bool NodeProcess::has_directory() const {
+void NodeProcess::adopt(UniqueFd socket, Bytes first) {
+  const std::lock_guard lock(state_->root_mutex);
+  if (state_->link) {
+    adopt_connection(state_->link, std::move(socket), std::move(first));
+  }
+}
+bool NodeProcess::is_connected_to(Role role) const {
   const auto servers = state_->counters->servers.load();
   return std::any_of(servers->begin(), servers->end(),
-                     [](const auto& each) { return each.second == Role::directory; });
+                     [role](const auto& each) { return each.second == role; });
 }
 bool NodeProcess::is_ready() const {
   if (!state_->serving) {
@@ -352,6 +371,9 @@ HealthChecks NodeProcess::link_checks() const {
 }
 const std::filesystem::path& NodeProcess::data() const {
   return state_->options.data;
+}
+std::uint16_t NodeProcess::admin_port() const {
+  return state_->admin->bound().port;
 }
 Result<void> NodeProcess::copy_log(const std::filesystem::path& to) const {
   return state_->log->copy_to(to.string());
@@ -456,6 +478,7 @@ void NodeProcess::stop() {
   {
     const std::lock_guard lock(state.root_mutex);
     state.root = nullptr;
+    state.link = nullptr;
   }
   state.system->await_all_actors_done();
   state.system.reset();

@@ -13,7 +13,9 @@
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/support/metrics.hpp"
 #include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/unique_fd.hpp"
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <string>
@@ -58,7 +60,12 @@ class NodeProcess final {
   /// Hands the link a list, which it adopts and spreads if it is newer. Any thread.
   void offer_list(Bytes signed_list);
   /// Whether the link has a session with a directory. Any thread.
-  [[nodiscard]] bool has_directory() const;
+  [[nodiscard]] bool has_directory() const { return is_connected_to(Role::directory); }
+  /// Whether the link has a session with a server of that role. Any thread.
+  [[nodiscard]] bool is_connected_to(Role role) const;
+  /// Hands the link a connection that was accepted elsewhere, with the bytes that were read from
+  /// it. It is closed if the link does not run. Any thread.
+  void adopt(UniqueFd socket, Bytes first);
   /// Whether /readyz would answer 200. Any thread.
   [[nodiscard]] bool is_ready() const;
   [[nodiscard]] Metrics& metrics();
@@ -67,6 +74,8 @@ class NodeProcess final {
   /// See `LinkHealth`. Any thread.
   [[nodiscard]] HealthChecks link_checks() const;
   [[nodiscard]] const std::filesystem::path& data() const;
+  /// After `start`.
+  [[nodiscard]] std::uint16_t admin_port() const;
   /// See `RocksEventLog::copy_to`. Any thread; blocks.
   [[nodiscard]] Result<void> copy_log(const std::filesystem::path& to) const;
 

@@ -74,7 +74,7 @@ class AdminServer::Impl {
     }
     if (auto written = write_file(address_file(),
                                   to_text({options_.listen.host, listening.value()->port()}), 0600);
-        !written) {
+        !written && written.error().code != ErrorCode::disk_full) {  // A home plays on.
       return written;
     }
     server_ = std::move(listening.value());

@@ -100,7 +100,9 @@ Result<std::unique_ptr<DataFolder>> DataFolder::open(const fs::path& path, std::
   if (auto fits = check_role(folder, role); !fits) {
     return fits.error();
   }
-  if (auto space = probe_space(folder, space_needed_bytes); !space) {
+  const bool may_be_full = role == "home" && is_there(folder / "identity");
+  if (auto space = probe_space(folder, space_needed_bytes);
+      !space && !(may_be_full && space.error().code == ErrorCode::disk_full)) {
     return space.error();
   }
   if (!is_there(folder / "role")) {

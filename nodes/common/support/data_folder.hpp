@@ -21,8 +21,9 @@ class DataFolder {
   static constexpr int format = 1;
 
   /// Makes the folder where it is missing, takes the lock, checks the role and that something can
-  /// be written. Nothing is changed in a folder that is refused. Waits up to a second for the
-  /// lock: of a process that was killed it may be held for a moment after the process is gone.
+  /// be written. A home that has keys may have a full disk. Nothing is changed in a folder that is
+  /// refused. Waits up to a second for the lock: of a process that was killed it may be held for a
+  /// moment after the process is gone.
   /// Errors: `in_use`, `wrong_role`, `format_newer`, `not_readable`, `disk_full`, `disk_failed`.
   [[nodiscard]] static Result<std::unique_ptr<DataFolder>> open(const std::filesystem::path& path,
                                                                 std::string_view role);

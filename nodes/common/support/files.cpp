@@ -4,6 +4,7 @@
 #include "nodes/common/support/unique_fd.hpp"
 #include "storage/input/bounded_file.hpp"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstring>
 #include <fcntl.h>
@@ -18,7 +19,26 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool write_all(int fd, BytesView bytes) {
+bool has_content(const fs::path& path, BytesView bytes) {
+  const auto found = input::read_bytes(path, bytes.size());
+  return found && std::ranges::equal(found.value(), bytes);
+}
+
+Result<void> write_in_place(const fs::path& path, BytesView bytes) {
+  const auto target = find_output_target(path);
+  if (!target) {
+    return target.error();
+  }
+  const auto& stream = target.value().stream;
+  if (!stream || !write_all_bytes(stream.get(), bytes)) {
+    return file_error(stream ? errno : ENOENT, path, "cannot write");
+  }
+  return {};
+}
+
+}  // namespace
+
+bool write_all_bytes(int fd, BytesView bytes) {
   while (!bytes.empty()) {
     const auto written = ::write(fd, bytes.data(), bytes.size());
     if (written < 0 && errno != EINTR) {
@@ -29,25 +49,10 @@ bool write_all(int fd, BytesView bytes) {
   return true;
 }
 
-/// A file system may accept the name of a file and lose it again unless its folder is synced.
-bool sync_folder(const fs::path& folder) {
+bool sync_folder_names(const fs::path& folder) {
   const UniqueFd fd(::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   return fd && ::fsync(fd.get()) == 0;
 }
-
-Result<void> write_in_place(const fs::path& path, BytesView bytes) {
-  const auto target = find_output_target(path);
-  if (!target) {
-    return target.error();
-  }
-  const auto& stream = target.value().stream;
-  if (!stream || !write_all(stream.get(), bytes)) {
-    return file_error(stream ? errno : ENOENT, path, "cannot write");
-  }
-  return {};
-}
-
-}  // namespace
 
 Error file_error(int error_number, const fs::path& path, std::string_view doing) {
   return {input::file_error_code(error_number),
@@ -102,12 +107,12 @@ Result<void> write_file(const fs::path& path, BytesView bytes, mode_t mode) {
   if (!fd) {
     return file_error(errno, path, "cannot write");
   }
-  if (!write_all(fd.get(), bytes) || ::fchmod(fd.get(), mode) != 0 || ::fsync(fd.get()) != 0 ||
-      ::rename(temporary.c_str(), path.c_str()) != 0 ||
-      !sync_folder(absolute.value().parent_path())) {
+  if (!write_all_bytes(fd.get(), bytes) || ::fchmod(fd.get(), mode) != 0 ||
+      ::fsync(fd.get()) != 0 || ::rename(temporary.c_str(), path.c_str()) != 0 ||
+      !sync_folder_names(absolute.value().parent_path())) {
     const auto error = file_error(errno, path, "cannot write");
     ::unlink(temporary.c_str());
-    return error;
+    return error.code == ErrorCode::disk_full && has_content(path, bytes) ? Result<void>() : error;
   }
   return {};
 }
@@ -145,7 +150,7 @@ Result<void> probe_space(const fs::path& folder, std::size_t bytes) {
     return file_error(errno, folder, "cannot write in");
   }
   // Written, not allocated: file systems that share blocks promise nothing by fallocate.
-  const bool written = write_all(fd.get(), Bytes(bytes, 0xA5)) && ::fdatasync(fd.get()) == 0;
+  const bool written = write_all_bytes(fd.get(), Bytes(bytes, 0xA5)) && ::fdatasync(fd.get()) == 0;
   const int error_number = errno;
   ::unlink(path.c_str());
   if (!written) {

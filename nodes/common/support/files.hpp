@@ -30,11 +30,19 @@ namespace hearth {
 /// Also `value_invalid` for files longer than `bytes_max`.
 [[nodiscard]] Result<Bytes> read_file(const std::filesystem::path& path, std::size_t bytes_max);
 
-/// Replaces `path` by rename after a sync: readers see the old bytes or the new ones.
+/// Replaces `path` by rename after a sync: readers see the old bytes or the new ones. A full disk
+/// is no error if the file has these bytes already.
 [[nodiscard]] Result<void> write_file(const std::filesystem::path& path, BytesView bytes,
                                       mode_t mode);
 [[nodiscard]] Result<void> write_file(const std::filesystem::path& path, std::string_view text,
                                       mode_t mode);
+
+/// Returns false, with `errno` set, unless all of `bytes` were written.
+[[nodiscard]] bool write_all_bytes(int fd, BytesView bytes);
+
+/// A file system may accept the name of a file and lose it again unless its folder is synced.
+/// Returns false, with `errno` set, if that fails.
+[[nodiscard]] bool sync_folder_names(const std::filesystem::path& folder);
 
 /// Makes `path` and what is missing above it; mode 0700 for those that are new.
 [[nodiscard]] Result<void> make_folder(const std::filesystem::path& path);

@@ -19,6 +19,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t node_list_bytes_max = std::size_t{1} << 20U;
 constexpr std::size_t memory_bytes_max = 4U << 10U;
 constexpr const char* newest_list_file = "node_list_newest";
+constexpr const char* followed_list_file = "node_list_followed";
 
 /// What `follow_node_list` keeps.
 struct Followed {
@@ -140,19 +141,15 @@ Result<void> check_region(const seal::NodeList& list, const NodeId& self,
                                  region, listed)};
 }
 
-Result<void> follow_node_list(const fs::path& data, const Cluster& cluster,
+Result<void> check_may_follow(const fs::path& data, const Cluster& cluster,
                               const seal::NodeList& list) {
-  const auto path = data / "node_list_followed";
   const Followed now{texts_of(cluster.roots), static_cast<std::int64_t>(list.serial)};
-  const auto before = load_followed(path);
+  const auto before = load_followed(data / followed_list_file);
   if (!before) {
     return before.error();
   }
   if (before.value()) {
     const auto& known = *before.value();
-    if (known == now) {
-      return {};
-    }
     if (!share_a_root(known, now)) {
       return Error{ErrorCode::wrong_role,
                    fmt::format("{} belongs to another cluster than {}, with the root key {}: give "
@@ -166,7 +163,18 @@ Result<void> follow_node_list(const fs::path& data, const Cluster& cluster,
                                now.serial, data.string(), known.serial)};
     }
   }
-  return save_followed(path, now);
+  return {};
+}
+
+Result<void> follow_node_list(const fs::path& data, const Cluster& cluster,
+                              const seal::NodeList& list) {
+  const auto path = data / followed_list_file;
+  const Followed now{texts_of(cluster.roots), static_cast<std::int64_t>(list.serial)};
+  if (const auto before = load_followed(path); before && before.value() == now) {
+    return {};
+  }
+  const auto allowed = check_may_follow(data, cluster, list);
+  return allowed ? save_followed(path, now) : allowed;
 }
 
 }  // namespace hearth

@@ -55,4 +55,8 @@ struct SignedList {
 [[nodiscard]] Result<void> follow_node_list(const std::filesystem::path& data,
                                             const Cluster& cluster, const seal::NodeList& list);
 
+/// What `follow_node_list` would refuse. It writes nothing.
+[[nodiscard]] Result<void> check_may_follow(const std::filesystem::path& data,
+                                            const Cluster& cluster, const seal::NodeList& list);
+
 }  // namespace hearth

@@ -32,7 +32,8 @@ Result<TokenFile> load_or_create_token(const std::filesystem::path& path) {
     return hidden.error();
   }
   if (text.value().empty()) {
-    return Error{ErrorCode::value_invalid, path.string() + " holds no token"};
+    return Error{ErrorCode::value_invalid,
+                 path.string() + " holds no token: remove it to get a new one"};
   }
   return TokenFile{std::move(text.value()), false};
 }

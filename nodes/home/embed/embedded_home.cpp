@@ -1,6 +1,7 @@
 #include "nodes/home/embed/embedded_home.hpp"
 
 #include "nodes/common/support/files.hpp"
+#include "nodes/home/backup/damage.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 #include "nodes/home/roles/home_account.hpp"
 #include "nodes/home/roles/home_folder.hpp"
@@ -121,6 +122,13 @@ Result<void> EmbeddedHome::start() {
 
 Result<void> EmbeddedHome::launch() {
   thread_.reset();
+  auto prepared = run_masked([this] {
+    const auto done = backup::prepare_start(data_);
+    return done ? done : backup::with_damage_remedy(done.error(), data_);
+  });
+  if (!prepared) {
+    return prepared;
+  }
   read_membership();
   auto resolved = options_.resolve();
   if (!resolved) {

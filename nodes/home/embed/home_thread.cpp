@@ -1,5 +1,6 @@
 #include "nodes/home/embed/home_thread.hpp"
 
+#include "nodes/home/backup/damage.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 
 #include <utility>
@@ -24,13 +25,17 @@ HomeThread::~HomeThread() {
 
 void HomeThread::run(cli::HomeOptions options, cli::HomeObserver observer, const Failed& failed) {
   StopSource& stop = *this;
-  const auto ended = catching([&] {
+  const auto data = options.node.data;
+  auto ended = catching([&] {
     auto room = check_free_descriptors();
     return room ? node_.emplace(std::move(options), stop, std::move(observer)).run() : room;
   });
   {
     const std::lock_guard lock(node_mutex_);
     node_.reset();
+  }
+  if (!ended) {
+    ended = catching([&] { return Result<void>(backup::with_damage_remedy(ended.error(), data)); });
   }
   if (!settle_start(ended) && !ended) {
     failed(ended.error());

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/home/roles/home_node.hpp"
+#include "nodes/home/roles/home_runner.hpp"
 
 #include <condition_variable>
 #include <filesystem>
@@ -12,7 +12,7 @@
 
 namespace hearth::embed {
 
-/// HomeThread runs one HomeNode on a thread of its own, which stands in for `main` of `hearth
+/// HomeThread runs one home on a thread of its own, which stands in for `main` of `hearth
 /// home`.
 class HomeThread final : private StopSource {
  public:
@@ -25,7 +25,7 @@ class HomeThread final : private StopSource {
 
   /// Blocks until the home serves or has failed to start.
   [[nodiscard]] Result<void> started();
-  /// See `HomeNode::set_media`. Does nothing if the home has failed.
+  /// See `HomeRunner::set_media`. Does nothing if the home has failed.
   [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
 
  private:
@@ -42,7 +42,7 @@ class HomeThread final : private StopSource {
   std::optional<Result<void>> start_;  ///< Under `mutex_`.
   std::optional<Error> error_;         ///< Under `mutex_`.
   std::mutex node_mutex_;              ///< Keeps `node_` alive for other threads.
-  std::optional<cli::HomeNode> node_;
+  std::optional<cli::HomeRunner> node_;
   std::jthread thread_;
 };
 

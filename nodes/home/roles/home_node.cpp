@@ -12,13 +12,15 @@
 #include "nodes/common/support/logging.hpp"
 #include "nodes/common/support/token_file.hpp"
 #include "nodes/home/api/api_server.hpp"
+#include "nodes/home/backup/daily_backup.hpp"
+#include "nodes/home/backup/disk_guard.hpp"
+#include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/lan/lan_routes.hpp"
-#include "nodes/home/local/door_listener.hpp"
 #include "nodes/home/local/local_source.hpp"
 #include "nodes/home/local/object_reader.hpp"
 #include "nodes/home/local/stream_server.hpp"
-#include "nodes/home/reach/address_watcher.hpp"
 #include "nodes/home/roles/api_login.hpp"
+#include "nodes/home/roles/direct_port.hpp"
 #include "nodes/home/roles/home_account.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/home_health.hpp"
@@ -43,12 +45,6 @@ void show(Metrics& metrics, const home::StreamServerStats& stats) {
     metrics.set_counter("hearth_streams_total", {{"result", result}}, static_cast<double>(count));
   }
   metrics.set_counter("hearth_media_bytes_total", {}, static_cast<double>(stats.media_bytes));
-}
-
-void show(Metrics& metrics, const home::DoorCounts& counts) {
-  metrics.set_gauge("hearth_direct_connections_waiting", {}, static_cast<double>(counts.waiting));
-  metrics.set_counter("hearth_direct_streams_total", {}, static_cast<double>(counts.streams));
-  metrics.set_counter("hearth_direct_refused_total", {}, static_cast<double>(counts.refused));
 }
 
 HomeSettings settings_of(const HomeOptions& options) {
@@ -124,7 +120,9 @@ class HomeNode::Impl {
 
   ~Impl() {
     ending_.request_stop();
-    addresses_.reset();
+    if (direct_) {
+      direct_->withdraw();
+    }
     if (loop_runs_) {
       https_->stop();
       api_->stop();
@@ -140,7 +138,8 @@ class HomeNode::Impl {
   }
 
   Result<void> run() {
-    for (const auto step : {&Impl::open_folder, &Impl::start_library, &Impl::start_api}) {
+    for (const auto step :
+         {&Impl::open_folder, &Impl::guard_folder, &Impl::start_library, &Impl::start_api}) {
       if (auto done = (this->*step)(); !done) {
         return done;
       }
@@ -149,9 +148,12 @@ class HomeNode::Impl {
       return *ended;
     }
     if (options_.direct.scope != DirectScope::off && !options_.node.is_standalone) {
-      open_direct_port();
+      if (const auto opened = direct_->open(options_.direct); !opened) {
+        observer_.warning(opened.error().detail);
+      }
     }
-    if (auto saved = save_served_folders(options_.node.data, options_.media); !saved) {
+    if (auto saved = save_served_folders(options_.node.data, options_.media);
+        !saved && saved.error().code != ErrorCode::disk_full) {
       return saved;
     }
     return serve();
@@ -214,9 +216,24 @@ class HomeNode::Impl {
     return {};
   }
 
+  /// Before the machine starts, so that a full disk is its first input.
+  Result<void> guard_folder() {
+    const auto& data = options_.node.data;
+    process_->watch(std::make_shared<backup::DiskGuard>(
+        data / "log", options_.node.is_log_read_only,
+        backup::DiskGuard::Ports{[this](bool is_full) { input_.post(home::SetDiskFull{is_full}); },
+                                 observer_.has_room}));
+    process_->watch(std::make_shared<backup::CopyWatch>(data));
+    const auto backups =
+        std::make_shared<backup::DailyBackup>(data, options_.backup_folder, address_.id, stop_);
+    backups_ = backups.get();
+    process_->watch(backups);
+    return {};
+  }
+
   Result<void> start_library() {
     streams_.emplace(stream_options(options_));
-    door_.emplace([this](home::OpenDirect open) { input_.post(std::move(open)); });
+    direct_.emplace(*process_, [this](home::HomeExternal input) { input_.post(std::move(input)); });
     source_.emplace(
         loop_, streams_->content(),
         home::LocalSourceOptions{address_.id, options_.name, [this](home::HomeExternal asked) {
@@ -230,7 +247,7 @@ class HomeNode::Impl {
     });
     process_->metrics().observe([this](Metrics& metrics) {
       show(metrics, streams_->stats());
-      show(metrics, door_->counts());
+      direct_->show(metrics);
       show_parking(metrics, streams_->pool().counts());
     });
     process_->metrics().observe([this](Metrics& metrics) {
@@ -257,34 +274,6 @@ class HomeNode::Impl {
                                         process_->clock(), {command, input_.spawned()},
                                         reachability, [this] { scanner_->note_use(); }));
     return process_->start(std::move(actors));
-  }
-
-  /// A home whose port cannot be opened still serves through relays.
-  void open_direct_port() {
-    auto port = door_->listen(options_.direct.port);
-    if (!port && options_.direct.port != 0) {
-      port = door_->listen(0);
-      if (port) {
-        logs::warning("direct.port_moved",
-                      "the port of direct streams is taken, so a free one is used",
-                      {{"wanted", std::to_string(options_.direct.port)},
-                       {"port", std::to_string(port.value())}});
-      }
-    }
-    if (!port) {
-      const auto* relayed = "no port can be opened for direct streams, so all of them are relayed";
-      logs::warning("direct.closed", relayed, {{"why", port.error().detail}});
-      observer_.warning(relayed);
-      constexpr auto closed = home::PathObstacle::cannot_listen;
-      input_.post(home::SetDirectAddresses{{{}, closed, closed, closed}});
-      return;
-    }
-    const bool allows_internet = options_.direct.scope == DirectScope::internet;
-    addresses_.emplace(
-        reach::ReachOptions{port.value(), allows_internet},
-        [this, allows_internet](const reach::Reach& now) {
-          input_.post(home::SetDirectAddresses{now.shown, now.subnets, allows_internet});
-        });
   }
 
   Result<void> start_api() {
@@ -360,7 +349,8 @@ class HomeNode::Impl {
 
   Result<void> serve() {
     ServeHooks hooks;
-    if (options_.node.ready_fd < 0) {  // Commands reach the home of `hearth up` by its gateway.
+    address_.admin_port = process_->admin_port();
+    if (!options_.is_behind_gateway) {
       hooks.url = address_.url;
       hooks.token = address_.token;
     }
@@ -393,19 +383,22 @@ class HomeNode::Impl {
   void carry_out(const home::ContinueScan& order) { scanner_->resume(order); }
   void carry_out(const home::ForgetFolder& order) { scanner_->forget(order); }
   void carry_out(home::ServeStream order) {
-    auto direct = order.direct == 0 ? UniqueFd{} : door_->take(order.direct);
+    auto direct = order.direct == 0 ? UniqueFd{} : direct_->door().take(order.direct);
     if (order.direct == 0 || direct) {
       streams_->serve(std::move(order), std::move(direct));
     }
   }
-  void carry_out(home::SetDoor door) { door_->set(std::move(door)); }
-  void carry_out(const home::RefuseDirect& order) { door_->refuse(order); }
+  void carry_out(home::SetDoor door) { direct_->door().set(std::move(door)); }
+  void carry_out(const home::RefuseDirect& order) { direct_->door().refuse(order); }
   void carry_out(link::ParkingWish wish) { streams_->pool().want(std::move(wish)); }
   void carry_out(home::EndStreams order) { streams_->end(std::move(order)); }
   void carry_out(home::ReadObject order) { objects_->read(std::move(order)); }
   void carry_out(home::LocalAnswer answer) { source_->take(std::move(answer)); }
   void carry_out(home::StreamLocated answer) { source_->take(std::move(answer)); }
   void carry_out(const home::LibraryNotice& notice) {
+    if (notice.kind == home::LibraryNotice::Kind::scan_finished) {
+      backups_->on_scan_finished();
+    }
     log_notice(notice);
     report_scan(notice);
   }
@@ -423,9 +416,10 @@ class HomeNode::Impl {
 
   // Each of these may use those above it until it is destroyed.
   std::unique_ptr<NodeProcess> process_;
+  backup::DailyBackup* backups_ = nullptr;  ///< Owned by `process_`.
   ActorInput<home::HomeMachine> input_;
   std::optional<home::StreamServer> streams_;
-  std::optional<home::DoorListener> door_;
+  std::optional<DirectPort> direct_;
   http::EventLoop loop_;
   std::optional<home::LocalSource> source_;
   std::optional<home::ObjectReader> objects_;
@@ -434,7 +428,6 @@ class HomeNode::Impl {
   std::unique_ptr<gateway::ApiServer> api_;
   std::optional<lan::LanFront> phones_;
   std::optional<HomeHttps> https_;
-  std::optional<reach::AddressWatcher> addresses_;
 };
 
 HomeNode::HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer,

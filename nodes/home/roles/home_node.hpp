@@ -24,6 +24,7 @@ struct HomeAddress {
   std::string token;
   std::string login_link;
   std::string lan_origin;  ///< Where it listens in its own network. Empty: nowhere.
+  std::uint16_t admin_port = 0;
 };
 
 /// HomeObserver hears what happens in a home, on the home's threads. No function may block.
@@ -41,10 +42,12 @@ struct HomeObserver {
   /// Asked for the token that opens a first run from the home's network. Empty: none does. A home
   /// without this function also has no route that turns that network on.
   std::function<std::string()> setup_token;
+  /// Called every second while the log is open only for reading and its disk has room again.
+  std::function<void()> has_room = [] {};
 };
 
 /// HomeNode is a whole home: its log, scanner, streams, API and link to a cluster, if it has one.
-/// `hearth home` and libhearth-home both run it. Several may live in one process.
+/// A `HomeRunner` runs it. Several may live in one process.
 class HomeNode final {
  public:
   /// Adds routes to the local API, before the loop runs.

@@ -6,6 +6,7 @@
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/http/host_check.hpp"
 #include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/files.hpp"
 #include "nodes/common/support/quantity.hpp"
 #include "nodes/common/support/typed_duration.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
@@ -113,6 +114,9 @@ Result<void> read_library_settings(const Settings& settings, HomeOptions& option
   }
   options.transcode_jobs = *jobs;
   options.ffmpeg = settings.text("home.ffmpeg");
+  if (const auto folder = absolute_path(settings.text("home.backup_folder"))) {
+    options.backup_folder = folder.value();
+  }
   return {};
 }
 
@@ -163,6 +167,10 @@ Schema home_schema() {
       "HOST[:PORT] at which that network reaches the home, if it runs in a container");
   add("token_file", "token-file", "",
       "File with the token that opens the API; default: `token` in its data folder")
+      .is_path = true;
+  add("backup_folder", "backup-folder", "",
+      "Folder for its daily backups, best on another disk. It is remembered; at first: `backups` "
+      "in its data folder")
       .is_path = true;
   add("follow_symlinks", "follow-symlinks", "false",
       "Also serve symlinked folders, wherever they lead");

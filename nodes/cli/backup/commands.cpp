@@ -1,0 +1,182 @@
+#include "nodes/cli/backup/commands.hpp"
+
+#include "actors/home/home_ports.hpp"
+#include "nodes/cli/role_flags.hpp"
+#include "nodes/common/process/running_nodes.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/backup/backup_folder.hpp"
+#include "nodes/home/backup/create_backup.hpp"
+#include "nodes/home/backup/damage.hpp"
+#include "nodes/home/backup/restore.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+#include "nodes/home/roles/setup_wiring.hpp"
+
+#include <CLI/CLI.hpp>
+#include <fmt/format.h>
+#include <memory>
+#include <string>
+#include <system_error>
+#include <vector>
+
+namespace hearth::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct BackupFlags {
+  std::string data;
+  std::string file;
+  std::vector<std::string> media;
+  bool keeps_access = false;
+  bool is_without_backup = false;
+  bool json = false;
+};
+
+Result<void> create_home_backup(const BackupFlags& flags, const fs::path& data) {
+  const auto file = absolute_path(flags.file);
+  if (!file) {
+    return file.error();
+  }
+  if (const auto made = backup::create_backup(data, file.value(), wall_now()); !made) {
+    return backup::with_damage_remedy(made.error(), data);
+  }
+  fmt::print("The home in {} is backed up in {}.\nThat file holds its keys, so keep it private.\n",
+             printable(data.string()), printable(file.value().string()));
+  return {};
+}
+
+/// Gives a restored home the folders `media`, and tells of those that are not on this PC.
+Result<void> point_to_media(const fs::path& data, const std::vector<fs::path>& media) {
+  if (!media.empty()) {
+    auto saved = save_served_folders(data, media);
+    saved = saved ? end_first_run(data) : saved;
+    if (!saved) {
+      return saved;
+    }
+    HomeOptions options;
+    options.node.data = data;
+    options.media = media;
+    forget_replaced_folders(options);
+  }
+  for (const auto& folder : served_folders(data)) {
+    if (!is_there(folder)) {
+      fmt::print(
+          "The media folder {} is not here: connect its disk, or name all folders with `hearth "
+          "home "
+          "--media`.\n",
+          printable(folder.string()));
+    }
+  }
+  return {};
+}
+
+Result<void> restore_home_backup(const BackupFlags& flags, const fs::path& data) {
+  std::vector<fs::path> media;
+  for (const auto& folder : flags.media) {
+    const auto absolute = absolute_path(folder);
+    if (std::error_code ignored; !absolute || !fs::is_directory(absolute.value(), ignored)) {
+      return Error{ErrorCode::value_invalid, "--media: no such folder: " + folder};
+    }
+    media.emplace_back(home::media_folder_named(absolute.value().string()));
+  }
+  const auto told =
+      backup::restore_home({data, flags.file, flags.keeps_access, flags.is_without_backup});
+  if (!told) {
+    return told.error();
+  }
+  for (const auto& sentence : told.value()) {
+    fmt::print("{}\n", printable(sentence));
+  }
+  return point_to_media(data, media);
+}
+
+Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
+  if (!backup::is_home_folder(data)) {
+    return Error{ErrorCode::not_found,
+                 data.string() + " is not the data folder of a home: name it with --data"};
+  }
+  const auto folder = backup::backup_folder(data).string();
+  std::vector<std::string> rows;
+  for (const auto& [path, header] : backup::backups_of(data)) {
+    const bool is_good = backup::read_backup(path).ok();
+    const auto time = header ? time_text(header->made_at) : "";
+    std::error_code unknown;
+    const auto size = fs::file_size(path, unknown);
+    const auto bytes = unknown ? 0 : size;
+    rows.push_back(flags.json ? json_object({{"file", json_text(path.string())},
+                                             {"madeAt", json_text_or_null(time)},
+                                             {"bytes", std::to_string(bytes)},
+                                             {"good", json_bool(is_good)}})
+                              : fmt::format("{:<20}  {:<7}  {:>7} kB  {}\n", time,
+                                            is_good ? "good" : "damaged", (bytes + 999) / 1000,
+                                            printable(path.string())));
+  }
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"folder", json_text(folder)}, {"backups", json_array(rows)}}));
+    return {};
+  }
+  for (const auto& row : rows) {
+    fmt::print("{}", row);
+  }
+  if (rows.empty()) {
+    write_stderr(fmt::format("There is no backup in {}.\n", printable(folder)));
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<fs::path> home_data_folder(const std::string& given) {
+  if (!given.empty()) {
+    return absolute_path(given);
+  }
+  const auto running = running_nodes("home");
+  if (!running || running.value().empty()) {
+    return data_folder_of("home", {});
+  }
+  if (running.value().size() > 1) {
+    return Error{ErrorCode::value_invalid,
+                 "several homes run: name one with --data: " + folders_of(running.value())};
+  }
+  return running.value().front().data;
+}
+
+void add_backup_commands(CLI::App& app, Invocation& invocation) {
+  auto* group = app.add_subcommand("backup", "Back a home up, restore it, or move it to a new PC");
+  group->require_subcommand(1);
+  const auto flags = std::make_shared<BackupFlags>();
+  const auto add = [&](const char* name, const char* help, auto action) {
+    auto* command = group->add_subcommand(name, help);
+    command->add_option("--data", flags->data,
+                        "The home's data folder [that of your running home, or the usual one]");
+    command->callback([flags, action, &invocation] {
+      const auto data = home_data_folder(flags->data);
+      report(invocation, data ? action(*flags, data.value()) : data.error());
+    });
+    return command;
+  };
+  add("create", "Write a backup of a running or stopped home", create_home_backup)
+      ->add_option("file", flags->file, "File to write. It will hold the home's keys")
+      ->required();
+  auto* restore =
+      add("restore", "Restore a stopped home, or move one into a new folder", restore_home_backup);
+  auto* file = restore->add_option("file", flags->file,
+                                   "A backup, or a folder of them [the newest good daily backup]");
+  restore->add_flag("--keep-access", flags->keeps_access,
+                    "Keep logins, links, app passwords and the API token, even if some may have "
+                    "been revoked since the backup");
+  restore->add_option("--media", flags->media, "A media folder on this PC; name all of them")
+      ->allow_extra_args(false);
+  restore
+      ->add_flag("--without-backup", flags->is_without_backup,
+                 "Keep what is intact in a damaged home that has no backup, and give up the rest")
+      ->excludes(file);
+  add("ls", "List and verify a home's daily backups", list_home_backups)
+      ->alias("list")
+      ->add_flag("--json", flags->json, "Print JSON");
+}
+
+}  // namespace hearth::cli

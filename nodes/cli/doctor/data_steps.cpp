@@ -1,0 +1,40 @@
+#include "nodes/cli/doctor/data_steps.hpp"
+
+#include "nodes/cli/backup/commands.hpp"
+#include "nodes/cli/node_status.hpp"
+#include "nodes/home/backup/damage.hpp"
+#include "nodes/home/backup/disk_guard.hpp"
+#include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/home_files.hpp"
+
+namespace hearth::cli::doctor {
+
+std::vector<Finding> examine_home_data(const std::string& data) {
+  const auto found = home_data_folder(data);
+  if (!found || !backup::is_home_folder(found.value())) {
+    return {};
+  }
+  const auto& folder = found.value();
+  std::vector<Finding> findings;
+  bool is_full = backup::is_disk_full(folder);
+  const auto status = node_status(folder);
+  for (const auto& [check, message] :
+       status ? status.value().problems : std::vector<NodeProblem>()) {
+    is_full = is_full || check == "disk";
+    if (check == "backup") {
+      findings.push_back({"backup", verdict_on(Status::warning, message)});
+    }
+  }
+  if (is_full) {
+    findings.push_back({"disk", verdict_on(Status::warning, backup::disk_full_problem)});
+  }
+  if (backup::is_copied_folder(folder)) {
+    findings.push_back({"original", verdict_on(Status::warning, backup::copy_warning(folder))});
+  }
+  if (const auto damage = backup::find_damage(folder)) {
+    findings.push_back({"data", {Status::broken, damage->cause, damage->remedy}});
+  }
+  return findings;
+}
+
+}  // namespace hearth::cli::doctor

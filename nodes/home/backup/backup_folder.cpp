@@ -1,0 +1,94 @@
+#include "nodes/home/backup/backup_folder.hpp"
+
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/time_text.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <functional>
+#include <system_error>
+#include <tuple>
+#include <utility>
+
+namespace hearth::backup {
+
+namespace fs = std::filesystem;
+
+fs::path backup_folder(const fs::path& data) {
+  const auto bytes = read_file(data / backup_folder_file, home_file_bytes_max);
+  return bytes && !bytes.value().empty()
+             ? fs::path(std::string(bytes.value().begin(), bytes.value().end()))
+             : data / "backups";
+}
+
+Result<void> choose_backup_folder(const fs::path& data, const fs::path& chosen,
+                                  const NodeId& home) {
+  const bool is_default = chosen / "" == data / "backups" / "";
+  const auto own = is_default ? data / "backups" : chosen / ("home-" + to_text(home).substr(0, 16));
+  if (chosen.empty() || own == backup_folder(data)) {
+    return {};
+  }
+  if (const auto above = (chosen / "").parent_path().parent_path(); !is_there(above)) {
+    return Error{ErrorCode::not_found, "the folder " + above.string() + " is missing"};
+  }
+  const auto made = make_folder(own);
+  return made ? write_file(data / backup_folder_file, is_default ? "" : own.string(), 0600) : made;
+}
+
+std::vector<ListedBackup> list_backups(const std::vector<fs::path>& folders) {
+  std::vector<ListedBackup> listed;
+  for (const auto& folder : folders) {
+    for (const auto& path : entries_of(folder)) {
+      if (path.native().ends_with(backup_suffix)) {
+        const auto header = read_backup_header(path);
+        listed.push_back({path, header ? std::optional(header.value()) : std::nullopt});
+      }
+    }
+  }
+  const auto future = wall_now() + std::chrono::hours(1);
+  std::ranges::sort(listed, std::greater<>(), [future](const ListedBackup& each) {
+    const auto time = each.header ? each.header->made_at : WallTime{};
+    return std::tuple(each.header.has_value(), time < future, time);
+  });
+  return listed;
+}
+
+std::vector<ListedBackup> backups_of(const fs::path& data) {
+  std::vector<fs::path> folders{data / "backups"};
+  if (const auto chosen = backup_folder(data); chosen != folders.front()) {
+    folders.push_back(chosen);
+  }
+  return list_backups(folders);
+}
+
+std::optional<Backup> first_good_backup(const std::vector<ListedBackup>& listed,
+                                        const std::optional<NodeId>& home) {
+  for (const auto& [path, header] : listed) {
+    if (header && header->home == home.value_or(header->home)) {
+      if (auto backup = read_backup(path)) {
+        return std::move(backup.value());
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+void prune_backups(const fs::path& newest, const NodeId& home) {
+  std::error_code ignored;
+  std::size_t kept = 1;
+  for (const auto& [path, header] : list_backups({newest.parent_path()})) {
+    // A backup that the owner has named is theirs to delete.
+    const bool is_daily =
+        header && header->home == home && path.stem() == time_for_name(header->made_at);
+    if (is_daily && path != newest && ++kept > generations_kept) {
+      fs::remove(path, ignored);
+    }
+  }
+  for (const auto& path : entries_of(newest.parent_path())) {
+    if (path.native().ends_with("Z" + std::string(backup_suffix) + ".new")) {
+      fs::remove(path, ignored);
+    }
+  }
+}
+
+}  // namespace hearth::backup

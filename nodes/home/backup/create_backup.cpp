@@ -1,0 +1,60 @@
+#include "nodes/home/backup/create_backup.hpp"
+
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/home_log.hpp"
+
+#include <fmt/format.h>
+#include <utility>
+
+namespace hearth::backup {
+
+namespace fs = std::filesystem;
+
+Result<BackupHeader> create_backup(const fs::path& data, const fs::path& file, WallTime now,
+                                   const std::stop_token& stop) {
+  if (!is_home_folder(data)) {
+    const auto role = role_of_folder(data);
+    return role || role.error().code == ErrorCode::not_found
+               ? Error{ErrorCode::not_found,
+                       data.string() + " is not the data folder of a home: name it with --data"}
+               : role.error();
+  }
+  // Damage must not push the good backups out.
+  if (const auto damaged = damaged_files(data); !damaged.empty()) {
+    return Error{ErrorCode::message_malformed, (data / damaged.front()).string() + " is damaged"};
+  }
+  const auto identity = load_identity(data / "identity");
+  auto files = identity ? read_home_files(data) : identity.error();
+  const auto opened = files ? HomeLog::open(data, storage::LogAccess::read) : files.error();
+  if (!opened) {
+    return opened.error();
+  }
+  const auto& log = opened.value()->log();
+  for (const auto stream : {catalogue_stream, trust_stream, personal_stream, access_stream}) {
+    if (const auto whole = opened.value()->check_records(stream); !whole) {
+      return whole.error();
+    }
+  }
+  const Backup backup{
+      file,
+      {identity.value().id, now, log.last_batch(), folder_since(data), data.string()},
+      std::move(files.value())};
+  const auto written = write_backup(
+      backup, [&log](const StoredVisitor& visit) { return log.visit_stored({}, visit); }, stop);
+  return written ? Result(backup.header) : written.error();
+}
+
+bool is_up_to_date(const fs::path& backup, const fs::path& data, const std::stop_token& stop) {
+  const auto header = read_backup_header(backup);
+  const auto opened = header ? HomeLog::open(data, storage::LogAccess::read) : header.error();
+  if (!opened || opened.value()->log().last_batch() != header.value().last_batch ||
+      header.value().folder_since != folder_since(data)) {
+    return false;
+  }
+  const auto whole = read_backup(backup, {}, stop);
+  const auto files = read_home_files(data);
+  return whole && files && whole.value().files == files.value();
+}
+
+}  // namespace hearth::backup

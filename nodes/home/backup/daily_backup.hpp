@@ -1,0 +1,51 @@
+#pragma once
+
+#include "messages/base/ids.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+#include "nodes/common/support/stop_signals.hpp"
+
+#include <condition_variable>
+#include <filesystem>
+#include <mutex>
+#include <string>
+#include <thread>
+
+namespace hearth::backup {
+
+/// DailyBackup backs a running home up whenever its newest backup is a day old by the wall clock,
+/// on a thread of its own. It is the health check "backup".
+class DailyBackup final : public cli::HealthSource {
+ public:
+  /// `chosen` is the setting `home.backup_folder`. `home` hears of a damaged log, and outlives
+  /// this.
+  DailyBackup(std::filesystem::path data, std::filesystem::path chosen, const NodeId& id,
+              StopSource& home);
+
+  /// The first backup waits for this call, but for at most ten minutes. Any thread.
+  void on_scan_finished();
+
+  [[nodiscard]] HealthChecks checks() const override;
+  void publish(Metrics& metrics) const override;
+
+ private:
+  void run(const std::stop_token& stop);
+  /// Returns false if the thread is to end.
+  bool pause(Millis time, const std::stop_token& stop);
+  [[nodiscard]] Result<void> back_up(const std::stop_token& stop);
+  void note_outcome(const Result<void>& outcome, WallTime saved_at);
+
+  const std::filesystem::path data_;
+  const std::filesystem::path chosen_;
+  const NodeId id_;
+  StopSource& home_;
+
+  mutable std::mutex mutex_;
+  std::condition_variable_any changed_;
+  bool has_scanned_ = false;
+  WallTime saved_at_{};  ///< When a backup last had all that the home had. Only the thread sets it.
+  Instant overdue_at_ = Instant::max();  ///< Of the backup that is being made.
+  std::string problem_;
+  std::jthread thread_;  ///< Last, so that it ends first.
+};
+
+}  // namespace hearth::backup

@@ -1,0 +1,125 @@
+#include "nodes/home/backup/folder_mark.hpp"
+
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/backup/home_files.hpp"
+
+#include <cstdint>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sstream>
+#include <sys/stat.h>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace hearth::backup {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct FolderMark {
+  fs::path path;
+  std::uint64_t since_ms = 0;
+  std::uint64_t born_ns = 0;  ///< Zero: the file system does not know.
+  std::uint64_t count = 0;
+};
+
+std::uint64_t birth_of(const fs::path& file) {
+  struct statx status {};
+  if (::statx(AT_FDCWD, file.c_str(), 0, STATX_BTIME, &status) != 0 ||
+      (status.stx_mask & STATX_BTIME) == 0) {
+    return 0;
+  }
+  return static_cast<std::uint64_t>(status.stx_btime.tv_sec) * 1'000'000'000 +
+         status.stx_btime.tv_nsec;
+}
+
+std::vector<FolderMark> marks_in(const fs::path& data) {
+  std::vector<FolderMark> marks;
+  for (const auto& path : entries_of(data / "mark")) {
+    FolderMark mark{path};
+    std::istringstream name(path.filename().string());
+    if (char dot = 0; name >> mark.since_ms >> dot >> mark.born_ns >> dot >> mark.count) {
+      marks.push_back(std::move(mark));
+    }
+  }
+  return marks;
+}
+
+bool show_a_copy(const std::vector<FolderMark>& marks) {
+  if (marks.size() != 1) {
+    return !marks.empty();
+  }
+  const auto born = birth_of(marks.front().path);
+  return born != 0 && marks.front().born_ns != 0 && born != marks.front().born_ns;
+}
+
+}  // namespace
+
+bool is_copied_folder(const fs::path& data) {
+  return is_there(data / "copied") || show_a_copy(marks_in(data));
+}
+
+std::string copy_warning(const fs::path& data) {
+  return fmt::format(
+      "the data folder is a copy, so logins, links and app passwords that were revoked after it "
+      "was "
+      "made work again: revoke them again (see `hearth login ls`, `hearth link ls` and `hearth "
+      "app-password ls`), then remove the file {} of the running home",
+      (data / "copied").string());
+}
+
+WallTime folder_since(const fs::path& data) {
+  const auto marks = marks_in(data);
+  return WallTime(Millis(marks.empty() ? 0 : static_cast<std::int64_t>(marks.back().since_ms)));
+}
+
+void renew_mark(const fs::path& data) {
+  const auto folder = data / "mark";
+  auto marks = marks_in(data);
+  std::error_code ignored;
+  if (show_a_copy(marks)) {
+    if (!write_file(data / "copied", std::string_view(), 0600)) {
+      return;
+    }
+    fs::remove_all(folder, ignored);
+    marks.clear();
+  }
+  if (marks.empty()) {
+    const auto file = folder / "new";
+    if (!make_folder(folder) || !write_file(file, std::string_view(), 0600)) {
+      return;  // The next start tries again.
+    }
+    const auto now = static_cast<std::uint64_t>(wall_now().time_since_epoch().count());
+    marks.push_back({file, now, birth_of(file)});
+  }
+  const auto& [path, since_ms, born_ns, count] = marks.front();
+  fs::rename(path, folder / fmt::format("{}.{}.{}", since_ms, born_ns, count + 1), ignored);
+}
+
+CopyWatch::CopyWatch(fs::path data) : data_(std::move(data)), is_copy_(is_copied_folder(data_)) {
+  renew_mark(data_);
+  if (is_copy_) {
+    logs::warning("home.copied", copy_warning(data_));
+  }
+}
+
+CopyWatch::~CopyWatch() {
+  renew_mark(data_);
+}
+
+HealthChecks CopyWatch::checks() const {
+  HealthCheck check{"original"};
+  if (is_copy_) {
+    check.problems.push_back(copy_warning(data_));
+  }
+  return {check};
+}
+
+void CopyWatch::poll(Instant /*now*/) {
+  is_copy_ = is_copy_ && is_copied_folder(data_);
+}
+
+}  // namespace hearth::backup

@@ -1,0 +1,354 @@
+#include "nodes/home/backup/restore.hpp"
+
+#include "actors/access/grant_log.hpp"
+#include "actors/home/unconfirmed_accounts.hpp"
+#include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/backup/backup_folder.hpp"
+#include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/replacement.hpp"
+#include "nodes/home/backup/restore_plan.hpp"
+#include "storage/key_codec.hpp"
+#include "storage/rocks_log_builder.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <sys/stat.h>
+#include <system_error>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::backup {
+namespace {
+
+namespace fs = std::filesystem;
+using Sentences = std::vector<std::string>;
+
+/// Writes a log below `staged`, with the streams `kept` of `folder` and the others of `backup`.
+Result<void> build_log(const fs::path& staged, const FolderSurvey& folder,
+                       const std::set<storage::StreamId>& kept,
+                       const std::optional<Backup>& backup) {
+  const auto builder =
+      storage::LogBuilder::create(home_log_options(staged, storage::LogAccess::write));
+  if (!builder) {
+    return builder.error();
+  }
+  const auto put = [&builder](std::string_view key, BytesView value) {
+    return builder.value()->put(key, value);
+  };
+  const auto put_unless_kept = [&](std::string_view key, BytesView value) {
+    const auto stream = storage::stream_of(key);
+    return stream && kept.contains(*stream) ? Result<void>() : put(key, value);
+  };
+  if (backup) {
+    if (const auto read = read_backup(backup->path, put_unless_kept); !read) {
+      return read.error();
+    }
+  }
+  for (const auto stream : kept) {
+    if (auto copied = folder.log->log().visit_stored(stream, put); !copied) {
+      return copied;
+    }
+  }
+  // The new log differs from both, so that the next daily backup is not skipped.
+  return builder.value()->finish(1 + std::max(folder.log ? folder.log->log().last_batch() : 0,
+                                              backup ? backup->header.last_batch : 0));
+}
+
+Result<void> check_folder(const fs::path& data) {
+  if (is_in_use(data)) {
+    return Error{ErrorCode::in_use,
+                 fmt::format("{} is in use: stop the home before you restore it", data.string())};
+  }
+  if (struct stat status{}; ::stat(data.c_str(), &status) == 0 && status.st_uid != ::geteuid()) {
+    return Error{ErrorCode::not_readable,
+                 data.string() + " belongs to another user: run the command as that user"};
+  }
+  const auto role = role_of_folder(data);
+  if (is_home_folder(data) || (!role && role.error().code == ErrorCode::not_found)) {
+    return {};
+  }
+  return role ? Error{ErrorCode::wrong_role,
+                      fmt::format("{} holds the data of a {}: name the home's folder or a new one "
+                                  "with --data",
+                                  data.string(), role.value())}
+              : role.error();
+}
+
+Result<Backup> find_backup(const RestoreWish& wish, const std::optional<NodeId>& home) {
+  if (std::error_code ignored; !wish.source.empty() && !fs::is_directory(wish.source, ignored)) {
+    return read_backup(wish.source);
+  }
+  auto folders = entries_of(wish.source);
+  std::erase_if(folders,
+                [](const auto& each) { return !each.filename().native().starts_with("home-"); });
+  folders.push_back(wish.source);
+  const auto listed = wish.source.empty() ? backups_of(wish.data) : list_backups(folders);
+  const auto place = (wish.source.empty() ? backup_folder(wish.data) : wish.source).string();
+  auto backup = first_good_backup(listed, home);
+  if (!backup && home && !wish.source.empty()) {
+    backup = first_good_backup(listed, std::nullopt);  // The caller explains whose it is.
+  }
+  if (!backup) {
+    return Error{ErrorCode::not_found,
+                 fmt::format("there is no good backup in {}: connect its disk or name a backup "
+                             "file, or keep only what is intact with --without-backup",
+                             place)};
+  }
+  const auto is_of_another = [&backup](const ListedBackup& each) {
+    return each.header && each.header->home != backup->header.home;
+  };
+  if (!home && std::ranges::any_of(listed, is_of_another)) {
+    return Error{ErrorCode::value_invalid, place + " has backups of several homes: name a file"};
+  }
+  return std::move(*backup);
+}
+
+/// Restoration carries out one plan, below a staging folder until it commits.
+class Restoration {
+ public:
+  Restoration(const RestoreWish& wish, FolderSurvey folder, std::optional<Backup> backup)
+      : wish_(wish),
+        folder_(std::move(folder)),
+        backup_(std::move(backup)),
+        plan_(plan_restore(folder_, backup_)) {}
+
+  /// The caller holds the lock.
+  Result<Sentences> run() {
+    told_ = {fmt::format("The home in {} is restored {}: {}.", wish_.data.string(),
+                         backup_ ? "with " + backup_->path.string() : "without a backup",
+                         loss_text(plan_, backup_))};
+    const auto staged = begin_replacement(wish_.data);
+    auto done = staged ? build_log(staged.value(), folder_, plan_.kept, backup_) : staged.error();
+    done = done ? guard_access(staged.value()) : done;
+    done = done ? stage_files(staged.value()) : done;
+    folder_.log.reset();
+    const auto aside = done ? commit_replacement(wish_.data, replaced_) : done.error();
+    if (!aside) {
+      abandon_replacement(wish_.data);
+      return aside.error();
+    }
+    renew_mark(wish_.data);
+    if (!aside.value().empty()) {
+      told_.push_back(fmt::format("What was replaced is in {}.", aside.value().string()));
+    }
+    return told_;
+  }
+
+ private:
+  /// Sees that nothing revoked comes back with a stream that may lack revocations.
+  Result<void> guard_access(const fs::path& staged) {
+    const auto opened = HomeLog::open(staged, storage::LogAccess::write);
+    if (!opened) {
+      return opened.error();
+    }
+    auto& log = *opened.value();
+    home::GrantLog grants(access_stream);
+    const auto recovered = grants.recover(log.log());
+    const auto trusted = recovered ? log.log().last_sequence(trust_stream) : recovered.error();
+    if (!trusted) {
+      return trusted.error();
+    }
+    const auto count = grants.credential_count();
+    Result<void> done;
+    if (plan_.current.contains(access_stream)) {
+      told_.emplace_back("Logins, links and app passwords stay as they were.");
+    } else if (count == 0) {
+      told_.emplace_back("The restored home has no logins, links or app passwords.");
+    } else if (wish_.keeps_access) {
+      told_.push_back(fmt::format(
+          "Logins, links and app passwords kept: {}. Any of them that you have revoked works "
+          "again: see `hearth login ls`, `hearth link ls` and `hearth app-password ls`.",
+          count));
+    } else {
+      done = log.append(grants.end_credentials());
+      told_.push_back(fmt::format(
+          "Logins, links and app passwords ended: {}. Some may have been revoked since. Make new "
+          "ones, or restore into an empty folder with --keep-access.",
+          count));
+    }
+    if (done && trusted.value() > 0 && !plan_.current.contains(trust_stream)) {
+      done = log.append(home::await_directory_after_restore());
+      told_.emplace_back("Devices get in once the home has heard from its server.");
+    }
+    return done;
+  }
+
+  /// A home that stays in its folder keeps the small files that are intact, which are the newer.
+  Result<void> stage_files(const fs::path& staged) {
+    auto files = backup_ ? backup_->files : HomeFiles();
+    if (plan_.is_move || is_copied_folder(wish_.data)) {
+      replaced_.insert(replaced_.end(), {"mark", "copied"});
+    }
+    if (plan_.is_move) {
+      adapt_to_new_folder(files);
+      replaced_.insert(replaced_.end(), {"standalone", "first_run", "token", cli::joined_file,
+                                         "invitation", "node_list_followed", backup_folder_file});
+    } else {
+      const auto& damaged = folder_.damaged_files;
+      std::erase_if(files, [&damaged](const auto& file) {
+        return file.first == "token" || std::ranges::count(damaged, file.first) == 0;
+      });
+      if (auto mendable = note_damaged_files(files); !mendable) {
+        return mendable;
+      }
+    }
+    for (const auto& [name, bytes] : files) {
+      const auto made = make_folder((staged / name).parent_path());
+      if (auto written = made ? write_file(staged / name, bytes, 0600) : made; !written) {
+        return written;
+      }
+      replaced_.push_back(name);
+    }
+    return {};
+  }
+
+  Result<void> note_damaged_files(const HomeFiles& mended) {
+    for (const auto& name : folder_.damaged_files) {
+      if (name == "identity" && !mended.contains(name)) {
+        return Error{ErrorCode::not_found,
+                     "the home's keys are damaged, and only a backup has them: without one, move " +
+                         wish_.data.string() + " aside and set up a new home"};
+      }
+      if (name == "node_list" && !mended.contains(name)) {
+        told_.emplace_back("Start the home once with --join and a current invitation.");
+      }
+      if (name != "role") {  // Taking the lock has mended it.
+        replaced_.push_back(name);
+      }
+    }
+    return {};
+  }
+
+  void adapt_to_new_folder(HomeFiles& files) {
+    if (!wish_.keeps_access && files.erase("token") != 0) {
+      told_.emplace_back("The API gets a new token. `hearth open` signs your browser in again.");
+    }
+    if (const auto chosen = files.find(backup_folder_file);
+        chosen != files.end() && !chosen->second.empty() &&
+        !is_there(std::string(chosen->second.begin(), chosen->second.end()))) {
+      files.erase(chosen);
+      told_.emplace_back(
+          "Its backup folder is not here, so backups go to its data folder until you start it with "
+          "--backup-folder.");
+    }
+    if (const auto joined = files.find(cli::joined_file); joined != files.end()) {
+      const auto prefix_of = [](const fs::path& data) {
+        const auto quoted = json_text((data / "").string());
+        return quoted.substr(0, quoted.size() - 1);
+      };
+      const auto before = prefix_of(backup_->header.data);
+      const auto after = prefix_of(wish_.data);
+      std::string text(joined->second.begin(), joined->second.end());
+      for (auto at = text.find(before); at != std::string::npos;
+           at = text.find(before, at + after.size())) {
+        text.replace(at, before.size(), after);
+      }
+      joined->second.assign(text.begin(), text.end());
+    }
+    told_.emplace_back("Never start this home from its earlier folder again.");
+  }
+
+  const RestoreWish& wish_;
+  FolderSurvey folder_;
+  std::optional<Backup> backup_;
+  RestorePlan plan_;
+  std::vector<std::string> replaced_{"log"};
+  Sentences told_;
+};
+
+/// Takes the lock, and writes the file `role` anew if it is damaged.
+Result<std::unique_ptr<DataFolder>> lock_for_restore(const fs::path& data) {
+  if (const auto role = role_of_folder(data); !role || role.value() != "home") {
+    std::error_code ignored;
+    fs::rename(data / "role", data / "replaced-role", ignored);
+  }
+  return DataFolder::open(data, "home");
+}
+
+Result<std::optional<Backup>> backup_for(const RestoreWish& wish, const FolderSurvey& folder) {
+  if (wish.is_without_backup) {
+    return is_home_folder(wish.data)
+               ? Result(std::optional<Backup>())
+               : Error{ErrorCode::not_found, wish.data.string() + " holds no home"};
+  }
+  if (wish.source.empty() && !is_home_folder(wish.data)) {
+    return Error{ErrorCode::not_found,
+                 wish.data.string() + " holds no home: name the backup to restore into it"};
+  }
+  auto backup = find_backup(wish, folder.home);
+  if (!backup) {
+    return backup.error();
+  }
+  if (folder.home && *folder.home != backup.value().header.home) {
+    return Error{ErrorCode::already_exists,
+                 fmt::format("{} holds another home than the backup: move that folder aside, or "
+                             "name a new one with --data",
+                             wish.data.string())};
+  }
+  return std::optional(std::move(backup.value()));
+}
+
+}  // namespace
+
+Result<Sentences> restore_home(const RestoreWish& wish) {
+  const auto& data = wish.data;
+  if (const auto fit = check_folder(data); !fit) {
+    return fit.error();
+  }
+  if (is_replacement_pending(data)) {
+    const auto lock = DataFolder::open(data, "home");
+    const auto finished = lock ? finish_replacement(data) : lock.error();
+    return finished ? Result(Sentences{"The restore that was interrupted is finished now."})
+                    : finished.error();
+  }
+  // The lock comes first where it changes nothing, so that no home starts during the survey.
+  const auto role = role_of_folder(data);
+  const bool can_lock = role && role.value() == "home";
+  auto lock = can_lock ? lock_for_restore(data) : Result(std::unique_ptr<DataFolder>());
+  auto folder = lock ? survey_folder(data) : lock.error();
+  auto backup = folder ? backup_for(wish, folder.value()) : folder.error();
+  if (backup && !can_lock) {
+    lock = lock_for_restore(data);
+  }
+  if (!backup || !lock) {
+    return backup ? lock.error() : backup.error();
+  }
+  return Restoration(wish, std::move(folder.value()), std::move(backup.value())).run();
+}
+
+Result<std::string> salvage_log(const fs::path& data) {
+  const auto lock = DataFolder::open_existing(data, "home");
+  auto surveyed = lock ? survey_folder(data) : lock.error();
+  if (!surveyed) {
+    return surveyed.error();
+  }
+  auto& folder = surveyed.value();
+  if (!folder.can_be_salvaged()) {
+    return Error{ErrorCode::log_corrupt, "more than the catalogue is damaged"};
+  }
+  const bool has_catalogue = folder.intact.contains(catalogue_stream);
+  const auto backup =
+      has_catalogue ? std::nullopt : first_good_backup(backups_of(data), folder.home);
+  const auto staged = begin_replacement(data);
+  const auto built =
+      staged ? build_log(staged.value(), folder, folder.intact, backup) : staged.error();
+  folder.log.reset();
+  const auto aside = built ? commit_replacement(data, {"log"}) : built.error();
+  if (!aside) {
+    abandon_replacement(data);
+    return aside.error();
+  }
+  return fmt::format(
+      "the log was damaged and has been repaired, with all playlists, favourites and logins{}; "
+      "check the disk, and remove {} when all is well",
+      has_catalogue ? ""
+      : backup ? "; the catalogue is that of the backup of " + time_text(backup->header.made_at)
+               : "; a scan rebuilds the catalogue",
+      aside.value().string());
+}
+
+}  // namespace hearth::backup

@@ -1,0 +1,85 @@
+#include "nodes/home/backup/restore_plan.hpp"
+
+#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/backup/folder_mark.hpp"
+
+#include <utility>
+
+namespace hearth::backup {
+namespace {
+
+/// Whether the folder has gone on from the backup: the backup was made in it, or before it began.
+bool continues_backup(const FolderSurvey& folder, const BackupHeader& backup) {
+  const auto since = folder_since(folder.data);
+  const bool is_made_here = backup.folder_since == since;
+  return folder.home ? is_made_here || backup.made_at <= since
+                     : is_made_here && since != WallTime{};
+}
+
+}  // namespace
+
+bool FolderSurvey::can_be_salvaged() const {
+  return is_complete && intact.contains(trust_stream) && intact.contains(personal_stream) &&
+         intact.contains(access_stream);
+}
+
+Result<FolderSurvey> survey_folder(const std::filesystem::path& data) {
+  FolderSurvey folder{data};
+  if (const auto identity = load_identity(data / "identity")) {
+    folder.home = identity.value().id;
+  }
+  folder.damaged_files = damaged_files(data);
+  auto opened = HomeLog::open(data, storage::LogAccess::read);
+  folder.is_complete = opened.ok();
+  if (!opened) {
+    opened = HomeLog::open(data, storage::LogAccess::salvage);
+  }
+  if (!opened) {
+    return opened.error().code == ErrorCode::format_newer ? opened.error()
+                                                          : Result(std::move(folder));
+  }
+  folder.log = std::move(opened.value());
+  const auto ignore = [](std::string_view, BytesView) { return Result<void>(); };
+  for (const auto stream : {catalogue_stream, trust_stream, personal_stream, access_stream}) {
+    const auto records = folder.log->check_records(stream);
+    const auto whole = records ? folder.log->log().visit_stored(stream, ignore) : records;
+    if (whole) {
+      folder.intact.insert(stream);
+    } else if (whole.error().code == ErrorCode::format_newer) {
+      return whole.error();
+    }
+  }
+  return folder;
+}
+
+RestorePlan plan_restore(const FolderSurvey& folder, const std::optional<Backup>& backup) {
+  RestorePlan plan{backup && !continues_backup(folder, backup->header)};
+  if (plan.is_move || !folder.log ||
+      (backup && folder.log->log().last_batch() < backup->header.last_batch)) {
+    return plan;
+  }
+  plan.kept = folder.is_sound() && backup ? std::set{trust_stream, access_stream} : folder.intact;
+  if (folder.is_complete) {
+    plan.current = plan.kept;
+  }
+  if (is_copied_folder(folder.data)) {
+    plan.current.erase(trust_stream);
+    plan.current.erase(access_stream);
+  }
+  return plan;
+}
+
+std::string loss_text(const RestorePlan& plan, const std::optional<Backup>& backup) {
+  if (plan.current.contains(personal_stream)) {
+    return "no playlist, favourite or position is lost";
+  }
+  const auto after = backup ? " after " + time_text(backup->header.made_at) : "";
+  if (plan.kept.contains(personal_stream)) {
+    return "the last changes to playlists, favourites and positions" + after + " may be lost";
+  }
+  return backup ? "changes to playlists, favourites and positions" + after + " are lost"
+                : "all playlists, favourites and positions are lost";
+}
+
+}  // namespace hearth::backup

@@ -1,0 +1,65 @@
+#pragma once
+
+#include "nodes/home/roles/home_node.hpp"
+
+#include <atomic>
+#include <filesystem>
+#include <mutex>
+#include <optional>
+#include <vector>
+
+namespace hearth::cli {
+
+/// HomeRunner runs a home for `hearth home` and for libhearth-home. It starts a new `HomeNode` on
+/// the same ports when the home has joined a server, when its disk has filled up or has room again,
+/// and when it has repaired a damaged log. The observer hears `serving` each time.
+class HomeRunner final : private StopSource {
+ public:
+  /// `stop` must outlive the runner.
+  HomeRunner(HomeOptions options, StopSource& stop, HomeObserver observer,
+             HomeNode::AddRoutes add_routes = {});
+
+  /// Blocks until the home is asked to stop or cannot go on. Call it once. Errors: see roles.hpp.
+  [[nodiscard]] Result<void> run();
+
+  /// See `HomeNode::set_media`. Also `overloaded` while the home starts.
+  [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
+  /// Any thread.
+  void restart_as_member() { has_joined_ = true; }
+
+  /// These two are for the observer's `serving`.
+  [[nodiscard]] HomeNode& node() { return *serving_; }
+  [[nodiscard]] const HomeOptions& options() const { return options_; }
+
+ private:
+  std::optional<Result<void>> wait(Millis patience) override;
+  void fail(Error error) override;
+  [[nodiscard]] std::stop_token token() const override { return stop_.token(); }
+
+  [[nodiscard]] Result<void> run_node();
+  void on_serving(HomeNode& node, const HomeAddress& address);
+  /// Ends the node with `outcome`, unless it is ending already. Returns false in that case.
+  bool end_node(Result<void> outcome);
+  [[nodiscard]] std::optional<Result<void>> ending();
+  /// Prepares the next start after `error`, or returns the error that ends the home.
+  [[nodiscard]] Result<void> recover_from(const Error& error);
+  void become_member();
+
+  HomeOptions options_;
+  StopSource& stop_;
+  HomeObserver observer_;
+  HomeNode::AddRoutes add_routes_;
+  bool is_stopped_ = false;
+  bool may_salvage_ = true;  ///< False from a repair until the home serves.
+  Millis write_pause_{0};    ///< Grows while a disk that seems to have room takes no writes.
+  Instant write_due_{};      ///< No earlier is a log that is only read opened for writing.
+  std::atomic<bool> has_joined_ = false;
+
+  std::mutex ending_mutex_;
+  std::optional<Result<void>> ending_;  ///< Of the current node.
+  std::mutex serving_mutex_;            ///< Guards the rest.
+  HomeNode* serving_ = nullptr;
+  std::optional<std::vector<std::filesystem::path>> chosen_media_;
+};
+
+}  // namespace hearth::cli
