@@ -67,6 +67,7 @@ void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
     }
   };
   const auto write = [&](const CatalogueEvent& event) {
+    personal_.note(event, catalogue_.store());
     catalogue_.apply(event);
     folders_.apply(event);
     events.push_back(event);

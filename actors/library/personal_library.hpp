@@ -39,6 +39,10 @@ class PersonalLibrary {
   /// Describes the items of personal data that an earlier version stored, before a scan can
   /// remove them. Only the first call does anything.
   void begin(const PersonalStep& step);
+  /// Takes each event of a scan before it is applied.
+  void note(const CatalogueEvent& event, const CatalogueStore& store) {
+    tracker_.note(event, store);
+  }
   /// Takes the slots that a scan has changed.
   void touch(const std::vector<Slot>& slots);
   /// Relinks after such changes, and after the start. Call it when no scan is half done.

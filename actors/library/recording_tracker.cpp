@@ -2,6 +2,7 @@
 
 #include "actors/library/container_files.hpp"
 #include "actors/library/recording.hpp"
+#include "actors/library/scan_scope.hpp"
 #include "actors/library/tag_values.hpp"
 
 #include <algorithm>
@@ -110,7 +111,40 @@ void RecordingTracker::relink_witnesses(const std::vector<Relink>& relinks) {
   }
 }
 
+void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
+  const auto* changed = std::get_if<ItemChanged>(&event);
+  const auto slot = changed != nullptr ? store.find(changed->entry.item.id) : no_slot;
+  if (slot != no_slot && store.at(slot).is_folder()) {
+    changed_folders_.try_emplace({store.text(store.at(slot).folder), store.path(slot)},
+                                 store.at(slot).id);
+  }
+}
+
+void RecordingTracker::move_missing(const CatalogueStore& store) {
+  const auto folders = std::exchange(changed_folders_, {});
+  const auto& known = known_.store();
+  for (const auto slot : folders.empty() ? std::vector<Slot>() : known.slots()) {
+    if (known.at(slot).is_folder() || store.find(known.at(slot).id) != no_slot) {
+      continue;
+    }
+    auto entry = known.entry(slot);
+    for (LibraryPlace above{entry.folder, entry.path}; !above.path.empty();) {
+      above.path.resize(split_path(above.path).first.size());
+      const auto folder = folders.find(above);
+      if (const auto now = folder == folders.end() ? no_slot : store.find(folder->second);
+          now != no_slot) {
+        const auto below = entry.path.substr(above.path.empty() ? 0 : above.path.size() + 1);
+        entry.folder = store.text(store.at(now).folder);
+        entry.path = join_path(store.path(now), below);
+        known_.put(std::move(entry));
+        break;
+      }
+    }
+  }
+}
+
 std::vector<Relink> RecordingTracker::review(const CatalogueStore& store) {
+  move_missing(store);
   const auto& known = known_.store();
   std::vector<Relink> detached;
   for (const auto slot : known.slots()) {

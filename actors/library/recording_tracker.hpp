@@ -23,6 +23,9 @@ class RecordingTracker {
 
   /// Remembers what the item is, unless that is known.
   void track(const ItemId& id, const LibraryItems& items);
+  /// Call it before `event` is applied. The next `review` takes missing files along with their
+  /// folders, so that a guest or person still sees them.
+  void note(const CatalogueEvent& event, const CatalogueStore& store);
   /// Updates the descriptions. Where an id holds another recording now, the former recording gets
   /// an id of its own, to which every account must be relinked.
   [[nodiscard]] std::vector<Relink> review(const CatalogueStore& store);
@@ -37,6 +40,7 @@ class RecordingTracker {
   void forget_all_but(std::vector<ItemId> referenced);
 
  private:
+  void move_missing(const CatalogueStore& store);
   void choose_witness(Ref container, const LibraryItems& items);
   void relink_witnesses(const std::vector<Relink>& relinks);
   [[nodiscard]] std::vector<Relink> find_files(const std::set<ItemId>& missing,
@@ -44,7 +48,8 @@ class RecordingTracker {
                                                const std::vector<Slot>& candidates) const;
 
   KnownItems known_;
-  std::map<AccountId, std::set<ItemId>> sought_;  ///< The missing files of the last `follow`.
+  std::map<LibraryPlace, ItemId> changed_folders_;  ///< By where they were at the last `review`.
+  std::map<AccountId, std::set<ItemId>> sought_;    ///< The missing files of the last `follow`.
 };
 
 }  // namespace hearth::home

@@ -14,7 +14,8 @@ from serve_test import Machine
 def ffmpeg(path, *arguments, **tags):
     path.parent.mkdir(parents=True, exist_ok=True)
     tagging = [word for name, value in tags.items() for word in ("-metadata", f"{name}={value}")]
-    subprocess.run(["ffmpeg", "-v", "error", "-y", *map(str, arguments), *tagging, path], check=True)
+    subprocess.run(["ffmpeg", "-v", "error", "-y", *map(str, arguments), *tagging, path],
+                   check=True)
     return path
 
 

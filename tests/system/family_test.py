@@ -31,7 +31,8 @@ class FamilyTest(FamilySite):
         app("star", id=loud)
         self.start()
         self.assertEqual([titles(seen(phone, view)) for phone in (ann, ben)
-                          for view in ("playlists", "favourites")], [["Hers"], [], ["His"], ["Loud"]])
+                          for view in ("playlists", "favourites")],
+                         [["Hers"], [], ["His"], ["Loud"]])
         self.assertEqual(status(ben, "DELETE", f"playlists/{hers['id']}"), 404)
         self.assertEqual(titles(app("getStarred2")["starred2"]["song"]), ["Loud"])
         session = ben.call("GET", "session")
@@ -57,12 +58,19 @@ class FamilyTest(FamilySite):
         urls = {track["title"]: track["mediaUrl"] for track in seen(ben, "tracks")}
         self.assertEqual(self.pc.run("person", "limit", "Ben", "--folder", "Music/Kids"),
                          "Ben sees only Music/Kids.")
+        gone = make_song(self.media / "Music/Kids/Old/Gone.mp3", 500)
+        self.rescan()
+        ben.call("PUT", f"{ben.home}/items/{self.ids()['Gone']}/favourite")
+        gone.unlink()
+        self.rescan()
         (self.media / "Music/Kids").rename(self.media / "Children")
         self.rescan()
+        self.assertEqual(titles(seen(ben, "favourites")), ["Gone?"])
         self.assertEqual(self.pc.run("person", "ls"), "Ben sees only Children.")
         self.assertEqual(titles(seen(ben, "tracks")), ["Rhyme"])
         self.assertEqual(ben.call("GET", f"{ben.home}/search?q=loud")["items"], [])
-        self.assertEqual([ben.send("GET", urls[title])[0] for title in ("Rhyme", "Loud")], [200, 404])
+        self.assertEqual([ben.send("GET", urls[title])[0] for title in ("Rhyme", "Loud")],
+                         [200, 404])
         self.pc.run("person", "limit", "Ben")
         self.assertEqual(ben.send("GET", urls["Loud"])[0], 200)
 

@@ -47,8 +47,8 @@ class RecordingsTest(FamilySite):
         self.start_with_playlist()
         for file in files:
             title = f"title=New {file.suffix}"
-            made = ffmpeg(self.pc.folder / file.name, "-i", file, "-c", "copy", "-metadata:s", title,
-                          title=title[6:], artist="Anna", album="Second")
+            made = ffmpeg(self.pc.folder / file.name, "-i", file, "-c", "copy", "-metadata:s",
+                          title, title=title[6:], artist="Anna", album="Second")
             made.rename(file)
         self.rescan()
         expected = [f"New {suffix}" for suffix in sorted(suffixes)]
@@ -65,14 +65,15 @@ class RecordingsTest(FamilySite):
         self.assertEqual(titles(self.entries("Mix")), expected)
 
     def test_a_recording_id_and_a_films_name_identify_a_better_copy(self):
-        song = make_song(self.media / "a/1.flac", 300, title="Eins", MUSICBRAINZ_TRACKID="b-1", **TAGS)
+        recording = {"MUSICBRAINZ_TRACKID": "b-1"}
+        song = make_song(self.media / "a/1.flac", 300, title="Eins", **recording, **TAGS)
         picture = ("-f", "lavfi", "-i", "color=s=64x64:d=2")
         film = ffmpeg(self.media / "Films/Heat (1995) DVDRip.avi", *picture)
         self.start()
         self.pc.run("playlist", "create", "Mix", self.ids()["Eins"], *self.ids("films").values())
         song.unlink()
         film.unlink()
-        make_song(self.media / "b/2.ogg", 300, title="One", artist="Anna", MUSICBRAINZ_TRACKID="b-1")
+        make_song(self.media / "b/2.ogg", 300, title="One", artist="Anna", **recording)
         ffmpeg(self.media / "Films/Heat.1995.1080p.BluRay.mkv", *picture)
         self.rescan()
         self.assertEqual([entry["fileName"] for entry in self.entries("Mix")],
@@ -180,8 +181,10 @@ class RecordingsTest(FamilySite):
         for text, problem in (
                 (json.dumps(good)[:-3], "cut off"), ("{}", "no JSON file of Hearth"),
                 (json.dumps({**good, "version": 2}), "upgrade"),
-                (json.dumps({**good, "marks": [{"title": "a", "playCount": -1}]}), "/marks/0/playCount"),
-                (json.dumps({**good, "marks": [{"title": "a", "playedAt": "today"}]}), "a time such")):
+                (json.dumps({**good, "marks": [{"title": "a", "playCount": -1}]}),
+                 "/marks/0/playCount"),
+                (json.dumps({**good, "marks": [{"title": "a", "playedAt": "today"}]}),
+                 "a time such")):
             file.write_text(text)
             self.assertIn(problem, self.pc.run("personal", "import", file, code=USAGE))
         self.assertEqual(self.view("playlists"), [])
