@@ -6,6 +6,7 @@
 # service_regions.py and service_upgrade.py, and platforms.py with its parts platforms_tarball.py,
 # platforms_packages.py, platforms_boot.py, platforms_arm64.py and platforms_container.py with
 # platforms_steps.mjs, which use parts.py, built_files.py and tree_check.py as well.
+# years.py runs as root, with years_servers.py as its three servers.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"

@@ -158,7 +158,7 @@ void hearth_status_free(hearth_status* status);
 enum hearth_event_type {
   HEARTH_EVENT_STARTED = 1,
   HEARTH_EVENT_STOPPED = 2,
-  /* The home has stopped by itself, as when its disk is full. You may start it again. */
+  /* The home has stopped by itself, as when its disk fails. You may start it again. */
   HEARTH_EVENT_ERROR = 3,
   /* Something needs attention, and the home goes on. */
   HEARTH_EVENT_WARNING = 4,
