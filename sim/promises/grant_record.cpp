@@ -1,5 +1,6 @@
 #include "sim/promises/grant_record.hpp"
 
+#include <algorithm>
 #include <chrono>
 
 namespace hearth::sim {
@@ -18,10 +19,31 @@ bool may_lose_a_log(const Scene& scene) {
 
 }  // namespace
 
+std::vector<Portion> PersonRecord::portions(const Scene& scene, Instant asked) const {
+  std::vector<Portion> possible;
+  for (const auto& limit : limits) {
+    if (!limit.replaced.is_before(asked) || may_lose_a_log(scene)) {
+      possible.push_back(limit.portion);
+    }
+  }
+  return possible;
+}
+
+std::vector<Ending> GrantRecord::endings() const {
+  std::vector<Ending> all{end, person == nullptr ? Ending{} : person->removal};
+  for (const auto* above = creator; above != nullptr; above = above->creator) {
+    all.push_back(above->end_of_created);
+  }
+  return all;
+}
+
 Entitlement GrantRecord::entitlement(Scene& scene, Instant asked) const {
   auto& entitlements = scene.entitlements();
-  if (ended_at && asked > *ended_at && !may_lose_a_log(scene)) {
-    return {"it was revoked or used up"};
+  const auto has_passed = [asked](const Ending& ending) { return ending.is_before(asked); };
+  if (std::ranges::any_of(endings(), has_passed) && !may_lose_a_log(scene)) {
+    return {has_passed(end)
+                ? "it was revoked or used up"
+                : "it has ended with its person, or with a login that it descends from"};
   }
   if (entitlements.has_expired(grant.expires_at_ms, home->id(), asked)) {
     return {"it has expired"};
@@ -29,22 +51,34 @@ Entitlement GrantRecord::entitlement(Scene& scene, Instant asked) const {
   if (grant.kind == home::GrantKind::login && asked > used_at + login_surely_idle) {
     return {"it was not used for half a year"};
   }
-  auto allowed = entitlements.of(device.is_zero() ? home->id() : device, home->id(), asked);
+  auto allowed = entitlements.of(issuer(), home->id(), asked);
   if (!allowed.refusal.empty()) {
     return {"its device has no access: " + allowed.refusal};
   }
   if (grant.kind == home::GrantKind::link) {
     allowed.portion = linked;
+  } else if (person != nullptr) {
+    allowed.portion = {};
+    for (auto& portion : person->portions(scene, asked)) {
+      allowed.portion.is_all = allowed.portion.is_all || portion.is_all;
+      allowed.portion.tops.merge(portion.tops);
+    }
   }
   return allowed;
 }
 
 /// A guest's grant ends with the last share, so only those of the owner are expected to last.
 bool GrantRecord::must_be_known(Scene& scene) const {
-  const auto& issuer = device.is_zero() ? home->id() : device;
-  return !is_end_asked && grant.expires_at_ms == 0 && !may_lose_a_log(scene) &&
-         scene.now() < used_at + login_surely_kept &&
-         scene.are_of_one_household(issuer, home->id()) && !scene.is_revoked(issuer);
+  return std::ranges::none_of(endings(), &Ending::is_asked) && grant.expires_at_ms == 0 &&
+         !may_lose_a_log(scene) && scene.now() < used_at + login_surely_kept &&
+         scene.are_of_one_household(issuer(), home->id()) && !scene.is_revoked(issuer());
+}
+
+bool GrantRecord::must_get(Scene& scene, const ItemId& item, Instant asked) const {
+  const auto& shelf = scene.entitlements().shelf(home->id());
+  const auto has_item = [&](const Portion& portion) { return shelf.has(portion, item); };
+  return must_be_known(scene) &&
+         (person == nullptr || std::ranges::all_of(person->portions(scene, asked), has_item));
 }
 
 }  // namespace hearth::sim

@@ -18,14 +18,25 @@ using home::ManageAccess;
 /// one a second, when guests have come in too.
 constexpr std::size_t grants_at_once = 8;
 constexpr std::size_t grants_kept_max = 32;
+constexpr std::size_t grants_with_descendants_max = 48;
 constexpr std::int64_t invitation_ms = 600'000;
 
-ManageAccess proof_of(const home::Grant& grant) {
+ManageAccess proof_of(const GrantRecord& kept) {
+  const auto& grant = kept.grant;
   return {.action = AccessAction::verify,
           .grant_kind = grant.kind,
           .grant = grant.id,
           .name = grant.kind == GrantKind::app_password ? home::user_of(grant.id) : "",
-          .secret = grant.secret};
+          .secret = grant.secret,
+          .in_lan = kept.is_lan_only};
+}
+
+bool acts_for_somebody(const GrantRecord& kept) {
+  return kept.grant.kind == GrantKind::login || kept.grant.kind == GrantKind::app_password;
+}
+
+bool is_an_accounts_login(const GrantRecord& kept) {
+  return kept.grant.kind == GrantKind::login && kept.person == nullptr;
 }
 
 /// Whether the home would turn away the device that the grant descends from.
@@ -43,14 +54,14 @@ void GrantWorkload::act() {
   const auto seconds = (people_.scene().now() - people_.scene().zero) / std::chrono::seconds(1);
   const auto wanted = std::min(grants_kept_max, grants_at_once + static_cast<std::size_t>(seconds));
   if (kept_.empty() || (kept_.size() < wanted && random.chance(0.4))) {
-    return create();
+    return create(nullptr);
   }
-  auto& kept = kept_[random.below(kept_.size())];
+  auto& kept = draw_grant();
   if (!kept.home->up()) {
     return;
   }
-  const auto what = random.below(32);
-  if (what == 0) {
+  const auto what = random.below(44);
+  if (what == 0 && (kept.person == nullptr || random.chance(0.3))) {
     revoke(kept);
   } else if (kept.grant.kind == GrantKind::invitation && what < 28) {
     // Every other invitation is left to expire.
@@ -61,145 +72,217 @@ void GrantWorkload::act() {
     list(kept);
   } else if (what < 8) {
     verify(kept);
-  } else if (what < 26) {
-    use(kept);
-  } else {
+  } else if (what >= 26 && what < 32) {
     misuse(kept);
+  } else if (what >= 32 && what < 36 && is_an_accounts_login(kept) &&
+             kept_.size() < grants_with_descendants_max) {
+    create(&kept);
+  } else if (what >= 32 && what < 36 && kept.person != nullptr) {
+    persons_.change(*kept.person);
+  } else if (what >= 36 && acts_for_somebody(kept)) {
+    personal_.attempt(kept);
+  } else {
+    use(kept);
   }
 }
 
-void GrantWorkload::manage(SimNode* client, SimNode& home, ManageAccess question, Shown shown) {
+/// Prefers the logins and app passwords that still hold, because there is most to try with them.
+GrantRecord& GrantWorkload::draw_grant() {
+  auto& random = people_.random();
+  for (int tries = random.chance(0.3) ? 10 : 1;; --tries) {
+    auto& kept = kept_[random.below(kept_.size())];
+    if (tries == 1 || (acts_for_somebody(kept) && !kept.end.is_asked)) {
+      return kept;
+    }
+  }
+}
+
+void GrantWorkload::manage(SimNode* client, SimNode& home, ManageAccess question, Shown shown,
+                           const home::GrantId& login) {
   question.nonce = people_.draw_id<home::ChangeId>();
   const auto tell = [then = std::move(shown)](const auto& answer) {
     then(answer ? Result<home::AccessShown>(std::get<home::AccessShown>(answer.value()))
                 : Result<home::AccessShown>(answer.error()));
   };
   if (client == nullptr && home.up()) {
-    home.home()->ask(std::move(question), {}, tell);
+    home.home()->ask(std::move(question), login, tell);
   } else if (client != nullptr && client->up()) {
     client->client()->ask(client::AskHome{home.id(), std::move(question)}, tell);
   }
 }
 
-GrantWorkload::Shown GrantWorkload::expect_refusal(const SimNode& home, const std::string& what) {
-  return [this, &home, what](const Result<home::AccessShown>& shown) {
+void GrantWorkload::ask_for(const GrantRecord& draft, ManageAccess question, Shown shown) {
+  question.person = draft.person == nullptr ? "" : draft.person->name;
+  auto* login = draft.creator;
+  if (login == nullptr) {
+    return manage(people_.world().find(draft.device), *draft.home, std::move(question),
+                  std::move(shown));
+  }
+  const auto judge = [this, login, then = std::move(shown), asked = people_.scene().now(),
+                      was_locked_out = is_locked_out(*login)](const auto& answer) {
+    if (answer) {
+      worked(*login, asked, was_locked_out);
+    }
+    then(answer);
+  };
+  manage(nullptr, *draft.home, std::move(question), judge, login->grant.id);
+}
+
+GrantWorkload::Shown GrantWorkload::expect_refusal(const SimNode& home, const std::string& what,
+                                                   const char* promise) {
+  return [this, &home, what, promise](const Result<home::AccessShown>& shown) {
     if (shown) {
-      people_.scene().violate("P3", home.name(), "accepts " + what);
+      people_.scene().violate(promise, home.name(), "accepts " + what);
     }
   };
 }
 
-void GrantWorkload::create() {
+void GrantWorkload::create(GrantRecord* creator) {
   auto& random = people_.random();
   const auto pair = people_.draw_pair(0.4);
-  auto* client = random.chance(0.15) ? nullptr : pair.first;
-  auto& home = *pair.second;
-  const auto& shelf = people_.shelf(home);
-  ManageAccess question{.action = AccessAction::create, .name = "an app"};
-  switch (random.below(6)) {
-    case 0: question.grant_kind = GrantKind::app_password; break;
-    case 1:
-    case 2: question.grant_kind = GrantKind::invitation; break;
-    case 3: return approve_browser(*pair.first, home);
-    default:
-      question.grant_kind = GrantKind::link;
-      question.item = people_.pick(random.chance(0.6) ? shelf.folders() : shelf.media());
-      question.lifetime_s =
-          random.chance(0.5) ? static_cast<std::uint32_t>(random.between(1, 10)) : 0;
+  auto& home = creator != nullptr ? *creator->home : *pair.second;
+  const auto kind = people_.pick(std::vector{GrantKind::app_password, GrantKind::invitation,
+                                             GrantKind::invitation, GrantKind::login,
+                                             GrantKind::link, GrantKind::link});
+  GrantRecord draft{.home = &home, .creator = creator};
+  if (creator != nullptr) {
+    draft.device = creator->device;
+  } else if (!random.chance(0.2)) {
+    const auto& owners = people_.world().household_of(home).clients;
+    draft.device = (kind == GrantKind::link ? people_.pick(owners) : pair.first)->id();
   }
-  if (question.grant_kind == GrantKind::link && client != nullptr) {
-    client = people_.pick(people_.world().household_of(home).clients);
+  const bool in_lan = (creator != nullptr || draft.device.is_zero()) && random.chance(0.4);
+  draft.is_lan_only = in_lan || (creator != nullptr && creator->is_lan_only);
+  ManageAccess question{
+      .action = AccessAction::create, .grant_kind = kind, .name = "an app", .in_lan = in_lan};
+  if (kind == GrantKind::link) {
+    const auto& shelf = people_.shelf(home);
+    question.item = people_.pick(random.chance(0.6) ? shelf.folders() : shelf.media());
+    question.lifetime_s =
+        random.chance(0.5) ? static_cast<std::uint32_t>(random.between(1, 10)) : 0;
+  } else if (people_.scene().are_of_one_household(draft.issuer(), home.id()) &&
+             random.chance(0.45)) {
+    draft.person = &persons_.draw(home);
   }
-  manage(client, home, question, [this, client, &home, question](const auto& shown) {
+  if (kind == GrantKind::login) {
+    return approve_browser(draft, in_lan);
+  }
+  ask_for(draft, question, [this, draft, question](const auto& shown) {
     if (shown) {
-      keep(client, home, question, shown.value().grants.front());
+      keep(draft, question, shown.value().grants.front());
     }
   });
 }
 
-void GrantWorkload::keep(SimNode* client, SimNode& home, const ManageAccess& asked,
-                         const home::Grant& grant) {
+void GrantWorkload::keep(GrantRecord draft, const ManageAccess& asked, const home::Grant& grant) {
   const auto lifetime_ms =
       grant.kind == GrantKind::invitation ? invitation_ms : std::int64_t{asked.lifetime_s} * 1000;
   if (grant.expires_at_ms != (lifetime_ms == 0 ? 0 : grant.created_at_ms + lifetime_ms)) {
-    people_.scene().violate("P3", home.name(), "gives a grant another lifetime than was asked for");
+    people_.scene().violate("P3", draft.home->name(),
+                            "gives a grant another lifetime than was asked for");
   }
-  kept_.push_back({.home = &home,
-                   .device = client == nullptr ? NodeId{} : client->id(),
-                   .grant = grant,
-                   .linked = {false, {asked.item}},
-                   .used_at = people_.scene().now()});
+  if (draft.person != nullptr && draft.person->removal.is_asked) {
+    return;  // If its question came after the removal, it has added the person again.
+  }
+  draft.grant = grant;
+  draft.linked = {false, {asked.item}};
+  draft.used_at = people_.scene().now();
+  kept_.push_back(std::move(draft));
   people_.record().count("grants");
 }
 
-/// A browser shows a code, a device approves it, and only that browser can collect the login.
-void GrantWorkload::approve_browser(SimNode& client, SimNode& home) {
+/// A browser shows a code, somebody approves it, and only that browser can collect the login.
+void GrantWorkload::approve_browser(const GrantRecord& draft, bool in_lan) {
+  auto& home = *draft.home;
   const auto code = fmt::format("{:06}", people_.random().below(1'000'000));
-  const auto collect = [this, &client, &home](const home::Grant& request) {
+  const auto collect = [this, draft, &home](const home::Grant& request) {
     ManageAccess question{.action = AccessAction::collect, .grant = request.id, .secret = "guess"};
     manage(nullptr, home, question, expect_refusal(home, "a wrong secret of a waiting browser"));
     question.secret = request.secret;
-    manage(nullptr, home, question, [this, &client, &home](const auto& shown) {
+    manage(nullptr, home, question, [this, draft](const auto& shown) {
       if (shown && !shown.value().grants.empty()) {
-        keep(&client, home, {}, shown.value().grants.front());
+        keep(draft, {}, shown.value().grants.front());
       }
     });
   };
-  const ManageAccess request{.action = AccessAction::request, .name = "a browser", .code = code};
-  manage(nullptr, home, request, [this, &client, &home, code, collect](const auto& waiting) {
+  const ManageAccess request{
+      .action = AccessAction::request, .name = "a browser", .code = code, .in_lan = in_lan};
+  manage(nullptr, home, request, [this, draft, code, collect](const auto& waiting) {
     if (waiting) {
-      manage(&client, home, {.action = AccessAction::approve, .code = code},
-             [collect, grant = waiting.value().grants.front()](const auto&) { collect(grant); });
+      ask_for(draft, {.action = AccessAction::approve, .code = code},
+              [collect, grant = waiting.value().grants.front()](const auto&) { collect(grant); });
     }
   });
 }
 
 void GrantWorkload::redeem(GrantRecord& invitation) {
-  auto question = proof_of(invitation.grant);
+  auto question = proof_of(invitation);
   question.action = AccessAction::redeem;
   question.name = "a browser";
-  invitation.is_end_asked = true;
+  question.in_lan = question.in_lan || people_.random().chance(0.2);
+  const GrantRecord draft{invitation.home, invitation.device, invitation.creator, invitation.person,
+                          question.in_lan};
+  invitation.end.is_asked = true;
   manage(nullptr, *invitation.home, question,
-         [this, &invitation, asked = people_.scene().now(),
+         [this, &invitation, draft, asked = people_.scene().now(),
           was_locked_out = is_locked_out(invitation)](const auto& shown) {
            if (shown) {
              worked(invitation, asked, was_locked_out);
-             invitation.ended_at = invitation.ended_at.value_or(people_.scene().now());
-             keep(people_.world().find(invitation.device), *invitation.home, {},
-                  shown.value().grants.front());
+             invitation.end.acknowledge(people_.scene().now());
+             keep(draft, {}, shown.value().grants.front());
            }
          });
 }
 
 void GrantWorkload::revoke(GrantRecord& kept) {
-  kept.is_end_asked = true;
-  manage(people_.world().find(kept.device), *kept.home,
-         {.action = AccessAction::revoke, .grant_kind = kept.grant.kind, .grant = kept.grant.id},
-         [this, &kept](const auto& shown) {
-           if (shown) {
-             kept.ended_at = kept.ended_at.value_or(people_.scene().now());
-           }
-         });
+  const bool is_login = kept.grant.kind == GrantKind::login;
+  const bool signs_out = is_login && people_.random().chance(0.5);
+  const bool with_created = is_login && people_.random().chance(0.5);
+  kept.end.is_asked = true;
+  kept.end_of_created.is_asked = kept.end_of_created.is_asked || with_created;
+  const auto judge = [this, &kept, signs_out, with_created](const auto& shown) {
+    auto& scene = people_.scene();
+    if (shown) {
+      kept.end.acknowledge(scene.now());
+      if (with_created) {
+        kept.end_of_created.acknowledge(scene.now());
+      }
+    } else if (signs_out && shown.error().code == ErrorCode::not_allowed) {
+      scene.violate("P13", kept.home->name(), "does not let a login sign itself out");
+    }
+  };
+  manage(signs_out ? nullptr : people_.world().find(kept.device), *kept.home,
+         {.action = AccessAction::revoke,
+          .grant_kind = kept.grant.kind,
+          .grant = kept.grant.id,
+          .with_created = with_created},
+         judge, signs_out ? kept.grant.id : home::GrantId{});
 }
 
-/// A list has the grants of the asker's account only, and no secrets but those of links.
+/// A list has the grants of the asker's account only, and no secrets but those of links. A login
+/// for the home's own network learns none that holds elsewhere.
 void GrantWorkload::list(GrantRecord& kept) {
-  auto* client = people_.world().find(kept.device);
+  const bool by_login = is_an_accounts_login(kept) && people_.random().chance(0.5);
   const auto kind = kept_[people_.random().below(kept_.size())].grant.kind;
-  manage(client, *kept.home, {.action = AccessAction::list, .grant_kind = kind},
-         [this, &kept](const auto& shown) {
-           for (const auto& grant : shown ? shown.value().grants : std::vector<home::Grant>{}) {
-             if (grant.account != kept.grant.account ||
-                 (grant.kind != GrantKind::link && !grant.secret.empty())) {
-               people_.scene().violate("P3", kept.home->name(),
-                                       "lists a secret, or a grant of another account");
-             }
-           }
-         });
+  ask_for(
+      {kept.home, kept.device, by_login ? &kept : nullptr},
+      {.action = AccessAction::list, .grant_kind = kind},
+      [this, &kept, in_lan = by_login && kept.is_lan_only](const auto& shown) {
+        for (const auto& grant : shown ? shown.value().grants : std::vector<home::Grant>{}) {
+          const bool may_have_secret =
+              grant.kind == GrantKind::link && (!in_lan || grant.is_lan_only);
+          if (grant.account != kept.grant.account || (!may_have_secret && !grant.secret.empty())) {
+            people_.scene().violate("P3", kept.home->name(),
+                                    "lists a secret, or a grant of another account");
+          }
+        }
+      });
 }
 
 void GrantWorkload::verify(GrantRecord& kept) {
-  manage(nullptr, *kept.home, proof_of(kept.grant),
+  auto question = proof_of(kept);
+  question.in_lan = question.in_lan || people_.random().chance(0.2);
+  manage(nullptr, *kept.home, question,
          [this, &kept, asked = people_.scene().now(),
           was_locked_out = is_locked_out(kept)](const auto& shown) {
            auto& scene = people_.scene();
@@ -214,9 +297,14 @@ void GrantWorkload::verify(GrantRecord& kept) {
 
 void GrantWorkload::misuse(GrantRecord& kept) {
   auto& home = *kept.home;
-  auto question = proof_of(kept.grant);
+  auto question = proof_of(kept);
   const auto what = people_.random().below(6);
-  if (what == 0) {
+  if (kept.is_lan_only && people_.random().chance(0.3)) {
+    question.in_lan = false;
+    manage(nullptr, home, question, expect_refusal(home, "a LAN-only grant from elsewhere"));
+  } else if (kept.person != nullptr && acts_for_somebody(kept) && people_.random().chance(0.6)) {
+    misuse_as_person(kept);
+  } else if (what == 0) {
     const std::vector<std::string> secrets{"", question.secret.substr(1), question.secret + "0",
                                            question.secret.substr(0, 8)};
     question.secret = people_.pick(secrets);
@@ -247,16 +335,33 @@ void GrantWorkload::misuse_as_guest(const GrantRecord& kept) {
     return;
   }
   auto* guest = people_.pick(found->guests->clients);
-  auto question = proof_of(kept.grant);
-  switch (people_.random().below(3)) {
+  auto question = proof_of(kept);
+  switch (people_.random().below(kept.person == nullptr ? 3 : 4)) {
     case 0: question.action = AccessAction::revoke; break;
     case 1: question.action = AccessAction::check; break;
-    default:
+    case 2:
       question = {.action = AccessAction::create,
                   .grant_kind = GrantKind::link,
                   .item = people_.pick(people_.shelf(home).media())};
+      break;
+    default:
+      question = {.action = AccessAction::create,
+                  .grant_kind = people_.pick(std::vector{GrantKind::person, GrantKind::invitation}),
+                  .person = kept.person->name};
   }
   manage(guest, home, question, expect_refusal(home, "from a guest what only its owner may ask"));
+}
+
+/// A gateway would serve a person with its own rights, so it must not accept their credential.
+void GrantWorkload::misuse_as_person(const GrantRecord& kept) {
+  auto& random = people_.random();
+  if (random.chance(0.7)) {
+    return persons_.overstep(kept, kept_[random.below(kept_.size())].grant);
+  }
+  auto question = proof_of(kept);
+  question.action = random.chance(0.5) ? AccessAction::verify : AccessAction::check;
+  manage(people_.pick(people_.world().household_of(*kept.home).clients), *kept.home, question,
+         expect_refusal(*kept.home, "a person's credential from a gateway", "P13"));
 }
 
 void GrantWorkload::use(GrantRecord& kept) {
@@ -279,12 +384,16 @@ void GrantWorkload::use(GrantRecord& kept) {
     });
     return;
   }
-  home.home()->ask(people_.draw_question(home, within), caller, [judge](const auto& answer) {
+  const auto question = acts_for_somebody(kept) && people_.random().chance(0.3)
+                            ? personal_.draw_question()
+                            : people_.draw_question(home, within);
+  home.home()->ask(question, caller, [this, &kept, judge](const auto& answer) {
     const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
     // A link that is gone narrows the library to nothing, which still has the empty views.
     const auto is_view = [](const auto& item) { return item.collection == home::Collection::view; };
     if (page != nullptr && !std::ranges::all_of(page->items, is_view)) {
       judge(*page);
+      personal_.judge(kept, *page);
     }
   });
 }

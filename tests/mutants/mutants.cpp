@@ -132,6 +132,23 @@ std::vector<Mutant> of_scopes() {
   };
 }
 
+std::vector<Mutant> of_persons() {
+  return {
+      {"ignore-a-persons-folders", "P13", "persons", "a person sees the whole library"},
+      {"give-persons-the-owners-data", "P13", "persons",
+       "persons have the owner's playlists and favourites"},
+      {"sign-a-person-in-as-the-owner", "P13", "persons",
+       "the login from a person's invitation is the owner's"},
+      {"let-persons-manage-grants", "P13", "persons",
+       "a person's login may do what the owner's may"},
+      {"verify-a-person-at-a-gateway", "P13", "persons",
+       "a gateway may verify a person's credential, and serves it with its own rights"},
+      {"keep-a-removed-persons-grants", "P3", "persons", "a removed person's grants stay"},
+      {"keep-what-a-login-created", "P3", "persons",
+       "a login is revoked with all that it created, and that stays"},
+  };
+}
+
 std::vector<Mutant> of_admission() {
   return {
       {"keep-a-revoked-stream", "P3", "stolen-in-a-film",
@@ -161,6 +178,7 @@ std::vector<Mutant> of_admission() {
       {"let-guests-make-links", "P3", "grants", "a guest may make a link"},
       {"let-apps-manage-grants", "P3", "grants", "an app password may do what a login may"},
       {"take-a-link-for-a-login", "P3", "grants", "a link acts for the account that made it"},
+      {"use-a-lan-grant-anywhere", "P3", "grants", "a LAN-only grant holds at every address"},
       {"grant-outlives-its-device", "P3", "grants", "a grant holds when its device is revoked"},
       {"grant-outlives-the-grace", "P3", "offline-grace",
        "a grant holds when the offline grace is over"},
@@ -264,7 +282,7 @@ std::vector<Mutant> of_the_event_dump() {
 const std::vector<Mutant>& all() {
   static const auto mutants = [] {
     auto all = of_actors_and_links();
-    for (const auto& more : {of_accounts(), of_scopes(), of_admission(), of_limits(),
+    for (const auto& more : {of_accounts(), of_scopes(), of_persons(), of_admission(), of_limits(),
                              of_replication(), of_the_event_dump(), of_data_connections()}) {
       all.insert(all.end(), more.begin(), more.end());
     }

@@ -1,0 +1,105 @@
+#include "sim/run/persons.hpp"
+
+#include <fmt/format.h>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace hearth::sim {
+
+using home::AccessAction;
+using home::GrantKind;
+using home::ManageAccess;
+
+PersonRecord& Persons::draw(SimNode& home) {
+  for (auto& person : all_) {
+    if (person.home == &home && !person.removal.is_asked && people_.random().chance(0.6)) {
+      return person;
+    }
+  }
+  all_.push_back({.home = &home, .name = fmt::format("Person {}", all_.size())});
+  if (home.up() && people_.random().chance(0.7)) {
+    limit(all_.back());
+  }
+  return all_.back();
+}
+
+void Persons::change(PersonRecord& person) {
+  if (!person.home->up() || person.removal.at) {
+    return;
+  }
+  if (person.id.is_zero() || (!person.removal.is_asked && people_.random().chance(0.94))) {
+    return limit(person);
+  }
+  person.removal.is_asked = true;
+  person.home->home()->ask(ManageAccess{AccessAction::revoke, GrantKind::person, person.id}, {},
+                           [this, &person](const auto& answer) {
+                             if (answer) {
+                               person.removal.acknowledge(people_.scene().now());
+                             }
+                           });
+}
+
+/// The answer also settles every earlier change that had none.
+void Persons::limit(PersonRecord& person) {
+  Portion portion;
+  for (auto left = people_.random().below(4); left > 0; --left) {
+    portion.tops.insert(people_.pick(people_.shelf(*person.home).folders()));
+  }
+  portion.is_all = portion.tops.empty();
+  const ManageAccess question{.action = AccessAction::create,
+                              .grant_kind = GrantKind::person,
+                              .person = person.name,
+                              .folders = {portion.tops.begin(), portion.tops.end()}};
+  const auto earlier = person.limits.size();
+  person.limits.push_back({std::move(portion)});
+  person.home->home()->ask(question, {}, [this, &person, earlier](const auto& answer) {
+    if (!answer) {
+      return;
+    }
+    person.id = std::get<home::AccessShown>(answer.value()).grants.front().id;
+    for (std::size_t i = 0; i < earlier; ++i) {
+      person.limits[i].replaced.acknowledge(people_.scene().now());
+    }
+  });
+}
+
+void Persons::overstep(const GrantRecord& kept, const home::Grant& other) {
+  auto& home = *kept.home;
+  const auto item = people_.pick(people_.shelf(home).media());
+  const auto expect_refusal = [this, &home](bool is_answered) {
+    if (is_answered) {
+      people_.scene().violate("P13", home.name(), "lets a person do what only its owner may");
+    }
+  };
+  std::vector<home::LibraryQuestion> wishes{
+      ManageAccess{AccessAction::list, other.kind},
+      ManageAccess{AccessAction::list, GrantKind::person},
+      ManageAccess{.action = AccessAction::create,
+                   .grant_kind = other.kind,
+                   .name = "an app",
+                   .item = item,
+                   .nonce = people_.draw_id<home::ChangeId>()},
+      ManageAccess{.action = AccessAction::create,
+                   .grant_kind = GrantKind::person,
+                   .person = kept.person->name},
+      ManageAccess{AccessAction::revoke, GrantKind::person, kept.person->id},
+      home::StartRescan{},
+      home::ShowScan{}};
+  if (other.id != kept.grant.id) {
+    wishes.emplace_back(ManageAccess{AccessAction::revoke, other.kind, other.id});
+  }
+  if (other.kind == GrantKind::link) {
+    wishes.emplace_back(home::ShowItem{other.item, {other.id}});
+    home::StreamRequest request;
+    request.item = other.extension.empty() ? item : other.item;
+    request.within = {other.id};
+    home.home()->locate(request, kept.grant.id, [expect_refusal](const auto& located) {
+      expect_refusal(located.header.error == 0);
+    });
+  }
+  home.home()->ask(people_.pick(wishes), kept.grant.id,
+                   [expect_refusal](const auto& answer) { expect_refusal(answer.ok()); });
+}
+
+}  // namespace hearth::sim
