@@ -101,7 +101,7 @@ class RecordingsTest(FamilySite):
     def test_random_changes_to_files_and_folders_lose_nothing(self):
         chance = random.Random(35)
         names = ["A", "B", "C", "D"]
-        files, away = dict(zip(names, self.songs(*names))), {}
+        files, away = dict(zip(names, self.songs(*names), strict=True)), {}
         self.start_with_playlist()
         make_song(self.media / "stays.mp3", 2000)  # An emptied media folder counts as unplugged.
         for step in range(24):
