@@ -49,6 +49,10 @@ bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* re
   if (revoked != nullptr && revoked->kind == GrantKind::person) {
     return grant.person == revoked->person && !HEARTH_MUTANT("keep-a-removed-persons-grants");
   }
+  if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
+      grant.creators.back() == question.grant) {
+    return true;  // No list shows it, so nobody would know that it still signs a browser in.
+  }
   return question.with_created && std::ranges::count(grant.creators, question.grant) != 0 &&
          !HEARTH_MUTANT("keep-what-a-login-created");
 }

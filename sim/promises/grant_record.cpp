@@ -31,6 +31,9 @@ std::vector<Portion> PersonRecord::portions(const Scene& scene, Instant asked) c
 
 std::vector<Ending> GrantRecord::endings() const {
   std::vector<Ending> all{end, person == nullptr ? Ending{} : person->removal};
+  if (grant.kind == home::GrantKind::invitation && creator != nullptr) {
+    all.push_back(creator->end);
+  }
   for (const auto* above = creator; above != nullptr; above = above->creator) {
     all.push_back(above->end_of_created);
   }

@@ -313,10 +313,12 @@ TEST_F(Access, WhatALoginCreatedCanBeEndedAlsoAfterThatLogin) {
   const auto second = sign_in({{}, {}, stolen.id});
   const auto third = sign_in({{}, {}, second.id});
   const auto link = create(GrantKind::link, {{}, {}, third.id});
+  const auto open_code = create(GrantKind::invitation, {{}, {}, stolen.id});
   for (const auto& login : {second, stolen}) {
     ASSERT_TRUE(ask(showing(login, AccessAction::revoke)));
   }
   restart();
+  EXPECT_FALSE(ask(showing(open_code, AccessAction::redeem)));
   EXPECT_TRUE(ask(showing(link)));
   auto thorough = showing(stolen, AccessAction::revoke);
   thorough.with_created = true;

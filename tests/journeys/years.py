@@ -11,6 +11,7 @@ import shutil
 import subprocess
 
 import network
+from backup_site import amid_rows, flip_text
 from family_site import ffmpeg, retag, titles
 from household import DATA, MEDIA
 from machine import eventually, run, step
@@ -122,23 +123,17 @@ class Household:
             filler.unlink()
             eventually(lambda: saving_answers(200))
 
-    def damage(self, text):
-        """Flips a bit in each table that holds `text`. A restart has put all changes in tables."""
+    def settled_data(self):
+        """The folder of the stopped home, after a restart has put all changes into tables."""
         self.pc.stop()
         self.start()
         self.pc.stop()
-        tables = [file for file in (self.pc.folder / DATA / "home/log").glob("*.sst")
-                  if text in file.read_bytes()]
-        assert tables
-        for file in tables:
-            data = bytearray(file.read_bytes())
-            data[data.rindex(text)] ^= 1
-            file.write_bytes(data)
+        return self.pc.folder / DATA / "home"
 
     @step("Personal data is damaged, and the command in the error restores it and names the loss")
     def damage_personal_data(self):
         self.add_playlist("Ann", "Made after the backup", [NOON])
-        self.damage(b"Made after the backup")
+        flip_text(self.settled_data(), b"Made after the backup")
         ended = subprocess.run(self.pc.command("home", *self.servers.acme_flags), text=True,
                                capture_output=True, timeout=60, check=False)
         told = re.search(r"run `hearth (backup restore[^`]*)`.* after (\S+) .*lost", ended.stderr)
@@ -152,7 +147,7 @@ class Household:
 
     @step("The catalogue is damaged, and the home rebuilds it by itself")
     def damage_catalogue(self):
-        self.damage(b"Copy 30.mp3")
+        flip_text(self.settled_data(), b"Copy ", amid_rows)
         self.start()
         assert "log.repaired" in self.pc.log.read_text()
 

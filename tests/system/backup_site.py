@@ -34,6 +34,13 @@ def flip_text(folder, text, find=bytes.rindex):
         flip(file, 8 * find(file.read_bytes(), text))
 
 
+def amid_rows(data, text):
+    """For `flip_text`: a place among the catalogue's rows, away from the blocks that it shares with
+    other streams. The rows have `text` as often as the records before them, or more often."""
+    places = [found.start() for found in re.finditer(re.escape(text), data)]
+    return places[len(places) * 2 // 3]
+
+
 def contents(folder):
     return {file: file.read_bytes() for file in folder.rglob("*") if file.is_file()}
 

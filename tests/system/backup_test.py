@@ -75,6 +75,10 @@ class DailyTest(HomeTest):
         pc.up("--backup-folder", pc.data / "backups").said("backup.made")
         self.assertEqual(len(list((pc.data / "backups").iterdir())), 1)
 
+        pc.up("--backup-folder", disk).scanned().stop()
+        disk.rename(self.work / "unplugged")
+        self.assertIn("connect its disk", pc.operate("backup", "restore", code=NOT_FOUND))
+
 
 class RestoreTest(HomeTest):
     def test_a_restore_goes_back_in_time_but_keeps_revocations(self):

@@ -12,7 +12,7 @@ import shlex
 import shutil
 import unittest
 
-from backup_site import HomeTest, contents, flip, flip_text
+from backup_site import HomeTest, amid_rows, contents, flip, flip_text
 from cluster import wait_for
 from serve_test import NOT_FOUND
 
@@ -38,7 +38,7 @@ class DamageTest(HomeTest):
     def test_a_damaged_catalogue_is_rebuilt_with_or_without_a_backup(self):
         pc = self.settled()
         for words in ("the catalogue is that of the backup", "a scan rebuilds"):
-            flip_text(pc.data, b"30 copy.mp3")
+            flip_text(pc.data, b" copy.mp3", amid_rows)
             self.assertIn("start the home", pc.finding("data"))
             self.assert_has(pc.up().scanned(), self.late, kept=3)
             pc.said(f"log.repaired.*{words}")

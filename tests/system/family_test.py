@@ -71,6 +71,8 @@ class FamilyTest(FamilySite):
         self.assertEqual(ben.call("GET", f"{ben.home}/search?q=loud")["items"], [])
         self.assertEqual([ben.send("GET", urls[title])[0] for title in ("Rhyme", "Loud")],
                          [200, 404])
+        self.assertEqual(self.pc.run("person", "limit", "Ben", "--folder", self.media / "Children"),
+                         "Ben sees only Children.")
         self.pc.run("person", "limit", "Ben")
         self.assertEqual(ben.send("GET", urls["Loud"])[0], 200)
 

@@ -6,7 +6,7 @@ import shutil
 import unittest
 
 from family_site import FamilySite, ffmpeg, make_song, retag, titles
-from serve_test import USAGE
+from serve_test import CONFLICT, USAGE
 
 TAGS = {"artist": "Ann", "album": "First"}
 
@@ -176,10 +176,12 @@ class RecordingsTest(FamilySite):
     def test_a_bad_file_is_refused_with_its_place_and_changes_nothing(self):
         self.songs("One")
         self.start()
-        good = {"format": "hearth personal data", "version": 1, "playlists": [{"name": "New"}]}
+        good = {"format": "hearth personal data", "version": 1,
+                "playlists": [{"name": "Neu für Åsa", "items": []}]}
         file = self.pc.folder / "bad.json"
         for text, problem in (
-                (json.dumps(good)[:-3], "cut off"), ("{}", "no JSON file of Hearth"),
+                (json.dumps(good)[:-3], "line 1, column"), ("{}", "not a file of Hearth"),
+                (json.dumps({**good, "playlists": [{"name": "a", "itmes": []}]}), "/0/items"),
                 (json.dumps({**good, "version": 2}), "upgrade"),
                 (json.dumps({**good, "marks": [{"title": "a", "playCount": -1}]}),
                  "/marks/0/playCount"),
@@ -188,6 +190,14 @@ class RecordingsTest(FamilySite):
             file.write_text(text)
             self.assertIn(problem, self.pc.run("personal", "import", file, code=USAGE))
         self.assertEqual(self.view("playlists"), [])
+        file.write_text(json.dumps(good, ensure_ascii=False), encoding="cp1252")
+        self.pc.run("personal", "import", file)
+        self.assertEqual(titles(self.view("playlists")), ["Neu für Åsa"])
+        song = min(self.media.rglob("*.mp3"))
+        before = song.read_bytes()
+        for command in (("personal", "export"), ("playlist", "export", "Neu für Åsa")):
+            self.assertIn("is there already", self.pc.run(*command, song, code=CONFLICT))
+        self.assertEqual(song.read_bytes(), before)
 
 
 if __name__ == "__main__":

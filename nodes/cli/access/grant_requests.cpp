@@ -143,6 +143,25 @@ Json with_folder_paths(const GrantCall& call, const std::string& home, Json pers
   return person;
 }
 
+/// A path on the home's computer ends with the path in the library.
+Result<LocatedItem> find_folder(const GrantCall& call, const std::string& home, std::string typed) {
+  const auto listed = call.api.get("/homes");
+  if (!listed) {
+    return listed.error();
+  }
+  const auto locate = [&] {
+    return locate_folder(call.api, list_at(listed.value(), "homes"), home + ':' + typed);
+  };
+  auto as_typed = locate();
+  while (!as_typed && typed.starts_with('/') && typed.find('/', 1) < typed.size() - 1) {
+    typed.erase(0, typed.find('/', 1));
+    if (auto found = locate()) {
+      return found;
+    }
+  }
+  return as_typed;
+}
+
 Result<Json> set_person(const GrantCall& call, bool is_new) {
   const auto name = typed_words(call);
   const auto home = choose_home(call.api, call.options.home);
@@ -160,7 +179,7 @@ Result<Json> set_person(const GrantCall& call, bool is_new) {
   }
   auto folders = Json::array();
   for (const auto& typed : call.flags.folders) {
-    const auto found = locate_item_to_link(call.api, home.value(), typed);
+    const auto found = find_folder(call, home.value(), typed);
     if (!found) {
       return found.error();
     }
@@ -313,8 +332,9 @@ Result<Json> revoke_grant(const GrantCall& call) {
   }
   if (found.empty()) {
     return Error{ErrorCode::not_found,
-                 fmt::format("there is no {} \"{}\", or it has ended already: see `hearth {} ls`",
-                             call.noun.word, typed, call.noun.command)};
+                 fmt::format("there is no {} \"{}\", or it has ended already: see `hearth {} ls`{}",
+                             call.noun.word, typed, call.noun.command,
+                             call.flags.with_created ? ", or give the whole id that it had" : "")};
   }
   if (found.size() > 1) {
     return Error{ErrorCode::value_invalid,

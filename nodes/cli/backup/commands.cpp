@@ -64,9 +64,8 @@ Result<void> point_to_media(const fs::path& data, const std::vector<fs::path>& m
   for (const auto& folder : served_folders(data)) {
     if (!is_there(folder)) {
       fmt::print(
-          "The media folder {} is not here: connect its disk, or name all folders with `hearth "
-          "home "
-          "--media`.\n",
+          "The media folder {} is not here: connect its disk, or name all folders with "
+          "`hearth home --media`.\n",
           printable(folder.string()));
     }
   }
@@ -122,7 +121,8 @@ Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
     fmt::print("{}", row);
   }
   if (rows.empty()) {
-    write_stderr(fmt::format("There is no backup in {}.\n", printable(folder)));
+    write_stderr(fmt::format("There is no backup in {}{}.\n", printable(folder),
+                             is_there(folder) ? "" : ", or its disk is not connected"));
   }
   return {};
 }

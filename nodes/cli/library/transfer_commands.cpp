@@ -1,11 +1,14 @@
 #include "nodes/cli/library/transfer_commands.hpp"
 
+#include "messages/base/legacy_text.hpp"
 #include "messages/base/outside_text.hpp"
 #include "nodes/cli/library/output_file.hpp"
+#include "nodes/common/support/files.hpp"
 #include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/text_file.hpp"
 
+#include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
 #include <functional>
 #include <set>
 #include <utility>
@@ -24,11 +27,43 @@ Result<void> write_out(const LibraryOptions& options, const std::string& file,
     fmt::print(options.out, "{}", text);
     return {};
   }
+  // An export may replace an earlier one, which begins as it does, but no other file.
+  constexpr std::size_t mark_bytes = 7;
+  if (std::error_code unknown; std::filesystem::is_regular_file(file, unknown)) {
+    std::string mark(mark_bytes, '\0');
+    if (std::ifstream before(file);
+        before.read(mark.data(), mark_bytes) && !text.starts_with(mark)) {
+      return Error{ErrorCode::already_exists,
+                   file + " is there already and is not such an export: name another file"};
+    }
+  }
   auto out = OutputFile::create(file);
   auto done =
       out ? out.value().write({reinterpret_cast<const std::uint8_t*>(text.data()), text.size()})
           : out.error();
   return done ? out.value().finish() : done;
+}
+
+/// Reads the file in whatever encoding an editor has saved it.
+Result<Json> read_json(const std::string& file) {
+  const auto bytes = read_file(file, personal_file_bytes_max);
+  if (!bytes) {
+    return bytes.error();
+  }
+  const auto text =
+      decode_any_text({reinterpret_cast<const char*>(bytes.value().data()), bytes.value().size()});
+  try {
+    constexpr int depth_max = 8;
+    return Json::parse(
+        text, [](int depth, auto /*event*/, auto& /*parsed*/) { return depth <= depth_max; });
+  } catch (const Json::exception& error) {
+    const std::string_view what = error.what();
+    const auto place = what.substr(std::min(what.find(" at line "), what.size()));
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("{} is not valid JSON{}: correct it, or give a file that `hearth "
+                             "personal export` wrote",
+                             file, place.substr(0, place.find(':')))};
+  }
 }
 
 Result<std::string> personal_path(const ApiClient& api, const LibraryOptions& options) {
@@ -127,26 +162,25 @@ Result<void> export_personal(const ApiClient& api, const LibraryOptions& options
 
 Result<void> import_personal(const ApiClient& api, const LibraryOptions& options,
                              const std::string& file) {
-  const auto text = read_json_text(file, personal_file_bytes_max);
-  const auto path = text ? personal_path(api, options) : text.error();
+  const auto read = read_json(file);
+  const auto path = read ? personal_path(api, options) : read.error();
   if (!path) {
     return path.error();
   }
-  const auto data = Json::parse(text.value(), nullptr, false);
-  if (!data.is_object()) {
-    return Error{
-        ErrorCode::value_invalid,
-        file + " is not JSON, or is cut off: give a file that `hearth personal export` wrote"};
-  }
+  const auto& data = read.value();
+  bool has_begun = false;
   Json missing = Json::array();
   std::set<std::string> listed;
   for (const auto& piece : pieces_of(data)) {
     const auto answer = api.send("POST", path.value(), piece);
     if (!answer) {
-      return Error{answer.error().code,
-                   fmt::format("cannot import {}: {}. Importing it again adds nothing twice", file,
-                               answer.error().detail)};
+      return Error{
+          answer.error().code,
+          fmt::format(
+              "cannot import {}: {}{}", file, answer.error().detail,
+              has_begun ? ". A part is imported, and importing it again adds nothing twice" : "")};
     }
+    has_begun = true;
     for (auto& item : list_at(answer.value(), "missing")) {
       if (listed.insert(item.dump()).second) {
         missing.push_back(std::move(item));

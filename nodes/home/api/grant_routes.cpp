@@ -55,7 +55,8 @@ const char* noun_for(GrantKind kind) {
 }
 
 /// A remote home sends error codes without their details.
-Error with_remedy(const Error& error, GrantKind kind) {
+Error with_remedy(const Error& error, const GrantRoute& route) {
+  const auto kind = route.kind;
   switch (error.code) {
     case ErrorCode::not_found:
       return {error.code,
@@ -75,6 +76,12 @@ Error with_remedy(const Error& error, GrantKind kind) {
     case ErrorCode::value_invalid:
       return kind == GrantKind::link
                  ? Error{error.code, "a link leads to a file, a folder, an album or a playlist"}
+                 : error;
+    case ErrorCode::disk_full:
+      return route.action == AccessAction::revoke
+                 ? Error{error.code, fmt::format("the home's disk is full, so this {} still has "
+                                                 "access: free some space there and try again",
+                                                 noun_for(kind))}
                  : error;
     case ErrorCode::folder_unknown:
       return {error.code, "a person can be limited only to folders that the library has now"};
@@ -322,12 +329,12 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
       // The caller knows best under which name its network reaches the home.
       lan_url = request.is_lan && !lan_url.empty() ? origin_of(request) : lan_url;
       GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url};
-      context.library.manage(home.value(), question.value(),
-                             [exchange, writer](const Result<home::AccessShown>& shown) mutable {
-                               exchange->respond(shown ? writer.response_to(shown.value())
-                                                       : http::problem_of(with_remedy(
-                                                             shown.error(), writer.route.kind)));
-                             });
+      context.library.manage(
+          home.value(), question.value(),
+          [exchange, writer](const Result<home::AccessShown>& shown) mutable {
+            exchange->respond(shown ? writer.response_to(shown.value())
+                                    : http::problem_of(with_remedy(shown.error(), writer.route)));
+          });
     };
     router.add({route.method, std::string("/api/v1/homes/{home}/") + route.path}, handle);
   }

@@ -211,7 +211,7 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
       text, [](int depth, auto /*event*/, auto& /*parsed*/) { return depth <= depth_max; }, false);
   if (!json.is_object() || !json.contains("format") || json["format"] != personal_file_format) {
     return Error{ErrorCode::value_invalid,
-                 "this is no JSON file of Hearth's personal data: give one that an export wrote"};
+                 "this is not a file of Hearth's personal data: give one that an export wrote"};
   }
   std::string problem;
   MemberReader in(json, "", problem);
@@ -223,6 +223,7 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
     home::ChangePersonal change{home::PersonalAction::import_playlist};
     playlist.text("name", change.name);
     playlist.expect(check_new_name(change.name).ok(), "name", "a name of 1 to 256 bytes");
+    playlist.expect(playlist.find("items") != nullptr, "items", "given");
     playlist.time("createdAt", change.at_ms);
     playlist.number("offset", change.offset);
     add_changes(playlist, "items", std::move(change), changes);

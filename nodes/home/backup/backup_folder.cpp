@@ -56,6 +56,9 @@ std::vector<ListedBackup> list_backups(const std::vector<fs::path>& folders) {
 std::vector<ListedBackup> backups_of(const fs::path& data) {
   std::vector<fs::path> folders{data / "backups"};
   if (const auto chosen = backup_folder(data); chosen != folders.front()) {
+    if (!is_there(chosen)) {
+      return {};  // Those from before it was chosen may be years old, and are not the newest.
+    }
     folders.push_back(chosen);
   }
   return list_backups(folders);

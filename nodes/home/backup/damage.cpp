@@ -95,6 +95,9 @@ Result<void> prepare_start(const fs::path& data) {
   if (is_there(data / "mark") && !is_there(data / "identity")) {
     return Error{ErrorCode::not_found, "the home in " + data.string() + " has lost its keys"};
   }
+  if (are_media_folders_damaged(data / "media_folders")) {
+    return Error{ErrorCode::message_malformed, "the home cannot tell which media folders it has"};
+  }
   return {};
 }
 

@@ -35,20 +35,6 @@ bool shows_damage(const Result<T>& read) {
   return !read && read.error().code != ErrorCode::not_readable;
 }
 
-bool are_media_folders_damaged(const fs::path& file) {
-  const auto bytes = read_file(file, home_file_bytes_max);
-  if (!bytes) {
-    return is_there(file) && shows_damage(bytes);
-  }
-  std::uint8_t previous = 0;
-  for (const auto byte : bytes.value()) {
-    if (std::exchange(previous, byte) == 0 && byte != '/') {
-      return true;
-    }
-  }
-  return previous != 0;
-}
-
 bool are_cluster_files_damaged(const fs::path& data) {
   const auto cluster = load_cluster(data / "cluster.toml");
   const auto list = cluster ? load_node_list(data / "node_list", cluster.value()) : cluster.error();
@@ -107,6 +93,20 @@ bool is_home_folder(const fs::path& data) {
     return false;
   }
   return is_there(data / "media_folders") || (role && role.value() == "home");
+}
+
+bool are_media_folders_damaged(const fs::path& file) {
+  const auto bytes = read_file(file, home_file_bytes_max);
+  if (!bytes) {
+    return is_there(file) && shows_damage(bytes);
+  }
+  std::uint8_t previous = 0;
+  for (const auto byte : bytes.value()) {
+    if (std::exchange(previous, byte) == 0 && byte != '/') {
+      return true;
+    }
+  }
+  return previous != 0;
 }
 
 std::vector<std::string> damaged_files(const fs::path& data) {

@@ -60,8 +60,9 @@ Result<void> build_log(const fs::path& staged, const FolderSurvey& folder,
 
 Result<void> check_folder(const fs::path& data) {
   if (is_in_use(data)) {
-    return Error{ErrorCode::in_use,
-                 fmt::format("{} is in use: stop the home before you restore it", data.string())};
+    return Error{
+        ErrorCode::in_use,
+        fmt::format("{0} is in use: stop the home, and then add --data '{0}'", data.string())};
   }
   if (struct stat status{}; ::stat(data.c_str(), &status) == 0 && status.st_uid != ::geteuid()) {
     return Error{ErrorCode::not_readable,
@@ -170,6 +171,10 @@ class Restoration {
           "ones, or restore into an empty folder with --keep-access.",
           count));
     }
+    if (!plan_.current.contains(access_stream) && !grants.of({}, home::GrantKind::person).empty()) {
+      told_.emplace_back(
+          "Persons and their folders may be as they were earlier: see `hearth person ls`.");
+    }
     if (done && trusted.value() > 0 && !plan_.current.contains(trust_stream)) {
       done = log.append(home::await_directory_after_restore());
       told_.emplace_back("Devices get in once the home has heard from its server.");
@@ -249,7 +254,13 @@ class Restoration {
       }
       joined->second.assign(text.begin(), text.end());
     }
-    told_.emplace_back("Never start this home from its earlier folder again.");
+    if (files.contains(cli::joined_file)) {
+      told_.emplace_back(
+          "A backup has no manager of the account: see `hearth pair --help` and `hearth account "
+          "recover --help`.");
+    }
+    told_.push_back(
+        fmt::format("The home has moved here from {}. Never run both.", backup_->header.data));
   }
 
   const RestoreWish& wish_;
