@@ -125,7 +125,7 @@ void add_playlist_commands(CLI::App& app, Invocation& invocation) {
       ->required();
   add("delete", "Delete a playlist", PlaylistCommand::erase);
   add("export", "Write a playlist as M3U, with the paths of its files", PlaylistCommand::write)
-      ->add_option("file", given->file, "Such as Sunday.m3u8 [standard output]");
+      ->add_option("file,-o,--output", given->file, "Such as Sunday.m3u8 [standard output]");
 }
 
 void add_personal_commands(CLI::App& app, Invocation& invocation) {

@@ -81,7 +81,7 @@ class FamilySite(LanTest):
 
     def app(self, *flags):
         """Returns a function that calls a Subsonic method with a new app password."""
-        made = self.ask("app-password", "create", "App", *flags)
+        made = self.ask("app-password", "create", *(flags or ["App"]))
 
         def call(method, **parameters):
             query = urllib.parse.urlencode({"u": made["user"], "p": made["password"], "c": "test",

@@ -83,8 +83,8 @@ void add_app_password_commands(CLI::App& app, Invocation& invocation) {
   passwords
       .add_for_person({"create", "Make a user and a password for one app"}, create_app_password,
                       new_password_text)
-      ->add_option("name", passwords.flags().words, "Which app or phone it is for")
-      ->required();
+      ->add_option("name", passwords.flags().words,
+                   "Which app or phone it is for [with --person: App]");
   passwords.add_ls_and_revoke("List the app passwords", "End an app password and its streams",
                               "Its id, name or user");
 }

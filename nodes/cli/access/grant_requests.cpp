@@ -276,7 +276,10 @@ Result<Json> create_link(const GrantCall& call) {
 }
 
 Result<Json> create_app_password(const GrantCall& call) {
-  const auto name = typed_words(call);
+  if (call.flags.words.empty() && !call.flags.person) {
+    return Error{ErrorCode::value_invalid, "name is required: say which app or phone it is for"};
+  }
+  const auto name = call.flags.words.empty() ? "App" : typed_words(call);
   const auto checked = check_new_name(name);
   const auto home = checked ? choose_home(call.api, call.options.home) : checked.error();
   return home ? create_grant(call, home.value(), {{"name", name}}) : home.error();
