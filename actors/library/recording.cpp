@@ -109,6 +109,26 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
              : Evidence::none;
 }
 
+using Rank = std::tuple<bool, bool, Evidence, bool, std::ptrdiff_t, std::uint64_t, ItemId>;
+
+/// Among the copies of a recording, the one on the same album wins, and then the nearest.
+std::optional<Rank> rank_of(const Recording& lost, const Recording& found,
+                            const StoredEntry& entry) {
+  const auto evidence = evidence_for(lost, found);
+  if (evidence == Evidence::none) {
+    return std::nullopt;
+  }
+  const auto common =
+      std::ranges::mismatch(lost.directory, found.directory).in1 - lost.directory.begin();
+  return Rank{!entry.is_unavailable,
+              lost.album == found.album,
+              evidence,
+              lost.folder == found.folder,
+              common,
+              found.size,
+              entry.id};
+}
+
 /// Files with any evidence for each other share one of these. Zero stands for none.
 std::array<std::uint64_t, 7> lookup_keys(const Recording& file) {
   return {file.fingerprint,
@@ -176,9 +196,7 @@ std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const Li
     }
   }
   by_key.erase(0);
-  // Among the copies of a recording, the one on the same album wins, and then the nearest.
-  using Rank = std::tuple<bool, bool, Evidence, bool, std::ptrdiff_t, std::uint64_t, ItemId>;
-  std::vector<Rank> ranks(wanted.size());
+  std::vector<std::optional<Rank>> ranks(wanted.size());
   std::vector<Slot> best(wanted.size(), no_slot);
   const auto& store = view.store();
   for (const auto slot : candidates) {
@@ -189,20 +207,9 @@ std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const Li
     const Recording found(store, slot);
     for (const auto key : lookup_keys(found)) {
       for (auto [at, end] = by_key.equal_range(key); at != end; ++at) {
-        const auto& lost = wanted[at->second];
-        const auto evidence = evidence_for(lost, found);
-        const Rank rank{
-            !store.is_unavailable(slot),
-            lost.album == found.album,
-            evidence,
-            lost.folder == found.folder,
-            std::ranges::mismatch(lost.directory, found.directory).in1 - lost.directory.begin(),
-            found.size,
-            store.at(slot).id};
-        if (evidence != Evidence::none && rank > ranks[at->second]) {
-          ranks[at->second] = rank;
-          best[at->second] = slot;
-        }
+        const auto rank = rank_of(wanted[at->second], found, store.at(slot));
+        best[at->second] = rank > ranks[at->second] ? slot : best[at->second];
+        ranks[at->second] = std::max(ranks[at->second], rank);
       }
     }
   }

@@ -347,7 +347,7 @@ void GrantWorkload::misuse_as_guest(const GrantRecord& kept) {
     default:
       question = {.action = AccessAction::create,
                   .grant_kind = people_.pick(std::vector{GrantKind::person, GrantKind::invitation}),
-                  .person = kept.person->name};
+                  .person = kept.grant.person};
   }
   manage(guest, home, question, expect_refusal(home, "from a guest what only its owner may ask"));
 }

@@ -109,7 +109,7 @@ class LanSessions : public HomeGuests {
     restart();
     home->wait(3s);
   }
-  void servers_return() {
+  void servers_return() const {
     home->peer_up(directory_node, Role::directory);
     home->peer_up(super_peer, Role::super_peer);
     home->wait(500ms);

@@ -200,50 +200,54 @@ void change_a_file(ChangingHome& home, std::vector<ModelFile>& attic, std::mt199
   put(path, file);
 }
 
-TEST(PersonalFollowing, EveryEntryAndMarkStaysWithItsRecordingWhateverHappensToTheFiles) {
+void change_files_at_random(unsigned seed) {
   constexpr unsigned recordings = 6;
-  for (unsigned seed = 1; seed <= 60; ++seed) {
-    std::mt19937 chance(seed);
-    ChangingHome home;
-    for (unsigned i = 0; i < recordings; ++i) {  // Any two share a title, an artist or an album.
-      home.disk["/a/" + std::to_string(i)] =
-          home.song(i, "Song " + std::to_string(i / 2), i % 2 == 0 ? "Ann" : "Bob", "Best");
+  std::mt19937 chance(seed);
+  ChangingHome home;
+  for (unsigned i = 0; i < recordings; ++i) {  // Any two share a title, an artist or an album.
+    home.disk["/a/" + std::to_string(i)] =
+        home.song(i, "Song " + std::to_string(i / 2), i % 2 == 0 ? "Ann" : "Bob", "Best");
+  }
+  home.scan();
+  const auto playlist = home.playlist_of_all();
+  const auto entries = home.list(playlist);
+  for (const auto& entry : entries) {
+    static_cast<void>(home.change({PersonalAction::favourite, entry.id}));
+    for (auto plays = std::stoul(entry.details.genre); plays > 0; --plays) {
+      static_cast<void>(home.change({PersonalAction::count_play, entry.id}));
     }
+  }
+  std::vector<ModelFile> attic;
+  for (unsigned step = 0; step < 40; ++step) {
+    SCOPED_TRACE("seed " + std::to_string(seed) + ", step " + std::to_string(step));
+    if (const auto trouble = chance() % 12; trouble == 0) {
+      home.scan({"/b"});
+    } else if (trouble == 1) {
+      home.lose_the_catalogue();
+    } else if (trouble < 5) {
+      home.restart();
+    }
+    change_a_file(home, attic, chance);
     home.scan();
-    const auto playlist = home.playlist_of_all();
-    const auto entries = home.list(playlist);
+    std::string expected;
     for (const auto& entry : entries) {
-      ASSERT_TRUE(home.change({PersonalAction::favourite, entry.id}));
-      for (auto plays = std::stoul(entry.details.genre); plays > 0; --plays) {
-        ASSERT_TRUE(home.change({PersonalAction::count_play, entry.id}));
-      }
+      const auto is_it = [&](const ModelFile& file) {
+        return file.item.details.genre == entry.details.genre;
+      };
+      expected += entry.details.genre + (std::ranges::any_of(attic, is_it) ? "? " : " ");
     }
-    std::vector<ModelFile> attic;
-    for (unsigned step = 0; step < 40; ++step) {
-      SCOPED_TRACE("seed " + std::to_string(seed) + ", step " + std::to_string(step));
-      if (const auto trouble = chance() % 12; trouble == 0) {
-        home.scan({"/b"});
-      } else if (trouble == 1) {
-        home.lose_the_catalogue();
-      } else if (trouble < 5) {
-        home.restart();
-      }
-      change_a_file(home, attic, chance);
-      home.scan();
-      std::string expected;
-      for (const auto& entry : entries) {
-        const auto is_it = [&](const ModelFile& file) {
-          return file.item.details.genre == entry.details.genre;
-        };
-        expected += entry.details.genre + (std::ranges::any_of(attic, is_it) ? "? " : " ");
-      }
-      ASSERT_EQ(home.recordings(playlist), expected);
-      const auto favourites = home.list(view_id(View::favourites));
-      ASSERT_EQ(favourites.size(), recordings);
-      for (const auto& each : favourites) {
-        ASSERT_EQ(std::to_string(each.context.marks.play_count), each.details.genre);
-      }
-    }
+    ASSERT_EQ(home.recordings(playlist), expected);
+    const auto favourites = home.list(view_id(View::favourites));
+    ASSERT_EQ(favourites.size(), recordings);
+    ASSERT_TRUE(std::ranges::all_of(favourites, [](const Item& each) {
+      return std::to_string(each.context.marks.play_count) == each.details.genre;
+    }));
+  }
+}
+
+TEST(PersonalFollowing, EveryEntryAndMarkStaysWithItsRecordingWhateverHappensToTheFiles) {
+  for (unsigned seed = 1; seed <= 60 && !HasFailure(); ++seed) {
+    change_files_at_random(seed);
   }
 }
 

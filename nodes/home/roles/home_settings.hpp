@@ -29,8 +29,8 @@ struct HomeOptions {
   bool http_may_move = false;           ///< If that port is taken, any free one will do.
   std::vector<std::string> http_hosts;  ///< Further names of `http`.
   std::filesystem::path token_file;
-  bool is_behind_gateway = false;       ///< Commands reach the home of `hearth up` by its gateway.
   std::filesystem::path backup_folder;  ///< Absolute. Empty: the one that it remembers.
+  bool is_behind_gateway = false;       ///< Commands reach the home of `hearth up` by its gateway.
 
   bool follow_symlinks = false;
   std::optional<Millis> sweep_period;  ///< 0: no sweeps. Without it, the scanner chooses.
