@@ -152,19 +152,24 @@ void PersonalLibrary::begin(const PersonalStep& step) {
 
 void PersonalLibrary::touch(const std::vector<Slot>& slots) {
   is_settled_ = is_settled_ && slots.empty();
-  touched_.insert(touched_.end(), slots.begin(), slots.end());
+  constexpr std::size_t touched_max = 10'000;
+  if (touched_ && touched_->size() + slots.size() <= touched_max) {
+    touched_->insert(touched_->end(), slots.begin(), slots.end());
+  } else {
+    touched_.reset();
+  }
 }
 
 void PersonalLibrary::settle(const PersonalStep& step) {
   if (std::exchange(is_settled_, true)) {
     return;
   }
-  const auto touched = std::exchange(touched_, {});
+  const auto touched = std::exchange(touched_, std::vector<Slot>());
   const auto detached = tracker_.review(step.catalogue.store());
   for (const auto& [account, data] : log_.accounts()) {
     relink(account, detached, step);
     if (const auto scope = scopes_.find(account); scope != scopes_.end()) {
-      follow({scope->second, account}, &touched, step);
+      follow({scope->second, account}, touched ? &*touched : nullptr, step);
     }
   }
   forget_unreferenced();

@@ -5,6 +5,7 @@
 #include "actors/library/recording_tracker.hpp"
 
 #include <map>
+#include <optional>
 #include <vector>
 
 namespace hearth::home {
@@ -66,7 +67,7 @@ class PersonalLibrary {
   PersonalLog log_;
   RecordingTracker tracker_;
   std::map<AccountId, LibraryScope> scopes_{{AccountId{}, LibraryScope::all()}};
-  std::vector<Slot> touched_;
+  std::optional<std::vector<Slot>> touched_;  ///< Nothing: any slot may have changed.
   bool has_begun_ = false;
   bool is_settled_ = false;
   std::size_t known_after_forgetting_ = 0;
