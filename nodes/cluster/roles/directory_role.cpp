@@ -11,6 +11,7 @@
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/password_workers.hpp"
 #include "nodes/common/support/files.hpp"
+#include "storage/rocks_event_log.hpp"
 
 #include <memory>
 #include <utility>
@@ -59,7 +60,8 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
   auto listening = OperatorSocket::serve(
       process.data(),
-      {post, [&process] { return process.copy_log(LogCopy::path_in(process.data())); },
+      {post,
+       [&process] { return process.log().copy_to(LogCopy::path_in(process.data()).string()); },
        [&process] { return process.link_checks(); }});
   if (!listening) {
     return listening.error();

@@ -375,8 +375,8 @@ const std::filesystem::path& NodeProcess::data() const {
 std::uint16_t NodeProcess::admin_port() const {
   return state_->admin->bound().port;
 }
-Result<void> NodeProcess::copy_log(const std::filesystem::path& to) const {
-  return state_->log->copy_to(to.string());
+const storage::RocksEventLog& NodeProcess::log() const {
+  return *state_->log;
 }
 
 Result<void> NodeProcess::start(std::vector<NodeActor> actors) {

@@ -23,6 +23,10 @@
 #include <utility>
 #include <vector>
 
+namespace hearth::storage {
+class RocksEventLog;
+}
+
 namespace hearth::cli {
 
 /// What a role adds to `NodeProcess::serve`. The functions are called on its thread, and may be
@@ -76,8 +80,8 @@ class NodeProcess final {
   [[nodiscard]] const std::filesystem::path& data() const;
   /// After `start`.
   [[nodiscard]] std::uint16_t admin_port() const;
-  /// See `RocksEventLog::copy_to`. Any thread; blocks.
-  [[nodiscard]] Result<void> copy_log(const std::filesystem::path& to) const;
+  /// For reading and copying it. Any thread.
+  [[nodiscard]] const storage::RocksEventLog& log() const;
 
   /// Spawns the actors and opens the admin port.
   [[nodiscard]] Result<void> start(std::vector<NodeActor> actors);

@@ -5,14 +5,31 @@
 #include "nodes/home/backup/home_log.hpp"
 
 #include <fmt/format.h>
+#include <memory>
 #include <utility>
 
 namespace hearth::backup {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+Result<std::unique_ptr<HomeLog>> open_whole_log(const fs::path& data) {
+  auto opened = HomeLog::open(data, storage::LogAccess::read);
+  for (const auto stream : {catalogue_stream, trust_stream, personal_stream, access_stream}) {
+    if (const auto whole = opened ? opened.value()->check_records(stream) : opened.error();
+        !whole) {
+      return whole.error();
+    }
+  }
+  return opened;
+}
+
+}  // namespace
+
 Result<BackupHeader> create_backup(const fs::path& data, const fs::path& file, WallTime now,
-                                   const std::stop_token& stop) {
+                                   const std::stop_token& stop,
+                                   const storage::RocksEventLog* running) {
   if (!is_home_folder(data)) {
     const auto role = role_of_folder(data);
     return role || role.error().code == ErrorCode::not_found
@@ -26,16 +43,12 @@ Result<BackupHeader> create_backup(const fs::path& data, const fs::path& file, W
   }
   const auto identity = load_identity(data / "identity");
   auto files = identity ? read_home_files(data) : identity.error();
-  const auto opened = files ? HomeLog::open(data, storage::LogAccess::read) : files.error();
-  if (!opened) {
-    return opened.error();
+  const auto opened =
+      running == nullptr ? open_whole_log(data) : Result(std::unique_ptr<HomeLog>());
+  if (!files || !opened) {
+    return files ? opened.error() : files.error();
   }
-  const auto& log = opened.value()->log();
-  for (const auto stream : {catalogue_stream, trust_stream, personal_stream, access_stream}) {
-    if (const auto whole = opened.value()->check_records(stream); !whole) {
-      return whole.error();
-    }
-  }
+  const auto& log = running != nullptr ? *running : opened.value()->log();
   const Backup backup{
       file,
       {identity.value().id, now, log.last_batch(), folder_since(data), data.string()},
@@ -45,10 +58,10 @@ Result<BackupHeader> create_backup(const fs::path& data, const fs::path& file, W
   return written ? Result(backup.header) : written.error();
 }
 
-bool is_up_to_date(const fs::path& backup, const fs::path& data, const std::stop_token& stop) {
+bool is_up_to_date(const fs::path& backup, const fs::path& data, storage::BatchNumber last_batch,
+                   const std::stop_token& stop) {
   const auto header = read_backup_header(backup);
-  const auto opened = header ? HomeLog::open(data, storage::LogAccess::read) : header.error();
-  if (!opened || opened.value()->log().last_batch() != header.value().last_batch ||
+  if (!header || last_batch != header.value().last_batch ||
       header.value().folder_since != folder_since(data)) {
     return false;
   }

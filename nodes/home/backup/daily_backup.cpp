@@ -6,6 +6,7 @@
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/create_backup.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
+#include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -48,11 +49,13 @@ std::string backup_problem(const Error& error) {
 
 }  // namespace
 
-DailyBackup::DailyBackup(fs::path data, fs::path chosen, const NodeId& id, StopSource& home)
+DailyBackup::DailyBackup(fs::path data, fs::path chosen, const NodeId& id, StopSource& home,
+                         const storage::RocksEventLog& log)
     : data_(std::move(data)),
       chosen_(std::move(chosen)),
       id_(id),
       home_(home),
+      log_(log),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
 void DailyBackup::on_scan_finished() {
@@ -125,7 +128,7 @@ Result<void> DailyBackup::back_up(const std::stop_token& stop) {
     return ready ? Error{ErrorCode::not_found, "the folder " + folder.string() + " is missing"}
                  : ready;
   }
-  if (is_up_to_date(newest_backup_in(folder, id_).path, data_, stop)) {
+  if (is_up_to_date(newest_backup_in(folder, id_).path, data_, log_.last_batch(), stop)) {
     logs::info("backup.unchanged", "the newest backup is intact and has all that the home has");
     return {};
   }
@@ -134,7 +137,7 @@ Result<void> DailyBackup::back_up(const std::stop_token& stop) {
   }
   const auto now = wall_now();
   const auto file = folder / (time_for_name(now) + std::string(backup_suffix));
-  if (const auto made = create_backup(data_, file, now, stop); !made) {
+  if (const auto made = create_backup(data_, file, now, stop, &log_); !made) {
     return made.error();
   }
   prune_backups(file, id_);

@@ -10,6 +10,10 @@
 #include <string>
 #include <thread>
 
+namespace hearth::storage {
+class RocksEventLog;
+}
+
 namespace hearth::backup {
 
 /// DailyBackup backs a running home up whenever its newest backup is a day old by the wall clock,
@@ -17,9 +21,12 @@ namespace hearth::backup {
 class DailyBackup final : public cli::HealthSource {
  public:
   /// `chosen` is the setting `home.backup_folder`. `home` hears of a damaged log, and outlives
-  /// this.
+  /// this. `log` lives until `stop` has returned.
   DailyBackup(std::filesystem::path data, std::filesystem::path chosen, const NodeId& id,
-              StopSource& home);
+              StopSource& home, const storage::RocksEventLog& log);
+
+  /// Gives up a backup that is being made, and ends the thread.
+  void stop() { thread_ = {}; }
 
   /// The first backup waits for this call, but for at most ten minutes. Any thread.
   void on_scan_finished();
@@ -38,6 +45,7 @@ class DailyBackup final : public cli::HealthSource {
   const std::filesystem::path chosen_;
   const NodeId id_;
   StopSource& home_;
+  const storage::RocksEventLog& log_;
 
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;

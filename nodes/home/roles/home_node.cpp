@@ -131,6 +131,9 @@ class HomeNode::Impl {
     phones_.reset();
     lan_.reset();
     input_.close();
+    if (backups_ != nullptr) {
+      backups_->stop();
+    }
     if (process_) {
       process_->stop();
       process_->metrics().stop_observing();
@@ -224,8 +227,8 @@ class HomeNode::Impl {
         backup::DiskGuard::Ports{[this](bool is_full) { input_.post(home::SetDiskFull{is_full}); },
                                  observer_.has_room}));
     process_->watch(std::make_shared<backup::CopyWatch>(data));
-    const auto backups =
-        std::make_shared<backup::DailyBackup>(data, options_.backup_folder, address_.id, stop_);
+    const auto backups = std::make_shared<backup::DailyBackup>(data, options_.backup_folder,
+                                                               address_.id, stop_, process_->log());
     backups_ = backups.get();
     process_->watch(backups);
     return {};
