@@ -182,7 +182,7 @@ test("an import names what is not in the library, which can then be removed", as
   await importText(mia, text.slice(0, 100));
   await says(mia, "it is cut off");
   await importText(mia, "{}");
-  await says(mia, "no JSON file of Hearth's personal data");
+  await says(mia, "not a file of Hearth's personal data");
   await importText(mia, `\uFEFF${text}`);
   await says(mia, /Imported 1 playlist and \d favourite or played item/);
   assert.deepEqual(await mia.locator(".entries .title").allTextContents(), ["Dawn", noon, sunrise]);
