@@ -1,0 +1,79 @@
+#include "messages/home/film_codec.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/envelope/field_writer.hpp"
+
+namespace hearth {
+
+void Codec<home::FilmFacts>::write(Wire::Builder to, const home::FilmFacts& from) {
+  to.setRole(static_cast<std::uint8_t>(from.role));
+  to.setPlot(text_of(from.plot));
+  to.setEdition(text_of(from.edition));
+  to.setSeries(text_of(from.series));
+  to.setSeriesYear(from.series_year);
+  to.setSeason(from.season);
+  to.setEpisode(from.episode);
+  to.setLastEpisode(from.last_episode);
+  to.setPart(from.part);
+}
+
+home::FilmFacts Codec<home::FilmFacts>::read(Wire::Reader from, FieldReader& in) {
+  // A role of a later version reads as none, so that its list can still be shown.
+  const auto role = static_cast<home::VideoRole>(from.getRole());
+  return {
+      .role = role <= home::VideoRole::motion ? role : home::VideoRole::none,
+      .plot = in.text(from.getPlot(), home::plot_bytes_max, "plot"),
+      .edition = in.text(from.getEdition(), limits::title_bytes_max, "edition"),
+      .series = in.text(from.getSeries(), limits::title_bytes_max, "series"),
+      .series_year = from.getSeriesYear(),
+      .season = from.getSeason(),
+      .episode = from.getEpisode(),
+      .last_episode = from.getLastEpisode(),
+      .part = from.getPart(),
+  };
+}
+
+void Codec<home::SeriesFolder>::write(Wire::Builder to, const home::SeriesFolder& from) {
+  to.setPath(data_of(from.path));
+  to.setTitle(text_of(from.title));
+  to.setYear(from.year);
+  to.setPlot(text_of(from.plot));
+  to.setGenre(text_of(from.genre));
+}
+
+home::SeriesFolder Codec<home::SeriesFolder>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .path = in.path(from.getPath(), "series path"),
+      .title = in.text(from.getTitle(), limits::title_bytes_max, "series"),
+      .year = from.getYear(),
+      .plot = in.text(from.getPlot(), home::plot_bytes_max, "plot"),
+      .genre = in.text(from.getGenre(), limits::title_bytes_max, "genre"),
+  };
+}
+
+void Codec<home::FilmContext>::write(Wire::Builder to, const home::FilmContext& from) {
+  to.setSeries(data_or_none(from.series));
+  to.setSeason(data_or_none(from.season));
+  to.setNext(data_or_none(from.next));
+  to.setMotion(data_or_none(from.motion));
+  to.setPoster(data_or_none(from.poster));
+  to.setBackdrop(data_or_none(from.backdrop));
+  to.setEpisodeCount(from.episode_count);
+  to.setWatchedCount(from.progress.watched_count);
+  to.setUpNext(data_or_none(from.progress.up_next));
+}
+
+home::FilmContext Codec<home::FilmContext>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .series = in.id_or_zero<ItemId>(from.getSeries(), "series"),
+      .season = in.id_or_zero<ItemId>(from.getSeason(), "season"),
+      .next = in.id_or_zero<ItemId>(from.getNext(), "next"),
+      .motion = in.id_or_zero<ItemId>(from.getMotion(), "motion"),
+      .poster = in.id_or_zero<ItemId>(from.getPoster(), "poster"),
+      .backdrop = in.id_or_zero<ItemId>(from.getBackdrop(), "backdrop"),
+      .episode_count = from.getEpisodeCount(),
+      .progress = {from.getWatchedCount(), in.id_or_zero<ItemId>(from.getUpNext(), "up_next")},
+  };
+}
+
+}  // namespace hearth

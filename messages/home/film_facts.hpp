@@ -1,0 +1,71 @@
+#pragma once
+// What a video is in the library of films. The rules are in docs/dev/formats/films.md.
+
+#include "messages/base/ids.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+namespace hearth::home {
+
+inline constexpr std::size_t plot_bytes_max = 2048;
+
+/// Numbers are stored: append only.
+enum class VideoRole : std::uint8_t {
+  none = 0,  ///< No video, or one that an older version has read.
+  film = 1,
+  episode = 2,
+  extra = 3,   ///< A trailer, a sample or bonus material.
+  clip = 4,    ///< One of the family's own recordings.
+  motion = 5,  ///< The video of a Live Photo. It is stored as a clip.
+};
+
+/// FilmFacts describe a video, a series or a season. A stored video has only what its own name,
+/// its own folder and its own NFO file say, because whoever sees the video may see those.
+struct FilmFacts {
+  VideoRole role = VideoRole::none;
+  std::string plot = {};     ///< At most `plot_bytes_max`.
+  std::string edition = {};  ///< What tells the versions of a film apart, such as "Final Cut".
+  std::string series = {};   ///< The title of the series of an episode or a season.
+  std::uint32_t series_year = 0;
+  std::uint32_t season = 0;        ///< Of an episode or a season. Zero holds the specials.
+  std::uint32_t episode = 0;       ///< Zero: it has no number.
+  std::uint32_t last_episode = 0;  ///< Of a file with several episodes, and otherwise zero.
+  std::uint32_t part = 0;          ///< Of a film or an episode in several files, from 1.
+  friend bool operator==(const FilmFacts&, const FilmFacts&) = default;
+};
+
+/// SeriesFolder is what the folder of an episode's series says. It may lie above a shared folder,
+/// and is then not shown.
+struct SeriesFolder {
+  std::string path = {};   ///< In the media folder.
+  std::string title = {};  ///< Empty: the episode is in no such folder.
+  std::uint32_t year = 0;
+  std::string plot = {};
+  std::string genre = {};
+  friend bool operator==(const SeriesFolder&, const SeriesFolder&) = default;
+};
+
+/// How far the caller is in a series or a season. It is personal data.
+struct WatchProgress {
+  std::uint32_t watched_count = 0;
+  ItemId up_next = {};  ///< The episode to play now. Zero: all are watched.
+  friend bool operator==(const WatchProgress&, const WatchProgress&) = default;
+};
+
+/// The items that belong to a video, a photo, a series or a season. Zero: there is none.
+struct FilmContext {
+  ItemId series = {};  ///< Of an episode or a season.
+  ItemId season = {};  ///< Of an episode.
+  ItemId next = {};    ///< The episode that follows an episode, or the next part of a film.
+  ItemId motion = {};  ///< The video of a Live Photo.
+  /// The file whose thumbnail is the poster. An episode has that of its season or series.
+  ItemId poster = {};
+  ItemId backdrop = {};             ///< The fan art of a film or a series.
+  std::uint32_t episode_count = 0;  ///< Of a series or a season.
+  WatchProgress progress = {};
+  friend bool operator==(const FilmContext&, const FilmContext&) = default;
+};
+
+}  // namespace hearth::home
