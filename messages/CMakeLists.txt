@@ -24,7 +24,7 @@ hearth_layer(messages FOLDER messages
     directory/directory_codec.cpp directory/group_map.cpp directory/pairing_code.cpp
     directory/pairing_codec.cpp directory/pairing_link.cpp directory/presence_codec.cpp
     directory/share_codec.cpp directory/usage_codec.cpp
-    home/home_codec.cpp
+    home/home_codec.cpp home/film_codec.cpp
     home/home_event_codec.cpp home/sealed_request.cpp relay/relay_codec.cpp
     envelope/envelope.cpp envelope/field_reader.cpp envelope/header_codec.cpp
     envelope/message_kind.cpp envelope/wire_codec.cpp
@@ -44,7 +44,7 @@ hearth_layer(messages FOLDER messages
     base/outside_text.cpp base/user_folders.cpp
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp home/personal_codec.cpp
-    base/legacy_text.cpp
+    base/legacy_text.cpp base/language.cpp home/film_streams_codec.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp
     home/access_codec.cpp seal/md5.cpp
     directory/avatar_codec.cpp directory/avatar_image.cpp directory/suspension_codec.cpp
@@ -77,15 +77,18 @@ hearth_layer(messages FOLDER messages
     base/name_match.hpp base/names.hpp
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
-    base/legacy_text.hpp
+    base/legacy_text.hpp base/language.hpp home/film_streams.hpp
     edge/edge_messages.hpp edge/home_name.hpp seal/edge_permit.hpp
-    home/access_messages.hpp seal/md5.hpp home/object_messages.hpp
+    home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp
+    home/cue_sheet.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp
     fleet/fleet_messages.hpp seal/join_token.hpp
     base/address_range.hpp home/path_messages.hpp home/path_beacon.hpp
     seal/aes_gcm.hpp seal/media_frames.hpp
   INTERNAL
     directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
+    home/film_streams_codec.hpp
+    home/film_codec.hpp
     replication/member_codec.hpp
     envelope/envelope_access.hpp envelope/field_reader.hpp envelope/field_writer.hpp
     envelope/wire_codec.hpp

@@ -54,12 +54,19 @@ std::uint64_t features_for(const Question& question) {
   if (std::holds_alternative<AskAddresses>(question)) {
     return 0;
   }
-  if (std::holds_alternative<AskObject>(question)) {
-    return link::feature_small;
+  if (const auto* object = std::get_if<AskObject>(&question)) {
+    return link::feature_small | (home::needs_films(object->request) ? link::feature_films : 0);
   }
   const auto* ask = std::get_if<AskHome>(&question);
   if (ask == nullptr) {
-    return home::needs_views(std::get<PlanStream>(question).request) ? link::feature_views : 0;
+    const auto& request = std::get<PlanStream>(question).request;
+    if (home::needs_films(request)) {
+      return link::feature_films;
+    }
+    return home::needs_views(request) ? link::feature_views : 0;
+  }
+  if (home::needs_films(ask->question)) {
+    return link::feature_films;
   }
   if (home::needs_persons(ask->question)) {
     return link::feature_persons;

@@ -164,7 +164,8 @@ Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
   if (const auto slow_start = slow_start_round_trips * round_trip; slow_start > receiver_tick) {
     window_since_ = heard_at_ + std::min<Instant::duration>(slow_start, slow_start_max);
   }
-  window_ = CreditWindow(round_trip, has_size_ ? credit_max : transcode_credit_max, heard_at_);
+  const bool is_file = request.rendition.format == home::RenditionFormat::original;
+  window_ = CreditWindow(round_trip, is_file ? credit_max : transcode_credit_max, heard_at_);
   effects.header = header;
   return {};
 }

@@ -25,7 +25,7 @@ LinkMachine::LinkMachine(LinkOptions options)
       plan_(options.seed) {
   self_.features = feature_time | feature_views | feature_edge | feature_access | feature_fleet |
                    feature_service | feature_parking | feature_direct | feature_spares |
-                   feature_small | feature_persons | feature_lan |
+                   feature_small | feature_persons | feature_lan | feature_films |
                    (signed_list().empty() ? 0 : feature_node_lists);
 }
 

@@ -79,7 +79,7 @@ struct Codec<home::ManageAccess> {
   }
   static home::ManageAccess read(Wire::Reader from, FieldReader& in) {
     return {
-        .action = in.enumeration(from.getAction(), home::AccessAction::collect, "action"),
+        .action = in.enumeration(from.getAction(), home::AccessAction::amend, "action"),
         .grant_kind = in.enumeration(from.getGrantKind(), home::GrantKind::person, "grant_kind"),
         .grant = in.id_or_zero<home::GrantId>(from.getGrant(), "grant"),
         .name = in.text(from.getName(), limits::name_bytes_max, "name"),

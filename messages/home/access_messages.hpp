@@ -33,7 +33,7 @@ struct Grant {
   GrantKind kind = GrantKind::login;
   AccountId account = {};      ///< Whose share and personal data it has. Zero: the home's owner.
   NodeId device = {};          ///< The device that it descends from and ends with. Zero: the home.
-  std::string name = {};       ///< Of a link: the title that its item had.
+  std::string name = {};       ///< Of a link: at first the title of its item.
   ItemId item = {};            ///< Of a link.
   std::string extension = {};  ///< Of a link to a file.
   std::int64_t created_at_ms = 0;
@@ -59,6 +59,8 @@ enum class AccessAction : std::uint8_t {
   request = 6,  ///< `code`, `name`, `source`, `nonce`
   approve = 7,  ///< `code`, `nonce`, `person`
   collect = 8,  ///< `grant` and `secret` of a request. No grant comes back while it waits.
+  /// `grant` of a link, its `name` unless that is empty, and `lifetime_s` since it was created.
+  amend = 9,
 };
 
 /// Manages the grants of the caller's account. Answer: `AccessShown`. Errors: `login_needed` for a

@@ -1,6 +1,7 @@
 #pragma once
 // What a home stores of its library.
 
+#include "messages/home/cue_sheet.hpp"
 #include "messages/home/home_messages.hpp"
 
 #include <cstdint>
@@ -20,6 +21,8 @@ struct DiskState {
   /// the media folder or lies in it. Otherwise zero.
   std::uint16_t mount_bytes = 0;
   bool is_linked = false;  ///< The path leads through a symlinked folder.
+  /// A hash of the state of the NFO, XMP and JSON files that describe a video or a photo.
+  std::uint32_t sidecars = 0;
   friend bool operator==(const DiskState&, const DiskState&) = default;
 };
 
@@ -39,6 +42,9 @@ struct CatalogueEntry {
   std::uint64_t fingerprint = 0;    ///< Of the content, to recognise a moved file.
   DiskState disk = {};
   std::uint32_t sound = 0;  ///< A hash of some of its audio, which retagging keeps. Zero: unknown.
+  SeriesFolder series = {};
+  CueSheet cue = {};  ///< Of a disc image.
+  CueCut cut = {};    ///< Of a track of a disc image. Such an entry is derived, and never stored.
   friend bool operator==(const CatalogueEntry&, const CatalogueEntry&) = default;
 };
 

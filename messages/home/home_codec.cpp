@@ -3,6 +3,7 @@
 #include "messages/directory/directory_codec.hpp"
 #include "messages/envelope/wire_codec.hpp"
 #include "messages/home/object_messages.hpp"
+#include "messages/home/film_streams_codec.hpp"
 
 namespace hearth {
 
@@ -35,6 +36,36 @@ std::size_t details_bytes(const ItemDetails& details) {
     bytes += struct_bytes<wire::Subtitle>() + blob_bytes(subtitle.language.size()) +
              blob_bytes(subtitle.title.size());
   }
+  bytes += film_streams_bytes_max(details);
+  return bytes;
+}
+
+std::size_t film_bytes(const Item& item) {
+  const auto& film = item.details.film;
+  const auto facts = struct_bytes<wire::FilmFacts>() + blob_bytes(film.plot.size()) +
+                     blob_bytes(film.edition.size()) + blob_bytes(film.series.size());
+  const auto context = struct_bytes<wire::FilmContext>() + 7 * blob_bytes(ItemId::size);
+  return (film == FilmFacts{} ? 0 : facts) + (item.context.film == FilmContext{} ? 0 : context);
+}
+
+Collection read_collection(wire::Item::Reader from, FieldReader& in) {
+  const auto later = static_cast<Collection>(from.getLaterCollection());
+  return later == Collection::series || later == Collection::season
+             ? later
+             : in.enumeration(from.getCollection(), Collection::playlist, "collection");
+}
+
+std::size_t music_bytes(const Item& item) {
+  const auto& context = item.context;
+  // Each of the three lists has a word of its own.
+  auto bytes = 3 * sizeof(capnp::word) + blob_bytes(context.album_title.size()) +
+               blob_bytes(context.album_artist.size());
+  for (const auto& chapter : item.details.chapters) {
+    bytes += struct_bytes<wire::Chapter>() + blob_bytes(chapter.title.size());
+  }
+  for (const auto& disc : context.discs) {
+    bytes += struct_bytes<wire::AlbumDisc>() + blob_bytes(disc.title.size());
+  }
   return bytes;
 }
 
@@ -48,9 +79,11 @@ std::size_t home::encoded_bytes_max(const Item& item) {
   return struct_bytes<wire::Item>() + 3 * blob_bytes(ItemId::size) + blob_bytes(item.title.size()) +
          blob_bytes(item.artist.size()) + blob_bytes(item.album.size()) +
          blob_bytes(item.mime.size()) + blob_bytes(item.extension.size()) +
-         blob_bytes(item.art_extension.size()) + details_bytes(item.details) +
+         blob_bytes(item.art_extension.size()) + details_bytes(item.details) + music_bytes(item) + film_bytes(item) +
          struct_bytes<wire::ItemContext>() + struct_bytes<wire::PersonalMarks>() +
-         3 * blob_bytes(ItemId::size) + blob_bytes(item.context.file_name.size());
+         struct_bytes<wire::Languages>() + blob_bytes(item.context.languages.sound.size()) +
+         blob_bytes(item.context.languages.subtitles.size()) + 3 * blob_bytes(ItemId::size) +
+         blob_bytes(item.context.file_name.size());
 }
 
 std::size_t home::encoded_bytes_max(const ScanProblem& problem) {
@@ -82,7 +115,11 @@ void Codec<Item>::write(Wire::Builder to, const Item& from) {
     to.setVersion(data_of(from.version));
   }
   to.setArtExtension(text_of(from.art_extension));
-  to.setCollection(static_cast<wire::Collection>(from.collection));
+  if (from.collection <= Collection::playlist) {
+    to.setCollection(static_cast<wire::Collection>(from.collection));
+  } else {
+    to.setLaterCollection(static_cast<std::uint8_t>(from.collection));
+  }
   Codec<ItemDetails>::write(to.initDetails(), from.details);
   if (from.context != ItemContext{}) {
     Codec<ItemContext>::write(to.initContext(), from.context);
@@ -108,7 +145,7 @@ Item Codec<Item>::read(Wire::Reader from, FieldReader& in) {
       .added_at_ms = from.getAddedAtMs(),
       .version = in.id_or_zero<ItemVersion>(from.getVersion(), "version"),
       .art_extension = in.text(from.getArtExtension(), limits::name_bytes_max, "art extension"),
-      .collection = in.enumeration(from.getCollection(), Collection::playlist, "collection"),
+      .collection = read_collection(from, in),
       .details = Codec<ItemDetails>::read(from.getDetails(), in),
       .context = Codec<ItemContext>::read(from.getContext(), in),
   };

@@ -29,6 +29,13 @@ struct Codec<home::ItemDetails> {
 };
 
 template <>
+struct Codec<home::Languages> {
+  using Wire = wire::Languages;
+  static void write(Wire::Builder to, const home::Languages& from);
+  static home::Languages read(Wire::Reader from, FieldReader& in);
+};
+
+template <>
 struct Codec<home::PersonalMarks> {
   using Wire = wire::PersonalMarks;
   static void write(Wire::Builder to, const home::PersonalMarks& from);

@@ -1,6 +1,7 @@
 #include "messages/directory/directory_codec.hpp"
 #include "messages/envelope/wire_codec.hpp"
 #include "messages/home/catalogue_events.hpp"
+#include "messages/home/film_codec.hpp"
 #include "messages/home/home_codec.hpp"
 
 namespace hearth {
@@ -13,7 +14,76 @@ namespace {
 /// has no list that is too long, and memory stays in proportion to what was read.
 constexpr std::size_t snapshot_list_max = CatalogueSnapshot::encoded_bytes_max / 32;
 
+template <class Builder>
+void write_cue_tags(Builder to, const TextTags& tags) {
+  auto list = to.initTags(static_cast<unsigned>(tags.size()));
+  unsigned next = 0;
+  for (const auto& [name, value] : tags) {
+    list[next].setName(text_of(name));
+    list[next++].setValue(text_of(value));
+  }
+}
+
+TextTags read_cue_tags(capnp::List<wire::TextTag>::Reader list, FieldReader& in) {
+  TextTags tags;
+  if (list.size() > tags_max) {
+    in.refuse("tags", "has too many elements");
+    return tags;
+  }
+  for (const auto tag : list) {
+    auto name = in.text(tag.getName(), limits::name_bytes_max, "tag name");
+    tags.emplace(std::move(name), in.text(tag.getValue(), limits::title_bytes_max, "tag"));
+  }
+  return tags;
+}
+
 }  // namespace
+
+template <>
+struct Codec<CueTrack> {
+  using Wire = wire::CueTrack;
+  static void write(Wire::Builder to, const CueTrack& from) {
+    to.setNumber(from.number);
+    to.setFirstFrame(from.first_frame);
+    to.setTitle(text_of(from.title));
+    to.setArtist(text_of(from.artist));
+    write_cue_tags(to, from.tags);
+  }
+  static CueTrack read(Wire::Reader from, FieldReader& in) {
+    return {
+        .number = from.getNumber(),
+        .first_frame = from.getFirstFrame(),
+        .title = in.text(from.getTitle(), limits::title_bytes_max, "title"),
+        .artist = in.text(from.getArtist(), limits::title_bytes_max, "artist"),
+        .tags = read_cue_tags(from.getTags(), in),
+    };
+  }
+};
+
+template <>
+struct Codec<CueSheet> {
+  using Wire = wire::CueSheet;
+  static void write(Wire::Builder to, const CueSheet& from) {
+    to.setAlbum(text_of(from.album));
+    to.setArtist(text_of(from.artist));
+    to.setGenre(text_of(from.genre));
+    to.setYear(from.year);
+    to.setDisc(from.disc);
+    write_cue_tags(to, from.tags);
+    write_list(to.initTracks(count_of(from.tracks)), from.tracks);
+  }
+  static CueSheet read(Wire::Reader from, FieldReader& in) {
+    return {
+        .album = in.text(from.getAlbum(), limits::title_bytes_max, "album"),
+        .artist = in.text(from.getArtist(), limits::title_bytes_max, "artist"),
+        .genre = in.text(from.getGenre(), limits::title_bytes_max, "genre"),
+        .year = from.getYear(),
+        .disc = from.getDisc(),
+        .tags = read_cue_tags(from.getTags(), in),
+        .tracks = in.list<CueTrack>(from.getTracks(), cue_tracks_max, "tracks"),
+    };
+  }
+};
 
 template <>
 struct Codec<CatalogueEntry> {
@@ -35,6 +105,13 @@ struct Codec<CatalogueEntry> {
     to.setMountBytes(from.disk.mount_bytes);
     to.setIsLinked(from.disk.is_linked);
     to.setSound(from.sound);
+    to.setSidecars(from.disk.sidecars);
+    if (!from.series.title.empty()) {
+      Codec<SeriesFolder>::write(to.initSeries(), from.series);
+    }
+    if (!from.cue.tracks.empty()) {
+      Codec<CueSheet>::write(to.initCue(), from.cue);
+    }
   }
   static CatalogueEntry read(Wire::Reader from, FieldReader& in) {
     return {
@@ -49,8 +126,11 @@ struct Codec<CatalogueEntry> {
         .playlist = in.paths(from.getPlaylist(), playlist_items_max, "playlist"),
         .probe_version = from.getProbeVersion(),
         .fingerprint = from.getFingerprint(),
-        .disk = {from.getCtimeNs(), from.getDiskKey(), from.getMountBytes(), from.getIsLinked()},
+        .disk = {from.getCtimeNs(), from.getDiskKey(), from.getMountBytes(), from.getIsLinked(),
+                 from.getSidecars()},
         .sound = from.getSound(),
+        .series = Codec<SeriesFolder>::read(from.getSeries(), in),
+        .cue = from.hasCue() ? Codec<CueSheet>::read(from.getCue(), in) : CueSheet{},
     };
   }
 };

@@ -1,6 +1,8 @@
 #pragma once
 
 #include "messages/base/ids.hpp"
+#include "messages/home/film_facts.hpp"
+#include "messages/home/film_streams.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -13,7 +15,9 @@
 namespace hearth::home {
 
 inline constexpr std::size_t subtitles_max = 64;
-inline constexpr std::size_t tags_max = 32;
+inline constexpr std::size_t tags_max = 96;
+inline constexpr std::size_t chapters_max = 1000;
+inline constexpr std::size_t discs_max = 256;
 inline constexpr std::size_t playlist_items_max = 10'000;
 
 /// What a container holds. Files have the value `folder`. Numbers are stored: append only.
@@ -26,20 +30,38 @@ enum class Collection : std::uint8_t {
   month = 5,          ///< The photos and films of one month. The title is YYYY-MM.
   playlist_file = 6,  ///< An M3U or PLS file.
   playlist = 7,       ///< A playlist of the caller's account.
+  series = 8,         ///< Its seasons. Older versions read it, and a season, as a folder.
+  season = 9,         ///< Episodes in their order.
 };
 
-/// A text subtitle track of a film. Embedded tracks come first, then files beside the film.
+/// A subtitle track of a film. Embedded tracks come first, then files beside the film.
 struct Subtitle {
   std::string language = {};  ///< As the file states it, such as "en" or "deu".
   std::string title = {};
   bool is_external = false;
   std::uint32_t stream = 0;  ///< FFmpeg's stream index, for an embedded track.
+  bool is_forced = false;    ///< It has only the lines that are foreign to the sound's language.
+  bool is_default = false;
+  bool is_for_deaf = false;  ///< It also describes sounds (SDH).
   friend bool operator==(const Subtitle&, const Subtitle&) = default;
 };
 
-/// Text tags by name, such as "composer". No name or value is empty. Only the prober knows which
-/// names there are (nodes/home/scan/text_tags.hpp); everything else passes them on.
+/// Text tags by name, such as "composer". No name or value is empty. The names are in
+/// actors/library/text_tags.hpp, and others are passed on unchanged.
 using TextTags = std::map<std::string, std::string, std::less<>>;
+
+/// A chapter of an audio file. It ends where the next one starts.
+struct Chapter {
+  std::uint64_t start_ms = 0;
+  std::string title = {};
+  friend bool operator==(const Chapter&, const Chapter&) = default;
+};
+
+struct AlbumDisc {
+  std::uint32_t number = 0;
+  std::string title = {};
+  friend bool operator==(const AlbumDisc&, const AlbumDisc&) = default;
+};
 
 /// The tags and stream properties that `Item` has no field for. Several values of one tag are
 /// joined by "; ". Zero or empty means unknown.
@@ -60,8 +82,17 @@ struct ItemDetails {
   std::uint32_t bitrate_kbps = 0;  ///< Of the whole file.
   std::uint32_t sample_rate_hz = 0;
   std::uint32_t channels = 0;
-  std::uint32_t bit_depth = 0;  ///< Of the samples, or of a film's pixels.
-  std::vector<Subtitle> subtitles = {};
+  std::uint32_t bit_depth = 0;                   ///< Of the samples, or of a film's pixels.
+  std::vector<Subtitle> subtitles = {};          ///< Those that are text.
+  std::vector<Subtitle> picture_subtitles = {};  ///< Embedded PGS, VobSub and DVB tracks.
+  /// Of a film. `audio_codec`, `sample_rate_hz` and `channels` describe the default one.
+  std::vector<SoundTrack> sounds = {};
+  PictureTraits picture = {};
+  FilmFacts film = {};
+  std::vector<Chapter> chapters = {};  ///< At most `chapters_max`, in order.
+  bool is_audiobook = false;           ///< Of a track or an album.
+  bool has_lyrics = false;             ///< In its tags, or in a file beside it.
+  std::uint8_t rating = 0;             ///< The stars in its tags.
 
   /// Empty if the item has no such text tag.
   [[nodiscard]] std::string tag(std::string_view name) const {
@@ -71,12 +102,25 @@ struct ItemDetails {
   friend bool operator==(const ItemDetails&, const ItemDetails&) = default;
 };
 
+inline constexpr std::uint8_t rating_max = 5;
+inline constexpr std::size_t language_bytes_max = 35;
+
+/// The languages in which a person watches films, named as tracks name theirs.
+struct Languages {
+  std::string sound = {};      ///< Empty: the film's default track.
+  std::string subtitles = {};  ///< Empty: forced lines only.
+  friend bool operator==(const Languages&, const Languages&) = default;
+};
+
 /// What one account has recorded about one item.
 struct PersonalMarks {
   std::int64_t favourite_at_ms = 0;  ///< Unix time. Zero: it is no favourite.
   std::uint32_t play_count = 0;
   std::int64_t played_at_ms = 0;  ///< When a play or a position was last recorded.
   std::uint64_t position_ms = 0;  ///< Where to resume.
+  /// Stars, or zero for none. Callers are shown the rating in the file's tags unless `is_rated`.
+  std::uint8_t rating = 0;
+  bool is_rated = false;
   friend bool operator==(const PersonalMarks&, const PersonalMarks&) = default;
 };
 
@@ -91,7 +135,16 @@ struct ItemContext {
   std::uint32_t child_count = 0;  ///< Of a container.
   std::uint32_t queue_index = 0;  ///< Of the queue: which of its children is playing.
   PersonalMarks marks = {};
-  bool is_missing = false;  ///< Its file is gone, and only personal data remembers it.
+  bool is_missing = false;   ///< Its file is gone, and only personal data remembers it.
+  Languages languages = {};  ///< The caller's, of a video and of the view `films`.
+  FilmContext film = {};
+  /// One of several media folders of the home, or a folder that was shared with the caller.
+  bool is_media_folder = false;
+  /// Of a track: the title and the artist of the album that lists it, whatever its tags say.
+  std::string album_title = {};
+  std::string album_artist = {};
+  std::vector<AlbumDisc> discs = {};  ///< Of an album with several discs or a titled one.
+  std::uint32_t roles = 0;            ///< Of an artist: a bit for each `ArtistRole`.
   friend bool operator==(const ItemContext&, const ItemContext&) = default;
 };
 

@@ -1,6 +1,10 @@
 #include "messages/base/limits.hpp"
 #include "messages/envelope/field_writer.hpp"
+#include "messages/home/film_codec.hpp"
+#include "messages/home/film_streams_codec.hpp"
 #include "messages/home/home_codec.hpp"
+
+#include <algorithm>
 
 namespace hearth {
 
@@ -9,18 +13,24 @@ using namespace home;  // NOLINT(google-build-using-namespace): specialisations 
 namespace {
 
 constexpr std::string_view composer_tag = "composer";
+/// Older readers refuse a longer list `tags`.
+constexpr std::size_t first_tags_max = 31;
 
 void write_tags(wire::ItemDetails::Builder to, const TextTags& tags) {
   // Even an empty list takes a word, and most items have no tags.
   const auto count = static_cast<unsigned>(tags.size() - tags.count(composer_tag));
-  auto list = count == 0 ? to.getTags() : to.initTags(count);
+  const auto first = std::min<unsigned>(count, first_tags_max);
+  auto list = first == 0 ? to.getTags() : to.initTags(first);
+  auto more = count == first ? to.getMoreTags() : to.initMoreTags(count - first);
   unsigned next = 0;
   for (const auto& [name, value] : tags) {
     if (name == composer_tag) {
       to.setComposer(text_of(value));
     } else {
-      list[next].setName(text_of(name));
-      list[next++].setValue(text_of(value));
+      auto tag = next < first ? list[next] : more[next - first];
+      tag.setName(text_of(name));
+      tag.setValue(text_of(value));
+      ++next;
     }
   }
 }
@@ -33,13 +43,14 @@ TextTags read_tags(wire::ItemDetails::Reader from, FieldReader& in) {
     }
   };
   add(composer_tag, from.getComposer());
-  const auto list = from.getTags();
-  if (tags.size() + list.size() > tags_max) {
-    in.refuse("tags", "has too many elements");
-    return {};
-  }
-  for (const auto tag : list) {
-    add(in.text(tag.getName(), limits::name_bytes_max, "tag name"), tag.getValue());
+  for (const auto list : {from.getTags(), from.getMoreTags()}) {
+    if (tags.size() + list.size() > tags_max) {
+      in.refuse("tags", "has too many elements");
+      return {};
+    }
+    for (const auto tag : list) {
+      add(in.text(tag.getName(), limits::name_bytes_max, "tag name"), tag.getValue());
+    }
   }
   return tags;
 }
@@ -51,6 +62,9 @@ void Codec<Subtitle>::write(Wire::Builder to, const Subtitle& from) {
   to.setTitle(text_of(from.title));
   to.setIsExternal(from.is_external);
   to.setStream(from.stream);
+  to.setIsForced(from.is_forced);
+  to.setIsDefault(from.is_default);
+  to.setIsForDeaf(from.is_for_deaf);
 }
 
 Subtitle Codec<Subtitle>::read(Wire::Reader from, FieldReader& in) {
@@ -59,8 +73,35 @@ Subtitle Codec<Subtitle>::read(Wire::Reader from, FieldReader& in) {
       .title = in.text(from.getTitle(), limits::name_bytes_max, "title"),
       .is_external = from.getIsExternal(),
       .stream = from.getStream(),
+      .is_forced = from.getIsForced(),
+      .is_default = from.getIsDefault(),
+      .is_for_deaf = from.getIsForDeaf(),
   };
 }
+
+template <>
+struct Codec<Chapter> {
+  using Wire = wire::Chapter;
+  static void write(Wire::Builder to, const Chapter& from) {
+    to.setStartMs(from.start_ms);
+    to.setTitle(text_of(from.title));
+  }
+  static Chapter read(Wire::Reader from, FieldReader& in) {
+    return {from.getStartMs(), in.text(from.getTitle(), limits::name_bytes_max, "title")};
+  }
+};
+
+template <>
+struct Codec<AlbumDisc> {
+  using Wire = wire::AlbumDisc;
+  static void write(Wire::Builder to, const AlbumDisc& from) {
+    to.setNumber(from.number);
+    to.setTitle(text_of(from.title));
+  }
+  static AlbumDisc read(Wire::Reader from, FieldReader& in) {
+    return {from.getNumber(), in.text(from.getTitle(), limits::title_bytes_max, "title")};
+  }
+};
 
 void Codec<ItemDetails>::write(Wire::Builder to, const ItemDetails& from) {
   to.setAlbumArtist(text_of(from.album_artist));
@@ -79,10 +120,20 @@ void Codec<ItemDetails>::write(Wire::Builder to, const ItemDetails& from) {
   to.setChannels(from.channels);
   to.setBitDepth(from.bit_depth);
   write_list(to.initSubtitles(count_of(from.subtitles)), from.subtitles);
+  write_film_streams(to, from);
+  if (from.film != FilmFacts{}) {
+    Codec<FilmFacts>::write(to.initFilm(), from.film);
+  }
+  if (!from.chapters.empty()) {
+    write_list(to.initChapters(count_of(from.chapters)), from.chapters);
+  }
+  to.setIsAudiobook(from.is_audiobook);
+  to.setHasLyrics(from.has_lyrics);
+  to.setRating(from.rating);
 }
 
 ItemDetails Codec<ItemDetails>::read(Wire::Reader from, FieldReader& in) {
-  return {
+  ItemDetails details{
       .album_artist = in.text(from.getAlbumArtist(), limits::title_bytes_max, "album_artist"),
       .genre = in.text(from.getGenre(), limits::title_bytes_max, "genre"),
       .tags = read_tags(from, in),
@@ -99,6 +150,25 @@ ItemDetails Codec<ItemDetails>::read(Wire::Reader from, FieldReader& in) {
       .channels = from.getChannels(),
       .bit_depth = from.getBitDepth(),
       .subtitles = in.list<Subtitle>(from.getSubtitles(), subtitles_max, "subtitles"),
+      .film = Codec<FilmFacts>::read(from.getFilm(), in),
+      .chapters = in.list<Chapter>(from.getChapters(), chapters_max, "chapters"),
+      .is_audiobook = from.getIsAudiobook(),
+      .has_lyrics = from.getHasLyrics(),
+      .rating = std::min(from.getRating(), rating_max),
+  };
+  read_film_streams(from, in, details);
+  return details;
+}
+
+void Codec<Languages>::write(Wire::Builder to, const Languages& from) {
+  to.setSound(text_of(from.sound));
+  to.setSubtitles(text_of(from.subtitles));
+}
+
+Languages Codec<Languages>::read(Wire::Reader from, FieldReader& in) {
+  return {
+      .sound = in.text(from.getSound(), language_bytes_max, "sound"),
+      .subtitles = in.text(from.getSubtitles(), language_bytes_max, "subtitles"),
   };
 }
 
@@ -107,6 +177,8 @@ void Codec<PersonalMarks>::write(Wire::Builder to, const PersonalMarks& from) {
   to.setPlayCount(from.play_count);
   to.setPlayedAtMs(from.played_at_ms);
   to.setPositionMs(from.position_ms);
+  to.setRating(from.rating);
+  to.setIsRated(from.is_rated);
 }
 
 PersonalMarks Codec<PersonalMarks>::read(Wire::Reader from, FieldReader& /*in*/) {
@@ -115,6 +187,8 @@ PersonalMarks Codec<PersonalMarks>::read(Wire::Reader from, FieldReader& /*in*/)
       .play_count = from.getPlayCount(),
       .played_at_ms = from.getPlayedAtMs(),
       .position_ms = from.getPositionMs(),
+      .rating = std::min(from.getRating(), rating_max),
+      .is_rated = from.getIsRated(),
   };
 }
 
@@ -128,6 +202,21 @@ void Codec<ItemContext>::write(Wire::Builder to, const ItemContext& from) {
   to.setQueueIndex(from.queue_index);
   Codec<PersonalMarks>::write(to.initMarks(), from.marks);
   to.setIsMissing(from.is_missing);
+  if (from.languages != Languages{}) {
+    Codec<Languages>::write(to.initLanguages(), from.languages);
+  }
+  if (from.film != FilmContext{}) {
+    Codec<FilmContext>::write(to.initFilm(), from.film);
+  }
+  to.setIsMediaFolder(from.is_media_folder);
+  if (!from.album_title.empty() || !from.album_artist.empty()) {
+    to.setAlbumTitle(text_of(from.album_title));
+    to.setAlbumArtist(text_of(from.album_artist));
+  }
+  if (!from.discs.empty()) {
+    write_list(to.initDiscs(count_of(from.discs)), from.discs);
+  }
+  to.setRoles(from.roles);
 }
 
 ItemContext Codec<ItemContext>::read(Wire::Reader from, FieldReader& in) {
@@ -141,6 +230,13 @@ ItemContext Codec<ItemContext>::read(Wire::Reader from, FieldReader& in) {
       .queue_index = from.getQueueIndex(),
       .marks = Codec<PersonalMarks>::read(from.getMarks(), in),
       .is_missing = from.getIsMissing(),
+      .languages = Codec<Languages>::read(from.getLanguages(), in),
+      .film = Codec<FilmContext>::read(from.getFilm(), in),
+      .is_media_folder = from.getIsMediaFolder(),
+      .album_title = in.text(from.getAlbumTitle(), limits::title_bytes_max, "album_title"),
+      .album_artist = in.text(from.getAlbumArtist(), limits::title_bytes_max, "album_artist"),
+      .discs = in.list<AlbumDisc>(from.getDiscs(), discs_max, "discs"),
+      .roles = from.getRoles(),
   };
 }
 
@@ -156,11 +252,21 @@ void Codec<Rendition>::write(Wire::Builder to, const Rendition& from) {
   to.setLengthMs(from.length_ms);
   to.setCopiesVideo(from.copies_video);
   to.setCopiesAudio(from.copies_audio);
+  to.setSound(from.sound ? *from.sound + 1 : 0);
+  to.setBurntSubtitle(from.burnt_subtitle ? *from.burnt_subtitle + 1 : 0);
+  to.setFrameRateMax(from.frame_rate_max);
+  to.setSurround(static_cast<std::uint8_t>(from.surround));
+  to.setStartsAtKeyFrame(from.starts_at_key_frame);
+  to.setHasOtherLanguages(from.has_other_languages);
+  to.setNeedsLength(from.needs_length);
 }
 
 Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
+  const auto index = [](std::uint32_t plus_one) {
+    return plus_one == 0 ? std::nullopt : std::optional(plus_one - 1);
+  };
   return {
-      .format = in.enumeration(from.getFormat(), RenditionFormat::hls_segment, "format"),
+      .format = in.enumeration(from.getFormat(), RenditionFormat::hls_header, "format"),
       .width_max = from.getWidthMax(),
       .height_max = from.getHeightMax(),
       .subtitle = from.getSubtitle(),
@@ -171,6 +277,13 @@ Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
       .length_ms = from.getLengthMs(),
       .copies_video = from.getCopiesVideo(),
       .copies_audio = from.getCopiesAudio(),
+      .needs_length = from.getNeedsLength(),
+      .sound = index(from.getSound()),
+      .burnt_subtitle = index(from.getBurntSubtitle()),
+      .frame_rate_max = from.getFrameRateMax(),
+      .surround = in.enumeration(from.getSurround(), Surround::ac3, "surround"),
+      .starts_at_key_frame = from.getStartsAtKeyFrame(),
+      .has_other_languages = from.getHasOtherLanguages(),
   };
 }
 
@@ -195,6 +308,10 @@ void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
   to.setCounts(from.counts);
   to.setWithMissing(from.with_missing);
   to.setForExport(from.for_export);
+  to.setRanks(from.ranks);
+  to.setLike(data_or_none(from.like));
+  to.setSeed(from.seed);
+  to.setOnlyFilters(from.only_filters);
 }
 
 ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
@@ -204,6 +321,10 @@ ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
       .counts = from.getCounts(),
       .with_missing = from.getWithMissing(),
       .for_export = from.getForExport(),
+      .ranks = from.getRanks(),
+      .like = in.id_or_zero<ItemId>(from.getLike(), "like"),
+      .seed = from.getSeed(),
+      .only_filters = from.getOnlyFilters(),
   };
 }
 

@@ -42,7 +42,8 @@ bool needs_views(const LibraryQuestion& question) {
            *browse != BrowseItems{browse->parent, browse->cursor, browse->limit, plain};
   }
   if (const auto* search = std::get_if<SearchItems>(&question)) {
-    return *search != SearchItems{search->query, search->cursor, search->limit};
+    const ListOptions plain{.ranks = search->options.ranks};
+    return *search != SearchItems{search->query, search->cursor, search->limit, {}, plain};
   }
   if (const auto* show = std::get_if<ShowItem>(&question)) {
     return view_with_id(show->item) || !show->within.empty();
@@ -64,6 +65,27 @@ bool needs_persons(const LibraryQuestion& question) {
   }
   const auto* browse = std::get_if<BrowseItems>(&question);
   return browse != nullptr && browse->options.for_export;
+}
+
+bool needs_films(const LibraryQuestion& question) {
+  const auto is_later_view = [](const ItemId& id) {
+    return view_with_id(id).value_or(ViewName{}).view > View::queue;
+  };
+  if (const auto* manage = std::get_if<ManageAccess>(&question)) {
+    return manage->action == AccessAction::amend;
+  }
+  if (const auto* change = std::get_if<ChangePersonal>(&question)) {
+    return change->action >= PersonalAction::set_rating;
+  }
+  if (const auto* search = std::get_if<SearchItems>(&question)) {
+    return is_later_view(search->parent);
+  }
+  const auto* browse = std::get_if<BrowseItems>(&question);
+  return browse != nullptr && is_later_view(browse->parent);
+}
+
+bool needs_films(const StreamRequest& request) {
+  return request.rendition.format > RenditionFormat::hls_segment;
 }
 
 }  // namespace hearth::home

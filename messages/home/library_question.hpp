@@ -27,5 +27,9 @@ using LibraryAnswer = std::variant<ItemsPage, ScanShown, FolderFound, AccessShow
 [[nodiscard]] bool needs_views(const StreamRequest& request);
 /// Likewise for `link::feature_persons`.
 [[nodiscard]] bool needs_persons(const LibraryQuestion& question);
+/// Likewise for `link::feature_films`: series, ratings, mixes, and the renditions that came with
+/// them.
+[[nodiscard]] bool needs_films(const LibraryQuestion& question);
+[[nodiscard]] bool needs_films(const StreamRequest& request);
 
 }  // namespace hearth::home

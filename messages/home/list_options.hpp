@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/base/ids.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -38,6 +40,14 @@ struct ListOptions {
   bool with_missing = false;
   /// Every personal list has its missing items, and `ItemContext::file_name` is a path.
   bool for_export = false;
+  /// A search without `sort` gives its best matches first, and forgives a typo if nothing matches.
+  /// An older home ignores this.
+  bool ranks = false;
+  ItemId like = {};        ///< What the views `mix` and `top` are about. Zero: the whole library.
+  std::uint32_t seed = 0;  ///< Each one draws another `mix`.
+  /// `within` only filters the list: its albums have the ids that they have in the caller's whole
+  /// scope. An older home ignores this, and has no ids that depend on the scope.
+  bool only_filters = false;
   friend bool operator==(const ListOptions&, const ListOptions&) = default;
 };
 

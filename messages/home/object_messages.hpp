@@ -31,7 +31,7 @@ struct ObjectFetched {
 [[nodiscard]] inline bool is_for_session(const StreamRequest& request) {
   const auto format = request.rendition.format;
   const bool is_extra = format == RenditionFormat::jpeg || format == RenditionFormat::webvtt ||
-                        format == RenditionFormat::srt ||
+                        format == RenditionFormat::srt || format == RenditionFormat::key_frames ||
                         (format == RenditionFormat::original && request.part == StreamPart::art);
   return is_extra && request.offset == 0 && request.end == 0;
 }

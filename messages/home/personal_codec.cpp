@@ -25,10 +25,13 @@ struct Codec<ChangePersonal> {
     write_list(to.initImported(count_of(from.imported)), from.imported);
     to.setOffset(from.offset);
     to.setAtMs(from.at_ms);
+    if (from.languages != Languages{}) {
+      Codec<Languages>::write(to.initLanguages(), from.languages);
+    }
   }
   static ChangePersonal read(Wire::Reader from, FieldReader& in) {
     return {
-        .action = in.enumeration(from.getAction(), PersonalAction::import_queue, "action"),
+        .action = in.enumeration(from.getAction(), PersonalAction::set_languages, "action"),
         .item = in.id_or_zero<ItemId>(from.getItem(), "item"),
         .name = in.text(from.getName(), limits::name_bytes_max, "name"),
         .items = in.ids<ItemId>(from.getItems(), playlist_items_max, "items"),
@@ -40,6 +43,7 @@ struct Codec<ChangePersonal> {
         .imported = in.list<Item>(from.getImported(), imported_items_max, "imported"),
         .offset = from.getOffset(),
         .at_ms = from.getAtMs(),
+        .languages = Codec<Languages>::read(from.getLanguages(), in),
     };
   }
 };
@@ -80,6 +84,8 @@ struct Codec<PersonalChanged> {
     Codec<ChangePersonal>::write(to.initChange(), from.change);
     write_list(to.initImported(count_of(from.imported)), from.imported);
     write_list(to.initRelinks(count_of(from.relinks)), from.relinks);
+    write_list(to.initReplaced(count_of(from.replaced)), from.replaced);
+    to.setSetsLanguages(from.sets_languages);
   }
   static PersonalChanged read(Wire::Reader from, FieldReader& in) {
     return {
@@ -88,6 +94,8 @@ struct Codec<PersonalChanged> {
         .change = Codec<ChangePersonal>::read(from.getChange(), in),
         .imported = in.list<MarkedItem>(from.getImported(), imported_items_max, "imported"),
         .relinks = in.list<Relink>(from.getRelinks(), relinks_max, "relinks"),
+        .replaced = in.list<MarkedItem>(from.getReplaced(), playlist_items_max, "replaced"),
+        .sets_languages = from.getSetsLanguages(),
     };
   }
 };
@@ -140,6 +148,7 @@ struct Codec<PersonalAccount> {
     Codec<PlayQueue>::write(to.initQueue(), from.queue);
     write_ids(to.initRecentChanges(count_of(from.recent_changes)), from.recent_changes);
     to.setRevision(from.revision);
+    Codec<Languages>::write(to.initLanguages(), from.languages);
   }
   static PersonalAccount read(Wire::Reader from, FieldReader& in) {
     return {
@@ -150,6 +159,7 @@ struct Codec<PersonalAccount> {
         .recent_changes =
             in.ids<ChangeId>(from.getRecentChanges(), recent_changes_max, "recent_changes"),
         .revision = from.getRevision(),
+        .languages = Codec<Languages>::read(from.getLanguages(), in),
     };
   }
 };

@@ -34,10 +34,12 @@ inline constexpr std::size_t relinks_max = 10'000;  ///< In one record.
 struct PersonalChanged {
   AccountId account = {};  ///< Zero: the home's owner.
   std::int64_t at_ms = 0;
-  /// A record with one of the lists below unmarks the id zero, which no item has.
+  /// A record with one of the fields below unmarks the id zero, which no item has.
   ChangePersonal change = {};
   std::vector<MarkedItem> imported = {};
   std::vector<Relink> relinks = {};
+  std::vector<MarkedItem> replaced = {};  ///< These items have these marks now.
+  bool sets_languages = false;            ///< To those of `change`.
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
 };
 
@@ -64,6 +66,7 @@ struct PersonalAccount {
   PlayQueue queue = {};
   std::vector<ChangeId> recent_changes = {};
   std::uint64_t revision = 0;
+  Languages languages = {};
   friend bool operator==(const PersonalAccount&, const PersonalAccount&) = default;
 };
 

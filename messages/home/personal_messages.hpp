@@ -14,7 +14,7 @@ namespace hearth::home {
 enum class PersonalAction : std::uint8_t {
   favourite = 0,         ///< `item`
   unfavourite = 1,       ///< `item`
-  count_play = 2,        ///< `item`, `keeps_position`
+  count_play = 2,        ///< `item`, `keeps_position`, and `at_ms` if it was earlier
   set_position = 3,      ///< `item`, `position_ms`
   create_playlist = 4,   ///< `name`, `items`
   rename_playlist = 5,   ///< `item`, `name`
@@ -26,6 +26,11 @@ enum class PersonalAction : std::uint8_t {
   import_marks = 10,     ///< `imported`, each with its marks
   import_playlist = 11,  ///< `imported`, `offset`, `name`, and `at_ms` when it was created
   import_queue = 12,     ///< `imported`, `offset`, `index`, `position_ms`, `at_ms`
+  // These are stored in fields of `PersonalChanged`.
+  set_rating = 13,     ///< `item`, and in `index` 1 to 5 stars or zero for none
+  set_watched = 14,    ///< `item`: a file, or a container for all its files
+  set_unwatched = 15,  ///< Likewise. Both clear the positions.
+  set_languages = 16,  ///< `languages`. The answer has the view `films`.
 };
 
 inline constexpr std::size_t imported_items_max = 200;  ///< In one change.
@@ -52,6 +57,7 @@ struct ChangePersonal {
   std::vector<Item> imported = {};
   std::uint32_t offset = 0;  ///< Of the first of `imported` in its list.
   std::int64_t at_ms = 0;
+  Languages languages = {};
   friend bool operator==(const ChangePersonal&, const ChangePersonal&) = default;
 };
 

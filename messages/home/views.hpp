@@ -19,14 +19,26 @@ enum class View : std::uint8_t {
   recent = 5,  ///< Files, the last added first.
   recent_albums = 6,
   photos = 7,       ///< The newest first.
-  films = 8,        ///< The newest first.
-  months = 9,       ///< Photos and films by month, the newest first.
+  films = 8,        ///< By title.
+  months = 9,       ///< Photos and clips by month, the newest first.
   playlists = 10,   ///< Playlist files, and the playlists of the caller's account.
   favourites = 11,  ///< The last marked first.
   history = 12,     ///< The last played first.
   most_played = 13,
   resume = 14,  ///< Items with a position to resume from.
   queue = 15,
+  series = 16,   ///< By title.
+  clips = 17,    ///< The family's own videos, the newest first.
+  extras = 18,   ///< Those of the film, season or series `ListOptions::like`, or all.
+  next_up = 19,  ///< The next episode of each series that the caller has begun.
+  album_artists = 20,
+  audiobooks = 21,  ///< The albums that are audiobooks.
+  composers = 22,
+  songs = 23,  ///< The tracks that are not part of an audiobook.
+  mix = 24,    ///< Songs drawn by `ListOptions::like` and `ListOptions::seed`.
+  top = 25,    ///< The songs of `ListOptions::like`, the best liked first.
+  rated = 26,  ///< The highest rating first.
+  episodes = 27,  ///< By series, season and number.
 };
 
 struct ViewName {
@@ -44,13 +56,25 @@ inline constexpr std::array view_names{
     ViewName{View::recent_albums, "recent-albums", "Recently added albums"},
     ViewName{View::photos, "photos", "Photos"},
     ViewName{View::films, "films", "Films"},
-    ViewName{View::months, "months", "Photos and films by month"},
+    ViewName{View::months, "months", "Photos and clips by month"},
     ViewName{View::playlists, "playlists", "Playlists"},
     ViewName{View::favourites, "favourites", "Favourites"},
     ViewName{View::history, "history", "Recently played"},
     ViewName{View::most_played, "most-played", "Most played"},
     ViewName{View::resume, "resume", "Continue playing"},
     ViewName{View::queue, "queue", "Queue"},
+    ViewName{View::series, "series", "Series"},
+    ViewName{View::episodes, "episodes", "Episodes"},
+    ViewName{View::clips, "clips", "Clips"},
+    ViewName{View::extras, "extras", "Extras"},
+    ViewName{View::next_up, "next-up", "Next up"},
+    ViewName{View::album_artists, "album-artists", "Album artists"},
+    ViewName{View::audiobooks, "audiobooks", "Audiobooks"},
+    ViewName{View::composers, "composers", "Composers"},
+    ViewName{View::songs, "songs", "Songs"},
+    ViewName{View::mix, "mix", "Mix"},
+    ViewName{View::top, "top", "Top songs"},
+    ViewName{View::rated, "rated", "Rated"},
 };
 
 /// Fifteen zero bytes and the number of the view.

@@ -49,6 +49,7 @@ inline constexpr std::uint64_t feature_spares = 512;    ///< Spare connections o
 inline constexpr std::uint64_t feature_small = 1024;    ///< Small objects on the session.
 inline constexpr std::uint64_t feature_persons = 2048;  ///< Persons, and personal data as a whole.
 inline constexpr std::uint64_t feature_lan = 4096;      ///< Sessions in the home's own network.
+inline constexpr std::uint64_t feature_films = 8192;    ///< See `home::needs_films`.
 
 /// Consensus is never refused; commands have credit; bulk has at most half of it.
 enum class TrafficClass : std::uint8_t { consensus = 0, command = 1, bulk = 2 };

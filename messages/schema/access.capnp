@@ -41,6 +41,7 @@ enum AccessAction {
   request @6;
   approve @7;
   collect @8;
+  amend @9;
 }
 
 struct ManageAccess {

@@ -38,6 +38,7 @@ struct Item {
   collection @18 :Library.Collection;
   details @19 :Library.ItemDetails;
   context @20 :Library.ItemContext;
+  laterCollection @21 :UInt8;  # One that older readers refuse. `collection` is then a folder.
 }
 
 enum ScanState {
@@ -193,6 +194,9 @@ struct CatalogueEntry {
   mountBytes @13 :UInt16;
   isLinked @14 :Bool;
   sound @15 :UInt32;
+  sidecars @16 :UInt32;
+  series @17 :Library.SeriesFolder;
+  cue @18 :Library.CueSheet;
 }
 
 struct ItemAdded {

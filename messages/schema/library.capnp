@@ -20,11 +20,100 @@ struct Subtitle {
   title @1 :Text;
   isExternal @2 :Bool;
   stream @3 :UInt32;
+  isForced @4 :Bool;
+  isDefault @5 :Bool;
+  isForDeaf @6 :Bool;
+}
+
+struct SoundTrack {
+  language @0 :Text;
+  title @1 :Text;
+  codec @2 :Text;
+  stream @3 :UInt32;
+  channels @4 :UInt32;
+  sampleRateHz @5 :UInt32;
+  isDefault @6 :Bool;
+  isCommentary @7 :Bool;
+}
+
+struct FilmStreams {
+  sounds @0 :List(SoundTrack);
+  pictureSubtitles @1 :List(Subtitle);
+  profile @2 :Text;
+  tag @3 :Text;
+  frameRateMhz @4 :UInt32;
+  pixelWidth @5 :UInt32;
+  pixelHeight @6 :UInt32;
+  keyFrameGapMs @7 :UInt32;
+  peakKbps @8 :UInt32;
+  transfer @9 :UInt8;
+  orientation @10 :UInt8;
+  isInterlaced @11 :Bool;
 }
 
 struct TextTag {
   name @0 :Text;
   value @1 :Text;
+}
+
+struct FilmFacts {
+  role @0 :UInt8;
+  plot @1 :Text;
+  edition @2 :Text;
+  series @3 :Text;
+  seriesYear @4 :UInt32;
+  season @5 :UInt32;
+  episode @6 :UInt32;
+  lastEpisode @7 :UInt32;
+  part @8 :UInt32;
+}
+
+struct SeriesFolder {
+  path @0 :Data;
+  title @1 :Text;
+  year @2 :UInt32;
+  plot @3 :Text;
+  genre @4 :Text;
+}
+
+struct FilmContext {
+  series @0 :Data;
+  season @1 :Data;
+  next @2 :Data;
+  motion @3 :Data;
+  poster @4 :Data;
+  backdrop @5 :Data;
+  episodeCount @6 :UInt32;
+  watchedCount @7 :UInt32;
+  upNext @8 :Data;
+}
+
+struct CueTrack {
+  number @0 :UInt32;
+  firstFrame @1 :UInt32;
+  title @2 :Text;
+  artist @3 :Text;
+  tags @4 :List(TextTag);
+}
+
+struct CueSheet {
+  album @0 :Text;
+  artist @1 :Text;
+  genre @2 :Text;
+  year @3 :UInt32;
+  disc @4 :UInt32;
+  tags @5 :List(TextTag);
+  tracks @6 :List(CueTrack);
+}
+
+struct Chapter {
+  startMs @0 :UInt64;
+  title @1 :Text;
+}
+
+struct AlbumDisc {
+  number @0 :UInt32;
+  title @1 :Text;
 }
 
 struct ItemDetails {
@@ -45,6 +134,13 @@ struct ItemDetails {
   bitDepth @14 :UInt32;
   subtitles @15 :List(Subtitle);
   tags @16 :List(TextTag);  # All but the composer, whom older readers expect in its own field.
+  film @17 :FilmFacts;
+  moreTags @18 :List(TextTag);  # Older readers refuse an item that has over 32 in `tags`.
+  chapters @19 :List(Chapter);
+  isAudiobook @20 :Bool;
+  hasLyrics @21 :Bool;
+  rating @22 :UInt8;
+  streams @23 :FilmStreams;
 }
 
 struct PersonalMarks {
@@ -52,6 +148,13 @@ struct PersonalMarks {
   playCount @1 :UInt32;
   playedAtMs @2 :Int64;
   positionMs @3 :UInt64;
+  rating @4 :UInt8;
+  isRated @5 :Bool;
+}
+
+struct Languages {
+  sound @0 :Text;
+  subtitles @1 :Text;
 }
 
 struct ItemContext {
@@ -64,6 +167,13 @@ struct ItemContext {
   queueIndex @6 :UInt32;
   marks @7 :PersonalMarks;
   isMissing @8 :Bool;
+  languages @9 :Languages;
+  film @10 :FilmContext;
+  isMediaFolder @11 :Bool;
+  albumTitle @12 :Text;
+  albumArtist @13 :Text;
+  discs @14 :List(AlbumDisc);
+  roles @15 :UInt32;
 }
 
 enum RenditionFormat {
@@ -77,6 +187,11 @@ enum RenditionFormat {
   lpcm @7;
   mpegts @8;
   hlsSegment @9;
+  lyrics @10;
+  flac @11;
+  keyFrames @12;
+  hlsFragment @13;
+  hlsHeader @14;
 }
 
 struct Rendition {
@@ -91,6 +206,13 @@ struct Rendition {
   lengthMs @8 :UInt64;
   copiesVideo @9 :Bool;
   copiesAudio @10 :Bool;
+  needsLength @11 :Bool;
+  sound @12 :UInt32;  # The index plus one. Zero: unset.
+  burntSubtitle @13 :UInt32;  # Likewise.
+  frameRateMax @14 :UInt32;
+  surround @15 :UInt8;
+  startsAtKeyFrame @16 :Bool;
+  hasOtherLanguages @17 :Bool;
 }
 
 enum SortField {
@@ -117,6 +239,10 @@ struct ListOptions {
   counts @2 :Bool;
   withMissing @3 :Bool;
   forExport @4 :Bool;
+  ranks @5 :Bool;
+  like @6 :Data;
+  seed @7 :UInt32;
+  onlyFilters @8 :Bool;
 }
 
 struct SkipCount {

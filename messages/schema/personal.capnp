@@ -20,6 +20,10 @@ enum PersonalAction {
   importMarks @10;
   importPlaylist @11;
   importQueue @12;
+  setRating @13;
+  setWatched @14;
+  setUnwatched @15;
+  setLanguages @16;
 }
 
 struct ChangePersonal {
@@ -35,6 +39,7 @@ struct ChangePersonal {
   imported @9 :List(Home.Item);
   offset @10 :UInt32;
   atMs @11 :Int64;
+  languages @12 :Library.Languages;
 }
 
 struct Relink {
@@ -48,6 +53,8 @@ struct PersonalChanged {
   change @2 :ChangePersonal;
   imported @3 :List(MarkedItem);
   relinks @4 :List(Relink);
+  replaced @5 :List(MarkedItem);
+  setsLanguages @6 :Bool;
 }
 
 struct Playlist {
@@ -76,6 +83,7 @@ struct PersonalAccount {
   queue @3 :PlayQueue;
   recentChanges @4 :List(Data);
   revision @5 :UInt64;
+  languages @6 :Library.Languages;
 }
 
 struct PersonalSnapshot {

@@ -1,0 +1,108 @@
+#include "messages/home/film_streams_codec.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/envelope/field_writer.hpp"
+
+namespace hearth {
+
+template <>
+struct Codec<home::SoundTrack> {
+  using Wire = wire::SoundTrack;
+  static void write(Wire::Builder to, const home::SoundTrack& from) {
+    to.setLanguage(text_of(from.language));
+    to.setTitle(text_of(from.title));
+    to.setCodec(text_of(from.codec));
+    to.setStream(from.stream);
+    to.setChannels(from.channels);
+    to.setSampleRateHz(from.sample_rate_hz);
+    to.setIsDefault(from.is_default);
+    to.setIsCommentary(from.is_commentary);
+  }
+  static home::SoundTrack read(Wire::Reader from, FieldReader& in) {
+    return {
+        .language = in.text(from.getLanguage(), limits::name_bytes_max, "language"),
+        .title = in.text(from.getTitle(), limits::name_bytes_max, "title"),
+        .codec = in.text(from.getCodec(), limits::name_bytes_max, "codec"),
+        .stream = from.getStream(),
+        .channels = from.getChannels(),
+        .sample_rate_hz = from.getSampleRateHz(),
+        .is_default = from.getIsDefault(),
+        .is_commentary = from.getIsCommentary(),
+    };
+  }
+};
+
+namespace home {
+
+namespace {
+
+bool has_film_streams(const ItemDetails& details) {
+  return !details.sounds.empty() || !details.picture_subtitles.empty() ||
+         details.picture != PictureTraits{};
+}
+
+}  // namespace
+
+void write_film_streams(wire::ItemDetails::Builder to, const ItemDetails& from) {
+  if (!has_film_streams(from)) {
+    return;
+  }
+  auto streams = to.initStreams();
+  write_list(streams.initSounds(count_of(from.sounds)), from.sounds);
+  write_list(streams.initPictureSubtitles(count_of(from.picture_subtitles)),
+             from.picture_subtitles);
+  const auto& picture = from.picture;
+  streams.setProfile(text_of(picture.profile));
+  streams.setTag(text_of(picture.tag));
+  streams.setFrameRateMhz(picture.frame_rate_mhz);
+  streams.setPixelWidth(picture.pixel_width);
+  streams.setPixelHeight(picture.pixel_height);
+  streams.setKeyFrameGapMs(picture.key_frame_gap_ms);
+  streams.setPeakKbps(picture.peak_kbps);
+  streams.setTransfer(static_cast<std::uint8_t>(picture.transfer));
+  streams.setOrientation(picture.orientation);
+  streams.setIsInterlaced(picture.is_interlaced);
+}
+
+void read_film_streams(wire::ItemDetails::Reader from, FieldReader& in, ItemDetails& to) {
+  if (!from.hasStreams()) {
+    return;
+  }
+  const auto streams = from.getStreams();
+  to.sounds = in.list<SoundTrack>(streams.getSounds(), sounds_max, "sounds");
+  to.picture_subtitles =
+      in.list<Subtitle>(streams.getPictureSubtitles(), picture_subtitles_max, "picture_subtitles");
+  const auto transfer = static_cast<Transfer>(streams.getTransfer());
+  to.picture = {
+      .profile = in.text(streams.getProfile(), limits::name_bytes_max, "profile"),
+      .tag = in.text(streams.getTag(), limits::name_bytes_max, "tag"),
+      .frame_rate_mhz = streams.getFrameRateMhz(),
+      .pixel_width = streams.getPixelWidth(),
+      .pixel_height = streams.getPixelHeight(),
+      .key_frame_gap_ms = streams.getKeyFrameGapMs(),
+      .peak_kbps = streams.getPeakKbps(),
+      .transfer = transfer <= Transfer::hlg ? transfer : Transfer::sdr,
+      .orientation = streams.getOrientation(),
+      .is_interlaced = streams.getIsInterlaced(),
+  };
+}
+
+std::size_t film_streams_bytes_max(const ItemDetails& details) {
+  // The fields of one struct, its far pointers, and the padding of its texts.
+  constexpr std::size_t struct_bytes_max = 160;
+  if (!has_film_streams(details)) {
+    return 0;
+  }
+  auto bytes = struct_bytes_max + details.picture.profile.size() + details.picture.tag.size();
+  for (const auto& sound : details.sounds) {
+    bytes += struct_bytes_max + sound.language.size() + sound.title.size() + sound.codec.size();
+  }
+  for (const auto& subtitle : details.picture_subtitles) {
+    bytes += struct_bytes_max + subtitle.language.size() + subtitle.title.size();
+  }
+  return bytes;
+}
+
+}  // namespace home
+
+}  // namespace hearth
