@@ -3,6 +3,8 @@
 CPU time counts from the start of the program to the end of the first scan, and includes all child
 processes. The peak memory is that of the home's own process, over the first scan, every view, a
 rescan and the restarts. A search is timed over HTTP, the first time that its word is asked for.
+A sync is timed in the app, which parses every answer, and must yield every song.
+The gap is the longest in a recording of Chromium, over albums of one tone in five formats.
 """
 
 import argparse
@@ -10,17 +12,22 @@ import contextlib
 import json
 import os
 import re
+import shutil
+import socket
 import statistics
 import subprocess
 import sys
 import tempfile
 import time
+import urllib.parse
 import urllib.request
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any, TypeVar
 
 import library_bench_files as files
+import library_bench_sync as sync
+import music_playback
 
 Value = TypeVar("Value")
 MINIDLNA = "media_dir={0}\ndb_dir={1}\nlog_dir={1}\nnetwork_interface=lo\nport=8300\ninotify=no\n"
@@ -76,11 +83,12 @@ class Home:
         link = server.wait(lambda: re.search(r"Open (http://[^/]+)\S*=(\S+)\n",
                                              server.log.read_text()))
         self.url, self.token = f"{link[1]}/api/v1/homes", link[2]
+        self.login_url = f"{link[1]}/login?token={self.token}"
         self.url += f"/{self.call('')['homes'][0]['id']}/"
 
-    def call(self, path: str, method: str = "GET") -> Any:
-        request = urllib.request.Request(self.url + path, method=method,
-                                         headers={"Authorization": f"Bearer {self.token}"})
+    def call(self, path: str, method: str = "GET", body: bytes | None = None) -> Any:
+        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
+        request = urllib.request.Request(self.url + path, body, headers, method=method)
         with HTTP.open(request, timeout=60) as answer:
             return json.load(answer)
 
@@ -185,11 +193,43 @@ def measure_large(work: Path, count: int, rounds: int) -> None:
     report(f"{count:,} files: a copied file is listed, s", statistics.median(copies), rounds)
 
 
+def peer_listens() -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", sync.PEER_PORT)) == 0
+
+
+def compare_syncs(work: Path, count: int, rounds: int) -> None:
+    shutil.copytree(files.cached(sync.supysonic_database, count), work / "peer")
+    sync.configure_peer(work / "peer")
+    with running_home(work, files.cached(files.small_tracks, count)) as home, \
+            Server(work / "peer", *sync.PEER_COMMAND) as peer:
+        home.wait_for_scan()
+        peer.wait(peer_listens)
+        made = home.call("app-passwords", "POST", b'{"name": "bench"}')
+        sides = ((urllib.parse.urlsplit(home.url).port or 0,
+                  {"u": made["user"], "p": made["password"]}), (sync.PEER_PORT, sync.PEER_LOGIN))
+        for name, way in (("search", sync.by_search), ("albums", sync.by_albums)):
+            results = [[sync.sync_s(way, *side, count) for side in sides] for _ in range(rounds)]
+            ours, theirs = (statistics.median(side) for side in zip(*results, strict=True))
+            report(f"sync of {count:,} songs by {name}, s (Supysonic)", ours, rounds, theirs)
+
+
+def measure_gap(work: Path) -> None:
+    work.mkdir()
+    music_playback.make_albums(work / "Media")
+    with running_home(work, work / "Media") as home:
+        home.wait_for_scan()
+        with music_playback.listening(home.login_url, work) as listener:
+            report("longest gap between tracks in Chromium, ms",
+                   music_playback.longest_gap_ms(listener), 1)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--albums", type=int, default=250, help="of the mixed library; 0 skips it")
     parser.add_argument("--files", type=int, default=200_000, help="of the large one; 0 skips it")
+    parser.add_argument("--songs", type=int, default=20_000, help="that an app syncs; 0 skips it")
     options = parser.parse_args()
     if options.rounds < 1 or 0 < options.files < 2000:
         parser.error("give at least 1 round and at least 2000 files")
@@ -200,6 +240,9 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as work:
         if options.albums > 0:
             compare_scans(Path(work), options.albums, options.rounds)
+        measure_gap(Path(work) / "gap")
+        if options.songs > 0:
+            compare_syncs(Path(work) / "sync", options.songs, options.rounds)
         if options.files > 0:
             measure_large(Path(work), options.files, options.rounds)
 

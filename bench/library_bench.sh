@@ -3,10 +3,11 @@
 # own, which needs root or user namespaces. The generated libraries take 4 GB and are kept in
 # ${XDG_CACHE_HOME:-~/.cache}/hearth/bench.
 #
-#   library_bench.sh [--rounds 3] [--files 200000] [--albums 250]
+#   library_bench.sh [--rounds 3] [--files 200000] [--albums 250] [--songs 20000]
 set -euo pipefail
 
 here="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 export HEARTH_PROGRAM="${HEARTH_BUILD:-$here/../build/release}/hearth"
+export PYTHONPATH="$here/../tests/system:$here/../tests/journeys"
 export PYTHONDONTWRITEBYTECODE=1 PATH="$PATH:/usr/sbin"
 exec "$here/../tests/system/own_loopback.sh" python3 "$here/library_bench.py" "$@"

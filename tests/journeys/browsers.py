@@ -24,11 +24,12 @@ def trust(database, root):
 
 @contextlib.contextmanager
 def started(host, folder, *command, **pipes):
-    """A process on `host` with the home folder `folder`, where its log is too."""
+    """A process on `host`, or here for None, with the home folder `folder`, where its log is too."""
     folder.mkdir(exist_ok=True)
     environment = {"PATH": os.environ["PATH"], "HOME": str(folder), "LANG": "C.UTF-8"}
     with open(folder / "log", "ab") as log, subprocess.Popen(
-            [*network.enter(host), *command], env=environment, cwd=folder, text=True,
+            [*(network.enter(host) if host else []), *command],
+            env=environment, cwd=folder, text=True,
             **{"stdin": subprocess.DEVNULL, "stdout": log, "stderr": log, **pipes}) as process:
         try:
             yield process

@@ -13,8 +13,12 @@ export const PATIENCE_MS = 30_000;
  * Starts Chromium with a clean profile and certificate checks on. Each line of stdin is a JSON
  * array of a step's name and arguments, and is answered by one line with its `result` or `error`.
  */
-export async function serveSteps(steps, flags = [], device = "Pixel 7") {
-  const browser = await chromium.launch({ executablePath: "/usr/bin/chromium", args: flags });
+export async function serveSteps(steps, flags = [], device = "Pixel 7", isAudible = false) {
+  const browser = await chromium.launch({
+    executablePath: "/usr/bin/chromium",
+    args: flags,
+    ignoreDefaultArgs: isAudible ? ["--mute-audio"] : [],
+  });
   const page = await (await browser.newContext(devices[device])).newPage();
   page.setDefaultTimeout(PATIENCE_MS);
   const uncaught = [];

@@ -126,12 +126,12 @@ class Journey:
         link = phone("shareAlbum", ALBUM)
         with self.chromium("friend", "stranger") as friend:
             assert friend("openLink", link, ALBUM) == 200
-            friend("play")
+            source = friend("play")
             (track, *_) = friend("heardUntil", 1, 1)
             assert track["title"] == TRACKS[0], track
-            assert friend("statusOf", track["source"]) == 200
+            assert friend("statusOf", source) == 200
             phone("revokeLink", ALBUM)
-            assert friend("statusOf", track["source"]) in (401, 403, 404, 410)
+            assert friend("statusOf", source) in (401, 403, 404, 410)
             assert friend("openLink", link, "This link does not work") in (404, 410)
 
     @step("Firefox signs in, plays a track, and seeks in it and in the film")
@@ -159,6 +159,7 @@ class Journey:
             seek("audio[data-active]", LONG_S - 8)
             browser.open(f"{self.url}/#/films")
             browser.click("a", FILM)
+            browser.click("a", "Play")
             seek("video", SEEK_S)
             assert_colour(browser.evaluate("""
                 const canvas = document.createElement("canvas").getContext("2d");

@@ -20,7 +20,7 @@ async function openAlbum(page, title) {
   await page.getByRole("heading", { level: 1, name: title }).waitFor();
 }
 
-/** Taps "Play", and from then on notes in `window.heard` how each track was played. */
+/** Taps "Play", and returns the first track's URL. `window.heard` notes how each track played. */
 async function play(page) {
   // The end of the previous album must not count as the first track of this one.
   await page.waitForFunction(() => document.querySelector("audio[data-active]")?.paused ?? true);
@@ -30,17 +30,21 @@ async function play(page) {
       const audio = document.querySelector("audio[data-active]");
       if (!audio || audio.paused || audio.currentTime === 0) return;
       const nowS = performance.now() / 1000;
-      if (window.heard.at(-1)?.source !== audio.currentSrc) {
-        window.heard.push({ source: audio.currentSrc, beganS: nowS - audio.currentTime });
+      const title = navigator.mediaSession.metadata?.title;
+      // The element's own time runs on from one track of an album into the next.
+      const playedS = document.querySelector(".player-bar [aria-label=Position]").valueAsNumber;
+      if (window.heard.at(-1)?.title !== title) {
+        window.heard.push({ title, beganS: nowS - playedS });
       }
       const track = window.heard.at(-1);
-      track.title = navigator.mediaSession.metadata?.title;
-      track.playedS = audio.currentTime;
-      track.stalledS = nowS - track.beganS - audio.currentTime;
+      track.playedS = playedS;
+      track.stalledS = nowS - track.beganS - playedS;
       track.decodedBytes = audio.webkitAudioDecodedByteCount;
     }, 50);
   });
+  const fetched = page.waitForRequest(/\/media\/.*\.(mp3|wav)$/);
   await button(page.getByRole("main"), "Play").tap();
+  return (await fetched).url();
 }
 
 async function heardUntil(page, tracks, seconds) {
@@ -63,6 +67,7 @@ function colourOf(locator) {
 
 async function seekInFilm(page, title, seconds) {
   await findAndOpen(page, title);
+  await page.getByRole("link", { name: "Play", exact: true }).tap();
   const video = page.locator("video");
   const playsBeyond = (least) =>
     page.waitForFunction((time) => document.querySelector("video")?.currentTime > time, least);

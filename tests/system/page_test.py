@@ -12,6 +12,7 @@ import unittest
 from cluster import MEDIA, Cluster, EdgeCluster, free_port, wait_for
 from ffmpeg_tools import make
 from friends_lan import LAPTOP, LIBC, LanTest, end
+from page_music_library import make_music, make_samples
 from people import OK, Person, Waiting
 from prober_test import heic_from, tiff
 from serve_test import Machine
@@ -32,6 +33,9 @@ def make_library(folder, work):
     make(folder / "Odd/Old Codec.avi", ["testsrc=s=160x90:r=5:d=120", "sine=r=32000:d=120"],
          "-c:v mpeg4 -c:a ac3")
     (folder / "Odd/Old Codec.en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")
+    for number in (1, 2):
+        make(folder / f"Odd/Tide Tables S01E0{number}.mp4", ["testsrc=s=64x36:r=2:d=30"],
+             "-preset ultrafast -pix_fmt yuv420p")
     (folder / "Odd/Damaged.mp3").write_bytes(b"not sound" * 100)
     frame = make(work / "frame.mp4", ["color=lime:s=96x64:r=1:d=1"],
                  "-c:v libx265 -x265-params log-level=none:info=0:pools=none -tag:v hvc1")
@@ -87,6 +91,20 @@ class PageTest(unittest.TestCase):
         ports = tomllib.loads((self.cluster.data / "ports.toml").read_text())
         run_steps("phone", login=self.login, url=self.cluster.edge["url"],
                   homeLogin=f"http://{host}:{ports['home']['http']}/login?token={token}")
+
+
+class MusicTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_files_are_split_into_frames(self):
+        run_steps("gapless", media=make_samples(self.work))
+
+    def test_albums_lyrics_mixes_and_books(self):
+        cluster = Cluster([make_music(self.work / "Media")], regions="eu")
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(9)
+        run_steps("music", login=login_link(cluster))
 
 
 class AccountTest(unittest.TestCase):

@@ -6,6 +6,7 @@ import { linkSecret } from "./api/library";
 import type { Setup } from "./api/types";
 import { useLoad } from "./lib/use_load";
 import { connectMediaSession, film } from "./player/media_session";
+import { keepMixFilled } from "./player/mix";
 import * as player from "./player/player";
 import { queueOf } from "./player/queue";
 import { keepQueueAtHome } from "./player/saved_queue";
@@ -29,7 +30,9 @@ import { Failure, lazy, Loading, Solo } from "./ui/states";
 import "./styles/base.css";
 import "./styles/layout.css";
 import "./styles/library.css";
+import "./styles/music.css";
 import "./styles/player.css";
+import "./styles/films.css";
 
 const FirstRun = lazy(async () => (await import("./settings/first_run")).FirstRun);
 
@@ -93,6 +96,7 @@ const playsWithLogin = computed(
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectMediaSession();
+keepMixFilled();
 if (!linkSecret) keepQueueAtHome();
 render(
   <>

@@ -1,14 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { movementTitle, taggedDate, workAt } from "../src/lib/music";
 import { pathName, rate, roundTrip } from "../src/lib/path";
+import { isWatchedAt, resumePlace } from "../src/lib/progress";
 import { parseRoute } from "../src/lib/route";
 import {
+  cellTop,
   elementOffset,
   heightMax,
   listOffset,
   sectionTops,
   visibleSections,
 } from "../src/lib/windowing";
+import { zoomed } from "../src/library/zoom";
+import { loudnessFactor } from "../src/player/loudness";
 import {
   following,
   insert,
@@ -133,4 +138,70 @@ test("a path is told in plain words and in bits a second", () => {
   assert.equal(rate(40_000), "320 kbit/s");
   assert.equal(rate(12_500_000), "100 Mbit/s");
   assert.match(rate(null), /^Not measured/);
+});
+
+test("a shuffled queue keeps the files of a book in order, behind the songs", () => {
+  const mixed = shuffle(queueOf([1, 11, 2, 12, 3, 13]), randomFrom(1), (item) => item > 10);
+  assert.deepEqual(itemsOf(mixed).slice(3), [11, 12, 13]);
+});
+
+test("loudness follows the album within an album, and the track elsewhere", () => {
+  const replayGain = { trackGain: -20, albumGain: -40 };
+  const queue = queueOf(["a", "a", "b"].map((albumId) => ({ albumId, replayGain })));
+  const factors = (levelling: string, of = queue) =>
+    [0, 1, 2].map((index) => loudnessFactor(of, index, levelling));
+  assert.deepEqual(factors("auto"), [0.01, 0.01, 0.1]);
+  assert.deepEqual(factors("auto", shuffle(queue)), [0.1, 0.1, 0.1]);
+  assert.deepEqual(factors("album"), [0.01, 0.01, 0.01]);
+  assert.deepEqual(factors("off"), [1, 1, 1]);
+  const alone = (tags?: object) => loudnessFactor(queueOf([{ replayGain: tags }]), 0, "album");
+  assert.deepEqual(
+    [undefined, { trackGain: -20 }, { albumGain: 20, albumPeak: 0.5 }].map(alone),
+    [1, 0.1, 2],
+  );
+});
+
+test("dates are as exact as their tags, and only real works get a heading", () => {
+  const dates = ["1994", "1994-03", "1994-03-12T10:00", "1994-13", "spring"];
+  assert.deepEqual(
+    dates.map((date) => taggedDate(date, "en-GB")),
+    ["1994", "March 1994", "12 March 1994", "1994-13", "spring"],
+  );
+  const tracks = ["Song", "Suite", "Suite"].map((work) => ({
+    title: `${work}: A`,
+    tags: { work },
+  }));
+  assert.deepEqual(
+    tracks.map((_, at) => workAt(tracks, at)),
+    [undefined, "Suite", "Suite"],
+  );
+  assert.deepEqual(tracks.map(movementTitle), ["A", "A", "A"]);
+});
+
+test("a film is continued only between its first minute and its credits", () => {
+  const places = (duration: number, all: number[]) => all.map((at) => resumePlace(at, duration));
+  assert.deepEqual(places(7200, [2, 59, 60, 6600, 6700]), [0, 0, 60, 6600, 0]);
+  assert.deepEqual(places(20, [2, 5, 19]), [0, 5, 0]);
+  assert.deepEqual([isWatchedAt(6700, 7200), isWatchedAt(10, 0)], [true, false]);
+});
+
+test("a cell is found behind the headers and the rows of earlier sections", () => {
+  const grid = { counts: [4, 0, 7], columns: 3, rowHeight: 100, headerHeight: 10 };
+  assert.deepEqual(
+    [0, 3, 4, 10].map((index) => cellTop(grid, index)),
+    [10, 110, 230, 430],
+  );
+});
+
+test("zooming keeps the spot under the finger, and the picture in its frame", () => {
+  const [picture, frame] = [
+    { x: 4000, y: 1000 },
+    { x: 400, y: 800 },
+  ];
+  const at = { x: 100, y: 0 };
+  const change = (factor: number, to = at) =>
+    zoomed({ scale: 1, x: 0, y: 0 }, { factor, from: at, to }, picture, frame);
+  assert.deepEqual(change(2), { scale: 2, x: -100, y: 0 });
+  assert.deepEqual(change(2, { x: 900, y: 300 }), { scale: 2, x: 200, y: 0 });
+  assert.deepEqual([change(0.1).scale, change(99).scale], [1, 20]);
 });

@@ -20,21 +20,20 @@ const seek = (seconds: number) => bar.getByRole("slider", { name: "Position" }).
 const lockScreen = () => page.evaluate(() => navigator.mediaSession.metadata?.title);
 const isOn = (title: string) => until(`${title} is on`, async () => (await lockScreen()) === title);
 
-test("an album plays on through navigation, with the next track preloaded", async () => {
+test("an album plays on through navigation, in one element", async () => {
   await find(page, "First Light");
   await button(page, "Play").click();
-  await plays(page);
+  const { source } = await plays(page);
   await isOn("Dawn");
   await page.getByRole("link", { name: "Photos" }).click();
-  const spare = () =>
+  await until("the next track is loaded", () =>
     page
-      .locator("audio:not([data-active])")
-      .evaluate((audio: HTMLAudioElement) => (audio.readyState === 4 ? audio.currentSrc : ""));
-  await until("the next track is loaded", async () => (await spare()) !== "");
-  const preloaded = await spare();
+      .locator("audio[data-active]")
+      .evaluate(({ buffered }: HTMLAudioElement) => buffered.end(0) > 25),
+  );
   await seek(19);
   await isOn("Sunrise & Dew");
-  assert.equal((await plays(page)).source, preloaded);
+  assert.equal((await plays(page)).source, source);
   await go(page, "#/history");
   await page.locator("main").getByText("Dawn").waitFor();
 });
@@ -82,7 +81,7 @@ test("music resumes at its position after the connection was lost", async () => 
 });
 
 test("a URL that the home no longer accepts is renewed", async () => {
-  await page.route("**/search?q=Noon&offset=*", async (route) => {
+  await page.route("**/search?q=Noon&view=tracks&*", async (route) => {
     const body = (await (await route.fetch()).text()).replace(/\/media\/\w{8}/g, "/media/00000000");
     await route.fulfill({ body, contentType: "application/json" });
   });
@@ -95,49 +94,83 @@ test("a URL that the home no longer accepts is renewed", async () => {
 test("the quality limit makes the home convert", async () => {
   await go(page, "#/settings/playback");
   await page.getByLabel("Quality limit").selectOption("low");
+  const converted = page.waitForResponse(/format=opus&maxBitrateKbps=96/);
   await find(page, "Dawn");
   await isOn("Dawn");
-  assert.match((await plays(page)).source, /maxBitrateKbps=96/);
+  assert.ok((await converted).ok());
+  assert.match((await plays(page)).source, /^blob:/);
   await go(page, "#/settings/playback");
   await page.getByLabel("Quality limit").selectOption("original");
 });
 
+const link = (name: string | RegExp) => page.getByRole("link", { name, exact: true });
+const seekInFilm = (seconds: number) =>
+  page.locator(".watch").getByRole("slider", { name: "Position" }).fill(`${seconds}`);
+
 test("a film silences the music, seeks, and resumes where it was left", async () => {
   await find(page, "Colours in Motion");
+  await link("Play").click();
   assert.match((await plays(page, 0.1, "video")).source, /\.mp4$/);
   assert.equal((await playback(page)).isPlaying, false);
-  await page.locator("video").evaluate((video: HTMLVideoElement) => (video.currentTime = 8));
+  await seekInFilm(8);
   await plays(page, 8.1, "video");
-  const saved = page.waitForResponse("**/position");
-  await go(page, "#/");
-  await saved;
-  await find(page, "Colours in Motion");
-  await button(page, /^Resumed at/).waitFor();
+  await button(page, "Back").click();
+  await link(/^Resume at/).waitFor();
+  await inspect(page, "film-page");
+  await link(/^Resume at/).click();
   assert.ok((await plays(page, 0.1, "video")).time >= 8);
+  await button(page, "Back").click();
+  await link("Start over").click();
+  assert.ok((await plays(page, 0.1, "video")).time < 8);
 });
 
-test("a film in an old codec plays by HLS, with subtitles", async () => {
+test("a series marks what is watched, and offers the next episode", async () => {
+  await go(page, "#/series");
+  await link(/Tide Tables/).click();
+  await link("Play S1 E1").click();
+  await plays(page, 0.1, "video");
+  await seekInFilm(29);
+  await button(page, "Next episode").click();
+  await heading(page, "Episode 2");
+  await plays(page, 0.1, "video");
+  await page.keyboard.press("Space");
+  await button(page, "Play").waitFor();
+  await button(page, "Back").click();
+  await link(/ S1 E2$/).waitFor();
+  await inspect(page, "series");
+  await button(page, "Watched: Episode 1").click();
+  await link("Play S1 E1").waitFor();
+});
+
+test("a film in an old codec plays by HLS, with subtitles, and says why", async () => {
   await find(page, "Old Codec");
-  await heading(page, "Old Codec");
+  await link("Play").click();
   assert.match((await plays(page, 0.1, "video")).source, /^blob:/);
-  await page.getByRole("option", { name: "Highest" }).waitFor({ state: "attached" });
-  await page.getByRole("combobox", { name: "Subtitles" }).selectOption({ label: "English" });
-  const video = page.locator("video");
-  await video.evaluate((film: HTMLVideoElement) => (film.currentTime = 45));
+  await button(page, "Sound and subtitles").click();
+  await page.getByRole("radio", { name: "English" }).check();
+  await inspect(page, "film-tracks");
+  await button(page, "Close").click();
+  await seekInFilm(45);
   await plays(page, 45.2, "video");
   const cue = () =>
-    video.evaluate(
-      (film: HTMLVideoElement) => (film.textTracks[0]?.activeCues?.[0] as VTTCue | undefined)?.text,
-    );
+    page
+      .locator("video")
+      .evaluate(
+        (film: HTMLVideoElement) =>
+          (film.textTracks[0]?.activeCues?.[0] as VTTCue | undefined)?.text,
+      );
   await until("the subtitle shows", async () => (await cue()) === "Hello");
   await inspect(page, "film");
+  await button(page, "Playback").click();
+  assert.match((await page.locator(".plan dd").first().textContent()) ?? "", /^Converted\. \w/);
 });
 
 test("a film keeps its place through a change of quality and a lost connection", async () => {
   await page.route("**/media/**", (route) => route.abort());
-  await page.getByRole("combobox", { name: "Quality" }).selectOption("low");
+  await page.getByRole("radio", { name: "Low 480p" }).check();
+  await button(page, "Close").click();
   await says(page, "Trying again");
-  const limited = page.waitForRequest(/segment\.ts.*maxHeight=480/);
+  const limited = page.waitForRequest(/segment.*maxHeight=/);
   await page.unroute("**/media/**");
   await limited;
   assert.ok((await plays(page, 0.1, "video")).time > 45);
@@ -174,8 +207,9 @@ test("Back closes one dialog at a time, skips closed ones, and starts no film", 
     );
   const back = () => page.evaluate(() => history.back());
   await find(page, "Colours in Motion");
+  await page.locator(".feature .primary").click();
   await plays(page, 0.1, "video");
-  await page.getByRole("link", { name: "Photos" }).click();
+  await go(page, "#/photos");
   await page.getByRole("link", { name: "Photos" }).click();
   await button(page, "IMG_0002").click();
   await button(page, "More for IMG_0002").click();

@@ -20,6 +20,11 @@ export class ApiError extends Error {
   }
 }
 
+/** Whether a view has failed because the home is too old to have it. */
+export function lacksView(error: unknown): boolean {
+  return error instanceof ApiError && ["home_outdated", "item_unknown"].includes(error.code);
+}
+
 /** Counts the requests that were refused for want of a login. */
 export const refusals = signal(0);
 

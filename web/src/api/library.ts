@@ -13,6 +13,9 @@ export interface Listing {
   parent?: string;
   words?: string;
   sort?: string;
+  /** The item that a view such as "mix" or "top" is about. */
+  like?: string;
+  seed?: number;
 }
 
 export function homePath(home: string): string {
@@ -23,10 +26,22 @@ export function childrenOf(item: Pick<Item, "home" | "id">): Listing {
   return { home: item.home, parent: item.id };
 }
 
+/** Songs that are like the item, or any songs for an empty id. Each seed draws another order. */
+export function mixOf(
+  { home, id }: Pick<Item, "home" | "id">,
+  seed = Math.floor(Math.random() * 2 ** 32),
+): Listing {
+  return { home, view: "mix", like: id || undefined, seed };
+}
+
+export function topOf({ home, id }: Pick<Item, "home" | "id">): Listing {
+  return { home, view: "top", like: id };
+}
+
 export async function fetchPage(listing: Listing, paging: Query): Promise<Page> {
-  const { home, view, parent, words, sort } = listing;
+  const { home, view, parent, words, sort, like, seed } = listing;
   const route = words ? "search" : view ? `views/${view}` : "items";
-  const query = { parent, sort, ...(words && { q: words, view }), ...paging };
+  const query = { parent, sort, like, seed, ...(words && { q: words, view }), ...paging };
   const page = await get<Page>(withQuery(`${homePath(home)}/${route}`, query));
   return { ...page, items: page.items.map((item) => ({ ...item, home })) };
 }

@@ -8,6 +8,7 @@ import { revision } from "../state/session";
 
 /** The marks set on this page. They are newer than those of items fetched before. */
 const marks = signal<Record<string, boolean>>({});
+const ratings = signal<Record<string, number>>({});
 
 const itemPath = (item: Item) => `${homePath(item.home)}/items/${item.id}`;
 
@@ -22,9 +23,20 @@ export async function toggleFavourite(item: Item): Promise<void> {
   revision.value += 1;
 }
 
+export function ratingOf(item: Item): number {
+  return ratings.value[item.id] ?? item.rating ?? 0;
+}
+
+export async function setRating(item: Item, rating: number): Promise<void> {
+  await send("PUT", `${itemPath(item)}/rating`, { rating });
+  ratings.value = { ...ratings.value, [item.id]: rating };
+  revision.value += 1;
+}
+
 /** Call this when marks have changed in another way, so that the home's are shown. */
 export function rereadMarks(): void {
   marks.value = {};
+  ratings.value = {};
   revision.value += 1;
 }
 
@@ -46,13 +58,36 @@ export async function moveEntry(playlist: Item, entry: Item, from: number, to?: 
   await changePlaylist(playlist.home, "PUT", `${playlist.id}/items`, { items });
 }
 
+export function isWatched({ episodeCount, unwatchedCount, playCount }: Item): boolean {
+  return episodeCount ? unwatchedCount === 0 : !!playCount;
+}
+
+/** Marks a film, or all episodes of a season or series. Their positions are cleared. */
+export async function setWatched(item: Item, wanted: boolean): Promise<void> {
+  await send(wanted ? "PUT" : "DELETE", `${itemPath(item)}/watched`);
+  revision.value += 1;
+}
+
+/** Takes an item off "Continue playing". */
+export async function forgetPosition(item: Item): Promise<void> {
+  await send("PUT", `${itemPath(item)}/position`, { positionMs: 0 });
+  revision.value += 1;
+}
+
+let lastSaved: Promise<unknown> = Promise.resolve();
+
+/** Has the screen read its items again, once the last play or position is at the home. */
+export function rereadWhenSaved(): void {
+  void lastSaved.then(() => (revision.value += 1));
+}
+
 // These two run in the background during playback, which reports a lost connection itself.
 
 export function countPlay(item: Item): void {
-  if (!linkSecret) send("POST", `${itemPath(item)}/plays`).catch(() => {});
+  if (!linkSecret) lastSaved = send("POST", `${itemPath(item)}/plays`).catch(() => {});
 }
 
 export function savePosition(item: Item, seconds: number): void {
   const body = { positionMs: Math.round(seconds * 1000) };
-  if (!linkSecret) send("PUT", `${itemPath(item)}/position`, body).catch(() => {});
+  if (!linkSecret) lastSaved = send("PUT", `${itemPath(item)}/position`, body).catch(() => {});
 }

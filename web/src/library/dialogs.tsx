@@ -7,6 +7,7 @@ import { get, send } from "../api/client";
 import { childrenOf, fetchAll, fetchFiles, homePath } from "../api/library";
 import type { Item, Link, PlaylistExport, Renderers } from "../api/types";
 import { bytes, count, length, when } from "../lib/format";
+import { creditsOf } from "../lib/music";
 import { reachOf } from "../lib/reach";
 import { saveText, saveUrl } from "../lib/save";
 import { useLoad } from "../lib/use_load";
@@ -14,6 +15,7 @@ import * as player from "../player/player";
 import { saveQueue } from "../player/saved_queue";
 import { tell } from "../state/notices";
 import { go } from "../state/router";
+import { hrefOf } from "../state/session";
 import { Button, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
@@ -134,6 +136,21 @@ export function showDetails(item: Item): void {
   ));
 }
 
+export function showCredits(item: Item): void {
+  void openDialog(() => (
+    <Dialog title={`Credits of “${item.title}”`}>
+      <dl class="credits">
+        {creditsOf(item).map(({ id, name, roles }) => (
+          <Fragment key={name}>
+            <dt>{roles}</dt>
+            <dd>{id ? <a href={hrefOf({ home: item.home, id })}>{name}</a> : name}</dd>
+          </Fragment>
+        ))}
+      </dl>
+    </Dialog>
+  ));
+}
+
 const downloadsMax = 200;
 
 function saveFile({ mediaUrl, fileName, title }: Item): void {
@@ -150,20 +167,24 @@ async function saveFiles(files: Item[]): Promise<void> {
 
 function Downloads({ item }: { item: Item }) {
   const files = useLoad(() => fetchFiles(childrenOf(item), downloadsMax, () => true));
+  const { zipUrl } = item;
+  const asZip = zipUrl ? " as ZIP" : "";
   const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
   return (
     <Dialog title={`Download “${item.title}”`}>
       <Loaded of={files}>
         {(all) => (
           <>
-            {all.length === downloadsMax && <p>These are the first {downloadsMax} files.</p>}
+            {all.length === downloadsMax && <p>The first {downloadsMax} files are listed.</p>}
             <Button
               icon={mdiDownload}
               class="primary"
               disabled={!all.length}
-              onClick={() => saveFiles(all)}
+              onClick={() => (zipUrl ? saveUrl(`${item.title}.zip`, zipUrl) : saveFiles(all))}
             >
-              Download {count(all.length, "file")} ({sizeOf(all)})
+              {zipUrl && all.length === downloadsMax
+                ? "Download all files as ZIP"
+                : `Download ${count(all.length, "file")}${asZip} (${sizeOf(all)})`}
             </Button>
             <ul class="entries">
               {all.map(({ title, size, mediaUrl, fileName = title }, at) => (

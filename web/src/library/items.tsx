@@ -1,6 +1,6 @@
 // Items as rows, cards and tiles, and whole lists of them.
 
-import { mdiHeart, mdiPlayCircle, mdiVolumeHigh } from "@mdi/js";
+import { mdiHeart, mdiMotionPlayOutline, mdiPlayCircle, mdiVolumeHigh } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../lib/format";
@@ -12,10 +12,11 @@ import { Icon } from "../ui/controls";
 import { Empty, Failure, Loading } from "../ui/states";
 import { rows, tiles, Virtual } from "../ui/virtual";
 import { isFavourite } from "./changes";
-import { Cover } from "./cover";
+import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
 import type { PagedList, Sequence } from "./paged_list";
-import { openViewer } from "./viewer";
+import { RatingMark } from "./rating";
+import { lastSeenIn, openViewer } from "./viewer";
 
 interface ItemProps {
   item: Item;
@@ -24,6 +25,8 @@ interface ItemProps {
   /** The container on whose own screen the item is shown. */
   within?: Item;
 }
+
+const isToContinue = ({ listing }: PagedList) => ["resume", "next-up"].includes(listing.view ?? "");
 
 /** Containers and films have screens of their own. Tracks play, and photos open in the viewer. */
 function Opener({
@@ -34,8 +37,9 @@ function Opener({
 }: ItemProps & { class: string; children: ComponentChildren }) {
   if (item.missing) return <div class={`${rest.class} missing`}>{rest.children}</div>;
   if (item.kind === "container" || item.kind === "video") {
+    const playsAtOnce = item.kind === "video" && (!isFeature(item) || isToContinue(list));
     return (
-      <a class={rest.class} href={hrefOf(item, item.kind === "video" ? "watch" : "item")}>
+      <a class={rest.class} href={hrefOf(item, playsAtOnce ? "watch" : "item")}>
         {rest.children}
       </a>
     );
@@ -61,11 +65,13 @@ export function Words({ title, about }: { title: string; about?: string }) {
   );
 }
 
-function Row(props: ItemProps) {
+/** `titleInSection` is given below the heading of a disc or a work. */
+export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?: string }) {
   const { item, list, within, index } = props;
   const isCurrent = current.value?.id === item.id;
   const album = within?.collection === "album" && item.available !== false ? within : undefined;
-  const number = (item.disc ?? 1) > 1 ? `${item.disc}.${item.track ?? ""}` : item.track;
+  const number =
+    (item.disc ?? 1) > 1 && !titleInSection ? `${item.disc}.${item.track ?? ""}` : item.track;
   const isLast = index + 1 === list.total;
   const place = within?.collection === "playlist" ? { playlist: within, index, isLast } : undefined;
   const text = !album ? about(item) : item.artist === album.artist ? "" : item.artist;
@@ -79,7 +85,8 @@ function Row(props: ItemProps) {
         ) : (
           <Cover item={item} size={128} />
         )}
-        <Words title={item.title} about={text} />
+        <Words title={titleInSection ?? item.title} about={text} />
+        <RatingMark item={item} />
         {isFavourite(item) && <Icon path={mdiHeart} />}
         {item.kind === "audio" && item.durationMs && (
           <span class="time">{clock(item.durationMs / 1000)}</span>
@@ -93,39 +100,33 @@ function Row(props: ItemProps) {
 export function Card(props: ItemProps) {
   const { item } = props;
   return (
-    <Opener {...props} class="card">
-      <Cover item={item} size={320} />
-      {!!item.positionMs && (
-        <progress value={item.positionMs} max={item.durationMs} aria-hidden="true" />
-      )}
-      <Words title={item.title} about={about(item)} />
-    </Opener>
+    <>
+      <Opener {...props} class="card">
+        <Cover item={item} size={320} isPoster={isFeature(item)} hasMarks />
+        <Words title={item.title} about={about(item)} />
+      </Opener>
+      {isToContinue(props.list) && <MoreButton item={item} />}
+    </>
   );
 }
 
 export function Tile({ item, list, index }: { item: Item; list: Sequence; index: number }) {
   const cover = <Cover item={item} size={320} />;
-  if (item.kind === "image") {
+  const label = item.kind === "image" ? item.title : `${item.title}, ${about(item)}`;
+  if (item.kind === "container" || isFeature(item)) {
     return (
-      <button
-        type="button"
-        class="tile"
-        aria-label={item.title}
-        onClick={() => openViewer(list, index)}
-      >
+      <a class="tile" href={hrefOf(item)} aria-label={label}>
         {cover}
-      </button>
+        <Icon path={mdiPlayCircle} />
+      </a>
     );
   }
   return (
-    <a
-      class="tile"
-      href={hrefOf(item, item.kind === "video" ? "watch" : "item")}
-      aria-label={`${item.title}, ${about(item)}`}
-    >
+    <button type="button" class="tile" aria-label={label} onClick={() => openViewer(list, index)}>
       {cover}
-      <Icon path={mdiPlayCircle} />
-    </a>
+      {item.motionId && <Icon path={mdiMotionPlayOutline} />}
+      {item.kind === "video" && <span class="length">{clock((item.durationMs ?? 0) / 1000)}</span>}
+    </button>
   );
 }
 
@@ -133,6 +134,7 @@ export const layouts = {
   rows: { shape: rows, Cell: Row },
   cards: { shape: tiles(11, 1, 3.5), Cell: Card },
   films: { shape: tiles(16, 16 / 9, 4), Cell: Card },
+  posters: { shape: tiles(9.5, 2 / 3, 3.5), Cell: Card },
   tiles: { shape: tiles(9, 1, 0), Cell: Tile },
 };
 
@@ -166,9 +168,49 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
           shape={shape}
           cell={cell}
           onRange={(first, last) => list.want(first, last)}
+          reveal={lastSeenIn(list)}
         />
       )}
     </>
+  );
+}
+
+function SectionHead({ title, more }: { title: string; more?: string }) {
+  return (
+    <div class="shelf-head">
+      <h2>{title}</h2>
+      {more && (
+        <a href={more} aria-label={`Show all: ${title}`}>
+          Show all
+        </a>
+      )}
+    </div>
+  );
+}
+
+const firstRowsMax = 5;
+
+interface FirstRowsProps {
+  title: string;
+  list: PagedList;
+  more: string;
+  /** Picks from the list's first page. */
+  only?: (item: Item) => boolean;
+}
+
+/** The first entries of a list, one below the other. An empty list shows nothing. */
+export function FirstRows({ title, list, more, only = () => true }: FirstRowsProps) {
+  const entries = list.firstPage().flatMap((item, index) => (only(item) ? { item, index } : []));
+  if (entries.length === 0) return null;
+  return (
+    <section class="first-rows">
+      <SectionHead title={title} more={entries.length > firstRowsMax ? more : undefined} />
+      <div class="plain-rows">
+        {entries.slice(0, firstRowsMax).map(({ item, index }) => (
+          <Row key={item.id} item={item} list={list} index={index} />
+        ))}
+      </div>
+    </section>
   );
 }
 
@@ -180,12 +222,7 @@ export function Shelf({ title, list, more }: { title: string; list: PagedList; m
   const items = Array.from({ length: shelfLength }, (_, index) => list.at(index));
   return (
     <section class="shelf">
-      <div class="shelf-head">
-        <h2>{title}</h2>
-        <a href={more} aria-label={`Show all: ${title}`}>
-          Show all
-        </a>
-      </div>
+      <SectionHead title={title} more={more} />
       <ul>
         {items.map(
           (item, index) =>

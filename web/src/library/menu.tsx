@@ -1,34 +1,53 @@
 // What can be done with an item.
 
 import {
+  mdiAccountGroup,
   mdiAccountMusic,
   mdiAlbum,
   mdiArrowDown,
   mdiArrowUp,
   mdiCast,
+  mdiCheckCircleOutline,
+  mdiCloseCircleOutline,
+  mdiEyeOffOutline,
   mdiDeleteOutline,
   mdiDotsVertical,
   mdiDownload,
   mdiExport,
   mdiHeart,
   mdiHeartOutline,
+  mdiInfinity,
   mdiInformationOutline,
   mdiLinkVariant,
+  mdiMusicBoxMultipleOutline,
   mdiPencilOutline,
   mdiPlaylistPlay,
   mdiPlaylistPlus,
   mdiPlaylistRemove,
+  mdiStarOutline,
+  mdiTelevisionClassic,
   mdiTrayPlus,
 } from "@mdi/js";
 import { linkSecret } from "../api/library";
 import type { Item } from "../api/types";
-import { enqueue } from "../player/commands";
+import { creditsOf } from "../lib/music";
+import { enqueue, playMix } from "../player/commands";
 import { tell } from "../state/notices";
 import { back, go } from "../state/router";
 import { can, hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
-import { changePlaylist, isFavourite, moveEntry, toggleFavourite } from "./changes";
+import {
+  changePlaylist,
+  forgetPosition,
+  isFavourite,
+  isWatched,
+  moveEntry,
+  setWatched,
+  toggleFavourite,
+} from "./changes";
+import { isFeature, isShow } from "./cover";
+import { askRating } from "./rating";
 
 export async function dialogs() {
   return import("./dialogs").catch(() => {
@@ -70,8 +89,45 @@ function playlistChoices({ home, id, title }: Item): Choice[] {
   ];
 }
 
+function mixChoices(item: Item): Choice[] {
+  const isMusic =
+    item.kind === "audio" ||
+    ["album", "artist", "genre", "playlist"].includes(item.collection ?? "");
+  if (!isMusic || item.audiobook || linkSecret) return [];
+  const showSimilar = () => {
+    closeDialogs();
+    go(hrefOf(item, "similar"));
+  };
+  return [
+    { text: "Start a mix", icon: mdiInfinity, run: () => playMix(item) },
+    { text: "Similar songs", icon: mdiMusicBoxMultipleOutline, run: showSimilar },
+  ];
+}
+
+function progressChoices(item: Item): (Choice | false)[] {
+  if (linkSecret) return [];
+  const canWatch = isFeature(item) || item.kind === "video";
+  const isPartlyWatched = !!item.playCount || (item.unwatchedCount ?? 0) < (item.episodeCount ?? 0);
+  const mark = (wanted: boolean) => () => setWatched(item, wanted);
+  return [
+    !!item.positionMs && {
+      text: "Remove from “Continue playing”",
+      icon: mdiCloseCircleOutline,
+      run: () => forgetPosition(item),
+    },
+    canWatch &&
+      (!isWatched(item) || !!item.positionMs) && {
+        text: "Mark as watched",
+        icon: mdiCheckCircleOutline,
+        run: mark(true),
+      },
+    canWatch &&
+      isPartlyWatched && { text: "Mark as unwatched", icon: mdiEyeOffOutline, run: mark(false) },
+  ];
+}
+
 function openItemMenu(item: Item, place?: Place): void {
-  const hasMusic = item.kind === "audio" || item.kind === "container";
+  const hasMusic = item.kind === "audio" || (item.kind === "container" && !isShow(item));
   const isOwn = !linkSecret;
   const goTo =
     (id = "") =>
@@ -92,15 +148,29 @@ function openItemMenu(item: Item, place?: Place): void {
   if (item.missing) return openMenu(item.title, [isFavourite(item) && favourite, ...inPlaylist]);
   const isPlaylist = item.collection === "playlist" || item.collection === "playlistFile";
   openMenu(item.title, [
+    ...progressChoices(item),
     hasMusic && { text: "Play next", icon: mdiPlaylistPlay, run: () => enqueue(item, "next") },
     hasMusic && { text: "Add to queue", icon: mdiTrayPlus, run: () => enqueue(item, "last") },
     isOwn &&
       hasMusic && { text: "Add to playlist", icon: mdiPlaylistPlus, run: open("addToPlaylist") },
+    ...mixChoices(item),
     isOwn && favourite,
+    isOwn && { text: "Rate", icon: mdiStarOutline, run: () => askRating(item) },
     ...inPlaylist,
+    isOwn &&
+      item.seriesId && {
+        text: "Go to series",
+        icon: mdiTelevisionClassic,
+        run: goTo(item.seriesId),
+      },
     isOwn && item.albumId && { text: "Go to album", icon: mdiAlbum, run: goTo(item.albumId) },
     isOwn &&
       item.artistId && { text: "Go to artist", icon: mdiAccountMusic, run: goTo(item.artistId) },
+    creditsOf(item).length > 1 && {
+      text: "Credits",
+      icon: mdiAccountGroup,
+      run: async () => (await dialogs()).showCredits(item),
+    },
     can("renderers") && { text: "Play on …", icon: mdiCast, run: open("playOn") },
     can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
     { text: "Download", icon: mdiDownload, run: open("download") },

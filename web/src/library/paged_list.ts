@@ -48,6 +48,10 @@ export class PagedList implements Sequence {
       : undefined;
   }
 
+  firstPage(): Item[] {
+    return this.total ? (this.pages.get(0)?.items ?? []) : [];
+  }
+
   want(first: number, last: number): void {
     const from = Math.floor(Math.max(first, 0) / pageSize);
     this.wanted = Array.from(

@@ -4,6 +4,7 @@ import { childrenOf, fetchAll, fetchFiles, fetchPage, type Listing } from "../ap
 import type { Item } from "../api/types";
 import { count } from "../lib/format";
 import { tell } from "../state/notices";
+import { drawSongs } from "./mix";
 import * as player from "./player";
 import { insert, queueOf, shuffle, shuffled } from "./queue";
 
@@ -14,12 +15,13 @@ const queueMax = 10_000;
 const sampleSize = 100;
 
 const isTrack = (item: Item) => item.kind === "audio" && item.available !== false;
+const isSong = (item: Item) => isTrack(item) && !item.audiobook;
 
 /** Rises with every wish to play, so that a slow one does not replace a later one. */
 let wish = 0;
 
-async function tracksOf(listing: Listing, most = tracksMax): Promise<Item[]> {
-  const tracks = await fetchFiles(listing, most, isTrack);
+async function tracksOf(listing: Listing, most = tracksMax, isWanted = isTrack): Promise<Item[]> {
+  const tracks = await fetchFiles(listing, most, isWanted);
   if (tracks.length === 0) throw new Error("There is no music here that can be played now.");
   if (tracks.length === tracksMax) tell(`The first ${count(tracksMax, "track")} are queued.`);
   return tracks;
@@ -27,6 +29,10 @@ async function tracksOf(listing: Listing, most = tracksMax): Promise<Item[]> {
 
 /** Plays the track at once, and then puts its neighbours in the list around it. */
 export async function playFrom(listing: Listing, index: number, track: Item): Promise<void> {
+  // Wherever a book's file is found, the rest of the book follows it.
+  if (track.audiobook && track.albumId && !listing.parent) {
+    return playFrom(childrenOf({ home: track.home, id: track.albumId }), 0, track);
+  }
   const mine = (wish += 1);
   player.start(queueOf([track]));
   const offset = Math.max(0, index - 100);
@@ -34,7 +40,8 @@ export async function playFrom(listing: Listing, index: number, track: Item): Pr
   const isSame = (item?: Item) => item?.id === track.id;
   const at = isSame(items[index - offset]) ? index - offset : items.findIndex(isSame);
   if (mine !== wish || at < 0) return;
-  const [before, after] = [items.slice(0, at).filter(isTrack), items.slice(at + 1).filter(isTrack)];
+  const fits = listing.parent ? isTrack : isSong;
+  const [before, after] = [items.slice(0, at).filter(fits), items.slice(at + 1).filter(fits)];
   player.edit((queue) => insert(insert(queue, before, "first"), after, "last"));
 }
 
@@ -60,7 +67,7 @@ async function sample(listing: Listing, total: number): Promise<Item[]> {
   const tracks: Item[] = [];
   while (offsets.length > 0) {
     const pages = offsets.splice(0, 20).map((offset) => fetchPage(listing, { offset, limit: 1 }));
-    tracks.push(...(await Promise.all(pages)).flatMap(({ items }) => items.filter(isTrack)));
+    tracks.push(...(await Promise.all(pages)).flatMap(({ items }) => items.filter(isSong)));
   }
   if (tracks.length > 0) tell(`${count(tracks.length, "track")} were drawn at random.`);
   return tracks;
@@ -70,9 +77,27 @@ export async function shuffleAll(listing: Listing, total = 0): Promise<void> {
   const mine = (wish += 1);
   player.prepare();
   const drawn = total > tracksMax ? await sample(listing, total) : [];
-  const tracks = drawn.length > 0 ? drawn : await tracksOf(listing);
+  const tracks = drawn.length > 0 ? drawn : await tracksOf(listing, tracksMax, isSong);
   const first = Math.floor(Math.random() * tracks.length);
   if (mine === wish) player.start(shuffle(queueOf(tracks, first)));
+}
+
+/** Starts an endless queue of songs that are like the item, or of any songs for an empty id. */
+export async function playMix(like: Pick<Item, "home" | "id"> | Item): Promise<void> {
+  const mine = (wish += 1);
+  player.prepare();
+  const isOneSong = "kind" in like && like.kind === "audio";
+  // The song that is playing goes on.
+  if (isOneSong && player.isPlaying.value && player.current.value?.id === like.id) {
+    return player.edit(({ entries, index }) => ({
+      entries: entries.slice(index, index + 1),
+      index: 0,
+      isEndless: true,
+    }));
+  }
+  const songs = isOneSong ? [like] : await drawSongs(like, []);
+  if (songs.length === 0) throw new Error("There is no music here that can be played now.");
+  if (mine === wish) player.start({ ...queueOf(songs), isEndless: true });
 }
 
 export async function enqueue(item: Item, place: "next" | "last"): Promise<void> {

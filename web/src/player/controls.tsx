@@ -6,6 +6,8 @@ import {
   mdiCast,
   mdiChevronDown,
   mdiDotsVertical,
+  mdiFastForward30,
+  mdiInfinity,
   mdiPause,
   mdiPlay,
   mdiPlaylistPlay,
@@ -13,38 +15,47 @@ import {
   mdiPlaylistRemove,
   mdiRepeat,
   mdiRepeatOnce,
+  mdiRewind30,
   mdiShuffleVariant,
   mdiSkipNext,
   mdiSkipPrevious,
+  mdiTextLong,
   mdiVolumeHigh,
 } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
 import { linkSecret } from "../api/library";
 import type { Item } from "../api/types";
-import { about, count } from "../lib/format";
+import { about, count, facts } from "../lib/format";
 import { Cover } from "../library/cover";
 import { Words } from "../library/items";
 import { dialogs, FavouriteButton, MoreButton } from "../library/menu";
-import { volume } from "../state/preferences";
+import { Stars } from "../library/rating";
+import { showsLyrics, volume } from "../state/preferences";
 import { can } from "../state/session";
 import { Button, Icon } from "../ui/controls";
 import { Dialog, openDialog, openMenu } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
 import { rows, Virtual } from "../ui/virtual";
+import { ChapterList, Speed } from "./book_controls";
+import { LyricsPanel } from "./lyrics";
 import { film } from "./media_session";
 import * as player from "./player";
-import { move, queueOf, remove, shuffle, unshuffle } from "./queue";
+import { move, queueOf, remove, shuffle, unshuffle, type Queue } from "./queue";
 
 function statusOf(item: Item): string {
-  return player.state.value === "reconnecting" ? "Connection lost. Trying again …" : about(item);
+  if (player.state.value === "reconnecting") return "Connection lost. Trying again …";
+  return player.chapter.value ? facts(player.chapter.value.title, item.artist) : about(item);
 }
 
+/** A book is too long for one bar, which therefore shows its chapter. */
 function Position() {
+  const chapter = player.current.value?.audiobook ? player.chapter.value : undefined;
+  const { start = 0, end = player.duration.value } = chapter ?? {};
   return (
     <SeekBar
-      position={player.position.value}
-      duration={player.duration.value}
-      onSeek={player.seek}
+      position={player.position.value - start}
+      duration={end - start}
+      onSeek={(seconds) => player.seek(start + seconds)}
     />
   );
 }
@@ -54,9 +65,48 @@ function Progress() {
   return <div class="bar-progress" style={{ transform: `scaleX(${Math.min(share, 1)})` }} />;
 }
 
+function Toggle() {
+  const { state, isPlaying } = player;
+  return (
+    <Button
+      icon={isPlaying.value ? mdiPause : mdiPlay}
+      label={isPlaying.value ? "Pause" : "Resume"}
+      class={`toggle is-${state.value}`}
+      onClick={player.toggle}
+    />
+  );
+}
+
+function BookTransport() {
+  const { skip, jumpS, hasNext } = player;
+  return (
+    <div class="transport">
+      <Button icon={mdiSkipPrevious} label="Previous" class="extra" onClick={player.previous} />
+      <Button icon={mdiRewind30} label={`Back ${jumpS} seconds`} onClick={() => skip(-jumpS)} />
+      <Toggle />
+      <Button
+        icon={mdiFastForward30}
+        label={`Forward ${jumpS} seconds`}
+        class="extra"
+        onClick={() => skip(jumpS)}
+      />
+      <Button
+        icon={mdiSkipNext}
+        label="Next"
+        class="extra"
+        disabled={!hasNext.value}
+        onClick={player.next}
+      />
+    </div>
+  );
+}
+
+const shuffleSongs = (queue: Queue<Item>) => shuffle(queue, Math.random, (item) => item.audiobook);
+
 function Transport() {
+  if (player.current.value?.audiobook) return <BookTransport />;
   const isShuffled = player.queue.value.unshuffled !== undefined;
-  const { repeat, state, isPlaying } = player;
+  const { repeat } = player;
   const cycle = () =>
     (repeat.value = ({ off: "all", all: "one", one: "off" } as const)[repeat.value]);
   return (
@@ -66,19 +116,14 @@ function Transport() {
         label="Shuffle the queue"
         class="extra"
         pressed={isShuffled}
-        onClick={() => player.edit(isShuffled ? unshuffle : shuffle)}
+        onClick={() => player.edit(isShuffled ? unshuffle : shuffleSongs)}
       />
       <Button icon={mdiSkipPrevious} label="Previous" class="extra" onClick={player.previous} />
-      <Button
-        icon={isPlaying.value ? mdiPause : mdiPlay}
-        label={isPlaying.value ? "Pause" : "Resume"}
-        class={`toggle is-${state.value}`}
-        onClick={player.toggle}
-      />
+      <Toggle />
       <Button
         icon={mdiSkipNext}
         label="Next"
-        disabled={player.nextIndex.value === undefined}
+        disabled={!player.hasNext.value}
         onClick={player.next}
       />
       <Button
@@ -116,6 +161,19 @@ function openEntryMenu(item: Item, at: number): void {
   ]);
 }
 
+function EndlessButton() {
+  const isEndless = !!player.queue.value.isEndless;
+  const turn = () => player.edit((queue) => ({ ...queue, isEndless: !isEndless }));
+  return (
+    <Button
+      icon={mdiInfinity}
+      label="Go on with similar songs"
+      pressed={isEndless}
+      onClick={turn}
+    />
+  );
+}
+
 function QueueList() {
   const { entries, index } = player.queue.value;
   // Of a long queue, what has been played would push what comes next out of sight.
@@ -151,6 +209,7 @@ function QueueList() {
         <span class="about">
           {index + 1} of {count(entries.length, "track")}
         </span>
+        {!linkSecret && <EndlessButton />}
         {!linkSecret && <Button icon={mdiPlaylistPlus} label="Save as a playlist" onClick={save} />}
         <Button onClick={() => player.load(queueOf([]))}>Clear</Button>
       </div>
@@ -165,6 +224,8 @@ function QueueList() {
 function FullPlayer({ close }: { close: () => void }) {
   const item = player.current.value;
   useEffect(() => void (item ?? close()), [item]);
+  const isReading = showsLyrics.value === "yes";
+  const turnLyrics = () => (showsLyrics.value = isReading ? "no" : "yes");
   return (
     <Dialog title="Now playing" class="full-player">
       {item && (
@@ -173,18 +234,34 @@ function FullPlayer({ close }: { close: () => void }) {
             <div class="now-bar">
               <Button icon={mdiChevronDown} label="Close the player" onClick={close} />
               <span class="about">{player.isConverted.value && "Converted by the home"}</span>
+              {item.lyricsUrl && (
+                <Button
+                  icon={mdiTextLong}
+                  label="Lyrics"
+                  pressed={isReading}
+                  onClick={turnLyrics}
+                />
+              )}
               <PlayOnButton />
               <MoreButton item={item} />
             </div>
-            <Cover item={item} size={800} />
+            {item.lyricsUrl && isReading ? (
+              <LyricsPanel key={item.id} item={item} />
+            ) : (
+              <Cover item={item} size={800} />
+            )}
             <div class="now-title">
               <Words title={item.title} about={statusOf(item)} />
               <FavouriteButton item={item} />
             </div>
+            {item.audiobook ? <Speed /> : <Stars item={item} />}
             <Position />
             <Transport />
           </div>
-          <QueueList />
+          <div class="queues">
+            {!!item.chapters?.length && <ChapterList key={item.id} />}
+            <QueueList />
+          </div>
         </div>
       )}
     </Dialog>

@@ -1,15 +1,20 @@
-// One audio element that plays one track to its end, whatever the network does.
+// One audio element that plays a track to its end, whatever the network does. Where it can, it
+// goes on into the next track of the album without a gap.
 
 import { withQuery } from "../api/client";
 import type { Item } from "../api/types";
-import { limitNamed, qualityNow } from "../state/preferences";
+import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "./diagnosis";
+import { sourceOf } from "./gapless/source";
+import { GaplessStream, type StreamEvents } from "./gapless/stream";
 
 export type DeckState = "paused" | "loading" | "playing" | "reconnecting";
 
 export interface DeckEvents {
   changed(deck: Deck): void;
   ended(deck: Deck): void;
+  /** The track that was given to `follow` has begun, and is now the deck's. */
+  advanced(deck: Deck): void;
   failed(deck: Deck, error: Error): void;
   /** Several tries to reconnect have failed. It goes on trying. */
   delayed(error: Error): void;
@@ -21,21 +26,19 @@ export interface DeckEvents {
 const silenceMs = 10_000;
 const strikesMax = 3;
 
-/** The bit rate to convert the track to, if it is above the quality limit. */
-export function limitedKbps(item: Item): number | undefined {
-  const most = limitNamed(qualityNow())?.audioKbps;
-  const rate = item.bitrateKbps ?? ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
-  return most && item.transcodeUrl && rate > most * 1.1 ? most : undefined;
-}
-
 export class Deck {
   readonly audio = document.body.appendChild(document.createElement("audio"));
   item: Item | undefined;
   state: DeckState = "paused";
   /** Seconds into the track. It outlasts the element's own, which a reload resets. */
   position = 0;
-  isConverted = false;
 
+  /** Without it, the element plays a URL. */
+  private stream: GaplessStream | undefined;
+  private follower: Item | undefined;
+  /** Set when a stream has failed on this track. */
+  private needsUrl = false;
+  private convertsUrl = false;
   /** A converted stream cannot seek. It is asked for from here on, and counts from zero. */
   private streamStart = 0;
   private loadedAt = 0;
@@ -50,6 +53,7 @@ export class Deck {
       this.audio.addEventListener(name, handle);
     this.audio.preload = "auto";
     on("timeupdate", () => this.onTime());
+    on("play", () => this.stream && this.onTime());
     on("playing", () => this.enter("playing"));
     on("waiting", () => this.state === "playing" && this.enter("loading"));
     on("progress", () => this.state === "loading" && this.watch());
@@ -59,20 +63,31 @@ export class Deck {
     addEventListener("online", () => this.state === "reconnecting" && void this.recover());
   }
 
+  get isConverted(): boolean {
+    return this.stream?.source.isConverted ?? this.convertsUrl;
+  }
+
   get duration(): number {
-    const measured = this.isConverted ? NaN : this.audio.duration;
+    const measured = this.stream || this.convertsUrl ? NaN : this.audio.duration;
     return Number.isFinite(measured) ? measured : (this.item?.durationMs ?? 0) / 1000;
   }
 
   /** Sets the track without fetching it. */
   cue(item: Item | undefined, position = 0): void {
     this.round += 1;
-    this.item = item;
-    this.position = position;
-    this.isConverted = !!item && limitedKbps(item) !== undefined;
-    this.strikes = this.tries = 0;
+    this.take(item, position);
     this.unload();
     this.enter("paused");
+  }
+
+  canJoin(item: Item): boolean {
+    return item.albumId === this.item?.albumId && !!this.stream?.canJoin(item);
+  }
+
+  /** Sets a track that `canJoin` accepts, or none, to be played after this one. */
+  follow(item: Item | undefined): void {
+    this.follower = item;
+    this.stream?.follow(item);
   }
 
   preload(): void {
@@ -80,12 +95,18 @@ export class Deck {
     const { item, position } = this;
     if (!item) return;
     this.loadedAt = position;
-    this.streamStart = this.isConverted ? position : 0;
+    this.closeStream();
+    const source = this.needsUrl ? undefined : sourceOf(item);
+    if (source) {
+      this.stream = new GaplessStream(this.audio, this.streamEvents, item, source, position);
+      return this.stream.follow(this.follower);
+    }
+    this.streamStart = this.convertsUrl ? position : 0;
     const query = { maxBitrateKbps: limitedKbps(item), startMs: Math.round(position * 1000) };
-    this.audio.src = this.isConverted
+    this.audio.src = this.convertsUrl
       ? withQuery(item.transcodeUrl ?? "", query)
       : (item.mediaUrl ?? "");
-    if (!this.isConverted && position > 0) this.audio.currentTime = position;
+    if (!this.convertsUrl && position > 0) this.audio.currentTime = position;
   }
 
   play(): void {
@@ -110,17 +131,47 @@ export class Deck {
 
   seek(seconds: number): void {
     this.position = Math.max(0, Math.min(seconds, this.duration || seconds));
-    if (!this.isConverted && this.audio.readyState > 0 && !this.audio.error) {
-      this.audio.currentTime = this.position;
-    } else if (this.state === "paused") {
-      this.unload();
-    } else {
-      this.reload();
+    if (!this.seekInElement()) {
+      if (this.state === "paused") this.unload();
+      else this.reload();
     }
     this.events.changed(this);
   }
 
+  private seekInElement(): boolean {
+    if (this.audio.readyState === 0 || this.audio.error) return false;
+    if (this.stream) return this.stream.seek(this.position);
+    if (!this.convertsUrl) this.audio.currentTime = this.position;
+    return !this.convertsUrl;
+  }
+
+  private take(item: Item | undefined, position: number): void {
+    this.item = item;
+    this.position = this.loadedAt = position;
+    this.follower = undefined;
+    this.needsUrl = false;
+    this.convertsUrl = !!item && limitedKbps(item) !== undefined;
+    this.strikes = this.tries = 0;
+  }
+
+  private readonly streamEvents: StreamEvents = {
+    received: () => this.state === "loading" && this.watch(),
+    // As long as the buffer lasts, the stream's own tries are enough.
+    interrupted: () => this.state === "loading" && void this.recover(),
+    failed: () => {
+      this.needsUrl = true;
+      if (this.state === "paused") this.unload();
+      else this.reload();
+    },
+  };
+
+  private closeStream(): void {
+    this.stream?.close();
+    this.stream = undefined;
+  }
+
   private unload(): void {
+    this.closeStream();
     this.audio.removeAttribute("src");
     this.audio.load();
   }
@@ -146,8 +197,11 @@ export class Deck {
   }
 
   private onTime(): void {
+    const begun = this.stream?.advance();
     if (this.audio.readyState === 0) return;
-    this.position = this.streamStart + this.audio.currentTime;
+    if (begun) this.take(begun, 0);
+    this.position = this.stream?.position ?? this.streamStart + this.audio.currentTime;
+    if (begun) this.events.advanced(this);
     if (this.position > this.loadedAt + 5) this.strikes = 0;
     this.events.changed(this);
   }
@@ -161,7 +215,7 @@ export class Deck {
 
   /** A converted stream has no length, so one that was cut off can look complete. */
   private onEnded(): void {
-    const isEarly = this.isConverted && this.position < this.duration - 3;
+    const isEarly = !this.stream && this.convertsUrl && this.position < this.duration - 3;
     if (isEarly && this.position > this.loadedAt + 1) this.reload();
     else this.events.ended(this);
   }
@@ -172,7 +226,7 @@ export class Deck {
     const wasWaiting = this.tries > 0;
     const error = this.audio.error;
     clearTimeout(this.timer);
-    const found = await diagnose(this.item, this.audio.src);
+    const found = await diagnose(this.item, this.stream?.source.url ?? this.audio.src);
     if (round !== this.round) return;
     if ("error" in found) {
       this.enter(found.verdict === "wait" ? "reconnecting" : "paused");
@@ -181,9 +235,10 @@ export class Deck {
       this.timer = window.setTimeout(() => void this.recover(), retryDelay(this.tries++));
       return;
     }
+    if (found.verdict === "renewed") this.needsUrl = false;
     this.item = found.item;
     this.tries = 0;
-    const blamesFile = found.verdict === "served" && error && !wasWaiting;
+    const blamesFile = found.verdict === "served" && (error ?? this.stream) && !wasWaiting;
     if (blamesFile && !this.strike(found.item)) {
       this.enter("paused");
       return this.events.failed(this, new Error("This browser cannot play the file."));
@@ -193,10 +248,11 @@ export class Deck {
 
   /** Notes that a file that is served did not play. Returns whether there is more to try. */
   private strike(item: Item): boolean {
+    if (this.stream) return (this.needsUrl = true);
     this.strikes += 1;
     const isUnplayable = this.strikes > 1 || !this.audio.canPlayType(item.mime ?? "");
-    if (isUnplayable && !this.isConverted && item.transcodeUrl) {
-      this.isConverted = true;
+    if (isUnplayable && !this.convertsUrl && item.transcodeUrl) {
+      this.convertsUrl = true;
       this.strikes = 0;
     }
     return this.strikes < strikesMax;

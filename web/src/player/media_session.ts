@@ -17,8 +17,15 @@ const handlers: Partial<Record<MediaSessionAction, MediaSessionActionHandler>> =
   seekto: ({ seekTime }) => player.seek(seekTime ?? 0),
 };
 
+/** iOS shows these in place of the buttons for tracks, so only audiobooks have them. */
+const bookHandlers: typeof handlers = {
+  seekbackward: ({ seekOffset }) => player.skip(-(seekOffset ?? player.jumpS)),
+  seekforward: ({ seekOffset }) => player.skip(seekOffset ?? player.jumpS),
+};
+
 function metadataOf(item: Item): MediaMetadata {
-  const { title, artist, album } = item;
+  const { artist, album } = item;
+  const title = (!film.value && player.chapter.value?.title) || item.title;
   const src = pictureUrl(item, 800) ?? "/icon-512.png";
   return new MediaMetadata({ title, artist, album, artwork: [{ src }] });
 }
@@ -29,9 +36,10 @@ export function connectMediaSession(): void {
   effect(() => {
     const item = film.value ?? player.current.value;
     mediaSession.metadata = item ? metadataOf(item) : null;
-    for (const [action, handler] of Object.entries(handlers)) {
+    for (const [action, handler] of Object.entries({ ...handlers, ...bookHandlers })) {
+      const isOffered = !film.value && (action in handlers || item?.audiobook);
       try {
-        mediaSession.setActionHandler(action as MediaSessionAction, film.value ? null : handler);
+        mediaSession.setActionHandler(action as MediaSessionAction, isOffered ? handler : null);
       } catch {
         // This browser does not know the action.
       }
@@ -42,6 +50,7 @@ export function connectMediaSession(): void {
     const isMusic = !film.value && player.current.value && duration > 0;
     mediaSession.playbackState = !isMusic ? "none" : state === "paused" ? "paused" : "playing";
     const position = Math.min(player.position.peek(), duration);
-    mediaSession.setPositionState?.(isMusic ? { duration, position } : undefined);
+    const playbackRate = player.speed.value;
+    mediaSession.setPositionState?.(isMusic ? { duration, position, playbackRate } : undefined);
   });
 }

@@ -1,13 +1,15 @@
 // The music player. It lives outside the screens, so it plays on while the person navigates.
-// Of its two decks one plays, and the other preloads the next track.
+// Of its two decks one plays. The other preloads the next track, unless the first can join it.
 
-import { batch, computed, signal } from "@preact/signals";
+import { batch, computed, effect, signal } from "@preact/signals";
 import { ApiError } from "../api/client";
 import type { Item } from "../api/types";
 import { countPlay, savePosition } from "../library/changes";
 import { complain, tell } from "../state/notices";
-import { volume } from "../state/preferences";
-import { Deck, limitedKbps, type DeckEvents, type DeckState } from "./deck";
+import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
+import { chaptersOf, indexAt } from "./chapters";
+import { Deck, type DeckEvents, type DeckState } from "./deck";
+import { loudnessFactor } from "./loudness";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "./queue";
 
 export const queue = signal<Queue<Item>>(queueOf([]));
@@ -21,14 +23,21 @@ export const seeks = signal(0);
 
 export const current = computed(() => queue.value.entries[queue.value.index]?.item);
 export const isPlaying = computed(() => state.value !== "paused");
+export const speed = computed(() => (current.value?.audiobook && Number(bookSpeed.value)) || 1);
+export const chapters = computed(() => chaptersOf(current.value));
+export const chapter = computed(
+  () => chapters.value[indexAt(current.value?.chapters ?? [], position.value)],
+);
 
 /** Audiobooks and podcasts keep a position of their own. */
-export const isLong = (item: Item) => (item.durationMs ?? 0) > 20 * 60_000;
+export const isLong = (item: Item) => item.audiobook || (item.durationMs ?? 0) > 20 * 60_000;
 
 const failuresInRowMax = 5;
 let failuresInRow = 0;
 let isCounted = false;
 let preloaded: Entry<Item> | undefined;
+/** The entry that the active deck goes on into. */
+let joined: Entry<Item> | undefined;
 /** Cleared where a browser, such as Safari on iOS, lets only the tapped element play. */
 let maySwapDecks = true;
 let hasSwapped = false;
@@ -42,6 +51,7 @@ const events: DeckEvents = {
       duration.value = deck.duration;
       isConverted.value = deck.isConverted;
     });
+    adjust();
     if (deck.state !== "playing" || !deck.item) return;
     failuresInRow = 0;
     hasSwapped = false;
@@ -54,6 +64,18 @@ const events: DeckEvents = {
     const index = following(queue.value, repeat.value);
     if (index === undefined) load({ ...queue.value, index: 0 }, 0);
     else jump(index, 0);
+  },
+  advanced() {
+    const left = current.peek();
+    if (left) count(left);
+    const index = queue.value.entries.findIndex((entry) => entry === joined);
+    isCounted = false;
+    joined = undefined;
+    batch(() => {
+      queue.value = { ...queue.value, index };
+      position.value = active.position;
+      seeks.value += 1;
+    });
   },
   failed(deck, error) {
     const isRefused = error instanceof ApiError && [401, 403, 429].includes(error.status);
@@ -73,7 +95,33 @@ const events: DeckEvents = {
 let active = new Deck(events);
 let spare = new Deck(events);
 active.audio.dataset.active = "";
-volume.subscribe((level) => (active.audio.volume = spare.audio.volume = Number(level) || 0));
+effect(() => {
+  if (joined && joined !== upcoming()) join(undefined);
+  void [repeat.value, queue.value, volume.value, levelling.value, speed.value];
+  adjust();
+});
+
+function upcoming(): Entry<Item> | undefined {
+  return queue.value.entries[following(queue.value, repeat.value) ?? -1];
+}
+
+function join(entry: Entry<Item> | undefined): void {
+  joined = entry;
+  active.follow(entry?.item);
+}
+
+/** Sets the volume and the speed for the current track. */
+function adjust(): void {
+  const { audio, duration, position } = active;
+  const now = queue.peek();
+  const factorAt = (index: number) => loudnessFactor(now, index, levelling.peek());
+  // The volume cannot change at an exact sample, so the lower one holds around a joint.
+  const isAtJoint = joined && duration - position < 0.5;
+  const next = isAtJoint ? factorAt(following(now, repeat.peek()) ?? now.index) : Infinity;
+  audio.volume = Math.min(1, (Number(volume.peek()) || 0) * Math.min(factorAt(now.index), next));
+  const rate = speed.peek();
+  if (audio.playbackRate !== rate) audio.playbackRate = audio.defaultPlaybackRate = rate;
+}
 
 function count(item: Item): void {
   if (!isCounted) countPlay(item);
@@ -94,7 +142,8 @@ function startOf(item: Item): number {
 
 /** Waits until the playing track no longer needs the bandwidth, or the home's converter. */
 function preloadNext(): void {
-  const entry = queue.value.entries[following(queue.value, repeat.value) ?? -1];
+  const entry = upcoming();
+  if (entry && active.canJoin(entry.item)) return entry === joined ? undefined : join(entry);
   if (!entry || entry === preloaded || !maySwapDecks) return;
   const { buffered, currentTime } = active.audio;
   const ahead = buffered.length ? buffered.end(buffered.length - 1) - currentTime : 0;
@@ -117,6 +166,7 @@ export function load(next: Queue<Item>, seconds?: number): void {
   if (isPlaying.peek()) saveLongPosition();
   const entry = next.entries[next.index];
   isCounted = false;
+  joined = undefined;
   batch(() => {
     queue.value = next;
     if (entry && entry === preloaded && maySwapDecks) {
@@ -152,7 +202,7 @@ export function edit(change: (last: Queue<Item>) => Queue<Item>): void {
 
 /** Call this in a tap whose tracks are still to be fetched: iOS then lets them play. */
 export function prepare(): void {
-  if (!active.item) active.audio.load();
+  if (!active.audio.getAttribute("src")) active.audio.load();
 }
 
 export const resume = () => active.play();
@@ -164,15 +214,24 @@ export function seek(seconds: number): void {
   seeks.value += 1;
 }
 
-export const nextIndex = computed(() =>
-  following(queue.value, repeat.value === "off" ? "off" : "all"),
-);
+/** Of an audiobook's jumps, in seconds. */
+export const jumpS = 30;
+
+export const skip = (seconds: number) => seek(active.position + seconds);
+
+const nextIndex = computed(() => following(queue.value, repeat.value === "off" ? "off" : "all"));
+const nextChapter = computed(() => chapters.value[(chapter.value?.index ?? -1) + 1]);
+export const hasNext = computed(() => !!nextChapter.value || nextIndex.value !== undefined);
 
 export function next(): void {
-  if (nextIndex.value !== undefined) jump(nextIndex.value);
+  if (nextChapter.value) seek(nextChapter.value.start);
+  else if (nextIndex.value !== undefined) jump(nextIndex.value);
 }
 
 export function previous(): void {
-  if (active.position > 3 || queue.value.index === 0) seek(0);
+  const { index = 0, start = 0 } = chapter.value ?? {};
+  const earlier = chapters.value[index - 1];
+  if (active.position > start + 3) seek(start);
+  else if (earlier || queue.value.index === 0) seek(earlier?.start ?? 0);
   else jump(queue.value.index - 1);
 }

@@ -12,6 +12,8 @@ export interface Queue<T> {
   index: number;
   /** While shuffled: the order to go back to. */
   unshuffled?: Entry<T>[];
+  /** Similar songs are added before it runs out. */
+  isEndless?: boolean;
 }
 
 export type Repeat = "off" | "all" | "one";
@@ -41,11 +43,18 @@ export function shuffled<T>(values: T[], random = Math.random): T[] {
   return result;
 }
 
-/** Puts the current entry first, and all others after it in a random order. */
-export function shuffle<T>(queue: Queue<T>, random = Math.random): Queue<T> {
+/** Puts the current entry first, the others in a random order, and `keepsOrder` ones last. */
+export function shuffle<T>(
+  queue: Queue<T>,
+  random = Math.random,
+  keepsOrder: (item: T) => unknown = () => false,
+): Queue<T> {
   const others = [...queue.entries];
-  const entries = [...others.splice(queue.index, 1), ...shuffled(others, random)];
-  return { entries, index: 0, unshuffled: queue.unshuffled ?? queue.entries };
+  const current = others.splice(queue.index, 1);
+  const drawn = others.filter(({ item }) => !keepsOrder(item));
+  const ordered = others.filter(({ item }) => keepsOrder(item));
+  const entries = [...current, ...shuffled(drawn, random), ...ordered];
+  return { ...queue, entries, index: 0, unshuffled: queue.unshuffled ?? queue.entries };
 }
 
 export function unshuffle<T>(queue: Queue<T>): Queue<T> {
@@ -69,7 +78,8 @@ export function remove<T>(queue: Queue<T>, at: number): Queue<T> {
   const stays = (entry: Entry<T>) => entry !== queue.entries[at];
   const entries = queue.entries.filter(stays);
   const index = Math.min(queue.index - (at < queue.index ? 1 : 0), entries.length - 1);
-  return { entries, index: Math.max(index, 0), unshuffled: queue.unshuffled?.filter(stays) };
+  const unshuffled = queue.unshuffled?.filter(stays);
+  return { ...queue, entries, index: Math.max(index, 0), unshuffled };
 }
 
 export function move<T>(queue: Queue<T>, from: number, to: number): Queue<T> {

@@ -2,15 +2,17 @@
 
 import { mdiFolderOpenOutline, mdiPlay } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { ancestorsOf, childrenOf, fetchItem, linkSecret, mayHoldMusic } from "../api/library";
 import type { Item } from "../api/types";
 import { about, count, facts, length, takenAt } from "../lib/format";
+import { releaseOf, roleName } from "../lib/music";
 import { useLoad } from "../lib/use_load";
-import { Cover } from "../library/cover";
+import { Cover, isShow } from "../library/cover";
 import { Items, type Layout } from "../library/items";
 import { FavouriteButton, MoreButton } from "../library/menu";
-import { listOf, useList, type PagedList } from "../library/paged_list";
+import { listOf, useList } from "../library/paged_list";
+import { Stars } from "../library/rating";
 import { Picture } from "../library/viewer";
 import { playOne } from "../player/commands";
 import { route } from "../state/router";
@@ -18,8 +20,11 @@ import { hrefOf, revision } from "../state/session";
 import { Button } from "../ui/controls";
 import { BackButton, Failure, Heading, lazy, Loading, useTitle } from "../ui/states";
 import { PlayButtons } from "./lists";
+import { AlbumTracks, BookButton, hasSections, TopSongs } from "./music";
 
 const FilmScreen = lazy(async () => (await import("./film")).FilmScreen);
+const SeriesScreen = lazy(async () => (await import("./film")).SeriesScreen);
+const WatchScreen = lazy(async () => (await import("./watch")).WatchScreen);
 
 const kinds: Record<string, string> = {
   album: "Album",
@@ -45,9 +50,31 @@ function Trail({ folder }: { folder: Item }) {
   );
 }
 
+function kindOf(item: Item): string | undefined {
+  const roles = item.roles?.filter((role) => role !== "albumartist" && role !== "artist") ?? [];
+  const isPerformer = roles.length < (item.roles?.length ?? 1);
+  const kind = item.audiobook ? "Audiobook" : kinds[item.collection ?? item.kind];
+  return facts(isPerformer && kind, ...roles.map(roleName));
+}
+
+/** Each of an album's artists leads to its own screen. */
+function Artists({ item }: { item: Item }) {
+  const { artist: name, artistId: id, artists = [], home } = item;
+  const credits = item.collection === "album" && artists.length > 1 ? artists : [{ name, id }];
+  return (
+    <p class="by">
+      {credits.map(({ name, id }, at) => [
+        at > 0 && ", ",
+        id && !linkSecret ? <a href={hrefOf({ home, id })}>{name}</a> : name,
+      ])}
+    </p>
+  );
+}
+
 function Hero({ item, children }: { item: Item; children: ComponentChildren }) {
   useTitle(item.title);
-  const { artist, artistId, home, collection } = item;
+  const { artist, collection } = item;
+  const release = collection === "album" && releaseOf(item);
   const isFolder = item.kind === "container" && !collection;
   const tracks = item.childCount && count(item.childCount, isFolder ? "item" : "track");
   const isList = collection && collection !== "album";
@@ -58,22 +85,12 @@ function Hero({ item, children }: { item: Item; children: ComponentChildren }) {
     <div class={isFolder ? "hero small" : "hero"}>
       <Cover item={item} size={320} />
       <div class="hero-words">
-        {isFolder && !linkSecret ? (
-          <Trail folder={item} />
-        ) : (
-          <p class="about">{kinds[collection ?? item.kind]}</p>
-        )}
+        {isFolder && !linkSecret ? <Trail folder={item} /> : <p class="about">{kindOf(item)}</p>}
         <h1>{item.title}</h1>
-        {artist && (
-          <p class="by">
-            {artistId && !linkSecret ? (
-              <a href={hrefOf({ home, id: artistId })}>{artist}</a>
-            ) : (
-              artist
-            )}
-          </p>
-        )}
+        {artist && <Artists item={item} />}
         <p class="about">{item.available === false ? about(item) : details}</p>
+        {release && <p class="about">{release}</p>}
+        {(collection === "album" || collection === "artist") && <Stars item={item} />}
       </div>
       <div class="buttons">
         {children}
@@ -82,10 +99,6 @@ function Hero({ item, children }: { item: Item; children: ComponentChildren }) {
       </div>
     </div>
   );
-}
-
-function firstOf(list: PagedList): Item[] {
-  return Array.from({ length: 100 }, (_, index) => list.at(index) ?? []).flat();
 }
 
 function layoutOf(item: Item, children: Item[]): Layout {
@@ -97,7 +110,7 @@ function layoutOf(item: Item, children: Item[]): Layout {
 
 function Container({ item }: { item: Item }) {
   const list = useList(childrenOf(item));
-  const children = firstOf(list);
+  const children = list.firstPage();
   const isMusic =
     ["album", "artist", "genre"].includes(item.collection ?? "") ||
     children.some(({ kind, missing }) => kind === "audio" && !missing) ||
@@ -105,16 +118,24 @@ function Container({ item }: { item: Item }) {
   const mustSearch = !isMusic && children.some(({ kind }) => kind === "container");
   const below = useLoad(async () => mustSearch && mayHoldMusic(item), `${mustSearch}`);
   const canPlay = isMusic || below.value === true || below.error !== undefined;
+  const Buttons = item.audiobook ? BookButton : PlayButtons;
   return (
     <>
-      <Hero item={item}>{canPlay && list.total !== 0 && <PlayButtons list={list} />}</Hero>
-      <Items
-        list={list}
-        layout={layoutOf(item, children)}
-        within={item}
-        emptyIcon={mdiFolderOpenOutline}
-        emptyText="There is nothing in here."
-      />
+      <Hero item={item}>{canPlay && list.total !== 0 && <Buttons list={list} />}</Hero>
+      {["artist", "genre"].includes(item.collection ?? "") && !linkSecret && (
+        <TopSongs item={item} />
+      )}
+      {hasSections(item, list) ? (
+        <AlbumTracks album={item} list={list} />
+      ) : (
+        <Items
+          list={list}
+          layout={layoutOf(item, children)}
+          within={item}
+          emptyIcon={mdiFolderOpenOutline}
+          emptyText="There is nothing in here."
+        />
+      )}
     </>
   );
 }
@@ -133,7 +154,9 @@ function Photo({ item }: { item: Item }) {
   );
 }
 
-function File({ item }: { item: Item }) {
+function Body({ item }: { item: Item }) {
+  if (isShow(item)) return <SeriesScreen item={item} />;
+  if (item.kind === "container") return <Container item={item} />;
   if (item.kind === "video") return <FilmScreen item={item} />;
   if (item.kind === "image") return <Photo item={item} />;
   return (
@@ -147,10 +170,14 @@ function File({ item }: { item: Item }) {
 
 export function ItemScreen({ home, id, known }: { home: string; id: string; known?: Item }) {
   const { value: item, error, reload } = useLoad(async () => known ?? fetchItem(home, id), id);
-  useEffect(() => void (item && reload()), [revision.value]);
+  const [opened] = useState(revision.value);
+  useEffect(() => void (revision.value !== opened && reload()), [revision.value]);
   // Asking for the children at once saves a round trip.
   const mayHaveChildren = known ? known.kind === "container" : route.value.parts[0] === "item";
   useMemo(() => mayHaveChildren && listOf(childrenOf({ home, id })).want(0, 0), [id]);
+  if (route.value.parts[0] === "watch" && (item ? item.kind === "video" : !error)) {
+    return <div class="theatre">{item ? <WatchScreen item={item} /> : <Loading />}</div>;
+  }
   if (!item) {
     return error ? (
       <>
@@ -164,7 +191,7 @@ export function ItemScreen({ home, id, known }: { home: string; id: string; know
   return (
     <>
       {route.value.parts.length > 0 && <BackButton />}
-      {item.kind === "container" ? <Container item={item} /> : <File item={item} />}
+      <Body item={item} />
     </>
   );
 }

@@ -1,13 +1,22 @@
 // The start screen, the library's menu, and the screens of its fixed lists.
 
-import { mdiChevronRight, mdiFolder, mdiPlay, mdiPlus, mdiShuffleVariant } from "@mdi/js";
+import {
+  mdiChevronRight,
+  mdiCog,
+  mdiFolder,
+  mdiInfinity,
+  mdiPlay,
+  mdiPlus,
+  mdiShuffleVariant,
+} from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { ApiError, withQuery } from "../api/client";
+import { useEffect } from "preact/hooks";
+import { lacksView, withQuery } from "../api/client";
 import { homeName } from "../lib/format";
 import { changePlaylist } from "../library/changes";
 import { Items, Shelf } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
-import { playAll, shuffleAll } from "../player/commands";
+import { playAll, playMix, shuffleAll } from "../player/commands";
 import { chosenHome } from "../state/preferences";
 import { replace, route } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
@@ -36,25 +45,56 @@ function createPlaylist(): void {
   );
 }
 
+function VideoPlaces({ shown }: { shown: Place }) {
+  return (
+    <nav class="chips" aria-label="Kinds of video">
+      {places
+        .filter(({ isVideo }) => isVideo)
+        .map(({ name, title }) => (
+          <a
+            key={name}
+            class="button"
+            href={`#/${name}`}
+            aria-current={name === shown.name && "page"}
+          >
+            {title}
+          </a>
+        ))}
+    </nav>
+  );
+}
+
 export function PlaceScreen({ place }: { place: Place }) {
-  const { name, sorts } = place;
+  const { name, sorts, views } = place;
   const sort = route.value.query.sort || undefined;
-  const list = useList({ home: homeId.value, view: name === "folders" ? undefined : name, sort });
+  const view =
+    views?.find(([one]) => one === route.value.query.view)?.[0] ?? views?.[0]?.[0] ?? name;
+  const list = useList({ home: homeId.value, view: name === "folders" ? undefined : view, sort });
+  const show = (other: string) => replace(withQuery(`#/${name}`, { view: other }));
+  const isUnknown = !route.value.query.view && view !== name && lacksView(list.error);
+  useEffect(() => void (isUnknown && show(name)), [isUnknown]);
   const order = (by: string) => replace(withQuery(`#/${name}`, { sort: by || undefined }));
   return (
     <>
-      <Heading title={place.title}>
+      <Heading title={place.title} isTop={place.isVideo}>
         {!!list.total && <span class="about wide-only">{list.total.toLocaleString()}</span>}
         {name === "playlists" && (
           <Button icon={mdiPlus} label="New playlist" onClick={createPlaylist} />
         )}
+        {views && <Select label="Show" options={views} value={view} onChange={show} isCompact />}
         {sorts && (
           <Select label="Order" options={sorts} value={sort ?? ""} onChange={order} isCompact />
         )}
       </Heading>
+      {place.isVideo && <VideoPlaces shown={place} />}
       {place.isPlayable && !!list.total && (
         <div class="buttons spaced">
           <PlayButtons list={list} />
+          {name === "tracks" && (
+            <Button icon={mdiInfinity} onClick={() => playMix({ home: homeId.value, id: "" })}>
+              Mix
+            </Button>
+          )}
         </div>
       )}
       <Items list={list} layout={place.layout} emptyIcon={place.icon} emptyText={place.empty} />
@@ -80,23 +120,28 @@ export function HomeChooser() {
 
 const shelves = [
   ["resume", "Continue playing"],
+  ["next-up", "Next up"],
   ["recent-albums", "Recently added"],
   ["history", "Recently played"],
   ["playlists", "Playlists"],
-  ["films", "Films"],
+  ["films", "Films", "-added"],
+  ["series", "Series", "-added"],
   ["photos", "Photos"],
 ] as const;
 
 export function StartScreen() {
-  const lists = shelves.map(([view, title]) => ({
+  const lists = shelves.map(([view, title, sort]) => ({
     view,
     title,
-    list: useList({ home: homeId.value, view }),
+    list: useList({ home: homeId.value, view, sort }),
   }));
-  const error = lists.find(({ list }) => list.error)?.list.error;
-  const isLoading = !error && lists.some(({ list }) => list.total === undefined);
-  const isOutdated =
-    error instanceof ApiError && ["home_outdated", "item_unknown"].includes(error.code);
+  // A home without series is not so old that it needs a warning.
+  const known = lists.filter(
+    ({ view, list }) => !(["next-up", "series"].includes(view) && lacksView(list.error)),
+  );
+  const error = known.find(({ list }) => list.error)?.list.error;
+  const isLoading = !error && known.some(({ list }) => list.total === undefined);
+  const isOutdated = lacksView(error);
   const owner = home.value?.owner;
   const person = signedIn()?.login?.person;
   const retry = () => lists.forEach(({ list }) => list.refresh());
@@ -106,6 +151,9 @@ export function StartScreen() {
         <div class="narrow-only">
           <HomeChooser />
         </div>
+        <a class="icon-button narrow-only" href="#/settings" aria-label="Settings">
+          <Icon path={mdiCog} />
+        </a>
       </Heading>
       {(signedIn()?.kind === "guest" || owner) && (
         <p class="about with-avatar">
@@ -127,7 +175,7 @@ export function StartScreen() {
           <Shelf key={view} title={title} list={list} more={`#/${view}`} />
         ))
       )}
-      {lists.every(({ list }) => list.total === 0) && (
+      {known.every(({ list }) => list.total === 0) && (
         <Empty icon={mdiFolder}>
           No music, film or photo has been found yet.{" "}
           {can("scan") && <a href="#/settings/library">See the scan.</a>}
@@ -167,6 +215,9 @@ export function LibraryScreen() {
             <span class="words">{title}</span>
           </MenuLink>
         ))}
+        <MenuLink href="#/settings" icon={mdiCog}>
+          <span class="words">Settings</span>
+        </MenuLink>
       </ul>
     </>
   );

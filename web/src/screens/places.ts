@@ -3,6 +3,7 @@
 import {
   mdiAccountMusic,
   mdiAlbum,
+  mdiBookOpenVariant,
   mdiChartLine,
   mdiFolder,
   mdiHeart,
@@ -13,7 +14,11 @@ import {
   mdiNewBox,
   mdiPlayCircle,
   mdiPlaylistMusic,
+  mdiSkipNextCircle,
+  mdiStar,
   mdiTagOutline,
+  mdiTelevisionClassic,
+  mdiVideo,
 } from "@mdi/js";
 import type { Layout } from "../library/items";
 
@@ -26,8 +31,12 @@ export interface Place {
   empty: string;
   /** Orders besides the list's own, as pairs of the API's `sort` and a text. */
   sorts?: [string, string][];
+  /** Views to choose from, as pairs of a name and a text. The first one is the usual. */
+  views?: [string, string][];
   isPlayable?: boolean;
   isMinor?: boolean;
+  /** These share the tab "Films", and link to each other. */
+  isVideo?: boolean;
 }
 
 const noMusic = "No music has been found in the home's media folders.";
@@ -44,7 +53,18 @@ export const places: Place[] = [
     empty: noMusic,
     sorts: [byTitle, ["artist,date", "By artist"], ["-date", "By year"], byAdded],
   },
-  { name: "artists", title: "Artists", icon: mdiAccountMusic, layout: "rows", empty: noMusic },
+  {
+    name: "artists",
+    title: "Artists",
+    icon: mdiAccountMusic,
+    layout: "rows",
+    empty: "No such artist is named in the tags.",
+    views: [
+      ["album-artists", "Album artists"],
+      ["artists", "All artists"],
+      ["composers", "Composers"],
+    ],
+  },
   {
     name: "tracks",
     title: "Tracks",
@@ -60,6 +80,14 @@ export const places: Place[] = [
     icon: mdiTagOutline,
     layout: "rows",
     empty: "No track has a genre tag.",
+  },
+  {
+    name: "audiobooks",
+    title: "Audiobooks",
+    icon: mdiBookOpenVariant,
+    layout: "cards",
+    empty: "No audiobook has been found in the home's media folders.",
+    sorts: [byTitle, ["artist,date", "By author"], byAdded],
   },
   {
     name: "playlists",
@@ -80,9 +108,28 @@ export const places: Place[] = [
     name: "films",
     title: "Films",
     icon: mdiMovieOpen,
-    layout: "films",
+    layout: "posters",
     empty: "No film has been found in the home's media folders.",
-    sorts: [["", "Newest first"], ["title", "By title"], byAdded],
+    sorts: [byTitle, ["-date", "By year"], byAdded],
+    isVideo: true,
+  },
+  {
+    name: "series",
+    title: "Series",
+    icon: mdiTelevisionClassic,
+    layout: "posters",
+    empty: "No series has been found. Episodes need a number in their name, such as S01E02.",
+    sorts: [byTitle, ["-date", "By year"], byAdded],
+    isVideo: true,
+  },
+  {
+    name: "clips",
+    title: "Clips",
+    icon: mdiVideo,
+    layout: "films",
+    empty: "No video of a phone or a camera has been found in the home's media folders.",
+    isVideo: true,
+    isMinor: true,
   },
   {
     name: "photos",
@@ -107,6 +154,14 @@ export const places: Place[] = [
     isMinor: true,
   },
   {
+    name: "next-up",
+    title: "Next up",
+    icon: mdiSkipNextCircle,
+    layout: "posters",
+    empty: "When you have watched an episode, the next one will appear here.",
+    isMinor: true,
+  },
+  {
     name: "recent-albums",
     title: "Recently added",
     icon: mdiNewBox,
@@ -120,6 +175,15 @@ export const places: Place[] = [
     icon: mdiHistory,
     layout: "rows",
     empty: notPlayed,
+    isPlayable: true,
+    isMinor: true,
+  },
+  {
+    name: "rated",
+    title: "Best rated",
+    icon: mdiStar,
+    layout: "rows",
+    empty: "Give stars to a track or an album, and it will appear here.",
     isPlayable: true,
     isMinor: true,
   },

@@ -1,43 +1,96 @@
 import { mdiMagnify } from "@mdi/js";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { withQuery } from "../api/client";
-import { Items, Shelf } from "../library/items";
-import { useList } from "../library/paged_list";
+import { lacksView, withQuery } from "../api/client";
+import type { Item } from "../api/types";
+import { FirstRows, Items, Shelf, type Layout } from "../library/items";
+import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";
 import { homeId } from "../state/session";
 import { Icon, verbatim } from "../ui/controls";
-import { Empty, Heading } from "../ui/states";
+import { Empty, Failure, Heading, Loading } from "../ui/states";
 
 const pauseInTypingMs = 200;
 
 const nothingFor = (words: string) =>
   `Nothing was found for “${words}”. Check the spelling, or use fewer words.`;
 
+interface Group {
+  /** The view that is searched, or "files" for all files and folders. */
+  name: string;
+  title: string;
+  layout: Layout;
+  only?: (item: Item) => boolean;
+}
+
+const files: Group = {
+  name: "files",
+  title: "Folders and extras",
+  layout: "rows",
+  only: ({ kind, collection, role }) => (kind === "container" && !collection) || role === "extra",
+};
+
+const groups: Group[] = [
+  { name: "artists", title: "Artists", layout: "cards" },
+  { name: "albums", title: "Albums", layout: "cards" },
+  { name: "series", title: "Series", layout: "posters" },
+  { name: "films", title: "Films", layout: "posters" },
+  { name: "tracks", title: "Tracks", layout: "rows" },
+  { name: "episodes", title: "Episodes", layout: "rows" },
+  { name: "playlists", title: "Playlists", layout: "rows" },
+  { name: "photos", title: "Photos", layout: "tiles" },
+  { name: "clips", title: "Clips", layout: "cards" },
+  files,
+];
+
+function useFound(group: Group, words: string): PagedList {
+  return useList({ home: homeId.value, words, view: group === files ? undefined : group.name });
+}
+
+const collator = new Intl.Collator(undefined, { sensitivity: "base", ignorePunctuation: true });
+
+/** The home ranks each group. Groups with an exact title come first. */
 function Results({ words }: { words: string }) {
-  const home = homeId.value;
-  const artists = useList({ home, words, view: "artists" });
-  const albums = useList({ home, words, view: "albums" });
-  const files = useList({ home, words });
-  const more = (view: string) => withQuery(`#/search/${view}`, { q: words });
+  const found = groups.map((group) => {
+    const list = useFound(group, words);
+    const best = list.firstPage().find(group.only ?? (() => true));
+    const isExact = group !== files && !!best && collator.compare(best.title, words) === 0;
+    return { ...group, list, best, isExact };
+  });
+  const failed = found.find(({ list }) => list.error && !lacksView(list.error))?.list;
+  const retry = () => found.forEach(({ list }) => list.refresh());
+  // Groups that came one by one would move under the finger.
+  if (found.some(({ list }) => list.total === undefined && !list.error)) return <Loading />;
+  const shown = found.filter(({ best }) => best).sort((a, b) => +b.isExact - +a.isExact);
   return (
     <div class="found">
-      <Shelf title="Artists" list={artists} more={more("artists")} />
-      <Shelf title="Albums" list={albums} more={more("albums")} />
-      {!!files.total && <h2 class="list-title">Files and folders</h2>}
-      {(files.total !== 0 || !(artists.total || albums.total)) && (
-        <Items list={files} layout="rows" emptyIcon={mdiMagnify} emptyText={nothingFor(words)} />
-      )}{" "}
+      {failed && <Failure error={failed.error} retry={retry} />}
+      {!failed && shown.length === 0 && <Empty icon={mdiMagnify}>{nothingFor(words)}</Empty>}
+      {shown.map(({ name, title, layout, list, only }) => {
+        const more = withQuery(`#/search/${name}`, { q: words });
+        return layout === "rows" ? (
+          <FirstRows key={name} title={title} list={list} more={more} only={only} />
+        ) : (
+          <Shelf key={name} title={title} list={list} more={more} />
+        );
+      })}
     </div>
   );
 }
 
 export function FoundScreen({ view }: { view: string }) {
   const words = route.value.query.q ?? "";
-  const list = useList({ home: homeId.value, words, view });
+  const group = groups.find(({ name }) => name === view) ?? files;
+  const list = useFound(group, words);
+  const title = group === files ? "Files and folders" : group.title;
   return (
     <>
-      <Heading title={`${view === "artists" ? "Artists" : "Albums"} for “${words}”`} />
-      <Items list={list} layout="cards" emptyIcon={mdiMagnify} emptyText={nothingFor(words)} />
+      <Heading title={`${title} for “${words}”`} />
+      <Items
+        list={list}
+        layout={group.layout}
+        emptyIcon={mdiMagnify}
+        emptyText={nothingFor(words)}
+      />
     </>
   );
 }
@@ -71,7 +124,7 @@ export function SearchScreen() {
           ref={input}
           type="search"
           aria-label="Search"
-          placeholder="Titles, artists, albums"
+          placeholder="Music, films and photos"
           maxLength={200}
           value={typed}
           onInput={(event) => setTyped(event.currentTarget.value)}

@@ -1,5 +1,6 @@
 import {
   knowsNetworkType,
+  levelling,
   limitNamed,
   limitsOnlyMobileData,
   quality,
@@ -23,6 +24,30 @@ const themes: [string, string][] = [
   ["dark", "Dark"],
 ];
 
+const levellings: [string, string][] = [
+  ["auto", "By album in albums, otherwise by track"],
+  ["track", "By track"],
+  ["album", "By album"],
+  ["off", "Off"],
+];
+
+function Loudness() {
+  return (
+    <Panel title="Loudness">
+      <p>
+        Music with ReplayGain tags plays at an even level. This has no effect on an iPhone or iPad,
+        where a page cannot set the volume.
+      </p>
+      <Select
+        label="Level the loudness"
+        options={levellings}
+        value={levelling.value}
+        onChange={(name) => (levelling.value = name)}
+      />
+    </Panel>
+  );
+}
+
 export function PlaybackPage() {
   return (
     <>
@@ -45,6 +70,7 @@ export function PlaybackPage() {
           />
         )}
       </Panel>
+      <Loudness />
       <Panel title="Appearance">
         <Select
           label="Theme"
@@ -62,7 +88,7 @@ export function PlaybackPage() {
       <Panel title="Keys">
         <p>
           <kbd>Space</kbd> pauses and resumes. <kbd>/</kbd> searches. The arrow keys move through
-          lists and photos. <kbd>Esc</kbd> closes a dialog.
+          lists, photos and films. <kbd>Esc</kbd> closes a dialog.
         </p>
       </Panel>
     </>

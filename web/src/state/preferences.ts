@@ -1,6 +1,7 @@
 // Choices that belong to this browser.
 
 import { effect, signal, type Signal } from "@preact/signals";
+import type { Item } from "../api/types";
 import { stored } from "../lib/storage";
 
 function preference(key: string, usual: string): Signal<string> {
@@ -11,9 +12,11 @@ function preference(key: string, usual: string): Signal<string> {
 
 export const theme = preference("theme", "system");
 export const volume = preference("volume", "1");
+export const levelling = preference("levelling", "auto");
+export const showsLyrics = preference("lyrics", "no");
+export const bookSpeed = preference("audiobook-speed", "1");
 export const quality = preference("quality", "original");
 export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
-export const subtitleLanguage = preference("subtitles", "");
 export const chosenHome = preference("home", "");
 /** The kind of this browser's last login at the public origin. Signing out clears it. */
 export const lastLogin = preference("last-login", "");
@@ -35,6 +38,13 @@ const limits: Record<string, Limit> = {
 };
 
 export const qualityNames = { original: "Original", high: "High", medium: "Medium", low: "Low" };
+
+/** The bit rate to convert the track to, if it is above the quality limit. */
+export function limitedKbps(item: Item): number | undefined {
+  const most = limitNamed(qualityNow())?.audioKbps;
+  const rate = item.bitrateKbps ?? ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
+  return most && item.transcodeUrl && rate > most * 1.1 ? most : undefined;
+}
 
 const connection = (navigator as { connection?: { type?: string } }).connection;
 

@@ -1,0 +1,48 @@
+import { mdiStar, mdiStarOutline } from "@mdi/js";
+import type { JSX } from "preact";
+import { linkSecret } from "../api/library";
+import type { Item } from "../api/types";
+import { count } from "../lib/format";
+import { Button, Icon } from "../ui/controls";
+import { Dialog, openDialog } from "../ui/dialog";
+import { ratingOf, setRating } from "./changes";
+
+/** A tap on the present rating clears it. */
+export function Stars({ item, onRated }: { item: Item; onRated?: () => void }): JSX.Element | null {
+  const rating = ratingOf(item);
+  if (linkSecret || item.missing) return null;
+  return (
+    <div class="stars" role="group" aria-label="Rating">
+      {[1, 2, 3, 4, 5].map((stars) => (
+        <Button
+          key={stars}
+          icon={stars <= rating ? mdiStar : mdiStarOutline}
+          label={count(stars, "star")}
+          class={stars <= rating ? "is-filled" : ""}
+          pressed={stars === rating}
+          onClick={() => setRating(item, stars === rating ? 0 : stars).then(onRated)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** The rating in a row of a list. */
+export function RatingMark({ item }: { item: Item }): JSX.Element | null {
+  const rating = ratingOf(item);
+  return rating ? (
+    <span class="rating-mark" role="img" aria-label={count(rating, "star")}>
+      {rating}
+      <Icon path={mdiStar} />
+    </span>
+  ) : null;
+}
+
+export function askRating(item: Item): void {
+  void openDialog((close) => (
+    <Dialog title={`Rate “${item.title}”`}>
+      <Stars item={item} onRated={close} />
+      {ratingOf(item) > 0 && <p class="about">Choose the same stars again to clear them.</p>}
+    </Dialog>
+  ));
+}

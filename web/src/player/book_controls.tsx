@@ -1,0 +1,66 @@
+// The parts of the full player for chapters and audiobooks.
+
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { clock, count, length } from "../lib/format";
+import { Words } from "../library/items";
+import { bookSpeed } from "../state/preferences";
+import { Button, Select } from "../ui/controls";
+import { rows, Virtual } from "../ui/virtual";
+import * as player from "./player";
+
+const speeds = [0.75, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5].map((speed): [string, string] => [
+  `${speed}`,
+  `${speed.toLocaleString()}× speed`,
+]);
+
+export function Speed(): JSX.Element {
+  const leftS = (player.duration.value - player.position.value) / player.speed.value;
+  return (
+    <div class="now-more">
+      <Select
+        label="Speed"
+        options={speeds}
+        value={bookSpeed.value}
+        onChange={(speed) => (bookSpeed.value = speed)}
+        isCompact
+      />
+      {leftS > 0 && <span class="about">{length(leftS * 1000)} left</span>}
+    </div>
+  );
+}
+
+export function ChapterList(): JSX.Element {
+  const chapters = player.chapters.value;
+  const index = player.chapter.value?.index ?? 0;
+  const [skipped, setSkipped] = useState(Math.max(0, index - 3));
+  const first = Math.min(skipped, index);
+  const cell = (offset: number): JSX.Element | undefined => {
+    const chapter = chapters[first + offset];
+    return (
+      chapter && (
+        <div class="row" aria-current={chapter.index === index || undefined}>
+          <button type="button" class="row-main" onClick={() => player.seek(chapter.start)}>
+            <span class="number">{chapter.index + 1}</span>
+            <Words title={chapter.title} />
+            <span class="time">{clock(chapter.end - chapter.start)}</span>
+          </button>
+        </div>
+      )
+    );
+  };
+  return (
+    <section class="queue">
+      <div class="queue-head">
+        <h2>Chapters</h2>
+        <span class="about">
+          {index + 1} of {chapters.length}
+        </span>
+      </div>
+      {first > 0 && (
+        <Button onClick={() => setSkipped(0)}>Show {count(first, "earlier chapter")}</Button>
+      )}
+      <Virtual counts={[chapters.length - first]} shape={rows} cell={cell} />
+    </section>
+  );
+}

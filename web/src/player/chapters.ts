@@ -1,0 +1,27 @@
+import type { Item } from "../api/types";
+
+export interface Chapter {
+  index: number;
+  title: string;
+  /** In seconds, as is the end. */
+  start: number;
+  end: number;
+}
+
+export function chaptersOf({ chapters = [], durationMs = 0 }: Partial<Item> = {}): Chapter[] {
+  return chapters.map(({ title, startMs }, index) => ({
+    index,
+    title: title || `Chapter ${index + 1}`,
+    start: startMs / 1000,
+    end: (chapters[index + 1]?.startMs ?? durationMs) / 1000,
+  }));
+}
+
+/**
+ * The index of the last of the ascending `starts` that `seconds` has reached, or -1. A seek may
+ * land a little before its target.
+ */
+export function indexAt(starts: { startMs?: number }[], seconds: number): number {
+  const coming = starts.findIndex(({ startMs = 0 }) => startMs > seconds * 1000 + 50);
+  return (coming < 0 ? starts.length : coming) - 1;
+}

@@ -1,0 +1,83 @@
+import { ApiError, problemOf, unreachable } from "../../api/client";
+import { concat, zeros, type Bytes } from "./bytes";
+
+/** Reading through this many bytes costs about as much as a new request. */
+const skipMax = 256 * 1024;
+
+/** Reads a URL from any offset as it arrives, and continues where a connection broke. */
+export class Reader {
+  offset = 0;
+  /** Known after the first read, except of a conversion that is still running. */
+  size: number | undefined;
+
+  /** What has arrived from `offset` on. */
+  private bytes = zeros(0);
+  private body: ReadableStreamDefaultReader<Bytes> | undefined;
+  private bodyOffset = 0;
+
+  /** `pause` is called after each lost connection. The next try begins when it settles. */
+  constructor(
+    private readonly url: string,
+    private readonly signal: AbortSignal,
+    private readonly pause: (tries: number) => Promise<void>,
+  ) {}
+
+  /** At least `count` bytes from the offset on, or fewer at the end. The offset stays. */
+  async peek(count: number): Promise<Bytes> {
+    let tries = 0;
+    while (this.bytes.length < count && this.end < (this.size ?? Infinity)) {
+      try {
+        await this.receive();
+        tries = 0;
+      } catch (error) {
+        if (this.signal.aborted || (error instanceof ApiError && !error.isPassing)) throw error;
+        this.body = undefined;
+        await this.pause(tries++);
+      }
+    }
+    return this.bytes;
+  }
+
+  async take(count: number): Promise<Bytes> {
+    const taken = (await this.peek(count)).subarray(0, count);
+    this.moveTo(this.offset + taken.length);
+    return taken;
+  }
+
+  moveTo(offset: number): void {
+    const isBehind = offset < this.offset;
+    if (isBehind || offset > this.end + skipMax) {
+      this.body?.cancel().catch(() => {});
+      this.body = undefined;
+    }
+    this.bytes = isBehind ? zeros(0) : this.bytes.subarray(offset - this.offset);
+    this.offset = offset;
+  }
+
+  private get end(): number {
+    return this.offset + this.bytes.length;
+  }
+
+  private async receive(): Promise<void> {
+    this.body ??= await this.connect();
+    const { value } = await this.body.read();
+    if (!value) {
+      this.size = this.bodyOffset;
+      return;
+    }
+    this.bytes = concat([this.bytes, value.subarray(this.end - this.bodyOffset)]);
+    this.bodyOffset += value.length;
+  }
+
+  private async connect(): Promise<ReadableStreamDefaultReader<Bytes>> {
+    const { url, signal, end } = this;
+    const headers = end > 0 ? { Range: `bytes=${end}-` } : undefined;
+    const response = await fetch(url, { headers, signal });
+    if (!response.ok) throw await problemOf(response);
+    if (!response.body) throw unreachable();
+    this.bodyOffset = response.status === 206 ? end : 0;
+    const length = response.headers.get("Content-Length");
+    if (length) this.size = this.bodyOffset + Number(length);
+    return response.body.getReader();
+  }
+}

@@ -1,0 +1,58 @@
+// Decides whether a track can be joined to others in this browser, and what to fetch for that.
+
+import { withQuery } from "../../api/client";
+import type { Item } from "../../api/types";
+import { limitedKbps, limitNamed, qualityNow } from "../../state/preferences";
+import { demuxAac } from "./aac";
+import { demuxFlac } from "./flac";
+import { demuxMp3 } from "./mp3";
+import { demuxOpus } from "./opus";
+import type { Demuxer } from "./track";
+
+interface Format {
+  /** Of the SourceBuffer. */
+  type: string;
+  demux: Demuxer;
+}
+
+export interface Source extends Format {
+  url: string;
+  /** A conversion is asked for from the position on, and counts from zero. */
+  isConverted: boolean;
+}
+
+const flac: Format = { type: 'audio/mp4; codecs="flac"', demux: demuxFlac };
+const opus: Format = { type: 'audio/mp4; codecs="opus"', demux: demuxOpus };
+
+/** By the file's type and codec. */
+const formats: Record<string, Format> = {
+  "audio/flac flac": flac,
+  "audio/ogg opus": opus,
+  "audio/mpeg mp3": { type: "audio/mpeg", demux: demuxMp3 },
+  "audio/mp4 aac": { type: 'audio/mp4; codecs="mp4a.40.2"', demux: demuxAac },
+};
+
+/**
+ * Apple's browsers keep to plain URLs. The system fetches those by itself while the screen is
+ * locked, whereas a Media Source depends on scripts, which iOS may suspend.
+ */
+const mayJoin = "MediaSource" in window && !navigator.vendor.startsWith("Apple");
+
+function sourceFor(item: Item): Source | undefined {
+  const { mediaUrl, transcodeUrl } = item;
+  const format = formats[`${item.mime} ${item.audioCodec}`];
+  if (format && mediaUrl && !limitedKbps(item)) {
+    return { ...format, url: mediaUrl, isConverted: false };
+  }
+  if (!transcodeUrl) return undefined;
+  const maxBitrateKbps = limitNamed(qualityNow())?.audioKbps;
+  const url = withQuery(transcodeUrl, { format: maxBitrateKbps ? "opus" : "flac", maxBitrateKbps });
+  return { ...(maxBitrateKbps ? opus : flac), url, isConverted: true };
+}
+
+/** Only the numbered tracks of albums are joined. All else plays from its URL. */
+export function sourceOf(item: Item): Source | undefined {
+  const isOfAlbum = item.track && item.durationMs && !item.audiobook;
+  const source = mayJoin && isOfAlbum ? sourceFor(item) : undefined;
+  return source && MediaSource.isTypeSupported(source.type) ? source : undefined;
+}

@@ -1,0 +1,59 @@
+// Keeps an endless queue filled with songs that are like its last one.
+
+import { effect, untracked } from "@preact/signals";
+import { ApiError } from "../api/client";
+import { fetchAll, mixOf } from "../api/library";
+import type { Item } from "../api/types";
+import { complain } from "../state/notices";
+import * as player from "./player";
+import { insert, remove, type Queue } from "./queue";
+
+const drawnSongs = 100;
+const addedSongs = 15;
+/** More songs are fetched when only so many are left. */
+const songsLeftMin = 3;
+const playedSongsMax = 500;
+
+/** Prefers similar songs that are not in `heard`, then any that are not, and then repeats. */
+export async function drawSongs(like: Pick<Item, "home" | "id">, heard: Item[]): Promise<Item[]> {
+  const ids = new Set(heard.map(({ id }) => id));
+  let songs: Item[] = [];
+  for (const id of [like.id, ""]) {
+    songs = await fetchAll(mixOf({ home: like.home, id }), drawnSongs);
+    const fresh = songs.filter((song) => !ids.has(song.id));
+    if (fresh.length > 0) return fresh.slice(0, addedSongs);
+  }
+  return songs.slice(0, addedSongs);
+}
+
+function extended(queue: Queue<Item>, songs: Item[]): Queue<Item> {
+  let next = insert(queue, songs, "last");
+  while (next.index > playedSongsMax) next = remove(next, 0);
+  return next;
+}
+
+let isDrawing = false;
+
+/** After a lost connection, the next track tries again. */
+async function extend({ entries }: Queue<Item>): Promise<void> {
+  const last = entries[entries.length - 1];
+  if (!last || isDrawing) return;
+  isDrawing = true;
+  const heard = entries.map(({ item }) => item);
+  const songs = await drawSongs(last.item, heard).catch((error: unknown) => {
+    if (!(error instanceof ApiError && error.isPassing)) complain(error);
+    return [];
+  });
+  isDrawing = false;
+  const now = player.queue.peek();
+  if (songs.length === 0 || !now.isEndless || !now.entries.includes(last)) return;
+  player.edit((queue) => extended(queue, songs));
+}
+
+export function keepMixFilled(): void {
+  effect(() => {
+    const queue = player.queue.value;
+    const isShort = queue.entries.length - queue.index <= songsLeftMin;
+    if (queue.isEndless && isShort) untracked(() => void extend(queue));
+  });
+}

@@ -1,0 +1,124 @@
+// Screens and parts that only music has: an album's discs and works, top songs and similar songs.
+
+import { mdiInfinity, mdiMusicNote, mdiPlay } from "@mdi/js";
+import { Fragment, type JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { fetchItem, mixOf, topOf } from "../api/library";
+import type { Item } from "../api/types";
+import { movementTitle, workAt } from "../lib/music";
+import { useLoad } from "../lib/use_load";
+import { FirstRows, Items, Row } from "../library/items";
+import { useList, type PagedList } from "../library/paged_list";
+import { playAll, playFrom, playMix } from "../player/commands";
+import { hrefOf } from "../state/session";
+import { Button } from "../ui/controls";
+import { Failure, Heading } from "../ui/states";
+import { PlayButtons } from "./lists";
+
+/** A longer album is shown as a plain list, of which only a part is rendered. */
+const sectionedTracksMax = 1000;
+
+function entriesOf(list: PagedList): (Item | undefined)[] {
+  const length = Math.min(list.total ?? 0, sectionedTracksMax);
+  return Array.from({ length }, (_, index) => list.at(index));
+}
+
+export function hasSections(album: Item, list: PagedList): boolean {
+  if (album.collection !== "album" || !list.total || list.total > sectionedTracksMax) return false;
+  const tracks = entriesOf(list);
+  return !!album.discs?.length || tracks.some((_, index) => workAt(tracks, index));
+}
+
+/** An album's tracks below the headings of its discs and works. */
+export function AlbumTracks({ album, list }: { album: Item; list: PagedList }): JSX.Element {
+  const tracks = entriesOf(list);
+  useEffect(() => list.want(0, tracks.length - 1), [list, tracks.length]);
+  const entry = (track: Item, index: number): JSX.Element => {
+    const isNewDisc = index === 0 || (tracks[index - 1]?.disc ?? 1) !== (track.disc ?? 1);
+    const disc = isNewDisc && album.discs?.find(({ number }) => number === (track.disc ?? 1));
+    const work = workAt(tracks, index);
+    const isNewWork = work && (isNewDisc || work !== workAt(tracks, index - 1));
+    const title = work ? movementTitle(track) : track.title;
+    return (
+      <Fragment key={track.id}>
+        {disc && (
+          <h2 class="disc">
+            Disc {disc.number}
+            {disc.title && `: ${disc.title}`}
+          </h2>
+        )}
+        {isNewWork && (
+          <h2 class="work">
+            {work} {track.composer && <span class="about">{track.composer}</span>}
+          </h2>
+        )}
+        <div class={work ? "movement" : undefined}>
+          <Row item={track} list={list} index={index} within={album} titleInSection={title} />
+        </div>
+      </Fragment>
+    );
+  };
+  return (
+    <div class="plain-rows">
+      {list.error !== undefined && <Failure error={list.error} retry={() => list.refresh()} />}
+      {tracks.map((track, index) => track && entry(track, index))}
+    </div>
+  );
+}
+
+/** Plays an audiobook from the file that was heard last. */
+export function BookButton({ list }: { list: PagedList }): JSX.Element {
+  const tracks = entriesOf(list);
+  useEffect(() => list.want(0, Math.max(0, tracks.length - 1)), [list, tracks.length]);
+  const begun = tracks.filter((one) => one?.positionMs);
+  const [track] = begun.sort((a, b) => (b?.playedAt ?? "").localeCompare(a?.playedAt ?? ""));
+  const play = (): Promise<void> =>
+    track ? playFrom(list.listing, tracks.indexOf(track), track) : playAll(list.listing, tracks[0]);
+  return (
+    <Button icon={mdiPlay} class="primary" onClick={play}>
+      {track ? "Continue" : "Play"}
+    </Button>
+  );
+}
+
+/** Above the albums of an artist or a genre. A home that has no top songs shows none. */
+export function TopSongs({ item }: { item: Item }): JSX.Element | null {
+  const list = useList(topOf(item));
+  return list.total ? (
+    <>
+      <FirstRows title="Top songs" list={list} more={hrefOf(item, "top")} />
+      <h2 class="list-title">Albums</h2>
+    </>
+  ) : null;
+}
+
+const seedOfPage = Math.floor(Math.random() * 2 ** 32);
+
+interface SongsProps {
+  home: string;
+  id: string;
+  isTop: boolean;
+}
+
+/** The top songs of an item, or the songs that are like it. */
+export function SongsScreen({ home, id, isTop }: SongsProps): JSX.Element {
+  const item = useLoad(() => fetchItem(home, id), id).value;
+  const list = useList(isTop ? topOf({ home, id }) : mixOf({ home, id }, seedOfPage));
+  return (
+    <>
+      <Heading title={isTop ? "Top songs" : "Similar songs"} />
+      {item && <p class="about songs-of">{`${isTop ? "Of" : "Like"} “${item.title}”`}</p>}
+      {!!list.total && (
+        <div class="buttons spaced">
+          <PlayButtons list={list} />
+          {item && (
+            <Button icon={mdiInfinity} onClick={() => playMix(item)}>
+              Mix
+            </Button>
+          )}
+        </div>
+      )}
+      <Items list={list} layout="rows" emptyIcon={mdiMusicNote} emptyText="No song was found." />
+    </>
+  );
+}
