@@ -1,12 +1,13 @@
 // The frame around the screens of a person who is signed in.
 
-import { mdiBookshelf, mdiCog, mdiHome, mdiMagnify } from "@mdi/js";
+import { mdiBookshelf, mdiCog, mdiHome, mdiImage, mdiMagnify, mdiMovieOpen } from "@mdi/js";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { messageOf } from "./api/client";
 import { homeName } from "./lib/format";
 import { PlayerBar } from "./player/controls";
 import { ItemScreen } from "./screens/item";
 import { HomeChooser, LibraryScreen, PlaceScreen, StartScreen } from "./screens/lists";
+import { SongsScreen } from "./screens/music";
 import { PhotosScreen } from "./screens/photos";
 import { places } from "./screens/places";
 import { FoundScreen, SearchScreen } from "./screens/search";
@@ -25,7 +26,8 @@ function NoHome() {
       <Heading title="No home yet" isTop />
       <Empty icon={mdiHome}>
         No home is connected. Run <code>hearth home</code> on the computer that has your media, and
-        let it in under <a href="#/settings/account">Account</a>.
+        let it in under <a href="#/settings/account">Account</a>, in the{" "}
+        <a href="#/settings">settings</a>.
       </Empty>
     </>
   );
@@ -40,9 +42,10 @@ function Screen() {
   if (!homeId.value) return <NoHome />;
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "library") return <LibraryScreen />;
-  if (name === "search")
-    return id === "artists" || id === "albums" ? <FoundScreen view={id} /> : <SearchScreen />;
+  if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
   if (name === "photos") return <PhotosScreen />;
+  if (id && (name === "top" || name === "similar"))
+    return <SongsScreen home={homeId.value} id={id} isTop={name === "top"} />;
   if (place) return <PlaceScreen place={place} />;
   if (id && (name === "item" || name === "watch"))
     return <ItemScreen home={homeId.value} id={id} />;
@@ -54,6 +57,13 @@ function Screen() {
       </p>
     </>
   );
+}
+
+/** The tab of a phone that leads to the screen `name`. */
+function phoneTabOf(name: string): string | undefined {
+  const place = places.find((one) => one.name === name);
+  if (place?.isVideo) return "films";
+  return place && name !== "photos" ? "library" : undefined;
 }
 
 function Tab({
@@ -68,8 +78,7 @@ function Tab({
   class?: string;
 }) {
   const here = route.value.parts[0] ?? "";
-  const isBelow =
-    name === "library" && ["item", "watch", ...places.map(({ name }) => name)].includes(here);
+  const isBelow = rest.class === "narrow-only" && name === phoneTabOf(here);
   return (
     <a
       class={rest.class}
@@ -96,13 +105,17 @@ function Navigation() {
       <Tab name="" title="Home" icon={mdiHome} />
       <Tab name="search" title="Search" icon={mdiMagnify} />
       <Tab name="library" title="Library" icon={mdiBookshelf} class="narrow-only" />
+      <Tab name="films" title="Films" icon={mdiMovieOpen} class="narrow-only" />
+      <Tab name="photos" title="Photos" icon={mdiImage} class="narrow-only" />
       <div class="wide-only places">
         {places.map(
           ({ name, title, icon, isMinor }) =>
             !isMinor && <Tab key={name} name={name} title={title} icon={icon} />,
         )}
       </div>
-      <Tab name="settings" title="Settings" icon={mdiCog} />
+      <div class="wide-only">
+        <Tab name="settings" title="Settings" icon={mdiCog} />
+      </div>
     </nav>
   );
 }

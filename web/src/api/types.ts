@@ -8,5 +8,4 @@ export type * from "../../generated/openapi";
 /** The app adds the home that listed the item. */
 export type Item = Api.Item & { home: string };
 export type Page = Omit<Api.Page, "items"> & { items: Item[] };
-export type Subtitle = NonNullable<Item["subtitles"]>[number];
 export type Ability = keyof NonNullable<Api.Session["can"]>;

@@ -55,20 +55,39 @@ export function homeName(home: Home | undefined): string {
   return home?.owner ? `${name} of ${home.owner.name || "another account"}` : name;
 }
 
+/** Such as "S1 E2", or nothing for what is no episode. */
+export function episodeNumber({ season, episode, lastEpisode }: Item): string {
+  if (!episode) return "";
+  const numbers = lastEpisode ? `${episode}–${lastEpisode}` : episode;
+  return season ? `S${season} E${numbers}` : `Special ${numbers}`;
+}
+
+function aboutVideo(item: Item): string {
+  const time = length(item.durationMs);
+  if (item.role === "episode") return facts(episodeNumber(item), item.series);
+  if (item.role === "extra") return facts("Extra", time);
+  if (item.role === "clip" || item.role === "motion") return facts("Clip", time);
+  return facts(item.year ?? "Film", item.edition, time);
+}
+
 /** The line below an item's title. */
 export function about(item: Item): string {
   if (item.missing) return facts("Missing", item.artist, item.album);
   if (item.available === false) return "Drive not connected";
-  if (item.kind === "audio") return facts(item.artist, item.album);
+  if (item.kind === "audio") return facts(item.artist, item.album ?? item.albumTitle);
   if (item.kind === "image") return facts("Photo", item.width && `${item.width} × ${item.height}`);
-  if (item.kind === "video") return facts("Film", item.year, length(item.durationMs));
+  if (item.kind === "video") return aboutVideo(item);
   const children = item.childCount ?? 0;
   switch (item.collection) {
     case "album":
-      return facts(item.artist, item.year);
+      return facts(item.audiobook && "Audiobook", item.artist, item.year);
     case "artist":
     case "genre":
       return count(children, "album");
+    case "series":
+      return facts(item.year, count(item.episodeCount ?? 0, "episode"));
+    case "season":
+      return facts(item.series, count(item.episodeCount ?? 0, "episode"));
     case "playlist":
     case "playlistFile":
       return facts(count(children, "track"), length(item.durationMs));

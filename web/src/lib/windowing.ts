@@ -32,6 +32,14 @@ export function sectionTops({ counts, columns, rowHeight, headerHeight }: Grid):
   return tops;
 }
 
+/** The top of the cell that has `index`, counted through all sections. */
+export function cellTop(grid: Grid, index: number): number {
+  let [section, rest] = [0, index];
+  while (rest >= (grid.counts[section] ?? Infinity)) rest -= grid.counts[section++] ?? 0;
+  const rowsTop = (sectionTops(grid)[section] ?? 0) + grid.headerHeight;
+  return rowsTop + Math.floor(rest / grid.columns) * grid.rowHeight;
+}
+
 export function visibleSections(grid: Grid, from: number, to: number): Section[] {
   const { counts, columns, rowHeight, headerHeight } = grid;
   const tops = sectionTops(grid);

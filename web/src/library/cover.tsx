@@ -1,17 +1,21 @@
 import {
   mdiAccountMusic,
   mdiAlbum,
+  mdiCheck,
   mdiFolder,
   mdiImage,
   mdiMovieOpen,
   mdiMusicNote,
   mdiPlaylistMusic,
   mdiTagOutline,
+  mdiTelevisionClassic,
 } from "@mdi/js";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { withQuery } from "../api/client";
 import { pictureUrl } from "../api/library";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
+import { isWatched } from "./changes";
 
 const icons: Record<string, string> = {
   album: mdiAlbum,
@@ -21,15 +25,48 @@ const icons: Record<string, string> = {
   image: mdiImage,
   playlist: mdiPlaylistMusic,
   playlistFile: mdiPlaylistMusic,
+  season: mdiTelevisionClassic,
+  series: mdiTelevisionClassic,
   video: mdiMovieOpen,
 };
 
 /** A picture may have failed for want of a connection, so it is tried again after these pauses. */
 const retryAfterMs = [3000, 15_000];
 
+export const isShow = ({ collection }: Item) => collection === "series" || collection === "season";
+
+/** Whether the item is shown upright, and has a page to read before it plays. */
+export const isFeature = (item: Item) =>
+  item.role === "film" || item.role === "episode" || isShow(item);
+
+/** How far a film has been watched, or how many episodes of a series are left. */
+function Marks({ item }: { item: Item }) {
+  const { positionMs, durationMs, unwatchedCount } = item;
+  if (positionMs) return <progress value={positionMs} max={durationMs} aria-hidden="true" />;
+  if (!isFeature(item) || !(isWatched(item) || unwatchedCount)) return null;
+  return (
+    <span
+      class="mark"
+      role="img"
+      aria-label={unwatchedCount ? `${unwatchedCount} unwatched` : "Watched"}
+    >
+      {unwatchedCount || <Icon path={mdiCheck} />}
+    </span>
+  );
+}
+
+interface CoverProps {
+  item: Item;
+  size: 128 | 320 | 800;
+  isPoster?: boolean;
+  hasMarks?: boolean;
+}
+
 /** The item's picture, or else a sign of its kind. */
-export function Cover({ item, size }: { item: Item; size: 128 | 320 | 800 }) {
-  const url = pictureUrl(item, size);
+export function Cover({ item, size, isPoster, hasMarks }: CoverProps) {
+  // A size bounds the longer side, and a poster is half as tall again as a cover.
+  const poster = isPoster && item.posterUrl && withQuery(item.posterUrl, { size: size * 1.5 });
+  const url = poster || pictureUrl(item, isPoster ? 800 : size);
   const [failed, setFailed] = useState<string>();
   const tries = useRef(0);
   useEffect(() => {
@@ -39,12 +76,13 @@ export function Cover({ item, size }: { item: Item; size: 128 | 320 | 800 }) {
   }, [failed]);
   const kind = item.collection ?? item.kind;
   return (
-    <span class={`cover of-${kind}`}>
+    <span class={`cover of-${isPoster ? "poster" : kind}`}>
       {url && url !== failed ? (
         <img src={url} alt="" loading="lazy" decoding="async" onError={() => setFailed(url)} />
       ) : (
         <Icon path={icons[kind] ?? mdiFolder} />
       )}
+      {hasMarks && <Marks item={item} />}
     </span>
   );
 }

@@ -1,18 +1,31 @@
-// The photo viewer: one picture of a list at a time, with swipes and arrow keys.
+// The photo viewer: one picture of a list at a time, with swipes, arrow keys and zoom.
 
-import { mdiChevronLeft, mdiChevronRight, mdiClose, mdiPlay } from "@mdi/js";
-import { useEffect, useRef, useState } from "preact/hooks";
+import {
+  mdiChevronLeft,
+  mdiChevronRight,
+  mdiClose,
+  mdiMagnifyMinusOutline,
+  mdiMagnifyPlusOutline,
+  mdiMotionPlayOutline,
+} from "@mdi/js";
+import { signal } from "@preact/signals";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { withQuery } from "../api/client";
 import { pictureUrl } from "../api/library";
 import type { Item } from "../api/types";
 import { facts, takenAt } from "../lib/format";
 import { diagnose } from "../player/diagnosis";
-import { hrefOf } from "../state/session";
-import { Button, Icon } from "../ui/controls";
+import { unlockVideo } from "../player/film_element";
+import { Button } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
-import { Failure, Loading } from "../ui/states";
+import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
 import { FavouriteButton, MoreButton } from "./menu";
 import type { Sequence } from "./paged_list";
+import { useZoom, type Zoom } from "./zoom";
+
+const Clip = lazy(async () => (await import("../player/film_stage")).Clip);
+const Motion = lazy(async () => (await import("../player/film_stage")).Motion);
 
 /** A JPEG rendition is small and upright, and every browser shows it. It cannot move, though. */
 function largeUrl(item: Item): string | undefined {
@@ -45,40 +58,76 @@ export function Picture({ item }: { item: Item }) {
   );
 }
 
-function Slide({ item }: { item: Item }) {
-  if (item.missing) return <Failure error="This file is missing from the library." />;
-  if (item.kind === "image") return <Picture item={item} />;
+/** Covers the rendition once it has come. A format that the browser lacks is converted. */
+function FullPicture({ item }: { item: Item }) {
+  const converted = item.thumbnailUrl && withQuery(item.thumbnailUrl, { size: 4096 });
+  const isForBrowsers = /^image\/(jpeg|png|webp|avif)$/.test(item.mime ?? "");
+  const isSafarisOwn = /^image\/hei[cf]$/.test(item.mime ?? "") && "GestureEvent" in window;
+  const [failed, setFailed] = useState<(string | undefined)[]>([]);
+  const [isLoaded, setLoaded] = useState(false);
+  const urls = isForBrowsers || isSafarisOwn ? [item.mediaUrl, converted] : [converted];
+  const url = urls.find((one) => !failed.includes(one));
+  if (!url || largeUrl(item) === item.mediaUrl) return null;
+  const fail = () => setFailed([...failed, url]);
   return (
-    <div class="slide-other">
-      <Cover item={item} size={800} />
-      {item.kind === "video" && (
-        <a class="button primary" href={hrefOf(item, "watch")}>
-          <Icon path={mdiPlay} />
-          Play the film
-        </a>
-      )}
-    </div>
+    <img
+      class="full"
+      src={url}
+      alt=""
+      hidden={!isLoaded}
+      draggable={false}
+      onLoad={() => setLoaded(true)}
+      onError={fail}
+    />
   );
 }
 
-/** Handlers that call `onSwipe` with 1 for a swipe to the left, and -1 for one to the right. */
-function useSwipe(onSwipe: (by: number) => void) {
-  const start = useRef<PointerEvent>();
-  return {
-    onPointerDown(event: PointerEvent) {
-      const isZoomed = (visualViewport?.scale ?? 1) > 1.05;
-      start.current = event.isPrimary && !isZoomed ? event : undefined;
-    },
-    onPointerUp({ clientX, clientY }: PointerEvent) {
-      const from = start.current;
-      start.current = undefined;
-      const [x, y] = from ? [from.clientX - clientX, from.clientY - clientY] : [0, 0];
-      if (Math.abs(x) > Math.max(40, Math.abs(y))) onSwipe(Math.sign(x));
-    },
+/** A Live Photo moves once without sound, and with sound when its button is pressed. */
+function Photo({ item, zoom: { scale, x, y } }: { item: Item; zoom: Zoom }) {
+  const [motion, setMotion] = useState<"silent" | "loud" | undefined>(
+    matchMedia("(prefers-reduced-motion: reduce)").matches ? undefined : "silent",
+  );
+  const playAloud = () => {
+    unlockVideo();
+    setMotion("loud");
   };
+  return (
+    <>
+      <div class="canvas" style={{ transform: `translate(${x}px, ${y}px) scale(${scale})` }}>
+        <Picture item={item} />
+        {scale > 1 && <FullPicture item={item} />}
+        {item.motionId && motion && (
+          <Motion
+            key={motion}
+            photo={item}
+            isSilent={motion === "silent"}
+            onEnd={() => setMotion(undefined)}
+          />
+        )}
+      </div>
+      {item.motionId && (
+        <Button icon={mdiMotionPlayOutline} class="live" onClick={playAloud}>
+          Live
+        </Button>
+      )}
+    </>
+  );
 }
 
-function Viewer({ list, first, close }: { list: Sequence; first: number; close: () => void }) {
+function Slide({ item, zoom }: { item: Item; zoom: Zoom }) {
+  if (item.missing) return <Failure error="This file is missing from the library." />;
+  if (item.kind === "image") return <Photo item={item} zoom={zoom} />;
+  return item.kind === "video" ? <Clip item={item} /> : <Cover item={item} size={800} />;
+}
+
+interface ViewerProps {
+  list: Sequence;
+  first: number;
+  onTurn: (index: number) => void;
+  close: () => void;
+}
+
+function Viewer({ list, first, onTurn, close }: ViewerProps) {
   const [wanted, setWanted] = useState(first);
   const total = list.total ?? 0;
   // The list can shrink, as the favourites do when a photo is unmarked.
@@ -90,8 +139,15 @@ function Viewer({ list, first, close }: { list: Sequence; first: number; close: 
   useEffect(() => {
     if (next?.kind === "image") new Image().src = largeUrl(next) ?? "";
   }, [next?.id]);
-  const onKeyDown = ({ key }: KeyboardEvent) =>
+  useLayoutEffect(() => onTurn(index), [index]);
+  const size = item?.kind === "image" ? { x: item.width ?? 1, y: item.height ?? 1 } : undefined;
+  const { zoom, handlers, change, toggle } = useZoom(index, size, step);
+  const onKeyDown = ({ key, ctrlKey, metaKey }: KeyboardEvent) => {
+    if (ctrlKey || metaKey) return;
     step({ ArrowLeft: -1, ArrowRight: 1, Home: -total, End: total }[key] ?? 0);
+    const factor = { "+": 1.5, "=": 1.5, "-": 1 / 1.5 }[key];
+    if (factor) change(factor);
+  };
   return (
     <Dialog title="Photo viewer" class="viewer" onKeyDown={onKeyDown}>
       <div class="viewer-bar">
@@ -105,11 +161,18 @@ function Viewer({ list, first, close }: { list: Sequence; first: number; close: 
             )}
           </span>
         </span>
+        {size && (
+          <Button
+            icon={zoom.scale > 1 ? mdiMagnifyMinusOutline : mdiMagnifyPlusOutline}
+            label={zoom.scale > 1 ? "Zoom out" : "Zoom in"}
+            onClick={toggle}
+          />
+        )}
         {item && <FavouriteButton item={item} />}
         {item && <MoreButton item={item} />}
       </div>
-      <div class="slide" {...useSwipe(step)}>
-        {item && <Slide key={item.id} item={item} />}
+      <div class="slide" {...handlers}>
+        {item && <Slide key={item.id} item={item} zoom={zoom} />}
         {!item &&
           (list.error ? <Failure error={list.error} retry={() => list.refresh()} /> : <Loading />)}
       </div>
@@ -131,6 +194,17 @@ function Viewer({ list, first, close }: { list: Sequence; first: number; close: 
   );
 }
 
-export function openViewer(list: Sequence, index: number): void {
-  void openDialog((close) => <Viewer list={list} first={index} close={close} />);
+const lastSeen = signal<{ list: Sequence; index: number } | undefined>(undefined);
+
+/** Where the viewer was closed, for the grid to scroll there. */
+export function lastSeenIn(list: Sequence): { index: number } | undefined {
+  return lastSeen.value?.list === list ? lastSeen.value : undefined;
+}
+
+export function openViewer(list: Sequence, first: number): void {
+  const seen = { list, index: first };
+  unlockVideo();
+  void openDialog((close) => (
+    <Viewer list={list} first={first} onTurn={(index) => void (seen.index = index)} close={close} />
+  )).then(() => seen.index >= 0 && (lastSeen.value = seen));
 }

@@ -1,79 +1,76 @@
-// Plays one film in a video element: the original if the browser can, and HLS otherwise.
+// Plays one film in the video element, in the way that the home's plan says.
 
+import { signal } from "@preact/signals";
 import type Hls from "hls.js";
-import { withQuery } from "../api/client";
-import type { Item } from "../api/types";
-import { countPlay, savePosition } from "../library/changes";
-import type { Limit } from "../state/preferences";
+import { ApiError, send } from "../api/client";
+import { homePath } from "../api/library";
+import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
+import { isWatchedAt, resumePlace } from "../lib/progress";
+import { countPlay, rereadWhenSaved, savePosition } from "../library/changes";
+import { tell } from "../state/notices";
+import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
+import { abilities, needsHlsLibrary } from "./abilities";
 import { diagnose, retryDelay } from "./diagnosis";
+import { showSubtitles, video } from "./film_element";
+import { measureLine } from "./slow_line";
+
+/** `quality` is "auto" or one of `qualityNames`. The person's languages decide what is unset. */
+export type Choices = Pick<PlaybackRequest, "sound" | "subtitle" | "forcedOnly"> & {
+  quality: string;
+};
 
 export interface FilmStatus {
-  isConverted: boolean;
+  plan?: PlaybackPlan;
   /** Why it waits, while it goes on trying. */
   delay?: Error;
   error?: Error;
 }
 
 const silenceMs = 20_000;
+const starvedSecondsMax = 4;
 
-/** FFmpeg's names of the codecs that some browsers play, with a type to ask about. */
-const codecTypes: Record<string, string> = {
-  h264: 'video/mp4; codecs="avc1.640028"',
-  hevc: 'video/mp4; codecs="hvc1.1.6.L120.90"',
-  av1: 'video/mp4; codecs="av01.0.08M.08"',
-  vp8: 'video/webm; codecs="vp8"',
-  vp9: 'video/webm; codecs="vp9"',
-  aac: 'audio/mp4; codecs="mp4a.40.2"',
-  ac3: 'audio/mp4; codecs="ac-3"',
-  eac3: 'audio/mp4; codecs="ec-3"',
-  flac: "audio/flac",
-  mp3: "audio/mpeg",
-  opus: 'audio/webm; codecs="opus"',
-  vorbis: 'audio/webm; codecs="vorbis"',
-};
-
-/** A browser that lacks one of the codecs plays without sound or picture, and reports nothing. */
-function lacksCodec(video: HTMLVideoElement, { videoCodec, audioCodec }: Item): boolean {
-  return [videoCodec, audioCodec].some(
-    (name) => name && !video.canPlayType(codecTypes[name] ?? ""),
-  );
-}
-
-function exceeds(item: Item, limit: Limit | undefined): boolean {
-  const kbps = ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
-  return !!limit && kbps > limit.videoKbps;
-}
+export const fetchHlsLibrary = () => import("hls.js/light").catch(() => undefined);
 
 export class Film {
+  readonly status = signal<FilmStatus>({});
+  readonly choices = signal<Choices>({ quality: "auto" });
+  /** The quality that "auto" stands for. A slow line lowers it. */
+  readonly automatic = signal(qualityNow());
   /** Whether it plays once it is loaded, or waits for the play button. */
   shouldPlay = true;
   private hls: Hls | undefined;
-  private isConverted = false;
-  private limit: Limit | undefined;
+  /** Of the stream in the element, until that fails. */
+  private intactUrl: string | undefined;
+  /** Rises when the browser fails with what it claimed to play. */
+  private atLeast: PlaybackRequest["atLeast"];
   private savedAt: number;
+  private hasPlace: boolean;
+  private isCounted = false;
   private loadedAt = 0;
   private strikes = 0;
   private tries = 0;
+  private starvedSeconds = 0;
   /** Rises with every load, so that whatever waits for an earlier one is dropped. */
   private round = 0;
   private timer: number | undefined;
+  private readonly ticker = window.setInterval(() => this.onTick(), 1000);
   private readonly listeners = new AbortController();
 
   constructor(
-    private readonly video: HTMLVideoElement,
     private item: Item,
-    private position: number,
-    private readonly report: (status: FilmStatus) => void,
+    /** In seconds. It outlasts the element's own, which a reload resets. */
+    public position: number,
   ) {
     const { signal } = this.listeners;
     const on = (name: keyof HTMLMediaElementEventMap, handle: () => unknown) =>
       video.addEventListener(name, handle, { signal });
     this.savedAt = position;
+    this.hasPlace = !!item.positionMs;
+    on("loadedmetadata", () => !this.hls && this.position && (video.currentTime = this.position));
     on("timeupdate", () => this.onTime());
     on("play", () => (this.shouldPlay = true));
     on("pause", () => !video.error && video.readyState > 0 && this.onPause());
     on("seeked", () => video.paused && this.save());
-    on("ended", () => countPlay(this.item));
     on("error", () => this.recover(true));
     on("waiting", () => this.watch());
     on("progress", () => video.readyState < 3 && !video.error && this.watch());
@@ -81,56 +78,84 @@ export class Film {
     document.addEventListener("visibilitychange", () => this.save(), { signal });
   }
 
-  /** Starts the film, or goes on from the same place in another quality. */
-  play(limit: Limit | undefined): void {
-    this.limit = limit;
+  /** Starts the film, or goes on from the same place with other choices. */
+  play(changes: Partial<Choices> = {}): void {
+    this.choices.value = { ...this.choices.peek(), ...changes };
     this.strikes = 0;
-    const needsHls = lacksCodec(this.video, this.item) || exceeds(this.item, limit);
-    this.isConverted = needsHls && !!this.item.hlsUrl;
     void this.load();
+  }
+
+  seek(seconds: number): void {
+    this.position = Math.max(0, Math.min(seconds, this.duration || seconds));
+    video.currentTime = this.position;
   }
 
   close(): void {
     this.save();
+    if (this.keepsPlace) rereadWhenSaved();
     this.listeners.abort();
+    clearInterval(this.ticker);
     this.unload();
+    showSubtitles(undefined);
   }
 
-  private get url(): string {
-    const query = { maxBitrateKbps: this.limit?.videoKbps, maxHeight: this.limit?.height };
-    return this.isConverted ? withQuery(this.item.hlsUrl ?? "", query) : (this.item.mediaUrl ?? "");
+  get duration(): number {
+    return (this.item.durationMs ?? 0) / 1000 || video.duration || 0;
+  }
+
+  /** Nobody continues a phone's short clip later. */
+  private get keepsPlace(): boolean {
+    return !["clip", "motion"].includes(this.item.role ?? "") || this.duration > 300;
+  }
+
+  private fetchPlan(): Promise<PlaybackPlan> {
+    const { home, id, sounds = [] } = this.item;
+    const { quality, ...tracks } = this.choices.peek();
+    const limit = limitNamed(quality === "auto" ? this.automatic.peek() : quality);
+    return send("POST", `${homePath(home)}/items/${id}/playback`, {
+      ...abilities(Math.max(0, ...sounds.map(({ channels }) => channels ?? 0))),
+      ...tracks,
+      maxBitrateKbps: limit?.videoKbps,
+      maxHeight: limit?.height,
+      atLeast: this.atLeast,
+    } satisfies PlaybackRequest);
   }
 
   private unload(): void {
     this.round += 1;
     clearTimeout(this.timer);
     this.hls?.destroy();
-    this.hls = undefined;
-    this.video.removeAttribute("src");
-    this.video.load();
+    this.hls = this.intactUrl = undefined;
+    video.removeAttribute("src");
+    video.load();
   }
 
+  /** If the new plan names the stream that is playing, that plays on. */
   private async load(): Promise<void> {
-    this.unload();
-    const { video, round, position } = this;
-    this.loadedAt = position;
-    this.report({ isConverted: this.isConverted });
-    const isSafari = "webkitSetPresentationMode" in video;
-    if (this.isConverted && !isSafari && "MediaSource" in window) {
-      const library = await import("hls.js/light").catch(() => undefined);
-      if (round !== this.round) return;
-      if (!library) return this.fail(new Error("The film player could not be fetched."));
-      this.attach(library.default);
-    } else {
-      video.src = this.url;
-      const seek = () => round === this.round && position > 0 && (video.currentTime = position);
-      video.addEventListener("loadedmetadata", seek, { once: true });
+    const round = (this.round += 1);
+    clearTimeout(this.timer);
+    const plan = await this.fetchPlan().catch((error: ApiError) => error);
+    const usesLibrary = !(plan instanceof ApiError) && plan.hls && needsHlsLibrary();
+    const library = usesLibrary ? await fetchHlsLibrary() : undefined;
+    if (round !== this.round) return;
+    if (plan instanceof ApiError) return this.waitOrFail(plan, () => this.load());
+    if (usesLibrary && !library) return this.fail(new Error("The player could not be fetched."));
+    this.status.value = { plan };
+    this.tries = 0;
+    if (plan.url !== this.intactUrl) {
+      this.unload();
+      this.intactUrl = plan.url;
+      this.loadedAt = this.position;
+      this.starvedSeconds = 0;
+      if (library) this.attach(library.default, plan);
+      else video.src = plan.url;
+      // If the browser wants a tap first, the play button stays on the screen.
+      if (this.shouldPlay) video.play().catch(() => {});
     }
-    // If the browser wants a tap first, its controls show the play button.
-    if (this.shouldPlay) video.play().catch(() => {});
+    showSubtitles(plan.subtitles?.url);
   }
 
-  private attach(Library: typeof Hls): void {
+  private attach(Library: typeof Hls, plan: PlaybackPlan): void {
     // Converting a segment can take a slow home longer than hls.js waits by default. Its own
     // retries are kept short, because they neither tell the person nor renew a URL.
     const retry = { maxNumRetry: 1, retryDelayMs: 500, maxRetryDelayMs: 500 };
@@ -138,18 +163,26 @@ export class Film {
     const hls = (this.hls = new Library({
       startPosition: this.position,
       enableWorker: false,
+      backBufferLength: 60,
+      maxMaxBufferLength: 60,
+      preserveManualLevelOnError: true,
       fragLoadPolicy: { default: { ...patience, timeoutRetry: retry, errorRetry: retry } },
     }));
+    hls.on(Library.Events.MANIFEST_PARSED, (_, { levels }) => {
+      hls.startLevel = levels.length - 1;
+      // One slow segment must not make the home encode a picture that it can copy.
+      if (plan.picture?.action !== "convert") hls.loadLevel = levels.length - 1;
+    });
     hls.on(Library.Events.ERROR, (_, { fatal, frag, type }) => {
       if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
     });
-    hls.loadSource(this.url);
-    hls.attachMedia(this.video);
+    hls.loadSource(plan.url);
+    hls.attachMedia(video);
   }
 
   private onTime(): void {
-    if (this.video.readyState < 2) return;
-    this.position = this.video.currentTime;
+    if (video.readyState < 2) return;
+    this.position = video.currentTime;
     if (this.position > this.loadedAt + 5) this.strikes = 0;
     if (Math.abs(this.position - this.savedAt) >= 10) this.save();
   }
@@ -159,41 +192,72 @@ export class Film {
     this.save();
   }
 
+  private onTick(): void {
+    const isStarved = !video.paused && video.readyState < 3 && this.tries === 0;
+    this.starvedSeconds = Math.max(0, this.starvedSeconds + (isStarved ? 1 : -0.1));
+    if (this.starvedSeconds < starvedSecondsMax || this.choices.peek().quality !== "auto") return;
+    this.starvedSeconds = 0;
+    void this.fitToLine();
+  }
+
+  /** The sample shares the line with the film, so the quality that fits it has room to spare. */
+  private async fitToLine(): Promise<void> {
+    const { round, item } = this;
+    const kbpsOf = (name: string) => limitNamed(name)?.videoKbps ?? Infinity;
+    const fileKbps = ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
+    const neededKbps = Math.min(fileKbps, kbpsOf(this.automatic.peek()));
+    const lower = Object.keys(qualityNames).filter((name) => kbpsOf(name) < neededKbps);
+    const kbps = lower.length > 0 ? await measureLine(item.mediaUrl ?? "", neededKbps) : Infinity;
+    if (round !== this.round || kbps === Infinity) return;
+    this.automatic.value = lower.find((name) => kbpsOf(name) <= kbps) ?? "low";
+    tell("The connection is slow, so the quality was lowered.");
+    this.play();
+  }
+
   private save(): void {
-    if (this.video.ended || Math.abs(this.position - this.savedAt) < 1) return;
-    this.savedAt = this.position;
-    const isOver = this.position > ((this.item.durationMs ?? Infinity) / 1000) * 0.97;
-    savePosition(this.item, isOver ? 0 : this.position);
+    const { item, position, duration } = this;
+    if (!this.keepsPlace || Math.abs(position - this.savedAt) < 1) return;
+    this.savedAt = position;
+    const place = resumePlace(position, duration);
+    if (isWatchedAt(position, duration) && !this.isCounted) {
+      this.isCounted = true;
+      countPlay(item); // This clears the position.
+    } else if (place > 0 || this.hasPlace) {
+      savePosition(item, place);
+    }
+    this.hasPlace = place > 0;
   }
 
   /** hls.js has timeouts of its own. */
   private watch(): void {
-    if (this.hls || this.tries > 0 || this.video.paused) return;
+    if (this.hls || this.tries > 0 || video.paused) return;
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => void this.recover(false), silenceMs);
   }
 
   private fail(error: Error): void {
     this.unload();
-    this.report({ isConverted: this.isConverted, error });
+    this.status.value = { plan: this.status.peek().plan, error };
   }
 
-  private async recover(blamesFile: boolean, url = this.url): Promise<void> {
+  private waitOrFail(error: ApiError, again: () => Promise<void>): void {
+    if (!error.isPassing) return this.fail(error);
+    this.status.value = { plan: this.status.peek().plan, delay: error };
+    this.timer = window.setTimeout(() => void again(), retryDelay(this.tries++));
+  }
+
+  private async recover(blamesFile: boolean, url?: string): Promise<void> {
     const round = (this.round += 1);
+    const { plan } = this.status.peek();
+    this.intactUrl = undefined;
     clearTimeout(this.timer);
-    const found = await diagnose(this.item, url);
+    const found = await diagnose(this.item, url ?? plan?.url ?? "");
     if (round !== this.round) return;
-    if ("error" in found) {
-      if (found.verdict === "failed") return this.fail(found.error);
-      this.report({ isConverted: this.isConverted, delay: found.error });
-      this.timer = window.setTimeout(() => void this.recover(false, url), retryDelay(this.tries++));
-      return;
-    }
+    if ("error" in found) return this.waitOrFail(found.error, () => this.recover(false, url));
     this.item = found.item;
-    this.tries = 0;
     if (found.verdict === "served" && blamesFile) this.strikes += 1;
-    if (this.strikes > 1 && !this.isConverted && this.item.hlsUrl) {
-      this.isConverted = true;
+    if (this.strikes > 1 && this.atLeast !== "convert") {
+      this.atLeast = plan?.hls ? "convert" : "remux";
       this.strikes = 0;
     }
     if (this.strikes <= 2) return this.load();

@@ -1,139 +1,263 @@
-import { useEffect, useRef, useState } from "preact/hooks";
-import type { Item, Subtitle } from "../api/types";
-import { bytes, clock, facts, length } from "../lib/format";
-import { FavouriteButton, MoreButton } from "../library/menu";
-import { Film, type FilmStatus } from "../player/film";
-import { film as filmOnScreen } from "../player/media_session";
-import * as player from "../player/player";
-import { limitNamed, qualityNames, qualityNow, subtitleLanguage } from "../state/preferences";
-import { isRevisited } from "../state/router";
-import { Button, Select } from "../ui/controls";
-import { Failure, Heading, Loading } from "../ui/states";
+// The pages of a film or an episode, and of a series with its seasons.
 
-function nameOf({ language, title }: Subtitle, at: number): string {
-  try {
-    const names = new Intl.DisplayNames(undefined, { type: "language" });
-    return facts(language && names.of(language), title) || `Subtitles ${at + 1}`;
-  } catch {
-    return facts(language, title); // The file's language tag is malformed.
-  }
+import { mdiCheckCircle, mdiCheckCircleOutline, mdiPlay, mdiReplay } from "@mdi/js";
+import { Fragment, type ComponentChildren } from "preact";
+import { useEffect } from "preact/hooks";
+import { withQuery } from "../api/client";
+import { childrenOf, fetchAll, fetchItem, linkSecret } from "../api/library";
+import type { Item } from "../api/types";
+import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../lib/film_format";
+import { bytes, clock, count, episodeNumber, facts, length } from "../lib/format";
+import { useLoad, type Load } from "../lib/use_load";
+import { isWatched, setWatched } from "../library/changes";
+import { Cover } from "../library/cover";
+import { Card } from "../library/items";
+import { FavouriteButton, MoreButton } from "../library/menu";
+import { useList } from "../library/paged_list";
+import { needsHlsLibrary } from "../player/abilities";
+import { fetchHlsLibrary } from "../player/film";
+import { replace, route } from "../state/router";
+import { hrefOf, revision } from "../state/session";
+import { Button, Icon } from "../ui/controls";
+import { Loaded, useTitle } from "../ui/states";
+
+/** As `useLoad`, and again whenever marks may have changed. */
+function useFresh<T>(load: () => Promise<T>, key: string): Load<T> {
+  const loaded = useLoad(load, key);
+  useEffect(() => {
+    const opened = revision.peek();
+    return revision.subscribe((now) => now !== opened && loaded.reload());
+  }, []);
+  return loaded;
 }
 
-/** The chosen language is remembered for the next film. The video's own menu works as well. */
-function Subtitles({ video, subtitles }: { video: HTMLVideoElement; subtitles: Subtitle[] }) {
-  const [chosen, setChosen] = useState(-1);
-  const show = (wanted: number) =>
-    [...video.textTracks].forEach(
-      (track, at) => (track.mode = at === wanted ? "showing" : "disabled"),
-    );
-  useEffect(() => {
-    const follow = () =>
-      setChosen([...video.textTracks].findIndex(({ mode }) => mode === "showing"));
-    video.textTracks.addEventListener("change", follow);
-    show(subtitles.findIndex(({ language }) => (language ?? "und") === subtitleLanguage.value));
-    return () => video.textTracks.removeEventListener("change", follow);
-  }, []);
-  const choose = (value: string) => {
-    const subtitle = subtitles[Number(value)];
-    subtitleLanguage.value = subtitle ? (subtitle.language ?? "und") : "";
-    setChosen(Number(value));
-    show(Number(value));
-  };
-  const options = subtitles.map((subtitle, at): [string, string] => [
-    `${at}`,
-    nameOf(subtitle, at),
-  ]);
+function WatchedButton({ item, label = "Watched" }: { item: Item; label?: string }) {
+  if (linkSecret) return null;
+  const isOn = isWatched(item);
+  const icon = isOn ? mdiCheckCircle : mdiCheckCircleOutline;
   return (
-    <Select
-      label="Subtitles"
-      options={[["-1", "Off"], ...options]}
-      value={`${chosen}`}
-      onChange={choose}
-    />
+    <Button icon={icon} label={label} pressed={isOn} onClick={() => setWatched(item, !isOn)} />
   );
 }
 
-/** Plays `item` in the video element for as long as that is on the screen. */
-function useFilm(video: HTMLVideoElement | null, item: Item, quality: string) {
-  const [status, setStatus] = useState<FilmStatus>({ isConverted: false });
-  const film = useRef<Film>();
-  const play = () => film.current?.play(limitNamed(quality));
-  useEffect(() => {
-    if (!video) return;
-    film.current = new Film(video, item, (item.positionMs ?? 0) / 1000, setStatus);
-    filmOnScreen.value = item;
-    film.current.shouldPlay = !isRevisited();
-    if (film.current.shouldPlay) player.pause();
-    const unsubscribe = player.isPlaying.subscribe((isOn) => isOn && video.pause());
-    return () => {
-      unsubscribe();
-      film.current?.close();
-      filmOnScreen.value = undefined;
-    };
-  }, [video]);
-  useEffect(play, [video, quality]);
-  return { status, play };
+function PlayLink({ item, children }: { item: Item; children: ComponentChildren }) {
+  return (
+    <a class="button primary" href={hrefOf(item, "watch")}>
+      <Icon path={mdiPlay} />
+      {children}
+    </a>
+  );
 }
 
-export function FilmScreen(props: { item: Item }) {
-  // The item as it was at the start: a fresher one must not restart the film.
-  const [item] = useState(props.item);
-  const start = (item.positionMs ?? 0) / 1000;
-  const [video, setVideo] = useState<HTMLVideoElement | null>(null);
-  const [subtitleError, setSubtitleError] = useState("");
-  const [quality, setQuality] = useState(qualityNow);
-  const { status, play } = useFilm(video, item, quality);
-  const size = item.width && `${item.width} × ${item.height}`;
-  const isOriginalLost = status.isConverted && quality === "original";
-  const qualities = { ...qualityNames, ...(isOriginalLost && { original: "Highest" }) };
-  const onTrackError = () =>
-    setSubtitleError("These subtitles could not be read. Choose others, or load the page again.");
+interface FeatureProps {
+  item: Item;
+  details: string;
+  badges?: (string | undefined)[];
+  /** The buttons that play. */
+  children: ComponentChildren;
+}
+
+/** The top of a page: the poster and the title, on the fan art or else the blurred poster. */
+function Feature({ item, details, badges = [], children }: FeatureProps) {
+  const { home, seriesId, backdropUrl } = item;
+  const art = backdropUrl ?? item.posterUrl ?? item.thumbnailUrl;
+  useTitle(item.title);
+  // The tap on Play then has less to wait for.
+  useEffect(() => {
+    import("./watch").catch(() => {});
+    if (needsHlsLibrary()) void fetchHlsLibrary();
+  }, []);
   return (
-    <div class="film">
-      <video ref={setVideo} controls playsInline aria-label={item.title} onPlay={player.pause}>
-        {item.subtitles?.map((subtitle, at) => (
-          <track
-            key={at}
-            kind="subtitles"
-            src={subtitle.url}
-            srclang={subtitle.language}
-            label={nameOf(subtitle, at)}
-            onError={onTrackError}
-          />
-        ))}
-      </video>
-      {status.delay && <Loading text={`${status.delay.message} Trying again …`} />}
-      {status.error && <Failure error={status.error} retry={play} />}
-      {subtitleError && <Failure error={subtitleError} />}
-      <Heading title={item.title} isTop>
-        <FavouriteButton item={item} />
-        <MoreButton item={item} />
-      </Heading>
-      <p class="about">
-        {facts(
-          item.year,
-          length(item.durationMs),
-          size,
-          bytes(item.size ?? 0),
-          status.isConverted && "Converted by the home",
-        )}
-      </p>
-      <div class="film-choices">
-        {item.hlsUrl && (
-          <Select
-            label="Quality"
-            options={Object.entries(qualities)}
-            value={quality}
-            onChange={setQuality}
-          />
-        )}
-        {video && item.subtitles && <Subtitles video={video} subtitles={item.subtitles} />}
-        {video && start > 0 && (
-          <Button onClick={() => (video.currentTime = 0)}>
-            Resumed at {clock(start)}. Start over
-          </Button>
-        )}
+    <div class="feature">
+      <div class={backdropUrl ? "backdrop" : "backdrop blurred"}>
+        {art && <img src={withQuery(art, { size: backdropUrl ? 1600 : 128 })} alt="" />}
       </div>
+      <Cover item={item} size={800} isPoster />
+      <div class="feature-words">
+        {seriesId && (
+          <p class="by">
+            {linkSecret ? item.series : <a href={hrefOf({ home, id: seriesId })}>{item.series}</a>}
+          </p>
+        )}
+        <h1>{item.title}</h1>
+        <p>{item.available === false ? "Drive not connected" : details}</p>
+        <p class="badges">{badges.map((text) => text && <span key={text}>{text}</span>)}</p>
+      </div>
+      <div class="buttons">
+        {children}
+        <span class="tools">
+          <WatchedButton item={item} />
+          <FavouriteButton item={item} />
+          <MoreButton item={item} />
+        </span>
+      </div>
+      {item.plot && <p class="plot">{item.plot}</p>}
     </div>
+  );
+}
+
+function Extras({ item }: { item: Item }) {
+  const list = useList({ home: item.home, view: "extras", like: item.id });
+  const extras = Array.from({ length: list.total ?? 0 }, (_, at) => list.at(at) ?? []).flat();
+  if (extras.length === 0) return null;
+  return (
+    <section class="shelf">
+      <h2 class="list-title">Extras</h2>
+      <ul>
+        {extras.map((extra, index) => (
+          <li key={extra.id}>
+            <Card item={extra} list={list} index={index} />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Streams({ item }: { item: Item }) {
+  const listed = (names: string[]) => [...new Set(names)].join(", ");
+  const rows = Object.entries({
+    Picture: facts(item.width && `${item.width} × ${item.height}`, codecName(item.videoCodec)),
+    Sound: listed((item.sounds ?? []).map((sound, at) => soundName(sound, at)[0])),
+    Subtitles: listed(subtitlesOf(item).map((track, at) => subtitleName(track, at)[0])),
+    File: facts(item.fileName, bytes(item.size ?? 0)),
+  }).filter(([, text]) => text);
+  return (
+    <dl class="streams">
+      {rows.map(([name, text]) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd>{text}</dd>
+        </Fragment>
+      ))}
+    </dl>
+  );
+}
+
+export function FilmScreen({ item }: { item: Item }) {
+  const { positionMs, durationMs, channels = 0 } = item;
+  const details = facts(episodeNumber(item), item.year, length(durationMs), item.genre);
+  const surround = channels > 5 ? `${channels - 1}.1` : "";
+  return (
+    <>
+      <Feature
+        item={item}
+        details={details}
+        badges={[item.edition, resolutionOf(item), item.hdr && "HDR", surround]}
+      >
+        <PlayLink item={item}>
+          {positionMs ? `Resume at ${clock(positionMs / 1000)}` : "Play"}
+        </PlayLink>
+        {!!positionMs && (
+          <a
+            class="icon-button"
+            href={withQuery(hrefOf(item, "watch"), { from: 0 })}
+            aria-label="Start over"
+            title="Start over"
+          >
+            <Icon path={mdiReplay} />
+          </a>
+        )}
+      </Feature>
+      {item.role === "film" && !linkSecret && <Extras item={item} />}
+      <Streams item={item} />
+    </>
+  );
+}
+
+function Episode({ item, isNext }: { item: Item; isNext: boolean }) {
+  const { positionMs, durationMs = 0 } = item;
+  const time = positionMs ? `${length(durationMs - positionMs)} left` : length(durationMs);
+  return (
+    <li class="episode" aria-current={isNext || undefined}>
+      <a href={hrefOf(item, "watch")}>
+        <Cover item={item} size={320} hasMarks />
+        <span class="words">
+          <span class="title">{item.title}</span>
+          <span class="about">
+            {facts(episodeNumber(item), item.available === false ? "Drive not connected" : time)}
+          </span>
+        </span>
+        {item.plot && <span class="about summary">{item.plot}</span>}
+      </a>
+      <WatchedButton item={item} label={`Watched: ${item.title}`} />
+      <MoreButton item={item} />
+    </li>
+  );
+}
+
+function Season({ season, nextId }: { season: Item; nextId?: string }) {
+  const episodes = useFresh(() => fetchAll(childrenOf(season)), season.id);
+  return (
+    <Loaded of={episodes}>
+      {(all) => (
+        <ul class="episodes" aria-label={`Episodes of ${season.title}`}>
+          {all.map((item) => (
+            <Episode key={item.id} item={item} isNext={item.id === nextId} />
+          ))}
+        </ul>
+      )}
+    </Loaded>
+  );
+}
+
+/** `item` is a series, or one of its seasons. */
+export function SeriesScreen({ item }: { item: Item }) {
+  const { home, nextId, episodeCount = 0, unwatchedCount } = item;
+  const isSeries = item.collection === "series";
+  const loaded = useFresh(async () => {
+    const [seasons, next] = await Promise.all([
+      isSeries ? fetchAll(childrenOf(item)) : [item],
+      nextId ? fetchItem(home, nextId) : undefined,
+    ]);
+    return { seasons, next };
+  }, item.id);
+  useEffect(() => void (loaded.value && loaded.reload()), [nextId]);
+  const { seasons = [], next } = loaded.value ?? {};
+  const wanted = route.value.query.season ?? next?.seasonId;
+  const shown = seasons.find(({ id }) => id === wanted) ?? seasons[0];
+  const details = facts(
+    item.year,
+    seasons.length > 1 && count(seasons.length, "season"),
+    count(episodeCount, "episode"),
+    item.genre,
+  );
+  const isBegun = !!unwatchedCount && unwatchedCount < episodeCount;
+  return (
+    <>
+      <Feature
+        item={item}
+        details={details}
+        badges={[isBegun ? `${unwatchedCount} unwatched` : ""]}
+      >
+        {next && (
+          <PlayLink item={next}>
+            {next.positionMs ? "Resume" : "Play"} {episodeNumber(next)}
+          </PlayLink>
+        )}
+      </Feature>
+      <Loaded of={loaded}>
+        {() =>
+          shown && (
+            <>
+              <div class="chips" role="group" aria-label="Seasons">
+                {seasons.map(({ id, title }) => (
+                  <Button
+                    key={id}
+                    pressed={id === shown.id}
+                    onClick={() => replace(withQuery(hrefOf(item), { season: id }))}
+                  >
+                    {title}
+                  </Button>
+                ))}
+                {isSeries && <MoreButton item={shown} />}
+              </div>
+              <Season season={shown} nextId={nextId} />
+            </>
+          )
+        }
+      </Loaded>
+      {!linkSecret && <Extras item={item} />}
+    </>
   );
 }

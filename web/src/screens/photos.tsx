@@ -1,4 +1,4 @@
-// The timeline: photos and films by month, the newest first.
+// The timeline: photos and clips by month, the newest first.
 
 import { mdiImage } from "@mdi/js";
 import { signal } from "@preact/signals";
@@ -9,6 +9,7 @@ import { monthName } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { layouts, Tile } from "../library/items";
 import { PagedList, type Sequence } from "../library/paged_list";
+import { lastSeenIn } from "../library/viewer";
 import { homeId, revision } from "../state/session";
 import { Select } from "../ui/controls";
 import { Empty, Failure, Heading, Loaded } from "../ui/states";
@@ -93,6 +94,7 @@ function Months({ months }: { months: Item[] }) {
         cell={cell}
         onRange={(first, last) => timeline.want(first, last)}
         handle={handle}
+        reveal={lastSeenIn(timeline)}
       />
     </>
   );
@@ -104,7 +106,7 @@ export function PhotosScreen() {
   useEffect(() => void ((months.value ?? months.error) && months.reload()), [revision.value]);
   return (
     <>
-      <Heading title="Photos" />
+      <Heading title="Photos" isTop />
       <Loaded of={months}>
         {(all) =>
           all.length > 0 ? (

@@ -3,6 +3,7 @@
 import type { ComponentChildren, RefObject } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import {
+  cellTop,
   elementOffset,
   heightMax,
   listOffset,
@@ -88,6 +89,25 @@ function moveFocus(event: KeyboardEvent, columns: number): void {
   target.focus();
 }
 
+/** Scrolls to the cell that `wanted` names whenever that changes, and gives it the focus. */
+function useReveal(element: RefObject<HTMLElement>, grid: Grid, wanted?: { index: number }) {
+  const done = useRef(wanted);
+  const find = () =>
+    element.current?.querySelector<HTMLElement>(`[data-index="${wanted?.index}"] :is(a, button)`);
+  useEffect(() => {
+    if (!wanted || wanted === done.current || find()) return;
+    const top = elementOffset(cellTop(grid, wanted.index), sectionTops(grid).pop() ?? 0);
+    scrollBy(0, (element.current?.getBoundingClientRect().top ?? 0) + top - innerHeight / 2);
+  }, [wanted]);
+  useEffect(() => {
+    const cell = wanted !== done.current && find();
+    if (!cell) return;
+    done.current = wanted;
+    cell.scrollIntoView({ block: "nearest" });
+    cell.focus({ preventScroll: true });
+  });
+}
+
 export interface VirtualHandle {
   scrollToSection(section: number): void;
 }
@@ -100,6 +120,7 @@ interface VirtualProps {
   cell: (index: number) => ComponentChildren;
   onRange?: (first: number, last: number) => void;
   handle?: RefObject<VirtualHandle>;
+  reveal?: { index: number };
 }
 
 export function Virtual({ counts, shape, titles, cell, onRange, handle, ...rest }: VirtualProps) {
@@ -111,6 +132,7 @@ export function Virtual({ counts, shape, titles, cell, onRange, handle, ...rest 
   const height = tops[counts.length] ?? 0;
   const view = useViewport(element, height);
   useLayoutEffect(() => setWidth(view.width), [view.width]);
+  useReveal(element, grid, rest.reveal);
 
   const to = view.from + step + view.screen + overscan;
   const sections = width ? visibleSections(grid, view.from - overscan, to) : [];

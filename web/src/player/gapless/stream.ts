@@ -13,6 +13,8 @@ import { check, type Frame, type Track } from "./track";
 /** Browsers also bound the buffer in bytes, which may be less. */
 const aheadMaxS = 120;
 const segmentS = 0.5;
+/** The stream is ended only this shortly before its end, so that a track can still be added. */
+const endingS = 1;
 /** So many frames are held back until the end is known, because they may be padding. */
 const paddingFramesMax = 4;
 
@@ -77,7 +79,8 @@ export class GaplessStream {
   }
 
   canJoin(item: Item): boolean {
-    return sourceOf(item)?.type === this.source.type;
+    // Firefox does not play what is appended after it has read to the end.
+    return this.media.readyState !== "ended" && sourceOf(item)?.type === this.source.type;
   }
 
   /** Sets the track that follows the current one, and takes back what was set before. */
@@ -88,7 +91,7 @@ export class GaplessStream {
     this.wake();
     if (next) this.enqueue(this.current, () => this.remove(next));
     const source = item && this.canJoin(item) && sourceOf(item);
-    if (!source) return;
+    if (!source) return this.enqueue(this.current, () => this.finish());
     const span = (this.next = { item, source, abort: new AbortController() });
     this.enqueue(span, () => this.load(span, 0));
   }
@@ -99,6 +102,7 @@ export class GaplessStream {
     if (this.next?.origin === undefined || this.audio.currentTime < this.next.origin) return;
     this.current.abort.abort();
     [this.current, this.next] = [this.next, undefined];
+    this.follow(undefined);
     return this.current.item;
   }
 
@@ -109,6 +113,7 @@ export class GaplessStream {
     const last = buffered.length - 1;
     const isBuffered = last >= 0 && time >= buffered.start(last) && time < buffered.end(last);
     if (isBuffered) this.audio.currentTime = time;
+    this.wake();
     return isBuffered;
   }
 
@@ -154,8 +159,13 @@ export class GaplessStream {
     const end = origin + skipped + (last.start + last.samples - track.padding) / rate;
     await this.appendFrames(span, track, frames, [origin + skipped, end]);
     this.end = end;
-    // A further append opens the stream again. If none comes in time, the element ends as usual.
-    this.media.endOfStream();
+  }
+
+  private async finish(): Promise<void> {
+    while (!this.next && this.media.readyState === "open") {
+      if (this.end - this.audio.currentTime < endingS) this.media.endOfStream();
+      else await this.playback();
+    }
   }
 
   /** Whatever lies outside `window` is the encoder's, and is cut off to the sample. */
@@ -201,7 +211,6 @@ export class GaplessStream {
       await once(this.buffer, "updateend");
       this.end = origin;
     }
-    if (this.media.readyState === "open") this.media.endOfStream();
   }
 
   /** Settles when the element has played on, or the tracks have changed. */

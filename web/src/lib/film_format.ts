@@ -1,0 +1,45 @@
+// Names of a film's tracks, as its page and the player's menus show them.
+
+import type { Item, PictureSubtitle, SoundTrack } from "../api/types";
+import { facts } from "./format";
+
+function languageOf({ language, languageTag = language }: PictureSubtitle): string | undefined {
+  try {
+    return languageTag && new Intl.DisplayNames("en", { type: "language" }).of(languageTag);
+  } catch {
+    return language; // The file's language tag is malformed.
+  }
+}
+
+const layouts: Record<number, string> = { 1: "Mono", 2: "Stereo", 6: "5.1", 8: "7.1" };
+const codecs: Record<string, string> = { ac3: "AC-3", eac3: "E-AC-3", h264: "H.264" };
+
+export const codecName = (codec = ""): string => codecs[codec] ?? codec.toUpperCase();
+
+/** The name of a track, and what tells it from others of that name. */
+export type TrackName = [name: string, detail: string];
+
+export function soundName(sound: SoundTrack, at: number): TrackName {
+  const name = languageOf(sound) || sound.title || `Track ${at + 1}`;
+  const kind = sound.title === name ? "" : (sound.title ?? (sound.commentary && "Commentary"));
+  return [name, facts(kind, codecName(sound.codec), layouts[sound.channels ?? 0])];
+}
+
+/** Text and then picture subtitles, as the plan counts them. */
+export function subtitlesOf({ subtitles = [], pictureSubtitles = [] }: Item): PictureSubtitle[] {
+  return [...subtitles, ...pictureSubtitles];
+}
+
+export function subtitleName(track: PictureSubtitle, at: number): TrackName {
+  const language = languageOf(track) || track.title || `Track ${at + 1}`;
+  const kind = track.forced ? " (forced)" : track.forDeaf ? " (SDH)" : "";
+  const title = track.title !== language && track.title;
+  return [language + kind, facts(title, !("url" in track) && "Drawn into the picture")];
+}
+
+/** Such as "4K" or "1080p". A film in a wide format has fewer lines than its name says. */
+export function resolutionOf({ width = 0, height = 0 }: Item): string {
+  const lines = Math.max(Math.min(width, height), (Math.max(width, height) * 9) / 16);
+  if (lines >= 2000) return "4K";
+  return lines >= 1000 ? "1080p" : lines >= 700 ? "720p" : lines > 0 ? "SD" : "";
+}

@@ -1,0 +1,40 @@
+// The one video element of the app. Safari lets an element play with sound only after a tap has
+// started or loaded it, and a film's address is known only some requests after the tap.
+
+import { complain } from "../state/notices";
+
+export const video = document.createElement("video");
+video.playsInline = true;
+
+/** Call this in a tap that may lead to a film. */
+export function unlockVideo(): void {
+  if (!video.isConnected) video.load();
+}
+
+addEventListener(
+  "click",
+  ({ target }) => (target as Element).closest('a[href^="#/watch/"]') && unlockVideo(),
+  { capture: true },
+);
+
+let shown: HTMLTrackElement | undefined;
+
+/** Shows the WebVTT file at `url`, or no subtitles. */
+export function showSubtitles(url: string | undefined): void {
+  if (url === shown?.src) return;
+  // Safari leaves the last cue of a track on the screen if that is removed while it shows.
+  if (shown) shown.track.mode = "disabled";
+  shown?.remove();
+  shown = undefined;
+  if (!url) return;
+  const track = Object.assign(document.createElement("track"), { src: url, label: "Subtitles" });
+  track.onerror = () =>
+    track === shown && complain("These subtitles could not be read. Choose others.");
+  shown = video.appendChild(track);
+  track.track.mode = "showing";
+}
+
+// WebKit also shows a file's own subtitles, which would double the lines.
+video.textTracks.addEventListener("addtrack", ({ track }) => {
+  if (track && track !== shown?.track) track.mode = "disabled";
+});

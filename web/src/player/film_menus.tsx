@@ -1,0 +1,135 @@
+// The player's menus: sound and subtitles, and the quality with the reasons for the home's plan.
+
+import { Fragment } from "preact";
+import { useId, useState } from "preact/hooks";
+import { send } from "../api/client";
+import { homePath, linkSecret } from "../api/library";
+import type { Item, Languages } from "../api/types";
+import { soundName, subtitleName, subtitlesOf, type TrackName } from "../lib/film_format";
+import { complain } from "../state/notices";
+import { limitNamed, qualityNames } from "../state/preferences";
+import { Select } from "../ui/controls";
+import { Dialog } from "../ui/dialog";
+import type { Film } from "./film";
+import { video } from "./film_element";
+
+interface OptionsProps {
+  legend: string;
+  names: TrackName[];
+  chosen: number | undefined;
+  onChoose: (at: number) => void;
+}
+
+function Options({ legend, names, chosen, onChoose }: OptionsProps) {
+  const group = useId();
+  return (
+    <fieldset class="options">
+      <legend>{legend}</legend>
+      {names.map(([name, detail], at) => (
+        <label key={at} class="check">
+          <input type="radio" name={group} checked={at === chosen} onChange={() => onChoose(at)} />
+          <span class="words">
+            <span>{name}</span>
+            {detail && <span class="about">{detail}</span>}
+          </span>
+        </label>
+      ))}
+    </fieldset>
+  );
+}
+
+/** The home replaces both languages at once, so changes go one after the other. */
+let lastChange: Promise<unknown> = Promise.resolve();
+
+function remember(item: Item, change: Languages): void {
+  if (linkSecret) return;
+  const languages = (item.languages = { ...item.languages, ...change });
+  const path = `${homePath(item.home)}/languages`;
+  lastChange = lastChange.then(() => send("PUT", path, languages)).catch(complain);
+}
+
+export function TrackMenu({ film, item }: { film: Film; item: Item }) {
+  const [{ plan }, choices] = [film.status.value, film.choices.value];
+  const [sounds, subtitles] = [item.sounds ?? [], subtitlesOf(item)];
+  const planned = plan?.subtitles?.track ?? -1;
+  const isOff = choices.forcedOnly || subtitles[planned]?.forced;
+  const subtitle = choices.subtitle ?? (isOff ? -1 : planned);
+  const chooseSound = (at: number) => {
+    const { languageTag, commentary } = sounds[at] ?? {};
+    if (languageTag && !commentary) remember(item, { sound: languageTag });
+    film.play({ sound: at });
+  };
+  const chooseSubtitle = (at: number) => {
+    const track = subtitles[at];
+    if (!track || track.forced) remember(item, { subtitles: undefined });
+    else if (track.languageTag) remember(item, { subtitles: track.languageTag });
+    film.play({ subtitle: track && at, forcedOnly: !track });
+  };
+  const off: TrackName = ["Off", subtitles.some((one) => one.forced) ? "Forced lines appear" : ""];
+  return (
+    <Dialog title="Sound and subtitles">
+      {sounds.length > 0 && (
+        <Options
+          legend="Sound"
+          names={sounds.map(soundName)}
+          chosen={choices.sound ?? plan?.sound?.track}
+          onChoose={chooseSound}
+        />
+      )}
+      {subtitles.length > 0 ? (
+        <Options
+          legend="Subtitles"
+          names={[off, ...subtitles.map(subtitleName)]}
+          chosen={subtitle + 1}
+          onChoose={(at) => chooseSubtitle(at - 1)}
+        />
+      ) : (
+        <p class="about">This film has no subtitles.</p>
+      )}
+    </Dialog>
+  );
+}
+
+const actions = { keep: "Original", remux: "Copied", convert: "Converted" };
+const speeds = [0.5, 0.75, 1, 1.25, 1.5, 2].map((by): [string, string] => [`${by}`, `${by} ×`]);
+
+function describe(quality: string): string {
+  const limit = limitNamed(quality);
+  return limit ? `${limit.height}p, ${limit.videoKbps / 1000} Mbit/s` : "No limit";
+}
+
+export function QualityMenu({ film }: { film: Film }) {
+  const { plan } = film.status.value;
+  const [speed, setSpeed] = useState(`${video.playbackRate}`);
+  const qualities = Object.entries({ auto: "Automatic", ...qualityNames });
+  const streams = { Picture: plan?.picture, Sound: plan?.sound, Subtitles: plan?.subtitles };
+  const now = `${describe(film.automatic.value)} now, and lower on a slow line`;
+  const changeSpeed = (by: string) => {
+    video.playbackRate = video.defaultPlaybackRate = Number(by);
+    setSpeed(by);
+  };
+  return (
+    <Dialog title="Playback">
+      <dl class="plan">
+        {Object.entries(streams).map(
+          ([name, stream]) =>
+            stream && (
+              <Fragment key={name}>
+                <dt>{name}</dt>
+                <dd>
+                  <strong>{actions[stream.action]}.</strong> {stream.reason}
+                </dd>
+              </Fragment>
+            ),
+        )}
+      </dl>
+      <Options
+        legend="Quality"
+        names={qualities.map(([key, name]) => [name, key === "auto" ? now : describe(key)])}
+        chosen={qualities.findIndex(([key]) => key === film.choices.value.quality)}
+        onChoose={(at) => film.play({ quality: qualities[at]?.[0] })}
+      />
+      <Select label="Speed" options={speeds} value={speed} onChange={changeSpeed} />
+    </Dialog>
+  );
+}

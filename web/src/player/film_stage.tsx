@@ -1,0 +1,89 @@
+// Puts the video element on the screen, and plays a film in it.
+
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { fetchItem } from "../api/library";
+import type { Item } from "../api/types";
+import { useLoad } from "../lib/use_load";
+import { Failure, Loading } from "../ui/states";
+import { Film } from "./film";
+import { video } from "./film_element";
+import { film as filmOnScreen } from "./media_session";
+import * as player from "./player";
+
+interface StageOptions {
+  /** In seconds. */
+  start?: number;
+  isPaused?: boolean;
+  hasControls?: boolean;
+  /** A silent film lets the music play on. */
+  isSilent?: boolean;
+}
+
+/** The film plays for as long as the element that gets `stage` is on the screen. */
+export function useFilm(item: Item, { start = 0, isPaused, hasControls, isSilent }: StageOptions) {
+  const stage = useRef<HTMLDivElement>(null);
+  const [film] = useState(() => new Film(item, start));
+  useLayoutEffect(() => {
+    Object.assign(video, { controls: !!hasControls, muted: !!isSilent, defaultPlaybackRate: 1 });
+    video.setAttribute("aria-label", item.title);
+    stage.current?.append(video);
+    video.onplay = isSilent ? null : player.pause;
+    if (!isSilent) filmOnScreen.value = item;
+    if (!isSilent && !isPaused) player.pause();
+    const unsubscribe = player.isPlaying.subscribe((isOn) => isOn && !isSilent && video.pause());
+    film.shouldPlay = !isPaused;
+    film.play();
+    return () => {
+      unsubscribe();
+      film.close();
+      video.remove();
+      filmOnScreen.value = undefined;
+    };
+  }, []);
+  return { stage, film };
+}
+
+export function Trouble({ film }: { film: Film }) {
+  const { delay, error } = film.status.value;
+  if (error) return <Failure error={error} retry={() => film.play()} />;
+  return delay ? <Loading text={`${delay.message} Trying again …`} /> : null;
+}
+
+/** A video in the photo viewer. */
+export function Clip({ item }: { item: Item }) {
+  const { stage, film } = useFilm(item, { hasControls: true });
+  return (
+    <>
+      <div class="stage" ref={stage} />
+      <Trouble film={film} />
+    </>
+  );
+}
+
+interface MotionProps {
+  photo: Item;
+  isSilent: boolean;
+  onEnd: () => void;
+}
+
+function MotionStage({ item, isSilent, onEnd }: Omit<MotionProps, "photo"> & { item: Item }) {
+  const { stage, film } = useFilm(item, { isSilent });
+  const [isMoving, setMoving] = useState(false);
+  const { error } = film.status.value;
+  useEffect(() => void (error && onEnd()), [error]);
+  return (
+    <div
+      class={isMoving ? "stage motion moving" : "stage motion"}
+      ref={stage}
+      onPlayingCapture={() => setMoving(true)}
+      onEndedCapture={onEnd}
+    />
+  );
+}
+
+/** Plays the video of a Live Photo once, above its still. */
+export function Motion({ photo, ...rest }: MotionProps) {
+  const { value, error } = useLoad(() => fetchItem(photo.home, photo.motionId ?? ""));
+  useEffect(() => void (error && rest.onEnd()), [error]);
+  return value ? <MotionStage item={value} {...rest} /> : null;
+}

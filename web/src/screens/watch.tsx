@@ -1,0 +1,216 @@
+// The film player, which fills the window.
+
+import {
+  mdiCogOutline,
+  mdiFastForward10,
+  mdiFullscreen,
+  mdiPause,
+  mdiPictureInPictureBottomRight,
+  mdiPlay,
+  mdiRewind10,
+  mdiSkipNext,
+  mdiSubtitlesOutline,
+  mdiVolumeHigh,
+  mdiVolumeOff,
+} from "@mdi/js";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { withQuery } from "../api/client";
+import { fetchItem } from "../api/library";
+import type { Item } from "../api/types";
+import { about } from "../lib/format";
+import { useLoad } from "../lib/use_load";
+import { Cover } from "../library/cover";
+import { Words } from "../library/items";
+import type { Film } from "../player/film";
+import { video } from "../player/film_element";
+import { QualityMenu, TrackMenu } from "../player/film_menus";
+import { Trouble, useFilm } from "../player/film_stage";
+import { isRevisited, replace, route } from "../state/router";
+import { hrefOf } from "../state/session";
+import { Button } from "../ui/controls";
+import { openDialog } from "../ui/dialog";
+import { SeekBar } from "../ui/seek_bar";
+import { BackButton, useTitle } from "../ui/states";
+
+/** An iPhone shows only the video element itself on the whole screen. */
+const iphone = video as { webkitEnterFullscreen?: () => void; webkitExitFullscreen?: () => void };
+const offerSeconds = 20;
+const awakeMs = 3000;
+
+function togglePause(): void {
+  if (video.paused) video.play().catch(() => {});
+  else video.pause();
+}
+
+function toggleFullscreen(): unknown {
+  if (document.fullscreenElement) return document.exitFullscreen();
+  if (document.fullscreenEnabled) return document.documentElement.requestFullscreen();
+  return iphone.webkitEnterFullscreen?.();
+}
+
+const toggleMute = () => (video.muted = !video.muted);
+
+/** The next episode takes the place of this one in the history, so Back leads to the series. */
+function playNext(next: Item): void {
+  replace(withQuery(hrefOf(next, "watch"), { from: (next.positionMs ?? 0) / 1000 }));
+}
+
+function onKeyDown(event: KeyboardEvent, film: Film): void {
+  const target = event.target as HTMLElement;
+  const run = {
+    " ": target.matches("button") ? undefined : togglePause,
+    ArrowLeft: target.matches("input") ? undefined : () => film.seek(film.position - 10),
+    ArrowRight: target.matches("input") ? undefined : () => film.seek(film.position + 10),
+    f: toggleFullscreen,
+    m: toggleMute,
+  }[event.key];
+  if (!run || event.ctrlKey || event.metaKey || event.altKey || target.closest("dialog")) return;
+  event.preventDefault();
+  run();
+}
+
+/** Renders again when the element changes, and handles the keys. Controls show while awake. */
+function usePlayback(film: Film) {
+  const [, setChanges] = useState(0);
+  const [isAwake, setAwake] = useState(true);
+  const timer = useRef<number>();
+  const wake = () => {
+    setAwake(true);
+    clearTimeout(timer.current);
+    timer.current = window.setTimeout(() => setAwake(false), awakeMs);
+  };
+  useEffect(() => {
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    const changes = "timeupdate play pause waiting canplay seeking emptied volumechange";
+    for (const name of changes.split(" ")) {
+      video.addEventListener(name, () => setChanges((count) => count + 1), { signal });
+    }
+    video.addEventListener("play", wake, { signal });
+    video.addEventListener("ended", () => iphone.webkitExitFullscreen?.(), { signal });
+    addEventListener("keydown", wake, { signal });
+    addEventListener("keydown", (event) => onKeyDown(event, film), { signal });
+    wake();
+    return () => {
+      listeners.abort();
+      clearTimeout(timer.current);
+      const staysHere = route.peek().parts[0] === "watch";
+      if (document.fullscreenElement && !staysHere) void document.exitFullscreen();
+    };
+  }, []);
+  return { isAwake, wake, sleep: () => setAwake(false) };
+}
+
+function Volume() {
+  const level = video.muted ? 0 : video.volume;
+  const change = (volume: number) => Object.assign(video, { volume, muted: false });
+  return (
+    <div class="theatre-volume">
+      <Button
+        icon={level > 0 ? mdiVolumeHigh : mdiVolumeOff}
+        label={video.muted ? "Unmute" : "Mute"}
+        onClick={toggleMute}
+      />
+      <input
+        type="range"
+        aria-label="Volume"
+        max={1}
+        step={0.05}
+        value={level}
+        style={{ "--filled": `${level * 100}%` }}
+        onInput={(event) => change(event.currentTarget.valueAsNumber)}
+      />
+    </div>
+  );
+}
+
+function Controls({ film, item, next }: { film: Film; item: Item; next?: Item }) {
+  const jump = (by: number) => () => film.seek(film.position + by);
+  const openTracks = () => void openDialog(() => <TrackMenu film={film} item={item} />);
+  const openQuality = () => void openDialog(() => <QualityMenu film={film} />);
+  return (
+    <div class="theatre-bar bottom">
+      <SeekBar position={film.position} duration={film.duration} onSeek={(to) => film.seek(to)} />
+      <Button
+        icon={video.paused ? mdiPlay : mdiPause}
+        label={video.paused ? "Play" : "Pause"}
+        class="toggle"
+        onClick={togglePause}
+      />
+      <Button icon={mdiRewind10} label="Back 10 seconds" onClick={jump(-10)} />
+      <Button icon={mdiFastForward10} label="Forward 10 seconds" onClick={jump(10)} />
+      {next && <Button icon={mdiSkipNext} label="Next" onClick={() => playNext(next)} />}
+      <Volume />
+      <span class="words" />
+      <Button icon={mdiSubtitlesOutline} label="Sound and subtitles" onClick={openTracks} />
+      <Button icon={mdiCogOutline} label="Playback" onClick={openQuality} />
+      <Button icon={mdiFullscreen} label="Full screen" onClick={toggleFullscreen} />
+    </div>
+  );
+}
+
+function UpNext({ next }: { next: Item }) {
+  return (
+    <section class="up-next" aria-label="Up next">
+      <Cover item={next} size={320} />
+      <Words title={next.title} about={about(next)} />
+      <Button icon={mdiPlay} class="primary" onClick={() => playNext(next)}>
+        {next.role === "episode" ? "Next episode" : "Next part"}
+      </Button>
+    </section>
+  );
+}
+
+/** The query `from` names the second to start at. It is dropped, so that a reload continues. */
+function useStart(item: Item) {
+  const [from] = useState(route.peek().query.from);
+  useEffect(() => void (from && replace(hrefOf(item, "watch"))), []);
+  const start = from ? Math.max(0, Number(from) || 0) : (item.positionMs ?? 0) / 1000;
+  return { start, isPaused: !from && isRevisited() };
+}
+
+export function WatchScreen(props: { item: Item }) {
+  // The item as it was at the start: a fresher one must not restart the film.
+  const [item] = useState(props.item);
+  const { stage, film } = useFilm(item, useStart(item));
+  const { isAwake, wake, sleep } = usePlayback(film);
+  const next = useLoad(async () => (item.nextId ? fetchItem(item.home, item.nextId) : undefined));
+  const isTouch = useRef(false);
+  useTitle(item.title);
+  const { plan, delay, error } = film.status.value;
+  const isLoading = !delay && !error && (!plan || (!video.paused && video.readyState < 3));
+  const isNearEnd = film.duration - film.position < Math.min(offerSeconds, film.duration / 10);
+  const onStageClick = () => (!isTouch.current ? togglePause() : isAwake ? sleep() : wake());
+  return (
+    <div
+      class={isAwake || video.paused || isLoading ? "watch" : "watch asleep"}
+      onPointerDown={({ pointerType }) => (isTouch.current = pointerType === "touch")}
+      onPointerMove={({ pointerType, buttons }) => (pointerType !== "touch" || buttons) && wake()}
+      // A clicked button must not take the focus, or the space bar would press it again.
+      onMouseDown={(event) => (event.target as Element).closest("button") && event.preventDefault()}
+    >
+      <div class="stage" ref={stage} onClick={onStageClick} onDblClick={toggleFullscreen} />
+      <div class="theatre-bar top">
+        <BackButton />
+        <span class="words">
+          <h1>{item.title}</h1>
+          <span class="about">{about(item)}</span>
+        </span>
+        {document.pictureInPictureEnabled && (
+          <Button
+            icon={mdiPictureInPictureBottomRight}
+            label="Picture in picture"
+            disabled={video.readyState === 0}
+            onClick={() => video.requestPictureInPicture()}
+          />
+        )}
+      </div>
+      {isLoading && <span class="spinner" role="status" aria-label="Loading" />}
+      <Trouble film={film} />
+      {next.value && isNearEnd && <UpNext next={next.value} />}
+      <div onClick={wake}>
+        <Controls film={film} item={item} next={next.value} />
+      </div>
+    </div>
+  );
+}
