@@ -14,7 +14,7 @@ using namespace hearth::http;
 
 /// Statuses and paths of everything that is read, until more is wanted or a refusal.
 std::string read_all(const std::vector<std::string_view>& parts) {
-  RequestReader reader{2048, 4096};
+  RequestReader reader{2048, 4096, "/"};
   std::string story;
   for (const auto part : parts) {
     reader.feed(part);

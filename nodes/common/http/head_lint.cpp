@@ -121,13 +121,14 @@ std::optional<Refusal> lint_framing(const Fields& fields, bool http_1_0) {
   return std::nullopt;
 }
 
+// Bytes above ASCII are no URI's either, but people type them and no two servers differ on them.
+bool is_foreign_to_uris(char c) {
+  const auto byte = static_cast<unsigned char>(c);
+  return byte <= 0x20 || byte == 0x7F || c == '#';
+}
+
 std::optional<Refusal> split_target(std::string_view target, Request& request) {
-  // Bytes above ASCII are no URI's either, but people type them and no two servers differ on them.
-  const auto foreign = [](char c) {
-    const auto byte = static_cast<unsigned char>(c);
-    return byte <= 0x20 || byte == 0x7F || c == '#';
-  };
-  if (std::any_of(target.begin(), target.end(), foreign)) {
+  if (std::any_of(target.begin(), target.end(), is_foreign_to_uris)) {
     return malformed("The target has characters that no URI has.");
   }
   request.host = request.fields.find("host").value_or("");

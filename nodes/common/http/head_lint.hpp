@@ -19,6 +19,9 @@ namespace hearth::http {
 /// Content-Length, Transfer-Encoding, Host and Expect.
 [[nodiscard]] std::optional<Refusal> lint_framing(const Fields& fields, bool http_1_0);
 
+/// Whether a target with this byte is refused.
+[[nodiscard]] bool is_foreign_to_uris(char c);
+
 /// Splits `target` into path, query and host, which an absolute-form target names itself.
 [[nodiscard]] std::optional<Refusal> split_target(std::string_view target, Request& request);
 

@@ -38,10 +38,12 @@ Http2Session::Http2Session(std::shared_ptr<TlsTransport> transport,
       batch_bytes_(batch_bytes_min) {}
 
 void Http2Session::start() {
+  const auto& limits = context_->limits;
+  const auto fields_bytes_max =
+      limits.head_bytes_max + (limits.long_query_path.empty() ? 0 : limits.body_bytes_max);
   const std::array<nghttp2_settings_entry, 3> settings{
       {{NGHTTP2_SETTINGS_MAX_CONCURRENT_STREAMS, streams_max},
-       {NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE,
-        static_cast<std::uint32_t>(context_->limits.head_bytes_max)},
+       {NGHTTP2_SETTINGS_MAX_HEADER_LIST_SIZE, static_cast<std::uint32_t>(fields_bytes_max)},
        {NGHTTP2_SETTINGS_NO_RFC7540_PRIORITIES, 1}}};
   if (!nghttp2_ || nghttp2_submit_settings(nghttp2_.get(), NGHTTP2_FLAG_NONE, settings.data(),
                                            settings.size()) != 0) {
@@ -86,9 +88,9 @@ void Http2Session::receive(std::string_view bytes) {
 
 void Http2Session::open_stream(std::int32_t id) {
   const auto& limits = context_->limits;
-  const auto stream = std::make_shared<Http2Stream>(
-      Http2Stream{id, Http2Request(limits.head_bytes_max, limits.body_bytes_max),
-                  EventLoop::now() + limits.head_deadline + limits.body_deadline});
+  const auto stream = std::make_shared<Http2Stream>(Http2Stream{
+      id, Http2Request(limits.head_bytes_max, limits.body_bytes_max, limits.long_query_path),
+      EventLoop::now() + limits.head_deadline + limits.body_deadline});
   streams_.emplace(id, stream);
   if (budget().is_spent()) {
     reset(*stream, NGHTTP2_REFUSED_STREAM);

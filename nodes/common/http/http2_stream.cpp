@@ -3,13 +3,23 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/head_lint.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::http {
 
 void Http2Request::add_field(std::string_view name, std::string_view value) {
   constexpr std::size_t field_overhead_bytes = 32;  // RFC 9113 6.5.2
-  const auto size = name.size() + value.size() + field_overhead_bytes;
+  auto size = name.size() + value.size() + field_overhead_bytes;
+  if (name == ":path" && !long_query_path_.empty() && value.starts_with(long_query_path_) &&
+      size > head_bytes_left_ / 2) {
+    long_query_bytes_ = value.size() - std::min(value.find('?'), value.size());
+    size -= long_query_bytes_;
+  }
+  if (long_query_bytes_ > body_bytes_max_) {
+    refusal_ = query_too_long();
+    return;
+  }
   if (refusal_ || size > head_bytes_left_) {
     refusal_ = Refusal{431, "head_too_large", "The request's head is too large."};
     return;
@@ -29,7 +39,7 @@ void Http2Request::add_field(std::string_view name, std::string_view value) {
 }
 
 void Http2Request::add_body(std::string_view bytes) {
-  if (!refusal_ && request_.body.size() + bytes.size() > body_bytes_max_) {
+  if (!refusal_ && body_bytes() + bytes.size() > body_bytes_max_) {
     refusal_ = Refusal{413, "body_too_large", "The request's body is too large."};
   }
   request_.body.append(refusal_ ? std::string_view() : bytes);
@@ -50,7 +60,8 @@ ReadOutcome Http2Request::take() {
     request.fields.add("cookie", std::move(cookies_));
   }
   // Only CONNECT has no path, and `split_target` refuses it.
-  if (auto refusal = split_target(target_.empty() ? "*" : target_, request)) {
+  const auto target = std::exchange(target_, {});
+  if (auto refusal = split_target(target.empty() ? "*" : target, request)) {
     return *refusal;
   }
   return request;

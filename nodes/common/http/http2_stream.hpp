@@ -17,21 +17,27 @@ namespace hearth::http {
 /// them against RFC 9113 section 8.
 class Http2Request {
  public:
-  Http2Request(std::size_t head_bytes_max, std::size_t body_bytes_max)
-      : head_bytes_left_(head_bytes_max), body_bytes_max_(body_bytes_max) {}
+  Http2Request(std::size_t head_bytes_max, std::size_t body_bytes_max,
+               std::string_view long_query_path)
+      : head_bytes_left_(head_bytes_max),
+        body_bytes_max_(body_bytes_max),
+        long_query_path_(long_query_path) {}
 
   void add_field(std::string_view name, std::string_view value);
   void add_body(std::string_view bytes);
 
   /// It is over a limit, so there is no need to wait for the rest.
   [[nodiscard]] bool is_refused() const { return refusal_.has_value(); }
-  [[nodiscard]] std::size_t body_bytes() const { return request_.body.size(); }
+  /// They include a long query.
+  [[nodiscard]] std::size_t body_bytes() const { return request_.body.size() + long_query_bytes_; }
   /// Returns a `Request` or a `Refusal`. Call it once.
   [[nodiscard]] ReadOutcome take();
 
  private:
   std::size_t head_bytes_left_;
   std::size_t body_bytes_max_;
+  std::string_view long_query_path_;
+  std::size_t long_query_bytes_ = 0;
   Request request_;
   std::string target_;
   std::string authority_;

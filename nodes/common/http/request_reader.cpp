@@ -3,6 +3,7 @@
 #include "nodes/common/http/head_lint.hpp"
 #include "nodes/common/http/text.hpp"
 
+#include <algorithm>
 #include <boost/asio/buffer.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
@@ -31,10 +32,16 @@ Refusal refusal_of(const boost::system::error_code& error) {
 
 }  // namespace
 
+Refusal query_too_long() {
+  return {414, "query_too_long", "The request's URL is too long: send the list in parts."};
+}
+
 class RequestReader::Impl {
  public:
-  Impl(std::size_t head_bytes_max, std::size_t body_bytes_max)
-      : head_bytes_max_(head_bytes_max), body_bytes_max_(body_bytes_max) {}
+  Impl(std::size_t head_bytes_max, std::size_t body_bytes_max, std::string_view long_query_path)
+      : head_bytes_max_(head_bytes_max),
+        body_bytes_max_(body_bytes_max),
+        long_query_path_(long_query_path) {}
 
   void feed(std::string_view bytes) { buffer_.append(bytes); }
 
@@ -60,10 +67,14 @@ class RequestReader::Impl {
       scanned_ = 0;
       forgiven_ = true;
     }
+    take_long_query();
     const auto found = buffer_.find(head_end, scanned_ < 3 ? 0 : scanned_ - 3);
     const auto size = found == std::string::npos ? buffer_.size() : found + head_end.size();
     if (size > head_bytes_max_) {
       return Refusal{431, "head_too_large", "The request's head is too large."};
+    }
+    if (size + query_.size() > head_bytes_max_ + body_bytes_max_) {
+      return query_too_long();
     }
     if (auto refusal = lint_bytes(std::string_view{buffer_}.substr(0, size),
                                   scanned_ == 0 ? 0 : scanned_ - 1)) {
@@ -73,13 +84,33 @@ class RequestReader::Impl {
     return found == std::string::npos ? std::nullopt : parse_head(size);
   }
 
+  /// Moves the query of a path that may have a long one out of the buffer as it arrives, so that it
+  /// is held only once. A byte that no query may have stays behind, and is refused with the head.
+  void take_long_query() {
+    const std::string_view head = buffer_;
+    const auto space = head.find_first_of(" \n");
+    if (long_query_path_.empty() || space == std::string_view::npos || head[space] != ' ' ||
+        !head.substr(space + 1).starts_with(long_query_path_)) {
+      return;
+    }
+    const auto mark = head.find_first_of("? \n", space + 1);
+    if (mark != std::string_view::npos && head[mark] == '?') {
+      const auto rest = head.substr(mark + 1);
+      const auto size =
+          static_cast<std::size_t>(std::ranges::find_if(rest, is_foreign_to_uris) - rest.begin());
+      query_.append(rest.substr(0, size));
+      buffer_.erase(mark + 1, size);
+    }
+  }
+
   std::optional<Refusal> parse_head(std::size_t size) {
     if (auto refusal = lint_head(std::string_view{buffer_}.substr(0, size))) {
       return refusal;
     }
     parser_.emplace();
     parser_->header_limit(static_cast<std::uint32_t>(head_bytes_max_ + 1));
-    parser_->body_limit(body_bytes_max_);
+    parser_->body_limit(
+        std::min(body_bytes_max_, head_bytes_max_ + body_bytes_max_ - size - query_.size()));
     boost::system::error_code error;
     const auto used = parser_->put(boost::asio::buffer(buffer_.data(), size), error);
     if (error && error != beast_http::error::need_more) {
@@ -110,7 +141,11 @@ class RequestReader::Impl {
     expects_continue_ =
         !request_.http_1_0 && !parser_->is_done() && request_.fields.count("expect") != 0;
     const auto target = message.target();
-    return split_target(std::string_view{target.data(), target.size()}, request_);
+    auto refusal = split_target(std::string_view{target.data(), target.size()}, request_);
+    if (!query_.empty()) {
+      request_.query = std::exchange(query_, {});
+    }
+    return refusal;
   }
 
   ReadOutcome read_body() {
@@ -136,7 +171,9 @@ class RequestReader::Impl {
 
   std::size_t head_bytes_max_;
   std::size_t body_bytes_max_;
+  std::string_view long_query_path_;
   std::string buffer_;
+  std::string query_;             ///< What `take_long_query` has moved out of the head.
   bool forgiven_ = false;         ///< The empty line before this head.
   std::size_t scanned_ = 0;       ///< Bytes of an incomplete head that were looked at.
   std::optional<Parser> parser_;  ///< Set while a body is read.
@@ -144,8 +181,9 @@ class RequestReader::Impl {
   bool expects_continue_ = false;
 };
 
-RequestReader::RequestReader(std::size_t head_bytes_max, std::size_t body_bytes_max)
-    : impl_(std::make_unique<Impl>(head_bytes_max, body_bytes_max)) {}
+RequestReader::RequestReader(std::size_t head_bytes_max, std::size_t body_bytes_max,
+                             std::string_view long_query_path)
+    : impl_(std::make_unique<Impl>(head_bytes_max, body_bytes_max, long_query_path)) {}
 RequestReader::RequestReader(RequestReader&&) noexcept = default;
 RequestReader& RequestReader::operator=(RequestReader&&) noexcept = default;
 RequestReader::~RequestReader() = default;

@@ -19,6 +19,9 @@ struct Refusal {
   std::string detail;
 };
 
+/// The answer to a query that is longer than the head and the body may be together.
+[[nodiscard]] Refusal query_too_long();
+
 struct NeedMore {};
 
 /// `Request::host` is as the client wrote it: the caller knows which hosts are served.
@@ -26,7 +29,9 @@ using ReadOutcome = std::variant<NeedMore, Request, Refusal>;
 
 class RequestReader {
  public:
-  RequestReader(std::size_t head_bytes_max, std::size_t body_bytes_max);
+  /// The arguments are those of `ServerLimits`.
+  RequestReader(std::size_t head_bytes_max, std::size_t body_bytes_max,
+                std::string_view long_query_path = {});
   RequestReader(RequestReader&&) noexcept;
   RequestReader& operator=(RequestReader&&) noexcept;
   ~RequestReader();

@@ -29,6 +29,8 @@ struct ServerLimits {
   Millis body_deadline = 10s;     ///< From the end of the head.
   Millis idle_deadline = 60s;     ///< Between requests.
   Millis stall_deadline = 15min;  ///< For a reader to take one chunk: players pause.
+  /// Below this path a query may outgrow the head, and use up the room of the body (414 past it).
+  std::string_view long_query_path = {};
 };
 
 /// What is counted. Either function may be empty; called on the loop's thread.

@@ -28,7 +28,8 @@ Session::Session(std::shared_ptr<Transport> transport,
       socket_(transport_->socket()),
       context_(std::move(context)),
       closed_(std::move(closed)),
-      reader_(context_->limits.head_bytes_max, context_->limits.body_bytes_max),
+      reader_(context_->limits.head_bytes_max, context_->limits.body_bytes_max,
+              context_->limits.long_query_path),
       since_(EventLoop::now()) {}
 
 void Session::start() {

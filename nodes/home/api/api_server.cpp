@@ -53,7 +53,7 @@ class ApiServer::Impl {
         loop_, {options_.host,
                 options_.port,
                 [this](const http::ExchangePtr& exchange) { handle(exchange, *access_); },
-                {.body_bytes_max = api_body_bytes_max},
+                {.body_bytes_max = api_body_bytes_max, .long_query_path = "/rest/"},
                 options_.observer,
                 options_.aliases});
     if (!server) {

@@ -247,6 +247,7 @@ void HttpsService::open_server(const http::PublicUrl& url,
   server.site.proxies = is_own() ? proxies_of(options_.own) : server.site.proxies;
   server.site.cross_origin_path = "/rest/";
   server.limits.body_bytes_max = 512U << 10U;  // Subsonic apps send a playlist as a form.
+  server.limits.long_query_path = "/rest/";    // Or in the URL.
   server.limits.idle_deadline = 3min;          // A new connection costs several round trips.
   // The link and the local API must not run out of descriptors.
   const auto share = std::max<std::size_t>(descriptor_limit() / 8, 2);

@@ -109,6 +109,7 @@ Result<void> LanFront::open(const dlna::LanInterface& interface) {
     ports_.handle(exchange, {choice_.is_on(), ports_.setup_token(), port_});
   };
   options.limits.body_bytes_max = gateway::api_body_bytes_max;
+  options.limits.long_query_path = "/rest/";
   options.observer = ports_.observer;
   for (auto port = port_;; port += port_step) {
     auto server = std::make_unique<http::PublicServer>(loop_, options);

@@ -212,6 +212,30 @@ TEST(RequestReader, BoundsTheHead) {
   EXPECT_EQ(status_of(read("GET /" + std::string(head_max, 'x') + " HTTP/1.1\r\n")), 431U);
 }
 
+TEST(RequestReader, ALongQueryUsesUpTheRoomOfTheBodyOnlyBelowItsPath) {
+  const auto read_in_pieces = [](const std::string& bytes) {
+    RequestReader reader{head_max, body_max, "/rest/"};
+    ReadOutcome outcome;
+    for (std::size_t at = 0; at < bytes.size() && status_of(outcome) == 0; at += 7) {
+      reader.feed(bytes.substr(at, 7));
+      outcome = reader.next();
+    }
+    return outcome;
+  };
+  const auto get = [&](const std::string& target, const std::string& fields = "") {
+    return read_in_pieces("GET " + target + " HTTP/1.1\r\nHost: a\r\n" + fields + "\r\n");
+  };
+  const auto query = "a=?" + std::string(body_max, 'x');
+  EXPECT_EQ(std::get<Request>(get("/rest/b?" + query)).query, query);
+  EXPECT_EQ(std::get<Request>(get("/rest/b?" + query)).path, "/rest/b");
+  EXPECT_EQ(status_of(get("/rest/b?" + query + std::string(head_max, 'x'))), 414U);
+  EXPECT_EQ(status_of(get("/rest/b?" + query, "Content-Length: 20000\r\n")), 413U);
+  EXPECT_EQ(status_of(get("/rest/b?" + query + "#c")), 400U);
+  EXPECT_EQ(status_of(get("/rest/b", "X: ?" + query + "\r\n")), 431U);
+  EXPECT_EQ(status_of(get("/rest/" + std::string(head_max, 'x'))), 431U);
+  EXPECT_EQ(status_of(get("/other?" + query)), 431U);
+}
+
 TEST(RequestReader, BoundsTheBody) {
   EXPECT_EQ(status_with("Content-Length: 65536\r\n", std::string(65536, 'x')), 200U);
   EXPECT_EQ(status_with("Content-Length: 65537\r\n"), 413U);
