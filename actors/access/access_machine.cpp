@@ -96,8 +96,8 @@ class AccessMachine::Impl {
     }
     const auto* asking = log_.find(step.caller.grant);
     return step.caller.grant.is_zero() ||
-           (asking != nullptr &&
-            (asking->kind == GrantKind::login || HEARTH_MUTANT("let-apps-manage-grants")));
+           (asking != nullptr && (asking->kind == GrantKind::login || manages_links(question) ||
+                                  HEARTH_MUTANT("let-apps-manage-grants")));
   }
 
   /// What crosses the home's network is not encrypted. So whatever is made there, or by a login
@@ -120,6 +120,7 @@ class AccessMachine::Impl {
       case AccessAction::redeem: return only(redeem(step));
       case AccessAction::request: return only(request(step));
       case AccessAction::approve: return only(approve(step));
+      case AccessAction::amend: return only(amend(step));
       case AccessAction::collect: break;
     }
     return collect(step);
@@ -158,7 +159,7 @@ class AccessMachine::Impl {
                             const AccessStep& step) const {
     const auto* creator = log_.find(from.grant);
     auto creators = creator != nullptr ? creator->creators : std::vector<GrantId>();
-    if (creator != nullptr && creator->kind == GrantKind::login) {
+    if (creator != nullptr) {
       constexpr std::ptrdiff_t generations_max = 100;
       creators.erase(creators.begin(),
                      creators.end() - std::min(std::ssize(creators), generations_max - 1));
@@ -272,6 +273,20 @@ class AccessMachine::Impl {
     filled = filled ? give_to_person(step, grant) : filled;
     const auto added = filled ? add(grant, step) : filled.error();
     return added ? with_secret(added.value()) : added;
+  }
+
+  /// The caller can change only a link that it would find in its list.
+  Result<Grant> amend(const AccessStep& step) {
+    const auto links = list(step);
+    const auto found = std::ranges::find(links, step.question.grant, &Grant::id);
+    if (found == links.end() || found->kind != GrantKind::link) {
+      return Error{ErrorCode::not_found, ""};
+    }
+    auto link = amended(*found, step.question);
+    if (link) {
+      step.appends.push_back(log_.record({{link.value()}, {}}));
+    }
+    return link ? with_secret(link.value()) : link;
   }
 
   /// Returns the revoked grant, and then those that ended with it.

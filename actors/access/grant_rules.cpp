@@ -2,6 +2,7 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/mutant.hpp"
+#include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
@@ -42,7 +43,27 @@ Result<void> point_at(const Item& item, Grant& link) {
 
 bool is_change(const ManageAccess& question) {
   return question.action == AccessAction::create || question.action == AccessAction::revoke ||
-         question.action == AccessAction::redeem || question.action == AccessAction::approve;
+         question.action == AccessAction::redeem || question.action == AccessAction::approve ||
+         question.action == AccessAction::amend;
+}
+
+bool manages_links(const ManageAccess& question) {
+  return question.grant_kind == GrantKind::link && !question.with_created &&
+         (question.action == AccessAction::list || question.action == AccessAction::create ||
+          question.action == AccessAction::amend || question.action == AccessAction::revoke);
+}
+
+Result<Grant> amended(Grant link, const ManageAccess& question) {
+  if (!question.name.empty()) {
+    link.name = trimmed_name(question.name);
+    if (const auto named = check_new_name(link.name); !named) {
+      return named.error();
+    }
+  }
+  const auto lifetime_ms = std::int64_t{question.lifetime_s} * 1000;
+  link.expires_at_ms = lifetime_ms == 0 ? 0 : link.created_at_ms + lifetime_ms;
+  link.secret.clear();
+  return link;
 }
 
 bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* revoked) {

@@ -23,6 +23,10 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
 /// Whether the question can add or remove a stored grant.
 [[nodiscard]] bool is_change(const ManageAccess& question);
+/// Whether the question concerns only links. An app password may ask nothing else.
+[[nodiscard]] bool manages_links(const ManageAccess& question);
+/// The link with the name and the lifetime that the question gives it, and without its secret.
+[[nodiscard]] Result<Grant> amended(Grant link, const ManageAccess& question);
 /// Whether `grant` ends with the grant that `question` revokes. `revoked` is that one, or null if
 /// it has ended before.
 [[nodiscard]] bool ends_with(const Grant& grant, const ManageAccess& question,

@@ -315,7 +315,7 @@ void GrantWorkload::misuse(GrantRecord& kept) {
   } else if (what < 4) {
     misuse_as_guest(kept);
   } else if (kept.grant.kind != GrantKind::login) {
-    // An app password manages nothing. A link or an invitation acts for no account at all.
+    // An app password manages no logins. A link or an invitation acts for no account at all.
     const auto wish = kept.grant.kind == GrantKind::app_password
                           ? home::LibraryQuestion(ManageAccess{})
                           : people_.draw_question(home);

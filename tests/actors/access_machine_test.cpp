@@ -207,13 +207,45 @@ TEST_F(Access, AnAccountThatGuessesCodesWaitsAndNoOtherDoes) {
   EXPECT_TRUE(approve("ABCDEF", laptop));
 }
 
-TEST_F(Access, AGuestMakesNoLinksAndAnAppManagesNothing) {
+TEST_F(Access, AGuestMakesNoLinksAndAnAppMakesNoLogins) {
   EXPECT_EQ(code_of(ask(creation(GrantKind::link), guest)), ErrorCode::not_allowed);
   EXPECT_EQ(code_of(ask(creation(GrantKind::login))), ErrorCode::not_allowed);
   const auto password = create(GrantKind::app_password);
   EXPECT_FALSE(ask(showing(password), guest));
   EXPECT_EQ(code_of(ask(creation(GrantKind::invitation), {{}, {}, password.id})),
             ErrorCode::not_allowed);
+}
+
+TEST_F(Access, AnAppManagesLinksAndNothingElse) {
+  const auto password = create(GrantKind::app_password);
+  const AccessCaller app{{}, {}, password.id};
+  const auto link = create(GrantKind::link, app);
+  EXPECT_EQ(link.creators, std::vector{password.id});
+  for (const auto kind : {GrantKind::login, GrantKind::app_password, GrantKind::person}) {
+    EXPECT_EQ(code_of(ask({AccessAction::list, kind}, app)), ErrorCode::not_allowed);
+  }
+  EXPECT_EQ(code_of(ask({AccessAction::revoke, GrantKind::link, password.id}, app)),
+            ErrorCode::not_found);
+  ManageAccess sweep{AccessAction::revoke, GrantKind::link, password.id};
+  sweep.with_created = true;
+  EXPECT_EQ(code_of(ask(sweep, app)), ErrorCode::not_allowed);
+  EXPECT_EQ(ask({AccessAction::list, GrantKind::link}, app).value().grants, std::vector{link});
+  EXPECT_TRUE(ask({AccessAction::revoke, GrantKind::link, link.id}, app));
+}
+
+TEST_F(Access, AnAmendedLinkKeepsItsSecretAndGetsANewNameAndEnd) {
+  const auto link = create(GrantKind::link, {}, 10);
+  ManageAccess change{AccessAction::amend, GrantKind::link, link.id, "For Ben", {}, 60};
+  EXPECT_EQ(code_of(ask(change, guest)), ErrorCode::not_found);
+  ASSERT_TRUE(ask(change));
+  EXPECT_EQ(written.find(link.secret), std::string::npos);
+  change.in_lan = true;
+  EXPECT_EQ(code_of(ask(change)), ErrorCode::not_found);
+  restart();
+  pass(59s);
+  EXPECT_EQ(ask(showing(link)).value().grants.at(0).name, "For Ben");
+  pass(1s);
+  EXPECT_EQ(code_of(ask(showing(link))), ErrorCode::item_gone);
 }
 
 TEST_F(Access, ALoginEndsAfterHalfAYearWithoutUse) {

@@ -85,8 +85,11 @@ void add_app_password_commands(CLI::App& app, Invocation& invocation) {
                       new_password_text)
       ->add_option("name", passwords.flags().words,
                    "Which app or phone it is for [with --person: App]");
-  passwords.add_ls_and_revoke("List the app passwords", "End an app password and its streams",
-                              "Its id, name or user");
+  passwords
+      .add_ls_and_revoke("List the app passwords", "End an app password and its streams",
+                         "Its id, name or user")
+      ->add_flag("--with-created", passwords.flags().with_created,
+                 "Also end the links that its app has created");
 }
 
 void add_login_commands(CLI::App& app, Invocation& invocation) {

@@ -208,19 +208,21 @@ Json created_by(const GrantCall& call, const std::string& home, const std::strin
   return created;
 }
 
-/// Revokes `grant`. Of a login it ends what that has created too, if the user wants that.
+/// Revokes `grant`. It ends what a login or an app has created too, if the user wants that.
 Result<Json> revoke(const GrantCall& call, Json grant) {
   const auto home = text_at(grant, "home");
   const auto id = text_at(grant, "id");
   bool with_created = call.flags.with_created;
-  if (const auto created = std::string_view(call.noun.word) == login_noun.word
+  if (const auto created = std::string_view(call.noun.word) == login_noun.word ||
+                                   std::string_view(call.noun.word) == app_password_noun.word
                                ? created_by(call, home, id)
                                : Json::array();
       !created.empty()) {
     with_created =
         with_created ||
         (!call.options.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1 &&
-         agrees("This login has created:\n" + created_lines(created) + "End these too? [y/N] "));
+         agrees(fmt::format("This {} has created:\n{}End these too? [y/N] ", call.noun.word,
+                            created_lines(created))));
     grant[with_created ? "ended" : "created"] = created;
   }
   const auto path = grants_path(call, home) + '/' + percent_encoded(id);

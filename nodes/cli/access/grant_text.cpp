@@ -93,9 +93,9 @@ std::string revoked_text(const GrantNoun& noun, const Json& grant) {
     text += "So is what it had created:\n" + created_lines(list_at(grant, "ended"));
   } else if (grant.contains("created")) {
     text += fmt::format(
-        "What it has created still works:\n{}To end that too, run `hearth login revoke {} "
+        "What it has created still works:\n{}To end that too, run `hearth {} revoke {} "
         "--with-created`.\n",
-        created_lines(list_at(grant, "created")), shown_at(grant, "id"));
+        created_lines(list_at(grant, "created")), noun.command, shown_at(grant, "id"));
   }
   return text;
 }
