@@ -1,6 +1,10 @@
 #include "actors/library/linked_item.hpp"
 
+#include "actors/library/film_context.hpp"
+#include "actors/library/film_files.hpp"
 #include "messages/base/mutant.hpp"
+
+#include <utility>
 
 namespace hearth::home {
 
@@ -27,13 +31,27 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (is_folder_) {
     return view_.find(item).has_value();
   }
-  return item == root_ || HEARTH_MUTANT("link-opens-every-file") ||
-         index_.lists(root_, item, view_);
+  if (item == root_ || HEARTH_MUTANT("link-opens-every-file") || index_.lists(root_, item, view_)) {
+    return true;
+  }
+  // The video of a Live Photo goes with its photo, and a series has all that it shows.
+  const auto& store = view_.store();
+  const auto slot = store.find(item);
+  const auto still = slot == no_slot ? no_slot : still_of(store, store.at(slot));
+  if (still != no_slot) {
+    return contains(store.at(still).id);
+  }
+  const auto items = index_.items(view_);
+  return FilmDescriber(items).belongs_to(root_, item);
 }
 
 Result<ItemsPage> LinkedItem::answer(const LibraryQuestion& question) const {
   if (const auto* show = std::get_if<ShowItem>(&question)) {
-    return contains(show->item) ? redacted(index_.show({show->item}, view_)) : outside_the_link();
+    auto page = contains(show->item) ? index_.show({show->item}, view_) : outside_the_link();
+    if (page) {
+      page.value().items.front().id = show->item;  // An album may have several.
+    }
+    return redacted(std::move(page));
   }
   const auto* browse = std::get_if<BrowseItems>(&question);
   if (browse == nullptr) {
@@ -64,6 +82,11 @@ Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
     item.context.album = {};
     item.context.artist = {};
     item.context.marks = {};
+    auto& film = item.context.film;
+    film.progress = {};
+    for (auto* id : {&film.series, &film.season, &film.next, &film.poster, &film.backdrop}) {
+      *id = id->is_zero() || contains(*id) ? *id : ItemId{};
+    }
   }
   return page;
 }

@@ -28,6 +28,28 @@ void print_json(const LibraryOptions& options, const Json& json) {
   fmt::print(options.out, "{}\n", escape_json_controls(json.dump()));
 }
 
+/// What tells a film, a series or an episode from another of the same title.
+std::string film_details_of(const Json& item) {
+  std::string text;
+  const auto role = text_of(item, item.contains("role") ? "role" : "collection");
+  if (item.contains("year") && (role == "film" || role == "series")) {
+    text += fmt::format(" ({})", number_at(item, "year"));
+  }
+  for (const auto* name : {"edition", "series"}) {
+    text += item.contains(name) ? " · " + text_of(item, name) : "";
+  }
+  if (item.contains("episode")) {
+    text += fmt::format(" S{:02}E{:02}", number_at(item, "season"), number_at(item, "episode"));
+  }
+  if (item.contains("episodeCount")) {
+    text += fmt::format(" · {} of {} unwatched", number_at(item, "unwatchedCount"),
+                        number_at(item, "episodeCount"));
+  } else if (item.contains("playCount") && (role == "film" || role == "episode")) {
+    text += " · watched";
+  }
+  return text;
+}
+
 std::string line_of(const Json& item, const std::string& folder = {}) {
   const auto kind = text_of(item, item.contains("collection") ? "collection" : "kind");
   auto line =
@@ -39,6 +61,7 @@ std::string line_of(const Json& item, const std::string& folder = {}) {
       line += " · " + text;
     }
   }
+  line += film_details_of(item);
   if (flag_at(item, "missing")) {
     return line + " (missing)";
   }
@@ -48,7 +71,8 @@ std::string line_of(const Json& item, const std::string& folder = {}) {
 void drop_dead_urls(const LibraryOptions& options, Json& item) {
   if (!options.with_urls && item.is_object()) {
     for (const auto* name :
-         {"mediaUrl", "artUrl", "thumbnailUrl", "transcodeUrl", "hlsUrl", "url"}) {
+         {"mediaUrl", "artUrl", "thumbnailUrl", "posterUrl", "backdropUrl",
+          "transcodeUrl", "hlsUrl", "url"}) {
       item.erase(name);
     }
     if (item.contains("subtitles")) {

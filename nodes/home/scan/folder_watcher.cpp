@@ -1,9 +1,12 @@
 #include "nodes/home/scan/folder_watcher.hpp"
 
 #include "actors/library/catalogue_store.hpp"
+#include "nodes/home/scan/cue_files.hpp"
+#include "nodes/home/scan/descriptions.hpp"
 #include "nodes/home/scan/media_type.hpp"
 #include "nodes/home/scan/sidecars.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
+#include "nodes/home/scan/song_files.hpp"
 
 #include <algorithm>
 #include <array>
@@ -107,7 +110,8 @@ void FolderWatcher::on_event(int watch, std::uint32_t mask, std::string_view nam
 void FolderWatcher::on_entry(const std::string& path, std::uint32_t mask, Instant now) {
   const auto name = split_path(path).second;
   const bool is_folder = (mask & IN_ISDIR) != 0;
-  if (!is_folder && media_type_of(name) == nullptr && !is_ignore_file(name)) {
+  if (!is_folder && media_type_of(name) == nullptr && !is_ignore_file(name) &&
+      !is_lyrics_name(name) && !is_cue_name(name) && description_extension(name).empty()) {
     if ((mask & (IN_CREATE | IN_DELETE | IN_MOVE)) != 0) {  // It is counted, and may be a symlink.
       mark_changed(path, now);
     }
@@ -166,14 +170,26 @@ std::optional<ScanScope> FolderWatcher::take_settled(Instant now) {
   return scope;
 }
 
-/// Adds the media whose cover, subtitles or ignore rules may have changed.
+/// Adds the media whose cover, subtitles, descriptions or ignore rules may have changed.
 void FolderWatcher::add_dependents(ScanScope& scope) const {
   PathSet film_folders;
+  PathSet song_folders;
+  PathSet photo_folders;
   for (const auto& path : changed_.paths) {
     const auto [folder, name] = split_path(path);
     const auto [above, folder_name] = split_path(folder);
     if (is_ignore_file(name) || is_artwork_folder(name) || is_cover_path(path)) {
       scope.add(std::string(is_artwork_folder(folder_name) ? above : folder));
+    }
+    if (is_lyrics_name(name)) {
+      film_folders.emplace(folder);
+      song_folders.emplace(folder);
+    }
+    if (is_series_nfo(name) || is_cue_name(name)) {
+      scope.add(std::string(folder));
+    } else if (!description_extension(name).empty()) {
+      film_folders.emplace(folder);
+      photo_folders.emplace(folder);
     }
     const auto* type = media_type_of(name);
     if (is_subtitle_folder(name) || (type != nullptr && type->prober != Prober::tags)) {
@@ -189,7 +205,9 @@ void FolderWatcher::add_dependents(ScanScope& scope) const {
     std::error_code error;
     for (std::filesystem::directory_iterator at(join_path(scope.folder, folder), error), end;
          !error && at != end; at.increment(error)) {
-      if (const auto name = split_path(at->path().native()).second; is_film_name(name)) {
+      if (const auto name = split_path(at->path().native()).second;
+          is_film_name(name) || (song_folders.contains(folder) && is_song_name(name)) ||
+          (photo_folders.contains(folder) && is_photo_name(name))) {
         scope.add(join_path(folder, name));
       }
     }

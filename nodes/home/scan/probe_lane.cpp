@@ -10,7 +10,9 @@ std::optional<Instant> ProbeLane::deadline() const {
 }
 
 bool ProbeLane::send(Task& task, Instant now) {
-  if (!worker_->send(ProbeTask::describe, task.fd.get(), task.file.type->extension)) {
+  const auto extension =
+      task.description_extension.empty() ? task.file.type->extension : task.description_extension;
+  if (!worker_->send(ProbeTask::describe, task.fd.get(), extension)) {
     return false;
   }
   if (out_.empty()) {

@@ -22,6 +22,8 @@ class ProbeLane final {
     FileSeen seen;  ///< Of the open file.
     ItemId id;
     UniqueFd fd;
+    /// Set if `fd` is one of the file's `Descriptions` instead of the file itself.
+    std::string_view description_extension = {};
   };
   struct Outcome {
     std::vector<std::pair<Task, ProbeAnswer>> answered;

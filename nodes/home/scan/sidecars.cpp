@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue_store.hpp"
 #include "actors/library/scan_scope.hpp"
+#include "messages/base/language.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
@@ -49,14 +50,6 @@ constexpr std::array cover_patterns{"cover",
                                     "thumb"};
 constexpr auto poster_suffixes =
     std::to_array<std::string_view>({"-poster", ".poster", "-cover", ".cover", "", "-thumb"});
-constexpr auto language_codes = std::to_array<std::pair<std::string_view, std::string_view>>(
-    {{"arabic", "ar"},   {"chinese", "zh"},   {"czech", "cs"},   {"danish", "da"},
-     {"deutsch", "de"},  {"dutch", "nl"},     {"english", "en"}, {"finnish", "fi"},
-     {"french", "fr"},   {"german", "de"},    {"greek", "el"},   {"hebrew", "he"},
-     {"hindi", "hi"},    {"hungarian", "hu"}, {"italian", "it"}, {"japanese", "ja"},
-     {"korean", "ko"},   {"norwegian", "no"}, {"polish", "pl"},  {"portuguese", "pt"},
-     {"russian", "ru"},  {"spanish", "es"},   {"swedish", "sv"}, {"turkish", "tr"},
-     {"ukrainian", "uk"}});
 
 bool is_read_by(Prober prober, std::string_view name) {
   const auto* type = media_type_of(name);
@@ -104,16 +97,15 @@ std::string best_cover(const std::string& folder, const FolderListing& listing,
 /// "en", "deu" and "pt-BR" stay as they are, and "English" becomes "en". Empty: it is no language.
 std::string language_in(const std::string& word) {
   const auto lower = ascii_lower(word);
-  for (const auto& [name, code] : language_codes) {
-    if (lower == name) {
-      return std::string(code);
-    }
-  }
   const auto letters =
       std::min(lower.size(), lower.find_first_not_of("abcdefghijklmnopqrstuvwxyz"));
   const bool is_code =
       (letters == 2 || letters == 3) && (letters == lower.size() || lower[letters] == '-');
-  return is_code && !is_one_of(lower, "sdh cc sub the") ? word : std::string();
+  if (is_code) {
+    return is_one_of(lower, "sub the") ? std::string() : word;
+  }
+  const auto* named = find_language(word);
+  return named == nullptr ? std::string() : std::string(named->code);
 }
 
 /// `label` is what the file's name says beyond that of the film, such as ".en.forced".
@@ -122,7 +114,18 @@ Subtitle subtitle_labelled(std::string_view label) {
   std::string title;
   for (auto& word : split_at_any(display_name(label), "._ ()[]")) {
     word.erase(0, word.find_first_not_of('-'));
-    if (const auto language = language_in(word); subtitle.language.empty() && !language.empty()) {
+    const auto lower = ascii_lower(word);
+    if (is_one_of(lower, "forced sdh")) {
+      title.append(word).append(" ");  // An older gateway has no flags to tell the tracks apart.
+    }
+    if (is_one_of(lower, "forced foreign")) {
+      subtitle.is_forced = true;
+    } else if (lower == "default") {
+      subtitle.is_default = true;
+    } else if (is_one_of(lower, "sdh cc") || (lower == "hi" && !subtitle.language.empty())) {
+      subtitle.is_for_deaf = true;  // Alone, "hi" is Hindi.
+    } else if (const auto language = language_in(word);
+               subtitle.language.empty() && !language.empty()) {
       subtitle.language = clean_text(language, limits::name_bytes_max);
     } else if (word.find_first_not_of("0123456789") != std::string::npos) {
       title.append(word).append(" ");
@@ -187,6 +190,10 @@ std::string film_key(std::string_view name) {
 
 bool is_film_name(std::string_view name) {
   return is_read_by(Prober::streams, name);
+}
+
+bool is_photo_name(std::string_view name) {
+  return is_read_by(Prober::picture, name);
 }
 
 bool is_cover_path(std::string_view path) {

@@ -25,7 +25,7 @@ struct SidecarDisk {
 
 struct FilmSidecars {
   std::string poster;
-  std::vector<std::string> subtitle_paths;
+  std::vector<std::string> subtitle_paths;  ///< Of a song: its lyrics file.
   std::vector<Subtitle> subtitles;
 };
 
@@ -40,6 +40,7 @@ struct FilmSidecars {
 [[nodiscard]] std::string film_key(std::string_view name);
 
 [[nodiscard]] bool is_film_name(std::string_view name);
+[[nodiscard]] bool is_photo_name(std::string_view name);
 [[nodiscard]] bool is_cover_path(std::string_view path);
 /// Whether a folder such as "CD 2" or "Season 1" uses the cover of the folder above.
 [[nodiscard]] bool is_disc_folder(std::string_view name);

@@ -20,8 +20,10 @@ Error outside_visit() {
 }
 
 bool is_private_view(const ItemId& id) {
-  const auto named = home::view_with_id(id);
-  return named && named->view >= home::View::favourites;
+  using home::View;
+  const auto view = home::view_with_id(id).value_or(home::ViewName{}).view;
+  return (view >= View::favourites && view <= View::queue) || view == View::next_up ||
+         (view >= View::mix && view <= View::rated);
 }
 
 /// The page of `all` that `query` asks for. Its cursors are offsets.
@@ -89,6 +91,7 @@ void VisitSource::ask_without_private_data(const NodeId& home,
     });
     for (auto& item : page->items) {
       item.context.marks = {};
+      item.context.film.progress = {};
       if (is_private_view(item.id)) {
         item.context = {};
         item.duration_ms = 0;

@@ -134,6 +134,9 @@ int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswe
     offer_capture_time(fields.text(time) + ' ' + fields.text(offset), answer);
   };
   offer(exif_original, exif_original_offset);
+  if (answer.taken_at_s) {
+    answer.details.film.role = VideoRole::clip;
+  }
   offer(exif_digitized, exif_digitized_offset);
   for (const auto* name : {"exif:DateTimeOriginal", "photoshop:DateCreated", "xmp:CreateDate"}) {
     ProbeAnswer stated;

@@ -1,0 +1,35 @@
+#pragma once
+// When a photo or a clip was taken, by the best evidence.
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+namespace hearth::home {
+
+struct CaptureTime {
+  std::int64_t at_s = 0;  ///< Unix time. A time without a zone counts as UTC.
+  std::int32_t utc_offset_min = 0;
+  friend bool operator==(const CaptureTime&, const CaptureTime&) = default;
+};
+
+struct DateEvidence {
+  std::optional<CaptureTime> own = {};  ///< In the file.
+  bool is_from_camera = false;          ///< Otherwise an editor or a scanner may have set `own`.
+  std::optional<CaptureTime> xmp = {};  ///< In a sidecar.
+  std::optional<std::int64_t> takeout_s = {};  ///< What Google Photos showed, in UTC.
+  std::string_view name = {};                  ///< Without the extension.
+  std::string_view folder = {};                ///< The name of the file's own folder.
+  std::uint64_t duration_ms = 0;
+};
+
+[[nodiscard]] std::optional<CaptureTime> best_capture_time(const DateEvidence& evidence);
+
+/// The local time that a name states, in seconds since 1970. A day without a time is at noon.
+[[nodiscard]] std::optional<std::int64_t> time_in_name(std::string_view name);
+
+/// The UTC offset by which `local_s` is ahead of `utc_s`, if both are one moment within `slack_s`.
+[[nodiscard]] std::optional<std::int32_t> offset_between(std::int64_t local_s, std::int64_t utc_s,
+                                                         std::int64_t slack_s);
+
+}  // namespace hearth::home

@@ -1,0 +1,37 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <vector>
+
+struct URegularExpression;
+
+namespace hearth::home {
+
+/// A match of a `NamePattern`. Its views point into the text that was searched.
+struct NameMatch {
+  std::string_view before;
+  std::string_view after;
+  std::vector<std::string_view> groups;  ///< The whole match, then each group. Unused: empty.
+
+  /// The number at the start of a group, or zero.
+  [[nodiscard]] std::uint32_t number(std::size_t group) const;
+};
+
+/// NamePattern is one of ICU's regular expressions that ignores case. Threads may share it.
+class NamePattern {
+ public:
+  /// Precondition: `expression` is valid.
+  explicit NamePattern(std::string_view expression);
+
+  /// The first match in the first 512 bytes of `text`, which is UTF-8.
+  [[nodiscard]] std::optional<NameMatch> find(std::string_view text) const;
+
+ private:
+  std::shared_ptr<const URegularExpression> compiled_;
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,38 @@
+#pragma once
+// Tells films, episodes, extras and the family's clips apart. The rules are in
+// docs/dev/formats/films.md.
+
+#include "messages/home/home_messages.hpp"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+/// What is known of a video besides what the file itself says.
+struct VideoEvidence {
+  std::string_view folder = {};  ///< The absolute path of the media folder.
+  std::string_view path = {};    ///< In `folder`.
+  bool is_alone = false;         ///< See `holds_one_film`.
+  bool is_among_photos = false;  ///< Its folder has pictures that a camera named.
+  bool is_from_takeout = false;
+  std::optional<Item> nfo = {};  ///< Its role is `film` or `episode`.
+  /// What a tvshow.nfo in its folder or in the one above says. All but the path may be empty.
+  std::optional<SeriesFolder> series_nfo = {};
+};
+
+/// Gives `video` its role, title, year and the other `FilmFacts`. It comes as the prober read it:
+/// with the title of its tags or none, and with the role that its tags suggest or none. Returns the
+/// folder of an episode's series.
+[[nodiscard]] SeriesFolder identify_video(const VideoEvidence& evidence, Item& video);
+
+/// Whether the videos in a folder are one film with its parts, versions and extras. Only then do
+/// the folder's name, poster and movie.nfo describe them. `videos` are file names.
+[[nodiscard]] bool holds_one_film(std::string_view folder_name,
+                                  const std::vector<std::string_view>& videos);
+/// Whether a file name without its extension is like "Film-trailer" or "sample".
+[[nodiscard]] bool is_extra_name(std::string_view name);
+
+}  // namespace hearth::home

@@ -1,0 +1,233 @@
+#include "nodes/home/scan/decode/description_text.hpp"
+
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/decode/byte_source.hpp"
+#include "nodes/home/scan/decode/photo_metadata.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <initializer_list>
+#include <libxml/parser.h>
+#include <libxml/tree.h>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <vector>
+
+namespace hearth::home {
+
+namespace {
+
+using XmlElements = std::vector<const xmlNode*>;
+
+/// Whether `text` begins with a reference that XML defines without a DTD.
+bool starts_with_xml_reference(std::string_view text) {
+  const auto end = text.substr(0, 10).find(';');
+  if (end == std::string_view::npos) {
+    return false;
+  }
+  const auto name = text.substr(1, end - 1);
+  return is_one_of(name, "amp lt gt quot apos") ||
+         (name.size() > 1 && name.front() == '#' &&
+          name.find_first_not_of("0123456789abcdefABCDEFx", 1) == std::string_view::npos);
+}
+
+/// An NFO file may have several root elements, a URL after them, and bare ampersands. Leaving out
+/// the prolog also leaves out its encoding, which is often wrong, and any DTD.
+std::string nfo_as_xml(std::string_view text) {
+  const auto lower = ascii_lower(text);
+  auto start = text.size();
+  for (const auto* root : {"<movie", "<episodedetails", "<tvshow", "<musicvideo"}) {
+    start = std::min(start, lower.find(root));
+  }
+  std::string xml = "<nfo>";
+  bool is_in_cdata = false;
+  for (auto rest = text.substr(start); !rest.empty(); rest.remove_prefix(1)) {
+    is_in_cdata = rest.starts_with(is_in_cdata ? "]]>" : "<![CDATA[") != is_in_cdata;
+    if (rest.front() == '&' && !is_in_cdata && !starts_with_xml_reference(rest)) {
+      xml += "&amp;";
+    } else {
+      xml += static_cast<unsigned char>(rest.front()) < ' ' ? ' ' : rest.front();
+    }
+  }
+  return xml + "</nfo>";
+}
+
+/// The child elements with one of the space-separated `names`.
+XmlElements xml_children(const xmlNode* parent, std::string_view names) {
+  XmlElements found;
+  for (const auto* node = parent->children; node != nullptr; node = node->next) {
+    if (node->type == XML_ELEMENT_NODE &&
+        is_one_of(ascii_lower(reinterpret_cast<const char*>(node->name)), names)) {
+      found.push_back(node);
+    }
+  }
+  return found;
+}
+
+void append_distinct(std::string& list, std::string_view separator, const std::string& value) {
+  if (!value.empty() && list != value && list.size() < plot_bytes_max) {
+    list.append(list.empty() ? "" : separator).append(value);
+  }
+}
+
+/// With single spaces, and without Kodi's marks for line breaks, bold and italics.
+std::string xml_text(const xmlNode* element) {
+  const std::unique_ptr<xmlChar, xmlFreeFunc> content(xmlNodeGetContent(element), xmlFree);
+  std::string_view rest = content ? reinterpret_cast<const char*>(content.get()) : "";
+  std::string text;
+  while (!rest.empty() && text.size() <= plot_bytes_max + 4) {
+    const auto mark = rest.substr(0, rest.substr(0, 4).find(']') + 1);
+    const bool is_mark = is_one_of(mark, "[CR] [B] [/B] [I] [/I]");
+    if (mark == "[CR]" || static_cast<unsigned char>(rest.front()) <= ' ') {
+      text.append(text.empty() || text.back() == ' ' ? "" : " ");
+    } else if (!is_mark) {
+      text += rest.front();
+    }
+    rest.remove_prefix(is_mark ? mark.size() : 1);
+  }
+  return std::string(ascii_trim(text));
+}
+
+/// The first of these elements that has text.
+std::string nfo_field(const xmlNode* root, std::initializer_list<std::string_view> names) {
+  for (const auto name : names) {
+    for (const auto* element : xml_children(root, name)) {
+      if (auto text = xml_text(element); !text.empty()) {
+        return text;
+      }
+    }
+  }
+  return {};
+}
+
+std::uint32_t nfo_year(const xmlNode* root) {
+  for (const auto* name : {"year", "premiered", "aired", "releasedate"}) {
+    // Kodi writes an unknown date as the day before 1970.
+    const auto text = nfo_field(root, {name});
+    if (const auto year = leading_number(text); year > 1800 && text != "1969-12-31") {
+      return year;
+    }
+  }
+  return 0;
+}
+
+std::string nfo_keywords(const xmlNode* root) {
+  std::string words;
+  for (const auto* element : xml_children(root, "originaltitle set director tag")) {
+    const auto name = nfo_field(element, {"name"});
+    append_distinct(words, "; ", name.empty() ? xml_text(element) : name);
+  }
+  for (const auto* actor : xml_children(root, "actor")) {
+    append_distinct(words, "; ", nfo_field(actor, {"name"}));
+  }
+  return words;
+}
+
+const nlohmann::json& json_member(const nlohmann::json& object, const char* name) {
+  static const nlohmann::json none;
+  const auto found = object.find(name);
+  return found == object.end() ? none : *found;
+}
+
+std::string json_string(const nlohmann::json& value) {
+  return value.is_string() ? value.get<std::string>() : std::string();
+}
+
+}  // namespace
+
+ProbeAnswer parse_nfo(std::string_view content) {
+  const auto xml = nfo_as_xml(decode_any_text(content));
+  const std::unique_ptr<xmlDoc, decltype(&xmlFreeDoc)> document(
+      xmlReadMemory(xml.data(), static_cast<int>(xml.size()), nullptr, "UTF-8",
+                    XML_PARSE_RECOVER | XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING),
+      &xmlFreeDoc);
+  const auto* top = document ? xmlDocGetRootElement(document.get()) : nullptr;
+  const auto roots =
+      top == nullptr ? XmlElements() : xml_children(top, "movie musicvideo episodedetails tvshow");
+  ProbeAnswer answer;
+  if (roots.empty()) {
+    return answer;
+  }
+  const auto* root = roots.front();
+  const auto kind = ascii_lower(reinterpret_cast<const char*>(root->name));
+  auto& facts = answer.details.film;
+  answer.readable = true;
+  answer.kind = ItemKind::video;
+  answer.details.year = nfo_year(root);
+  answer.keywords = nfo_keywords(root);
+  for (const auto* genre : xml_children(root, "genre")) {
+    append_distinct(answer.details.genre, "; ", xml_text(genre));
+  }
+  for (const auto* each : kind == "episodedetails" ? roots : XmlElements{root}) {
+    append_distinct(answer.title, " / ", nfo_field(each, {"title", "localtitle"}));
+    append_distinct(facts.plot, " ", nfo_field(each, {"plot", "outline"}));
+  }
+  if (kind == "episodedetails") {
+    facts.role = VideoRole::episode;
+    facts.series = nfo_field(root, {"showtitle"});
+    const auto season = nfo_field(root, {"season"});
+    facts.season = season.empty() || season.starts_with('-') ? 1 : leading_number(season);
+    facts.episode = leading_number(nfo_field(root, {"episode"}));
+    const auto last = leading_number(nfo_field(roots.back(), {"episodenumberend", "episode"}));
+    facts.last_episode = last > facts.episode ? last : 0;
+  } else if (kind != "tvshow") {
+    facts.role = VideoRole::film;
+    const auto edition = nfo_field(root, {"edition"});
+    facts.edition = edition == "NONE" ? "" : edition;
+  }
+  return answer;
+}
+
+ProbeAnswer parse_takeout_json(std::string_view content) {
+  const auto json = nlohmann::json::parse(content, nullptr, false);
+  const auto stamp = json_string(json_member(json_member(json, "photoTakenTime"), "timestamp"));
+  ProbeAnswer answer;
+  answer.readable = !stamp.empty();
+  std::int64_t seconds = 0;
+  std::from_chars(stamp.data(), stamp.data() + stamp.size(), seconds);
+  if (seconds != 0 && seconds != -1) {
+    answer.taken_at_s = seconds;
+  }
+  answer.keywords = json_string(json_member(json, "description"));
+  for (const auto& person : json_member(json, "people")) {
+    append_distinct(answer.keywords, "; ", json_string(json_member(person, "name")));
+  }
+  return answer;
+}
+
+ProbeAnswer parse_xmp(std::string_view content) {
+  ProbeAnswer answer;
+  read_photo_metadata(ByteSource(std::string_view()), decode_any_text(content), answer);
+  answer.readable = true;
+  return answer;
+}
+
+ProbeAnswer parse_description(std::string_view extension, std::string_view content) {
+  if (extension == "nfo") {
+    return parse_nfo(content);
+  }
+  return extension == "xmp" ? parse_xmp(content) : parse_takeout_json(content);
+}
+
+void take_film_tags(const std::function<std::string(const char*)>& tag, ProbeAnswer& answer) {
+  auto& facts = answer.details.film;
+  for (const auto* key :
+       {"com.apple.quicktime.make", "com.apple.quicktime.content.identifier",
+        "com.apple.quicktime.location.ISO6709", "com.android.version", "make", "firmware"}) {
+    facts.role = tag(key).empty() ? facts.role : VideoRole::clip;
+  }
+  if (tag("location").find_first_of("+-") == 0) {  // Coordinates, as in ISO 6709.
+    facts.role = VideoRole::clip;
+  }
+  facts.plot = tag("synopsis").empty() ? tag("description") : tag("synopsis");
+  facts.series = tag("show");
+  if (!facts.series.empty()) {
+    facts.role = VideoRole::episode;
+    facts.season = leading_number(tag("season_number"));
+    facts.episode = leading_number(tag("episode_sort"));
+  }
+}
+
+}  // namespace hearth::home

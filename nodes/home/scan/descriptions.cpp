@@ -1,0 +1,277 @@
+#include "nodes/home/scan/descriptions.hpp"
+
+#include "actors/library/artwork.hpp"
+#include "actors/library/capture_dates.hpp"
+#include "actors/library/catalogue_store.hpp"
+#include "actors/library/film_names.hpp"
+#include "actors/library/item_trace.hpp"
+#include "actors/library/name_pattern.hpp"
+#include "actors/library/video_roles.hpp"
+#include "messages/base/legacy_text.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// Takeout cuts a JSON file's name after so many characters, and then adds "(1)" and ".json".
+constexpr std::size_t takeout_name_characters_max = 46;
+
+/// Takes the "(1)" off the end of `stem`.
+std::string take_copy_number(std::string& stem) {
+  const auto open = stem.rfind('(');
+  const bool is_numbered = open != std::string::npos && stem.ends_with(')') &&
+                           stem.find_first_not_of("0123456789", open + 1) == stem.size() - 1;
+  auto number = is_numbered ? stem.substr(open) : std::string();
+  stem.resize(stem.size() - number.size());
+  return number;
+}
+
+/// "a.jpg.supplemental-meta(1).json" becomes "a.jpg(1).json", as older exports name it.
+std::string takeout_key(std::string_view lower_name) {
+  std::string stem(stem_of(lower_name));
+  const auto number = take_copy_number(stem);
+  if (const auto dot = stem.rfind('.');
+      dot != std::string::npos &&
+      std::string_view(".supplemental-metadata").starts_with(stem.substr(dot))) {
+    stem.resize(dot);
+  }
+  return stem + number + ".json";
+}
+
+std::string clipped_by_takeout(const std::string& name) {
+  std::size_t characters = 0;
+  const auto end = std::ranges::find_if(name, [&characters](char c) {
+    characters += (static_cast<unsigned char>(c) & 0xC0U) == 0x80U ? 0 : 1;
+    return characters > takeout_name_characters_max;
+  });
+  return {name.begin(), end};
+}
+
+std::optional<CaptureTime> capture_time_in(const ProbeAnswer* answer) {
+  return answer != nullptr && answer->taken_at_s
+             ? std::optional(CaptureTime{*answer->taken_at_s, answer->details.utc_offset_min})
+             : std::nullopt;
+}
+
+/// The answers for the descriptions of one file, by their kind. Null: there is none.
+struct ReadDescriptions {
+  const ProbeAnswer* nfo = nullptr;
+  const ProbeAnswer* xmp = nullptr;
+  const ProbeAnswer* takeout = nullptr;
+  std::optional<SeriesFolder> series;
+};
+
+ReadDescriptions sort_descriptions(const Descriptions& descriptions, std::string& keywords) {
+  ReadDescriptions read;
+  for (std::size_t i = 0; i < descriptions.paths.size(); ++i) {
+    const auto& path = descriptions.paths[i];
+    const auto& answer = descriptions.answers.at(i + 1);
+    const auto extension = description_extension(path);
+    if (is_series_nfo(path)) {  // Even one that holds only a URL marks its folder.
+      read.series = {std::string(split_path(path).first), answer.title, answer.details.year,
+                     answer.details.film.plot, answer.details.genre};
+    } else if (answer.readable &&
+               (extension != "nfo" || answer.details.film.role != VideoRole::none)) {
+      (extension == "nfo" ? read.nfo : (extension == "xmp" ? read.xmp : read.takeout)) = &answer;
+      keywords = clean_text(answer.keywords + ' ' + keywords, keywords_bytes_max);
+    }
+  }
+  return read;
+}
+
+void identify(const Descriptions& descriptions, const ReadDescriptions& read, FileProbed& probed) {
+  VideoEvidence evidence{probed.file.folder, probed.file.path, descriptions.is_alone,
+                         descriptions.is_among_photos, read.takeout != nullptr};
+  if (read.nfo != nullptr) {
+    auto& nfo = evidence.nfo.emplace();
+    nfo.title = read.nfo->title;
+    nfo.details = read.nfo->details;
+  }
+  evidence.series_nfo = read.series;
+  auto& item = probed.item;
+  probed.series = identify_video(evidence, item);
+  for (auto* text :
+       {&item.title, &item.details.film.series, &item.details.film.edition, &probed.series.title}) {
+    *text = clean_text(*text, limits::title_bytes_max);
+  }
+  if (probed.series.title.empty()) {
+    probed.series = {};
+  }
+}
+
+void date_by_evidence(const ReadDescriptions& read, bool is_from_camera, bool is_poster,
+                      FileProbed& probed) {
+  auto& item = probed.item;
+  const auto [directory, file_name] = split_path(probed.file.path);
+  const auto name = display_name(stem_of(file_name));
+  const auto folder = display_name(split_path(directory).second);
+  DateEvidence evidence{.is_from_camera = is_from_camera,
+                        .xmp = capture_time_in(read.xmp),
+                        .name = name,
+                        .folder = folder,
+                        .duration_ms = item.duration_ms};
+  if (item.taken_at_s) {
+    evidence.own = {*item.taken_at_s, item.details.utc_offset_min};
+  }
+  if (read.takeout != nullptr) {
+    evidence.takeout_s = read.takeout->taken_at_s;
+  }
+  // An image with a date counts as a photo, but a poster has only the date of its making.
+  const auto likeness = item.kind == ItemKind::image ? artwork_name(file_name) : ArtworkName::none;
+  if (is_poster || likeness != ArtworkName::none) {
+    evidence.folder = {};
+  }
+  if ((is_poster || likeness > ArtworkName::ends_like_it) && !is_from_camera) {
+    evidence.name = {};
+    evidence.own.reset();
+  }
+  const auto best = best_capture_time(evidence);
+  item.taken_at_s = best ? std::optional(best->at_s) : std::nullopt;
+  item.details.utc_offset_min = best ? best->utc_offset_min : 0;
+}
+
+}  // namespace
+
+std::string_view description_extension(std::string_view name) {
+  const auto dot = name.rfind('.');
+  const auto extension = dot == std::string_view::npos ? "" : ascii_lower(name.substr(dot + 1));
+  for (const std::string_view known : {"nfo", "xmp", "json"}) {
+    if (extension == known) {
+      return known;
+    }
+  }
+  return {};
+}
+
+bool is_series_nfo(std::string_view path) {
+  return ascii_lower(split_path(path).second) == "tvshow.nfo";
+}
+
+FolderDescriptions::FolderDescriptions(std::string folder, const FolderListing& listing,
+                                       const std::string& nfo_above, FileState state)
+    : folder_(std::move(folder)), state_(std::move(state)) {
+  std::vector<std::string_view> videos;
+  for (const auto& name : listing.files) {
+    if (const auto extension = description_extension(name); !extension.empty()) {
+      const auto lower = ascii_lower(name);
+      names_.emplace(extension == "json" ? takeout_key(lower) : lower, name);
+    } else if (is_film_name(name)) {
+      videos.push_back(name);
+    }
+  }
+  if (videos.empty()) {
+    return;
+  }
+  series_nfo_ = series_nfo().empty() ? nfo_above : series_nfo();
+  for (const auto name : videos) {
+    if (const auto stem = display_name(stem_of(name));
+        read_film_name(stem).is_understood() || read_episode_name(stem)) {
+      film_keys_.insert(film_key(name));
+    }
+  }
+  holds_one_film_ = series_nfo_.empty() && holds_one_film(split_path(folder_).second, videos);
+  has_camera_photos_ = std::ranges::any_of(listing.files, [](const std::string& name) {
+    return is_photo_name(name) && artwork_name(name) == ArtworkName::none &&
+           is_camera_name(display_name(stem_of(name)));
+  });
+}
+
+std::string FolderDescriptions::path_named(const std::string& lower_name) const {
+  const auto found = names_.find(lower_name);
+  return found == names_.end() ? std::string() : join_path(folder_, found->second);
+}
+
+/// An edited photo has the JSON file of its original.
+std::string FolderDescriptions::takeout_path(const std::string& lower_name) const {
+  static const NamePattern edited(
+      "-(?:edited|effects|bearbeitet|bewerkt|modifié|modificato|editado|ha editado|edytowane)$");
+  const std::string whole_stem(stem_of(lower_name));
+  const auto extension = lower_name.substr(whole_stem.size());
+  auto path = path_named(clipped_by_takeout(lower_name) + ".json");
+  auto stem = whole_stem;
+  const auto number = take_copy_number(stem) + ".json";
+  if (const auto found = path.empty() ? edited.find(stem) : std::nullopt) {
+    stem.resize(found->before.size());
+  }
+  for (const auto& name : {stem + extension, stem}) {
+    path = path.empty() ? path_named(clipped_by_takeout(name) + number) : path;
+  }
+  return path;
+}
+
+/// The parts of a film share one file, whose name has no part number.
+std::string FolderDescriptions::nfo_path(std::string_view name, bool is_alone) const {
+  static const NamePattern part(R"([ ._-]*(?:cd|dvd|dis[ck]|part|pt)[ ._-]?\d$)");
+  const auto key = film_key(name);
+  auto path = path_named(key + ".nfo");
+  if (const auto found = path.empty() ? part.find(key) : std::nullopt) {
+    path = path_named(std::string(found->before) + ".nfo");
+  }
+  return path.empty() && is_alone ? path_named("movie.nfo") : path;
+}
+
+std::unique_ptr<Descriptions> FolderDescriptions::of(std::string_view name,
+                                                     const MediaType& type) const {
+  const bool is_video = type.prober == Prober::streams;
+  const bool is_photo = type.prober == Prober::picture;
+  const bool is_poster = is_photo && !film_keys_.empty() && film_keys_.contains(film_key(name));
+  if (!is_video && !is_poster && (!is_photo || names_.empty())) {
+    return nullptr;
+  }
+  auto found = std::make_unique<Descriptions>();
+  found->is_alone = is_video && holds_one_film_ && !is_extra_name(display_name(stem_of(name)));
+  found->is_among_photos = is_video && has_camera_photos_;
+  found->is_poster = is_poster;
+  std::uint64_t hash =
+      (found->is_alone ? 1U : 0U) + (found->is_among_photos ? 2U : 0U) + (is_poster ? 4U : 0U);
+  const auto add = [&](const std::string& path) {
+    if (const auto state = path.empty() ? 0 : state_(path); state != 0) {
+      found->paths.push_back(path);
+      hash = stable_hash(path, hash ^ state);
+    }
+  };
+  if (!names_.empty()) {
+    const auto lower = ascii_lower(name);
+    const auto xmp = path_named(lower + ".xmp");
+    add(xmp.empty() ? path_named(film_key(name) + ".xmp") : xmp);
+    add(takeout_path(lower));
+    add(is_video ? nfo_path(name, found->is_alone) : std::string());
+  }
+  add(is_video ? series_nfo_ : std::string());
+  found->stamp = static_cast<std::uint32_t>(stable_hash("", hash) >> 32U) | 1U;
+  if (!is_video && !is_poster && found->paths.empty()) {
+    found.reset();
+  }
+  return found;
+}
+
+void apply_descriptions(const Descriptions* descriptions, std::string_view own_title,
+                        FileProbed& probed) {
+  auto& item = probed.item;
+  auto& facts = item.details.film;
+  const bool is_from_camera = facts.role == VideoRole::clip;
+  if (item.kind != ItemKind::video) {
+    facts = {};
+  }
+  if (item.kind != ItemKind::video && item.kind != ItemKind::image) {
+    return;
+  }
+  const Descriptions none;
+  const auto& known = descriptions != nullptr ? *descriptions : none;
+  const auto read = sort_descriptions(known, probed.keywords);
+  if (item.kind == ItemKind::video) {
+    item.title = own_title;
+    identify(known, read, probed);
+  }
+  if (item.kind == ItemKind::image || facts.role == VideoRole::clip) {
+    date_by_evidence(read, is_from_camera, known.is_poster, probed);
+  }
+}
+
+}  // namespace hearth::home

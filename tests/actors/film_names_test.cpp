@@ -1,0 +1,240 @@
+#include "actors/library/capture_dates.hpp"
+#include "actors/library/video_roles.hpp"
+
+#include <gtest/gtest.h>
+
+#include <array>
+#include <ctime>
+#include <initializer_list>
+#include <optional>
+#include <string>
+#include <utility>
+
+namespace hearth::home {
+namespace {
+
+using NameCases = std::initializer_list<std::pair<const char*, const char*>>;
+
+/// The role, for an episode its series and numbers, the title, the year and the edition.
+std::string identified(VideoEvidence evidence, Item video = {}) {
+  constexpr std::array roles{"none", "film", "episode", "extra", "clip"};
+  const auto year = [](std::uint32_t number) {
+    return number == 0 ? "" : " (" + std::to_string(number) + ")";
+  };
+  evidence.folder = evidence.folder.empty() ? "/srv/media" : evidence.folder;
+  const auto folder = identify_video(evidence, video);
+  const auto& facts = video.details.film;
+  std::string text = roles.at(static_cast<std::size_t>(facts.role));
+  if (facts.role == VideoRole::episode) {
+    text += " " + (folder.title.empty() ? facts.series + year(facts.series_year)
+                                        : folder.title + year(folder.year));
+    text += " " + std::to_string(facts.season) + "/" + std::to_string(facts.episode);
+    text += facts.last_episode == 0 ? "" : "-" + std::to_string(facts.last_episode);
+  }
+  return text + ": " + video.title + year(video.details.year) +
+         (facts.edition.empty() ? "" : " [" + facts.edition + "]");
+}
+
+void expect_identified(NameCases cases, bool is_alone = false) {
+  for (const auto& [path, expected] : cases) {
+    EXPECT_EQ(identified({.path = path, .is_alone = is_alone}), expected) << path;
+  }
+}
+
+TEST(FilmNames, GiveACleanTitleAndAYear) {
+  expect_identified({
+      {"Red.Desert.2021.1080p.BluRay.x264.AC3-GRP.mkv", "film: Red Desert (2021)"},
+      {"Red Desert (2021).mkv", "film: Red Desert (2021)"},
+      {"Red_Desert_[2021]_DVDRip.avi", "film: Red Desert (2021)"},
+      {"Red.Desert.2021.mkv", "film: Red Desert (2021)"},
+      {"Red Desert 2021 German 720p.mkv", "film: Red Desert (2021)"},
+      {"Red.Desert.DVDRip.XviD-GRP.avi", "film: Red Desert"},
+      {"[site] Red Desert (2021) [imdbid-tt0000001].mkv", "film: Red Desert (2021)"},
+      {"Red Desert (2021) {edition-Final Cut}.mkv", "film: Red Desert (2021) [Final Cut]"},
+      {"Red Desert (2021) - 2160p.mkv", "film: Red Desert (2021) [2160p]"},
+      {"Red.Desert.2021.Extended.1080p.mkv", "film: Red Desert (2021) [Extended]"},
+      {"Red Desert (2021) - cd2.avi", "film: Red Desert, part 2 (2021)"},
+      {"Red Desert CD1.avi", "film: Red Desert, part 1"},
+      {"Red Desert Part 2 (2023).mkv", "film: Red Desert Part 2 (2023)"},
+      {"2001.A.Space.Odyssey.1968.1080p.mkv", "film: 2001 A Space Odyssey (1968)"},
+      {"1917.2019.2160p.mkv", "film: 1917 (2019)"},
+      {"2012 (2009).mkv", "film: 2012 (2009)"},
+      {"Blade.Runner.2049.2017.720p.mkv", "film: Blade Runner 2049 (2017)"},
+      {"Blade.Runner.2049.720p.mkv", "film: Blade Runner 2049"},
+      {"Summer 1993.mkv", "film: Summer 1993"},
+      {"[REC] (2007).mkv", "film: [REC] (2007)"},
+      {"(500) Days of Summer (2009).mkv", "film: (500) Days of Summer (2009)"},
+      {"Monsters, Inc. (2001).mkv", "film: Monsters, Inc. (2001)"},
+      {"Charlotte's Web (2006).mkv", "film: Charlotte's Web (2006)"},
+      {"10x10 (2018).mkv", "film: 10x10 (2018)"},
+      {"Signal 100 (2019).mkv", "film: Signal 100 (2019)"},
+      {"Star Wars Episode 1.mkv", "film: Star Wars Episode 1"},
+      {"Am\xE9lie (2001).avi", "film: Amélie (2001)"},
+      {"old_tape.mkv", "film: old_tape"},
+  });
+}
+
+TEST(FilmNames, AFilmAloneInItsFolderTakesTheFoldersName) {
+  expect_identified({{"Red Desert (2021)/grp-rd-1080p.mkv", "film: Red Desert (2021)"},
+                     {"Red.Desert.2021.720p-GRP/CD2/rd-cd2.avi", "film: Red Desert, part 2 (2021)"},
+                     {"Red Desert/VIDEO_TS/VTS_01_2.VOB", "film: Red Desert, part 2"},
+                     {"Westerns/Red Desert.mkv", "film: Red Desert"}},
+                    true);
+  expect_identified({{"Trilogy (1999)/Second.mkv", "film: Second"}});
+  EXPECT_TRUE(holds_one_film("Up", {"Up (2009) - 1080p.mkv", "Up (2009) - 4K.mkv", "sample.mkv"}));
+  EXPECT_TRUE(holds_one_film("Up", {"Up-cd1.avi", "Up-cd2.avi", "Up-trailer.mp4"}));
+  EXPECT_FALSE(holds_one_film("Films", {"Up.mkv", "Down.mkv"}));
+  EXPECT_FALSE(holds_one_film("Season 1", {"Pilot.mkv"}));
+  EXPECT_FALSE(holds_one_film("Show", {"Show S01E01.mkv"}));
+}
+
+TEST(FilmNames, EpisodesAreKnownByTheirNumbersOrTheirFolders) {
+  expect_identified({
+      {"Harbour Lights (2020)/Season 01/Harbour Lights (2020) - S01E01 - Pilot.mkv",
+       "episode Harbour Lights (2020) 1/1: Pilot"},
+      {"Harbour Lights (2020)/Staffel 2/hl-s02e03.mkv",
+       "episode Harbour Lights (2020) 2/3: Episode 3"},
+      {"Harbour Lights (2020)/Harbour.Lights.S01E02.The.Storm.720p.WEB-DL-GRP.mkv",
+       "episode Harbour Lights (2020) 1/2: The Storm"},
+      {"Harbour.Lights.2020.S01E02.PROPER.720p.mkv",
+       "episode Harbour Lights (2020) 1/2: Episode 2"},
+      {"Downloads/Harbour.Lights.S03.1080p-GRP/hl.s03e04.mkv",
+       "episode Harbour Lights 3/4: Episode 4"},
+      {"TV/Season 1/Harbour Lights 1x05 Fog.avi", "episode Harbour Lights 1/5: Fog"},
+      {"Show/Show S01E01-E02.mkv", "episode Show 1/1-2: Episode 1"},
+      {"Show/Show.s01e03e04.Twins.mkv", "episode Show 1/3-4: Twins"},
+      {"Show/Show S01E05-1080p.mkv", "episode Show 1/5: Episode 5"},
+      {"Show/Show S02E03 Part 2.mkv", "episode Show 2/3: Episode 3, part 2"},
+      {"Show/Show Season 2 Episode 10.mkv", "episode Show 2/10: Episode 10"},
+      {"Show/Episode 7.mkv", "episode Show 1/7: Episode 7"},
+      {"Show/Season 2/03 - Low Tide.mkv", "episode Show 2/3: Low Tide"},
+      {"Show/S2/Show 204.mkv", "episode Show 2/4: Episode 4"},
+      {"Show/Season 2/E05.mkv", "episode Show 2/5: Episode 5"},
+      {"Show/Season 2/Low Tide.mkv", "episode Show 2/0: Low Tide"},
+      {"Show/Season 2020/Show 2020-01-31.mkv", "episode Show 2020/0: Show 2020-01-31"},
+      {"Show/Season 00/Reunion.mkv", "episode Show 0/0: Reunion"},
+      {"Show/Specials/Show S00E02.mkv", "episode Show 0/2: Episode 2"},
+      {"TV Shows/Show/01 - Pilot.mkv", "episode Show 1/1: Pilot"},
+      {"[Group] Show - 12 [1080p][ABCD1234].mkv", "episode Show 1/12: Episode 12"},
+      {"24/Season 1/24 - S01E02.mkv", "episode 24 1/2: Episode 2"},
+      {"1923/1923.S01E02.mkv", "episode 1923 1/2: Episode 2"},
+      {"Extras/Season 1/Extras S01E01.mkv", "episode Extras 1/1: Episode 1"},
+      {"Specials/Comedy night.mkv", "film: Comedy night"},
+      {"Open Season 2 (2008)/Open Season 2 (2008).mkv", "film: Open Season 2 (2008)"},
+      {"Series/Rocky/Rocky 2 (1979).mkv", "film: Rocky 2 (1979)"},
+  });
+  EXPECT_EQ(identified({.folder = "/mnt/Show (2020)", .path = "Season 1/S01E01.mkv"}),
+            "episode Show (2020) 1/1: Episode 1");
+}
+
+TEST(FilmNames, ExtrasAreNoFilms) {
+  expect_identified({
+      {"Film-trailer.mp4", "extra: Film-trailer"},
+      {"Extras/Making of.mp4", "extra: Making of"},
+      {"Up (2009)/trailer.mkv", "extra: trailer"},
+      {"Up (2009)/Up.2009.720p.sample.mkv", "extra: Up.2009.720p.sample"},
+      {"Up (2009)/Director-interview.mkv", "extra: Director-interview"},
+      {"Up (2009)/Shorts/Cloudy.mkv", "extra: Cloudy"},
+      {"Up (2009)/Featurettes/Art/Colour.mkv", "extra: Colour"},
+      {"Up (2009)/VIDEO_TS/VTS_01_0.VOB", "extra: VTS_01_0"},
+      {"Show/Season 1/Behind The Scenes/Show S01E01 B-roll.mkv", "extra: Show S01E01 B-roll"},
+      {"Show (2020)/Extras/Season 1/Gags.mkv", "extra: Gags"},
+      {"Shorts/Cloudy.mkv", "film: Cloudy"},
+      {"The-Big-Short.mkv", "film: The-Big-Short"},
+      {"Trailer Park (2006).mkv", "film: Trailer Park (2006)"},
+  });
+}
+
+TEST(FilmNames, TheFamilysClipsAreKnownByNameFolderOrTags) {
+  for (const auto* path :
+       {"IMG_2001.MOV", "Movies/VID_20190704_183000.mp4", "PXL_20210101_101010123.mp4",
+        "VID-20190704-WA0001.mp4", "20190704_183000.mp4", "GX010042.MP4", "MVI_0001.AVI",
+        "WhatsApp Video 2020-01-02 at 10.11.12.mp4", "Pictures/Zoo/Lions.mkv",
+        "Home Videos/Wedding (2019).mp4", "Birthday 2019-07-04.avi",
+        "Football/Season 2019/MVI_0002.MOV", "PRIVATE/AVCHD/BDMV/STREAM/00001.MTS",
+        "Pictures/Boat-trailer.mp4"}) {
+    EXPECT_EQ(identified({.path = path}).substr(0, 5), "clip:") << path;
+  }
+  Item recorded;
+  recorded.details.container = "mp4";
+  EXPECT_EQ(identified({.path = "Lions.mp4"}, recorded), "film: Lions");
+  EXPECT_EQ(identified({.path = "Lions.mp4", .is_among_photos = true}, recorded), "clip: Lions");
+  recorded.taken_at_s = 1'600'000'000;
+  EXPECT_EQ(identified({.path = "Lions.mp4"}, recorded), "clip: Lions");
+  EXPECT_EQ(identified({.path = "Films/Lions.mp4"}, recorded), "film: Lions");
+  recorded.duration_ms = 5'400'000;
+  EXPECT_EQ(identified({.path = "Lions.mp4"}, recorded), "film: Lions");
+  recorded.details.film.role = VideoRole::clip;
+  EXPECT_EQ(identified({.path = "Films/Lions.mp4"}, recorded), "clip: Lions");
+  EXPECT_EQ(identified({.path = "Pictures/Up.2009.720p.BluRay.mkv"}), "film: Up (2009)");
+}
+
+TEST(FilmNames, AnNfoFileWinsOverTheNameAndTheNameOverTheTags) {
+  Item tagged;
+  tagged.title = "Visit our site";
+  EXPECT_EQ(identified({.path = "Up (2009).mkv"}, tagged), "film: Up (2009)");
+  EXPECT_EQ(identified({.path = "a.mkv"}, tagged), "film: Visit our site");
+  Item nfo;
+  nfo.title = "Oben";
+  nfo.details.year = 2010;
+  nfo.details.film.role = VideoRole::film;
+  for (const auto* path : {"Up (2009).mkv", "Pictures/IMG_0001.MOV", "Up 1x01.mkv"}) {
+    EXPECT_EQ(identified({.path = path, .nfo = nfo}), "film: Oben (2010)") << path;
+  }
+  nfo.details.film = {.role = VideoRole::episode, .series = "Sky", .season = 3, .episode = 4};
+  EXPECT_EQ(identified({.path = "a.mkv", .nfo = nfo}), "episode Sky 3/4: Oben (2010)");
+  EXPECT_EQ(identified({.path = "x/Book 1/02.mkv", .series_nfo = SeriesFolder{"x", "Sky", 2005}}),
+            "episode Sky (2005) 1/2: Episode 2");
+}
+
+std::string local_time_text(std::optional<std::int64_t> seconds) {
+  std::array<char, 32> text{};
+  std::tm parts{};
+  if (const std::time_t time = seconds.value_or(0); seconds) {
+    std::strftime(text.data(), text.size(), "%F %T", gmtime_r(&time, &parts));
+  }
+  return text.data();
+}
+
+TEST(CaptureDates, ANameMayStateADayOrATime) {
+  for (const auto& [name, expected] :
+       NameCases{{"IMG_20190704_183005", "2019-07-04 18:30:05"},
+                 {"IMG20190704183005", "2019-07-04 18:30:05"},
+                 {"PXL_20190704_183005123.MP", "2019-07-04 18:30:05"},
+                 {"IMG-20190704-WA0001", "2019-07-04 12:00:00"},
+                 {"Screenshot_2019-07-04-18-30-05-123", "2019-07-04 18:30:05"},
+                 {"Screenshot 2019-07-04 at 6.30.05\u202FPM", "2019-07-04 18:30:05"},
+                 {"WhatsApp Image 2019-07-04 at 12.30.05 AM", "2019-07-04 00:30:05"},
+                 {"Wedding 14.06.1962", "1962-06-14 12:00:00"},
+                 {"FB_IMG_1562265005123", "2019-07-04 18:30:05"},
+                 {"IMG_2019", ""},
+                 {"IMG_20190231", ""},
+                 {"scan 120190704", ""},
+                 {"20190704-aaaa-4bbb-8ccc-0123456789ab", ""},
+                 {"20190704_10154321098765432_123456_n", ""}}) {
+    EXPECT_EQ(local_time_text(time_in_name(name)), expected) << name;
+  }
+}
+
+TEST(CaptureDates, TheBestEvidenceWins) {
+  constexpr std::int64_t july = 1'562'265'005;  // 2019-07-04 18:30:05
+  const CaptureTime tokyo{july - 32'400, 540};
+  const CaptureTime later{july + 90'000'000};
+  const auto* name = "IMG_20190704_183005";
+  EXPECT_EQ(best_capture_time({.name = "a", .folder = "Zoo"}), std::nullopt);
+  EXPECT_EQ(best_capture_time({.name = name, .folder = "2001-02"}), CaptureTime{july});
+  EXPECT_EQ(best_capture_time({.folder = "1970-01 Zoo"}), CaptureTime{43'200});
+  EXPECT_EQ(best_capture_time({.own = later, .name = name}), CaptureTime{july});
+  EXPECT_EQ(best_capture_time({.own = later, .is_from_camera = true, .name = name}), later);
+  EXPECT_EQ(best_capture_time({.own = later, .is_from_camera = true, .xmp = tokyo}), tokyo);
+  EXPECT_EQ(best_capture_time({.own = tokyo, .xmp = CaptureTime{july}}), tokyo);
+  EXPECT_EQ(best_capture_time({.own = tokyo, .takeout_s = july}), tokyo);
+  EXPECT_EQ(best_capture_time({.own = later, .takeout_s = july}), CaptureTime{july});
+  EXPECT_EQ(best_capture_time({.takeout_s = tokyo.at_s, .name = name}), tokyo);
+  const CaptureTime ended{tokyo.at_s + 300};
+  EXPECT_EQ(best_capture_time({.own = ended, .name = name, .duration_ms = 300'000}),
+            (CaptureTime{ended.at_s, 540}));
+}
+
+}  // namespace
+}  // namespace hearth::home

@@ -1,0 +1,92 @@
+#include "nodes/home/scan/decode/description_text.hpp"
+
+#include "nodes/home/scan/descriptions.hpp"
+
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+namespace {
+
+TEST(NfoFile, GivesAFilmsFacts) {
+  const auto film = parse_nfo(R"(<?xml version="1.0" encoding="UTF-8" standalone="yes" ?>
+    <movie><set><name>Deserts</name><overview>No.</overview></set>
+      <title>Sand &amp; Salt & Sun</title><year>0</year><premiered>2021-03-04</premiered>
+      <plot><![CDATA[Two [B]men[/B] & a
+        map.[CR]No water.]]></plot><genre>Drama</genre><genre>Western</genre>
+      <actor><name>Ann Lee</name><role>Guide</role></actor></movie>
+    https://example.org/movie/1?a=1&b=2)");
+  EXPECT_EQ(film.title, "Sand & Salt & Sun");
+  EXPECT_EQ(film.details.year, 2021U);
+  EXPECT_EQ(film.details.genre, "Drama; Western");
+  EXPECT_EQ(film.details.film, (FilmFacts{VideoRole::film, "Two men & a map. No water."}));
+  EXPECT_EQ(film.keywords, "Deserts; Ann Lee");
+}
+
+TEST(NfoFile, MayHoldSeveralEpisodes) {
+  const auto both = parse_nfo(
+      "<episodedetails><title>A</title><showtitle>Sea</showtitle><season>0</season>"
+      "<episode>5</episode><aired>1969-12-31</aired></episodedetails>\n"
+      "<episodedetails><title>B</title><episode>6</episode></episodedetails>");
+  EXPECT_EQ(both.title, "A / B");
+  EXPECT_EQ(both.details.year, 0U);
+  EXPECT_EQ(both.details.film, (FilmFacts{VideoRole::episode, "", "", "Sea", 0, 0, 5, 6}));
+}
+
+TEST(NfoFile, IsReadInAnyEncodingAndAsFarAsItGoes) {
+  std::string wide = "\xFF\xFE";
+  for (const char c : std::string("<tvshow><title>Am\xE9lie</title></tvshow>")) {
+    wide += {c, '\0'};
+  }
+  EXPECT_EQ(parse_nfo(wide).title, "Amélie");
+  EXPECT_EQ(parse_nfo("<movie><title>Am\xE9lie</title><plot>Cut of").title, "Amélie");
+  EXPECT_EQ(parse_nfo("<!DOCTYPE movie [<!ENTITY a 'b'>]><movie><title>&a;</title></movie>").title,
+            "&a;");
+  for (const auto* other :
+       {"", "https://example.org/1", "\xDB\xDB <GRP> \xDB", "<album></album>"}) {
+    EXPECT_FALSE(parse_nfo(other).readable) << other;
+  }
+}
+
+TEST(TakeoutFile, GivesTheTimeOfTakingAndNotThatOfTheUpload) {
+  const auto photo = parse_takeout_json(R"({"creationTime": {"timestamp": "1600000000"},
+    "photoTakenTime": {"timestamp": "-86400"}, "description": "Zoo", "people": [{"name": "Bo"}]})");
+  EXPECT_EQ(photo.taken_at_s, -86400);
+  EXPECT_EQ(photo.keywords, "Zoo; Bo");
+  for (const auto* other : {"{", "[1]", R"({"photoTakenTime": 1, "people": 2})"}) {
+    EXPECT_FALSE(parse_takeout_json(other).readable) << other;
+  }
+}
+
+TEST(FolderDescriptions, FindsTheFilesThatDescribeEachVideoAndPhoto) {
+  const std::string long_name(50, 'x');
+  const std::map<std::string, std::string> described{
+      {"a.jpg", "a.jpg.json"},
+      {"a-edited.jpg", "a.jpg.json"},
+      {"a(1).jpg", "a.jpg(1).json"},
+      {"B.JPG", "B.JPG.supplemental-metadata.json"},
+      {"B(2).JPG", "B.JPG.supplemental-me(2).json"},
+      {"c (1).jpg", "c (1).jpg.supplemental-metadata.json"},
+      {long_name + ".jpg", long_name.substr(0, 46) + ".json"},
+      {"d.cr2", "d.XMP"},
+      {"e.jpg", "e.jpg.xmp"},
+      {"Up-cd2.avi", "Up.nfo"},
+      {"Up-trailer.avi", ""},
+      {"a(3).jpg", ""},
+      {"a.mp3", ""}};
+  FolderListing listing;
+  for (const auto& [name, description] : described) {
+    listing.files.insert(listing.files.end(), {name, description});
+  }
+  const FolderDescriptions folder("", listing, "", [](const std::string&) { return 1U; });
+  for (const auto& [name, description] : described) {
+    const auto found = folder.of(name, *media_type_of(name));
+    EXPECT_EQ(found && !found->paths.empty() ? found->paths.front() : "", description) << name;
+  }
+}
+
+}  // namespace
+}  // namespace hearth::home
