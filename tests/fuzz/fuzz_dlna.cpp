@@ -5,6 +5,7 @@
 #include "nodes/home/dlna/search_criteria.hpp"
 #include "nodes/home/dlna/soap.hpp"
 #include "nodes/home/dlna/sort_criteria.hpp"
+#include "nodes/home/dlna/tag_update.hpp"
 #include "nodes/home/dlna/url_signer.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 
@@ -63,6 +64,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   check_search(call ? call.value().argument("SearchCriteria") : text);
   check_title(text);
   check_id(text);
+  if (const auto change = change_of_tags(text)) {
+    HEARTH_CHECK(change->position_ms == 0 || change->action == home::PersonalAction::set_position);
+  }
   if (const auto keys = parse_sort(text)) {
     HEARTH_CHECK(keys->size() <= home::sort_keys_max);
   }

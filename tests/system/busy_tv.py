@@ -1,4 +1,4 @@
-"""A stand-in for a TV that is busy at times: a SOAP proxy in front of a real renderer."""
+"""Stand-ins for renderers. `BusyTv` is a SOAP proxy in front of a real one."""
 
 import collections
 import http.server
@@ -25,9 +25,7 @@ def with_text(document, element, text):
 
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
-        description = self.server.device.request(self.server.device.location).body
-        description = with_text(with_text(description, "UDN", UDN), "friendlyName", NAME)
-        self.answer(200, re.sub(b"<URLBase>.*</URLBase>", b"", description))
+        self.answer(200, self.server.describe(self.path))
 
     def do_POST(self):
         body = self.rfile.read(int(self.headers["Content-Length"]))
@@ -45,19 +43,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
         pass
 
 
-class BusyTv(http.server.ThreadingHTTPServer):
-    """While it is busy, it reports LG_TRANSITIONING and refuses transport actions with 701."""
+class StandIn(http.server.ThreadingHTTPServer):
+    """Answers searches for renderers. A subclass has `describe` for GET and `act` for POST."""
 
-    def __init__(self, device):
-        self.device = device
-        address = urllib.parse.urlsplit(device.location).hostname
+    def __init__(self, address, udn):
         super().__init__((address, 0), Handler)
-        self.busy_until = -math.inf
-        self.busy_after = {}  # For how many seconds an action makes it busy.
-        self.delays = {}  # For how many seconds an action is held back.
-        self.faults = collections.defaultdict(list)  # The errors for an action's next calls.
-        self.starts_by_itself = False
-        self.calls = collections.Counter()
+        self.udn = udn
         self.ssdp = upnp.Ssdp(address, listens=True)
         self.is_open = True
         self.responder = threading.Thread(target=self.answer_searches)
@@ -71,13 +62,10 @@ class BusyTv(http.server.ThreadingHTTPServer):
         self.shutdown()
         self.server_close()
 
-    def be_busy(self, seconds):
-        self.busy_until = time.monotonic() + seconds
-
     def answer_searches(self):
         host, port = self.server_address
         answer = (f"HTTP/1.1 200 OK\r\nCACHE-CONTROL: max-age=100\r\nEXT:\r\nST: {KIND}\r\n"
-                  f"USN: {UDN}::{KIND}\r\nLOCATION: http://{host}:{port}/\r\n\r\n")
+                  f"USN: {self.udn}::{KIND}\r\nLOCATION: http://{host}:{port}/\r\n\r\n")
         self.ssdp.settimeout(0.1)
         while self.is_open:
             try:
@@ -86,6 +74,28 @@ class BusyTv(http.server.ThreadingHTTPServer):
                 continue
             if message.startswith(b"M-SEARCH"):
                 self.ssdp.sendto(answer.encode(), sender)
+
+
+class BusyTv(StandIn):
+    """While it is busy, it reports LG_TRANSITIONING and refuses transport actions with 701."""
+
+    def __init__(self, device):
+        self.device = device
+        self.busy_until = -math.inf
+        self.busy_after = {}  # For how many seconds an action makes it busy.
+        self.delays = {}  # For how many seconds an action is held back.
+        self.faults = collections.defaultdict(list)  # The errors for an action's next calls.
+        self.starts_by_itself = False
+        self.calls = collections.Counter()
+        super().__init__(urllib.parse.urlsplit(device.location).hostname, UDN)
+
+    def be_busy(self, seconds):
+        self.busy_until = time.monotonic() + seconds
+
+    def describe(self, _):
+        description = self.device.request(self.device.location).body
+        description = with_text(with_text(description, "UDN", UDN), "friendlyName", NAME)
+        return re.sub(b"<URLBase>.*</URLBase>", b"", description)
 
     def act(self, path, headers, body):
         action = headers["SOAPAction"].strip('"').partition("#")[2]

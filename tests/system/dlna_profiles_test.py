@@ -20,7 +20,8 @@ DEVICES = {
     "bravia": {"X-AV-Client-Info": SONY.format("BRAVIA KDL-32CX520")},
     "xbox": {"User-Agent": "Xbox/2.0.17559.0 UPnP/1.0 Xbox/2.0.17559.0"},
     "xbox-one": {"User-Agent": "NSPlayer/12.00.9600", "FriendlyName.DLNA.ORG": "Xbox-SystemOS"},
-    "samsung": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV]UE40D7000/1.0"},
+    "samsung": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV] Living Room/1.0"},
+    "samsung-2010": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV]UE40D7000/1.0"},
     "samsung-q": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV] Samsung Q7 Series (49)/1.0"},
     "lg": {"User-Agent": "Linux/3.10.19 UPnP/1.0 LGE WebOS TV LGE_DLNA_SDK/1.6.0 DLNADOC/1.50"},
     "frontier-silicon": {"User-Agent": "FSL DLNADOC/1.50 UPnP Stack/1.0"},
@@ -100,8 +101,10 @@ class Replay(DlnaTest):
         part = amplifier.request(offered["url"], {seek: "npt=0:00:01-2.5"})
         self.assertEqual(part.headers[seek], f"npt=0:00:01.000-0:00:02.500/{offered['duration']}")
         self.assertAlmostEqual(len(part.body) / int(offered["bitrate"]), 1.5, delta=0.05)
+        rest = amplifier.request(offered["url"], {"Range": "bytes=9-"})
+        self.assertEqual((rest.status, rest.body), (206, upnp.request(offered["url"]).body[9:]))
         for headers, status in (({seek: "npt=9999-"}, 416), ({seek: "npt=x"}, 400),
-                                ({"Range": "bytes=9-"}, 406), ({"Range": "bytes=0-"}, 200),
+                                ({"Range": "bytes=0-"}, 200),
                                 ({"transferMode.dlna.org": "Interactive"}, 406)):
             self.assertEqual(amplifier.request(offered["url"], headers, "HEAD").status, status)
 
@@ -197,7 +200,9 @@ class BadProfiles(DlnaTest):
                               ('audio = [{mime = "mp3"}]', "MIME"), ("video = [1]", "table"),
                               ("sample_rate_max_hz = 48", "at least 8000"),
                               ("bitrate_max_kbps = 1", "at least 32"), ("match = []", "addresses"),
-                              ('addresses = "tv"', "IPv4"), ("= 1", "")):
+                              ('addresses = "tv"', "IPv4"), ("= 1", ""),
+                              ("codecs = [{ width_max = 640 }]", "`codec` is required"),
+                              ('models = "ue*"', "need each other")):
             file.write_text(f'[[profile]]\nname = "mine"\n{line}\n')
             with Home(self.work, "--dlna", "lo", "--dlna-profiles", file) as home:
                 self.assertNotEqual(home.process.wait(10), 0)

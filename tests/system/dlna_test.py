@@ -132,7 +132,8 @@ class Directory(DlnaTest):
 
     def test_every_described_action_and_icon_exists(self):
         values = {"BrowseFlag": "BrowseMetadata", "SearchCriteria": "*", "SortCriteria": "",
-                  "ObjectID": self.server.item("Upright").id}
+                  "ObjectID": self.server.item("Upright").id,
+                  "NewTagValue": "<upnp:playCount>0</upnp:playCount>"}
         for service in ("ContentDirectory", "ConnectionManager", "MediaReceiverRegistrar"):
             text = self.server.request(self.server.field("SCPDURL", service)).body
             for name, arguments in ElementTree.fromstring(text).findall(".//{*}action"):

@@ -14,7 +14,8 @@ from people import NOT_FOUND, TRY_AGAIN, UNREACHABLE, USAGE
 TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.mp3", 1),
           ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100),
           ("Pruned", "First.mp3", 60), ("Pruned", "Deleted.mp3", 1), ("Pruned", "Last.mp3", 60),
-          ("Alias", "Lossless.flac", 20)]
+          ("Alias", "Lossless.flac", 20),
+          ("Joined", "Head.flac", 6), ("Joined", "Body.flac", 6), ("Joined", "Tail.flac", 3)]
 PROFILE = """[[profile]]
 name = "kitchen"
 match = ["Radio"]
@@ -122,21 +123,6 @@ class RendererTest(GmediarenderTest):
         self.assertIn(self.hearth("renderer", "stop")["state"], ("taken_over", "stopped"))
         self.assertEqual(self.transport("GetTransportInfo")["CurrentTransportState"], "PLAYING")
 
-    def test_the_queue_waits_for_a_home_that_is_offline(self):
-        self.hearth("play", "Long", "--on", TV)
-        self.hearth("renderer", "seek", "1:35")
-        self.device_reaches("0:01:36")
-        home = self.cluster.one("home")["pid"]
-        os.kill(home, signal.SIGSTOP)
-        try:
-            self.fails(UNREACHABLE, "is offline", "play", "Short")
-            wait_for("the error", lambda: "home does not answer"
-                     in self.run_hearth("renderer", "status").stdout, 30, 0.3)
-        finally:
-            os.kill(home, signal.SIGCONT)
-        wait_for("the next track", lambda: self.hearth("renderer", "status")["index"] == 1, 30, 0.3)
-        self.reaches("playing")
-
     def listed(self, title):
         tracks = self.hearth("library", "ls", "--view", "tracks")["items"]
         return next((item for item in tracks if item["title"] == title), None)
@@ -209,6 +195,31 @@ class BusyRendererTest(GmediarenderTest):
         self.play("Pruned")
         self.tv.busy_after["Stop"] = 1
         self.assert_plays(self.hearth("renderer", "next"), 1)
+
+    def test_the_queue_waits_for_a_home_that_is_offline(self):
+        self.tv.faults["SetNextAVTransportURI"] = [401]
+        self.play("Long")
+        self.hearth("renderer", "seek", "1:35")
+        self.device_reaches("0:01:36")
+        home = self.cluster.one("home")["pid"]
+        os.kill(home, signal.SIGSTOP)
+        try:
+            self.fails(UNREACHABLE, "is offline", "play", "Short")
+            wait_for("the error", lambda: "home does not answer"
+                     in self.run_hearth("renderer", "status").stdout, 30, 0.3)
+        finally:
+            os.kill(home, signal.SIGCONT)
+        wait_for("the next track", lambda: self.hearth("renderer", "status")["index"] == 1, 30, 0.3)
+        self.reaches("playing")
+
+    def test_the_next_track_follows_without_a_stop(self):
+        self.play("Joined")
+        ended = self.reaches("finished")
+        self.assertEqual((ended["index"], ended.get("error")), (2, None))
+        self.assertEqual((self.tv.calls["SetAVTransportURI"], self.tv.calls["Play"]), (1, 1))
+        tracks = self.hearth("library", "ls", "--view", "most-played")["items"]
+        self.assertEqual([item["playCount"] for item in tracks if item["album"] == "Joined"],
+                         [1, 1, 1])
 
     def test_passing_refusals_skip_no_track(self):
         self.tv.faults.update(SetAVTransportURI=[705, 715], Play=[501])

@@ -137,7 +137,7 @@ void mention_folders(const Json& chosen, const Candidates& namesakes) {
 }
 
 struct Matches {
-  Candidates lists;  ///< Albums, playlists and artists.
+  Candidates lists;  ///< Albums, playlists, artists and series.
   Candidates files;  ///< Files and folders.
 };
 
@@ -145,7 +145,8 @@ Result<Matches> search_words(const ApiClient& api, const TypedPlace& place) {
   const auto path =
       fmt::format("/homes/{}/search?limit=500&q={}", place.home, percent_encoded(place.rest));
   std::vector<std::future<Result<Json>>> searches;
-  for (const auto* view : {"&view=albums", "&view=playlists", "&view=artists", ""}) {
+  for (const auto* view :
+       {"&view=albums", "&view=playlists", "&view=artists", "&view=series", ""}) {
     searches.push_back(
         std::async(std::launch::async, [&api, target = path + view] { return api.get(target); }));
   }
@@ -156,7 +157,8 @@ Result<Matches> search_words(const ApiClient& api, const TypedPlace& place) {
     if (found) {
       auto& group = &search == &searches.back() ? files : lists;
       group.insert(group.end(), found.value().begin(), found.value().end());
-    } else if (found.error().code != ErrorCode::home_outdated) {
+    } else if (found.error().code != ErrorCode::home_outdated &&
+               &search != &searches.at(3)) {  // An older gateway knows no series.
       return found.error();
     }
   }

@@ -20,14 +20,29 @@ namespace hearth::cli {
 
 namespace {
 
+constexpr auto sound_help = "A language like de, or the number of a sound track";
+constexpr auto subtitles_help = "A language, the number of a subtitle track, or off";
+
 struct PlayFlags {
   std::vector<std::string> words;
   std::string on;
   std::string interface;
   std::string value;
+  std::string sound;
+  std::string subtitles;
   bool resumes = false;
 
   [[nodiscard]] std::string what() const { return fmt::format("{}", fmt::join(words, " ")); }
+  /// An older home knows neither member, so only those that were given are sent.
+  [[nodiscard]] Json with_tracks(Json body) const {
+    if (!sound.empty()) {
+      body["sound"] = sound;
+    }
+    if (!subtitles.empty()) {
+      body["subtitles"] = subtitles;
+    }
+    return body;
+  }
   [[nodiscard]] std::string query() const {
     return interface.empty() ? "" : "?interface=" + percent_encoded(interface);
   }
@@ -64,6 +79,11 @@ LanLines playback_lines(const Json& playback) {
                                 renderer::clock_text(Millis(number_at(item, "durationMs"))),
                                 flag_at(playback, "transcoded") ? "  (transcoded)" : ""));
   }
+  for (const auto* track : {"sound", "subtitles"}) {
+    if (playback.contains(track)) {
+      lines.push_back(fmt::format("  {}: {}", track, text_at(playback, track)));
+    }
+  }
   if (playback.contains("error")) {
     lines.push_back("  " + text_at(playback, "error"));
   }
@@ -87,7 +107,7 @@ Result<Json> start_playing(const ApiClient& api, const std::string& home, const 
     body["item"] = found.value().item;
   }
   const auto id = text_at(target.value()["renderer"], "id");
-  return api.send("POST", "/renderers/" + percent_encoded(id) + "/play", body);
+  return api.send("POST", "/renderers/" + percent_encoded(id) + "/play", flags.with_tracks(body));
 }
 
 /// A typed value, which is relative to the present one if it has a sign.
@@ -193,6 +213,15 @@ void add_renderer_group(CLI::App& app, Invocation& invocation,
   add("seek", "Go to a position in the track", seek_renderer)
       ->add_option("position", flags->value, "Like 90, 1:30, +30 or -10")
       ->required();
+  const auto choose = [](const ApiClient& api, const PlayFlags& given) {
+    return api.send("POST", given.path("/tracks"), given.with_tracks(Json::object()));
+  };
+  add("sound", "Choose the film's sound track", choose)
+      ->add_option("track", flags->sound, sound_help)
+      ->required();
+  add("subtitles", "Choose the film's subtitles", choose)
+      ->add_option("track", flags->subtitles, subtitles_help)
+      ->required();
   const auto volume_line = [](const Json& answer) {
     return LanLines{std::to_string(number_at(answer, "volume"))};
   };
@@ -212,6 +241,8 @@ void add_play_commands(CLI::App& app, Invocation& invocation) {
                                start, playback_lines);
   play->add_option("what", flags->words, "Its title, path or id");
   play->add_flag("--resume", flags->resumes, "Continue where it stopped; alone: the saved queue");
+  play->add_option("--sound", flags->sound, sound_help);
+  play->add_option("--subtitles", flags->subtitles, subtitles_help);
   add_renderer_choice(*play, *flags);
 
   add_renderer_group(app, invocation, flags);

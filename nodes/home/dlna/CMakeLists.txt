@@ -20,7 +20,7 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     home_list.cpp object_tree.cpp page_cache.cpp search_criteria.cpp sort_criteria.cpp
     tree_search.cpp
     content_directory.cpp m3u_lists.cpp media_server.cpp media_transfers.cpp service_control.cpp
-    subscriptions.cpp
+    subscriptions.cpp tag_update.cpp
     lan_listeners.cpp library_access.cpp timed_source.cpp
     profile_check.cpp
   HEADERS glib_thread.hpp lan_interface.hpp media_server.hpp
@@ -31,7 +31,7 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     media_transfers.hpp object_tree.hpp page_cache.hpp profile_file.hpp resource.hpp
     search_criteria.hpp service_control.hpp services.hpp soap.hpp sort_criteria.hpp
     ssdp_announcer.hpp subscriptions.hpp timed_source.hpp tree_search.hpp url_signer.hpp
-    wire_text.hpp
+    tag_update.hpp wire_text.hpp
   PUBLIC hearth::node_http hearth::node_media
   PRIVATE hearth::input hearth::node_support fmt::fmt PkgConfig::DLNA_LIBRARIES)
 target_sources(hearth_node_dlna PRIVATE "${embedded_source}")

@@ -4,6 +4,7 @@
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/services.hpp"
 #include "nodes/home/dlna/sort_criteria.hpp"
+#include "nodes/home/dlna/tag_update.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 
@@ -47,7 +48,7 @@ std::size_t add_fragments(const DidlWriter& writer, const ObjectId& container, c
   std::size_t bytes = 0;
   for (auto i = run.begin; i < run.end; ++i) {
     if (cached[i].empty()) {
-      cached[i] = markup_escaped(writer.object(container.child(page.items[i]), page.items[i]));
+      cached[i] = writer.object(container.child(page.items[i]), page.items[i]);
       page.fragment_bytes += cached[i].capacity();
     }
     bytes += fragments.emplace_back(cached[i]).size();
@@ -178,6 +179,13 @@ void ContentDirectory::browse(const JobPtr& job, const Homes& homes) {
 }
 
 void ContentDirectory::browse_list(const JobPtr& job) {
+  if (job->id.section_name == "videos" && job->id.path.empty()) {
+    run_query(job, {{job->id}, SearchCriteria::parse("").value(), job->sort, job->span});
+    return;
+  }
+  if (job->id.section_name == "series" && !job->id.path.empty()) {
+    job->sort.clear();  // A TV asks for titles in the order of the alphabet.
+  }
   if (job->id.may_be_playlist()) {  // It is read from its start, to number the repeats.
     run_query(job, {.criteria = SearchCriteria::parse("").value(),
                     .sort = job->sort,
@@ -201,7 +209,7 @@ void ContentDirectory::browse_list(const JobPtr& job) {
 void ContentDirectory::describe_item(const JobPtr& job) {
   library_.source().show(job->id.home, job->id.item(), [this, job](const Result<home::Item>& item) {
     if (job->survives(item)) {
-      answer(*job, {markup_escaped(job->writer.object(job->id, item.value()))}, 1);
+      answer(*job, {job->writer.object(job->id, item.value())}, 1);
     }
   });
 }
@@ -217,13 +225,16 @@ void ContentDirectory::describe_sections(const JobPtr& job, const std::vector<Ob
     const auto& id = ids[place];
     const auto on_count = [this, job, ready, id, place, total = ids.size(),
                            title = title_of(id, homes)](const Result<Window>& children) {
-      if (!job->survives(children)) {
+      // A home that is too old for a view still has the others.
+      const bool is_new = id.section().view > home::View::queue && !children &&
+                          children.error().code == ErrorCode::home_outdated;
+      if (!is_new && !job->survives(children)) {
         return;
       }
       home::Item item;
       item.title = title;
-      item.context.child_count = children.value().total;
-      (*ready)[{sort_text(item, job->sort), place}] = markup_escaped(job->writer.object(id, item));
+      item.context.child_count = is_new ? 0 : children.value().total;
+      (*ready)[{sort_text(item, job->sort), place}] = job->writer.object(id, item);
       if (ready->size() < total) {
         return;
       }
@@ -286,29 +297,47 @@ void ContentDirectory::answer(Job& job, std::vector<std::string_view> fragments,
 }
 
 void ContentDirectory::set_bookmark(const DeviceRequest& request, const SoapCall& call) {
-  const auto exchange = request.exchange;
   const auto position = parse_number(call.argument("PosSecond"));
   if (!position || *position > UINT32_MAX) {
-    exchange->respond(soap_fault(UpnpError::invalid_arguments, "PosSecond must be a number."));
+    request.exchange->respond(
+        soap_fault(UpnpError::invalid_arguments, "PosSecond must be a number."));
     return;
   }
-  const auto position_ms = *position * (request.profile.bookmarks_in_ms ? 1 : 1000);
-  library_.homes().get([this, exchange, position_ms,
-                        target = call.argument("ObjectID")](const Result<Homes>& homes) {
-    const auto id = homes ? ObjectId::parse(target, homes.value()) : homes.error();
-    if (!id) {
-      exchange->respond(soap_fault(id.error()));
-      return;
-    }
-    const home::ChangePersonal change{.action = home::PersonalAction::set_position,
-                                      .item = id.value().item(),
-                                      .position_ms = position_ms};
-    library_.source().record(id.value().home, change, [this, exchange](const auto& saved) {
-      library_.cache().clear();
-      exchange->respond(saved ? soap_response(directory_service.type, "X_SetBookmark", {})
-                              : soap_fault(saved.error()));
-    });
-  });
+  record(request, call,
+         {.action = home::PersonalAction::set_position,
+          .position_ms = *position * (request.profile.bookmarks_in_ms ? 1 : 1000)});
+}
+
+void ContentDirectory::update_object(const DeviceRequest& request, const SoapCall& call) {
+  if (const auto change = change_of_tags(call.argument("NewTagValue"))) {
+    record(request, call, *change);
+  } else {
+    request.exchange->respond(soap_fault(
+        UpnpError::read_only_tag, "Only a playback position and a play count can be changed."));
+  }
+}
+
+void ContentDirectory::record(const DeviceRequest& request, const SoapCall& call,
+                              const home::ChangePersonal& wanted) {
+  library_.homes().get(
+      [this, exchange = request.exchange, call, wanted](const Result<Homes>& homes) {
+        // Kodi ends the id with a slash.
+        const auto target = call.argument("ObjectID");
+        const auto id =
+            homes ? ObjectId::parse(split(target, '/').front(), homes.value()) : homes.error();
+        if (!id) {
+          exchange->respond(soap_fault(id.error()));
+          return;
+        }
+        auto change = wanted;
+        change.item = id.value().path.empty() ? ItemId{} : id.value().item();
+        library_.source().record(
+            id.value().home, change, [this, exchange, action = call.action](const auto& saved) {
+              library_.cache().clear();
+              exchange->respond(saved ? soap_response(directory_service.type, action, {})
+                                      : soap_fault(saved.error()));
+            });
+      });
 }
 
 std::string ContentDirectory::container_updates() const {

@@ -30,6 +30,8 @@ class ContentDirectory {
   void list(const DeviceRequest& request, const SoapCall& call);
   /// Answers Samsung's X_SetBookmark.
   void set_bookmark(const DeviceRequest& request, const SoapCall& call);
+  /// Answers UpdateObject, by which Kodi saves positions and watched marks.
+  void update_object(const DeviceRequest& request, const SoapCall& call);
 
   /// The value of ContainerUpdateIDs. A home does not tell what has changed, so it names the
   /// containers that were browsed last.
@@ -39,6 +41,8 @@ class ContentDirectory {
   struct Job;
   using JobPtr = std::shared_ptr<Job>;
 
+  void record(const DeviceRequest& request, const SoapCall& call,
+              const home::ChangePersonal& wanted);
   void limit_silence(const JobPtr& job, Instant began);
   void run_query(const JobPtr& job, TreeQuery query);
   void search(const JobPtr& job, const Homes& homes);

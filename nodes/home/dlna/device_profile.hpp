@@ -22,6 +22,8 @@ struct DeviceProfile {
   std::string name = {};
   std::vector<std::string> match = {};  ///< In lower case.
   std::vector<std::string> addresses = {};
+  std::string variant_of = {};
+  std::vector<std::string> models = {};  ///< Wildcard patterns in lower case.
   media::DeviceAbilities abilities = {};
   std::uint32_t bitrate_max_kbps = 0;
   std::map<std::string, std::string> mime_names = {};
@@ -37,7 +39,10 @@ struct DeviceProfile {
   bool microsoft_description = false;
   bool samsung_extensions = false;
   bool bookmarks_in_ms = false;
-  /// The kinds that a renderer's Sink list has no format for. This is not a key of the file.
+  bool reads_embedded_subtitles = false;
+  // The rest are no keys of the file.
+  bool is_users = false;  ///< A user's file states its formats, so they beat a Sink list.
+  /// The kinds that a renderer's Sink list has no format for.
   std::set<home::ItemKind> missing_kinds = {};
 };
 
@@ -52,7 +57,7 @@ class DeviceProfiles {
   [[nodiscard]] static Result<DeviceProfiles> load(const std::filesystem::path& file);
 
   [[nodiscard]] const DeviceProfile& of_request(const http::Request& request) const;
-  /// If no profile matches the renderer, one is derived from its Sink list.
+  /// The Sink list decides which MIME types it gets, and its profile which codecs and limits.
   [[nodiscard]] const DeviceProfile& of_renderer(const std::string& address,
                                                  std::string_view description,
                                                  std::string_view sink);

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/didl_writer.hpp"
 
+#include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 #include "nodes/home/media/encoding.hpp"
@@ -14,15 +15,30 @@
 
 namespace hearth::dlna {
 
-/// Element writes one object.
+namespace {
+
+/// TVs sort by title, and lists such as "Continue playing" mix series.
+std::string film_title(const ObjectId& id, const home::Item& item) {
+  const auto& film = item.details.film;
+  auto title = item.title;
+  if (film.role == home::VideoRole::episode && film.episode != 0) {
+    const auto series = id.section_name == "series" || film.series.empty() ? "" : film.series + ' ';
+    title = fmt::format("{}S{:02}E{:02} - {}", series, film.season, film.episode, title);
+  }
+  if (!film.edition.empty()) {
+    title += fmt::format(" ({})", film.edition);
+  }
+  return film.part == 0 ? title : fmt::format("{}, part {}", title, film.part);
+}
+
+}  // namespace
+
+/// Element writes one object. Its markup is escaped from the start, because a second pass over it
+/// would be the largest cost of a Browse.
 class DidlWriter::Element {
  public:
   Element(const DidlWriter& writer, const ObjectId& id, const home::Item& item)
-      : writer_(writer),
-        profile_(writer.profile_),
-        id_(id),
-        item_(item),
-        subtitle_(preferred_subtitle(item)) {}
+      : writer_(writer), profile_(writer.profile_), id_(id), item_(item) {}
 
   std::string container() {
     open("container");
@@ -32,21 +48,24 @@ class DidlWriter::Element {
     attribute("@searchable", 1);
     properties();
     if (class_of(item_).bit == folder_class) {
-      write("<upnp:storageUsed>-1</upnp:storageUsed>");
+      element("upnp:storageUsed", "-1");
     }
-    write("</container>");
+    close("container");
     return fmt::to_string(xml_);
   }
 
-  std::string file(std::uint64_t start_ms) {
+  std::string file(Variant variant) {
+    const auto first = resource_of(item_, profile_, variant);
+    subtitle_ = preferred_subtitle(item_, first);
     open("item");
     properties();
     if (wants("res")) {
-      media_resources(start_ms);
-      further_resources();
+      media_resources(first);
+      picture_resources();
+      subtitle_resources(first);
     }
     samsung_properties();
-    write("</item>");
+    close("item");
     return fmt::to_string(xml_);
   }
 
@@ -56,8 +75,23 @@ class DidlWriter::Element {
     append_texts(xml_, texts...);
   }
 
+  [[gnu::always_inline]] void close(std::string_view name) { write("&lt;/", name, "&gt;"); }
+
+  [[gnu::always_inline]] void element(std::string_view name, std::string_view value) {
+    write("&lt;", name, "&gt;");
+    text(value);
+    close(name);
+  }
+
+  void text(std::string_view value) {
+    const auto is_plain = [](char c) {
+      return c >= ' ' && c <= '~' && c != '&' && c != '<' && c != '>';
+    };
+    std::ranges::all_of(value, is_plain) ? write(value) : write(markup_escaped(xml_text(value)));
+  }
+
   /// `value` must need no escaping.
-  void write_attribute(std::string_view name, std::string_view value) {
+  [[gnu::always_inline]] void write_attribute(std::string_view name, std::string_view value) {
     write(" ", name, "=\"", value, "\"");
   }
 
@@ -71,8 +105,8 @@ class DidlWriter::Element {
     return writer_.url(id_.home, item, resource_of(item_, profile_, variant));
   }
 
-  void open(std::string_view element) {
-    write("<", element);
+  void open(std::string_view name) {
+    write("&lt;", name);
     write_attribute("id", id_.text());
     write_attribute("parentID", id_.parent_text(item_));
     write(R"( restricted="1")");
@@ -86,18 +120,24 @@ class DidlWriter::Element {
 
   void property(std::string_view name, std::string_view value) {
     if (!value.empty() && wants(name)) {
-      write("<", name, ">", xml_text(value), "</", name, ">");
+      element(name, value);
     }
   }
 
   void properties() {
-    write("><dc:title>", xml_text(item_.title), subtitle_ && profile_.dotted_titles ? "." : "",
-          "</dc:title><upnp:class>", class_of(item_).name, "</upnp:class>");
+    const bool is_video = item_.kind == home::ItemKind::video;
+    write("&gt;&lt;dc:title&gt;");
+    is_video ? text(film_title(id_, item_)) : text(item_.title);
+    write(subtitle_ && profile_.dotted_titles ? "." : "");
+    close("dc:title");
+    element("upnp:class", class_name());
     property("dc:creator", item_.artist);
     property("upnp:artist", item_.artist);
     if (const auto& artist = item_.details.album_artist;
         !artist.empty() && artist != item_.artist && wants("upnp:artist@role")) {
-      write(R"(<upnp:artist role="AlbumArtist">)", xml_text(artist), "</upnp:artist>");
+      write(R"(&lt;upnp:artist role="AlbumArtist"&gt;)");
+      text(artist);
+      close("upnp:artist");
     }
     property("upnp:album", item_.album);
     property("upnp:genre", item_.details.genre);
@@ -106,22 +146,67 @@ class DidlWriter::Element {
     if (item_.kind == home::ItemKind::audio && item_.track != 0 && item_.track <= INT32_MAX) {
       property("upnp:originalTrackNumber", std::to_string(item_.track));
     }
-    if (!item_.context.picture.is_zero() && wants("upnp:albumArtURI")) {
-      write("<upnp:albumArtURI");
+    if (is_video || is_series_or_season()) {
+      film_properties();
+    }
+    const bool has_poster =
+        !item_.context.film.poster.is_zero() && item_.details.film.role != home::VideoRole::episode;
+    const auto& cover = has_poster ? item_.context.film.poster : item_.context.picture;
+    if (!cover.is_zero() && wants("upnp:albumArtURI")) {
+      write("&lt;upnp:albumArtURI");
       if (wants_extension("upnp:albumArtURI@dlna:profileID")) {
         write_attribute("dlna:profileID", profile_.large_covers ? "JPEG_SM" : "JPEG_TN");
       }
-      write(
-          ">",
-          url_of(item_.context.picture, profile_.large_covers ? small_picture : thumbnail_picture),
-          "</upnp:albumArtURI>");
+      write("&gt;", url_of(cover, profile_.large_covers ? small_picture : thumbnail_picture));
+      close("upnp:albumArtURI");
     }
   }
 
-  void media_resources(std::uint64_t start_ms) {
-    const auto first = resource_of(item_, profile_, {Form::main, start_ms});
+  [[nodiscard]] bool is_series_or_season() const {
+    return item_.collection == home::Collection::series ||
+           item_.collection == home::Collection::season;
+  }
+
+  /// Kodi, which asks for upnp:episodeSeason, shows watched marks only on classes of its own.
+  [[nodiscard]] std::string_view class_name() const {
+    if (!is_series_or_season() || !writer_.named_.contains("upnp:episodeSeason")) {
+      return class_of(item_).name;
+    }
+    return item_.collection == home::Collection::series
+               ? "object.container.album.videoAlbum.videoBroadcastShow"
+               : "object.container.album.videoAlbum.videoBroadcastSeason";
+  }
+
+  void film_properties() {
+    const auto& film = item_.details.film;
+    const auto& marks = item_.context.marks;
+    const bool is_series = item_.collection == home::Collection::series;
+    property("upnp:longDescription", film.plot);
+    property("upnp:seriesTitle", is_series ? item_.title : film.series);
+    if (!film.series.empty() && !is_series && writer_.named_.contains("upnp:episodeSeason")) {
+      element("upnp:episodeSeason", std::to_string(film.season));
+    }
+    if (is_series_or_season()) {
+      property("upnp:episodeCount", std::to_string(item_.context.film.episode_count));
+      property("upnp:playbackCount", std::to_string(item_.context.film.progress.watched_count));
+      return;
+    }
+    if (film.role == home::VideoRole::episode) {
+      property("upnp:programTitle", item_.title);
+      property("upnp:episodeNumber", std::to_string(film.episode));
+    }
+    property("upnp:playbackCount", std::to_string(marks.play_count));
+    if (marks.position_ms != 0) {
+      const auto position = duration_text(marks.position_ms);
+      property("upnp:lastPlaybackPosition", position.substr(0, position.find('.')));
+    }
+  }
+
+  void media_resources(const Resource& first) {
     resource(item_.id, first);
-    if (profile_.offers_fallback && first.rendition.format == home::RenditionFormat::original) {
+    const bool is_common = item_.mime == "audio/mpeg";
+    if (profile_.offers_fallback && !is_common &&
+        first.rendition.format == home::RenditionFormat::original) {
       const auto second = resource_of(item_, profile_, {Form::fallback});
       if (second.rendition != first.rendition) {
         resource(item_.id, second);
@@ -129,7 +214,7 @@ class DidlWriter::Element {
     }
   }
 
-  void further_resources() {
+  void picture_resources() {
     for (const auto size : {medium_picture, small_picture}) {
       if (item_.kind == home::ItemKind::image &&
           std::max(item_.width, item_.height) > size.number) {
@@ -140,15 +225,24 @@ class DidlWriter::Element {
         (item_.kind != home::ItemKind::audio || profile_.cover_resource)) {
       resource(item_.context.picture, resource_of(item_, profile_, thumbnail_picture));
     }
-    const auto tracks = item_.details.subtitles.size();
-    for (std::size_t i = 0; i < tracks; ++i) {
-      resource(item_.id,
-               resource_of(item_, profile_, {Form::subtitle, (subtitle_->number + i) % tracks}));
+  }
+
+  /// The preferred track comes first, and a chosen one is alone.
+  void subtitle_resources(const Resource& first) {
+    if (subtitle_) {
+      resource(item_.id, resource_of(item_, profile_, *subtitle_));
+    }
+    const auto& tracks = item_.details.subtitles;
+    for (std::size_t i = 0; i < tracks.size() && !first.variant.chooses_subtitles(); ++i) {
+      if (i != first.subtitle && (tracks[i].is_external || !profile_.reads_embedded_subtitles)) {
+        resource(item_.id,
+                 resource_of(item_, profile_, {Form::subtitle, i, first.rendition.start_ms}));
+      }
     }
   }
 
   void resource(const ItemId& owner, const Resource& offered) {
-    write(R"(<res protocolInfo="http-get:*:)", offered.mime, ":", offered.features, "\"");
+    write(R"(&lt;res protocolInfo="http-get:*:)", offered.mime, ":", offered.features, "\"");
     if (offered.duration_ms != 0 && offered.is_streamed && wants("res@duration")) {
       write_attribute("duration", duration_text(offered.duration_ms));
     }
@@ -161,7 +255,7 @@ class DidlWriter::Element {
       write_attribute("pv:subtitleFileType", "SRT");
       write_attribute("pv:subtitleFileUri", url_of(item_.id, *subtitle_));
     }
-    write(">", writer_.url(id_.home, owner, offered), "</res>");
+    write("&gt;", writer_.url(id_.home, owner, offered), "&lt;/res&gt;");
   }
 
   /// The attribute counts bytes a second.
@@ -199,14 +293,16 @@ class DidlWriter::Element {
   void samsung_properties() {
     if (subtitle_ && (wants_extension("sec:CaptionInfoEx") || wants_extension("sec:CaptionInfo"))) {
       const auto address = url_of(item_.id, *subtitle_);
-      write(R"(<sec:CaptionInfoEx sec:type="srt">)", address, "</sec:CaptionInfoEx>");
-      write(R"(<sec:CaptionInfo sec:type="srt">)", address, "</sec:CaptionInfo>");
+      for (const auto* name : {"sec:CaptionInfoEx", "sec:CaptionInfo"}) {
+        write("&lt;", name, R"( sec:type="srt"&gt;)", address);
+        close(name);
+      }
     }
     if (const auto position_ms = item_.context.marks.position_ms;
         position_ms != 0 && wants_extension("sec:dcmInfo")) {
-      write("<sec:dcmInfo>CREATIONDATE=0,BM=",
-            std::to_string(profile_.bookmarks_in_ms ? position_ms : position_ms / 1000),
-            "</sec:dcmInfo>");
+      element("sec:dcmInfo",
+              fmt::format("CREATIONDATE=0,BM={}",
+                          profile_.bookmarks_in_ms ? position_ms : position_ms / 1000));
     }
   }
 
@@ -253,16 +349,29 @@ DidlWriter::DidlWriter(const UrlSigner& signer, const DeviceProfile& profile, st
   wants_all_ = named_.empty() || named_.contains("*") || profile.ignores_filter;
 }
 
-std::string DidlWriter::object(const ObjectId& id, const home::Item& item,
-                               std::uint64_t start_ms) const {
+std::string DidlWriter::object(const ObjectId& id, const home::Item& item, Variant main) const {
   Element element(*this, id, item);
-  return item.kind == home::ItemKind::container ? element.container() : element.file(start_ms);
+  return item.kind == home::ItemKind::container ? element.container() : element.file(main);
+}
+
+std::string DidlWriter::document(const ObjectId& id, const home::Item& item, Variant main) const {
+  const auto escaped = object(id, item, main);
+  std::string xml(didl_start);
+  for (std::size_t at = 0; at < escaped.size(); ++at) {
+    if (escaped[at] == '&') {
+      xml += escaped[at + 1] == 'l' ? '<' : escaped[at + 1] == 'g' ? '>' : '&';
+      at = escaped.find(';', at);
+    } else {
+      xml += escaped[at];
+    }
+  }
+  return xml.append(didl_end);
 }
 
 std::string DidlWriter::url(const NodeId& home, const ItemId& item,
                             const Resource& resource) const {
-  return base_url_ +
-         signer_.path({home_tag(home), item, profile_.name, resource.variant}, resource.extension);
+  return base_url_ + signer_.path({home_tag(home), item, profile_.name, resource.variant},
+                                  resource.extension, resource.label);
 }
 
 }  // namespace hearth::dlna

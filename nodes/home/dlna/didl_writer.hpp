@@ -31,9 +31,13 @@ class DidlWriter {
   DidlWriter(const UrlSigner& signer, const DeviceProfile& profile, std::string base_url,
              std::string_view filter = "*");
 
-  /// One item or container element. A transcode begins at `start_ms`.
+  /// One item or container element, escaped as the text of a SOAP argument. `main` is the variant
+  /// of a file's first resource.
   [[nodiscard]] std::string object(const ObjectId& id, const home::Item& item,
-                                   std::uint64_t start_ms = 0) const;
+                                   Variant main = {}) const;
+  /// A whole document of one file, without that escaping.
+  [[nodiscard]] std::string document(const ObjectId& id, const home::Item& item,
+                                     Variant main) const;
   [[nodiscard]] std::string url(const NodeId& home, const ItemId& item,
                                 const Resource& resource) const;
 

@@ -3,6 +3,7 @@
 #include "nodes/common/support/logging.hpp"
 #include "nodes/home/dlna/soap.hpp"
 
+#include <chrono>
 #include <fmt/format.h>
 
 namespace hearth::dlna {
@@ -34,6 +35,8 @@ void LanListeners::open(const LanInterface& interface) {
   server.host_optional = true;
   server.capitalises_fields = true;
   server.limits.connections_max = 128;
+  // A paused TV keeps its connection. TCP's window probes end it if the TV has gone.
+  server.limits.stall_deadline = std::chrono::days(365);
   server.limits.body_bytes_max = soap_bytes_max;
   server.body_too_large = soap_fault(UpnpError::invalid_arguments, soap_too_large().detail);
   // A request that was already read can still arrive after its listener has closed.

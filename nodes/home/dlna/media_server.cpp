@@ -38,13 +38,16 @@ class MediaServer::Impl {
         lists_(library_, signer_, !options_.url_secret.empty()),
         listeners_(loop, glib, options_, uuid_,
                    [this](const auto& exchange, const auto& at) { handle(exchange, at); }) {
+    if (!options_.announces) {
+      transfers_.remember_fetches();
+    }
     tick();
   }
 
   [[nodiscard]] std::vector<ServedInterface> interfaces() const { return listeners_.interfaces(); }
 
-  Result<Offer> offer(const NodeId& home, const home::Item& item, const RendererFacts& renderer,
-                      std::uint64_t start_ms) {
+  Result<Offer> offer(const NodeId& home, home::Item item, const RendererFacts& renderer,
+                      Variant variant) {
     const auto* at = listeners_.facing(renderer.address);
     if (at == nullptr) {
       return Error{ErrorCode::unreachable, "the renderer is in none of this computer's networks"};
@@ -54,14 +57,21 @@ class MediaServer::Impl {
       return Error{ErrorCode::not_convertible, "the renderer does not play this kind of media"};
     }
     profile.offers_fallback = false;
+    // A renderer would show any subtitles that it is given, and resume from a bookmark by itself.
+    profile.reads_embedded_subtitles = true;
+    item.context.marks.position_ms = 0;
     library_.homes().remember(home);
     const DidlWriter writer(signer_, profile, at->url);
-    const auto resource = resource_of(item, profile, {Form::main, start_ms});
-    const auto object = writer.object({home, false, "folders", {item.id}}, item, start_ms);
+    const auto resource = resource_of(item, profile, variant);
     return Offer{writer.url(home, item.id, resource),
-                 fmt::format("{}{}{}", didl_start, object, didl_end),
-                 media::is_transcoded(resource.rendition.format)};
+                 writer.document({home, false, "folders", {item.id}}, item, variant),
+                 media::is_transcoded(resource.rendition.format),
+                 resource.rendition,
+                 resource.sound,
+                 resource.subtitle};
   }
+
+  [[nodiscard]] bool was_fetched(const ItemId& item) const { return transfers_.was_fetched(item); }
 
   Result<std::string> m3u_url(const NodeId& home, const ItemId& container) {
     const auto all = interfaces();
@@ -193,8 +203,15 @@ std::vector<ServedInterface> MediaServer::interfaces() const {
 }
 
 Result<Offer> MediaServer::offer(const NodeId& home, const home::Item& item,
-                                 const RendererFacts& renderer, std::uint64_t start_ms) {
-  return impl_->offer(home, item, renderer, start_ms);
+                                 const RendererFacts& renderer,
+                                 const media::PlaybackChoices& choices, std::uint64_t start_ms) {
+  return impl_->offer(
+      home, item, renderer,
+      {Form::main, start_ms, 0, choices.sound, choices.subtitle, choices.wants_forced_only});
+}
+
+bool MediaServer::was_fetched(const ItemId& item) const {
+  return impl_->was_fetched(item);
 }
 
 Result<std::string> MediaServer::m3u_url(const NodeId& home, const ItemId& container) {

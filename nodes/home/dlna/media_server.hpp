@@ -5,11 +5,13 @@
 #include "nodes/home/dlna/glib_thread.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/playback_plan.hpp"
 
 #include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -50,6 +52,10 @@ struct Offer {
   std::string url = {};
   std::string metadata = {};   ///< DIDL-Lite.
   bool is_transcoded = false;  ///< If so, the stream begins at the start time that was asked for.
+  home::Rendition rendition = {};
+  /// The tracks of a film that the renderer starts with, counted as in `media::PlaybackChoices`.
+  std::optional<std::uint32_t> sound = {};
+  std::optional<std::uint32_t> subtitle = {};
 };
 
 struct ServedInterface {
@@ -80,7 +86,10 @@ class MediaServer final {
   /// Describes a file in a format that the renderer plays. Only a transcode uses `start_ms`.
   /// Errors: `unreachable` if the renderer is in no served subnet; `not_convertible`.
   [[nodiscard]] Result<Offer> offer(const NodeId& home, const home::Item& item,
-                                    const RendererFacts& renderer, std::uint64_t start_ms = 0);
+                                    const RendererFacts& renderer,
+                                    const media::PlaybackChoices& choices, std::uint64_t start_ms);
+  /// Whether a device has asked a server that is not announced for the bytes of this file.
+  [[nodiscard]] bool was_fetched(const ItemId& item) const;
 
   /// A short URL, on the first interface, that lists the tracks and films of a container.
   /// Errors: `unreachable` if no interface is up; `limit_reached`.

@@ -7,6 +7,7 @@
 #include "nodes/home/dlna/services.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/key_frames.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -50,18 +51,25 @@ std::optional<http::Response> negotiate(const DeviceRequest& request, const Reso
   return std::nullopt;
 }
 
-/// Narrows the rendition to the time range that was asked for, or returns a refusal.
+/// Narrows the rendition to the time range that was asked for, or returns a refusal. A byte range
+/// in a converted film continues a transfer that was cut.
 std::optional<http::Response> apply_seek(const http::Fields& asked, Resource& resource,
-                                         http::Fields& fields) {
+                                         media::ServeOptions& options) {
+  constexpr std::uint64_t film_bytes_max = std::uint64_t{1} << 40U;
   const bool is_transcoded = media::is_transcoded(resource.rendition.format);
   const auto header = asked.find("timeseekrange.dlna.org");
   if (!header || asks_for_bytes(asked, resource)) {
     const auto bytes = http::choose_range(asked.find("range").value_or(""), home::size_unknown);
-    if (const auto* part = std::get_if<http::ByteRange>(&bytes);
-        is_transcoded && part != nullptr && part->first != 0) {
+    const auto* part = std::get_if<http::ByteRange>(&bytes);
+    if (part == nullptr || part->first == 0 ||
+        resource.rendition.format != home::RenditionFormat::mpegts) {
+      return std::nullopt;
+    }
+    if (part->first > film_bytes_max || part->length < film_bytes_max) {
       return http::problem(406, "seek_unsupported",
                            "Seek in a transcode with TimeSeekRange.dlna.org.");
     }
+    options.continues_at = part->first;
     return std::nullopt;
   }
   const auto duration_ms = resource.duration_ms;
@@ -79,10 +87,16 @@ std::optional<http::Response> apply_seek(const http::Fields& asked, Resource& re
   const auto end_ms = range->end_ms == 0 ? duration_ms : std::min(range->end_ms, duration_ms);
   resource.rendition.start_ms += range->start_ms;
   resource.rendition.length_ms = end_ms == duration_ms ? 0 : end_ms - range->start_ms;
-  fields.add("TimeSeekRange.dlna.org",
-             fmt::format("npt={}-{}/{}", duration_text(range->start_ms), duration_text(end_ms),
-                         duration_text(duration_ms)));
   return std::nullopt;
+}
+
+/// The answer to a time range, in the times of a resource that begins at `origin_ms`.
+std::string time_range_text(const home::Rendition& rendition, std::uint64_t origin_ms,
+                            std::uint64_t true_start_ms, std::uint64_t duration_ms) {
+  const auto end_ms =
+      rendition.length_ms == 0 ? duration_ms : rendition.start_ms + rendition.length_ms - origin_ms;
+  return fmt::format("npt={}-{}/{}", duration_text(std::max(true_start_ms, origin_ms) - origin_ms),
+                     duration_text(end_ms), duration_text(duration_ms));
 }
 
 }  // namespace
@@ -132,16 +146,16 @@ void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, con
   media::ServeOptions options;
   options.avoids_chunks = true;
   options.item = item;
+  const auto subtitle = preferred_subtitle(item, resource);
   auto refusal = negotiate(request, resource, options.fields);
   if (!refusal) {
-    refusal = apply_seek(asked.fields, resource, options.fields);
+    refusal = apply_seek(asked.fields, resource, options);
   }
   if (refusal) {
     request.exchange->respond(std::move(*refusal));
     return;
   }
-  if (const auto subtitle = preferred_subtitle(item);
-      subtitle && asked.fields.count("getcaptioninfo.sec") != 0) {
+  if (subtitle && asked.fields.count("getcaptioninfo.sec") != 0) {
     const DidlWriter writer(signer_, request.profile, request.base_url);
     options.fields.add("CaptionInfo.sec",
                        writer.url(home, item.id, resource_of(item, request.profile, *subtitle)));
@@ -149,14 +163,38 @@ void MediaTransfers::serve(const DeviceRequest& request, const NodeId& home, con
   if (asked.fields.count("getmediainfo.sec") != 0) {
     options.fields.add("MediaInfo.sec", fmt::format("SEC_Duration={};", resource.duration_ms));
   }
-  has_served_ = true;
+  if (fetched_ && asked.method == "GET" &&
+      (variant.form == Form::main || item.kind == home::ItemKind::image)) {
+    fetched_->insert(item.id);
+  }
   media::Fetch fetch;
   fetch.home = home;
   fetch.item = item.id;
   fetch.rendition = resource.rendition;
+  if (asked.fields.count("timeseekrange.dlna.org") == 0 || asks_for_bytes(asked.fields, resource)) {
+    send(request, fetch, std::move(options));
+    return;
+  }
+  // The device sets its clock, and so its subtitles, by the start that the answer states.
+  media::find_true_start(source_, home, item, fetch.rendition,
+                         [this, is_alive = std::weak_ptr(alive_), request, fetch, options,
+                          resource](std::uint64_t start_ms) mutable {
+                           if (!is_alive.expired()) {
+                             options.fields.add(
+                                 "TimeSeekRange.dlna.org",
+                                 time_range_text(fetch.rendition, resource.variant.number, start_ms,
+                                                 resource.duration_ms));
+                             send(request, fetch, std::move(options));
+                           }
+                         });
+}
+
+void MediaTransfers::send(const DeviceRequest& request, const media::Fetch& fetch,
+                          media::ServeOptions options) {
+  has_served_ = true;
   std::erase_if(transfers_, [](const auto& each) { return each.expired(); });
   transfers_.push_back(
-      media::serve_media(loop_, source_, std::move(fetch), request.exchange, std::move(options)));
+      media::serve_media(loop_, source_, fetch, request.exchange, std::move(options)));
 }
 
 }  // namespace hearth::dlna

@@ -6,6 +6,8 @@
 #include "nodes/home/media/serve_media.hpp"
 
 #include <memory>
+#include <optional>
+#include <set>
 #include <vector>
 
 namespace hearth::dlna {
@@ -24,10 +26,16 @@ class MediaTransfers {
   void handle(const DeviceRequest& request);
   /// Whether any device has fetched something. It may still be playing that from its buffer.
   [[nodiscard]] bool has_served() const { return has_served_; }
+  /// From now on, `was_fetched` knows the files that were asked for. Their number is not bounded.
+  void remember_fetches() { fetched_.emplace(); }
+  [[nodiscard]] bool was_fetched(const ItemId& item) const {
+    return fetched_ && fetched_->contains(item);
+  }
 
  private:
   void serve(const DeviceRequest& request, const NodeId& home, const home::Item& item,
              Variant variant);
+  void send(const DeviceRequest& request, const media::Fetch& fetch, media::ServeOptions options);
 
   http::EventLoop& loop_;
   media::MediaSource& source_;
@@ -35,6 +43,8 @@ class MediaTransfers {
   const UrlSigner& signer_;
   const DeviceProfiles& profiles_;
   std::vector<std::weak_ptr<media::ServedMedia>> transfers_;
+  std::optional<std::set<ItemId>> fetched_;
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>();  ///< Replies of the source watch it.
   bool has_served_ = false;
 };
 

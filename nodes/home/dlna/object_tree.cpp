@@ -27,21 +27,26 @@ constexpr std::array sections{
     Section{"new", "New albums", "music", View::recent_albums, album_class | track_class},
     Section{"top", "Most played", "music", View::most_played},
     Section{"films", "Films", "home", View::films, film_class},
+    Section{"series", "Series", "home", View::series},
+    Section{"episodes", "Episodes", "home", View::episodes, film_class, false},
+    Section{"videos", "All videos", "home", View::films, film_class, false},
     Section{"pictures", "Photos", "home", {}, photo_class | film_class},
     Section{"months", "By month", "pictures", View::months, photo_class | film_class},
     Section{"photos", "All photos", "pictures", View::photos, photo_class},
+    Section{"clips", "Clips", "pictures", View::clips, film_class},
     Section{"playlists", "Playlists", "home", View::playlists},
     Section{"folders", "Folders", "home", {}, folder_class | file_classes},
     Section{"recent", "Recently added", "home", View::recent, file_classes},
     Section{"favourites", "Favourites", "home", View::favourites},
-    Section{"resume", "Continue playing", "home", View::resume}};
+    Section{"resume", "Continue playing", "home", View::resume},
+    Section{"next", "Next up", "home", View::next_up}};
 
 /// Windows Media Connect's container ids, and Samsung's A, V and I.
 constexpr std::pair<std::string_view, std::string_view> fixed_ids[] = {
-    {"1", "music"},     {"2", "films"},    {"3", "pictures"}, {"4", "tracks"},    {"5", "genres"},
-    {"6", "artists"},   {"7", "albums"},   {"8", "films"},    {"B", "photos"},    {"C", "months"},
-    {"F", "playlists"}, {"14", "folders"}, {"15", "films"},   {"16", "pictures"}, {"D2", "photos"},
-    {"107", "artists"}, {"A", "music"},    {"V", "films"},    {"I", "pictures"}};
+    {"1", "music"},     {"2", "videos"},   {"3", "pictures"}, {"4", "tracks"},    {"5", "genres"},
+    {"6", "artists"},   {"7", "albums"},   {"8", "videos"},   {"B", "photos"},    {"C", "months"},
+    {"F", "playlists"}, {"14", "folders"}, {"15", "videos"},  {"16", "pictures"}, {"D2", "photos"},
+    {"107", "artists"}, {"A", "music"},    {"V", "videos"},   {"I", "pictures"}};
 
 const Section* find_section(std::string_view name) {
   const auto* found = std::find_if(sections.begin(), sections.end(),
@@ -160,8 +165,8 @@ std::vector<ObjectId> ObjectId::menu_entries(const Homes& homes, bool with_perso
   }
   for (const auto& each : sections) {
     const bool is_personal = each.view == View::most_played || each.view == View::favourites ||
-                             each.view == View::resume;
-    if (each.parent == section_name && (with_personal || !is_personal)) {
+                             each.view == View::resume || each.view == View::next_up;
+    if (each.is_listed && each.parent == section_name && (with_personal || !is_personal)) {
       entries.push_back(in_section(each.name));
     }
   }

@@ -53,6 +53,7 @@ struct Section {
   std::optional<home::View> view = {};
   /// A search below it covers all objects of these classes. Zero: it visits the children.
   unsigned classes = 0;
+  bool is_listed = true;  ///< If not, only searches and fixed ids lead to it.
 };
 
 using Homes = std::vector<client::HomeView>;

@@ -29,6 +29,7 @@ constexpr std::pair<const char*, home::RenditionFormat> audio_targets[] = {
     {"mp3", home::RenditionFormat::mp3},
     {"aac", home::RenditionFormat::aac},
     {"opus", home::RenditionFormat::opus},
+    {"flac", home::RenditionFormat::flac},
     {"lpcm", home::RenditionFormat::lpcm}};
 
 /// Such a name needs no escaping in a URL or in protocolInfo.
@@ -138,15 +139,63 @@ class TableReader {
   Result<void> outcome_;
 };
 
-void read_abilities(TableReader& table, media::DeviceAbilities& abilities) {
+/// A limit that a profile may state in general and for one codec.
+struct LimitKey {
+  const char* general_key;
+  std::uint32_t media::DeviceAbilities::*general;
+  const char* codec_key;
+  std::uint32_t media::CodecLimits::*of_codec;
+  std::int64_t least;
+};
+
+using Abilities = media::DeviceAbilities;
+using media::CodecLimits;
+
+constexpr LimitKey limit_keys[] = {
+    {"sample_rate_max_hz", &Abilities::sample_rate_max_hz, "sample_rate_max_hz",
+     &CodecLimits::sample_rate_max_hz, 8000},
+    {"channels_max", &Abilities::channels_max, "channels_max", &CodecLimits::channels_max, 1},
+    {"width_max", &Abilities::width_max, "width_max", &CodecLimits::width_max, 128},
+    {"height_max", &Abilities::height_max, "height_max", &CodecLimits::height_max, 96},
+    {"frame_rate_max", &Abilities::frame_rate_max, "frame_rate_max", &CodecLimits::frame_rate_max,
+     10},
+    {"video_bit_depth_max", &Abilities::video_bit_depth_max, "bit_depth_max",
+     &CodecLimits::bit_depth_max, 8},
+    {"h264_level_max", &Abilities::h264_level_max, "level_max", &CodecLimits::level_max, 10}};
+
+/// A general limit also replaces what the profile has inherited for single codecs.
+void read_limits(TableReader& table, Abilities& abilities) {
+  for (const auto& key : limit_keys) {
+    table.read(key.general_key, abilities.*key.general, key.least);
+    if (table.find(key.general_key, toml::node_type::integer) != nullptr) {
+      for (auto& limits : abilities.codecs) {
+        limits.*key.of_codec = 0;
+      }
+    }
+  }
+  table.each("codecs", [&abilities](TableReader& entry) {
+    std::vector<std::string> names;
+    CodecLimits limits;
+    entry.read("codec", names);
+    entry.require(!names.empty(), "codec", "is required, such as h264");
+    entry.read("profiles", limits.profiles);
+    for (const auto& key : limit_keys) {
+      entry.read(key.codec_key, limits.*key.of_codec, key.least);
+    }
+    for (const auto& name : names) {
+      limits.codec = name;
+      std::erase_if(abilities.codecs, [&name](const auto& each) { return each.codec == name; });
+      abilities.codecs.push_back(limits);
+    }
+  });
+}
+
+void read_abilities(TableReader& table, Abilities& abilities) {
   table.choose("audio_target", abilities.audio_target, audio_targets);
-  table.read("sample_rate_max_hz", abilities.sample_rate_max_hz, 8000);
-  table.read("channels_max", abilities.channels_max);
   table.read("audio_bit_depth_max", abilities.audio_bit_depth_max, 8);
-  table.read("width_max", abilities.width_max, 128);
-  table.read("height_max", abilities.height_max, 96);
-  table.read("video_bit_depth_max", abilities.video_bit_depth_max, 8);
-  table.read("h264_level_max", abilities.h264_level_max, 10);
+  table.read("shows_hdr", abilities.shows_hdr);
+  table.read("chooses_tracks", abilities.chooses_tracks);
+  read_limits(table, abilities);
   for (const auto& named : media_kinds) {
     const auto kind = named.second;
     if (table.find(named.first, toml::node_type::array) != nullptr) {
@@ -177,6 +226,7 @@ void read_quirks(TableReader& table, DeviceProfile& profile) {
   table.read("microsoft_description", profile.microsoft_description);
   table.read("samsung_extensions", profile.samsung_extensions);
   table.read("bookmarks_in_ms", profile.bookmarks_in_ms);
+  table.read("reads_embedded_subtitles", profile.reads_embedded_subtitles);
   table.read("mpegts_profile", profile.mpegts_profile);
   table.require(is_plain_name(profile.mpegts_profile), "mpegts_profile",
                 "must be a DLNA profile name");
@@ -189,7 +239,23 @@ void read_quirks(TableReader& table, DeviceProfile& profile) {
   }
 }
 
-void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
+/// Reads everything but what chooses the profile. `base` is null if the table has no `like`.
+void read_settings(TableReader& table, const DeviceProfile* base, DeviceProfile& profile) {
+  if (base != nullptr) {
+    auto inherited = *base;
+    inherited.name = profile.name;
+    inherited.match = profile.match;
+    inherited.addresses = profile.addresses;
+    inherited.variant_of = profile.variant_of;
+    inherited.models = profile.models;
+    profile = std::move(inherited);
+  }
+  table.read("bitrate_max_kbps", profile.bitrate_max_kbps, 32);
+  read_abilities(table, profile.abilities);
+  read_quirks(table, profile);
+}
+
+void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles, bool is_users) {
   std::string name;
   table.read("name", name);
   table.require(!name.empty() && is_plain_name(name), "name",
@@ -200,14 +266,20 @@ void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
     known[each.name] = &each;
   }
   auto& profile = known.contains(name) ? *known[name] : profiles.emplace_back();
-  const auto* base = &profile;
+  profile.name = name;
+  const DeviceProfile* base = nullptr;
+  table.choose("variant_of", base, known);
+  profile.variant_of = base != nullptr ? base->name : profile.variant_of;
   table.choose("like", base, known);
-  auto inherited = *base;
-  inherited.name = name;
-  inherited.match = profile.match;
-  inherited.addresses = profile.addresses;
-  profile = std::move(inherited);
-
+  for (auto& each : profiles) {
+    if (each.name == name || each.variant_of == name) {
+      read_settings(table, base, each);
+      each.is_users = is_users;
+    }
+  }
+  table.read("models", profile.models);
+  table.require(profile.models.empty() == profile.variant_of.empty(), "models",
+                "and `variant_of` need each other");
   table.read("match", profile.match);
   table.read("addresses", profile.addresses);
   for (const auto& address : profile.addresses) {
@@ -215,10 +287,8 @@ void read_profile(TableReader& table, std::deque<DeviceProfile>& profiles) {
     table.require(::inet_pton(AF_INET, address.c_str(), &parsed) == 1, "addresses",
                   "must hold IPv4 addresses, such as 192.168.1.20");
   }
-  table.read("bitrate_max_kbps", profile.bitrate_max_kbps, 32);
-  read_abilities(table, profile.abilities);
-  read_quirks(table, profile);
-  const bool is_new = !known.empty() && !known.contains(name);  // The first is the default.
+  // The first is the default.
+  const bool is_new = !known.empty() && !known.contains(name) && profile.models.empty();
   table.require(!is_new || !profile.match.empty() || !profile.addresses.empty(), "match",
                 "or `addresses` is required in a new profile, or no device would get it");
 }
@@ -229,7 +299,9 @@ Result<std::deque<DeviceProfile>> read_profiles(const std::filesystem::path& fil
   std::deque<DeviceProfile> profiles;
   const auto add = [&profiles](const std::filesystem::path& path, const toml::table& table) {
     TableReader reader(path, table);
-    reader.each("profile", [&profiles](TableReader& entry) { read_profile(entry, profiles); });
+    reader.each("profile", [&profiles, is_users = !profiles.empty()](TableReader& entry) {
+      read_profile(entry, profiles, is_users);
+    });
     return reader.finish();
   };
   constexpr auto built_in = "profiles.toml";

@@ -1,5 +1,6 @@
 #include "nodes/home/dlna/resource.hpp"
 
+#include "messages/base/language.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
@@ -30,7 +31,9 @@ const media::DeviceAbilities& common_abilities() {
       .channels_max = 2,
       .width_max = 1920,
       .height_max = 1088,
-      .video_bit_depth_max = 8};
+      .video_bit_depth_max = 8,
+      .frame_rate_max = 60,
+      .shows_hdr = false};
   return abilities;
 }
 
@@ -89,7 +92,7 @@ std::string_view profile_name(const home::Item& item, const Resource& resource,
     if (!profile.video_profile_names) {
       return "";
     }
-    return is_original ? video_profile(item) : profile.mpegts_profile;
+    return is_original ? video_profile(item) : std::string_view(profile.mpegts_profile);
   }
   if (is_original) {
     return audio_profile(item.mime, item.details);
@@ -122,6 +125,40 @@ Resource picture_resource(Variant variant) {
   return resource;
 }
 
+Resource subtitle_resource(const home::Item& item, Variant variant) {
+  const auto track = static_cast<std::uint32_t>(variant.number);
+  Resource resource{variant,
+                    {.format = home::RenditionFormat::srt,
+                     .subtitle = track,
+                     .start_ms = variant.subtitle_start_ms},
+                    "text/srt",
+                    "srt",
+                    "*"};
+  if (track < item.details.subtitles.size()) {
+    const auto& subtitle = item.details.subtitles[track];
+    const auto* language = find_language(subtitle.language);
+    resource.label =
+        concatenate(language != nullptr ? language->code : "subtitles",
+                    subtitle.is_forced ? ".forced" : "", subtitle.is_for_deaf ? ".SDH" : "");
+  }
+  return resource;
+}
+
+/// Without a choice or a language, a full track beside the film comes before forced lines. A TV
+/// takes only one file, and its remote control can turn that off but cannot get another.
+std::optional<std::uint32_t> first_subtitle(const home::Item& item, Variant variant,
+                                            const media::PlaybackPlan& plan) {
+  const auto& tracks = item.details.subtitles;
+  const auto planned = plan.subtitles.track;
+  if (variant.chooses_subtitles() || plan.rendition.burnt_subtitle ||
+      (planned && *planned < tracks.size() && !tracks[*planned].is_forced)) {
+    return planned;
+  }
+  const auto beside = std::ranges::find_if(
+      tracks, [](const auto& track) { return track.is_external && !track.is_forced; });
+  return beside == tracks.end() ? planned : static_cast<std::uint32_t>(beside - tracks.begin());
+}
+
 }  // namespace
 
 Resource resource_of(const home::Item& item, const DeviceProfile& profile, Variant variant) {
@@ -129,13 +166,17 @@ Resource resource_of(const home::Item& item, const DeviceProfile& profile, Varia
     return picture_resource(variant);
   }
   if (variant.form == Form::subtitle) {
-    const auto track = static_cast<std::uint32_t>(variant.number);
-    return {
-        variant, {.format = home::RenditionFormat::srt, .subtitle = track}, "text/srt", "srt", "*"};
+    return subtitle_resource(item, variant);
   }
   const auto& abilities = variant.form == Form::fallback ? common_abilities() : profile.abilities;
-  Resource resource{variant,
-                    media::plan_playback(item, abilities, profile.bitrate_max_kbps).rendition};
+  const auto plan = media::plan_playback(item, abilities,
+                                         {.bitrate_max_kbps = profile.bitrate_max_kbps,
+                                          .sound = variant.sound,
+                                          .subtitle = variant.subtitle,
+                                          .wants_forced_only = variant.wants_forced_only});
+  Resource resource{variant, plan.rendition};
+  resource.sound = plan.sound.track;
+  resource.subtitle = first_subtitle(item, variant, plan);
   auto& rendition = resource.rendition;
   rendition.start_ms = media::is_transcoded(rendition.format) ? variant.number : 0;
   resource.variant.number = rendition.start_ms;
@@ -155,14 +196,10 @@ Resource resource_of(const home::Item& item, const DeviceProfile& profile, Varia
   return resource;
 }
 
-std::optional<Variant> preferred_subtitle(const home::Item& item) {
-  const auto& tracks = item.details.subtitles;
-  for (std::size_t track = 0; track < tracks.size(); ++track) {
-    if (tracks[track].is_external) {
-      return Variant{Form::subtitle, track};
-    }
-  }
-  return tracks.empty() ? std::nullopt : std::optional(Variant{Form::subtitle, 0});
+std::optional<Variant> preferred_subtitle(const home::Item& item, const Resource& film) {
+  return film.subtitle && *film.subtitle < item.details.subtitles.size()
+             ? std::optional(Variant{Form::subtitle, *film.subtitle, film.rendition.start_ms})
+             : std::nullopt;
 }
 
 bool is_mime_type(std::string_view text) {

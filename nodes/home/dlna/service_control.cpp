@@ -34,6 +34,7 @@ const Variables* constant_outputs(const Service& service, std::string_view actio
       {{&directory_service, "X_GetFeatureList"}, {{"FeatureList", samsung_features}}},
       // Where bookmarks are not saved, they are still acknowledged: a fault can abort playback.
       {{&directory_service, "X_SetBookmark"}, {}},
+      {{&directory_service, "UpdateObject"}, {}},
       {{&connection_service, "GetProtocolInfo"}, {{"Source", source_protocols()}, {"Sink", ""}}},
       {{&connection_service, "GetCurrentConnectionIDs"}, {{"ConnectionIDs", "0"}}},
       {{&connection_service, "GetCurrentConnectionInfo"},
@@ -81,6 +82,8 @@ void ServiceControl::handle(const Service& service, const DeviceRequest& request
     directory_.list(request, call);
   } else if (is_directory && call.action == "X_SetBookmark" && saves_bookmarks_) {
     directory_.set_bookmark(request, call);
+  } else if (is_directory && call.action == "UpdateObject" && saves_bookmarks_) {
+    directory_.update_object(request, call);
   } else if (is_directory && call.action == "GetSystemUpdateID") {
     library_.catch_up([this, exchange = request.exchange] {
       exchange->respond(soap_response(directory_service.type, "GetSystemUpdateID",

@@ -21,6 +21,7 @@ enum class UpnpError : std::uint16_t {
   action_failed = 501,
   not_authorized = 606,
   no_such_object = 701,
+  read_only_tag = 705,
   no_such_connection = 706,
   invalid_search = 708,
   invalid_sort = 709,

@@ -58,7 +58,7 @@ std::optional<std::vector<home::SortKey>> parse_sort(std::string_view text) {
   for (auto name : http::list_elements(text)) {
     const bool is_descending = name.starts_with('-');
     name.remove_prefix(is_descending || name.starts_with('+') ? 1 : 0);
-    // No object has these properties, so they leave the order as it is.
+    // These leave the order as it is, in which episodes follow their numbers.
     if (name.starts_with("microsoft:") || name.starts_with("upnp:episode")) {
       continue;
     }

@@ -29,6 +29,18 @@ unsigned classes_below(ObjectClass container) {
   }
 }
 
+/// The sections that hold the objects of a class below `container`.
+std::vector<std::string_view> sections_with(const ClassInfo& type, const ObjectId& container) {
+  const auto name = container.section_name;
+  if (type.bit != film_class) {
+    return {type.section};
+  }
+  if (name == "home" || name == "videos" || name == "recent" || name == "folders") {
+    return {"films", "episodes", "clips"};
+  }
+  return {name == "films" || name == "episodes" ? name : "clips"};
+}
+
 /// TreeSearch reads one page at a time from a queue of lists.
 class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
  public:
@@ -115,8 +127,12 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
       // No view lists the folders. The whole tree is walked only if nothing else is wanted.
       list.descends = type.bit == folder_class && list.words.empty();
       list.all_match = !list.descends && query_.criteria.verdict(type) == Verdict::always;
-      if ((classes & type.bit) != 0 && (!list.descends || classes == folder_class)) {
-        lists_.push_back(std::move(list));
+      if ((classes & type.bit) == 0 || (list.descends && classes != folder_class)) {
+        continue;
+      }
+      for (const auto section : sections_with(type, container)) {
+        list.container = container.in_section(section);
+        lists_.push_back(list);
       }
     }
   }
@@ -147,6 +163,10 @@ class TreeSearch : public std::enable_shared_from_this<TreeSearch> {
   bool skip_outdated_home(const Error& error) {
     if (error.code != ErrorCode::home_outdated) {
       return false;
+    }
+    if (lists_.front().container.section().view > home::View::queue) {
+      lists_.pop_front();  // Such a home lists all its videos as films.
+      return true;
     }
     const auto outdated = lists_.front().container.home;
     std::erase_if(lists_, [&](const List& each) { return each.container.home == outdated; });

@@ -17,14 +17,15 @@ struct MediaAddress {
   Variant variant = {};
 };
 
-/// UrlSigner makes and checks the paths /m/SIGNATURE/HOME/ITEM/PROFILE/VARIANT.EXTENSION. A path
-/// names its profile, because the player in a TV rarely identifies itself as the browser did.
+/// UrlSigner makes and checks the paths /m/SIGNATURE/HOME/ITEM/PROFILE/VARIANT[/LABEL].EXTENSION. A
+/// path names its profile, because the player in a TV rarely identifies itself as the browser did.
 class UrlSigner {
  public:
   /// An empty `secret` gives a random key.
   explicit UrlSigner(std::string_view secret);
 
-  [[nodiscard]] std::string path(const MediaAddress& address, std::string_view extension) const;
+  [[nodiscard]] std::string path(const MediaAddress& address, std::string_view extension,
+                                 std::string_view label = {}) const;
   /// Nothing unless the path was made with this key.
   [[nodiscard]] std::optional<MediaAddress> verify(std::string_view path) const;
 

@@ -19,6 +19,8 @@ namespace {
 
 using Hash128 = FixedBytes<struct Hash128Tag, 16>;
 
+}  // namespace
+
 std::optional<std::uint64_t> parse_play_time(std::string_view text) {
   const auto point = std::min(text.find('.'), text.size());
   const auto parts = split(text.substr(0, point), ':');
@@ -37,8 +39,6 @@ std::optional<std::uint64_t> parse_play_time(std::string_view text) {
   }
   return seconds * 1000 + parse_number(fraction.substr(0, 3)).value_or(0);
 }
-
-}  // namespace
 
 std::string one_line(std::string_view text) {
   if (std::all_of(text.begin(), text.end(), [](char c) { return c >= ' ' && c <= '~'; })) {

@@ -46,6 +46,9 @@ template <class... Texts>
 /// H:MM:SS.mmm
 [[nodiscard]] std::string duration_text(std::uint64_t ms);
 
+/// Seconds or H:MM:SS, with an optional fraction, as milliseconds.
+[[nodiscard]] std::optional<std::uint64_t> parse_play_time(std::string_view text);
+
 struct TimeRange {
   std::uint64_t start_ms = 0;
   std::uint64_t end_ms = 0;  ///< Zero: to the end.

@@ -2,10 +2,14 @@
 pkg_check_modules(GUPNP REQUIRED IMPORTED_TARGET gupnp-1.6)
 hearth_layer(node_renderer FOLDER nodes/home/renderer
   SOURCES
-    clock_text.cpp control_point.cpp discovery.cpp play_queue.cpp player.cpp progress_recorder.cpp
-    remote_control.cpp renderer_routes.cpp renderer_service.cpp track_collector.cpp
+    clock_text.cpp command_queue.cpp control_point.cpp discovery.cpp play_queue.cpp player.cpp
+    progress_recorder.cpp remote_control.cpp renderer_routes.cpp renderer_service.cpp
+    speaker_groups.cpp start_watch.cpp track_collector.cpp track_server.cpp track_wishes.cpp
+    upnp_faults.cpp volume_control.cpp
   HEADERS
-    clock_text.hpp control_point.hpp discovery.hpp play_queue.hpp player.hpp progress_recorder.hpp
-    remote_control.hpp renderer_routes.hpp renderer_service.hpp track_collector.hpp
+    clock_text.hpp command_queue.hpp control_point.hpp discovery.hpp play_queue.hpp player.hpp
+    progress_recorder.hpp remote_control.hpp renderer_routes.hpp renderer_service.hpp
+    speaker_groups.hpp start_watch.hpp track_collector.hpp track_server.hpp track_wishes.hpp
+    upnp_faults.hpp volume_control.hpp
   PUBLIC hearth::node_dlna
   PRIVATE hearth::node_api fmt::fmt nlohmann_json::nlohmann_json PkgConfig::GUPNP)

@@ -3,6 +3,7 @@
 #include "messages/base/names.hpp"
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/home/renderer/upnp_faults.hpp"
 
 #include <algorithm>
 #include <array>
@@ -22,30 +23,10 @@ constexpr guint socket_timeout_s = 15;
 /// In the order of `Service`. They match later versions too.
 constexpr std::array service_types{"urn:schemas-upnp-org:service:AVTransport:1",
                                    "urn:schemas-upnp-org:service:RenderingControl:1",
-                                   "urn:schemas-upnp-org:service:ConnectionManager:1"};
-
-struct Fault {
-  int number;
-  std::string_view meaning;
-  ErrorCode code = ErrorCode::not_convertible;
-};
-
-/// The errors of AVTransport's actions for playing. Many renderers send only the number.
-constexpr std::array transport_faults{Fault{401, "invalid action"},
-                                      Fault{402, "invalid arguments"},
-                                      Fault{501, "action failed", ErrorCode::outcome_unknown},
-                                      Fault{701, "transition not available", ErrorCode::overloaded},
-                                      Fault{702, "no contents"},
-                                      Fault{703, "read error"},
-                                      Fault{704, "format not supported for playback"},
-                                      Fault{705, "transport is locked", ErrorCode::overloaded},
-                                      Fault{710, "seek mode not supported"},
-                                      Fault{711, "illegal seek target"},
-                                      Fault{714, "illegal MIME type"},
-                                      Fault{715, "content busy", ErrorCode::overloaded},
-                                      Fault{716, "resource not found"},
-                                      Fault{717, "play speed not supported"},
-                                      Fault{718, "invalid instance ID"}};
+                                   "urn:schemas-upnp-org:service:ConnectionManager:1",
+                                   "urn:schemas-upnp-org:service:GroupRenderingControl:1"};
+/// It stands for the download of the description of RenderingControl.
+constexpr auto volume_description = "a description of its volume";
 
 std::string take_string(char* owned) {
   std::string text = owned == nullptr ? "" : owned;
@@ -116,12 +97,39 @@ struct SoapCall {
 };
 
 Error refusal_of(const SoapCall& call, const GError& error) {
-  const auto* known = std::ranges::find(transport_faults, error.code, &Fault::number);
-  const bool is_known =
-      call.action.service == Service::transport && known != transport_faults.end();
-  return {is_known && call.action.results.empty() ? known->code : ErrorCode::not_convertible,
-          fmt::format("{} refused {}: {} (error {})", call.target.name, call.action.name,
-                      label_of(is_known ? known->meaning : error.message), error.code)};
+  const bool is_fault = error.domain == GUPNP_CONTROL_ERROR;
+  // An HTTP error without a UPnP fault says as little as error 501.
+  const FaultMeaning unknown{error.message, error.domain == GUPNP_SERVER_ERROR
+                                                ? ErrorCode::outcome_unknown
+                                                : ErrorCode::not_convertible};
+  const auto meaning =
+      is_fault ? meaning_of_fault(call.action.service, error.code).value_or(unknown) : unknown;
+  const bool is_command = call.action.service == Service::transport && call.action.results.empty();
+  return {
+      is_command ? meaning.code : ErrorCode::not_convertible,
+      fmt::format("{} refused {}: {}{}", call.target.name, call.action.name, label_of(meaning.text),
+                  is_fault ? fmt::format(" (error {})", error.code) : "")};
+}
+
+std::string text_of_limit(const GValue& limit) {
+  return G_IS_VALUE(&limit) ? take_string(g_strdup_value_contents(&limit)) : "";
+}
+
+void on_introspection(GObject* service, GAsyncResult* result, void* data) {
+  const std::unique_ptr<SoapCall> call(static_cast<SoapCall*>(data));
+  g_autoptr(GError) error = nullptr;
+  const GObjectPtr<GUPnPServiceIntrospection> description(
+      gupnp_service_info_introspect_finish(GUPNP_SERVICE_INFO(service), result, &error));
+  const auto* volume =
+      description ? gupnp_service_introspection_get_state_variable(description.get(), "Volume")
+                  : nullptr;
+  if (volume != nullptr) {
+    call->reply(Outputs{text_of_limit(volume->minimum), text_of_limit(volume->maximum)});
+  } else if (error != nullptr && error->domain == G_IO_ERROR) {
+    call->reply(no_answer_from(call->target));
+  } else {
+    call->reply(Outputs(2));
+  }
 }
 
 void on_soap_answer(GObject* proxy, GAsyncResult* result, void* data) {
@@ -167,7 +175,11 @@ class ControlPoint::Upnp {
   void call(std::uint64_t number, const SoapCall& wanted) {
     const auto device = services_.find(wanted.target.id);
     const auto index = static_cast<std::size_t>(wanted.action.service);
-    if (device == services_.end() || !device->second.at(index)) {
+    auto* service = device == services_.end() ? nullptr : device->second.at(index).get();
+    const bool introspects = wanted.action.name == volume_description;
+    if (service == nullptr ||
+        (introspects && host_of(take_string(gupnp_service_info_get_scpd_url(service)).c_str()) !=
+                            wanted.target.address)) {
       wanted.reply(
           Error{ErrorCode::not_convertible,
                 fmt::format("{} does not offer {}", wanted.target.name, wanted.action.name)});
@@ -175,10 +187,14 @@ class ControlPoint::Upnp {
     }
     auto& cancellable = cancellables_[number];
     cancellable.reset(g_cancellable_new());
-    g_autoptr(GUPnPServiceProxyAction) action = new_soap_action(wanted.action);
-    gupnp_service_proxy_call_action_async(GUPNP_SERVICE_PROXY(device->second.at(index).get()),
-                                          action, cancellable.get(), on_soap_answer,
+    if (introspects) {
+      gupnp_service_info_introspect_async(service, cancellable.get(), on_introspection,
                                           new SoapCall(wanted));
+      return;
+    }
+    g_autoptr(GUPnPServiceProxyAction) action = new_soap_action(wanted.action);
+    gupnp_service_proxy_call_action_async(GUPNP_SERVICE_PROXY(service), action, cancellable.get(),
+                                          on_soap_answer, new SoapCall(wanted));
   }
 
   /// Cancels the call if it is still in progress.
@@ -247,11 +263,13 @@ class ControlPoint::Upnp {
 
   static void on_described(GObject* /*point*/, GUPnPDeviceInfo* device, Search* search) {
     const auto udn = take_string(g_strdup(gupnp_device_info_get_udn(device)));
-    const Renderer found{label_of(udn.substr(udn.find(':') + 1)),
-                         label_of(take_string(gupnp_device_info_get_friendly_name(device))),
-                         label_of(take_string(gupnp_device_info_get_manufacturer(device)) + ' ' +
-                                  take_string(gupnp_device_info_get_model_name(device))),
-                         host_of(gupnp_device_info_get_location(device)), search->lan.address};
+    Renderer found{label_of(udn.substr(udn.find(':') + 1)),
+                   label_of(take_string(gupnp_device_info_get_friendly_name(device))),
+                   label_of(take_string(gupnp_device_info_get_manufacturer(device)) + ' ' +
+                            take_string(gupnp_device_info_get_model_name(device))),
+                   host_of(gupnp_device_info_get_location(device)),
+                   search->lan.address,
+                   label_of(take_string(gupnp_device_info_get_model_number(device)))};
     Services services;
     for (std::size_t i = 0; i < services.size(); ++i) {
       GObjectPtr<GUPnPServiceInfo> service(
@@ -262,6 +280,7 @@ class ControlPoint::Upnp {
         services.at(i) = std::move(service);
       }
     }
+    found.has_group_volume = services.back() != nullptr;
     auto& known = search->owner.services_;
     if (services.front() && (known.size() < renderers_max || known.contains(found.id))) {
       known[found.id] = std::move(services);
@@ -312,6 +331,10 @@ void ControlPoint::call(const Renderer& target, const Action& action,
   glib_.post([upnp = upnp_, number, wanted = SoapCall{target, action, hand_back}] {
     upnp->call(number, wanted);
   });
+}
+
+void ControlPoint::describe_volume(const Renderer& target, const media::Reply<Outputs>& reply) {
+  call(target, {.name = volume_description, .service = Service::rendering}, reply);
 }
 
 void ControlPoint::finish(std::uint64_t number, const Result<Outputs>& outcome) {

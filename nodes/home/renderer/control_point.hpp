@@ -24,9 +24,13 @@ struct Renderer {
   std::string model = {};  ///< Manufacturer and model name.
   std::string address = {};
   std::string local_address = {};  ///< This computer's, in the renderer's subnet.
+  std::string model_number = {};
+  bool has_group_volume = false;
+  std::string coordinator = {};  ///< The id of the speaker whose group it has joined, if any.
+  std::vector<std::string> aliases = {};  ///< What else names it, such as a member of its group.
 };
 
-enum class Service : std::uint8_t { transport, rendering, connections };
+enum class Service : std::uint8_t { transport, rendering, connections, group_rendering };
 
 struct Action {
   std::string name = {};
@@ -34,7 +38,7 @@ struct Action {
   std::vector<std::pair<std::string, std::string>> arguments = {};
   std::vector<std::string> results = {};  ///< The names of the wanted output arguments.
   Service service = Service::transport;
-  Millis deadline{2500};
+  Millis deadline{5000};
 };
 
 /// One value for each of `Action::results`. It is empty if the renderer left the argument out.
@@ -59,6 +63,9 @@ class ControlPoint final {
   /// AVTransport action without results may also fail with `overloaded` if the renderer is busy,
   /// and with `outcome_unknown` if it gives no reason (UPnP error 501).
   void call(const Renderer& target, const Action& action, const media::Reply<Outputs>& reply);
+  /// Replies with the minimum and the maximum of the volume, as the description of RenderingControl
+  /// states them. Errors: `unreachable` and `not_convertible`.
+  void describe_volume(const Renderer& target, const media::Reply<Outputs>& reply);
 
  private:
   class Upnp;

@@ -1,6 +1,7 @@
 #include "nodes/home/renderer/discovery.hpp"
 
 #include "messages/base/name_match.hpp"
+#include "nodes/home/renderer/speaker_groups.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -14,10 +15,18 @@ namespace {
 constexpr Millis search_time{1500};
 constexpr Millis search_gap_min{500};
 constexpr Millis probe_time{700};
+/// For so long after a search, the groups of speakers are taken to be unchanged.
+constexpr Millis groups_lease{5000};
+
+bool has_alias(const Renderer& candidate, const std::string& typed) {
+  return std::ranges::any_of(candidate.aliases, [key = name_key(typed)](const auto& alias) {
+    return name_key(alias) == key;
+  });
+}
 
 bool is_called(const Renderer& candidate, const std::string& typed) {
   return typed == candidate.id || typed == candidate.address ||
-         name_key(typed) == name_key(candidate.name);
+         name_key(typed) == name_key(candidate.name) || has_alias(candidate, typed);
 }
 
 std::string names_of(const std::vector<Renderer>& all) {
@@ -32,8 +41,9 @@ std::string names_of(const std::vector<Renderer>& all) {
 
 Result<Renderer> choose_renderer(const std::vector<Renderer>& all, const std::string& typed) {
   auto found = all;
-  std::erase_if(found,
-                [&typed](const auto& each) { return each.id != typed && each.address != typed; });
+  std::erase_if(found, [&typed](const auto& each) {
+    return each.id != typed && each.address != typed && !has_alias(each, typed);
+  });
   if (found.empty()) {
     found = match_by_name_part(all, typed, [](const Renderer& each) { return each.name; });
   }
@@ -108,7 +118,10 @@ void Discovery::find(const std::string& typed, const media::Reply<Renderer>& rep
     settle(number, has_gone ? no_answer_from(earlier.value()) : present);
   };
   const bool knows_all = http::EventLoop::now() - first_search_at_ >= search_time;
-  if (!earlier || !(knows_all || is_called(earlier.value(), typed))) {
+  const auto search_age = http::EventLoop::now() - last_search_at_;
+  const bool knows_groups = search_age >= search_time && search_age < groups_lease;
+  if (!earlier || !(knows_all || is_called(earlier.value(), typed)) ||
+      (may_be_grouped(earlier.value()) && !knows_groups)) {
     lookups_[number] = {typed, reply, loop_.after(search_time, conclude)};
     search();
     return;
@@ -122,6 +135,19 @@ void Discovery::find(const std::string& typed, const media::Reply<Renderer>& rep
 }
 
 void Discovery::on_found(const Renderer& found) {
+  if (!may_be_grouped(found)) {
+    add(found);
+    return;
+  }
+  // A lookup of such a speaker waits for the end of the search, which finds its whole group.
+  control_.call(found, {"GetPositionInfo", {}, {"TrackURI"}},
+                [this, speaker = found](const Result<Outputs>& track) mutable {
+                  speaker.coordinator = track ? coordinator_in(track.value()[0]) : "";
+                  known_[speaker.id] = {speaker, http::EventLoop::now()};
+                });
+}
+
+void Discovery::add(const Renderer& found) {
   known_[found.id] = {found, http::EventLoop::now()};
   std::vector<std::uint64_t> answered;
   for (const auto& [number, lookup] : lookups_) {
@@ -147,6 +173,7 @@ std::vector<Renderer> Discovery::seen_since(Instant since) const {
       seen.push_back(sighting.renderer);
     }
   }
+  seen = fold_groups(seen);
   std::ranges::sort(seen, {}, &Renderer::name);
   return seen;
 }

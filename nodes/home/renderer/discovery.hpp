@@ -10,12 +10,13 @@
 
 namespace hearth::renderer {
 
-/// The renderer that `typed` names: by id, address, name or a part of its name.
+/// The renderer that `typed` names: by id, address, alias, name or a part of its name.
 /// Errors: `not_found`; `value_invalid` if several match. Both list the candidates.
 [[nodiscard]] Result<Renderer> choose_renderer(const std::vector<Renderer>& all,
                                                const std::string& typed);
 
-/// Discovery tells which renderers are in the LAN now. Its threading is that of `ControlPoint`.
+/// Discovery tells which renderers are in the LAN now. A group of speakers counts as one. Its
+/// threading is that of `ControlPoint`.
 class Discovery final {
  public:
   Discovery(http::EventLoop& loop, dlna::GlibThread& glib);
@@ -43,6 +44,7 @@ class Discovery final {
   [[nodiscard]] Result<void> update_lans();
   void search();
   void on_found(const Renderer& found);
+  void add(const Renderer& found);
   void settle(std::uint64_t number, const Result<Renderer>& outcome);
   [[nodiscard]] std::vector<Renderer> seen_since(Instant since) const;
 

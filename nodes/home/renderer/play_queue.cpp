@@ -12,6 +12,14 @@ namespace {
 constexpr Millis end_tolerance{2500};
 constexpr Millis settling_time{2500};
 constexpr Millis start_patience{8000};
+/// A TV may first have to wake up and to launch its player.
+constexpr Millis launch_patience{11'000};
+constexpr Millis play_repeat_delay{3000};
+/// A renderer that cannot decode a track may report PLAYING for a moment.
+constexpr Millis proof_time{1500};
+/// How long before a track's end the renderer is told the next one.
+constexpr Millis next_lead{20'000};
+constexpr std::chrono::minutes long_pause{5};
 /// This is longer than the 30 s in which a stream recovers from a lost relay.
 constexpr Millis stall_patience{45'000};
 /// For so long, an unknown URI is taken for that of the previous track.
@@ -21,6 +29,11 @@ constexpr std::size_t path_start_bytes = 23;
 constexpr Millis photo_time{8000};
 constexpr Millis quick_poll{150};
 constexpr Millis slow_poll{1000};
+
+/// Some renderers report a URL with another scheme or host, or truncate it.
+std::string path_start_of(const std::string& url) {
+  return url.substr(url.find('/', url.find("//") + 2), path_start_bytes);
+}
 
 }  // namespace
 
@@ -38,9 +51,7 @@ void PlayQueue::select(std::size_t index, Millis start) {
 }
 
 void PlayQueue::loaded(const std::string& url, bool is_transcoded, Instant now) {
-  // Some renderers report the URL with another scheme or host, or truncate it.
-  const auto path = url.find('/', url.find("//") + 2);
-  track_.path = url.substr(path, path_start_bytes);
+  track_.path = path_start_of(url);
   track_.is_transcoded = is_transcoded;
   track_.loaded_at = track_.observed_at = track_.moved_at = now;
   if (is_transcoded) {
@@ -48,6 +59,43 @@ void PlayQueue::loaded(const std::string& url, bool is_transcoded, Instant now) 
   } else if (track_.position > Millis(0)) {
     track_.deferred_seek = std::exchange(track_.position, {});
   }
+}
+
+void PlayQueue::next_loaded(const std::string& url, bool is_transcoded) {
+  track_.next_url = url;
+  track_.is_next_transcoded = is_transcoded;
+}
+
+void PlayQueue::move_on(const Observation& seen, Instant now) {
+  cuts_tracks_short_ = track_.position + next_lead / 2 < duration();
+  const auto left = track_;
+  select(index_ + 1, {});
+  loaded(left.next_url, left.is_next_transcoded, now);
+  state_ = PlayState::playing;
+  track_.alias = seen.uri;
+  track_.follows_gaplessly = true;
+}
+
+/// Some renderers keep reporting the first URI, and then only the position starts again.
+bool PlayQueue::has_moved_on(const Observation& seen) const {
+  if (track_.next_url.empty()) {
+    return false;
+  }
+  const bool has_restarted = is_near_end() && seen.transport == Transport::playing &&
+                             seen.uri.find(track_.path) != std::string::npos &&
+                             seen.position > Millis(0) && seen.position <= end_tolerance &&
+                             seen.position + end_tolerance < track_.reported;
+  return has_restarted || seen.uri.find(path_start_of(track_.next_url)) != std::string::npos;
+}
+
+/// The change of track must show in the reported URI, and only music needs it.
+bool PlayQueue::wants_next() const {
+  if (track_.was_next_due || !has_next() || !track_.was_uri_seen || cuts_tracks_short_) {
+    return false;
+  }
+  const auto& next = tracks_[index_ + 1];
+  return current().kind == home::ItemKind::audio && next.kind == home::ItemKind::audio &&
+         next.id != current().id && has_begun() && is_ending() && !track_.deferred_seek;
 }
 
 /// A renderer may re-escape the URL or report that of its own proxy. What it reports at the start
@@ -67,13 +115,31 @@ bool PlayQueue::recognise_uri(const Observation& seen, Instant now) {
   return !track_.was_uri_seen && seen.uri == track_.alias;
 }
 
-Verdict PlayQueue::observe(const Observation& seen, Instant now) {
+Verdict PlayQueue::observe(Observation seen, Instant now) {
+  if (has_moved_on(seen)) {
+    return Verdict::moved_on;
+  }
+  if (seen.transport == Transport::playing) {
+    track_.playing_at = now;
+  }
+  // Kodi reports STOPPED, and the URI of its last song, while it shows a photo.
+  if (current().kind == home::ItemKind::image && seen.transport == Transport::stopped &&
+      !seen.has_error && !seen.is_unfetched && state_ != PlayState::paused &&
+      track_.playing_at < track_.loaded_at + settling_time) {
+    seen = {Transport::playing};
+  }
   if (!seen.uri.empty() && !recognise_uri(seen, now)) {
     const bool may_be_stale = !track_.was_uri_seen && now - track_.loaded_at < start_patience;
     return may_be_stale ? Verdict::continues : Verdict::taken_over;
   }
+  if (seen.is_unfetched && seen.transport == Transport::playing) {
+    track_.observed_at = now;
+    return now - track_.loaded_at >= launch_patience ? Verdict::unplayable : Verdict::continues;
+  }
   update_position(seen, now);
-  if (seen.transport == Transport::stopped) {
+  const bool only_holds_it = seen.transport == Transport::paused &&
+                             state_ == PlayState::starting && seen.position == Millis(0);
+  if (seen.transport == Transport::stopped || only_holds_it) {
     return judge_stop(seen, now);
   }
   if (seen.transport != Transport::transitioning) {
@@ -83,6 +149,10 @@ Verdict PlayQueue::observe(const Observation& seen, Instant now) {
     track_.moved_at = now;
     return Verdict::continues;
   }
+  if (wants_next()) {
+    track_.was_next_due = true;
+    return Verdict::next_due;
+  }
   return track_.deferred_seek && can_seek(now) ? Verdict::seek_due : judge_progress(now);
 }
 
@@ -90,15 +160,20 @@ void PlayQueue::update_position(const Observation& seen, Instant now) {
   const auto elapsed = now - std::exchange(track_.observed_at, now);
   if (state_ == PlayState::playing && seen.transport != Transport::transitioning) {
     track_.position += std::chrono::round<Millis>(elapsed);
+    track_.played +=
+        std::chrono::round<Millis>(seen.transport == Transport::playing ? elapsed : elapsed.zero());
     if (track_.reported == Millis(0) && (!reports_file_positions_ || track_.is_transcoded)) {
       track_.moved_at = now;  // Without reports, a stall cannot be seen.
     }
   }
   const bool runs = seen.transport == Transport::playing || seen.transport == Transport::paused;
-  if (seen.position == Millis(0) || now < track_.settles_at ||
+  const bool is_stale =
+      track_.follows_gaplessly && seen.position > now - track_.loaded_at + end_tolerance;
+  if (seen.position == Millis(0) || now < track_.settles_at || is_stale ||
       (!runs && state_ != PlayState::playing)) {
     return;
   }
+  track_.follows_gaplessly = false;
   reports_file_positions_ = reports_file_positions_ || !track_.is_transcoded;
   const auto stated = track_.offset + seen.position;
   track_.position = runs ? stated : std::max(stated, track_.position);
@@ -111,22 +186,26 @@ void PlayQueue::update_position(const Observation& seen, Instant now) {
   }
 }
 
-Verdict PlayQueue::judge_stop(const Observation& seen, Instant now) const {
-  if (state_ == PlayState::starting) {
-    const auto waited = now - track_.loaded_at;
-    if (seen.has_error) {
-      return waited >= settling_time ? Verdict::unplayable : Verdict::continues;
-    }
-    if (is_near_end() && waited >= end_tolerance) {
-      return Verdict::ended;  // It was short enough to play between two polls.
-    }
-    return waited >= start_patience ? Verdict::unplayable : Verdict::continues;
-  }
+Verdict PlayQueue::judge_stop(const Observation& seen, Instant now) {
   const bool end_is_unknown = duration() == Millis(0) && current().kind != home::ItemKind::image;
-  if (state_ == PlayState::playing && (is_near_end() || end_is_unknown)) {
+  if (state_ == PlayState::playing && (is_near_end() || (end_is_unknown && has_begun()))) {
     return Verdict::ended;
   }
-  return seen.has_error ? Verdict::unplayable : Verdict::stopped;
+  if (state_ == PlayState::paused || has_begun()) {
+    return seen.has_error ? Verdict::unplayable : Verdict::stopped;
+  }
+  state_ = PlayState::starting;
+  const auto waited = now - track_.loaded_at;
+  if (seen.has_error) {
+    return waited >= settling_time ? Verdict::unplayable : Verdict::continues;
+  }
+  if (is_near_end() && !seen.is_unfetched && waited >= end_tolerance) {
+    return Verdict::ended;  // It was short enough to play between two polls.
+  }
+  if (waited >= play_repeat_delay && !std::exchange(track_.was_play_repeated, true)) {
+    return Verdict::play_due;
+  }
+  return waited >= launch_patience ? Verdict::unplayable : Verdict::continues;
 }
 
 Verdict PlayQueue::judge_progress(Instant now) const {
@@ -142,6 +221,20 @@ Verdict PlayQueue::judge_progress(Instant now) const {
     return Verdict::ended;
   }
   return standstill > stall_patience ? Verdict::stalled : Verdict::continues;
+}
+
+bool PlayQueue::has_begun() const {
+  return state_ != PlayState::starting &&
+         (current().kind == home::ItemKind::image || track_.reported > Millis(0) ||
+          track_.played >= proof_time);
+}
+
+bool PlayQueue::is_ending() const {
+  return duration() > Millis(0) && track_.position + next_lead >= duration();
+}
+
+bool PlayQueue::has_paused_long(Instant now) const {
+  return state_ == PlayState::paused && now - track_.playing_at >= long_pause;
 }
 
 bool PlayQueue::is_near_end() const {
@@ -188,8 +281,7 @@ Millis PlayQueue::position() const {
 }
 
 Millis PlayQueue::poll_delay() const {
-  const bool expects_change =
-      state_ == PlayState::starting || track_.deferred_seek || is_near_end();
+  const bool expects_change = !has_begun() || track_.deferred_seek || is_near_end();
   return expects_change && state_ != PlayState::paused ? quick_poll : slow_poll;
 }
 

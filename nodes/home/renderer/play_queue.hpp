@@ -30,13 +30,17 @@ struct Observation {
   Millis position = {};
   Millis duration = {};
   bool has_error = false;
+  bool is_unfetched = false;  ///< The renderer has not asked for the current track's bytes.
 };
 
 /// What an observation means for the current track.
 enum class Verdict : std::uint8_t {
   continues,
   seek_due,  ///< The renderer is now ready to seek to `position`.
+  play_due,  ///< It has accepted Play, but stays stopped.
+  next_due,  ///< It can now be told the next track.
   ended,
+  moved_on,    ///< It plays the next track by itself. Call `move_on`.
   unplayable,  ///< It never started, or the renderer reported an error.
   stalled,
   stopped,  ///< Somebody stopped it at the device.
@@ -56,7 +60,11 @@ class PlayQueue {
   void select(std::size_t index, Millis start);
   /// A transcode begins at the selected start. A file begins at zero and needs a seek.
   void loaded(const std::string& url, bool is_transcoded, Instant now);
-  [[nodiscard]] Verdict observe(const Observation& seen, Instant now);
+  [[nodiscard]] Verdict observe(Observation seen, Instant now);
+  /// The renderer has accepted this URL of the next track.
+  void next_loaded(const std::string& url, bool is_transcoded);
+  /// Makes the next track the current one, as `select` and `loaded` would.
+  void move_on(const Observation& seen, Instant now);
 
   /// The renderer has accepted Pause, or Play after it.
   void set_paused(bool is_paused, Instant now);
@@ -73,6 +81,11 @@ class PlayQueue {
   /// Of the current track. Zero if it is unknown.
   [[nodiscard]] Millis duration() const { return track_.duration; }
   [[nodiscard]] PlayState state() const { return state_; }
+  /// Whether there is evidence that the current track has really been played.
+  [[nodiscard]] bool has_begun() const;
+  /// Whether the current track is in its last seconds, in which the next one is announced.
+  [[nodiscard]] bool is_ending() const;
+  [[nodiscard]] bool has_paused_long(Instant now) const;
   [[nodiscard]] bool is_loaded() const { return !track_.path.empty(); }
   [[nodiscard]] bool is_transcoded() const { return track_.is_transcoded; }
   [[nodiscard]] bool has_next() const { return index_ + 1 < tracks_.size(); }
@@ -91,6 +104,13 @@ class PlayQueue {
     std::string alias = {};  ///< What a renderer that rewrites URLs reports instead.
     bool is_transcoded = false;
     bool was_uri_seen = false;
+    bool was_play_repeated = false;
+    bool was_next_due = false;
+    std::string next_url = {};  ///< Empty unless the renderer has accepted one.
+    bool is_next_transcoded = false;
+    bool follows_gaplessly = false;  ///< Reported positions may still be those of the last track.
+    Millis played = {};              ///< For how long the renderer has reported PLAYING.
+    Instant playing_at = {};         ///< When it last did so.
     Instant loaded_at = {};
     Instant observed_at = {};
     Instant moved_at = {};
@@ -98,8 +118,10 @@ class PlayQueue {
   };
 
   [[nodiscard]] bool recognise_uri(const Observation& seen, Instant now);
+  [[nodiscard]] bool has_moved_on(const Observation& seen) const;
+  [[nodiscard]] bool wants_next() const;
   void update_position(const Observation& seen, Instant now);
-  [[nodiscard]] Verdict judge_stop(const Observation& seen, Instant now) const;
+  [[nodiscard]] Verdict judge_stop(const Observation& seen, Instant now);
   [[nodiscard]] Verdict judge_progress(Instant now) const;
   [[nodiscard]] bool is_near_end() const;
   [[nodiscard]] bool can_seek(Instant now) const;
@@ -110,6 +132,7 @@ class PlayQueue {
   Progress track_;
   bool reports_file_positions_ = false;  ///< The renderer did so for a track of this queue.
   bool echoes_uris_ = false;             ///< It has reported a URL of this queue recognisably.
+  bool cuts_tracks_short_ = false;       ///< It has started a next URI long before it was due.
 };
 
 }  // namespace hearth::renderer

@@ -10,7 +10,6 @@ namespace hearth::renderer {
 
 namespace {
 
-constexpr std::size_t commands_max = 32;
 constexpr unsigned skips_max = 5;
 /// The queue survives a silence of the renderer or the home of this length.
 constexpr Millis silence_patience{30'000};
@@ -34,17 +33,32 @@ std::string reason_in(const Error& error) {
 
 }  // namespace
 
+Player::Player(const PlayerContext& context, ControlPoint& control)
+    : context_(context),
+      remote_(context.loop, control),
+      volume_(control, remote_.target()),
+      commands_(
+          context.loop, [this](const Done& done) { poll(done); }, [this] { return on_idle(); }),
+      starts_(context.loop, [this] {
+        return Error{ErrorCode::timed_out,
+                     fmt::format("{} has not begun to play: {}", renderer().name,
+                                 problem_.empty() ? "see `hearth renderer status`" : problem_)};
+      }) {}
+
 void Player::play(const PlayRequest& request, const Done& done) {
-  submit(done, [this, request](const Done& finish) {
+  commands_.submit(starts_.hold(done), [this, request](const Done& finish) {
     incoming_ = std::make_shared<TrackCollector>(context_.loop, context_.source, request);
     incoming_->first([this, request, finish](const Result<TrackBatch>& batch) {
-      batch ? replace_queue(request.home, batch.value(), finish) : finish(batch.error());
+      const auto checked =
+          batch ? check_wishes(batch.value().tracks.at(batch.value().index), request.wishes)
+                : batch.error();
+      checked ? replace_queue(request, batch.value(), finish) : finish(checked);
     });
   });
 }
 
 void Player::refresh(const Done& done) {
-  submit(done, [](const Done& finish) { finish({}); });
+  commands_.submit(done, [](const Done& finish) { finish({}); });
 }
 
 void Player::pause(const Done& done) {
@@ -68,10 +82,12 @@ void Player::pause(const Done& done) {
 }
 
 void Player::resume(const Done& done) {
-  submit_for_queue(done, [this](const Done& finish) {
+  submit_for_queue(starts_.hold(done), [this](const Done& finish) {
     if (queue_.state() == PlayState::finished) {
       jump(0, {}, finish);
-    } else if (!queue_.is_loaded()) {
+    } else if (!queue_.is_loaded() ||
+               (queue_.is_transcoded() && queue_.has_paused_long(loop_now()))) {
+      // A renderer may have dropped a transcode during a long pause.
       jump(queue_.index(), queue_.position(), finish);
     } else if (queue_.state() == PlayState::paused) {
       remote_.play(on_success(finish, [this, finish] {
@@ -85,7 +101,7 @@ void Player::resume(const Done& done) {
 }
 
 void Player::next(const Done& done) {
-  submit_for_queue(done, [this](const Done& finish) {
+  submit_for_queue(starts_.hold(done), [this](const Done& finish) {
     if (queue_.has_next()) {
       jump(queue_.index() + 1, {}, finish);
     } else {
@@ -95,7 +111,7 @@ void Player::next(const Done& done) {
 }
 
 void Player::previous(const Done& done) {
-  submit_for_queue(done, [this](const Done& finish) {
+  submit_for_queue(starts_.hold(done), [this](const Done& finish) {
     jump(queue_.index() == 0 ? 0 : queue_.index() - 1, {}, finish);
   });
 }
@@ -107,12 +123,13 @@ void Player::stop(const Done& done) {
     }
     done(stopped);
   };
-  submit(release_anyway,
-         [this](const Done& finish) { queue_.is_loaded() ? remote_.stop(finish) : finish({}); });
+  commands_.submit(release_anyway, [this](const Done& finish) {
+    queue_.is_loaded() ? remote_.stop(finish) : finish({});
+  });
 }
 
 void Player::seek(Millis position, const Done& done) {
-  submit_for_queue(done, [this, position](const Done& finish) {
+  submit_for_queue(starts_.hold(done), [this, position](const Done& finish) {
     const auto arrive = [this, position, finish] {
       queue_.sought(position, loop_now());
       recorder_.save_position();
@@ -136,36 +153,34 @@ void Player::seek(Millis position, const Done& done) {
   });
 }
 
+void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
+  submit_for_queue(starts_.hold(done), [this, wishes](const Done& finish) {
+    if (const auto checked = check_wishes(queue_.current(), wishes); !checked) {
+      finish(checked);
+      return;
+    }
+    wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
+               wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
+    jump(queue_.index(), queue_.position(), finish);
+  });
+}
+
 void Player::volume(std::optional<unsigned> level, const media::Reply<unsigned>& reply) {
   const auto report_failure = [reply](const Result<void>& outcome) {
     if (!outcome) {
       reply(outcome.error());
     }
   };
-  submit(report_failure, [this, level, reply](const Done& finish) {
-    const auto read = [this, reply, finish] {
-      remote_.volume([reply, finish](const Result<unsigned>& reported) {
-        reply(reported);
-        finish({});
-      });
-    };
-    level ? remote_.set_volume(*level, on_success(finish, read)) : read();
+  commands_.submit(report_failure, [this, level, reply](const Done& finish) {
+    volume_.change(level, [reply, finish](const Result<unsigned>& reported) {
+      reply(reported);
+      finish({});
+    });
   });
 }
 
-void Player::submit(const Done& done, Work work) {
-  if (commands_.size() == commands_max) {
-    done(Error{ErrorCode::overloaded, "too many commands wait for this renderer: try again"});
-    return;
-  }
-  commands_.push_back({std::move(work), done});
-  if (commands_.size() == 1) {
-    run_next();
-  }
-}
-
 void Player::submit_for_queue(const Done& done, Work work) {
-  submit(done, [this, run = std::move(work)](const Done& finish) {
+  commands_.submit(done, [this, run = std::move(work)](const Done& finish) {
     if (queue_.tracks().empty()) {
       finish(Error{ErrorCode::not_found,
                    fmt::format("Hearth plays nothing on {}: use `hearth play`", renderer().name)});
@@ -175,49 +190,38 @@ void Player::submit_for_queue(const Done& done, Work work) {
   });
 }
 
-void Player::run_next() {
-  poll_timer_.reset();
-  if (!commands_.empty()) {
-    remote_.poll([this](const Result<Observation>& seen) { on_poll(seen); });
-  } else if (queue_.is_loaded()) {
-    poll_timer_ = context_.loop.after(queue_.poll_delay(), [this] {
-      refresh([](const Result<void>& /*polled*/) {});
-      commands_.back().is_poll = true;
-    });
-  }
-}
-
-void Player::on_poll(const Result<Observation>& seen) {
-  if (!seen) {
-    if (queue_.is_loaded() && loop_now() - answered_at_ > silence_patience) {
+void Player::poll(const Done& done) {
+  remote_.poll([this, done](Result<Observation> seen) {
+    if (seen) {
+      answered_at_ = loop_now();
+    } else if (queue_.is_loaded() && loop_now() - answered_at_ > silence_patience) {
       fail(seen.error());
     }
-    for (; !commands_.empty(); commands_.pop_front()) {
-      commands_.front().done(seen.error());
+    if (!seen || !queue_.is_loaded()) {
+      done(seen ? Result<void>() : seen.error());
+      return;
     }
-    run_next();
-    return;
-  }
-  answered_at_ = loop_now();
-  const auto verdict =
-      queue_.is_loaded() ? queue_.observe(seen.value(), loop_now()) : Verdict::continues;
-  // A failure of the reaction shows in the state. It is not that of the command.
-  react(verdict, [this](const Result<void>& /*reacted*/) {
-    std::exchange(commands_.front().work, nullptr)([this](const Result<void>& outcome) {
-      commands_.front().done(outcome);
-      commands_.pop_front();
-      run_next();
-    });
+    seen.value().is_unfetched = !server_.was_fetched(queue_.current().id);
+    // A failure of the reaction shows in the state. It is not that of the command.
+    react(seen.value(), [done](const Result<void>& /*reacted*/) { done({}); });
   });
 }
 
-void Player::react(Verdict verdict, const Done& done) {
-  switch (verdict) {
+std::optional<Millis> Player::on_idle() {
+  if (queue_.state() == PlayState::paused || (queue_.is_loaded() && queue_.has_begun())) {
+    starts_.settle({});
+  } else if (!queue_.is_loaded()) {
+    starts_.settle(Error{ErrorCode::not_convertible,
+                         renderer().name + " was stopped or taken over before it played"});
+  }
+  return queue_.is_loaded() ? std::optional(queue_.poll_delay()) : std::nullopt;
+}
+
+void Player::react(const Observation& seen, const Done& done) {
+  switch (queue_.observe(seen, loop_now())) {
     case Verdict::continues:
-      if (queue_.is_loaded()) {
-        queue_.state() == PlayState::paused ? recorder_.save_position()
-                                            : recorder_.save_position_if_due();
-      }
+      queue_.state() == PlayState::paused ? recorder_.save_position()
+                                          : recorder_.save_position_if_due();
       break;
     case Verdict::seek_due:
       remote_.seek(queue_.position(), [this, done](const Result<void>& sought) {
@@ -226,25 +230,71 @@ void Player::react(Verdict verdict, const Done& done) {
         done({});
       });
       return;
+    case Verdict::play_due: remote_.play(done); return;
+    case Verdict::next_due: announce_next(done); return;
     case Verdict::ended: advance(done); return;
+    case Verdict::moved_on:
+      queue_.is_ending() ? recorder_.count_play() : recorder_.leave_track();
+      skipped_in_a_row_ = 0;
+      queue_.move_on(seen, loop_now());
+      recorder_.save_queue();
+      break;
     case Verdict::unplayable:
-    case Verdict::stalled:
-      ask_home(queue_.index(), [this, done](const Result<void>& online) {
-        skip(online ? Error{ErrorCode::not_convertible, renderer().name + " did not play it"}
-                    : online.error(),
-             done);
-      });
-      return;
+    case Verdict::stalled: recover(seen.is_unfetched, done); return;
     case Verdict::stopped: release(PlayState::stopped); break;
     case Verdict::taken_over: release(PlayState::taken_over); break;
   }
   done({});
 }
 
+/// If a step fails, the next track is loaded when this one has ended.
+void Player::announce_next(const Done& done) {
+  const auto announce = [this, done](const Result<dlna::Offer>& next) {
+    next ? remote_.set_next(next.value(), on_success(done,
+                                                     [this, next, done] {
+                                                       queue_.next_loaded(
+                                                           next.value().url,
+                                                           next.value().is_transcoded);
+                                                       done({});
+                                                     }))
+         : done(next.error());
+  };
+  ask_home(queue_.index() + 1, on_success(done, [this, announce] {
+             server_.offer(queue_.tracks().at(queue_.index() + 1), wishes_, {}, announce);
+           }));
+}
+
+/// The current track does not play. If that is because of the home, the next poll leads here again.
+void Player::recover(bool is_unfetched, const Done& done) {
+  ask_home(queue_.index(), [this, is_unfetched, done](const Result<void>& present) {
+    const auto* why = is_unfetched ? " did not fetch it; let it through this computer's firewall"
+                                   : " did not play it";
+    if (waits_for_home(present)) {
+      done({});
+    } else if (present && outage_since_) {
+      load(queue_.index(), queue_.position(), done);
+    } else {
+      skip(present ? Error{ErrorCode::not_convertible, renderer().name + why} : present.error(),
+           done);
+    }
+  });
+}
+
+bool Player::waits_for_home(const Result<void>& answer) {
+  if (!is_outage(answer)) {
+    problem_ = outage_since_ ? "" : problem_;
+    return false;
+  }
+  outage_since_ = outage_since_.value_or(loop_now());
+  problem_ = reason_in(answer.error());
+  return loop_now() - *outage_since_ < silence_patience;
+}
+
 /// If the next track is not available yet, it does nothing, and the next poll leads here again.
 void Player::advance(const Done& done) {
   skipped_in_a_row_ = 0;
-  const bool delays_somebody = outage_since_ && !commands_.front().is_poll;
+  starts_.settle({});
+  const bool delays_somebody = outage_since_ && commands_.is_awaited();
   if (delays_somebody || (!queue_.has_next() && is_collecting())) {
     done({});
     return;
@@ -257,15 +307,9 @@ void Player::advance(const Done& done) {
   const auto index = queue_.index() + 1;
   // Some renderers report PLAYING for a URL that they cannot fetch, so the home is asked first.
   ask_home(index, [this, index, done](const Result<void>& present) {
-    if (is_outage(present)) {
-      outage_since_ = outage_since_.value_or(loop_now());
-      problem_ = reason_in(present.error());
-      if (loop_now() - *outage_since_ < silence_patience) {
-        done({});
-        return;
-      }
-    } else if (outage_since_) {
-      problem_.clear();
+    if (waits_for_home(present)) {
+      done({});
+      return;
     }
     recorder_.count_play();
     queue_.select(index, {});
@@ -273,18 +317,19 @@ void Player::advance(const Done& done) {
   });
 }
 
-void Player::replace_queue(const NodeId& home, const TrackBatch& batch, const Done& done) {
-  remote_.sink([this, home, batch, done](const Result<std::string>& sink) {
+void Player::replace_queue(const PlayRequest& request, const TrackBatch& batch, const Done& done) {
+  remote_.sink([this, request, batch, done](const Result<std::string>& sink) {
     if (!sink) {
       done(sink.error());
       return;
     }
     if (queue_.is_loaded()) {
-      recorder_.save_position();
+      recorder_.stop_track();
     }
     recorder_.reset();
-    sink_ = sink.value();
-    home_ = home;
+    server_.set_sink(sink.value());
+    home_ = request.home;
+    wishes_ = request.wishes;
     queue_ = {};
     queue_.append(batch.tracks);
     problem_.clear();
@@ -293,7 +338,7 @@ void Player::replace_queue(const NodeId& home, const TrackBatch& batch, const Do
     incoming_.reset();
     // The old URLs die after the renderer has let go of them, so that it shows no error.
     remote_.stop([this, batch, done](const Result<void>& /*stopped*/) {
-      server_.reset();
+      server_.close();
       queue_.select(batch.index, batch.start);
       // Only now is this flag fresh. Later tracks and later tries ask the home.
       if (queue_.current().context.is_unavailable) {
@@ -358,45 +403,28 @@ void Player::jump(std::size_t index, Millis start, const Done& done) {
 void Player::load(std::size_t index, Millis start, const Done& done) {
   queue_.select(index, start);
   outage_since_.reset();
-  const auto offer = offer_current();
-  if (!offer) {
-    skip(offer.error(), done);
-    return;
-  }
-  const Done on_started = [this, offer, done](const Result<void>& started) {
-    if (!started) {
-      skip(started.error(), done);
-      return;
-    }
-    queue_.loaded(offer.value().url, offer.value().is_transcoded, loop_now());
-    recorder_.save_queue();
-    done({});
-  };
-  remote_.stop(on_success(on_started,
-                          [this, offer, on_started] { remote_.start(offer.value(), on_started); }));
-}
-
-Result<dlna::Offer> Player::offer_current() {
-  const auto& target = renderer();
-  if (!server_) {
-    dlna::MediaServerOptions options;
-    options.interface = target.local_address;
-    options.profiles_file = context_.profiles_file;
-    options.announces = false;
-    options.admit = [only = target.address](const std::string& address,
-                                            const std::string& /*agent*/) {
-      return address == only;
-    };
-    auto started =
-        dlna::MediaServer::start(context_.loop, context_.glib, context_.source, std::move(options));
-    if (!started) {
-      return started.error();
-    }
-    server_ = std::move(started.value());
-  }
-  return server_->offer(home_, queue_.current(),
-                        {target.address, target.model + ' ' + target.name, sink_},
-                        static_cast<std::uint64_t>(queue_.position().count()));
+  server_.offer(
+      queue_.current(), wishes_, queue_.position(), [this, done](const Result<dlna::Offer>& offer) {
+        if (!offer) {
+          skip(offer.error(), done);
+          return;
+        }
+        offer_ = offer.value();
+        const Done on_started = [this, done](const Result<void>& started) {
+          if (!started) {
+            skip(started.error(), done);
+            return;
+          }
+          if (offer_.is_transcoded) {
+            queue_.select(queue_.index(), Millis(offer_.rendition.start_ms));
+          }
+          queue_.loaded(offer_.url, offer_.is_transcoded, loop_now());
+          recorder_.save_queue();
+          done({});
+        };
+        remote_.stop(
+            on_success(on_started, [this, on_started] { remote_.start(offer_, on_started); }));
+      });
 }
 
 /// Goes on with the next track, unless that would fail for the same reason.
@@ -428,9 +456,9 @@ void Player::stop_as(PlayState state, const Done& done) {
 void Player::release(PlayState state) {
   const bool was_loaded = queue_.is_loaded();
   queue_.unload(state);
-  server_.reset();
+  server_.close();
   if (was_loaded && state != PlayState::finished) {
-    recorder_.save_position();
+    state == PlayState::stopped ? recorder_.stop_track() : recorder_.save_position();
   }
   if (was_loaded) {
     recorder_.save_queue();
@@ -440,6 +468,7 @@ void Player::release(PlayState state) {
 void Player::fail(const Error& why) {
   problem_ = reason_in(why);
   release(PlayState::failed);
+  starts_.settle(why);
 }
 
 }  // namespace hearth::renderer

@@ -1,39 +1,30 @@
 #pragma once
 
-#include "nodes/home/dlna/media_server.hpp"
+#include "nodes/home/renderer/command_queue.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 #include "nodes/home/renderer/progress_recorder.hpp"
 #include "nodes/home/renderer/remote_control.hpp"
+#include "nodes/home/renderer/start_watch.hpp"
 #include "nodes/home/renderer/track_collector.hpp"
+#include "nodes/home/renderer/track_server.hpp"
+#include "nodes/home/renderer/volume_control.hpp"
 
-#include <deque>
-#include <filesystem>
-#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
 namespace hearth::renderer {
 
-struct PlayerContext {
-  http::EventLoop& loop;
-  dlna::GlibThread& glib;
-  media::MediaSource& source;
-  std::filesystem::path profiles_file;
-};
-
-/// Player plays a queue on one renderer. While it does, an unannounced server gives that renderer
-/// the tracks that it was sent, and nothing else.
+/// Player plays a queue on one renderer.
 ///
-/// Commands run one at a time, because overlapping actions crash some TVs. Each begins with a poll,
-/// so it fails early if the renderer has gone, and leaves alone what somebody else has started.
+/// Each command begins with a poll, so it fails early if the renderer has gone, and leaves alone
+/// what somebody else has started. A command that starts a track replies when one has begun.
 /// Use it on the loop's thread, and destroy it after the loop has stopped.
 class Player final {
  public:
-  Player(const PlayerContext& context, ControlPoint& control)
-      : context_(context), remote_(context.loop, control) {}
+  Player(const PlayerContext& context, ControlPoint& control);
 
-  /// Replaces the queue, and replies when the renderer has accepted the first track.
+  /// Replaces the queue.
   void play(const PlayRequest& request, const Done& done);
   void refresh(const Done& done);
   void pause(const Done& done);
@@ -44,12 +35,16 @@ class Player final {
   /// The URLs die even if the renderer does not answer.
   void stop(const Done& done);
   void seek(Millis position, const Done& done);
+  /// Changes the wishes that are not empty, and continues the current track with them.
+  void choose_tracks(const TrackWishes& wishes, const Done& done);
   /// Sets the volume if a level is given, and replies with the level that the renderer reports.
   void volume(std::optional<unsigned> level, const media::Reply<unsigned>& reply);
 
   void set_renderer(const Renderer& found) { remote_.set_target(found); }
   [[nodiscard]] const Renderer& renderer() const { return remote_.target(); }
   [[nodiscard]] const PlayQueue& queue() const { return queue_; }
+  /// What the renderer was given for the current track.
+  [[nodiscard]] const dlna::Offer& offer() const { return offer_; }
   [[nodiscard]] const NodeId& home_id() const { return home_; }
   [[nodiscard]] bool is_collecting() const { return collector_ != nullptr; }
   /// What went wrong last with this queue. Empty if nothing did.
@@ -58,26 +53,22 @@ class Player final {
   }
 
  private:
-  using Work = std::function<void(const Done&)>;
-  struct Command {
-    Work work;
-    Done done;
-    bool is_poll = false;  ///< Nobody waits for it.
-  };
+  using Work = CommandQueue::Work;
 
-  void submit(const Done& done, Work work);
   void submit_for_queue(const Done& done, Work work);
-  void run_next();
-  void on_poll(const Result<Observation>& seen);
-  void react(Verdict verdict, const Done& done);
+  void poll(const Done& done);
+  [[nodiscard]] std::optional<Millis> on_idle();
+  void react(const Observation& seen, const Done& done);
+  void announce_next(const Done& done);
+  void recover(bool is_unfetched, const Done& done);
+  [[nodiscard]] bool waits_for_home(const Result<void>& answer);
   void advance(const Done& done);
 
-  void replace_queue(const NodeId& home, const TrackBatch& batch, const Done& done);
+  void replace_queue(const PlayRequest& request, const TrackBatch& batch, const Done& done);
   void collect_more();
   void ask_home(std::size_t index, const Done& done);
   void jump(std::size_t index, Millis start, const Done& done);
   void load(std::size_t index, Millis start, const Done& done);
-  [[nodiscard]] Result<dlna::Offer> offer_current();
   void skip(const Error& why, const Done& done);
   void stop_as(PlayState state, const Done& done);
   void release(PlayState state);
@@ -85,19 +76,21 @@ class Player final {
 
   const PlayerContext& context_;
   RemoteControl remote_;
+  VolumeControl volume_;
+  CommandQueue commands_;
+  StartWatch starts_;
   NodeId home_;
   PlayQueue queue_;
   ProgressRecorder recorder_{context_.source, home_, queue_};
+  TrackServer server_{context_, remote_.target(), home_};
   std::shared_ptr<TrackCollector> incoming_;  ///< Of a queue that has yet to replace `queue_`.
   std::shared_ptr<TrackCollector> collector_;
-  std::unique_ptr<dlna::MediaServer> server_;
-  std::string sink_;
+  TrackWishes wishes_;
+  dlna::Offer offer_;
   std::string problem_;
   unsigned skipped_in_a_row_ = 0;
   Instant answered_at_;
-  std::optional<Instant> outage_since_;  ///< Set while the next track waits for the home.
-  std::deque<Command> commands_;         ///< The first one is running.
-  std::shared_ptr<void> poll_timer_;
+  std::optional<Instant> outage_since_;  ///< Set while a track waits for the home.
 };
 
 }  // namespace hearth::renderer

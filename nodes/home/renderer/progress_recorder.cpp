@@ -1,5 +1,6 @@
 #include "nodes/home/renderer/progress_recorder.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 
@@ -9,6 +10,11 @@ namespace {
 
 constexpr Millis position_step{10'000};
 constexpr std::chrono::minutes long_track{10};
+
+/// Before this position, a film was only sampled.
+Millis resume_point_min(Millis duration) {
+  return std::clamp(duration / 20, Millis(5000), Millis(60'000));
+}
 
 }  // namespace
 
@@ -25,7 +31,9 @@ void ProgressRecorder::save_queue() {
 }
 
 void ProgressRecorder::save_position() {
-  if (queue_.position() != saved_position_) {
+  const bool was_sampled = queue_.current().kind == home::ItemKind::video &&
+                           queue_.position() < resume_point_min(queue_.duration());
+  if (queue_.position() != saved_position_ && !was_sampled) {
     set_position(queue_.position());
   }
 }
@@ -37,12 +45,23 @@ void ProgressRecorder::save_position_if_due() {
 }
 
 void ProgressRecorder::leave_track() {
-  if (queue_.duration() >= long_track || queue_.current().kind == home::ItemKind::video) {
+  if (is_in_credits()) {
+    count_play();
+  } else if (queue_.duration() >= long_track || queue_.current().kind == home::ItemKind::video) {
     save_position();
   } else if (saved_position_ != Millis(0)) {
     set_position({});
   }
   saved_position_ = {};
+}
+
+void ProgressRecorder::stop_track() {
+  is_in_credits() ? count_play() : save_position();
+}
+
+bool ProgressRecorder::is_in_credits() const {
+  return queue_.current().kind == home::ItemKind::video && queue_.duration() >= long_track &&
+         queue_.position() >= queue_.duration() * 9 / 10;
 }
 
 void ProgressRecorder::count_play() {

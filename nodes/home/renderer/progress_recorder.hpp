@@ -20,6 +20,8 @@ class ProgressRecorder {
   void save_position_if_due();
   /// The track is left for another. Only a long one, such as a film, keeps its position.
   void leave_track();
+  /// Playing ends before the track does. A film in its last tenth counts as watched.
+  void stop_track();
   void count_play();
   /// Another track begins, and what is saved of this one stays.
   void reset() { saved_position_ = {}; }
@@ -28,6 +30,7 @@ class ProgressRecorder {
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
  private:
+  [[nodiscard]] bool is_in_credits() const;
   void set_position(Millis position);
   void record(const home::ChangePersonal& change);
 

@@ -2,7 +2,6 @@
 
 #include "nodes/home/renderer/clock_text.hpp"
 
-#include <charconv>
 #include <optional>
 
 namespace hearth::renderer {
@@ -10,9 +9,8 @@ namespace hearth::renderer {
 namespace {
 
 /// A TV may answer SetAVTransportURI, Play and Seek only after it has fetched from the stream.
-constexpr Millis buffering_deadline{10'000};
-/// How long an action is repeated while the renderer is busy. The two Stops, SetAVTransportURI and
-/// Play of one `hearth play` must fit into the 30 s for which a command waits.
+constexpr Millis buffering_deadline{14'000};
+/// How long an action is repeated while the renderer is busy.
 constexpr Millis busy_patience{10'000};
 /// How long it is repeated without a sign of that, because such a refusal may well be final.
 constexpr Millis refusal_patience{1500};
@@ -27,6 +25,16 @@ bool is_silence(const Result<Value>& answer) {
   return !answer && answer.error().code == ErrorCode::unreachable;
 }
 
+Action next_action(const dlna::Offer& offer) {
+  return {"SetNextAVTransportURI", {{"NextURI", offer.url}, {"NextURIMetaData", offer.metadata}}};
+}
+
+Action seek_action(const char* unit, Millis position) {
+  return {.name = "Seek",
+          .arguments = {{"Unit", unit}, {"Target", clock_text(position)}},
+          .deadline = buffering_deadline};
+}
+
 Transport transport_named(const std::string& state) {
   if (state == "STOPPED" || state == "NO_MEDIA_PRESENT") {
     return Transport::stopped;
@@ -38,8 +46,10 @@ Transport transport_named(const std::string& state) {
 }
 
 Observation observation_of(const Outputs& transport, const Outputs& track) {
+  const auto relative = parse_clock(track[1]);
+  const auto position = relative ? relative : parse_clock(track[3]);
   return {transport_named(transport[0]), track[0] == "NOT_IMPLEMENTED" ? "" : track[0],
-          parse_clock(track[1]).value_or(Millis(0)), parse_clock(track[2]).value_or(Millis(0)),
+          position.value_or(Millis(0)), parse_clock(track[2]).value_or(Millis(0)),
           transport[1] == "ERROR_OCCURRED"};
 }
 
@@ -115,15 +125,18 @@ void RemoteControl::poll(const media::Reply<Observation>& reply) {
       "GetTransportInfo", {}, {"CurrentTransportState", "CurrentTransportStatus"}};
   control_.call(target_, get_state, [this, reply](const Result<Outputs>& transport) {
     if (!transport) {
-      reply(transport.error());
+      // Some renderers refuse even this while they are busy.
+      is_silence(transport) ? reply(transport.error())
+                            : reply(Observation{Transport::transitioning});
       return;
     }
-    const Action get_track{"GetPositionInfo", {}, {"TrackURI", "RelTime", "TrackDuration"}};
+    const Action get_track{
+        "GetPositionInfo", {}, {"TrackURI", "RelTime", "TrackDuration", "AbsTime"}};
     control_.call(target_, get_track, [reply, transport](const Result<Outputs>& track) {
       if (is_silence(track)) {
         reply(track.error());
       } else {
-        reply(observation_of(transport.value(), track ? track.value() : Outputs(3)));
+        reply(observation_of(transport.value(), track ? track.value() : Outputs(4)));
       }
     });
   });
@@ -146,6 +159,13 @@ void RemoteControl::start(const dlna::Offer& offer, const Done& done) {
   });
 }
 
+void RemoteControl::set_next(const dlna::Offer& offer, const Done& done) {
+  send(next_action(offer), [this, done](const Result<void>& set) {
+    may_hold_next_ = may_hold_next_ || set || is_silence(set);
+    done(set);
+  });
+}
+
 void RemoteControl::play(const Done& done) {
   send_patiently({play_action(), Transport::playing}, done);
 }
@@ -155,40 +175,41 @@ void RemoteControl::pause(const Done& done) {
 }
 
 void RemoteControl::stop(const Done& done) {
-  send_patiently(
-      {.action = {"Stop"},
-       .goal = Transport::stopped,
-       .busy_until = http::EventLoop::now() + refusal_patience},
-      [done](const Result<void>& sent) { done(is_silence(sent) ? sent : Result<void>()); });
+  // A next URI outlives Stop, and would follow whatever is played later.
+  if (std::exchange(may_hold_next_, false)) {
+    send(next_action({}),
+         [this, done](const Result<void>& sent) { is_silence(sent) ? done(sent) : stop(done); });
+    return;
+  }
+  const auto until = http::EventLoop::now() + refusal_patience;
+  send_patiently({.action = {"Stop"}, .goal = Transport::stopped, .busy_until = until},
+                 [this, until, done](const Result<void>& sent) {
+                   is_silence(sent) ? done(sent) : await_stop(until, done);
+                 });
 }
 
-void RemoteControl::seek(Millis position, const Done& done) {
-  const Action action{.name = "Seek",
-                      .arguments = {{"Unit", "REL_TIME"}, {"Target", clock_text(position)}},
-                      .deadline = buffering_deadline};
-  send_patiently({action}, done);
-}
-
-void RemoteControl::volume(const media::Reply<unsigned>& reply) {
-  const Action action{"GetVolume", {{"Channel", "Master"}}, {"CurrentVolume"}, Service::rendering};
-  control_.call(target_, action, [this, reply](const Result<Outputs>& answer) {
-    const auto text = answer ? answer.value()[0] : "";
-    unsigned level = 0;
-    if (std::from_chars(text.data(), text.data() + text.size(), level).ec == std::errc{}) {
-      reply(level);
+/// A renderer answers Stop before it has stopped, and some drop a URI that arrives meanwhile.
+void RemoteControl::await_stop(Instant until, const Done& done) {
+  poll([this, until, done](const Result<Observation>& seen) {
+    if (!seen || seen.value().transport == Transport::stopped || http::EventLoop::now() >= until) {
+      done(seen ? Result<void>() : seen.error());
     } else {
-      reply(answer ? Error{ErrorCode::not_convertible, target_.name + " reports no volume"}
-                   : answer.error());
+      retry_timer_ = loop_.after(repeat_interval, [this, until, done] { await_stop(until, done); });
     }
   });
 }
 
-void RemoteControl::set_volume(unsigned level, const Done& done) {
-  send({"SetVolume",
-        {{"Channel", "Master"}, {"DesiredVolume", std::to_string(level)}},
-        {},
-        Service::rendering},
-       done);
+/// Some renderers know only ABS_TIME, which is the same for a single track.
+void RemoteControl::seek(Millis position, const Done& done) {
+  const auto try_absolute = [this, position, done](const Result<void>& relative) {
+    if (relative || relative.error().code != ErrorCode::not_convertible) {
+      done(relative);
+      return;
+    }
+    send(seek_action("ABS_TIME", position),
+         [relative, done](const Result<void>& absolute) { done(absolute ? absolute : relative); });
+  };
+  send_patiently({seek_action("REL_TIME", position)}, try_absolute);
 }
 
 }  // namespace hearth::renderer

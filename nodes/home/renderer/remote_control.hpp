@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/home/dlna/media_server.hpp"
+#include "nodes/home/renderer/command_queue.hpp"
 #include "nodes/home/renderer/control_point.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 
@@ -10,9 +11,7 @@
 
 namespace hearth::renderer {
 
-using Done = media::Reply<void>;
-
-/// RemoteControl speaks AVTransport, RenderingControl and ConnectionManager to one renderer.
+/// RemoteControl speaks AVTransport and ConnectionManager to one renderer.
 /// It repeats a transport action that the renderer refuses for the moment. Make one call at a time,
 /// and keep the object until it is answered. Errors: `unreachable` without an answer, `overloaded`
 /// if the renderer stays busy, and `not_convertible` if it refuses.
@@ -28,13 +27,14 @@ class RemoteControl {
   void sink(const media::Reply<std::string>& reply);
   /// Sets the URI and plays it. Many renderers accept this only after `stop`.
   void start(const dlna::Offer& offer, const Done& done);
+  /// Names the track that follows without a gap. Many renderers refuse, and it is not repeated.
+  void set_next(const dlna::Offer& offer, const Done& done);
   void play(const Done& done);
   void pause(const Done& done);
-  /// A refusal is no error, because renderers refuse to stop when they hold nothing.
+  /// Also withdraws the next track, and waits a moment for the renderer to be stopped. A refusal is
+  /// no error, because renderers refuse to stop when they hold nothing.
   void stop(const Done& done);
   void seek(Millis position, const Done& done);
-  void volume(const media::Reply<unsigned>& reply);
-  void set_volume(unsigned level, const Done& done);
 
  private:
   struct Attempt;
@@ -42,10 +42,12 @@ class RemoteControl {
   void send(const Action& action, const Done& done);
   void send_patiently(const Attempt& attempt, const Done& done);
   void on_refusal(Attempt attempt, const Error& refusal, const Observation& seen, const Done& done);
+  void await_stop(Instant until, const Done& done);
 
   http::EventLoop& loop_;
   ControlPoint& control_;
   Renderer target_;
+  bool may_hold_next_ = false;
   std::shared_ptr<void> retry_timer_;
 };
 

@@ -8,6 +8,7 @@
 #include "nodes/home/api/library_arguments.hpp"
 
 #include <array>
+#include <cstdint>
 #include <functional>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -49,6 +50,14 @@ Json playback_json(const Player& player) {
                     {"durationMs", item.duration_ms}};
     json["positionMs"] = queue.position().count();
     json["transcoded"] = queue.is_transcoded();
+    if (const auto sounds = sound_names(item);
+        sounds.size() > 1 && player.offer().sound.value_or(UINT32_MAX) < sounds.size()) {
+      json["sound"] = sounds[*player.offer().sound];
+    }
+    if (const auto names = subtitle_names(item);
+        player.offer().subtitle.value_or(UINT32_MAX) < names.size()) {
+      json["subtitles"] = names[*player.offer().subtitle];
+    }
     json["collecting"] = player.is_collecting();
   }
   if (!player.problem().empty()) {
@@ -67,9 +76,14 @@ Order order_to(Command command, const Arguments&... arguments) {
   };
 }
 
+TrackWishes wishes_in(const nlohmann::json& body) {
+  return {body.value("sound", ""), body.value("subtitles", "")};
+}
+
 Result<Order> read_play(const http::Request& request) {
-  const auto parsed =
-      gateway::json_body(request, {{"home", Type::text, true}, {"item"}, {"resume", Type::flag}});
+  const auto parsed = gateway::json_body(
+      request,
+      {{"home", Type::text, true}, {"item"}, {"resume", Type::flag}, {"sound"}, {"subtitles"}});
   if (!parsed) {
     return parsed.error();
   }
@@ -83,7 +97,15 @@ Result<Order> read_play(const http::Request& request) {
   if (!home) {
     return home.error();
   }
-  return order_to(&Player::play, PlayRequest{home.value(), item.value(), resumes});
+  return order_to(&Player::play, PlayRequest{home.value(), item.value(), resumes, wishes_in(body)});
+}
+
+Result<Order> read_tracks(const http::Request& request) {
+  const auto body = gateway::json_body(request, {{"sound"}, {"subtitles"}});
+  if (!body) {
+    return body.error();
+  }
+  return order_to(&Player::choose_tracks, wishes_in(body.value()));
 }
 
 Result<Order> read_seek(const http::Request& request) {
@@ -178,6 +200,7 @@ void add_renderer_routes(http::Router& router, RendererService& renderers) {
   add("POST", "/previous", plain(&Player::previous));
   add("POST", "/stop", plain(&Player::stop));
   add("POST", "/seek", read_seek);
+  add("POST", "/tracks", read_tracks);
   add("GET", "/volume", read_volume);
   add("PUT", "/volume", read_volume);
 }

@@ -61,10 +61,13 @@ void TrackCollector::walk() {
       ask_for_page(entry);
       return;
     }
-    if (kind != home::ItemKind::image || root_.id == home::view_id(home::View::queue)) {
+    const bool is_extra = entry.item.details.film.role == home::VideoRole::extra;
+    if ((kind != home::ItemKind::image &&
+         !(is_extra && root_.collection == home::Collection::folder)) ||
+        root_.id == home::view_id(home::View::queue)) {
       batch_.tracks.push_back(entry.item);
-    } else if (photos_.size() < home::playlist_items_max) {
-      photos_.push_back(entry.item);
+    } else if (spare_.size() < home::playlist_items_max) {
+      spare_.push_back(entry.item);
     }
   }
   deliver(true);
@@ -82,8 +85,9 @@ void TrackCollector::on_page(const Entry& parent, const Result<home::ItemsPage>&
   const auto& items = page.value().items;
   for (auto item = items.rbegin(); item != items.rend(); ++item) {
     // A playlist file in an album's folder would play every track a second time.
-    if (item->collection != home::Collection::playlist_file ||
-        parent.item.collection != home::Collection::folder) {
+    const bool is_repeat = item->collection == home::Collection::playlist_file ||
+                           item->details.film.role == home::VideoRole::motion;
+    if (!is_repeat || parent.item.collection != home::Collection::folder) {
       unvisited_.push_front({*item});
     }
   }
@@ -93,7 +97,7 @@ void TrackCollector::on_page(const Entry& parent, const Result<home::ItemsPage>&
 void TrackCollector::deliver(bool is_last) {
   const auto reply = std::exchange(reply_, nullptr);
   if (delivered_ == 0 && batch_.tracks.empty()) {
-    batch_.tracks.swap(photos_);
+    batch_.tracks.swap(spare_);
   }
   delivered_ += batch_.tracks.size();
   if (delivered_ == 0) {

@@ -2,6 +2,7 @@
 
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/home/media/media_source.hpp"
+#include "nodes/home/renderer/track_wishes.hpp"
 
 #include <deque>
 #include <memory>
@@ -14,6 +15,7 @@ struct PlayRequest {
   NodeId home = {};
   ItemId item = {};      ///< A file or any container, such as the view of the saved queue.
   bool resumes = false;  ///< Starts at the track and position that the home has saved.
+  TrackWishes wishes = {};
 };
 
 struct TrackBatch {
@@ -24,7 +26,8 @@ struct TrackBatch {
 };
 
 /// TrackCollector lists the files under an item, depth first, up to `home::playlist_items_max`.
-/// Photos count only if there is no track or film. Dropping the collector cancels its work.
+/// Photos and the extras in a folder count only if there is no track or film, and the video of a
+/// Live Photo never does. Dropping the collector cancels its work.
 class TrackCollector final : public std::enable_shared_from_this<TrackCollector> {
  public:
   TrackCollector(http::EventLoop& loop, media::MediaSource& source, const PlayRequest& request)
@@ -53,7 +56,7 @@ class TrackCollector final : public std::enable_shared_from_this<TrackCollector>
   home::Item root_;
   std::deque<Entry> unvisited_;
   TrackBatch batch_;
-  std::vector<home::Item> photos_;
+  std::vector<home::Item> spare_;  ///< Photos and extras.
   std::size_t delivered_ = 0;
   std::size_t pages_ = 0;
   Instant batch_due_;

@@ -98,8 +98,71 @@ TEST_F(Queue, AStreamThatWasAlreadyPlayingIsNotTakenForTheTrack) {
 
 TEST_F(Queue, ATrackThatNeverStartsIsUnplayable) {
   load(60s);
-  EXPECT_EQ(poll(7s, Transport::stopped, 60s), Verdict::continues);
-  EXPECT_EQ(poll(8s, Transport::stopped, 60s), Verdict::unplayable);
+  EXPECT_EQ(poll(2s, Transport::stopped, 60s), Verdict::continues);
+  EXPECT_EQ(poll(3s, Transport::stopped, 60s), Verdict::play_due);
+  EXPECT_EQ(poll(10s, Transport::paused), Verdict::continues);
+  EXPECT_EQ(poll(11s, Transport::stopped, 60s), Verdict::unplayable);
+}
+
+TEST_F(Queue, AMomentOfPlayingIsNoProof) {
+  load(60s);
+  EXPECT_EQ(poll(100ms, Transport::playing), Verdict::continues);
+  EXPECT_EQ(poll(600ms, Transport::stopped), Verdict::continues);
+  EXPECT_FALSE(queue.has_begun());
+  EXPECT_EQ(poll(3s, Transport::stopped), Verdict::play_due);
+  EXPECT_EQ(poll(11s, Transport::stopped), Verdict::unplayable);
+}
+
+TEST_F(Queue, ARendererThatFetchesNothingDoesNotPlay) {
+  load(60s);
+  const Observation seen{Transport::playing, track_url, 5s, 60s, false, true};
+  EXPECT_EQ(queue.observe(seen, Instant(10s)), Verdict::continues);
+  EXPECT_FALSE(queue.has_begun());
+  EXPECT_EQ(queue.observe(seen, Instant(11s)), Verdict::unplayable);
+}
+
+TEST_F(Queue, TheNextSongIsAnnouncedOnceAndFollowedByUriOrByPosition) {
+  constexpr auto next_url = "http://10.0.0.1:80/m/2.mp3";
+  track.kind = home::ItemKind::audio;
+  track.duration_ms = 60'000;
+  auto next = track;
+  next.id.bytes.back() = 1;
+  // Kodi and gmediarender report the new URI with the old position.
+  for (const Observation& change : {Observation{Transport::playing, next_url, 59s},
+                                    Observation{Transport::playing, track_url, 1s}}) {
+    queue = {};
+    queue.append({track, next});
+    queue.select(0, {});
+    queue.loaded(track_url, false, Instant(0s));
+    EXPECT_EQ(poll(39s, Transport::playing, 39s), Verdict::continues);
+    EXPECT_EQ(poll(40s, Transport::playing, 40s), Verdict::next_due);
+    queue.next_loaded(next_url, false);
+    EXPECT_EQ(poll(58s, Transport::playing, 58s), Verdict::continues);
+    ASSERT_EQ(queue.observe(change, Instant(59s)), Verdict::moved_on);
+    queue.move_on(change, Instant(59s));
+    EXPECT_EQ(queue.observe(change, Instant(60s)), Verdict::continues);
+    EXPECT_EQ(queue.index(), 1U);
+    EXPECT_EQ(queue.position(), 1s);
+  }
+}
+
+TEST_F(Queue, OnlyAPauseOfMinutesIsLong) {
+  load(600s, {}, true);
+  EXPECT_EQ(poll(5s, Transport::playing, 5s), Verdict::continues);
+  EXPECT_EQ(poll(10h, Transport::paused, 5s), Verdict::continues);
+  EXPECT_FALSE(queue.has_paused_long(Instant(100s)));
+  EXPECT_TRUE(queue.has_paused_long(Instant(10h)));
+}
+
+TEST_F(Queue, APhotoIsShownAlthoughTheRendererReportsAStop) {
+  track.kind = home::ItemKind::image;
+  load(0s);
+  EXPECT_EQ(poll(100ms, Transport::playing, 0s, ""), Verdict::continues);
+  EXPECT_EQ(poll(1s, Transport::stopped, 0s, "http://phone/a"), Verdict::continues);
+  EXPECT_EQ(poll(9s, Transport::stopped, 0s, "http://phone/a"), Verdict::ended);
+  load(0s);
+  EXPECT_EQ(poll(3s, Transport::playing), Verdict::continues);
+  EXPECT_EQ(poll(4s, Transport::stopped), Verdict::stopped);
 }
 
 TEST_F(Queue, AStandstillIsAStallOrAtTheEndAnEnd) {

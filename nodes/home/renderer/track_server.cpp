@@ -1,0 +1,48 @@
+#include "nodes/home/renderer/track_server.hpp"
+
+#include "nodes/home/media/key_frames.hpp"
+
+#include <fmt/format.h>
+#include <utility>
+
+namespace hearth::renderer {
+
+void TrackServer::offer(const home::Item& item, const TrackWishes& wishes, Millis start,
+                        const media::Reply<dlna::Offer>& reply) {
+  const auto choices = choices_for(item, wishes);
+  const auto wanted = offer_from(item, choices, static_cast<std::uint64_t>(start.count()));
+  if (!wanted || wanted.value().rendition.start_ms == 0) {
+    reply(wanted);
+    return;
+  }
+  media::find_true_start(context_.source, home_, item, wanted.value().rendition,
+                         [this, item, choices, reply](std::uint64_t start_ms) {
+                           reply(offer_from(item, choices, start_ms));
+                         });
+}
+
+Result<dlna::Offer> TrackServer::offer_from(const home::Item& item,
+                                            const media::PlaybackChoices& choices,
+                                            std::uint64_t start_ms) {
+  if (!server_) {
+    dlna::MediaServerOptions options;
+    options.interface = target_.local_address;
+    options.profiles_file = context_.profiles_file;
+    options.announces = false;
+    options.admit = [only = target_.address](const std::string& address,
+                                             const std::string& /*agent*/) {
+      return address == only;
+    };
+    auto started =
+        dlna::MediaServer::start(context_.loop, context_.glib, context_.source, std::move(options));
+    if (!started) {
+      return started.error();
+    }
+    server_ = std::move(started.value());
+  }
+  const auto description = fmt::format("{} {}\n{}\n{}", target_.model, target_.name,
+                                       target_.model_number, fmt::join(target_.aliases, "\n"));
+  return server_->offer(home_, item, {target_.address, description, sink_}, choices, start_ms);
+}
+
+}  // namespace hearth::renderer
