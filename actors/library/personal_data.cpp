@@ -15,13 +15,16 @@ namespace hearth::home {
 
 namespace {
 
-enum class Target { marks, playlist, queue, several };
+enum class Target { marks, playlist, queue, several, languages };
 
 Target target_of(PersonalAction action) {
   switch (action) {
     case PersonalAction::favourite:
     case PersonalAction::unfavourite:
     case PersonalAction::count_play:
+    case PersonalAction::set_rating:
+    case PersonalAction::set_watched:
+    case PersonalAction::set_unwatched:
     case PersonalAction::set_position: return Target::marks;
     case PersonalAction::create_playlist:
     case PersonalAction::rename_playlist:
@@ -31,12 +34,14 @@ Target target_of(PersonalAction action) {
     case PersonalAction::import_marks:
     case PersonalAction::import_playlist:
     case PersonalAction::import_queue: return Target::several;
+    case PersonalAction::set_languages: return Target::languages;
     case PersonalAction::set_queue: break;
   }
   return Target::queue;
 }
 
-/// The earlier favourite and the later position count. The caller decides on the play count.
+/// The earlier favourite, the later position and the present rating count. The caller decides on
+/// the play count.
 void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t play_count) {
   if (marks.favourite_at_ms == 0 ||
       (other.favourite_at_ms != 0 && other.favourite_at_ms < marks.favourite_at_ms)) {
@@ -46,7 +51,15 @@ void merge_marks(PersonalMarks& marks, const PersonalMarks& other, std::uint64_t
     marks.played_at_ms = other.played_at_ms;
     marks.position_ms = other.position_ms;
   }
+  if (!marks.is_rated && other.is_rated) {
+    marks.rating = other.rating;
+    marks.is_rated = true;
+  }
   marks.play_count = static_cast<std::uint32_t>(std::min<std::uint64_t>(play_count, UINT32_MAX));
+}
+
+bool replaces(const PersonalChanged& event) {
+  return !event.replaced.empty() || event.sets_languages;
 }
 
 Error too_many_marks() {
@@ -62,6 +75,9 @@ ItemId subject_of(const ChangePersonal& change) {
     std::ranges::copy(change.id.bytes, std::ranges::copy(purpose, input.begin()).out);
     return seal::digest_as<ItemId>(input);
   }
+  if (change.action == PersonalAction::set_languages) {
+    return view_id(View::films);
+  }
   return change.action == PersonalAction::set_queue ? view_id(View::queue) : change.item;
 }
 
@@ -73,8 +89,24 @@ bool is_import(const ChangePersonal& change) {
   return target_of(change.action) == Target::several;
 }
 
+Result<void> check_rating(std::uint32_t stars) {
+  if (stars > rating_max) {
+    return Error{ErrorCode::value_invalid, "a rating is 1 to 5 stars, or 0 for none"};
+  }
+  return {};
+}
+
+Result<void> check_languages(const Languages& languages) {
+  if (std::max(languages.sound.size(), languages.subtitles.size()) > language_bytes_max) {
+    return Error{ErrorCode::value_invalid,
+                 "a language has at most 35 bytes: give a code such as en, deu or pt-BR"};
+  }
+  return {};
+}
+
 PersonalData::PersonalData(PersonalAccount stored)
     : queue_(std::move(stored.queue)),
+      languages_(std::move(stored.languages)),
       recent_changes_(std::move(stored.recent_changes)),
       revision_(stored.revision) {
   for (const auto& [item, marked] : stored.marks) {
@@ -87,7 +119,7 @@ PersonalData::PersonalData(PersonalAccount stored)
 }
 
 PersonalAccount PersonalData::snapshot(const AccountId& account) const {
-  PersonalAccount stored{account, {}, {}, queue_, recent_changes_, revision_};
+  PersonalAccount stored{account, {}, {}, queue_, recent_changes_, revision_, languages_};
   for (const auto& [item, marked] : marks_) {
     stored.marks.push_back({item, marked});
   }
@@ -121,6 +153,7 @@ Result<void> PersonalData::check(const ChangePersonal& change) const {
       }
       break;
     case Target::playlist: return check_playlist(change);
+    case Target::languages: return check_languages(change.languages);
     case Target::queue:
       if (change.index != 0 && change.index >= change.items.size()) {
         return Error{ErrorCode::value_invalid, "index is past the end of the queue: count from 0"};
@@ -132,12 +165,13 @@ Result<void> PersonalData::check(const ChangePersonal& change) const {
 }
 
 Result<void> PersonalData::check(const PersonalChanged& event) const {
-  const auto added = std::ranges::count_if(
-      event.imported, [this](const MarkedItem& each) { return !marks_.contains(each.item); });
+  const auto added =
+      std::ranges::count_if(event.replaced.empty() ? event.imported : event.replaced,
+                            [this](const MarkedItem& each) { return !marks_.contains(each.item); });
   if (marks_.size() + static_cast<std::size_t>(added) > personal_items_max) {
     return too_many_marks();
   }
-  return event.imported.empty() ? check(event.change) : Result<void>();
+  return event.imported.empty() && !replaces(event) ? check(event.change) : Result<void>();
 }
 
 Result<void> PersonalData::check_playlist(const ChangePersonal& change) const {
@@ -166,11 +200,25 @@ Result<void> PersonalData::check_playlist(const ChangePersonal& change) const {
   return {};
 }
 
-void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
+void PersonalData::remember(const ChangeId& id) {
   if (recent_changes_.size() == recent_changes_max) {
     recent_changes_.erase(recent_changes_.begin());
   }
-  recent_changes_.push_back(change.id);
+  recent_changes_.push_back(id);
+}
+
+/// A play that is reported late leaves alone what has been recorded since.
+void PersonalData::count_play(const ChangePersonal& change, std::int64_t at_ms) {
+  auto& marks = marks_[change.item];
+  ++marks.play_count;
+  if (change.at_ms == 0 || at_ms >= marks.played_at_ms) {
+    marks.position_ms = change.keeps_position ? marks.position_ms : 0;
+    marks.played_at_ms = at_ms;
+  }
+}
+
+void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
+  remember(change.id);
   revision_ += change.action == PersonalAction::set_position ? 0 : 1;
 
   const auto id = subject_of(change);
@@ -181,11 +229,7 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
       }
       break;
     case PersonalAction::unfavourite: marks_[id].favourite_at_ms = 0; break;
-    case PersonalAction::count_play:
-      ++marks_[id].play_count;
-      marks_[id].position_ms = change.keeps_position ? marks_[id].position_ms : 0;
-      marks_[id].played_at_ms = at_ms;
-      break;
+    case PersonalAction::count_play: count_play(change, at_ms); break;
     case PersonalAction::set_position:
       marks_[id].position_ms = change.position_ms;
       marks_[id].played_at_ms = at_ms;
@@ -209,7 +253,11 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
       break;
     case PersonalAction::import_marks:
     case PersonalAction::import_playlist:
-    case PersonalAction::import_queue: break;
+    case PersonalAction::import_queue:
+    case PersonalAction::set_rating:
+    case PersonalAction::set_watched:
+    case PersonalAction::set_unwatched:
+    case PersonalAction::set_languages: break;
   }
   if (is_mark(change) && marks_[id] == PersonalMarks{}) {
     marks_.erase(id);
@@ -217,11 +265,22 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
 }
 
 void PersonalData::apply(const PersonalChanged& event) {
-  if (event.imported.empty() && event.relinks.empty()) {
+  if (event.imported.empty() && event.relinks.empty() && !replaces(event)) {
     apply(event.change, event.at_ms);
     return;
   }
   ++revision_;
+  if (replaces(event)) {
+    remember(event.change.id);
+  }
+  if (event.sets_languages) {
+    languages_ = event.change.languages;
+  }
+  for (const auto& [item, marks] : event.replaced) {
+    if ((marks_[item] = marks) == PersonalMarks{}) {
+      marks_.erase(item);
+    }
+  }
   for (const auto& [item, marks] : event.imported) {
     merge_marks(marks_[item], marks, std::max(marks_[item].play_count, marks.play_count));
   }

@@ -31,16 +31,20 @@ class PersonalData {
   [[nodiscard]] const std::map<ItemId, PersonalMarks>& marks() const { return marks_; }
   [[nodiscard]] const std::map<ItemId, Playlist>& playlists() const { return playlists_; }
   [[nodiscard]] const PlayQueue& queue() const { return queue_; }
+  [[nodiscard]] const Languages& languages() const { return languages_; }
   /// The number of changes so far, except positions, which change all the time during playback.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
 
  private:
   [[nodiscard]] Result<void> check_playlist(const ChangePersonal& change) const;
+  void remember(const ChangeId& id);
+  void count_play(const ChangePersonal& change, std::int64_t at_ms);
   void relink(const std::vector<Relink>& relinks);
 
   std::map<ItemId, PersonalMarks> marks_;
   std::map<ItemId, Playlist> playlists_;
   PlayQueue queue_;
+  Languages languages_;
   std::vector<ChangeId> recent_changes_;
   std::uint64_t revision_ = 0;
 };
@@ -51,5 +55,9 @@ class PersonalData {
 /// Whether `change` alters the marks of an item, and not a playlist or the queue.
 [[nodiscard]] bool is_mark(const ChangePersonal& change);
 [[nodiscard]] bool is_import(const ChangePersonal& change);
+
+/// Error: `value_invalid`.
+[[nodiscard]] Result<void> check_rating(std::uint32_t stars);
+[[nodiscard]] Result<void> check_languages(const Languages& languages);
 
 }  // namespace hearth::home

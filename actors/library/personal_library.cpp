@@ -44,6 +44,48 @@ void keep_unseen_entries(ChangePersonal& change, const LibraryItems& items) {
   }
 }
 
+/// Rewrites an action that earlier releases do not know as a record that they pass over.
+Result<void> rewrite_later_action(PersonalChanged& event, const LibraryItems& items) {
+  const auto wanted = event.change;
+  if (wanted.action < PersonalAction::set_rating) {
+    return {};
+  }
+  event.change = {.action = PersonalAction::unfavourite, .id = wanted.id};
+  if (wanted.action == PersonalAction::set_languages) {
+    event.sets_languages = true;
+    event.change.languages = wanted.languages;
+    return check_languages(wanted.languages);
+  }
+  const auto& all = items.view().personal().marks();
+  const auto add = [&](const ItemId& id) -> PersonalMarks& {
+    const auto found = all.find(id);
+    event.replaced.push_back({id, found == all.end() ? PersonalMarks{} : found->second});
+    return event.replaced.back().marks;
+  };
+  if (wanted.action == PersonalAction::set_rating) {
+    auto& marks = add(wanted.item);
+    marks.rating = static_cast<std::uint8_t>(wanted.index);
+    marks.is_rated = true;
+    return check_rating(wanted.index);
+  }
+  const auto files = expand_containers(items, {wanted.item});
+  if (!files) {
+    return files.error();
+  }
+  for (const auto& id : files.value()) {
+    auto& marks = add(id);
+    marks.position_ms = 0;
+    if (wanted.action == PersonalAction::set_unwatched) {
+      marks.play_count = 0;
+      marks.played_at_ms = 0;
+    } else if (marks.play_count == 0) {
+      marks.play_count = 1;
+      marks.played_at_ms = event.at_ms;
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 Result<void> PersonalLibrary::recover(const storage::LogReader& log) {
@@ -65,6 +107,12 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
   }
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
+  if (const auto ref = is_mark(wanted) ? items.find(wanted.item) : std::nullopt;
+      ref && items.id(*ref) != wanted.item) {  // An album was named by its other id.
+    auto renamed = wanted;
+    renamed.item = items.id(*ref);
+    return change(renamed, caller, step);
+  }
   const bool drops_missing =
       wanted.action == PersonalAction::unfavourite && items.find_missing(wanted.item);
   if (!view.personal().has_applied(wanted)) {
@@ -84,8 +132,12 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
     PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
     event.change.items = std::move(files.value());
     event.change.imported.clear();
+    if (wanted.action == PersonalAction::count_play && wanted.at_ms > 0) {
+      event.at_ms = std::min(event.at_ms, wanted.at_ms);
+    }
     keep_unseen_entries(event.change, items);
-    if (const auto recorded = record(event, items, step); !recorded) {
+    const auto rewritten = rewrite_later_action(event, items);
+    if (const auto recorded = rewritten ? record(event, items, step) : rewritten; !recorded) {
       return recorded.error();
     }
   }
@@ -127,7 +179,7 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
       tracker_.track(id, items);
     }
   }
-  for (const auto& marked : event.imported) {
+  for (const auto& marked : event.replaced.empty() ? event.imported : event.replaced) {
     tracker_.track(marked.item, items);
   }
   if (tracker_.known().store().size() > 2 * known_after_forgetting_ + playlist_items_max) {

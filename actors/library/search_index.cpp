@@ -5,9 +5,14 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/text.hpp"
 
+#include <range/v3/range/conversion.hpp>
+#include <range/v3/view/transform.hpp>
+
 #include <algorithm>
+#include <bit>
 #include <cstring>
 #include <set>
+#include <tuple>
 
 namespace hearth::home {
 
@@ -105,19 +110,29 @@ PairFilter filter_of(std::string_view text, PairFilter filter = {}) {
 
 }  // namespace
 
-void SearchText::add(std::string_view field) {
-  if (field.empty()) {
-    return;
-  }
+std::pair<std::size_t, std::size_t> SearchText::place(std::string_view field) {
   const auto begin = letters_.size();
   separate_punctuation(fold_letters(field), letters_, punctuation_);
   // A title is usually a part of the file name, and the album artist is usually the artist.
   const std::string_view all = letters_;
-  if (all.substr(0, begin).find(all.substr(begin)) != std::string_view::npos) {
+  const auto size = all.size() - begin;
+  const auto earlier = all.substr(0, begin).find(all.substr(begin));
+  if (earlier != std::string_view::npos) {
     letters_.resize(begin);
-  } else {
-    letters_ += '\n';
+    return {earlier, size};
   }
+  letters_ += '\n';
+  return {begin, size};
+}
+
+void SearchText::add(std::string_view field) {
+  if (!field.empty()) {
+    place(field);
+  }
+}
+
+void SearchText::add_title(std::string_view title) {
+  std::tie(title_at_, title_bytes_) = place(title);
 }
 
 void SearchText::add_file_name(std::string_view name) {
@@ -149,6 +164,8 @@ Result<SearchQuery> SearchQuery::parse(std::string_view query) {
     std::erase_if(words, [](const auto& word) { return !has_letters(word); });
   }
   SearchQuery parsed;
+  parsed.rank_ =
+      SearchRank(words | ranges::views::transform(without_punctuation) | ranges::to<std::vector>());
   for (const auto& word : std::set(words.begin(), words.end())) {
     parsed.canonical_.append(" ").append(word);
     auto& spellings = parsed.words_.emplace_back();
@@ -190,6 +207,10 @@ void SearchIndex::put(Slot slot, const SearchText& text, std::string_view shared
   record.filter = filter_of(joined, filter_of(shared));
   record.text = std::make_unique<char[]>(joined.size() + 1);
   record.shared = shared_.hold(shared);
+  if (text.title_at() + text.title().size() <= UINT16_MAX) {
+    record.title_at = static_cast<std::uint16_t>(text.title_at());
+    record.title_bytes = static_cast<std::uint16_t>(text.title().size());
+  }
   std::ranges::copy(joined, record.text.get());
 }
 
@@ -210,6 +231,29 @@ void SearchIndex::narrow(const SearchQuery& query, std::vector<std::uint8_t>& fl
                 : 0;
     ++flag;
   }
+}
+
+/// A typo spoils up to three pairs of letters, and each missing space one.
+void SearchIndex::narrow(const SearchRank& words, std::vector<std::uint8_t>& flags) const {
+  const auto longest = std::ranges::max_element(words.words(), {}, &std::string::size);
+  const std::string_view word = longest == words.words().end() ? std::string_view() : *longest;
+  const auto needed = filter_of(word);
+  const auto spoilt_max = static_cast<int>(std::max<std::size_t>(4, word.size() / 3));
+  flags.resize(records_.size());
+  auto flag = flags.begin();
+  for (const auto& record : records_) {
+    int spoilt = 0;
+    for (std::size_t i = 0; i < needed.size(); ++i) {
+      spoilt += std::popcount(needed[i] & ~record.filter[i]);
+    }
+    *flag =
+        *flag != 0 && record.text && spoilt <= spoilt_max && words.resembles(texts(record)) ? 1 : 0;
+    ++flag;
+  }
+}
+
+RankedTexts SearchIndex::texts(const Record& record) const {
+  return {{record.text.get() + record.title_at, record.title_bytes}, shared_[record.shared]};
 }
 
 }  // namespace hearth::home

@@ -104,6 +104,27 @@ class PersonalTest(unittest.TestCase):
                          ([second, first], 1, 300))
         self.assertEqual(ids(self.command("playlist", "ls", "Kept")["items"]), [second])
 
+    def test_ratings_and_languages_are_exported_and_imported(self):
+        rating, languages = f"items/{self.tracks[-1]}/rating", {"sound": "deu", "subtitles": "en"}
+        self.assertEqual(self.send("PUT", rating, {"rating": 4})["rating"], 4)
+        self.send("PUT", "languages", languages)
+        self.assertEqual(self.view("films")[0]["languages"], languages)
+        exported = self.send("GET", "personal")
+        self.assertEqual([(item["id"], item["rating"]) for item in exported["marks"]
+                          if "rating" in item], [(self.tracks[-1], 4)])
+        self.send("PUT", "languages", {})
+        self.assertNotIn("languages", self.send("GET", "languages"))
+        self.assertEqual(self.send("POST", "personal", exported), {"missing": []})
+        self.assertEqual(self.send("GET", "languages")["languages"], languages)
+        self.assertEqual(ids(self.view("rated")), self.tracks[-1:])
+
+    def test_a_search_forgives_a_typo_and_a_mix_follows_a_song(self):
+        title = self.album["title"]
+        found = self.command("library", "search", "--view", "albums", title[0] + title)
+        self.assertEqual(found["items"][0]["id"], self.album["id"])
+        mix = ids(self.view(f"mix?like={self.tracks[0]}&seed=1"))
+        self.assertEqual(set(mix) & set(self.tracks), set(self.tracks[1:]))
+
     def test_bad_input_is_explained(self):
         position = f"items/{self.tracks[0]}/position"
         for method, path, body, status, words in [
@@ -112,6 +133,9 @@ class PersonalTest(unittest.TestCase):
             ("GET", "views/albums?offset=-1", None, 400, "offset"),
             ("PUT", position, {"positionMs": -1}, 400, "integer"),
             ("PUT", position, {"position": 1}, 400, "position"),
+            ("PUT", f"items/{self.tracks[0]}/rating", {"rating": 6}, 400, "1 to 5"),
+            ("POST", f"items/{self.tracks[0]}/plays", {"playedAt": "May"}, 400, "such as"),
+            ("PUT", "languages", {"sound": "e" * 36}, 400, "35 bytes"),
             ("PUT", "queue", {"items": self.tracks[:1], "index": 1}, 400, "index"),
             ("POST", "playlists", {"name": "A", "items": ["ab" * 16]}, 404, "id"),
             ("POST", "playlists", {"name": "A", "items": self.tracks[:1] * 10_001}, 400, "10000"),

@@ -11,6 +11,7 @@
 #include "nodes/home/api/page_arguments.hpp"
 #include "nodes/home/api/path_route.hpp"
 #include "nodes/home/api/personal_routes.hpp"
+#include "nodes/home/api/playback_route.hpp"
 #include "nodes/home/api/transfer_routes.hpp"
 
 #include <nlohmann/json.hpp>
@@ -70,6 +71,13 @@ void show_item(const ApiContext& context, const ExchangePtr& exchange, const Pat
   const auto show = [urls = urls_for(context, exchange->request(), home.value())](
                         const home::Item& found) { return ok(item_json(found, urls)); };
   context.library.show(home.value(), item.value(), answering<home::Item>(exchange, show));
+}
+
+http::RouteHandler view_route(const ApiContext& context, home::View view) {
+  return [context, view](const ExchangePtr& exchange, PathValues values) {
+    values["item"] = to_text(home::view_id(view));
+    show_item(context, exchange, values);
+  };
 }
 
 /// By the path that people see, or by the id that shares have.
@@ -178,16 +186,14 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
                exchange->respond(home ? ok(views_json()) : http::problem_of(home.error()));
              });
   router.add({"GET", "/api/v1/homes/{home}/views/{view}"}, browse_route(context));
-  router.add({"GET", "/api/v1/homes/{home}/queue"},
-             [context](const ExchangePtr& exchange, PathValues values) {
-               values["item"] = to_text(home::view_id(home::View::queue));
-               show_item(context, exchange, values);
-             });
+  router.add({"GET", "/api/v1/homes/{home}/queue"}, view_route(context, home::View::queue));
+  router.add({"GET", "/api/v1/homes/{home}/languages"}, view_route(context, home::View::films));
   add_personal_routes(router, context);
   add_transfer_routes(router, context);
   router.add({"GET", "/api/v1/homes/{home}/search"},
              page_route(context, search_question, &media::MediaSource::search));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"}, item_route(context));
+  router.add({"POST", "/api/v1/homes/{home}/items/{item}/playback"}, playback_route(context));
   router.add({"GET", "/api/v1/homes/{home}/folder"},
              [context](const ExchangePtr& exchange, const PathValues& values) {
                show_folder(context, exchange, values);

@@ -74,9 +74,16 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
   if (offset.value() != 0 && !given.cursor.empty()) {
     return Error{ErrorCode::value_invalid, "give a cursor or an offset, not both"};
   }
+  const auto like = given.query.find("like") ? item_of(*given.query.find("like")) : ItemId{};
+  const auto seed = number_in(given.query, "seed", 0, std::numeric_limits<std::uint32_t>::max());
+  if (!like || !seed) {
+    return !like ? like.error() : seed.error();
+  }
   const bool counts = given.query.find("offset").has_value();
-  return home::BrowseItems{
-      parent.value(), given.cursor, given.limit, {offset.value(), sort.value(), counts, true}};
+  home::ListOptions options{offset.value(), sort.value(), counts, true};
+  options.like = like.value();
+  options.seed = seed.value();
+  return home::BrowseItems{parent.value(), given.cursor, given.limit, std::move(options)};
 }
 
 }  // namespace
@@ -134,6 +141,7 @@ Result<home::SearchItems> search_question(const http::Request& request,
   }
   auto list = listing.value();
   list.options.with_missing = false;
+  list.options.ranks = true;
   return home::SearchItems{std::move(words), list.cursor, list.limit, list.parent, list.options};
 }
 

@@ -1,9 +1,9 @@
 #include "nodes/home/api/personal_file.hpp"
 
+#include "actors/library/personal_data.hpp"
 #include "actors/library/recording.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
-#include "nodes/common/support/time_text.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 
@@ -83,19 +83,13 @@ class MemberReader {
   }
 
   void time(const char* name, std::int64_t& ms) {
-    constexpr std::size_t seconds_size = 19;
     std::string given;
     if (text(name, given); given.empty()) {
       return;
     }
-    const auto whole = read_time(given.substr(0, seconds_size) + 'Z');
-    const auto rest = given.substr(std::min(given.size(), seconds_size));
-    const bool has_ms = rest.size() == 5 && rest.find_first_not_of("0123456789", 1) == 4;
-    if (expect(whole && rest.ends_with('Z') && (rest.size() == 1 || has_ms), name,
-               "a time such as 2026-01-31T18:30:00Z")) {
-      ms = whole.value_or(WallTime()).time_since_epoch().count() +
-           (has_ms ? std::stoi(rest.substr(1)) : 0);
-    }
+    const auto read = time_ms_of(given);
+    expect(read.has_value(), name, "a time such as 2026-01-31T18:30:00Z");
+    ms = read.value_or(ms);
   }
 
   template <class Enum, class Names>
@@ -146,6 +140,9 @@ home::Item read_item(MemberReader& in) {
   item.kind = item.collection == home::Collection::folder ? item.kind : home::ItemKind::container;
   visit_members(item, in);
   visit_marks(item.context.marks, in);
+  in.number("rating", item.context.marks.rating);
+  in.expect(item.context.marks.rating <= home::rating_max, "rating", "0 to 5");
+  item.context.marks.is_rated = in.find("rating") != nullptr;
   in.time("createdAt", item.added_at_ms);
   std::string id;
   std::string recording;
@@ -190,6 +187,7 @@ FileJson exported_json(const home::Item& item, bool with_marks) {
   out.put("missing", true, !item.context.is_missing);
   if (with_marks) {
     visit_marks(item.context.marks, out);
+    out.put("rating", item.context.marks.rating, !item.context.marks.is_rated);
   }
   return json;
 }
@@ -237,6 +235,13 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
     queue.time("changedAt", change.at_ms);
     queue.number("offset", change.offset);
     add_changes(queue, "items", std::move(change), changes);
+  }
+  if (const auto* given = in.find("languages")) {
+    MemberReader languages(*given, "/languages", problem);
+    auto& change = changes.emplace_back(home::ChangePersonal{home::PersonalAction::set_languages});
+    languages.text("sound", change.languages.sound);
+    languages.text("subtitles", change.languages.subtitles);
+    languages.expect(home::check_languages(change.languages).ok(), "", "languages such as en");
   }
   if (!problem.empty()) {
     return Error{ErrorCode::value_invalid, problem};

@@ -1,5 +1,6 @@
 #include "nodes/home/api/personal_routes.hpp"
 
+#include "actors/library/personal_data.hpp"
 #include "messages/base/names.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -29,7 +30,11 @@ std::vector<PersonalRoute> personal_routes() {
   return {
       {"PUT", "items/{item}/favourite", PersonalAction::favourite, {}},
       {"DELETE", "items/{item}/favourite", PersonalAction::unfavourite, {}},
-      {"POST", "items/{item}/plays", PersonalAction::count_play, {}},
+      {"POST", "items/{item}/plays", PersonalAction::count_play, {{"playedAt", Type::text}}},
+      {"PUT", "items/{item}/rating", PersonalAction::set_rating, {{"rating", Type::number, true}}},
+      {"PUT", "items/{item}/watched", PersonalAction::set_watched, {}},
+      {"DELETE", "items/{item}/watched", PersonalAction::set_unwatched, {}},
+      {"PUT", "languages", PersonalAction::set_languages, {{"sound"}, {"subtitles"}}},
       {"PUT",
        "items/{item}/position",
        PersonalAction::set_position,
@@ -60,8 +65,19 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   home::ChangePersonal change;
   change.with_missing = true;
   change.name = body.value("name", "");
-  change.index = body.value("index", 0U);
+  change.index = body.value("index", body.value("rating", 0U));
   change.position_ms = body.value("positionMs", 0U);
+  change.languages = {body.value("sound", ""), body.value("subtitles", "")};
+  change.at_ms = time_ms_of(body.value("playedAt", "")).value_or(0);
+  if (body.contains("playedAt") && change.at_ms <= 0) {
+    return Error{ErrorCode::value_invalid, "playedAt must be a time such as 2026-01-31T18:30:00Z"};
+  }
+  if (const auto rated = home::check_rating(body.value("rating", 0U)); !rated) {
+    return rated.error();
+  }
+  if (const auto spoken = home::check_languages(change.languages); !spoken) {
+    return spoken.error();
+  }
   if (const auto named = check_new_name(change.name); !named && body.contains("name")) {
     return named.error();
   }

@@ -108,7 +108,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     if (index == playlists_.size()) {
       text_ += "],\n\"marks\":[";
       write_marks(View::favourites,
-                  [this] { write_marks(View::history, [this] { write_queue(); }); });
+                  [this] { write_marks(View::history, [this] { write_later_data(); }); });
       return;
     }
     const auto& playlist = playlists_[index];
@@ -126,9 +126,30 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     read(view_id(view), write_once, done);
   }
 
-  void write_queue() {
+  /// An older home has neither ratings nor languages.
+  void write_later_data() {
+    const auto write_languages = [this] {
+      library_.show(home_, view_id(View::films), unless_failed<Item>([this](const Item& films) {
+                      write_queue(films.context.languages);
+                    }));
+    };
+    const auto go_on = [this, self = shared_from_this(), write_languages](const auto& rated) {
+      if (!rated && rated.error().code == ErrorCode::home_outdated) {
+        write_queue({});
+      } else {
+        write_marks(View::rated, write_languages);
+      }
+    };
+    library_.browse(home_, {view_id(View::rated), {}, 1}, go_on);
+  }
+
+  void write_queue(const home::Languages& languages) {
+    text_ += "],\n";
+    if (languages != home::Languages{}) {
+      text_ += "\"languages\":" + dumped(languages_json(languages)) + ",\n";
+    }
     library_.show(home_, view_id(View::queue), unless_failed<Item>([this](const Item& queue) {
-                    text_ += "],\n\"queue\":";
+                    text_ += "\"queue\":";
                     write_list({{"index", queue.context.queue_index},
                                 {"positionMs", queue.context.marks.position_ms},
                                 {"changedAt", time_text(queue.context.marks.played_at_ms)}},
@@ -144,7 +165,9 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
     }
     const auto next = [this, index](const home::ItemsPage& page) {
       for (const auto& item : page.items) {
-        missing_.push_back(exported_json(item, false));
+        if (item.collection != home::Collection::view) {
+          missing_.push_back(exported_json(item, false));
+        }
       }
       import_change(index + 1);
     };
