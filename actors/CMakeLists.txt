@@ -56,9 +56,12 @@ hearth_layer(machines FOLDER actors
     library/slot_index.cpp library/text_pool.cpp
     library/artwork.cpp library/untagged_tracks.cpp
     library/catalogue_store.cpp library/catalogue_log.cpp
-    library/text_folding.cpp library/search_index.cpp
+    library/text_folding.cpp library/search_index.cpp library/search_rank.cpp
+    library/list_search.cpp library/song_choices.cpp
     library/list_key.cpp library/sorted_list.cpp
     library/tag_values.cpp library/album_credits.cpp
+    library/music_tags.cpp library/music_context.cpp library/album_editions.cpp
+    library/music_lists.cpp
     library/library_groups.cpp library/playlist_files.cpp
     library/folder_facts.cpp library/scope_index.cpp
     library/library_items.cpp library/library_lists.cpp
@@ -67,7 +70,10 @@ hearth_layer(machines FOLDER actors
     library/move_tracker.cpp library/scan_scope.cpp library/folder_copies.cpp
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
     access/login_requests.cpp client/home_questions.cpp home/home_grants.cpp
-    library/linked_item.cpp
+    library/name_pattern.cpp library/film_names.cpp library/video_roles.cpp
+    library/capture_dates.cpp library/film_files.cpp library/film_groups.cpp
+    library/film_lists.cpp library/film_context.cpp library/series_progress.cpp
+    library/linked_item.cpp library/cue_tracks.cpp
     directory/edge_requests.cpp relay/browser_pairs.cpp runtime/edge_sessions.cpp
     runtime/source_table.cpp
     directory/avatar_machine.cpp directory/recent_view.cpp relay/relay_suspension.cpp
@@ -137,16 +143,22 @@ hearth_layer(machines FOLDER actors
     library/slot_index.hpp library/text_pool.hpp
     library/artwork.hpp library/untagged_tracks.hpp
     library/catalogue_store.hpp library/catalogue_log.hpp
-    library/text_folding.hpp library/search_index.hpp
+    library/text_folding.hpp library/search_index.hpp library/search_rank.hpp
+    library/list_search.hpp library/song_choices.hpp
     library/list_key.hpp library/sorted_list.hpp
     library/tag_values.hpp library/album_credits.hpp
+    library/music_tags.hpp library/text_tags.hpp library/packed_tags.hpp
+    library/music_context.hpp library/album_editions.hpp library/music_lists.hpp
     library/library_groups.hpp library/playlist_files.hpp
     library/folder_facts.hpp library/scope_index.hpp
     library/library_items.hpp library/library_lists.hpp
     library/item_context.hpp library/container_files.hpp library/slot_sets.hpp
     library/item_trace.hpp library/library_scan.hpp library/missing_places.hpp
     library/move_tracker.hpp library/scan_scope.hpp library/change_tally.hpp
-    library/folder_copies.hpp
+    library/name_pattern.hpp library/film_names.hpp library/video_roles.hpp
+    library/capture_dates.hpp library/film_files.hpp library/film_groups.hpp
+    library/film_lists.hpp library/film_context.hpp library/series_progress.hpp
+    library/folder_copies.hpp library/cue_tracks.hpp library/plain_flac.hpp
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp

@@ -53,6 +53,8 @@ struct FileProbed {
   std::vector<std::string> playlist = {};
   std::uint32_t probe_version = 0;
   std::uint32_t sound = 0;
+  SeriesFolder series = {};
+  CueSheet cue = {};
 };
 
 /// A file with a media extension that no prober can open.
@@ -192,6 +194,7 @@ struct KnownFile {
   std::uint32_t probe_version = 0;
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
   bool rejected = false;      ///< No prober could open it; all else is as for an item.
+  bool is_video = false;
 };
 
 /// Starts a run in one media folder, and ends the one that is under way there.
@@ -237,6 +240,7 @@ struct StreamSource {
   Item item = {};              ///< The item that was asked for.
   DiskState disk = {};
   std::uint64_t fingerprint = 0;
+  CueCut cut = {};  ///< If `item` is a track of the disc image at `path`.
 };
 
 /// Dial `data` with `data_key` and name `pair`; then send the stream.
@@ -264,7 +268,8 @@ struct EndStreams {
   /// Whether the client's stream from `source` must end.
   [[nodiscard]] bool ends(const StreamSource& source) const {
     return !still.contains(source.folder, source.path) ||
-           std::binary_search(moved.begin(), moved.end(), source.item.id);
+           std::binary_search(moved.begin(), moved.end(),
+                              source.cut.image.is_zero() ? source.item.id : source.cut.image);
   }
 };
 

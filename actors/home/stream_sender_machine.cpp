@@ -175,7 +175,10 @@ void StreamSenderMachine::take(const StreamTick& /*input*/, StreamEffects& effec
     wait_for_content(effects);
     return;
   }
-  const auto idle_max = plan_.header.size == size_unknown ? transcode_idle_max : stream_idle_max;
+  const auto format = plan_.request.rendition.format;
+  const bool is_transcode = plan_.header.size == size_unknown || format == RenditionFormat::mp3 ||
+                            format == RenditionFormat::aac || format == RenditionFormat::opus;
+  const auto idle_max = is_transcode ? transcode_idle_max : stream_idle_max;
   if (now_ - moved_at_ >= idle_max || (reading_ && now_ - asked_at_ >= content_wait_max)) {
     end(Error{ErrorCode::timed_out, "nothing moved for minutes"}, effects);
     return;

@@ -38,8 +38,8 @@ struct StreamBytes {
 struct ContentOpened {
   StreamHeader header;
 };
-/// The bytes that the last `read` asked for, exactly as many. Content of `size_unknown` may give
-/// fewer, and gives none once it is complete.
+/// The bytes that the last `read` asked for, exactly as many. A conversion may give fewer, and
+/// content of `size_unknown` gives none once it is complete.
 struct ChunkRead {
   BytesView bytes;
 };

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -12,18 +14,10 @@ namespace hearth::home {
 
 namespace {
 
-/// More tracks than this are no album, and judging them after each change would be slow.
-constexpr std::size_t cluster_tracks_max = 2000;
-
-std::string cluster_name(const CatalogueStore& store, const StoredEntry& track) {
-  const auto [above, own] = split_path(store.text(track.directory));
-  const auto folder = split_disc(own).rest;
-  auto name = store.text(track.folder);
-  name.append(1, '\0')
-      .append(above)
-      .append(above.empty() || folder.empty() ? "" : "/")
-      .append(folder);
-  return name.append(1, '\0').append(caseless(album_title(store.text(track.album))));
+std::size_t cluster_hash(const CatalogueStore& store, const StoredEntry& track) {
+  return std::hash<std::string>{}(album_folder(store, track)
+                                      .append(1, '\0')
+                                      .append(caseless(album_title(store.text(track.album)))));
 }
 
 struct ArtistShare {
@@ -31,8 +25,10 @@ struct ArtistShare {
   std::size_t tracks = 0;
 };
 
-std::string cluster_artist(const CatalogueStore& store, const std::vector<Slot>& tracks) {
-  if (tracks.empty() || tracks.size() > cluster_tracks_max) {
+/// The album artist of those of `tracks` that have no such tag.
+std::string cluster_artist(const CatalogueStore& store, std::vector<Slot> tracks) {
+  std::erase_if(tracks, [&](Slot slot) { return store.at(slot).album_artist != TextId::empty; });
+  if (tracks.empty() || tracks.size() > album_tracks_max) {
     return {};
   }
   if (std::ranges::any_of(tracks, [&](Slot slot) { return store.at(slot).is_compilation; })) {
@@ -69,21 +65,76 @@ std::string cluster_artist(const CatalogueStore& store, const std::vector<Slot>&
   return std::string(leader == shares.end() ? various_artists : leader->second.name);
 }
 
+/// Whether no number is repeated, and the tracks are of one release or are numbered without a gap.
+bool are_one_album(const CatalogueStore& store, const std::vector<Slot>& tracks,
+                   bool may_have_gaps) {
+  std::set<std::pair<std::uint32_t, std::uint32_t>> numbers;
+  std::set<std::string_view> releases;
+  for (const auto slot : tracks) {
+    const auto& track = store.at(slot);
+    if (!numbers.emplace(disc_of(store, track), track.track).second && track.track != 0) {
+      return false;
+    }
+    releases.insert(store.tag(slot, "musicbrainz_albumid"));
+  }
+  const auto follows_another = [&numbers](const auto& number) {
+    return number.second == 1 ||
+           (number.second != 0 && numbers.contains({number.first, number.second - 1}));
+  };
+  return may_have_gaps || (releases.size() == 1 && !releases.begin()->empty()) ||
+         (tracks.size() >= 3 && std::ranges::all_of(numbers, follows_another));
+}
+
+/// The album artist of an album on which that tag is missing here and there, or differs.
+std::string common_artist(const CatalogueStore& store, const std::vector<Slot>& tracks) {
+  const auto has_first_tag = [&](Slot slot) {
+    return store.at(slot).album_artist == store.at(tracks.front()).album_artist;
+  };
+  if (tracks.size() > album_tracks_max || std::ranges::all_of(tracks, has_first_tag)) {
+    return {};
+  }
+  std::map<std::string, ArtistShare> shares;
+  std::size_t tagged = 0;
+  for (const auto slot : tracks) {
+    if (const std::string_view tag = store.text(store.at(slot).album_artist); !tag.empty()) {
+      auto& share = shares[caseless(main_artist(tag))];
+      share = {share.tracks == 0 ? tag : std::min(share.name, tag), share.tracks + 1};
+      ++tagged;
+    }
+  }
+  const bool has_one = shares.size() == 1;
+  if ((has_one && tagged == tracks.size()) ||
+      !are_one_album(store, tracks, has_one && shares.contains(caseless(various_artists)))) {
+    return {};
+  }
+  const auto leader = std::ranges::find_if(
+      shares, [&](const auto& each) { return each.second.tracks * 2 > tagged; });
+  return std::string(leader == shares.end() ? various_artists : leader->second.name);
+}
+
 }  // namespace
 
-void AlbumCredits::put(const CatalogueStore& store, Slot track) {
-  const auto& entry = store.at(track);
-  if (entry.kind != ItemKind::audio || entry.album == TextId::empty ||
-      entry.album_artist != TextId::empty) {
-    erase(track);
-    return;
+void AlbumCredits::put(const CatalogueStore& store, const std::vector<Slot>& files) {
+  std::tuple<TextId, TextId, TextId> last_place;
+  auto cluster = no_slot;
+  for (const auto file : files) {
+    const auto& entry = store.at(file);
+    if (entry.kind != ItemKind::audio || entry.album == TextId::empty) {
+      erase(file);
+      continue;
+    }
+    if (const std::tuple place(entry.folder, entry.directory, entry.album); place != last_place) {
+      last_place = place;
+      const auto hash = cluster_hash(store, entry);
+      cluster = by_name_.find(hash, [&](Slot each) { return clusters_[each].name_hash == hash; });
+      if (cluster == no_slot) {
+        cluster = take_slot(clusters_, free_);
+        clusters_[cluster] = {hash, {}, {}};
+        by_name_.insert(hash, cluster);
+      }
+    }
+    move(file, cluster);
   }
-  const auto [named, is_new] = by_name_.try_emplace(cluster_name(store, entry));
-  if (is_new) {
-    named->second = take_slot(clusters_, free_);
-    clusters_[named->second] = {named, {}};
-  }
-  move(track, named->second);
 }
 
 void AlbumCredits::move(Slot track, Slot cluster) {
@@ -99,12 +150,13 @@ std::vector<Slot> AlbumCredits::settle(const CatalogueStore& store) {
   for (const auto slot : std::exchange(unsettled_, {})) {
     auto& cluster = clusters_[slot];
     const auto& tracks = tracks_.members(slot);
-    if (auto artist = cluster_artist(store, tracks); artist != cluster.artist) {
-      cluster.artist = std::move(artist);
+    Cluster judged{cluster.name_hash, cluster_artist(store, tracks), common_artist(store, tracks)};
+    if (judged.artist != cluster.artist || judged.common != cluster.common) {
+      cluster = std::move(judged);
       changed.insert(changed.end(), tracks.begin(), tracks.end());
     }
     if (tracks.empty()) {
-      by_name_.erase(cluster.name);
+      by_name_.erase(slot);
       free_.push_back(slot);
     }
   }
@@ -112,6 +164,12 @@ std::vector<Slot> AlbumCredits::settle(const CatalogueStore& store) {
 }
 
 std::string_view AlbumCredits::credit(const CatalogueStore& store, Slot track) const {
+  const auto cluster = tracks_.set_of(track);
+  return cluster != no_slot && !clusters_[cluster].common.empty() ? clusters_[cluster].common
+                                                                  : own_credit(store, track);
+}
+
+std::string_view AlbumCredits::own_credit(const CatalogueStore& store, Slot track) const {
   const auto& entry = store.at(track);
   if (entry.album_artist != TextId::empty) {
     return store.text(entry.album_artist);

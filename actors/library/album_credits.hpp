@@ -1,9 +1,11 @@
 #pragma once
 
 #include "actors/library/catalogue_store.hpp"
+#include "actors/library/music_tags.hpp"
 #include "actors/library/slot_sets.hpp"
 
-#include <map>
+#include <cstddef>
+#include <deque>
 #include <set>
 #include <string>
 #include <string_view>
@@ -11,30 +13,34 @@
 
 namespace hearth::home {
 
-inline constexpr std::string_view various_artists = "Various Artists";
+/// More tracks than this are no album, and judging them after each change would be slow.
+inline constexpr std::size_t album_tracks_max = 2000;
 
-/// AlbumCredits decides whose album a track is on. Tracks that have an album tag but no album
-/// artist are judged together, as a cluster: those with one album title in one folder or in its
-/// disc folders. Call `put` or `erase` for each changed track, then `settle`, then `credit`.
+/// AlbumCredits decides whose album a track is on. Tracks are judged together, as a cluster: those
+/// with one album title in one folder or in its disc folders. Call `put` and `erase` for the
+/// changed entries, then `settle`, then `credit`.
 class AlbumCredits {
  public:
-  void put(const CatalogueStore& store, Slot track);
+  void put(const CatalogueStore& store, const std::vector<Slot>& files);
   void erase(Slot track) { move(track, no_slot); }
   /// Returns the tracks of the clusters whose credit changed.
   [[nodiscard]] std::vector<Slot> settle(const CatalogueStore& store);
   /// The album artist, as a tag that may name several artists or none.
   [[nodiscard]] std::string_view credit(const CatalogueStore& store, Slot track) const;
+  /// The same, but an album artist tag always counts, and counts for no other track.
+  [[nodiscard]] std::string_view own_credit(const CatalogueStore& store, Slot track) const;
 
  private:
   struct Cluster {
-    std::map<std::string, Slot>::iterator name;
-    std::string artist;  ///< Empty: each track is on an album of its own artist.
+    std::size_t name_hash = 0;
+    std::string artist;  ///< Of the tracks without an album artist tag. Empty: each has its own.
+    std::string common;  ///< Of all tracks, if they are one album although their tags differ.
   };
 
   void move(Slot track, Slot cluster);
 
-  std::map<std::string, Slot> by_name_;
-  std::vector<Cluster> clusters_;
+  SlotIndex by_name_;
+  std::deque<Cluster> clusters_;
   std::vector<Slot> free_;
   SlotSets tracks_;
   std::set<Slot> unsettled_;

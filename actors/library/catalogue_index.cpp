@@ -4,7 +4,8 @@
 #include "actors/library/catalogue_order.hpp"
 #include "actors/library/item_context.hpp"
 #include "actors/library/library_lists.hpp"
-#include "actors/library/recording.hpp"
+#include "actors/library/list_search.hpp"
+#include "actors/library/packed_tags.hpp"
 #include "actors/library/scope_index.hpp"
 #include "actors/library/search_index.hpp"
 #include "actors/library/untagged_tracks.hpp"
@@ -27,8 +28,6 @@ namespace {
 /// The indexes of guests are dropped, least recently used first, beyond so many scopes or entries.
 constexpr std::size_t guest_scopes_max = 64;
 constexpr std::size_t guest_entries_max = 500'000;
-/// So few matches are sorted by themselves, instead of the list that they are in.
-constexpr std::size_t few_matches = 2000;
 
 /// EntryTexts makes search texts. It folds the tags that neighbouring files share only once.
 class EntryTexts {
@@ -41,9 +40,7 @@ class EntryTexts {
       for (const auto tag : {entry.artist, entry.album, entry.album_artist, entry.genre}) {
         shared.add(store.text(tag));
       }
-      for (const auto& [name, value] : store.tags(slot)) {
-        shared.add(name == recording_id_tag ? std::string() : value);
-      }
+      add_searched(PackedTags(store.text(entry.tags)), shared);
       shared_ = shared.joined();
     }
     SearchText text;
@@ -52,13 +49,22 @@ class EntryTexts {
       const auto name = entry.name();
       text.add_file_name(is_utf8(name) ? std::string(name) : display_name(name));
     }
-    text.add(entry.title());
+    text.add_title(entry.title());
     text.add(entry.keywords());
+    add_searched(PackedTags(entry.own_tags()), text);
     text.add_year(entry.year);
     index.put(slot, text, shared_);
   }
 
  private:
+  static void add_searched(PackedTags tags, SearchText& text) {
+    while (tags.has_next()) {
+      if (const auto tag = tags.next(); tag.row == nullptr || tag.row->is_searched) {
+        text.add(tag.value);
+      }
+    }
+  }
+
   std::array<TextId, 5> tags_ = {};
   std::string shared_;
 };
@@ -97,6 +103,11 @@ Result<PageRequest> read_request(const LibraryItems& items, const Query& query,
                       options.offset,
                       query.limit,
                       options.counts};
+  if (const auto like = options.like.is_zero() ? parent : items.look_up(options.like); !like) {
+    return like.error();
+  }
+  request.choice.like = options.like;
+  request.choice.seed = options.seed;
   if (words.empty() && (options.with_missing || options.for_export)) {
     request.choice.missing = options.for_export ? Missing::exported : Missing::shown;
   }
@@ -151,46 +162,6 @@ ItemsPage page_of(const LibraryItems& items, const PageRequest& request, const O
     page.next = make_cursor(request.cursor_scope, position);
   }
   return page;
-}
-
-/// The matching members of `list`, in its order. The texts are read in the order of their slots,
-/// which is much faster.
-Refs matches_in(const LibraryItems& items, const OpenList& list, const SearchIndex& entry_texts,
-                const UntaggedTracks& untagged, const SearchQuery& query) {
-  const auto& members = list.members();
-  const auto& group_texts = items.index().group_texts();
-  std::vector<std::uint8_t> entries(entry_texts.slot_count());
-  std::vector<std::uint8_t> groups(group_texts.slot_count());
-  for (const auto ref : members) {
-    if (ref.is_entry() || ref.is_group()) {
-      (ref.is_entry() ? entries : groups)[ref.slot()] = 1;
-    }
-  }
-  entry_texts.narrow(query, entries);
-  untagged.add_matches(items.store(), items.view().scope(), query, entries);
-  group_texts.narrow(query, groups);
-  const auto playlist_matches = [&](Ref ref) {
-    SearchText text;
-    text.add(items.playlist(ref).name);
-    return query.matches(text);
-  };
-  const auto filtered = [&](Refs refs) {
-    std::erase_if(refs, [&](Ref ref) {
-      return ref.table() == Ref::Table::playlists
-                 ? !playlist_matches(ref)
-                 : (ref.is_entry() ? entries : groups)[ref.slot()] == 0;
-    });
-    return refs;
-  };
-  auto found = filtered(members);
-  if (list.cached->is_sorted()) {
-    return found;
-  }
-  if (found.size() > few_matches) {
-    return filtered(list.sorted());
-  }
-  sort_refs(found, list.source);
-  return found;
 }
 
 }  // namespace
@@ -274,7 +245,11 @@ Result<ItemsPage> CatalogueIndex::browse(const BrowseItems& query, const Library
     return request.error();
   }
   const auto list = open_list(items, request.value().choice);
-  return page_of(items, request.value(), list, list.sorted());
+  auto page = page_of(items, request.value(), list, list.sorted());
+  if (query.options.only_filters && narrowed.is_narrowed()) {
+    widen_album_ids(items, {view, index_of(view)}, page);
+  }
+  return page;
 }
 
 Result<ItemsPage> CatalogueIndex::search(const SearchItems& query, const LibraryView& view) const {
@@ -284,17 +259,29 @@ Result<ItemsPage> CatalogueIndex::search(const SearchItems& query, const Library
   }
   const auto narrowed = view.within(query.within);
   const LibraryItems items(narrowed, index_of(narrowed));
-  const auto request = read_request(items, query, words.value().canonical());
+  const bool ranks = query.options.ranks && query.options.sort.empty();
+  const auto request = read_request(items, query, words.value().canonical() + (ranks ? "\n" : ""));
   if (!request) {
     return request.error();
   }
   const auto list = open_list(items, request.value().choice);
-  const auto cached = items.index().lists().searches.get(list.name + words.value().canonical());
-  const ListSource matches{
-      [&] { return matches_in(items, list, state_->texts, state_->untagged, words.value()); },
-      {},
-      {}};
-  return page_of(items, request.value(), list, cached->members(matches));
+  const ListSearch search(items, list, {state_->texts, state_->untagged}, words.value());
+  const auto name = list.name + words.value().canonical() +
+                    (ranks ? '\n' + words.value().rank().phrase() : std::string());
+  const auto cached = items.index().lists().searches.get(name);
+  const auto& found =
+      cached->members({[&] { return ranks ? search.ranked() : search.matches(); }, {}, {}});
+  auto results = list;
+  if (ranks && !list.is_sequence) {
+    results.source.key = [&](Ref ref) {
+      return static_cast<char>(search.place(ref, found.size())) + list.source.key(ref);
+    };
+  }
+  auto page = page_of(items, request.value(), results, found);
+  if (query.options.only_filters && narrowed.is_narrowed()) {
+    widen_album_ids(items, {view, index_of(view)}, page);
+  }
+  return page;
 }
 
 Result<ItemsPage> CatalogueIndex::show(const ShowItem& query, const LibraryView& view) const {

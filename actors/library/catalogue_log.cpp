@@ -37,7 +37,7 @@ CatalogueRows changed_rows(const CatalogueStore& store, const StoreChanges& chan
     rows.try_emplace(entry_row_key(parent, id));
   }
   for (const auto slot : changes.slots) {
-    if (store.is_used(slot)) {
+    if (store.is_used(slot) && !store.at(slot).is_cue_track()) {
       CatalogueSnapshot part;
       part.entries.push_back(store.entry(slot));
       rows[entry_row_key(store.at(slot).parent, store.at(slot).id)] = encode(part);

@@ -1,5 +1,6 @@
 #include "actors/library/catalogue_machine.hpp"
 
+#include "actors/library/cue_tracks.hpp"
 #include "actors/library/item_trace.hpp"
 
 #include <algorithm>
@@ -34,13 +35,17 @@ bool has_same_bytes(const CatalogueEntry& before, const CatalogueEntry& after) {
     const auto& item = entry.item;
     return std::tie(item.artist, item.album, item.track, item.taken_at_s, item.details.album_artist,
                     item.details.genre, item.details.tags, item.details.disc, item.details.year,
-                    entry.keywords);
+                    item.details.rating, entry.keywords);
   };
   const bool has_same_tags = tags(before) == tags(after) &&
                              (before.path != after.path || before.item.title == after.item.title);
+  // A video or a photo also takes its title and date from its path and from other files.
+  const bool is_redescribed =
+      after.item.kind != ItemKind::audio &&
+      (before.path != after.path || before.disk.sidecars != after.disk.sidecars);
   return before.fingerprint == 0 ||
          (before.fingerprint == after.fingerprint &&
-          (has_same_tags || before.probe_version != after.probe_version));
+          (has_same_tags || is_redescribed || before.probe_version != after.probe_version));
 }
 
 ItemVersion next_version(const std::optional<CatalogueEntry>& before, const CatalogueEntry& after,
@@ -81,6 +86,13 @@ void CatalogueMachine::set_media_folders(std::vector<std::string> folders) {
   }
 }
 
+void CatalogueMachine::set_unavailable(Slot slot, bool is_unavailable) {
+  store_.set_unavailable(slot, is_unavailable);
+  for (const auto track : cue_tracks_of(store_, slot)) {
+    store_.set_unavailable(track, is_unavailable);
+  }
+}
+
 // ---- decide ----
 
 ScanOutcome CatalogueMachine::decide(const ScanBatch& batch, WallTime now) const {
@@ -106,7 +118,8 @@ ScanOutcome CatalogueMachine::decide(const ScanFinished& finished, const ScanSco
   };
   const auto holds_unscanned = [&](const ItemId& folder) {
     return !scope.is_whole() && std::ranges::any_of(store_.children(folder), [&](Slot child) {
-      return !store_.at(child).is_playlist() && !scope.reaches(store_.path(child));
+      return !store_.at(child).is_playlist() && !store_.at(child).is_cue_track() &&
+             !scope.reaches(store_.path(child));
     });
   };
   std::set<ItemId> needed;  // The folders that hold an item that stays.
@@ -215,6 +228,8 @@ CatalogueEntry CatalogueMachine::entry_of(const FileProbed& probed, const ItemId
                        file.fingerprint,
                        file.disk,
                        probed.sound};
+  take_cue_tracks(probed.cue, entry);
+  entry.series = probed.series;
   const auto alive = find(id);
   entry.item.id = id;
   entry.item.parent = parent_of(file.folder, file.path);
@@ -263,7 +278,7 @@ void CatalogueMachine::apply(const CatalogueEvent& event) {
 }
 
 void CatalogueMachine::apply_one(const ItemAdded& event) {
-  store_.put(event.entry);
+  put_with_cue_tracks(store_, event.entry);
   forget_gone(event.entry.item.id);
   if (!store_.rejected().empty()) {
     store_.erase_rejected(event.entry.item.id);  // As earlier versions named it.
@@ -278,7 +293,7 @@ void CatalogueMachine::apply_one(const ItemChanged& event) {
 void CatalogueMachine::apply_one(const ItemRemoved& event) {
   if (const auto slot = store_.find(event.item); slot != no_slot) {
     remember_gone({event.item, store_.at(slot).added_at_ms, trace_of(store_, slot)});
-    store_.erase(event.item);
+    erase_with_cue_tracks(store_, slot);
   }
   store_.erase_rejected(event.item);
 }
@@ -308,7 +323,9 @@ void CatalogueMachine::forget_gone(const ItemId& item) {
 CatalogueSnapshot CatalogueMachine::snapshot() const {
   CatalogueSnapshot snapshot;
   for (const auto slot : store_.slots()) {
-    snapshot.entries.push_back(store_.entry(slot));
+    if (!store_.at(slot).is_cue_track()) {
+      snapshot.entries.push_back(store_.entry(slot));
+    }
   }
   std::ranges::sort(snapshot.entries, {}, [](const auto& entry) { return entry.item.id; });
   for (const auto& [id, gone] : store_.gone()) {
@@ -322,7 +339,7 @@ CatalogueSnapshot CatalogueMachine::snapshot() const {
 
 void CatalogueMachine::restore(const CatalogueSnapshot& snapshot) {
   for (const auto& entry : snapshot.entries) {
-    store_.put(entry);
+    put_with_cue_tracks(store_, entry);
   }
   for (const auto& gone : snapshot.gone) {
     remember_gone(gone);
@@ -362,7 +379,8 @@ std::vector<Slot> CatalogueMachine::slots_in(const ScanScope& scope) const {
       is_inside = is_on_the_way && scope.contains(directory);
       previous = &entry;
     }
-    if (is_inside || (is_on_the_way && scope.reaches(store_.path(slot)))) {
+    if (!entry.is_cue_track() &&
+        (is_inside || (is_on_the_way && scope.reaches(store_.path(slot))))) {
       slots.push_back(slot);
     }
   }
@@ -380,7 +398,8 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
         KnownFile{entry.size, entry.mtime_ns, entry.inode, entry.disk, entry.id,
                   paths_hash({&store_.text(entry.art_path), 1}),
                   entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0, entry.probe_version,
-                  entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false});
+                  entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false,
+                  entry.kind == ItemKind::video});
   }
   for (const auto& [id, file] : store_.rejected()) {
     if (is_rejected_in(scope, file)) {

@@ -41,9 +41,7 @@ class CatalogueMachine {
   void set_media_folders(std::vector<std::string> folders);
   [[nodiscard]] const std::vector<std::string>& media_folders() const { return media_folders_; }
   [[nodiscard]] bool is_ours(const std::string& folder) const;
-  void set_unavailable(Slot slot, bool is_unavailable) {
-    store_.set_unavailable(slot, is_unavailable);
-  }
+  void set_unavailable(Slot slot, bool is_unavailable);
 
   /// Findings under folders that are not ours are left out. One without an id gets that of its
   /// place.
@@ -62,7 +60,7 @@ class CatalogueMachine {
   [[nodiscard]] Result<CatalogueEntry> look_up(const ItemId& id) const;
   /// Sorted by `item_id_of` their place; for `StartScan`.
   [[nodiscard]] std::vector<std::pair<ItemId, KnownFile>> known(const ScanScope& scope = {}) const;
-  /// The entries in `scope`, and the folders above them.
+  /// The files and folders in `scope`, and the folders above them.
   [[nodiscard]] std::vector<Slot> slots_in(const ScanScope& scope) const;
   [[nodiscard]] const CatalogueStore& store() const { return store_; }
   [[nodiscard]] StoreChanges take_changes() { return store_.take_changes(); }

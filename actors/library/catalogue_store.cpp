@@ -1,5 +1,7 @@
 #include "actors/library/catalogue_store.hpp"
 
+#include "actors/library/packed_tags.hpp"
+
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -49,6 +51,9 @@ void visit_item_fields(AnyItem& item, const Visit& visit) {
   visit(&StoredEntry::channels, item.details.channels);
   visit(&StoredEntry::bit_depth, item.details.bit_depth);
   visit(&StoredEntry::is_compilation, item.details.is_compilation);
+  visit(&StoredEntry::is_audiobook, item.details.is_audiobook);
+  visit(&StoredEntry::has_lyrics, item.details.has_lyrics);
+  visit(&StoredEntry::rating, item.details.rating);
 }
 
 template <class AnyEntry, class Visit>
@@ -75,6 +80,9 @@ struct FieldPacker {
   void operator()(Value StoredEntry::*member, const Value& value) const {
     to.*member = value;
   }
+  void operator()(std::uint16_t StoredEntry::*member, std::uint32_t value) const {
+    to.*member = static_cast<std::uint16_t>(value);
+  }
 };
 
 struct FieldUnpacker {
@@ -86,6 +94,9 @@ struct FieldUnpacker {
   }
   template <class Value>
   void operator()(Value StoredEntry::*member, Value& value) const {
+    value = from.*member;
+  }
+  void operator()(std::uint16_t StoredEntry::*member, std::uint32_t& value) const {
     value = from.*member;
   }
 };
@@ -121,8 +132,11 @@ StoredEntry CatalogueStore::compact(const CatalogueEntry& entry) {
   visit_entry_fields(entry, packer);
   packer(&StoredEntry::directory, directory);
   std::string tags;
+  std::string own_tags;
   for (const auto& [tag, value] : item.details.tags) {
-    tags.append(tag).append(1, '\0').append(value).append(1, '\0');
+    const auto* row = text_tag_named(tag);
+    PackedTags::append(row != nullptr && row->level == TagLevel::track ? own_tags : tags,
+                       {row, tag, value});
   }
   packer(&StoredEntry::tags, tags);
   stored.has_taken_at = item.taken_at_s.has_value();
@@ -131,15 +145,48 @@ StoredEntry CatalogueStore::compact(const CatalogueEntry& entry) {
   stored.name_bytes = own_text_bytes(name);
   stored.title_bytes = own_text_bytes(item.title);
   stored.keywords_bytes = own_text_bytes(entry.keywords);
-  stored.own_texts =
-      std::make_unique<char[]>(name.size() + item.title.size() + entry.keywords.size());
+  stored.own_tags_bytes = own_text_bytes(own_tags);
+  stored.own_texts = std::make_unique<char[]>(name.size() + item.title.size() +
+                                              entry.keywords.size() + own_tags.size());
   auto* end = std::copy_n(name.data(), stored.name_bytes, stored.own_texts.get());
   end = std::copy_n(item.title.data(), stored.title_bytes, end);
-  std::copy_n(entry.keywords.data(), stored.keywords_bytes, end);
+  end = std::copy_n(entry.keywords.data(), stored.keywords_bytes, end);
+  std::copy_n(own_tags.data(), stored.own_tags_bytes, end);
 
   if (!item.details.subtitles.empty() || !entry.subtitle_paths.empty() || !entry.playlist.empty()) {
     stored.lists = std::make_unique<StoredLists>(
         StoredLists{item.details.subtitles, entry.subtitle_paths, entry.playlist});
+  }
+  if (!item.details.chapters.empty()) {
+    if (!stored.lists) {
+      stored.lists = std::make_unique<StoredLists>();
+    }
+    stored.lists->chapters = item.details.chapters;
+  }
+  if (item.details.picture != PictureTraits{} || !item.details.sounds.empty()) {
+    if (!stored.lists) {
+      stored.lists = std::make_unique<StoredLists>();
+    }
+    stored.lists->sounds = item.details.sounds;
+    stored.lists->picture_subtitles = item.details.picture_subtitles;
+    stored.lists->picture = item.details.picture;
+  }
+  if (!entry.cue.tracks.empty() || !entry.cut.image.is_zero()) {
+    if (!stored.lists) {
+      stored.lists = std::make_unique<StoredLists>();
+    }
+    stored.lists->cue = std::make_unique<StoredCue>(StoredCue{entry.cue.tracks, entry.cut});
+  }
+  if (item.kind == ItemKind::video && item.details.film.role != VideoRole::none) {
+    if (!stored.lists) {
+      stored.lists = std::make_unique<StoredLists>();
+    }
+    const auto& series = entry.series;
+    const auto hold = [this](const std::string& text) { return texts_.hold(text, {}); };
+    stored.lists->film = std::make_unique<StoredFilm>(
+        StoredFilm{item.details.film,
+                   {hold(series.path), hold(series.title), hold(series.plot), hold(series.genre),
+                    series.year}});
   }
   return stored;
 }
@@ -184,6 +231,12 @@ void CatalogueStore::unlink(Slot slot) {
   for (const auto member : pooled_texts) {
     texts_.release(entries_[slot].*member);
   }
+  if (const auto& lists = entries_[slot].lists; lists && lists->film) {
+    const auto& series = lists->film->series;
+    for (const auto held : {series.path, series.title, series.plot, series.genre}) {
+      texts_.release(held);
+    }
+  }
 }
 
 void CatalogueStore::put_gone(const GoneItem& gone) {
@@ -217,7 +270,7 @@ Slot CatalogueStore::find(std::string_view folder, std::string_view path) const 
   return by_place_.find(place_hash(folder, path), [&](Slot slot) {
     const auto& stored = entries_[slot];
     return stored.name() == parts.second && text(stored.directory) == parts.first &&
-           text(stored.folder) == folder;
+           text(stored.folder) == folder && !stored.is_cue_track();
   });
 }
 
@@ -245,17 +298,26 @@ std::string CatalogueStore::path(Slot slot) const {
 
 TextTags CatalogueStore::tags(Slot slot) const {
   TextTags tags;
-  std::string_view rest = text(entries_[slot].tags);
-  const auto take = [&rest] {
-    const auto field = rest.substr(0, rest.find('\0'));
-    rest.remove_prefix(std::min(rest.size(), field.size() + 1));
-    return field;
-  };
-  while (!rest.empty()) {
-    const auto name = take();
-    tags.emplace(name, take());
+  const auto& stored = entries_[slot];
+  for (auto packed : {PackedTags(text(stored.tags)), PackedTags(stored.own_tags())}) {
+    while (packed.has_next()) {
+      const auto each = packed.next();
+      tags.emplace_hint(tags.end(), each.name, each.value);
+    }
   }
   return tags;
+}
+
+std::string_view CatalogueStore::tag(Slot slot, std::string_view name) const {
+  const auto& stored = entries_[slot];
+  for (auto packed : {PackedTags(stored.own_tags()), PackedTags(text(stored.tags))}) {
+    while (packed.has_next()) {
+      if (const auto each = packed.next(); each.name == name) {
+        return each.value;
+      }
+    }
+  }
+  return {};
 }
 
 Item CatalogueStore::item(Slot slot) const {
@@ -269,6 +331,13 @@ Item CatalogueStore::item(Slot slot) const {
   }
   if (stored.lists) {
     whole.details.subtitles = stored.lists->subtitles;
+    whole.details.sounds = stored.lists->sounds;
+    whole.details.picture_subtitles = stored.lists->picture_subtitles;
+    whole.details.picture = stored.lists->picture;
+    whole.details.chapters = stored.lists->chapters;
+  }
+  if (stored.lists && stored.lists->film) {
+    whole.details.film = stored.lists->film->facts;
   }
   return whole;
 }
@@ -283,6 +352,15 @@ CatalogueEntry CatalogueStore::entry(Slot slot) const {
   if (stored.lists) {
     whole.subtitle_paths = stored.lists->subtitle_paths;
     whole.playlist = stored.lists->playlist;
+    if (const auto& cue = stored.lists->cue) {
+      whole.cue.tracks = cue->tracks;
+      whole.cut = cue->cut;
+    }
+  }
+  if (stored.lists && stored.lists->film) {
+    const auto& series = stored.lists->film->series;
+    whole.series = {text(series.path), text(series.title), series.year, text(series.plot),
+                    text(series.genre)};
   }
   return whole;
 }

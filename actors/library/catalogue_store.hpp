@@ -16,18 +16,44 @@
 
 namespace hearth::home {
 
+/// Either the tracks of a disc image, or the cut of one of them.
+struct StoredCue {
+  std::vector<CueTrack> tracks;
+  CueCut cut;
+};
+
+/// A `SeriesFolder`, whose texts all its episodes share.
+struct StoredSeries {
+  TextId path = {};
+  TextId title = {};
+  TextId plot = {};
+  TextId genre = {};
+  std::uint32_t year = 0;
+};
+
+struct StoredFilm {
+  FilmFacts facts;
+  StoredSeries series;
+};
+
 /// The lists that only films and playlist files have.
 struct StoredLists {
   std::vector<Subtitle> subtitles;
   std::vector<std::string> subtitle_paths;
   std::vector<std::string> playlist;
+  std::vector<Chapter> chapters = {};
+  std::vector<SoundTrack> sounds = {};
+  std::vector<Subtitle> picture_subtitles = {};
+  PictureTraits picture = {};
+  std::unique_ptr<StoredCue> cue = {};
+  std::unique_ptr<StoredFilm> film = {};  ///< Of a video that has a role.
 };
 
 /// A `CatalogueEntry` as it is kept in memory. `CatalogueStore::text` resolves its text ids.
 struct StoredEntry {
   ItemId id;
   ItemId parent;
-  std::unique_ptr<char[]> own_texts;  ///< Name, title and keywords. Null: the slot is free.
+  std::unique_ptr<char[]> own_texts;  ///< Name, title, keywords, tags. Null: the slot is free.
   std::uint16_t name_bytes = 0;
   std::uint16_t title_bytes = 0;
   std::uint16_t keywords_bytes = 0;
@@ -40,7 +66,7 @@ struct StoredEntry {
   TextId album = {};
   TextId album_artist = {};
   TextId genre = {};
-  TextId tags = {};  ///< Each name and each value, followed by a zero byte.
+  TextId tags = {};  ///< `PackedTags`, without those in `own_tags`.
   TextId art_path = {};
   TextId art_extension = {};
   TextId mime = {};
@@ -55,13 +81,17 @@ struct StoredEntry {
   std::uint32_t width = 0;
   std::uint32_t height = 0;
   std::int32_t utc_offset_min = 0;
-  std::uint32_t video_level = 0;
   std::uint32_t bitrate_kbps = 0;
   std::uint32_t sample_rate_hz = 0;
-  std::uint32_t channels = 0;
-  std::uint32_t bit_depth = 0;
   std::uint32_t probe_version = 0;
   std::uint32_t sound = 0;
+  std::uint16_t video_level = 0;
+  std::uint16_t channels = 0;
+  std::uint16_t bit_depth = 0;
+  std::uint16_t own_tags_bytes = 0;
+  std::uint8_t rating = 0;
+  bool is_audiobook = false;
+  bool has_lyrics = false;
   bool is_compilation = false;
   bool has_taken_at = false;
   bool is_unavailable = false;
@@ -85,6 +115,16 @@ struct StoredEntry {
   [[nodiscard]] std::string_view keywords() const {
     return {own_texts.get() + name_bytes + title_bytes, keywords_bytes};
   }
+  /// The `PackedTags` of `TagLevel::track`.
+  [[nodiscard]] std::string_view own_tags() const {
+    return {own_texts.get() + name_bytes + title_bytes + keywords_bytes, own_tags_bytes};
+  }
+  /// A disc image can be shown and played, but lists hold its tracks instead.
+  [[nodiscard]] bool is_disc_image() const {
+    return lists && lists->cue && !lists->cue->tracks.empty();
+  }
+  /// It is no file: see cue_tracks.hpp.
+  [[nodiscard]] bool is_cue_track() const { return lists && lists->cue && !is_disc_image(); }
   [[nodiscard]] bool is_playlist() const { return collection == Collection::playlist_file; }
   [[nodiscard]] bool is_folder() const { return kind == ItemKind::container && !is_playlist(); }
   [[nodiscard]] bool is_media() const { return kind != ItemKind::container && !is_playlist(); }
@@ -152,6 +192,8 @@ class CatalogueStore {
   [[nodiscard]] std::uint32_t hash_of(TextId id) const { return texts_.hash_of(id); }
   [[nodiscard]] std::string path(Slot slot) const;
   [[nodiscard]] TextTags tags(Slot slot) const;
+  /// Empty if the entry has no such text tag.
+  [[nodiscard]] std::string_view tag(Slot slot, std::string_view name) const;
   [[nodiscard]] Item item(Slot slot) const;
   [[nodiscard]] CatalogueEntry entry(Slot slot) const;
   [[nodiscard]] bool is_in(const LibraryScope& scope, Slot slot) const;

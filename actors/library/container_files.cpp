@@ -20,12 +20,19 @@ struct PendingRef {
   const LibraryGroup* holder;  ///< The artist or genre through which it was reached, or null.
 };
 
-bool tag_names(const LibraryGroup& holder, std::string_view artist_tag,
-               std::string_view genre_tag) {
-  const auto names =
-      holder.collection == Collection::artist ? artists_in(artist_tag) : genres_in(genre_tag);
-  return std::ranges::any_of(names,
-                             [&](auto name) { return caseless(name) == caseless(holder.title); });
+bool is_track_of(const LibraryItems& items, const LibraryGroup& holder, Slot track) {
+  const auto is_holder = [name = caseless(holder.title)](auto other) {
+    return caseless(other) == name;
+  };
+  const auto& store = items.store();
+  if (holder.collection == Collection::genre) {
+    return std::ranges::any_of(genres_in(store.text(store.at(track).genre)), is_holder);
+  }
+  return std::ranges::any_of(artists_in(store.text(store.at(track).artist)), is_holder) ||
+         std::ranges::any_of(items.groups().credits(store, track), [&](const auto& credit) {
+           return (holder.lists_credits || credit.role <= ArtistRole::album_artist) &&
+                  is_holder(std::string_view(credit.name));
+         });
 }
 
 const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingRef& container) {
@@ -33,12 +40,10 @@ const LibraryGroup* holder_for_members(const LibraryItems& items, const PendingR
     return nullptr;
   }
   const auto& group = items.groups().at(container.ref.slot());
-  if (!group.albums.empty()) {
+  if (!group.albums.empty() && group.collection != Collection::series) {
     return &group;
   }
-  const bool owns_album =
-      container.holder != nullptr && tag_names(*container.holder, group.artist, {});
-  return owns_album ? nullptr : container.holder;
+  return container.holder;
 }
 
 }  // namespace
@@ -78,8 +83,8 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
     } else if (!items.is_media(next.ref)) {
       push_members(next);
     } else if (const auto& entry = store.at(next.ref.slot());
-               next.holder == nullptr ||
-               tag_names(*next.holder, store.text(entry.artist), store.text(entry.genre))) {
+               next.holder == nullptr || entry.kind != ItemKind::audio ||
+               is_track_of(items, *next.holder, next.ref.slot())) {
       files.push_back(entry.id);
     }
     if (files.size() > playlist_items_max || steps > expansion_steps_max) {

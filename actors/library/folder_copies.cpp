@@ -60,7 +60,9 @@ Slot FolderCopies::copy_of(const ItemId& folder, const ItemTrace& trace,
       continue;
     }
     auto children = store.children(at->first.second);
-    std::erase_if(children, [&](Slot child) { return store.at(child).is_playlist(); });
+    std::erase_if(children, [&](Slot child) {
+      return store.at(child).is_playlist() || store.at(child).is_cue_track();
+    });
     if (children.size() == at->second) {
       return copy;
     }

@@ -14,7 +14,8 @@ constexpr std::size_t picture_subfolders_max = 3;
 bool are_numbered_albums(const CatalogueStore& store, const std::vector<Slot>& children) {
   std::vector<std::tuple<TextId, std::uint32_t, std::uint32_t>> tracks;
   for (const auto slot : children) {
-    if (const auto& entry = store.at(slot); entry.kind == ItemKind::audio && entry.track != 0) {
+    if (const auto& entry = store.at(slot); 
+        entry.kind == ItemKind::audio && entry.track != 0 && !entry.is_disc_image()) {
       tracks.emplace_back(entry.album, std::max(entry.disc, 1U), entry.track);
     }
   }
@@ -48,7 +49,7 @@ FolderFacts::Facts& FolderFacts::of(const CatalogueStore& store, const LibrarySc
       continue;  // The folder has moved into the scope, so far without this child.
     }
     const auto& entry = store.at(slot);
-    facts.child_count += entry.is_playlist() ? 0U : 1U;
+    facts.child_count += entry.is_playlist() || entry.is_disc_image() ? 0U : 1U;
     if (entry.is_folder()) {
       subfolders.insert(std::ranges::upper_bound(subfolders, rank(slot), {}, rank), slot);
       subfolders.resize(std::min(subfolders.size(), picture_subfolders_max));

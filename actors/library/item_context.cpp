@@ -28,11 +28,31 @@ void describe_queue(const LibraryItems& items, ItemContext& context) {
   context.marks.position_ms = items.find(queue.items[queue.index]) ? queue.position_ms : 0;
 }
 
+void add_plays_of_tracks(const LibraryItems& items, Slot album, PersonalMarks& sum) {
+  const auto& all = items.view().personal().marks();
+  if (all.empty()) {
+    return;
+  }
+  for (const auto track : items.groups().files(album)) {
+    if (const auto found = all.find(items.store().at(track).id);
+        found != all.end() && found->second.play_count != 0) {
+      sum.play_count += found->second.play_count;
+      sum.played_at_ms = std::max(sum.played_at_ms, found->second.played_at_ms);
+    }
+  }
+}
+
 }  // namespace
 
 Item ItemDescriber::describe(Ref ref) {
   auto item = items_.item(ref);
   item.context.marks = items_.marks(ref);
+  if (!item.context.marks.is_rated && !with_paths_) {
+    item.context.marks.rating = item.details.rating;
+  }
+  if (item.kind == ItemKind::video || item.id == view_id(View::films)) {
+    item.context.languages = items_.view().personal().languages();
+  }
   if (ref.is_missing()) {
     item.context.file_name = name_of(*items_.view().known(), ref.slot());
     return item;
@@ -42,6 +62,8 @@ Item ItemDescriber::describe(Ref ref) {
   } else if (items_.is_folder(ref)) {
     auto& folders = items_.index().folders();
     const auto& scope = items_.view().scope();
+    item.context.is_media_folder =
+        item.parent.is_zero() && (!scope.is_all() || items_.store().at(ref.slot()).name().empty());
     item.context.child_count = folders.child_count(items_.store(), scope, item.id);
     item.context.picture = id_or_zero(folders.picture(items_.store(), scope, item.id));
   } else if (ref.is_group()) {
@@ -49,6 +71,7 @@ Item ItemDescriber::describe(Ref ref) {
   } else {
     describe_list(ref, item);
   }
+  films_.describe(ref, item);
   if (ref.is_entry() && !items_.is_folder(ref)) {
     item.context.file_name = name_of(items_.store(), ref.slot());
   }
@@ -79,8 +102,7 @@ void ItemDescriber::describe_file(Slot slot, Item& item) {
     item.context.picture = item.id;
   }
   if (item.kind == ItemKind::audio) {
-    item.context.album = items_.index().album_of(slot);
-    item.context.artist = artist_id(item.artist.empty() ? item.details.album_artist : item.artist);
+    music_.describe_track(slot, with_paths_, item);
   }
 }
 
@@ -89,7 +111,14 @@ void ItemDescriber::describe_group(Slot slot, Item& item) {
   item.context.child_count =
       static_cast<std::uint32_t>(items_.groups().files(slot).size() + group.albums.size());
   item.context.picture = id_or_zero(group.picture);
-  item.context.artist = artist_id(group.artist);
+  if (group.collection == Collection::album) {
+    music_.describe_album(slot, item);
+    if (!with_paths_) {  // An export has each play once, with its track.
+      add_plays_of_tracks(items_, slot, item.context.marks);
+    }
+  } else if (group.collection == Collection::artist) {
+    music_.describe_artist(slot, item);
+  }
   item.context.is_unavailable = is_unavailable(slot);
 }
 
@@ -125,14 +154,6 @@ bool ItemDescriber::is_unavailable(Slot group) const {
 
 ItemId ItemDescriber::id_or_zero(Slot file) const {
   return file == no_slot ? ItemId{} : items_.store().at(file).id;
-}
-
-ItemId ItemDescriber::artist_id(const std::string& tag) {
-  const auto [known, is_new] = artist_ids_.try_emplace(tag);
-  if (const auto name = is_new ? main_artist(tag) : std::string_view(); !name.empty()) {
-    known->second = group_id(Collection::artist, name);
-  }
-  return known->second;
 }
 
 }  // namespace hearth::home

@@ -1,8 +1,9 @@
 #pragma once
 
+#include "actors/library/film_context.hpp"
 #include "actors/library/library_items.hpp"
+#include "actors/library/music_context.hpp"
 
-#include <map>
 #include <string>
 
 namespace hearth::home {
@@ -12,7 +13,7 @@ class ItemDescriber {
  public:
   /// With `with_paths`, the name of a file is its path.
   explicit ItemDescriber(const LibraryItems& items, bool with_paths = false)
-      : items_(items), with_paths_(with_paths) {}
+      : items_(items), with_paths_(with_paths), films_(items) {}
 
   [[nodiscard]] Item describe(Ref ref);
 
@@ -23,11 +24,11 @@ class ItemDescriber {
   void describe_list(Ref ref, Item& item) const;
   [[nodiscard]] bool is_unavailable(Slot group) const;
   [[nodiscard]] ItemId id_or_zero(Slot file) const;
-  ItemId artist_id(const std::string& tag);
 
   const LibraryItems& items_;
   bool with_paths_;
-  std::map<std::string, ItemId> artist_ids_;  ///< By tag. A page has few distinct artists.
+  FilmDescriber films_;
+  MusicDescriber music_{items_};
 };
 
 }  // namespace hearth::home

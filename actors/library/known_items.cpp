@@ -29,11 +29,20 @@ void KnownItems::put(CatalogueEntry entry) {
   auto& details = entry.item.details;
   std::erase_if(details.tags, [](const auto& tag) { return tag.first != recording_id_tag; });
   details.subtitles.clear();
+  details.sounds.clear();
+  details.picture_subtitles.clear();
+  details.picture = {};
+  details.film.plot.clear();
+  entry.series = {};
+  details.chapters.clear();
+  details.has_lyrics = false;
   entry.item.art_extension.clear();
   entry.art_path.clear();
   entry.keywords.clear();
   entry.subtitle_paths.clear();
   entry.playlist.clear();
+  entry.cue = {};
+  entry.cut = {};
   if (entry.item.kind != ItemKind::container ||
       entry.item.collection == Collection::playlist_file) {
     entry.item.parent = {};

@@ -28,10 +28,11 @@ Result<LibraryAnswer> as_answer(Result<Value> value) {
 }
 
 StreamSource file_source(const CatalogueEntry& entry, const Item& shown) {
-  StreamSource source{entry.folder, entry.path, shown.size, entry.mtime_ns, entry.inode};
+  StreamSource source{entry.folder, entry.path, entry.item.size, entry.mtime_ns, entry.inode};
   source.item = shown;
   source.disk = entry.disk;
   source.fingerprint = entry.fingerprint;
+  source.cut = entry.cut;
   return source;
 }
 
@@ -149,8 +150,12 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
     HEARTH_PROBE(!scope.is_all(), "home: a guest asks for what is not shared");
     return {refusal(looked_up.error().code), {}};
   }
-  const auto& entry = looked_up.value();
+  auto entry = looked_up.value();
   const auto item = view.shown(entry);
+  if (const auto cut = entry.cut; !cut.image.is_zero()) {
+    entry = catalogue_.store().entry(catalogue_.store().find(cut.image));
+    entry.cut = cut;
+  }
   if (item.kind == ItemKind::container) {
     return {refusal(ErrorCode::item_unknown), {}};
   }
@@ -182,6 +187,14 @@ LibraryMachine::Found LibraryMachine::find_rendition(const CatalogueEntry& entry
   Found found{{0, shown.version, 0, request.offset, {}}, file_source(entry, shown)};
   if (format == RenditionFormat::jpeg && !shown.art_extension.empty()) {
     found = find_art(entry, shown, request);
+  } else if (format == RenditionFormat::lyrics) {
+    if (!shown.details.has_lyrics) {
+      return {refusal(ErrorCode::not_convertible), {}};
+    }
+    if (entry.subtitle_paths.size() > shown.details.subtitles.size()) {
+      found.source.path = entry.subtitle_paths.front();
+      found.source.subtitle_file = true;
+    }
   } else if (format == RenditionFormat::webvtt || format == RenditionFormat::srt) {
     const auto& tracks = shown.details.subtitles;
     if (request.rendition.subtitle >= tracks.size()) {
@@ -204,7 +217,7 @@ LibraryMachine::Found LibraryMachine::find_art(const CatalogueEntry& entry, cons
     return {refusal(ErrorCode::item_gone), {}};
   }
   // Size and type are read from the cover itself when it is opened.
-  const StreamHeader header{0, entry.item.version, 0, request.offset, {}};
+  const StreamHeader header{0, shown.version, 0, request.offset, {}};
   auto source = file_source(entry, shown);
   source.embedded_art = entry.art_path.empty();
   source.art_file = !source.embedded_art;

@@ -14,6 +14,8 @@ View view_that_lists(Collection collection) {
     case Collection::album: return View::albums;
     case Collection::genre: return View::genres;
     case Collection::month: return View::months;
+    case Collection::series:
+    case Collection::season: return View::series;
     default: return View::playlists;
   }
 }
@@ -21,7 +23,7 @@ View view_that_lists(Collection collection) {
 Item group_item(const CatalogueStore& store, const LibraryGroup& group) {
   Item item;
   item.collection = group.collection;
-  item.title = group.title.empty() ? "Unknown album" : group.title;
+  item.title = group.title.empty() ? std::string(unknown_album) : group.title;
   item.added_at_ms = group.added_at_ms;
   if (group.collection == Collection::album) {
     item.artist = group.artist;
@@ -31,6 +33,7 @@ Item group_item(const CatalogueStore& store, const LibraryGroup& group) {
     item.details.genre = store.text(group.genre);
     item.details.year = group.year;
     item.details.is_compilation = group.is_compilation;
+    item.details.is_audiobook = group.is_audiobook;
   }
   return item;
 }
@@ -119,6 +122,7 @@ Item LibraryItems::item(Ref ref) const {
   auto shown = ref.is_entry() ? view_.shown(ref.slot()) : Item();
   if (ref.is_group()) {
     shown = group_item(store(), groups().at(ref.slot()));
+    shown.details.tags = groups().tags(store(), groups().at(ref.slot()));
   } else if (ref.table() == Ref::Table::playlists) {
     shown.collection = Collection::playlist;
     shown.title = playlist(ref).name;

@@ -1,7 +1,10 @@
 #include "actors/library/library_lists.hpp"
 
 #include "actors/library/artwork.hpp"
+#include "actors/library/film_lists.hpp"
 #include "actors/library/list_key.hpp"
+#include "actors/library/music_lists.hpp"
+#include "actors/library/song_choices.hpp"
 #include "actors/library/tag_values.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/home/views.hpp"
@@ -94,9 +97,7 @@ ListSource kind_source(const LibraryItems& items, ItemKind kind) {
       });
   source.key = [&store](Ref ref) {
     const auto& entry = store.at(ref.slot());
-    return entry.kind == ItemKind::audio
-               ? ListKey().text(entry.title()).then(entry.id)
-               : ListKey().time(date_of(entry)).descending().file_name(entry.name()).then(entry.id);
+    return ListKey().time(date_of(entry)).descending().file_name(entry.name()).then(entry.id);
   };
   return source;
 }
@@ -113,23 +114,23 @@ ListSource recent_source(const LibraryItems& items) {
   return source;
 }
 
-ListSource groups_source(const LibraryItems& items, Collection collection, bool by_added = false) {
+ListSource groups_source(const LibraryItems& items, Collection collection) {
   const auto& groups = items.groups();
   const auto contains = [&groups, collection](Ref ref) {
     return ref.is_group() && groups.at(ref.slot()).collection == collection &&
            !groups.at(ref.slot()).title.empty();
   };
-  const auto key_of = [&groups, by_added](Ref ref) {
+  const auto key_of = [&groups](Ref ref) {
     const auto& group = groups.at(ref.slot());
     ListKey key;
-    key.time(by_added ? group.added_at_ms : 0).descending().text(group.title).text(group.artist);
+    key.text(group.title);
     return (group.collection == Collection::month ? key.descending() : key).then(group.id);
   };
   return {[&groups] { return refs_below(Ref::Table::groups, groups.slot_count()); }, contains,
           key_of};
 }
 
-/// An artist's albums are in order of their years, and a genre's in order of their titles.
+/// A genre's albums are in order of their titles.
 ListSource albums_source(const LibraryGroups& groups, const LibraryGroup& holder) {
   const auto candidates = [&holder] {
     Refs albums;
@@ -138,12 +139,11 @@ ListSource albums_source(const LibraryGroups& groups, const LibraryGroup& holder
     }
     return albums;
   };
-  const auto key_of = [&groups, &holder](Ref ref) {
+  const auto key_of = [&groups](Ref ref) {
     const auto& album = groups.at(ref.slot());
     return ListKey()
         .number(album.title.empty() ? 1 : 0)
-        .ordinal(holder.collection == Collection::artist ? album.year : 0)
-        .text(album.title)
+        .text(without_article(album.title))
         .text(album.artist)
         .then(album.id);
   };
@@ -155,6 +155,13 @@ ListSource albums_source(const LibraryGroups& groups, const LibraryGroup& holder
 ListSource group_source(const LibraryItems& items, Slot group) {
   const auto& groups = items.groups();
   const auto& store = items.store();
+  if (groups.at(group).collection == Collection::artist) {
+    return artist_albums_source(items, groups.at(group));
+  }
+  if (const auto collection = groups.at(group).collection;
+      collection == Collection::series || collection == Collection::season) {
+    return series_source(items, group);
+  }
   if (groups.files(group).empty()) {
     return albums_source(groups, groups.at(group));
   }
@@ -197,6 +204,7 @@ std::int64_t mark_rank(View view, const PersonalMarks& marks) {
   switch (view) {
     case View::favourites: return marks.favourite_at_ms;
     case View::most_played: return marks.play_count;
+    case View::rated: return marks.is_rated ? 1 : 0;
     case View::resume: return marks.position_ms == 0 ? 0 : marks.played_at_ms;
     default: return marks.played_at_ms;
   }
@@ -229,6 +237,28 @@ ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
   return {candidates, {}, key_of};
 }
 
+/// An export has all of the caller's own ratings, also those of zero, and none from tags.
+ListSource rated_source(const LibraryItems& items, Missing missing) {
+  auto source = marks_source(items, View::rated, missing);
+  if (missing != Missing::exported) {
+    source.candidates = [&items, own = source.candidates] {
+      auto refs = own();
+      std::erase_if(refs, [&items](Ref ref) { return stars_of(items, ref) == 0; });
+      for (const auto ref : refs_below(Ref::Table::entries, items.store().slot_count())) {
+        if (items.store().at(ref.slot()).rating != 0 && items.index().has(ref) &&
+            !items.marks(ref).is_rated) {
+          refs.push_back(ref);
+        }
+      }
+      return refs;
+    };
+  }
+  source.key = [&items](Ref ref) {
+    return ListKey().number(stars_of(items, ref)).descending().then(items.id(ref));
+  };
+  return source;
+}
+
 ListSource sequence_source(const LibraryItems& items, const std::vector<ItemId>& ids,
                            bool with_missing = false) {
   return {[&items, &ids, with_missing] { return items.files_among(ids, with_missing); }, {}, {}};
@@ -243,38 +273,53 @@ ListSource playlist_file_source(const LibraryItems& items, Slot playlist) {
   return {candidates, {}, {}};
 }
 
-ListSource view_source(const LibraryItems& items, View view, Missing missing) {
+ListSource view_source(const LibraryItems& items, View view, const ListChoice& choice) {
   switch (view) {
-    case View::artists: return groups_source(items, Collection::artist);
-    case View::albums: return groups_source(items, Collection::album);
+    case View::artists: return artists_source(items, main_roles);
+    case View::album_artists: return artists_source(items, role_bit(ArtistRole::album_artist));
+    case View::composers: return artists_source(items, role_bit(ArtistRole::composer));
+    case View::albums:
+    case View::recent_albums:
+    case View::audiobooks: return albums_view_source(items, view);
     case View::genres: return groups_source(items, Collection::genre);
-    case View::tracks: return kind_source(items, ItemKind::audio);
+    case View::tracks:
+    case View::songs: return tracks_source(items, view == View::tracks);
     case View::recent: return recent_source(items);
-    case View::recent_albums: return groups_source(items, Collection::album, true);
     case View::photos: return kind_source(items, ItemKind::image);
-    case View::films: return kind_source(items, ItemKind::video);
+    case View::films: return videos_source(items, VideoRole::film);
+    case View::series: return groups_source(items, Collection::series);
+    case View::episodes: return videos_source(items, VideoRole::episode);
+    case View::clips: return videos_source(items, VideoRole::clip);
+    case View::extras: return extras_source(items, choice.like);
+    case View::next_up: return next_up_source(items);
     case View::months: return groups_source(items, Collection::month);
     case View::playlists: return playlists_source(items);
     case View::queue: return sequence_source(items, items.view().personal().queue().items);
+    case View::mix:
+      return {[&items, choice] { return mixed_songs(items, choice.like, choice.seed); }, {}, {}};
+    case View::top: return {[&items, choice] { return top_songs(items, choice.like); }, {}, {}};
+    case View::rated: return rated_source(items, choice.missing);
     case View::favourites:
     case View::history:
     case View::most_played:
     case View::resume: break;
   }
-  return marks_source(items, view, missing);
+  return marks_source(items, view, choice.missing);
 }
 
 /// Precondition: `container` is neither a folder nor the root.
-ListSource collection_source(const LibraryItems& items, Ref container, Missing missing) {
+ListSource collection_source(const LibraryItems& items, const ListChoice& choice) {
+  const auto container = choice.container;
   switch (container.table()) {
     case Ref::Table::entries: return playlist_file_source(items, container.slot());
     case Ref::Table::groups: return group_source(items, container.slot());
     case Ref::Table::playlists:
-      return sequence_source(items, items.playlist(container).items, missing != Missing::hidden);
+      return sequence_source(items, items.playlist(container).items,
+                             choice.missing != Missing::hidden);
     case Ref::Table::missing:
     case Ref::Table::views: break;
   }
-  return view_source(items, static_cast<View>(container.slot()), missing);
+  return view_source(items, static_cast<View>(container.slot()), choice);
 }
 
 /// FieldKeys builds the keys for an order that the caller chose. Of a media file it reads only the
@@ -291,8 +336,7 @@ class FieldKeys {
       item_ = items_.item(ref);
     }
     for (const auto& each : sort_) {
-      auto part =
-          is_media ? media_key(items_.store().at(ref.slot()), each.field) : item_key(each.field);
+      auto part = is_media ? media_key(ref.slot(), each.field) : item_key(each.field);
       key += (each.is_descending ? part.descending() : part).then("");
     }
     return key;
@@ -305,12 +349,13 @@ class FieldKeys {
     return key;
   }
 
-  ListKey media_key(const StoredEntry& entry, SortField field) {
+  ListKey media_key(Slot file, SortField field) {
     const auto& store = items_.store();
+    const auto& entry = store.at(file);
     const bool is_audio = entry.kind == ItemKind::audio;
     switch (field) {
-      case SortField::title: return std::move(ListKey().text(entry.title()));
-      case SortField::artist: return artists_.key_of(store.text(entry.artist));
+      case SortField::title: return std::move(ListKey().text(sort_title_of(store, file)));
+      case SortField::artist: return artists_.key_of(sort_artist_of(store, file));
       case SortField::album: return albums_.key_of(store.text(entry.album));
       case SortField::genre: return genres_.key_of(store.text(entry.genre));
       case SortField::track:
@@ -342,6 +387,9 @@ class FieldKeys {
 
 /// The list's own order breaks ties.
 void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSource& source) {
+  source.leading_key = [first = FieldKeys(items, {sort.front()})](Ref ref) mutable {
+    return first.key_of(ref);
+  };
   source.key = [fields = FieldKeys(items, sort), own = source.key](Ref ref) mutable {
     auto key = fields.key_of(ref);
     key += own ? own(ref) : std::string();
@@ -350,9 +398,11 @@ void sort_by(const LibraryItems& items, const std::vector<SortKey>& sort, ListSo
 }
 
 bool is_personal(Ref container) {
+  const auto view = static_cast<View>(container.slot());
   return container.table() == Ref::Table::playlists ||
          (container.table() == Ref::Table::views &&
-          container.slot() >= static_cast<Slot>(View::playlists));
+          ((view >= View::playlists && view <= View::queue) || view == View::next_up ||
+           (view >= View::mix && view != View::episodes)));
 }
 
 }  // namespace
@@ -374,7 +424,7 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
   auto& lists = items.index().lists();
   OpenList list;
   if (!is_root && !items.is_folder(container)) {
-    list.source = collection_source(items, container, choice.missing);
+    list.source = collection_source(items, choice);
     list.name = is_personal(container) ? to_text(view.account()) +
                                              (view.known() != nullptr
                                                   ? std::to_string(static_cast<int>(choice.missing))
@@ -395,6 +445,9 @@ OpenList open_list(const LibraryItems& items, const ListChoice& choice) {
     list.name = list.by_track ? "by track " : "by name ";
   }
   list.name.append(to_text(id)).append(sort_name(choice.sort));
+  if (id == view_id(View::mix) || id == view_id(View::top) || id == view_id(View::extras)) {
+    list.name.append(to_text(choice.like)).append(std::to_string(choice.seed));
+  }
   list.is_sequence = !list.source.key;
   if (!choice.sort.empty()) {
     sort_by(items, choice.sort, list.source);

@@ -24,6 +24,8 @@ struct ListChoice {
   /// For a folder: whether it is in track order. Without a value, its content decides.
   std::optional<bool> by_track = {};
   Missing missing = Missing::hidden;
+  ItemId like = {};  ///< As in `ListOptions`.
+  std::uint32_t seed = 0;
 };
 
 /// A list with its cache entry. It refers to the `LibraryItems` that it was opened with.

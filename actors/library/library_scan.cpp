@@ -4,6 +4,7 @@
 #include "messages/base/limits.hpp"
 
 #include <algorithm>
+#include <limits>
 
 namespace hearth::home {
 
@@ -20,7 +21,8 @@ MissingFolder stalled_folder(const std::string& path, std::uint64_t files) {
 bool is_visible_change(const CatalogueEntry& before, const CatalogueEntry& after) {
   return before.item.version != after.item.version || before.folder != after.folder ||
          before.path != after.path || before.art_path != after.art_path ||
-         before.subtitle_paths != after.subtitle_paths;
+         before.subtitle_paths != after.subtitle_paths ||
+         (before.disk.sidecars != after.disk.sidecars && before.item != after.item);
 }
 
 /// Moves the entries of `former` to `folder` if more than half of its files are in `layout`.
@@ -57,6 +59,30 @@ bool relocate(const std::string& former, const std::string& folder,
     write(ItemChanged{std::move(entry)});
   }
   return true;
+}
+
+constexpr auto not_scanned_yet = std::numeric_limits<std::int64_t>::max();
+
+/// When the oldest subfolder of a media folder was added, or zero if it has none.
+std::int64_t first_scan_of(const std::string& folder, const CatalogueStore& store) {
+  auto first = not_scanned_yet;
+  for (Slot slot = 0; slot < store.slot_count(); ++slot) {
+    if (const auto& entry = store.at(slot);
+        store.is_used(slot) && entry.is_folder() && store.text(entry.folder) == folder) {
+      first = std::min(first, entry.added_at_ms);
+    }
+  }
+  return first == not_scanned_yet ? 0 : first;
+}
+
+/// What the first scan finds, even if it is resumed after a restart, is not new to its owner. It is
+/// dated by its last modification.
+WallTime time_added(const FileSeen& file, std::int64_t first_scan_ms, WallTime now) {
+  const auto changed_ms = file.disk.ctime_ns / 1'000'000;
+  const bool was_there =
+      first_scan_ms == not_scanned_yet || (changed_ms > 0 && changed_ms < first_scan_ms);
+  const WallTime modified{Millis(file.mtime_ns / 1'000'000)};
+  return was_there && !file.is_folder && modified > WallTime() ? std::min(modified, now) : now;
 }
 
 /// Sorts the problems, and keeps as many as an answer has room for. The others are counted.
@@ -124,6 +150,10 @@ void LibraryScan::begin_run(Folder& folder, ScanStep& step) {
                    step.catalogue.store().size() == 0,
                    scope.is_whole() && known.empty(),
                    {}};
+  if (scope.is_whole()) {
+    folder.run->first_scan_ms =
+        known.empty() ? not_scanned_yet : first_scan_of(scope.folder, step.catalogue.store());
+  }
   step.commands.emplace_back(
       StartScan{last_run_, std::move(known), std::move(scope), is_requested, folders_.size() > 1});
 }
@@ -265,12 +295,13 @@ void LibraryScan::put(const Run& run, FileProbed probed, ScanStep& step) {
   const auto write = counting_writer(step);
   const auto id = moves_.identify(run.number, probed.file, store, write);
   if (!run.is_initial && store.find(id) == no_slot && !store.gone().contains(id)) {
-    moves_.note_new(id, run.number);
+    moves_.note_new(id, run.number, step.now);
   }
   probed.item.id = id;
+  const auto added = time_added(probed.file, run.first_scan_ms, step.now);
   ScanBatch one;
   one.probed.push_back(std::move(probed));
-  for (const auto& event : step.catalogue.decide(one, step.now).events) {
+  for (const auto& event : step.catalogue.decide(one, added).events) {
     write(event);
   }
 }

@@ -48,6 +48,8 @@ class LibraryScan {
     bool is_initial = false;    ///< The library was empty, so nothing that it finds is a copy.
     bool may_relocate = false;  ///< The media folder may be a former one under a new path.
     ScanProgress progress;
+    /// Files that have not changed since this time were there before the folder's first scan.
+    std::int64_t first_scan_ms = 0;
   };
   struct Folder {
     std::optional<Run> run;

@@ -1,5 +1,6 @@
 #include "actors/library/list_key.hpp"
 
+#include "actors/library/music_tags.hpp"
 #include "actors/library/text_folding.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/legacy_text.hpp"
@@ -92,10 +93,16 @@ ListKey& ListKey::descending() {
 }
 
 ListKey& ListKey::field(const Item& item, const SortKey& sort) {
+  const bool is_music =
+      item.collection == Collection::album || item.collection == Collection::artist;
+  const auto& tags = item.details.tags;
+  const auto sorted_artist = tags.find("albumartistsort");
   ListKey own;
   switch (sort.field) {
-    case SortField::title: own.text(item.title); break;
-    case SortField::artist: own.text(item.artist); break;
+    case SortField::title: own.text(is_music ? sort_name_of(item) : item.title); break;
+    case SortField::artist:
+      own.text(sorted_artist == tags.end() ? without_article(item.artist) : sorted_artist->second);
+      break;
     case SortField::album: own.text(item.album); break;
     case SortField::genre: own.text(item.details.genre); break;
     case SortField::track: own.number(std::max(item.details.disc, 1U)).number(item.track); break;

@@ -80,7 +80,7 @@ void MissingPlaces::publish(const std::string& folder, const CatalogueStore& sto
   }
   const auto places = paths();
   for (const auto slot : places.empty() ? std::vector<Slot>() : store.slots()) {
-    if (store.is_unavailable(slot) && store.at(slot).is_media() &&
+    if (store.is_unavailable(slot) && store.at(slot).is_media() && !store.at(slot).is_cue_track() &&
         store.text(store.at(slot).folder) == folder) {
       if (const auto* place = find_enclosing(places, store.path(slot))) {
         ++shown_[*place].items;

@@ -35,7 +35,8 @@ ItemId unused_id(const FileSeen& file, const CatalogueStore& store) {
 /// Whether most of a folder's children are where they were. `changed` is sorted.
 bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed,
                         const CatalogueStore& store) {
-  const auto children = store.children(folder);
+  auto children = store.children(folder);
+  std::erase_if(children, [&](Slot child) { return store.at(child).is_cue_track(); });
   const auto kept = std::ranges::count_if(children, [&](Slot child) {
     return !store.is_unavailable(child) && !std::ranges::binary_search(changed, store.at(child).id);
   });
@@ -59,7 +60,9 @@ void replace_copy(const GoneItem& original, Slot copy, const CatalogueStore& sto
     }
     write(ItemChanged{std::move(entry)});
   }
-  for (const auto slot : store.children(copy_id)) {
+  auto children = store.children(copy_id);
+  std::erase_if(children, [&](Slot child) { return store.at(child).is_cue_track(); });
+  for (const auto slot : children) {
     auto child = store.entry(slot);
     child.item.parent = id;
     write(ItemChanged{std::move(child)});
@@ -114,7 +117,7 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
   }
   Suspects unavailable;
   for (const auto slot : store.slots()) {
-    if (store.is_unavailable(slot)) {
+    if (store.is_unavailable(slot) && !store.at(slot).is_cue_track()) {
       unavailable.emplace_back(store.at(slot).id, store.at(slot).disk.key);
     }
   }
@@ -161,8 +164,8 @@ bool MoveTracker::has_departed(const ItemTrace& place) const {
 bool MoveTracker::is_newer(const StoredEntry& copy, const StoredEntry& original) const {
   const auto later = run_by_new_item_.find(copy.id);
   const auto earlier = run_by_new_item_.find(original.id);
-  return later != run_by_new_item_.end() && original.added_at_ms <= copy.added_at_ms &&
-         (earlier == run_by_new_item_.end() || earlier->second < later->second);
+  return later != run_by_new_item_.end() && original.added_at_ms <= later->second.found_at_ms &&
+         (earlier == run_by_new_item_.end() || earlier->second.run < later->second.run);
 }
 
 void MoveTracker::match_departed(const ItemTrace& trace, const CatalogueStore& store,
@@ -248,9 +251,9 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileSeen& file, const Cata
   return id;
 }
 
-void MoveTracker::note_new(const ItemId& id, std::uint64_t run) {
+void MoveTracker::note_new(const ItemId& id, std::uint64_t run, WallTime now) {
   if (run_by_new_item_.size() < new_items_max) {
-    run_by_new_item_.emplace(id, run);
+    run_by_new_item_.emplace(id, NewItem{run, now.time_since_epoch().count()});
   }
 }
 
@@ -314,7 +317,7 @@ std::vector<Slot> MoveTracker::hand_over(std::vector<Slot> deleted, WallTime now
   const auto oldest_ms = (now - copy_window).time_since_epoch().count();
   std::erase_if(run_by_new_item_, [&](const auto& item) {
     const auto slot = store.find(item.first);
-    return slot == no_slot || store.at(slot).added_at_ms < oldest_ms;
+    return slot == no_slot || item.second.found_at_ms < oldest_ms;
   });
   std::sort(deleted.begin(), deleted.end());
   const auto may_take_over = [&](const ItemId& id) {

@@ -28,7 +28,7 @@ class MoveTracker {
   [[nodiscard]] ItemId identify(std::uint64_t run, const FileSeen& file,
                                 const CatalogueStore& store, const WriteEvent& write);
   /// Remembers a new item, which may be a copy whose original is about to be deleted.
-  void note_new(const ItemId& id, std::uint64_t run);
+  void note_new(const ItemId& id, std::uint64_t run, WallTime now);
   /// The absent items of `run` that were found nowhere else.
   [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
   /// Gives the ids of `deleted` items to their recent copies. Returns those that had none. If the
@@ -55,6 +55,10 @@ class MoveTracker {
 
     void take_arrived(const Suspects& suspects, const CatalogueStore& store);
   };
+  struct NewItem {
+    std::uint64_t run = 0;
+    std::int64_t found_at_ms = 0;
+  };
   struct Match;
 
   [[nodiscard]] bool has_arrived(std::uint64_t key) const;
@@ -72,7 +76,7 @@ class MoveTracker {
 
   std::map<std::uint64_t, Run> runs_;
   std::optional<TraceIndex> gone_;  ///< Built when it is first needed.
-  std::map<ItemId, std::uint64_t> run_by_new_item_;
+  std::map<ItemId, NewItem> run_by_new_item_;
   FolderCopies folder_copies_;
 };
 

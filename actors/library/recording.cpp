@@ -152,7 +152,7 @@ Recording::Recording(const CatalogueStore& store, Slot slot)
       disc(store.at(slot).disc),
       track(store.at(slot).track),
       year(store.at(slot).year),
-      id(letters_of(store.tags(slot)[std::string(recording_id_tag)])),
+      id(letters_of(store.tag(slot, recording_id_tag))),
       title(letters_of(store.at(slot).title())),
       artist(letters_of(main_artist(store.text(store.at(slot).artist)))),
       album(letters_of(album_title(store.text(store.at(slot).album)))),

@@ -26,6 +26,9 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
   if (collection == Collection::artist) {
     add(artists_in(store.text(entry.artist)));
     add(artists_in(store.text(entry.album_artist)));
+    for (const auto& credit : items.groups().credits(store, file)) {
+      add({credit.name});
+    }
   } else if (collection == Collection::genre) {
     add(genres_in(store.text(entry.genre)));
   } else if (collection == Collection::folder) {
@@ -190,7 +193,14 @@ std::vector<Relink> RecordingTracker::follow(const LibraryItems& items,
   const auto& store = items.store();
   std::set<ItemId> missing;
   std::vector<ItemId> containers;
+  std::vector<Relink> renamed;
   for (auto id : items.view().personal().referenced()) {
+    const auto group = store.find(id) == no_slot ? items.groups().find(id) : no_slot;
+    if (group != no_slot && items.groups().at(group).id != id) {
+      renamed.push_back({id, items.groups().at(group).id});
+      track(renamed.back().to, items);
+      continue;
+    }
     track(id, items);
     if (const auto slot = known.find(id); slot != no_slot && known.at(slot).is_folder()) {
       containers.push_back(std::exchange(id, known.at(slot).parent));
@@ -221,6 +231,7 @@ std::vector<Relink> RecordingTracker::follow(const LibraryItems& items,
       track(heir, items);
     }
   }
+  relinks.insert(relinks.end(), renamed.begin(), renamed.end());
   return relinks;
 }
 

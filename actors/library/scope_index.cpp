@@ -1,6 +1,7 @@
 #include "actors/library/scope_index.hpp"
 
 #include "actors/library/catalogue_order.hpp"
+#include "actors/library/film_files.hpp"
 #include "actors/library/library_view.hpp"
 
 #include <algorithm>
@@ -32,6 +33,14 @@ std::uint32_t entry_stamp(const CatalogueStore& store, const LibraryScope& scope
   }
   if (has_cover(store, scope, entry)) {
     mix(hash(split_path(store.text(entry.art_path)).second));
+  }
+  if (entry.disk.sidecars != 0) {
+    const auto& facts = film_facts(entry);
+    mix(facts.role, hash(facts.plot), facts.season, facts.episode, entry.year, entry.taken_at_s);
+  }
+  if (film_facts(entry).role == VideoRole::episode) {
+    const auto series = series_of(store, scope, entry);
+    mix(hash(series.title), series.folder == nullptr ? 0 : store.hash_of(series.folder->plot));
   }
   if (entry.lists) {
     for (const auto& path : entry.lists->subtitle_paths) {
@@ -97,13 +106,13 @@ void ScopeIndex::update(const CatalogueStore& store, const std::vector<Slot>& ch
     stamps_[slot] = stamp;
     stamp_sum_ = stamp_sum_ + stamp - old;
     size_ = size_ + (is_present ? 1U : 0U) - (old != 0 ? 1U : 0U);
-    (is_present ? present : absent).push_back(slot);
+    (is_present && !store.at(slot).is_disc_image() ? present : absent).push_back(slot);
     lists_.tree->touch({Ref::Table::entries, slot});
     touch_lists({Ref::Table::entries, slot});
     playlist_files_.touch(store, scope_, slot);
     folders_.clear();
   }
-  for (const auto slot : groups_.update(store, present, absent)) {
+  for (const auto slot : groups_.update(store, scope_, present, absent)) {
     touch_lists({Ref::Table::entries, slot});
   }
   if (groups_.backlog() > size_) {
@@ -123,7 +132,9 @@ void ScopeIndex::touch_lists(Ref ref) {
 ListSource ScopeIndex::entries(const CatalogueStore& store,
                                std::function<bool(Slot)> accepts) const {
   return {[&store] { return refs_below(Ref::Table::entries, store.slot_count()); },
-          [this, accepts = std::move(accepts)](Ref ref) { return has(ref) && accepts(ref.slot()); },
+          [this, &store, accepts = std::move(accepts)](Ref ref) {
+            return has(ref) && accepts(ref.slot()) && !store.at(ref.slot()).is_disc_image();
+          },
           PathKeys(store, scope_)};
 }
 
@@ -138,11 +149,17 @@ const LibraryGroups& ScopeIndex::groups(const CatalogueStore& store) {
   for (const auto slot : groups_.summarise(store, scope_)) {
     const auto& group = groups_.at(slot);
     SearchText text;
-    text.add(group.title);
-    text.add(group.artist);
+    SearchText names;
+    text.add_title(group.title);
+    names.add(group.artist);
+    for (const auto& [name, value] : groups_.tags(store, group)) {
+      if (name == "artistsort" || name == "albumsort" || name == "albumversion") {
+        text.add(value);
+      }
+    }
     text.add(store.text(group.genre));
     text.add_year(group.year);
-    group_texts_.put(slot, text);
+    group_texts_.put(slot, text, names.joined());
     touch_lists({Ref::Table::groups, slot});
   }
   return groups_;

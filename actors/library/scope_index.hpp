@@ -12,6 +12,7 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -52,6 +53,9 @@ class ScopeIndex {
   [[nodiscard]] const SearchIndex& group_texts() const { return group_texts_; }
   /// Zero if the track is on no album.
   [[nodiscard]] ItemId album_of(Slot track) const;
+  [[nodiscard]] std::string_view album_artist_of(const CatalogueStore& store, Slot track) const {
+    return groups_.album_artist(store, track);
+  }
   [[nodiscard]] ScopeLists& lists() { return lists_; }
   [[nodiscard]] FolderFacts& folders() { return folders_; }
   [[nodiscard]] PlaylistFiles& playlist_files() { return playlist_files_; }

@@ -16,17 +16,25 @@ constexpr std::size_t sort_run_size = 8192;
 /// A key and the position of its ref. The position makes the sort stable.
 using KeyedPosition = std::pair<std::string, std::size_t>;
 
-void sort_run(std::span<Ref> run, const ListSource& source) {
+void sort_run(std::span<Ref> run, const ListSource& source, bool by_leading_key) {
   std::vector<std::string> keys;
   keys.reserve(run.size());
   for (const auto ref : run) {
-    keys.push_back(source.key(ref));
+    keys.push_back(by_leading_key ? source.leading_key(ref) : source.key(ref));
   }
   std::vector<std::size_t> order(run.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return keys[a] < keys[b]; });
   const Refs unsorted(run.begin(), run.end());
   std::ranges::transform(order, run.begin(), [&](auto position) { return unsorted[position]; });
+  for (std::size_t begin = 0, end = 1; by_leading_key && begin < run.size(); begin = end++) {
+    while (end < run.size() && keys[order[end]] == keys[order[begin]]) {
+      ++end;
+    }
+    if (end - begin > 1) {
+      sort_run(run.subspan(begin, end - begin), source, false);
+    }
+  }
 }
 
 Refs merge_runs(const Refs& runs, const ListSource& source) {
@@ -73,7 +81,8 @@ void sort_refs(Refs& refs, const ListSource& source) {
     return;
   }
   for (std::size_t at = 0; at < refs.size(); at += sort_run_size) {
-    sort_run(std::span(refs).subspan(at, std::min(sort_run_size, refs.size() - at)), source);
+    sort_run(std::span(refs).subspan(at, std::min(sort_run_size, refs.size() - at)), source,
+             source.leading_key != nullptr);
   }
   if (refs.size() > sort_run_size) {
     refs = merge_runs(refs, source);

@@ -54,6 +54,8 @@ struct ListSource {
   std::function<bool(Ref)> contains;
   /// The sort key. If it is empty, the order is that of the candidates.
   std::function<std::string(Ref)> key;
+  /// Optional: the start of `key`, which is cheaper. A sort needs `key` only where this one ties.
+  std::function<std::string(Ref)> leading_key = {};
 };
 
 /// SortedList caches the members of a list. It stores no keys: it sorts once, when the order is

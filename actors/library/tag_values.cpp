@@ -1,6 +1,7 @@
 #include "actors/library/tag_values.hpp"
 
 #include "actors/library/text_folding.hpp"
+#include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/digest.hpp"
 
@@ -17,6 +18,17 @@ namespace {
 std::string_view trim_end(std::string_view text, std::string_view unwanted) {
   return text.substr(0, text.find_last_not_of(unwanted) + 1);
 }
+
+/// The number from 1 to 99 at the start of `text`, or zero.
+std::uint32_t leading_disc_number(std::string_view text) {
+  text.remove_prefix(std::min(text.find_first_not_of(" ._-#"), text.size()));
+  std::uint32_t number = 0;
+  const auto* end = text.data() + text.size();
+  const auto* after = std::from_chars(text.data(), end, number).ptr;
+  return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
+}
+
+}  // namespace
 
 std::vector<std::string_view> split_tag(std::string_view tag,
                                         std::initializer_list<std::string_view> separators) {
@@ -42,17 +54,6 @@ std::vector<std::string_view> split_tag(std::string_view tag,
   }
   return values;
 }
-
-/// The number from 1 to 99 at the start of `text`, or zero.
-std::uint32_t leading_disc_number(std::string_view text) {
-  text.remove_prefix(std::min(text.find_first_not_of(" ._-#"), text.size()));
-  std::uint32_t number = 0;
-  const auto* end = text.data() + text.size();
-  const auto* after = std::from_chars(text.data(), end, number).ptr;
-  return number < 100 && (after == end || *after < 'a' || *after > 'z') ? number : 0;
-}
-
-}  // namespace
 
 std::vector<std::string_view> artists_in(std::string_view tag) {
   return split_tag(tag, {";", " / ", " feat. ", " ft. ", " featuring ", "(feat. ", "(ft. "});
@@ -86,6 +87,31 @@ std::string_view album_title(std::string_view tag) {
   return title.empty() ? tag : title;
 }
 
+std::string album_folder(const CatalogueStore& store, const StoredEntry& track) {
+  const auto [above, own] = split_path(store.text(track.directory));
+  auto path = store.text(track.folder);
+  for (const auto part : {above, split_disc(own).rest}) {
+    path.append(part.empty() ? "" : "/").append(part);
+  }
+  return path;
+}
+
+std::string album_title(const CatalogueStore& store, const LibraryScope& scope,
+                        const StoredEntry& track) {
+  const bool has_artist = track.artist != TextId::empty || track.album_artist != TextId::empty;
+  if (track.album != TextId::empty || (has_artist && !track.is_audiobook)) {
+    return std::string(album_title(store.text(track.album)));
+  }
+  if (track.is_audiobook && track.track == 0 &&
+      (store.text(track.extension) == "m4b" || track.directory == TextId::empty)) {
+    return std::string(track.title());
+  }
+  const auto [above, own] = split_path(store.text(track.directory));
+  const bool is_disc_of_above = split_disc(own).rest.empty() && !above.empty() &&
+                                scope.contains(store.text(track.folder), above);
+  return display_name(album_title(is_disc_of_above ? split_path(above).second : own));
+}
+
 std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track) {
   // Discs that were ripped one by one are often all tagged as disc 1.
   if (track.disc > 1) {
@@ -93,23 +119,6 @@ std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track) {
   }
   return std::max({1U, split_disc(store.text(track.album)).disc,
                    split_disc(split_path(store.text(track.directory)).second).disc});
-}
-
-bool is_artwork(const StoredEntry& entry) {
-  constexpr auto words = std::to_array<std::string_view>(
-      {"album", "artist", "artwork", "backdrop", "banner", "cd", "coverart", "disc", "fanart",
-       "frontcover", "inlay", "poster", "thumb"});
-  if (entry.kind != ItemKind::image) {
-    return false;
-  }
-  const auto stem = ascii_lower(name_stem(entry.name()));
-  if (stem == "cover" || stem == "folder" || stem.starts_with("albumart")) {
-    return true;
-  }
-  // A series has "season01-poster.jpg". `ArtworkJudge` decides on other names of several words.
-  const auto word =
-      std::string_view(stem).substr(stem.starts_with("season") ? stem.rfind('-') + 1 : 0);
-  return !entry.has_taken_at && std::ranges::find(words, word) != words.end();
 }
 
 std::int64_t date_of(const StoredEntry& entry) {

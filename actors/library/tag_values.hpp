@@ -4,12 +4,16 @@
 #include "actors/library/catalogue_store.hpp"
 
 #include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace hearth::home {
 
+/// The values in a tag, without outer spaces. `separators` are in lower case.
+[[nodiscard]] std::vector<std::string_view> split_tag(
+    std::string_view tag, std::initializer_list<std::string_view> separators);
 /// The artists in a tag, divided at ";", " / " and "feat.". Commas, "&" and a bare "/" occur in
 /// names and do not divide.
 [[nodiscard]] std::vector<std::string_view> artists_in(std::string_view tag);
@@ -26,11 +30,15 @@ struct DiscName {
 [[nodiscard]] DiscName split_disc(std::string_view name);
 /// An album tag without its disc number.
 [[nodiscard]] std::string_view album_title(std::string_view tag);
+/// The absolute path of a track's folder, without the disc number or the disc folder at its end.
+[[nodiscard]] std::string album_folder(const CatalogueStore& store, const StoredEntry& track);
+/// The title of a track's album. Without an album tag, a book in one file has its own title, and
+/// other books and tracks without an artist have that of their folder in `scope`. It may be empty.
+[[nodiscard]] std::string album_title(const CatalogueStore& store, const LibraryScope& scope,
+                                      const StoredEntry& track);
 /// From the disc tag, the album tag or the folder name. It is at least 1.
 [[nodiscard]] std::uint32_t disc_of(const CatalogueStore& store, const StoredEntry& track);
 
-/// Whether an image is named like a cover or a poster. It then is in its folder, but in no view.
-[[nodiscard]] bool is_artwork(const StoredEntry& entry);
 /// When a photo or film was taken, or else last modified, in Unix seconds.
 [[nodiscard]] std::int64_t date_of(const StoredEntry& entry);
 /// That date as YYYY-MM in the camera's time zone.

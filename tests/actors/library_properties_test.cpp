@@ -43,6 +43,12 @@ class LibraryProperties : public ::testing::TestWithParam<unsigned>,
                                            below(3),
                                            below(9) == 0}});
     entry.item.kind = static_cast<ItemKind>(below(2) == 0 ? 1 : 1 + below(3));
+    for (const auto* name : {"composer", "artists", "artistsort", "musicbrainz_albumid"}) {
+      if (below(4) == 0) {
+        entry.item.details.tags[name] = one_of({"Ann", "Cy", "Bo; Di"});
+      }
+    }
+    entry.item.details.is_audiobook = below(8) == 0;
     entry.item.taken_at_s = below(4) * 2'000'000;
     entry.item.added_at_ms = below(4);
     entry.art_path = one_of({"", "top/cover.jpg", "top/in/cover.jpg"});

@@ -85,7 +85,7 @@ TEST_F(LibraryViews, ATagMayNameSeveralArtistsOrGenres) {
                 {"AC/DC; Earth, Wind & Fire (feat. Zed)", "", 0, {.genre = "Rock/Pop; jazz;"}})});
   EXPECT_EQ(list(View::artists), "AC/DC|Earth, Wind & Fire|Zed");
   EXPECT_EQ(list(View::genres), "jazz|Pop|Rock");
-  EXPECT_EQ(list(View::albums), "");
+  EXPECT_EQ(list(View::albums), "Unknown album");
   EXPECT_EQ(list(show(id_at("a.mp3")).context.artist), "Unknown album");
   EXPECT_EQ(find("acdc", view_id(View::artists)), "AC/DC");
 }

@@ -319,6 +319,26 @@ TEST_F(PersonalFollowingTwo, AFavouriteAlbumAndArtistFollowTheirRetaggedTracks) 
             "Anne Söder|Debut");
 }
 
+TEST_F(PersonalFollowingTwo, AFavouriteAlbumFollowsIntoTheAlbumThatItBecomesAPartOf) {
+  const auto add = [this](unsigned number, const std::string& artist) {
+    auto& file = home.disk["/b/" + artist] = home.song(number + 10, "Song", artist, "Mix");
+    file.item.track = number;
+    file.item.details.album_artist = artist;
+    home.scan();
+  };
+  add(1, "Bo");
+  add(2, "Cy");
+  const auto former = group_id(Collection::album, "Mix", "Cy");
+  ASSERT_TRUE(home.change({PersonalAction::favourite, former}));
+  add(3, "Di");
+  const BrowseItems favourites{view_id(View::favourites), "", 9};
+  const auto album = home.ask(favourites).value().items.at(0);
+  EXPECT_EQ(album.artist, "Various Artists");
+  EXPECT_NE(album.context.marks.favourite_at_ms, 0);
+  ASSERT_TRUE(home.change({PersonalAction::unfavourite, former}));
+  EXPECT_EQ(testing::titles_in(home.ask(favourites)), "");
+}
+
 TEST_F(PersonalFollowingTwo, AGuestLearnsNothingOfACopyOutsideTheShare) {
   home.caller = {LibraryScope({LibraryPlace{"/a", ""}}), AccountId{{7}}};
   const auto playlist = home.playlist_of_all();

@@ -1,0 +1,104 @@
+#pragma once
+// What the text tags of a track, an album or an artist mean. Every protocol reads them here.
+
+#include "messages/home/home_messages.hpp"
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+inline constexpr std::string_view various_artists = "Various Artists";
+inline constexpr std::string_view unknown_artist = "Unknown artist";
+inline constexpr std::string_view unknown_album = "Unknown album";
+/// A name without a sort tag is sorted by what follows one of these.
+inline constexpr std::string_view ignored_articles = "The El La Los Las Le Les";
+
+/// The numbers are the bits of `ItemContext::roles`: append only.
+enum class ArtistRole : std::uint8_t {
+  artist,
+  album_artist,
+  composer,
+  conductor,
+  lyricist,
+  writer,
+  arranger,
+  performer,
+  producer,
+  engineer,
+  mixer,
+  dj_mixer,
+  remixer,
+  narrator,
+};
+
+/// By `ArtistRole`. From "composer" on, each is also the name of a text tag.
+inline constexpr auto artist_role_names = std::to_array<std::string_view>(
+    {"artist", "albumartist", "composer", "conductor", "lyricist", "writer", "arranger",
+     "performer", "producer", "engineer", "mixer", "djmixer", "remixer", "narrator"});
+
+[[nodiscard]] constexpr std::uint32_t role_bit(ArtistRole role) {
+  return 1U << static_cast<unsigned>(role);
+}
+/// The roles of those whose music it is, as opposed to the other credits.
+inline constexpr std::uint32_t main_roles =
+    role_bit(ArtistRole::artist) | role_bit(ArtistRole::album_artist);
+[[nodiscard]] constexpr std::string_view role_name(ArtistRole role) {
+  return artist_role_names.at(static_cast<std::size_t>(role));
+}
+[[nodiscard]] std::vector<std::string_view> role_names(std::uint32_t roles);
+
+/// One artist in one role. The texts after `name` are empty unless they are tagged.
+struct ArtistCredit {
+  ArtistRole role = ArtistRole::artist;
+  std::string name;
+  std::string instrument = {};  ///< Of a performer.
+  std::string sort_name = {};
+  std::string musicbrainz_id = {};
+  ItemId id = {};  ///< Zero: the caller cannot open the artist.
+};
+
+/// The credits of a track or an album, by role. An album has only album artists.
+[[nodiscard]] std::vector<ArtistCredit> credits_of(const Item& item);
+/// The same from a track's tags, without ids. `album_artist` is that of the album that lists it.
+[[nodiscard]] std::vector<ArtistCredit> credits_in(std::string_view artist,
+                                                   std::string_view album_artist,
+                                                   const ItemDetails& details);
+/// The artists of `credit`. `list` is the tag "artists" or "albumartists", which names each by
+/// itself. The result refers to them.
+[[nodiscard]] std::vector<std::string_view> performers_in(std::string_view credit,
+                                                          std::string_view list);
+
+[[nodiscard]] std::string_view without_article(std::string_view name);
+/// The sort tag of an artist, album or track. Without one, the title of an artist, an album or a
+/// folder loses its article. The result refers to `item`.
+[[nodiscard]] std::string_view sort_name_of(const Item& item);
+
+/// The values of a tag that may have several, such as "mood", "isrc" or "releasetype".
+[[nodiscard]] std::vector<std::string_view> values_of(const ItemDetails& details,
+                                                      std::string_view tag);
+
+/// Zero stands for unknown.
+struct TagDate {
+  std::uint32_t year = 0;
+  std::uint32_t month = 0;
+  std::uint32_t day = 0;
+};
+/// Reads "date", "originaldate" or "releasedate". A "date" that is only a year is no tag, and is
+/// taken from `ItemDetails::year`.
+[[nodiscard]] TagDate tagged_date(const ItemDetails& details, std::string_view tag);
+
+/// Gains lead to ReplayGain's level of -18 LUFS. A peak of 1 is full scale.
+struct ReplayGain {
+  std::optional<double> track_gain_db;
+  std::optional<double> album_gain_db;
+  std::optional<double> track_peak;
+  std::optional<double> album_peak;
+};
+[[nodiscard]] ReplayGain replay_gain_of(const ItemDetails& details);
+
+}  // namespace hearth::home

@@ -1,0 +1,60 @@
+#pragma once
+
+#include "messages/home/item_details.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+namespace hearth::home {
+
+/// PlainFlac is the shape of a FLAC stream whose subframes are all verbatim (RFC 9639). Its size,
+/// and the place of every sample in it, are known before anything is decoded.
+struct PlainFlac {
+  static constexpr std::uint64_t head_bytes = 8192;  ///< The metadata, filled up with padding.
+  static constexpr std::uint64_t block_samples = 4096;
+  /// From each of these on, the number of a frame takes one more byte.
+  static constexpr std::array<std::uint64_t, 5> number_steps{0x80, 0x800, 0x10000, 0x200000,
+                                                             0x4000000};
+
+  std::uint32_t sample_rate_hz = 0;
+  std::uint32_t channels = 0;
+  std::uint32_t bit_depth = 0;
+
+  /// The shape that keeps this sound, as far as players can be relied on.
+  [[nodiscard]] static PlainFlac of(const ItemDetails& sound) {
+    auto rate_hz = sound.sample_rate_hz == 0 ? 44'100 : sound.sample_rate_hz;
+    while (rate_hz > 192'000) {
+      rate_hz /= 2;
+    }
+    const bool is_deep = sound.bit_depth > 16 || sound.audio_codec.starts_with("dsd");
+    return {rate_hz, sound.channels == 0 || sound.channels > 8 ? 2 : sound.channels,
+            is_deep ? 24U : 16U};
+  }
+
+  /// Of one sample of every channel.
+  [[nodiscard]] std::uint64_t sample_bytes() const {
+    return std::uint64_t{channels} * bit_depth / 8;
+  }
+
+  /// The size of the frames that hold the first `samples`.
+  [[nodiscard]] std::uint64_t frame_bytes(std::uint64_t samples) const {
+    constexpr std::uint64_t header_and_footer_bytes = 10;
+    const auto frames = (samples + block_samples - 1) / block_samples;
+    auto bytes = samples * sample_bytes() + frames * (header_and_footer_bytes + channels);
+    for (const auto step : number_steps) {
+      bytes += frames - std::min(frames, step);
+    }
+    return bytes;
+  }
+};
+
+/// Whether FFmpeg decodes the same samples from this file wherever it starts.
+[[nodiscard]] inline bool seeks_exactly(const ItemDetails& sound) {
+  constexpr auto containers = std::to_array<std::string_view>({"flac", "ape", "wv", "tta"});
+  return std::ranges::find(containers, sound.container) != containers.end() ||
+         (sound.container == "wav" && sound.audio_codec.starts_with("pcm_"));
+}
+
+}  // namespace hearth::home
