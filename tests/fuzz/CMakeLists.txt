@@ -66,6 +66,11 @@ hearth_fuzz(probe_answer
   SOURCES fuzz_probe_answer.cpp SEEDS fuzz/corpus/probe_answer LINKS hearth::node_scan)
 hearth_fuzz(media_parsers
   SOURCES fuzz_media_parsers.cpp SEEDS fuzz/corpus/media_parsers LINKS hearth::node_prober)
+hearth_fuzz(cue_sheet
+  SOURCES fuzz_cue_sheet.cpp SEEDS fuzz/corpus/cue_sheet LINKS hearth::node_scan)
+hearth_fuzz(music_tags
+  SOURCES fuzz_music_tags.cpp SEEDS fuzz/corpus/music_tags
+  LINKS hearth::node_prober hearth::node_media)
 hearth_fuzz(store SOURCES fuzz_store.cpp SEEDS fuzz/corpus/store LINKS hearth::node_store)
 hearth_fuzz(joining SOURCES fuzz_joining.cpp SEEDS fuzz/corpus/joining LINKS hearth::node_cluster)
 hearth_fuzz(cursor SOURCES fuzz_cursor.cpp SEEDS fuzz/corpus/cursor LINKS hearth::machines)

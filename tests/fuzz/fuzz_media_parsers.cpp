@@ -1,10 +1,14 @@
 // Any bytes as the input of the parsers that the prober does not take from a library.
 
+#include "actors/library/artwork.hpp"
+#include "actors/library/capture_dates.hpp"
+#include "actors/library/video_roles.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/audio_frames.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
+#include "nodes/home/scan/decode/description_text.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
 #include "nodes/home/scan/decode/playlist_text.hpp"
 #include "nodes/home/scan/decode/subtitle_cues.hpp"
@@ -26,6 +30,21 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   home::offer_capture_time(text, answer);
   const auto orientation = home::read_photo_metadata(file, text, answer);
   HEARTH_CHECK(orientation >= 1 && orientation <= 8 && hearth::is_utf8(answer.keywords));
+
+  for (const auto* extension : {"nfo", "json", "xmp"}) {
+    const auto sent = home::encode_probe_answer(home::parse_description(extension, text));
+    HEARTH_CHECK(static_cast<bool>(home::decode_probe_answer(sent)));
+  }
+  // Any path gives a role and valid texts.
+  const auto path = text.substr(0, 400);
+  home::Item video;
+  const auto series = home::identify_video({"/media", path, size % 2 == 0}, video);
+  HEARTH_CHECK(video.details.film.role != home::VideoRole::none && hearth::is_utf8(video.title) &&
+               hearth::is_utf8(series.title) && hearth::is_utf8(video.details.film.series));
+  const auto name = hearth::display_name(path);
+  const auto taken = home::best_capture_time({.name = name, .folder = name});
+  HEARTH_CHECK(!taken || taken->at_s > -2'300'000'000);
+  HEARTH_CHECK(home::artwork_name(path) <= home::ArtworkName::certain);
 
   // No text can start a second cue.
   const auto cues = home::write_cues({{0, 1, std::string(text)}}, home::CueFormat::webvtt);

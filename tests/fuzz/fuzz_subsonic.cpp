@@ -2,6 +2,7 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
+#include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/subsonic/element.hpp"
 #include "nodes/home/subsonic/stream_choice.hpp"
 
@@ -32,7 +33,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     HEARTH_CHECK(std::ranges::count(xml, '"') == 2 && std::ranges::count(xml, '<') == 1);
     HEARTH_CHECK(xml.find("\uFFFE") == std::string::npos &&
                  xml.find("\uFFFF") == std::string::npos);
-    const auto field = subsonic::attachment_field(text);
+    const auto field = hearth::media::attachment_field(text);
     HEARTH_CHECK(std::ranges::none_of(field, is_control) && std::ranges::count(field, '"') == 2);
   }
   return 0;

@@ -4,19 +4,24 @@ find_package(Threads REQUIRED)
 pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET taglib)
 pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET libavformat libavcodec libavutil libswscale)
 pkg_check_modules(VIPS REQUIRED IMPORTED_TARGET vips gmodule-no-export-2.0)
+pkg_check_modules(LIBXML2 REQUIRED IMPORTED_TARGET libxml-2.0)
 pkg_check_modules(LIBRAW REQUIRED libraw)
 
 hearth_layer(node_scan FOLDER nodes/home/scan
   SOURCES
     folder_walk.cpp media_file.cpp media_type.cpp probe_answer.cpp probe_lane.cpp probe_worker.cpp
     scan_report.cpp scan_run.cpp scanner.cpp drive_watcher.cpp folder_scanner.cpp folder_watcher.cpp
-    scan_ledger.cpp sidecars.cpp skip_rules.cpp
+    scan_ledger.cpp sidecars.cpp skip_rules.cpp song_files.cpp cue_files.cpp cue_text.cpp
+    descriptions.cpp folder_listing.cpp
   HEADERS
+    descriptions.hpp
+    cue_files.hpp cue_text.hpp
+    decode/key_frame_slack.hpp decode/tone_curve.hpp
     decode/ascii.hpp media_file.hpp media_type.hpp probe_answer.hpp probe_socket.hpp
-    probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp text_tags.hpp
+    probe_worker.hpp scanner.hpp sidecars.hpp skip_rules.hpp song_files.hpp
   INTERNAL
     drive_watcher.hpp folder_scanner.hpp folder_walk.hpp folder_watcher.hpp probe_lane.hpp
-    scan_ledger.hpp scan_report.hpp scan_run.hpp
+    scan_ledger.hpp scan_report.hpp scan_run.hpp folder_listing.hpp
   PUBLIC hearth::machines hearth::node_sandbox hearth::node_support
   PRIVATE fmt::fmt PkgConfig::XXHASH Threads::Threads)
 
@@ -27,18 +32,25 @@ hearth_layer(node_prober FOLDER nodes/home/scan
     decode/audio_frames.cpp decode/byte_source.cpp decode/capture_time.cpp decode/media_tags.cpp
     decode/photo_metadata.cpp decode/playlist_text.cpp decode/subtitle_cues.cpp
     decode/av_input.cpp decode/av_picture.cpp decode/camera_raw.cpp decode/pixels.cpp
-    decode/sound_hash.cpp decode/subtitle_converter.cpp
+    decode/film_tracks.cpp decode/key_frame_index.cpp decode/tone_map.cpp
+    decode/sound_hash.cpp decode/subtitle_converter.cpp decode/embedded_cue.cpp
+    decode/description_text.cpp
+    decode/short_id3.cpp decode/tag_forms.cpp native_tags.cpp
     picture_prober.cpp probe_child.cpp prober.cpp stream_prober.cpp tag_prober.cpp
   HEADERS
     decode/audio_frames.hpp decode/byte_source.hpp decode/capture_time.hpp decode/media_tags.hpp
     decode/photo_metadata.hpp decode/pixels.hpp decode/playlist_text.hpp decode/subtitle_cues.hpp
-    probe_child.hpp prober.hpp
+    decode/short_id3.hpp decode/tag_forms.hpp
+    decode/description_text.hpp probe_child.hpp prober.hpp
   INTERNAL
     decode/av_input.hpp decode/av_picture.hpp decode/camera_raw.hpp
-    decode/sound_hash.hpp decode/subtitle_converter.hpp
+    decode/film_tracks.hpp decode/key_frame_index.hpp decode/tone_map.hpp
+    decode/sound_hash.hpp decode/subtitle_converter.hpp decode/embedded_cue.hpp
+    native_tags.hpp source_stream.hpp
   PUBLIC hearth::node_scan
   PRIVATE
     fmt::fmt PkgConfig::TAGLIB PkgConfig::AVFORMAT PkgConfig::VIPS PkgConfig::XXHASH
+    PkgConfig::LIBXML2 nlohmann_json::nlohmann_json
     ${LIBRAW_LINK_LIBRARIES})  # Its imported target would add -fopenmp.
 add_executable(hearth-prober prober_main.cpp)
 target_link_libraries(hearth-prober PRIVATE hearth::node_prober)

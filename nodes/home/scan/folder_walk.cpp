@@ -2,13 +2,15 @@
 
 #include "actors/library/item_trace.hpp"
 #include "messages/base/limits.hpp"
+#include "nodes/home/scan/cue_files.hpp"
+#include "nodes/home/scan/folder_listing.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
+#include "nodes/home/scan/song_files.hpp"
 
 #include <algorithm>
 #include <cerrno>
 #include <chrono>
-#include <dirent.h>
 #include <fcntl.h>
 #include <filesystem>
 #include <linux/magic.h>
@@ -58,57 +60,6 @@ bool is_local_disk(int fd) {
   return ::fstatfs(fd, &system) == 0 && system.f_type != NFS_SUPER_MAGIC &&
          (system.f_type == MSDOS_SUPER_MAGIC || system.f_type == EXFAT_SUPER_MAGIC ||
           has_stable_inodes(fd));
-}
-
-/// Lists a folder. Symlinks count as folders. Nothing: it could not be read to the end.
-std::optional<FolderListing> read_listing(int fd, const std::function<bool()>& stopped) {
-  FolderListing listing;
-  std::vector<char> buffer(16384);  // Not on the stack, because the walk is recursive.
-  for (ssize_t got = 0; (got = ::getdents64(fd, buffer.data(), buffer.size())) != 0;) {
-    if (got < 0 || stopped()) {
-      return std::nullopt;
-    }
-    for (ssize_t at = 0; at < got;) {
-      const auto* entry = reinterpret_cast<const dirent64*>(buffer.data() + at);
-      at += entry->d_reclen;
-      const std::string_view name = entry->d_name;
-      bool is_folder = entry->d_type == DT_DIR || entry->d_type == DT_LNK;
-      if (Status status{}; entry->d_type == DT_UNKNOWN && !stopped()) {
-        is_folder = !read_status(fd, entry->d_name, status) || S_ISDIR(status.stx_mode) ||
-                    S_ISLNK(status.stx_mode);
-      }
-      if (name != "." && name != "..") {
-        (is_folder ? listing.folders : listing.files).emplace_back(name);
-      }
-    }
-  }
-  std::sort(listing.files.begin(), listing.files.end());
-  std::sort(listing.folders.begin(), listing.folders.end());
-  return listing;
-}
-
-/// Drops the names that the library leaves out, and counts them.
-PassedOver drop_skipped(const std::string& path, FolderListing& listing, const IgnoreRules* rules,
-                        std::vector<std::string>& ignored_folders) {
-  PassedOver passed;
-  for (const bool is_folder : {false, true}) {
-    std::erase_if(is_folder ? listing.folders : listing.files, [&](const std::string& name) {
-      if (!is_folder && is_ignore_file(name)) {
-        return true;
-      }
-      if (is_housekeeping(name)) {
-        ++passed.system;
-        return true;
-      }
-      const bool is_ignored = rules != nullptr && rules->ignores(join_path(path, name), is_folder);
-      passed.ignored += is_ignored ? 1U : 0U;
-      if (is_ignored && is_folder) {
-        ignored_folders.push_back(join_path(path, name));
-      }
-      return is_ignored;
-    });
-  }
-  return passed;
 }
 
 class Walk {
@@ -295,12 +246,15 @@ class Walk {
     return std::move(*listing);
   }
 
-  [[nodiscard]] bool is_usable(const std::string& path) const {
+  /// A hash of the size and the times of a file. Zero: it is empty or cannot be read.
+  [[nodiscard]] std::uint64_t sidecar_state(const std::string& path) const {
     const auto whole = join_path(root_, path);
     Status status{};
-    return !context_.stopped() && read_status(AT_FDCWD, whole.c_str(), status) &&
-           S_ISREG(status.stx_mode) && status.stx_size != 0 &&
-           ::faccessat(AT_FDCWD, whole.c_str(), R_OK, AT_EACCESS) == 0;
+    const bool is_usable = !context_.stopped() && read_status(AT_FDCWD, whole.c_str(), status) &&
+                           S_ISREG(status.stx_mode) && status.stx_size != 0 &&
+                           ::faccessat(AT_FDCWD, whole.c_str(), R_OK, AT_EACCESS) == 0;
+    const auto written = stable_hash(status.stx_size, time_ns(status.stx_mtime));
+    return is_usable ? stable_hash(written, time_ns(status.stx_ctime)) | 1U : 0;
   }
 
   void take_files(FoundFolder& folder, int fd, FolderListing& listing, const IgnoreRules* rules) {
@@ -308,13 +262,21 @@ class Walk {
     has_content_ = has_content_ || passed.ignored != 0;
     const SidecarDisk disk{
         [&](const std::string& path) { return list_aside(path, folder.disk.is_linked, rules); },
-        [this](const std::string& path) { return is_usable(path); }};
+        [this](const std::string& path) { return sidecar_state(path) != 0; }};
     folder.cover = find_cover(folder.path, listing, disk);
     if (folder.cover.empty() && folder.parent != nullptr &&
         is_disc_folder(split_path(folder.path).second)) {
       folder.cover = folder.parent->cover;
     }
     const auto films = find_film_sidecars(folder.path, listing, disk);
+    const FolderDescriptions descriptions(
+        folder.path, listing, folder.parent == nullptr ? std::string() : folder.parent->series_nfo,
+        [this](const std::string& path) { return sidecar_state(path); });
+    folder.series_nfo = descriptions.series_nfo();
+    FolderCues cues(
+        folder.path, listing, [this](const std::string& path) { return sidecar_state(path); },
+        [&](const std::string& path) { return read_cue_text(root_, path, folder.disk.is_linked); });
+    const LyricsFiles lyrics(folder.path, listing, disk);
     const bool is_in_scope = order_.scope.contains(folder.path);
     for (auto& name : std::exchange(listing.files, {})) {
       const auto* type = media_type_of(name);
@@ -329,15 +291,22 @@ class Walk {
       }
       if (type->prober == Prober::streams) {
         file.sidecars = std::make_unique<FilmSidecars>(films.at(film_key(file.name)));
+      } else if (auto path = type->prober == Prober::tags ? lyrics.of(file.name) : "";
+                 !path.empty()) {
+        file.sidecars = std::make_unique<FilmSidecars>();
+        file.sidecars->subtitle_paths.push_back(std::move(path));
       }
-      take_file(std::move(file), fd);
+      file.descriptions = descriptions.of(file.name, *type);
+      take_file(std::move(file), fd, cues);
     }
     if (passed != PassedOver{}) {
       context_.ledger.passed_over[folder.path] = passed;
     }
   }
 
-  void take_file(FoundFile file, int fd) {
+  void take_file(FoundFile file, int fd, FolderCues& cues) {
+    const bool is_song = file.type->prober == Prober::tags;
+    file.cue_stamp = is_song ? cues.stamp() : 0;
     const auto path = file.path();
     Status status{};
     if (!read_status(fd, file.name.c_str(), status)) {
@@ -347,7 +316,8 @@ class Walk {
       return;
     }
     const auto place = item_id_of(root_, path);
-    const auto disk = file_state(status, *file.folder);
+    auto disk = file_state(status, *file.folder);
+    disk.sidecars = file.sidecars_stamp();
     file.known = look_up(place);
     if (order_.known.empty()) {
       found_.walked.layout.push_back(stable_hash(path, status.stx_size));
@@ -369,6 +339,10 @@ class Walk {
                (::faccessat(fd, file.name.c_str(), R_OK, AT_EACCESS) != 0 && errno == EACCES)) {
       problem(path, "unreadable");
     } else {
+      if (is_song) {
+        file.cue = cues.sheet_for(file.name);
+        file.cue_stamp = cues.stamp();
+      }
       found_.files.push_back(std::move(file));
     }
   }
@@ -401,7 +375,7 @@ class Walk {
   void take_unchanged(const FoundFile& file, const ItemId& place) {
     keep(file, place);
     context_.watcher.take_written(file.path());
-    const auto cover = file.cover();
+    const auto cover = file.cover(file.known->is_video);
     if (file.known->rejected) {
       problem(file.path(), "broken");
     } else if (!file.known->embedded_art && paths_hash({&cover, 1}) != file.known->art_hash) {
@@ -460,11 +434,18 @@ class Walk {
 
 }  // namespace
 
-std::string FoundFile::cover() const {
+std::string FoundFile::cover(bool is_video) const {
   if (type->prober == Prober::picture || type->prober == Prober::playlist) {
     return {};
   }
-  return sidecars && !sidecars->poster.empty() ? sidecars->poster : folder->cover;
+  if (!is_video || !descriptions) {
+    return sidecars && !sidecars->poster.empty() ? sidecars->poster : folder->cover;
+  }
+  // The cover of a folder would make all its videos look alike. A "-thumb" is no upright poster.
+  const auto& own = sidecars->poster;
+  const bool takes_cover = descriptions->is_alone && !folder->cover.empty() &&
+                           (own.empty() || film_key(own).ends_with("-thumb"));
+  return takes_cover ? folder->cover : own;
 }
 
 std::string extension_of_cover(std::string_view path) {

@@ -2,6 +2,7 @@
 // Lists the media files under one folder, without opening any.
 
 #include "actors/home/home_ports.hpp"
+#include "nodes/home/scan/descriptions.hpp"
 #include "nodes/home/scan/folder_watcher.hpp"
 #include "nodes/home/scan/media_file.hpp"
 #include "nodes/home/scan/media_type.hpp"
@@ -21,6 +22,7 @@ struct FoundFolder {
   std::string path;               ///< In the media folder; empty: itself.
   FoundFolder* parent = nullptr;  ///< None for the media folder.
   std::string cover;              ///< Path of its best cover, empty for none.
+  std::string series_nfo;         ///< Path of its tvshow.nfo, empty for none.
   DiskState disk;
   std::uint64_t device = 0;
   bool has_stable_inodes = false;
@@ -37,10 +39,17 @@ struct FoundFile {
   const MediaType* type = nullptr;
   const KnownFile* known = nullptr;
   std::unique_ptr<FilmSidecars> sidecars;
+  std::unique_ptr<Descriptions> descriptions = {};
+  std::uint32_t cue_stamp = 0;
+  std::unique_ptr<CueSheet> cue = {};
 
+  /// For `DiskState::sidecars`.
+  [[nodiscard]] std::uint32_t sidecars_stamp() const {
+    return descriptions ? descriptions->stamp : cue_stamp;
+  }
   [[nodiscard]] std::string path() const { return join_path(folder->path, name); }
   /// The path of its poster or cover. Pictures and playlists have none.
-  [[nodiscard]] std::string cover() const;
+  [[nodiscard]] std::string cover(bool is_video) const;
 };
 
 struct Findings {

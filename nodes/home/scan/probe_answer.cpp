@@ -4,6 +4,7 @@
 #include "messages/base/text.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/catalogue_events.hpp"
+#include "nodes/home/scan/cue_text.hpp"
 #include "nodes/home/scan/media_type.hpp"
 
 #include <algorithm>
@@ -66,18 +67,44 @@ void clean(std::string& text, std::size_t bytes_max = limits::title_bytes_max) {
   text = clean_text(std::string_view(text).substr(0, bytes_max + 4), bytes_max);
 }
 
+void clean_film_streams(ItemDetails& details) {
+  const auto clean_names = [](std::initializer_list<std::string*> names) {
+    for (auto* name : names) {
+      clean(*name, limits::name_bytes_max);
+    }
+  };
+  clean_names({&details.picture.profile, &details.picture.tag});
+  for (auto& sound : details.sounds) {
+    clean_names({&sound.language, &sound.title, &sound.codec});
+    zero_above(sound.channels, 1024);
+    zero_above(sound.sample_rate_hz, 100'000'000);
+  }
+  for (auto& subtitle : details.picture_subtitles) {
+    clean_names({&subtitle.language, &subtitle.title});
+    subtitle.is_external = false;
+  }
+}
+
 void clean(ItemDetails& details) {
   constexpr int utc_offset_min_max = 18 * 60;
   clean(details.album_artist);
   clean(details.genre);
-  TextTags known;
-  for (const auto& tag : text_tags) {
-    auto value = details.tag(tag.name);
-    if (clean(value); !value.empty()) {
-      known.emplace(tag.name, std::move(value));
-    }
+  clean(details.film.plot, plot_bytes_max);
+  clean(details.film.series);
+  clean(details.film.edition);
+  for (auto* number : {&details.film.season, &details.film.episode, &details.film.last_episode}) {
+    zero_above(*number, track_max);
   }
-  details.tags = std::move(known);
+  for (auto& [name, value] : details.tags) {
+    clean(value);
+  }
+  std::erase_if(details.tags, [](const auto& tag) {
+    return tag.second.empty() || text_tag_named(tag.first) == nullptr;
+  });
+  for (auto& chapter : details.chapters) {
+    clean(chapter.title, limits::name_bytes_max);
+    zero_above(chapter.start_ms, duration_ms_max);
+  }
   for (auto* name : {&details.container, &details.audio_codec, &details.video_codec}) {
     clean(*name, limits::name_bytes_max);
   }
@@ -91,6 +118,7 @@ void clean(ItemDetails& details) {
   if (std::abs(std::int64_t{details.utc_offset_min}) > utc_offset_min_max) {
     details.utc_offset_min = 0;
   }
+  clean_film_streams(details);
   for (auto& subtitle : details.subtitles) {
     clean(subtitle.language, limits::name_bytes_max);
     clean(subtitle.title, limits::name_bytes_max);
@@ -107,6 +135,7 @@ void clean(ProbeAnswer& answer) {
   clean(answer.album);
   clean(answer.keywords, keywords_bytes_max);
   clean(answer.details);
+  tidy_cue_sheet(answer.cue);
   zero_above(answer.track, track_max);
   zero_above(answer.duration_ms, duration_ms_max);
   zero_above(answer.width, pixels_max);
@@ -125,11 +154,11 @@ void swap_fields(ProbeAnswer& answer, CatalogueEntry& entry) {
   auto ours = std::tie(answer.kind, answer.title, answer.artist, answer.album, answer.track,
                        answer.duration_ms, answer.width, answer.height, answer.taken_at_s,
                        answer.art_extension, answer.details, answer.true_extension, answer.keywords,
-                       answer.playlist, answer.sound);
+                       answer.playlist, answer.sound, answer.cue);
   auto theirs =
       std::tie(item.kind, item.title, item.artist, item.album, item.track, item.duration_ms,
                item.width, item.height, item.taken_at_s, item.art_extension, item.details,
-               item.extension, entry.keywords, entry.playlist, entry.sound);
+               item.extension, entry.keywords, entry.playlist, entry.sound, entry.cue);
   ours.swap(theirs);
 }
 

@@ -1,11 +1,12 @@
 #pragma once
 // What a probe worker says of a file, and the bytes that it says it with. Pure.
 
+#include "actors/library/text_tags.hpp"
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
+#include "messages/home/cue_sheet.hpp"
 #include "messages/home/home_messages.hpp"
 #include "nodes/home/scan/media_type.hpp"
-#include "nodes/home/scan/text_tags.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -15,7 +16,7 @@
 namespace hearth::home {
 
 /// Raise it when the prober reads or converts better: cached renditions are then made again.
-inline constexpr std::uint32_t decoder_version = 1;
+inline constexpr std::uint32_t decoder_version = 2;
 /// Files that a lower version described or rejected are probed again. It must never fall, so raise
 /// `decoder_version` by two when a text tag is removed.
 inline constexpr std::uint32_t probe_version = decoder_version + std::size(text_tags);
@@ -32,13 +33,16 @@ struct ProbeAnswer {
   std::uint32_t height = 0;
   std::optional<std::int64_t> taken_at_s;
   std::string art_extension;  ///< Of the cover inside, as `picture_type_of`; empty: none.
-  ItemDetails details = {};   ///< Its subtitles are the embedded ones.
+  /// Its subtitles are the embedded ones. The role `clip` says that a camera made the file, and
+  /// a photo may have it too.
+  ItemDetails details = {};
   std::string keywords = {};  ///< The text of all other tags, for search.
   /// The entries of a playlist file, as `parse_playlist` returns them.
   std::vector<std::string> playlist = {};
   /// The extension that the content should have, if the file has that of another format.
   std::string true_extension = {};
   std::uint32_t sound = 0;  ///< As in `CatalogueEntry`.
+  CueSheet cue = {};        ///< The one inside the file.
 
   friend bool operator==(const ProbeAnswer&, const ProbeAnswer&) = default;
 };

@@ -8,8 +8,11 @@
 #include "messages/base/little_endian.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/unique_fd.hpp"
+#include "nodes/home/scan/decode/description_text.hpp"
+#include "nodes/home/scan/decode/key_frame_index.hpp"
 #include "nodes/home/scan/decode/pixels.hpp"
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
+#include "nodes/home/scan/descriptions.hpp"
 #include "nodes/home/scan/probe_socket.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
 #include "nodes/home/scan/prober.hpp"
@@ -90,13 +93,19 @@ Bytes carry_out(const Order& order) {
   const MediaType unknown{{}, Prober::streams, {}, {}};
   const auto& known = type != nullptr ? *type : unknown;
   const ByteSource file(order.file.get());
+  if (!description_extension('.' + order.extension).empty()) {
+    return encode_probe_answer(
+        parse_description(order.extension, file.read(0, description_bytes_max)));
+  }
   const auto stream = order.parameters.stream;
   switch (order.task) {
     case ProbeTask::describe: return encode_probe_answer(probe(file, known));
     case ProbeTask::art: return embedded_art(file, known);
+    case ProbeTask::lyrics: return read_lyrics(file, type);
     case ProbeTask::jpeg:
       return make_jpeg(file, known, {order.parameters.width_max, order.parameters.height_max});
     case ProbeTask::webvtt: return convert_subtitles(file, known, stream, CueFormat::webvtt);
+    case ProbeTask::key_frames: return key_frames_text(file);
     case ProbeTask::srt: return convert_subtitles(file, known, stream, CueFormat::srt);
   }
   return {};
@@ -120,6 +129,9 @@ bool serve_probe_task(int socket) {
 int run_probe_worker(int socket) {
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
   ::mallopt(M_ARENA_MAX, 1);  // Each arena would take 64 MiB of the address space.
+  // Otherwise the memory for each file's cover is mapped, faulted in and returned again.
+  ::mallopt(M_MMAP_THRESHOLD, 4 << 20);
+  ::mallopt(M_TRIM_THRESHOLD, 8 << 20);
   ::setenv("TZ", "UTC0", 1);  // LibRaw reads a camera's clock as local time.
   if (!sandbox::confine({.readable = {vips_library_folder()},
                          .memory_bytes_max = memory_bytes_max,

@@ -39,6 +39,8 @@ enum class ProbeTask : std::uint8_t {
   jpeg = 3,    ///< Upright sRGB, of a picture, else of the embedded cover, else of a film's frame.
   webvtt = 4,  ///< UTF-8, of a subtitle file or of one stream of a film.
   srt = 5,
+  key_frames = 6,  ///< As `RenditionFormat::key_frames`.
+  lyrics = 7,  ///< UTF-8, of a song's tags, or of a text file if the extension is empty.
 };
 
 /// One child. Used by one thread. The child is started by the first `send` and after every death.

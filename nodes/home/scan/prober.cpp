@@ -1,7 +1,9 @@
 #include "nodes/home/scan/prober.hpp"
 
+#include "messages/base/legacy_text.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_picture.hpp"
+#include "nodes/home/scan/decode/embedded_cue.hpp"
 #include "nodes/home/scan/decode/playlist_text.hpp"
 #include "nodes/home/scan/decode/sound_hash.hpp"
 #include "nodes/home/scan/decode/subtitle_converter.hpp"
@@ -54,12 +56,12 @@ bool may_be_picture(const ByteSource& file, const MediaType& type) {
 }
 
 /// TagLib costs a twentieth of libavformat, so it goes first where the name promises audio.
-Findings examine(const ByteSource& file, Prober prober) {
-  auto tagged = prober == Prober::tags ? probe_tags(file) : Findings{};
+Findings examine(const ByteSource& file, Prober prober, ArtNeed art_need) {
+  auto tagged = prober == Prober::tags ? probe_tags(file, art_need) : Findings{};
   if (!tagged.answer.details.audio_codec.empty()) {
     // TagLib skips QuickTime's own tags, and Vorbis comments that are not UTF-8.
     if (is_one_of(tagged.answer.details.container, "mp4 flac ogg") &&
-        (!tagged.tags.has("title") || !tagged.tags.has("artist"))) {
+        (!tagged.tags.has("title") || !tagged.tags.has("artist") || tagged.may_have_chapters)) {
       tagged.tags.fall_back_on(probe_header_tags(file));
     }
     return tagged;
@@ -75,7 +77,7 @@ Findings examine(const ByteSource& file, Prober prober) {
     return streams;
   }
   if (prober != Prober::tags && streams.answer.readable) {
-    tagged = probe_tags(file);
+    tagged = probe_tags(file, art_need);
   }
   const bool is_unknown =
       !streams.answer.readable && !tagged.answer.readable && prober == Prober::tags;
@@ -95,14 +97,16 @@ Findings examine(const ByteSource& file, Prober prober) {
 }
 
 ProbeAnswer probe_playable(const ByteSource& file, const MediaType& type) {
-  auto found = examine(file, type.prober);
+  auto found = examine(file, type.prober, ArtNeed::type);
   auto answer = std::move(found.answer);
+  answer.cue = embedded_cue_sheet(file, answer, found.tags.take_cue_text());
   std::move(found.tags).fill(answer);
   if (!found.art.empty() && found.art.size() <= art_bytes_max) {
     answer.art_extension = picture_type_of(view_as_bytes(found.art)).extension;
   }
   if (answer.duration_ms > 0) {
-    const auto bits = 8 * (file.size() - std::min<std::uint64_t>(file.size(), found.art.size()));
+    const auto art_bytes = found.art.size() + found.art_bytes_left_out;
+    const auto bits = 8 * (file.size() - std::min<std::uint64_t>(file.size(), art_bytes));
     answer.details.bitrate_kbps =
         static_cast<std::uint32_t>((bits + answer.duration_ms / 2) / answer.duration_ms);
   }
@@ -134,8 +138,15 @@ ProbeAnswer probe(const ByteSource& file, const MediaType& type) {
 }
 
 Bytes embedded_art(const ByteSource& file, const MediaType& type) {
-  const auto art = examine(file, type.prober).art;
+  const auto art = examine(file, type.prober, ArtNeed::whole).art;
   return {art.begin(), art.end()};
+}
+
+Bytes read_lyrics(const ByteSource& file, const MediaType* type) {
+  constexpr std::size_t lyrics_file_bytes_max = 256U << 10U;
+  const auto lyrics = type == nullptr ? decode_any_text(file.read(0, lyrics_file_bytes_max))
+                                      : examine(file, type->prober, ArtNeed::type).tags.lyrics();
+  return {lyrics.begin(), lyrics.end()};
 }
 
 Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box) {
@@ -146,7 +157,7 @@ Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box) 
   if (!jpeg.empty()) {
     return jpeg;
   }
-  const auto found = examine(file, type.prober);
+  const auto found = examine(file, type.prober, ArtNeed::whole);
   if (!found.art.empty()) {
     jpeg = picture_jpeg(ByteSource(found.art), *media_type_of_extension("jpg"), box);
   }

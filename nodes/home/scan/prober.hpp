@@ -9,6 +9,7 @@
 #include "nodes/home/scan/media_type.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 
+#include <cstdint>
 #include <string>
 
 namespace hearth::home {
@@ -17,6 +18,8 @@ namespace hearth::home {
 [[nodiscard]] ProbeAnswer probe(const ByteSource& file, const MediaType& type);
 /// The cover inside the file, unchanged; empty for none.
 [[nodiscard]] Bytes embedded_art(const ByteSource& file, const MediaType& type);
+/// See `ProbeTask::lyrics`.
+[[nodiscard]] Bytes read_lyrics(const ByteSource& file, const MediaType* type);
 /// See `ProbeTask::jpeg`.
 [[nodiscard]] Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
 
@@ -25,10 +28,15 @@ struct Findings {
   ProbeAnswer answer;  ///< Without the fields that come from `tags` and `art`.
   MediaTags tags;
   std::string art;
+  std::uint64_t art_bytes_left_out = 0;
+  bool may_have_chapters = false;  ///< Which only FFmpeg reads.
 };
 
+/// The type of a cover follows from its first bytes.
+enum class ArtNeed : std::uint8_t { type, whole };
+
 /// TagLib. It names the codec only where its answer needs no second opinion from FFmpeg.
-[[nodiscard]] Findings probe_tags(const ByteSource& file);
+[[nodiscard]] Findings probe_tags(const ByteSource& file, ArtNeed art_need = ArtNeed::type);
 /// MPEG audio or ADTS that starts after other data.
 [[nodiscard]] Findings probe_untidy_mpeg(const ByteSource& file);
 /// libavformat.

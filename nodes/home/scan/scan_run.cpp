@@ -4,6 +4,8 @@
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
 #include "nodes/common/support/time_text.hpp"
+#include "nodes/home/scan/cue_files.hpp"
+#include "nodes/home/scan/song_files.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -173,6 +175,7 @@ void ScanRun::begin_probe(FoundFile file) {
     keep(file, "unreadable");
     return;
   }
+  seen.disk.sidecars = file.sidecars_stamp();
   seen.was_written = context_.watcher.take_written(path) && size > fingerprint_bytes &&
                      file.known != nullptr && file.known->disk.ctime_ns != seen.disk.ctime_ns;
   send({std::move(file), std::move(seen), item_id_of(root, path), std::move(media.fd)});
@@ -209,7 +212,34 @@ void ScanRun::collect() {
   }
 }
 
+/// Sends the task back to the prober with the next of its descriptions. Returns false when all
+/// have been read, and then `answer` is that for the file itself.
+bool ScanRun::read_description(ProbeLane::Task& task, ProbeAnswer& answer) {
+  auto* descriptions = task.file.descriptions.get();
+  if (descriptions == nullptr || (descriptions->answers.empty() && !answer.readable)) {
+    return false;
+  }
+  auto& answers = descriptions->answers;
+  for (answers.push_back(std::move(answer)); answers.size() <= descriptions->paths.size();) {
+    const auto& path = descriptions->paths[answers.size() - 1];
+    auto opened = open_media_file(order_.scope.folder, path, task.file.folder->disk.is_linked);
+    if (auto* file = std::get_if<MediaFile>(&opened)) {
+      task.fd = std::move(file->fd);
+      task.description_extension = description_extension(path);
+      again_.push_back(std::move(task));
+      return true;
+    }
+    answers.emplace_back();
+    task.seen.disk.sidecars = 0;  // The next walk tries again.
+  }
+  answer = std::move(answers.front());
+  return false;
+}
+
 void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
+  if (read_description(task, answer)) {
+    return;
+  }
   if (!answer.readable && disk_fails(task)) {
     keep(task.file, "unreadable");
     return;
@@ -224,18 +254,27 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
   if (task.file.type->prober != Prober::playlist) {
     show_folders(task.file.folder);
   }
+  apply_cue_sheet(task.file.cue.get(), answer);
   FileProbed probed{std::move(task.seen), item_of(task.file, answer), {}};
   if (probed.item.art_extension.empty()) {
-    probed.art_path = task.file.cover();
+    probed.art_path = task.file.cover(answer.kind == ItemKind::video);
     probed.item.art_extension = extension_of_cover(probed.art_path);
   }
   if (task.file.sidecars) {
     probed.subtitle_paths = std::move(task.file.sidecars->subtitle_paths);
   }
+  if (auto& details = probed.item.details; answer.kind == ItemKind::audio) {
+    details.has_lyrics = details.has_lyrics ||
+                         (task.file.type->prober == Prober::tags && !probed.subtitle_paths.empty());
+    details.is_audiobook =
+        details.is_audiobook || is_audiobook_path(join_path(probed.file.folder, probed.file.path));
+  }
   probed.keywords = std::move(answer.keywords);
   probed.playlist = storable_playlist(std::move(answer.playlist));
   probed.probe_version = probe_version;
   probed.sound = answer.sound;
+  probed.cue = std::move(answer.cue);
+  apply_descriptions(task.file.descriptions.get(), answer.title, probed);
   batch_.probed.push_back(std::move(probed));
 }
 

@@ -36,6 +36,7 @@ class ScanRun final {
   void begin_probe(FoundFile file);
   void send(ProbeLane::Task task);
   void keep(const FoundFile& file, std::string_view problem);
+  [[nodiscard]] bool read_description(ProbeLane::Task& task, ProbeAnswer& answer);
   void finish_probe(ProbeLane::Task task, ProbeAnswer answer);
   void collect();
   void show_folders(FoundFolder* folder);

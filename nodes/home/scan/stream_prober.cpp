@@ -4,9 +4,13 @@
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
+#include "nodes/home/scan/decode/description_text.hpp"
+#include "nodes/home/scan/decode/film_tracks.hpp"
+#include "nodes/home/scan/decode/key_frame_index.hpp"
 #include "nodes/home/scan/prober.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <span>
 #include <string>
@@ -36,6 +40,17 @@ MediaTags tags_in(const AVDictionary* dictionary, bool with_title) {
     if (with_title || ascii_lower(entry->key) != "title") {
       tags.add(entry->key, entry->value);
     }
+  }
+  return tags;
+}
+
+/// The tags of the whole file, with its chapters.
+MediaTags file_tags_in(const AVFormatContext& context) {
+  auto tags = tags_in(context.metadata, true);
+  for (const auto* chapter : std::span(context.chapters, context.nb_chapters)) {
+    const auto start_ms = av_rescale_q(chapter->start, chapter->time_base, {1, 1000});
+    tags.add_chapter({static_cast<std::uint64_t>(std::max<std::int64_t>(start_ms, 0)),
+                      tag_of(chapter->metadata, "title")});
   }
   return tags;
 }
@@ -71,18 +86,21 @@ std::string container_of(const AVFormatContext& context, const ByteSource& file)
   return std::string(name == "aac" ? "adts" : name);
 }
 
-/// Takes the level and bit depth from an avcC or hvcC record, which saves decoding a frame.
+/// Takes the profile, level and bit depth from an avcC or hvcC record, which saves decoding a
+/// frame.
 bool read_decoder_record(AVCodecParameters& codec) {
   const std::span record(codec.extradata, known(codec.extradata_size));
   if (record.size() < 23 || record[0] != 1) {
     return false;
   }
   if (codec.codec_id == AV_CODEC_ID_H264 && record[1] <= FF_PROFILE_H264_HIGH) {
+    codec.profile = record[1];
     codec.level = record[3];
     codec.bits_per_raw_sample = 8;
     return true;
   }
   if (codec.codec_id == AV_CODEC_ID_HEVC) {
+    codec.profile = record[1] & 31;
     codec.level = record[12];
     codec.bits_per_raw_sample = 8 + (record[17] & 7);
     return true;
@@ -101,7 +119,7 @@ bool is_believable(const AVStream* stream) {
 bool is_described(const AvInput& input) {
   const auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
   return is_believable(video) && input.get()->duration > 0 && input.get()->ctx_flags == 0 &&
-         read_decoder_record(*video->codecpar);
+         read_decoder_record(*video->codecpar) && !hides_picture_traits(*video);
 }
 
 /// Reads all packets of `stream`. Zero if that takes too long.
@@ -175,19 +193,6 @@ void take_recording_time(const AVDictionary* tags, ProbeAnswer& answer) {
   }
 }
 
-std::vector<Subtitle> subtitles_in(const AVFormatContext& context) {
-  std::vector<Subtitle> subtitles;
-  for (const auto* stream : std::span(context.streams, context.nb_streams)) {
-    if (is_text_subtitle(*stream) && subtitles.size() < subtitles_max) {
-      const auto language = tag_of(stream->metadata, "language");
-      subtitles.push_back({.language = language == "und" ? "" : language,
-                           .title = tag_of(stream->metadata, "title"),
-                           .stream = known(stream->index)});
-    }
-  }
-  return subtitles;
-}
-
 }  // namespace
 
 MediaTags probe_header_tags(const ByteSource& file) {
@@ -195,7 +200,7 @@ MediaTags probe_header_tags(const ByteSource& file) {
   if (input.get() == nullptr) {
     return {};
   }
-  auto tags = tags_in(input.get()->metadata, true);
+  auto tags = file_tags_in(*input.get());
   if (const auto* audio = input.first_stream(AVMEDIA_TYPE_AUDIO)) {
     tags.fall_back_on(tags_in(audio->metadata, true));
   }
@@ -209,12 +214,12 @@ Findings probe_streams(const ByteSource& file) {
       (!is_described(input) && avformat_find_stream_info(context, nullptr) < 0)) {
     return {};
   }
-  const auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
+  auto* video = input.first_stream(AVMEDIA_TYPE_VIDEO);
   const auto* audio = input.first_stream(AVMEDIA_TYPE_AUDIO);
   if (!is_believable(video) && !is_believable(audio)) {
     return {};
   }
-  Findings found{{}, tags_in(context->metadata, true), cover_in(*context)};
+  Findings found{{}, file_tags_in(*context), cover_in(*context)};
   auto& answer = found.answer;
   answer.readable = true;
   answer.details.container = container_of(*context, file);
@@ -224,16 +229,19 @@ Findings probe_streams(const ByteSource& file) {
   if (video != nullptr) {
     describe_video(*video, answer);
     take_recording_time(context->metadata, answer);
-    answer.details.subtitles = subtitles_in(*context);
+    take_film_tags([context](const char* key) { return tag_of(context->metadata, key); }, answer);
+    answer.details.picture = picture_traits_of(input, *video);
+    describe_tracks(input, answer.details);
   }
   // Only Ogg keeps a film's title in a stream. Elsewhere a stream's title names the track.
-  for (const auto* stream : {video, audio}) {
+  for (const auto* stream : std::array<const AVStream*, 2>{video, audio}) {
     if (stream != nullptr) {
       found.tags.fall_back_on(
           tags_in(stream->metadata, video == nullptr || answer.details.container == "ogg"));
     }
   }
   answer.duration_ms = duration_ms_of(input, is_believable(video) ? *video : *audio, file.size());
+  describe_key_frames(input, answer.duration_ms, file.size(), answer.details.picture);
   return found;
 }
 

@@ -1,10 +1,10 @@
-#include "messages/base/legacy_text.hpp"
-#include "messages/base/text.hpp"
 #include "nodes/home/scan/decode/audio_frames.hpp"
+#include "nodes/home/scan/decode/short_id3.hpp"
+#include "nodes/home/scan/native_tags.hpp"
 #include "nodes/home/scan/prober.hpp"
+#include "nodes/home/scan/source_stream.hpp"
 
 #include <algorithm>
-#include <fcntl.h>
 #include <taglib/aifffile.h>
 #include <taglib/apefile.h>
 #include <taglib/apetag.h>
@@ -21,8 +21,6 @@
 #include <taglib/opusfile.h>
 #include <taglib/speexfile.h>
 #include <taglib/tag.h>
-#include <taglib/tbytevectorstream.h>
-#include <taglib/tfilestream.h>
 #include <taglib/tpropertymap.h>
 #include <taglib/trueaudiofile.h>
 #include <taglib/vorbisfile.h>
@@ -30,7 +28,6 @@
 #include <taglib/wavpackfile.h>
 #include <taglib/xiphcomment.h>
 #include <type_traits>
-#include <unistd.h>
 #include <utility>
 
 namespace hearth::home {
@@ -114,63 +111,21 @@ TagLib::ByteVector art_of(const TagLib::APE::Tag* tag) {
   return end < 0 ? TagLib::ByteVector{} : item.mid(static_cast<unsigned>(end) + 1);
 }
 
-/// Text that claims to be Latin-1 is often in another code page. Its bytes pass through TagLib as
-/// private-use characters, so that `MediaTags` can tell it from text that really is Unicode.
-constexpr wchar_t raw_byte_base = 0xF700;
-
-template <class Handler>
-struct KeepBytes final : Handler {  // NOLINT(cppcoreguidelines-virtual-class-destructor)
-  [[nodiscard]] TagLib::String parse(const TagLib::ByteVector& data) const override {
-    std::wstring text;
-    for (auto at = data.begin(); at != data.end() && *at != '\0'; ++at) {
-      const auto byte = static_cast<std::uint8_t>(*at);
-      text += static_cast<wchar_t>(byte < 0x80 ? byte : raw_byte_base + byte);
+/// The start of an MP4 file's movie box, which describes its first track.
+std::string head_of_moov(const ByteSource& file) {
+  std::uint64_t box = 0;
+  for (auto head = file.read(0, 8); !has_at(head, 4, "moov"); head = file.read(box, 8)) {
+    if (number_at(head, 0, 4) < 8) {
+      return {};
     }
-    return text;
+    box += number_at(head, 0, 4);
   }
-};
-
-/// Windows-1252 is also well-formed UTF-8 where a symbol follows "ß" or an accented capital, as in
-/// "Gruß…" and "CAFÉ®". As UTF-8, those pairs would be foreign letters inside a Latin word.
-bool is_utf8_by_accident(std::string_view bytes) {
-  constexpr std::string_view capitals = "\xC9\xD3\xD6\xDA\xDC";
-  bool found = false;
-  char before = ' ';
-  for (const char c : bytes) {
-    if (static_cast<std::uint8_t>(c) >= 0xC0) {
-      found = c == '\xDF' ||
-              (before >= 'A' && before <= 'Z' && capitals.find(c) != std::string_view::npos);
-      if (!found) {
-        return false;
-      }
-    }
-    before = c;
-  }
-  return found && is_utf8(bytes);
-}
-
-std::string tag_bytes(const TagLib::String& text) {
-  std::string bytes;
-  for (const wchar_t c : text) {
-    if (c >= 0x80 && (c < raw_byte_base + 0x80 || c > raw_byte_base + 0xFF)) {
-      return text.to8Bit(true);
-    }
-    bytes += static_cast<char>(c);
-  }
-  return is_utf8_by_accident(bytes) ? convert_to_utf8(bytes, "windows-1252") : bytes;
+  return file.read(box, 2048);
 }
 
 /// The channels in the AudioSpecificConfig of an MP4 file, or zero if it is not plain AAC. TagLib
 /// reads the sample entry instead, where many muxers always write 2.
-std::uint32_t plain_aac_channels(const ByteSource& file) {
-  std::uint64_t box = 0;
-  for (auto head = file.read(0, 8); !has_at(head, 4, "moov"); head = file.read(box, 8)) {
-    if (number_at(head, 0, 4) < 8) {
-      return 0;
-    }
-    box += number_at(head, 0, 4);
-  }
-  const auto moov = file.read(box, 2048);
+std::uint32_t plain_aac_channels(std::string_view moov) {
   auto at = std::min(moov.find("esds"), moov.size());
   // Three nested descriptors, each after some fixed fields, with a length of variable width.
   for (const auto& [fixed_bytes, tag] : {std::pair{8U, 3U}, {3U, 4U}, {13U, 5U}}) {
@@ -190,13 +145,9 @@ std::uint32_t plain_aac_channels(const ByteSource& file) {
 /// Collects from the tags of one file. The first tag that has a field wins.
 class TagReader {
  public:
-  explicit TagReader(const ByteSource& file)
-      : file_(file), stream_(::fcntl(file.file(), F_DUPFD_CLOEXEC, 0), true) {
-    static const KeepBytes<TagLib::ID3v1::StringHandler> for_id3v1;
-    static const KeepBytes<TagLib::ID3v2::Latin1StringHandler> for_id3v2;
-    TagLib::ID3v1::Tag::setStringHandler(&for_id3v1);
-    TagLib::ID3v2::Tag::setLatin1StringHandler(&for_id3v2);
-    stream_.seek(0);
+  TagReader(const ByteSource& file, ArtNeed art_need)
+      : file_(file), stream_(file), art_need_(art_need) {
+    keep_legacy_id3_text();
   }
 
   Findings finish() { return std::move(found_); }
@@ -236,11 +187,20 @@ class TagReader {
 
   void read_mpeg(std::uint64_t start, std::uint64_t junk_max) {
     found_.answer = probe_audio_frames(file_, start, junk_max);
-    if (found_.answer.readable) {
-      auto file = id3_file<TagLib::MPEG::File>(stream_, false);
-      take_tags(file);
-      read_id3v2_at(id3v2_bytes(file_, 0));  // Some taggers put a new tag before the old one.
+    if (!found_.answer.readable) {
+      return;
     }
+    const auto brief = art_need_ == ArtNeed::type ? read_short_id3(file_) : ShortId3{};
+    if (!brief.tag.empty()) {
+      read_id3v2(brief.tag);
+      found_.art_bytes_left_out += brief.left_out_bytes;
+    }
+    if (brief.tag.empty() || end_of_audio(file_) < file_.size()) {
+      SourceStream rest(file_, brief.tag.empty() ? 0 : start);
+      auto file = id3_file<TagLib::MPEG::File>(rest, false);
+      take_tags(file);
+    }
+    read_id3v2_at(id3v2_bytes(file_, 0));  // Some taggers put a new tag before the old one.
   }
 
  private:
@@ -279,8 +239,12 @@ class TagReader {
     const bool is_simple =
         file.audioProperties() != nullptr && head.find("mvex") == std::string_view::npos;
     const auto codec = is_simple ? file.audioProperties()->codec() : Properties::Unknown;
-    const auto channels = codec == Properties::AAC ? plain_aac_channels(file_) : 0;
+    const auto moov = head_of_moov(file_);
+    const auto channels = codec == Properties::AAC ? plain_aac_channels(moov) : 0;
     take_file(file, "mp4", channels > 0 ? "aac" : (codec == Properties::ALAC ? "alac" : ""));
+    // A chapter track is announced early. Nero's list may be anywhere, but only in long files.
+    found_.may_have_chapters =
+        moov.find("chap") != std::string::npos || found_.answer.duration_ms >= 600'000;
     if (channels > 0) {
       found_.answer.details.channels = channels;
       found_.answer.details.bit_depth = 0;
@@ -289,11 +253,15 @@ class TagReader {
 
   void read_id3v2_at(std::uint64_t offset) {
     if (const auto bytes = id3v2_bytes(file_, offset)) {
-      const auto tag = file_.read(offset, bytes);
-      TagLib::ByteVectorStream stream({tag.data(), static_cast<unsigned>(tag.size())});
-      auto file = id3_file<TagLib::MPEG::File>(stream, false);
-      take_tag(file.ID3v2Tag());
+      read_id3v2(file_.read(offset, bytes));
     }
+  }
+
+  void read_id3v2(std::string_view tag) {
+    const ByteSource bytes(tag);
+    SourceStream stream(bytes);
+    auto file = id3_file<TagLib::MPEG::File>(stream, false);
+    take_tag(file.ID3v2Tag());
   }
 
   template <class File>
@@ -338,20 +306,11 @@ class TagReader {
     if (tag == nullptr) {
       return;
     }
-    MediaTags tags;
-    for (const auto& [name, values] : tag->properties()) {
-      for (const auto& value : values) {
-        tags.add(tag_bytes(name), tag_bytes(value));
-      }
+    if constexpr (requires { read_native_tags(*tag); }) {
+      found_.tags.fall_back_on(read_native_tags(*tag));
+    } else {
+      found_.tags.fall_back_on(read_native_tags(tag->properties()));
     }
-    if constexpr (std::is_same_v<Tag, TagLib::ASF::Tag>) {
-      for (const auto& author : tag->attribute("Author")) {  // The property map has only the first.
-        if (tag->artist().find(author.toString()) < 0) {
-          tags.add("artist", tag_bytes(author.toString()));
-        }
-      }
-    }
-    found_.tags.fall_back_on(std::move(tags));
     if constexpr (!std::is_same_v<Tag, TagLib::ID3v1::Tag>) {
       take_art(art_of(tag));
     }
@@ -359,19 +318,23 @@ class TagReader {
 
   void take_art(const TagLib::ByteVector& art) {
     if (found_.art.empty() && !art.isEmpty()) {
-      found_.art.assign(art.data(), art.size());
+      constexpr unsigned type_bytes = 1024;
+      const bool is_cut = art_need_ == ArtNeed::type && art.size() <= art_bytes_max;
+      found_.art.assign(art.data(), is_cut ? std::min(art.size(), type_bytes) : art.size());
+      found_.art_bytes_left_out += art.size() - found_.art.size();
     }
   }
 
   const ByteSource& file_;
-  TagLib::FileStream stream_;  ///< Owns a duplicate of the descriptor.
+  SourceStream stream_;
+  ArtNeed art_need_;
   Findings found_;
 };
 
 }  // namespace
 
-Findings probe_tags(const ByteSource& file) {
-  TagReader reader(file);
+Findings probe_tags(const ByteSource& file, ArtNeed art_need) {
+  TagReader reader(file, art_need);
   reader.read_by_content();
   return reader.finish();
 }
@@ -379,7 +342,7 @@ Findings probe_tags(const ByteSource& file) {
 Findings probe_untidy_mpeg(const ByteSource& file) {
   constexpr std::uint64_t junk_max = 1U << 20U;
   const auto start = skip_id3v2(file);
-  TagReader reader(file);
+  TagReader reader(file, ArtNeed::whole);
   reader.read_mpeg(start < file.size() ? start : 0, junk_max);
   return reader.finish();
 }

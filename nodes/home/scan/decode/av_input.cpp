@@ -127,6 +127,13 @@ int orientation_of(const AVStream& video) {
   return matrix[1] > 0 ? (matrix[3] > 0 ? 5 : 6) : (matrix[3] > 0 ? 8 : 7);
 }
 
+Transfer transfer_of(AVColorTransferCharacteristic curve) {
+  if (curve == AVCOL_TRC_SMPTE2084) {
+    return Transfer::pq;
+  }
+  return curve == AVCOL_TRC_ARIB_STD_B67 ? Transfer::hlg : Transfer::sdr;
+}
+
 bool is_text_subtitle(const AVStream& stream) {
   const auto* codec = avcodec_descriptor_get(stream.codecpar->codec_id);
   return codec != nullptr && (codec->props & AV_CODEC_PROP_TEXT_SUB) != 0 &&

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/home/film_streams.hpp"
 #include "nodes/home/scan/decode/byte_source.hpp"
 
 #include <cstdint>
@@ -55,6 +56,7 @@ class AvInput final {
 [[nodiscard]] AvPtr<AVCodecContext> open_decoder(AVCodecID codec, const AVStream* stream);
 /// The display matrix of a video stream as an EXIF orientation.
 [[nodiscard]] int orientation_of(const AVStream& video);
+[[nodiscard]] Transfer transfer_of(AVColorTransferCharacteristic curve);
 [[nodiscard]] bool is_text_subtitle(const AVStream& stream);
 
 }  // namespace hearth::home

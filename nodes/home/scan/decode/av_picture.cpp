@@ -2,6 +2,7 @@
 
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
+#include "nodes/home/scan/decode/tone_map.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -57,10 +58,12 @@ Pixels to_rgba(const AVFrame& frame, AVRational pixel_aspect, PictureSize box) {
   const auto scale = std::min({1.0, box.width / wide, box.height / high});
   const auto width = std::max(1, static_cast<int>(std::lround(wide * scale)));
   const auto height = std::max(1, static_cast<int>(std::lround(high * scale)));
+  const auto transfer = transfer_of(frame.color_trc);
+  const auto format = transfer == Transfer::sdr ? AV_PIX_FMT_RGBA : AV_PIX_FMT_RGBA64LE;
   const std::unique_ptr<SwsContext, decltype(&sws_freeContext)> scaler(
       sws_getContext(frame.width, frame.height, static_cast<AVPixelFormat>(frame.format), width,
-                     height, AV_PIX_FMT_RGBA, SWS_BICUBIC | SWS_ACCURATE_RND | SWS_FULL_CHR_H_INT,
-                     nullptr, nullptr, nullptr),
+                     height, format, SWS_BICUBIC | SWS_ACCURATE_RND | SWS_FULL_CHR_H_INT, nullptr,
+                     nullptr, nullptr),
       &sws_freeContext);
   const AvPtr<AVFrame> rgba(av_frame_alloc());
   if (!scaler) {
@@ -78,7 +81,11 @@ Pixels to_rgba(const AVFrame& frame, AVRational pixel_aspect, PictureSize box) {
   Pixels pixels{{static_cast<std::uint32_t>(width), static_cast<std::uint32_t>(height)}};
   for (std::ptrdiff_t y = 0; y < height; ++y) {
     const auto* row = rgba->data[0] + y * rgba->linesize[0];
-    pixels.data.insert(pixels.data.end(), row, row + std::ptrdiff_t{4} * width);
+    if (transfer == Transfer::sdr) {
+      pixels.data.insert(pixels.data.end(), row, row + std::ptrdiff_t{4} * width);
+    } else {
+      append_tone_mapped({row, std::size_t{8} * pixels.size.width}, transfer, pixels.data);
+    }
   }
   return pixels;
 }

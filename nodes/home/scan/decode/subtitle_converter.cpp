@@ -20,6 +20,12 @@ std::vector<Cue> decode_cues(const ByteSource& source, const char* demuxer, std:
       !is_text_subtitle(*input.get()->streams[index])) {
     return {};
   }
+  // Players count a film's time from its earliest stream.
+  std::int64_t zero_ms = 0;
+  if (input.first_stream(AVMEDIA_TYPE_VIDEO) != nullptr &&
+      avformat_find_stream_info(input.get(), nullptr) >= 0) {
+    zero_ms = std::max<std::int64_t>(input.get()->start_time, 0) / 1000;
+  }
   const auto& stream = *input.get()->streams[index];
   const auto decoder = open_decoder(stream.codecpar->codec_id, &stream);
   const auto to_ms = [&stream](std::int64_t time) {
@@ -32,7 +38,7 @@ std::vector<Cue> decode_cues(const ByteSource& source, const char* demuxer, std:
     AVSubtitle subtitle{};
     int got = 0;
     avcodec_decode_subtitle2(decoder.get(), &subtitle, &got, packet);
-    const auto start_ms = to_ms(packet->pts);
+    const auto start_ms = to_ms(packet->pts) - zero_ms;
     const auto end_ms = start_ms + (packet->duration > 0 ? to_ms(packet->duration) : open_cue_ms);
     for (const auto* part : std::span(subtitle.rects, subtitle.num_rects)) {
       cues.push_back({start_ms, end_ms, part->ass != nullptr ? part->ass : ""});

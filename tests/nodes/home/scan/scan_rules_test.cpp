@@ -98,7 +98,8 @@ TEST(Sidecars, GivesEachFilmItsOwnPosterAndSubtitles) {
       disk_with({{"Subs", {{"other.srt"}, {"Up"}}}, {"Subs/Up", {{"2_English.srt"}, {}}}}));
   EXPECT_EQ(films.at("up").poster, "Up-poster.jpg");
   EXPECT_EQ(films.at("up").subtitles,
-            (std::vector<Subtitle>{{"pt-BR", "forced", true}, {"en", "", true}}));
+            (std::vector<Subtitle>{{"pt-BR", "forced", true, 0, true},
+                                   {"en", "", true}}));
   EXPECT_EQ(films.at("up.2").poster, "");
   EXPECT_EQ(films.at("up.2").subtitle_paths, std::vector<std::string>{"Up.2.de.srt"});
 }

@@ -1,0 +1,138 @@
+#include "nodes/home/scan/decode/film_tracks.hpp"
+
+#include "messages/base/text.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+
+#include <algorithm>
+#include <array>
+#include <initializer_list>
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace hearth::home {
+
+namespace {
+
+std::uint32_t at_least_zero(int value) {
+  return static_cast<std::uint32_t>(std::max(0, value));
+}
+
+std::string track_tag(const AVStream& stream, const char* key) {
+  const auto* entry = av_dict_get(stream.metadata, key, nullptr, 0);
+  return entry == nullptr || std::string_view(entry->value) == "und" ? "" : entry->value;
+}
+
+/// Many files have no flags, and say in a track's title what it is.
+bool title_has(const AVStream& stream, std::initializer_list<std::string_view> words) {
+  const auto title = ascii_lower(track_tag(stream, "title"));
+  return std::ranges::any_of(
+      words, [&title](std::string_view word) { return title.find(word) != std::string::npos; });
+}
+
+bool has_disposition(const AVStream& stream, int flags) {
+  return (stream.disposition & flags) != 0;
+}
+
+SoundTrack sound_track_of(const AVStream& stream) {
+  const auto& codec = *stream.codecpar;
+  return {.language = track_tag(stream, "language"),
+          .title = track_tag(stream, "title"),
+          .codec = avcodec_get_name(codec.codec_id),
+          .stream = at_least_zero(stream.index),
+          .channels = at_least_zero(codec.ch_layout.nb_channels),
+          .sample_rate_hz = at_least_zero(codec.sample_rate),
+          .is_default = has_disposition(stream, AV_DISPOSITION_DEFAULT),
+          .is_commentary =
+              has_disposition(stream, AV_DISPOSITION_COMMENT | AV_DISPOSITION_VISUAL_IMPAIRED) ||
+              title_has(stream, {"commentar", "kommentar", "commentaire", "audio description"})};
+}
+
+Subtitle subtitle_track_of(const AVStream& stream) {
+  const bool is_titled_forced = title_has(stream, {"forced", "signs"}) &&
+                                !title_has(stream, {"non-forced", "not forced", "full", "dialog"});
+  return {.language = track_tag(stream, "language"),
+          .title = track_tag(stream, "title"),
+          .stream = at_least_zero(stream.index),
+          .is_forced = has_disposition(stream, AV_DISPOSITION_FORCED) || is_titled_forced,
+          .is_default = has_disposition(stream, AV_DISPOSITION_DEFAULT),
+          .is_for_deaf = has_disposition(stream, AV_DISPOSITION_HEARING_IMPAIRED) ||
+                         title_has(stream, {"sdh", "hearing impaired"})};
+}
+
+bool is_picture_subtitle(const AVStream& stream) {
+  return is_one_of(avcodec_get_name(stream.codecpar->codec_id),
+                   "hdmv_pgs_subtitle dvd_subtitle dvb_subtitle xsub");
+}
+
+/// Files mark any number of tracks as default. A broadcast also lists tracks that are empty.
+void choose_default_sound(ItemDetails& details) {
+  const auto chosen = std::ranges::max_element(details.sounds, {}, [](const SoundTrack& sound) {
+    return std::array{sound.channels != 0, !sound.is_commentary, sound.is_default};
+  });
+  for (auto& sound : details.sounds) {
+    sound.is_default = &sound == &*chosen;
+  }
+  details.audio_codec = chosen->codec;
+  details.channels = chosen->channels;
+  details.sample_rate_hz = chosen->sample_rate_hz;
+}
+
+std::string profile_of(const AVCodecParameters& codec) {
+  const auto* known = avcodec_profile_name(codec.codec_id, codec.profile);
+  auto name = ascii_lower(known != nullptr ? known : "");
+  return name == "constrained baseline" ? "baseline" : name;
+}
+
+}  // namespace
+
+bool hides_picture_traits(const AVStream& video) {
+  const auto& codec = *video.codecpar;
+  const bool may_be_anamorphic = codec.width == 704 || codec.width == 720 || codec.width == 1440;
+  return video.avg_frame_rate.num == 0 ||
+         (codec.bits_per_raw_sample > 8 && codec.color_trc == AVCOL_TRC_UNSPECIFIED) ||
+         (may_be_anamorphic && video.sample_aspect_ratio.num == 0);
+}
+
+PictureTraits picture_traits_of(const AvInput& film, AVStream& video) {
+  constexpr int shape_max = 65'535;
+  constexpr double frame_rate_max = 10'000;
+  const auto& codec = *video.codecpar;
+  PictureTraits picture{.profile = profile_of(codec), .pixel_width = 1, .pixel_height = 1};
+  if (std::string_view(film.get()->iformat->name).starts_with("mov")) {
+    std::array<char, AV_FOURCC_MAX_STRING_SIZE> tag{};
+    picture.tag = av_fourcc_make_string(tag.data(), codec.codec_tag);
+  }
+  const auto rate = video.avg_frame_rate.num > 0 ? video.avg_frame_rate : video.r_frame_rate;
+  if (rate.num > 0 && rate.den > 0 && av_q2d(rate) <= frame_rate_max) {
+    picture.frame_rate_mhz = static_cast<std::uint32_t>(av_rescale(rate.num, 1000, rate.den));
+  }
+  if (auto shape = av_guess_sample_aspect_ratio(film.get(), &video, nullptr);
+      shape.num > 0 && shape.den > 0) {
+    av_reduce(&shape.num, &shape.den, shape.num, shape.den, shape_max);
+    picture.pixel_width = std::max(1U, at_least_zero(shape.num));
+    picture.pixel_height = std::max(1U, at_least_zero(shape.den));
+  }
+  picture.transfer = transfer_of(codec.color_trc);
+  picture.orientation = static_cast<std::uint8_t>(orientation_of(video));
+  picture.is_interlaced = codec.field_order > AV_FIELD_PROGRESSIVE;
+  return picture;
+}
+
+void describe_tracks(const AvInput& film, ItemDetails& details) {
+  for (const auto* stream : std::span(film.get()->streams, film.get()->nb_streams)) {
+    if (stream->codecpar->codec_type == AVMEDIA_TYPE_AUDIO && details.sounds.size() < sounds_max) {
+      details.sounds.push_back(sound_track_of(*stream));
+    } else if (is_text_subtitle(*stream) && details.subtitles.size() < subtitles_max) {
+      details.subtitles.push_back(subtitle_track_of(*stream));
+    } else if (is_picture_subtitle(*stream) &&
+               details.picture_subtitles.size() < picture_subtitles_max) {
+      details.picture_subtitles.push_back(subtitle_track_of(*stream));
+    }
+  }
+  if (!details.sounds.empty()) {
+    choose_default_sound(details);
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,120 @@
+#include "nodes/home/scan/decode/key_frame_index.hpp"
+
+#include "nodes/home/scan/decode/av_input.hpp"
+#include "nodes/home/scan/decode/key_frame_slack.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <limits>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::home {
+
+namespace {
+
+struct KeyFrame {
+  std::int64_t time_ms = 0;
+  std::int64_t position = 0;  ///< In the file.
+};
+
+std::int64_t bounded_ms(std::int64_t time, AVRational base) {
+  return std::clamp<std::int64_t>(av_rescale_q_rnd(time, base, {1, 1000}, AV_ROUND_DOWN),
+                                  std::numeric_limits<std::int32_t>::min(),
+                                  std::numeric_limits<std::int32_t>::max());
+}
+
+/// What turns a time of the index into one from the start of the film. MP4 lists decoding times,
+/// and the first frame shows how far they are ahead.
+std::int64_t index_offset_ms(const AVFormatContext& context, AVStream& video, bool is_mp4) {
+  const auto start_ms =
+      context.start_time == AV_NOPTS_VALUE ? 0 : bounded_ms(context.start_time, {1, AV_TIME_BASE});
+  if (!is_mp4 || video.start_time == AV_NOPTS_VALUE) {
+    return -start_ms;
+  }
+  const auto ahead_ms = bounded_ms(video.start_time, video.time_base) -
+                        bounded_ms(avformat_index_get_entry(&video, 0)->timestamp, video.time_base);
+  return std::clamp<std::int64_t>(ahead_ms, 0, key_frame_slack_ms - 10) - start_ms;
+}
+
+/// The key frames after the first. Unset if the film has no index that a copy can rely on.
+std::optional<std::vector<KeyFrame>> lone_key_frames(AvInput& film) {
+  auto* context = film.get();
+  auto* video = film.first_stream(AVMEDIA_TYPE_VIDEO);
+  const std::string_view format = context->iformat->name;
+  const bool is_mp4 = format.starts_with("mov");
+  if (video == nullptr || (!is_mp4 && !format.starts_with("matroska"))) {
+    return std::nullopt;
+  }
+  if (!is_mp4) {
+    av_seek_frame(context, video->index, 0, AVSEEK_FLAG_BACKWARD);  // Only a seek reads the cues.
+  }
+  const auto count = avformat_index_get_entries_count(video);
+  // An edit list that hides the first frames leaves a start that no stream can express.
+  if (count == 0 || (avformat_index_get_entry(video, 0)->flags & AVINDEX_DISCARD_FRAME) != 0) {
+    return std::nullopt;
+  }
+  const auto offset_ms = index_offset_ms(*context, *video, is_mp4);
+  std::vector<KeyFrame> all;
+  for (int index = 0; index < count; ++index) {
+    if (const auto* entry = avformat_index_get_entry(video, index);
+        (entry->flags & AVINDEX_KEYFRAME) != 0) {
+      all.push_back({bounded_ms(entry->timestamp, video->time_base) + offset_ms, entry->pos});
+    }
+  }
+  std::vector<KeyFrame> lone;
+  for (std::size_t index = 1; index < all.size(); ++index) {
+    const auto time_ms = all[index].time_ms;
+    if (time_ms > std::max<std::int64_t>(all[index - 1].time_ms, 0) + key_frame_slack_ms &&
+        (index + 1 == all.size() || all[index + 1].time_ms > time_ms + key_frame_slack_ms)) {
+      lone.push_back(all[index]);
+    }
+  }
+  return lone;
+}
+
+}  // namespace
+
+void describe_key_frames(AvInput& film, std::uint64_t duration_ms, std::uint64_t file_bytes,
+                         PictureTraits& picture) {
+  constexpr std::int64_t window_min_ms = 4000;
+  auto frames = duration_ms == 0 ? std::nullopt : lone_key_frames(film);
+  if (!frames) {
+    return;
+  }
+  frames->push_back(
+      {static_cast<std::int64_t>(duration_ms), static_cast<std::int64_t>(file_bytes)});
+  std::int64_t previous_ms = 0;
+  std::int64_t gap_ms = 1;
+  double peak_kbps = 0;
+  KeyFrame window;
+  for (const auto& frame : *frames) {
+    gap_ms = std::max(gap_ms, frame.time_ms - previous_ms);
+    previous_ms = frame.time_ms;
+    if (const auto length_ms = frame.time_ms - window.time_ms; length_ms >= window_min_ms) {
+      const auto bytes = static_cast<double>(frame.position) - static_cast<double>(window.position);
+      peak_kbps = std::max(peak_kbps, bytes * 8 / static_cast<double>(length_ms));
+      window = frame;
+    }
+  }
+  constexpr std::uint32_t most = std::numeric_limits<std::uint32_t>::max();
+  picture.key_frame_gap_ms = static_cast<std::uint32_t>(std::min<std::int64_t>(gap_ms, most));
+  picture.peak_kbps = static_cast<std::uint32_t>(std::min<double>(peak_kbps, most));
+}
+
+Bytes key_frames_text(const ByteSource& film) {
+  AvInput input(film);
+  // FFmpeg counts from the earliest stream, which only this call finds.
+  if (input.get() == nullptr || avformat_find_stream_info(input.get(), nullptr) < 0) {
+    return {};
+  }
+  std::string text = "0\n";
+  for (const auto& frame : lone_key_frames(input).value_or(std::vector<KeyFrame>{})) {
+    text += fmt::format("{}\n", frame.time_ms);
+  }
+  return {text.begin(), text.end()};
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,81 @@
+#include "nodes/home/scan/song_files.hpp"
+
+#include "actors/library/scan_scope.hpp"
+#include "actors/library/text_folding.hpp"
+#include "messages/base/text.hpp"
+#include "nodes/home/scan/decode/ascii.hpp"
+#include "nodes/home/scan/media_type.hpp"
+
+#include <algorithm>
+#include <array>
+
+namespace hearth::home {
+
+namespace {
+
+/// As `fold_letters` gives them.
+constexpr auto audiobook_words = std::to_array<std::string_view>(
+    {"audiobook", "audio book", "audio-book", "audio_book", "audio drama", "horbuch", "hoerbuch",
+     "hoerbuech", "horspiel", "livre audio", "livres audio", "audiolibr", "luisterboek", "ljudbok",
+     "ljudbock"});
+
+}  // namespace
+
+bool is_song_name(std::string_view name) {
+  const auto* type = media_type_of(name);
+  return type != nullptr && type->prober == Prober::tags;
+}
+
+bool is_lyrics_name(std::string_view name) {
+  return name.size() > 4 && is_one_of(ascii_lower(name.substr(name.size() - 4)), ".lrc .txt");
+}
+
+LyricsFiles::LyricsFiles(const std::string& folder, const FolderListing& listing,
+                         const SidecarDisk& disk)
+    : folder_(folder), disk_(disk) {
+  for (const auto& name : listing.files) {
+    if (is_lyrics_name(name)) {
+      names_.emplace(ascii_lower(name), name);
+    }
+  }
+}
+
+std::string LyricsFiles::of(std::string_view song_name) const {
+  if (names_.empty()) {
+    return {};
+  }
+  const auto stem = ascii_lower(name_stem(song_name));
+  for (const auto& name : {stem + ".lrc", ascii_lower(song_name) + ".lrc", stem + ".txt"}) {
+    const auto found = names_.find(name);
+    if (found != names_.end() && disk_.is_usable(join_path(folder_, found->second))) {
+      return join_path(folder_, found->second);
+    }
+  }
+  return {};
+}
+
+bool names_audiobooks(std::string_view text) {
+  const auto folded = fold_letters(text);
+  return std::ranges::any_of(audiobook_words, [&folded](std::string_view word) {
+    return folded.find(word) != std::string::npos;
+  });
+}
+
+bool is_audiobook_path(std::string_view path) {
+  constexpr std::size_t plural_bytes_max = 2;
+  const auto folded = fold_letters(path.substr(0, path.rfind('/') + 1));
+  // "My Audiobooks" counts, but "Music and Audiobooks" does not.
+  const auto names_a_folder = [&folded](std::string_view word) {
+    const auto at = folded.rfind(word);
+    if (at == std::string::npos) {
+      return false;
+    }
+    const auto start = folded.rfind('/', at) + 1;
+    const auto end = folded.find('/', at);
+    return end <= at + word.size() + plural_bytes_max && folded.find("musi", start) >= end;
+  };
+  return ascii_lower(path.substr(name_stem(path).size())) == ".m4b" ||
+         std::ranges::any_of(audiobook_words, names_a_folder);
+}
+
+}  // namespace hearth::home
