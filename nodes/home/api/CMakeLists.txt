@@ -12,21 +12,22 @@ add_custom_command(OUTPUT "${embedded_source}"
 hearth_layer(node_api FOLDER nodes/home/api
   SOURCES
     access.cpp account_call.cpp account_json.cpp account_routes.cpp account_thread.cpp api.cpp
-    api_server.cpp capability.cpp item_json.cpp leaving_routes.cpp
+    api_server.cpp capability.cpp item_json.cpp music_json.cpp leaving_routes.cpp
     media_routes.cpp page_arguments.cpp page_routes.cpp pairing_routes.cpp profile_routes.cpp
     share_routes.cpp
     json_body.cpp library_arguments.cpp personal_routes.cpp
-    rendition_query.cpp
+    rendition_query.cpp hls_routes.cpp playback_request.cpp playback_route.cpp
     credential_check.cpp grant_api.cpp grant_front.cpp grant_routes.cpp guess_pacer.cpp
     session_routes.cpp shared_routes.cpp avatar_routes.cpp
     path_route.cpp personal_file.cpp transfer_routes.cpp
   HEADERS
     access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
-    capability.hpp embedded_files.hpp item_json.hpp
+    capability.hpp embedded_files.hpp item_json.hpp music_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
     rendition_query.hpp grant_routes.hpp guess_pacer.hpp
     path_route.hpp personal_file.hpp
   INTERNAL
+    hls_routes.hpp playback_request.hpp playback_route.hpp
     account_call.hpp account_json.hpp media_routes.hpp page_arguments.hpp
     page_routes.hpp transfer_routes.hpp
     credential_check.hpp grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp

@@ -95,7 +95,8 @@ subsonic::Authenticator app_authenticator(http::EventLoop& loop, media::MediaSou
         const auto& id = verified.value().home;
         const auto& grant = verified.value().shown.grants.front();
         done(subsonic::Caller{id, std::make_shared<media::GrantSource>(loop, source, id, grant),
-                              home::user_of(grant.id)});
+                              home::user_of(grant.id),
+                              grant.account.is_zero() && grant.person.empty()});
       }
     };
     http::Request sender;

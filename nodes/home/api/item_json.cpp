@@ -3,7 +3,12 @@
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/home/api/playback_route.hpp"
+#include "nodes/home/media/archive_files.hpp"
+#include "nodes/home/api/music_json.hpp"
+#include "nodes/common/support/time_text.hpp"
 
+#include <algorithm>
 #include <array>
 #include <ctime>
 #include <fmt/format.h>
@@ -96,6 +101,43 @@ void add_context(Json& json, const home::Item& item) {
   add_number(json, "playCount", context.marks.play_count);
   add_time("playedAt", context.marks.played_at_ms);
   add_number(json, "positionMs", context.marks.position_ms);
+  add_number(json, "rating", context.marks.rating);
+  if (context.languages != home::Languages{}) {
+    json["languages"] = languages_json(context.languages);
+  }
+}
+
+void add_film(Json& json, const home::Item& item, const MediaUrls& urls) {
+  constexpr std::array role_names{"", "film", "episode", "extra", "clip", "motion"};
+  const auto& facts = item.details.film;
+  const auto& context = item.context.film;
+  add_text(json, "role", role_names.at(static_cast<std::size_t>(facts.role)));
+  add_text(json, "plot", facts.plot);
+  add_text(json, "edition", facts.edition);
+  add_text(json, "series", facts.series);
+  if (facts.role == home::VideoRole::episode || item.collection == home::Collection::season) {
+    json["season"] = facts.season;
+  }
+  add_number(json, "episode", facts.episode);
+  add_number(json, "lastEpisode", facts.last_episode);
+  if (context.episode_count != 0) {
+    json["episodeCount"] = context.episode_count;
+    json["unwatchedCount"] =
+        context.episode_count - std::min(context.progress.watched_count, context.episode_count);
+  }
+  const auto& next = context.next.is_zero() ? context.progress.up_next : context.next;
+  for (const auto& [name, id] : {std::pair("seriesId", context.series),
+                                 {"seasonId", context.season},
+                                 {"nextId", next},
+                                 {"motionId", context.motion}}) {
+    add_text(json, name, id.is_zero() ? "" : to_text(id));
+  }
+  for (const auto& [name, id] :
+       {std::pair("posterUrl", context.poster), {"backdropUrl", context.backdrop}}) {
+    if (!id.is_zero()) {
+      json[name] = url(urls, {urls.home, id, home::StreamPart::art}, "") + "/thumbnail.jpg";
+    }
+  }
 }
 
 void add_renditions(Json& json, const home::Item& item, const MediaUrls& urls) {
@@ -103,30 +145,33 @@ void add_renditions(Json& json, const home::Item& item, const MediaUrls& urls) {
     json["thumbnailUrl"] =
         url(urls, {urls.home, item.context.picture, home::StreamPart::art}, "") + "/thumbnail.jpg";
   }
+  if (media::has_archive(item)) {
+    json["zipUrl"] = url(urls, {urls.home, item.id, home::StreamPart::media}, "") + "/archive.zip";
+  }
   // A home that names no file is of a version that makes no renditions.
   if (item.context.file_name.empty() ||
       (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video)) {
     return;
   }
-  const auto base = url(urls, {urls.home, item.id, home::StreamPart::media}, "");
+  const auto base = urls.renditions_url(item);
   json["transcodeUrl"] = base + "/stream";
+  if (item.details.has_lyrics) {
+    json["lyricsUrl"] = base + "/lyrics.json";
+  }
   if (item.kind == home::ItemKind::video && item.duration_ms != 0) {
     json["hlsUrl"] = base + "/index.m3u8";
   }
-  for (const auto& subtitle : item.details.subtitles) {
-    auto& tracks = json["subtitles"];
-    Json track{{"url", fmt::format("{}/subtitle.vtt?track={}", base, tracks.size())},
-               {"external", subtitle.is_external}};
-    add_text(track, "language", subtitle.language);
-    add_text(track, "title", subtitle.title);
-    tracks.push_back(std::move(track));
-  }
+  add_tracks(json, item.details, base);
 }
 
 }  // namespace
 
 std::string MediaUrls::media_url(const home::Item& item) const {
   return url(*this, {home, item.id, home::StreamPart::media}, item.extension);
+}
+
+std::string MediaUrls::renditions_url(const home::Item& item) const {
+  return url(*this, {home, item.id, home::StreamPart::media}, "");
 }
 
 std::string MediaUrls::art_url(const home::Item& item) const {
@@ -193,8 +238,17 @@ Json item_json(const home::Item& item, const MediaUrls& urls) {
     json["artUrl"] = urls.art_url(item);
   }
   add_details(json, item.details);
+  add_music_fields(json, item);
   add_context(json, item);
+  add_film(json, item, urls);
   add_renditions(json, item, urls);
+  return json;
+}
+
+Json languages_json(const home::Languages& languages) {
+  Json json = Json::object();
+  add_text(json, "sound", languages.sound);
+  add_text(json, "subtitles", languages.subtitles);
   return json;
 }
 
@@ -238,6 +292,17 @@ std::string time_text(std::int64_t unix_ms) {
   const auto fraction = ms == 0 ? std::string{} : fmt::format(".{:03}", ms);
   return fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}{}Z", utc.tm_year + 1900, utc.tm_mon + 1,
                      utc.tm_mday, utc.tm_hour, utc.tm_min, utc.tm_sec, fraction);
+}
+
+std::optional<std::int64_t> time_ms_of(const std::string& text) {
+  constexpr std::size_t seconds_size = 19;
+  const auto whole = read_time(text.substr(0, seconds_size) + 'Z');
+  const auto rest = text.substr(std::min(text.size(), seconds_size));
+  const bool has_ms = rest.size() == 5 && rest.find_first_not_of("0123456789", 1) == 4;
+  if (!whole || !rest.ends_with('Z') || (rest.size() != 1 && !has_ms)) {
+    return std::nullopt;
+  }
+  return whole->time_since_epoch().count() + (has_ms ? std::stoi(rest.substr(1)) : 0);
 }
 
 }  // namespace hearth::gateway

@@ -15,7 +15,8 @@ namespace hearth::gateway {
 /// In the order of `home::ItemKind` and `home::Collection`.
 inline constexpr std::array kind_names{"container", "audio", "video", "image"};
 inline constexpr std::array collection_names{"folder", "view",  "artist",       "album",
-                                             "genre",  "month", "playlistFile", "playlist"};
+                                             "genre",  "month", "playlistFile", "playlist",
+                                             "series", "season"};
 
 /// Makes the absolute URLs of a home's items, for one answer.
 struct MediaUrls {
@@ -26,16 +27,21 @@ struct MediaUrls {
   std::string capability = {};  ///< As in `ApiContext`.
 
   [[nodiscard]] std::string media_url(const home::Item& item) const;
+  /// A slash and the name of a rendition complete it.
+  [[nodiscard]] std::string renditions_url(const home::Item& item) const;
   [[nodiscard]] std::string art_url(const home::Item& item) const;
 };
 
 [[nodiscard]] nlohmann::ordered_json homes_json(const client::HomesView& view);
 [[nodiscard]] nlohmann::ordered_json views_json();
 [[nodiscard]] nlohmann::ordered_json item_json(const home::Item& item, const MediaUrls& urls);
+[[nodiscard]] nlohmann::ordered_json languages_json(const home::Languages& languages);
 [[nodiscard]] nlohmann::ordered_json page_json(const home::ItemsPage& page, const MediaUrls& urls);
 [[nodiscard]] nlohmann::ordered_json scan_json(const home::ScanShown& shown);
 
 /// RFC 3339, UTC; milliseconds only where there are any.
 [[nodiscard]] std::string time_text(std::int64_t unix_ms);
+/// Reads what `time_text` gives.
+[[nodiscard]] std::optional<std::int64_t> time_ms_of(const std::string& text);
 
 }  // namespace hearth::gateway

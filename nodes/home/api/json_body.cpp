@@ -20,6 +20,10 @@ std::string_view type_mismatch(const nlohmann::json& value, JsonMember::Type typ
                      value.get<std::uint64_t>() <= std::numeric_limits<std::uint32_t>::max()
                  ? ""
                  : "an integer from 0 to 4294967295";
+    case JsonMember::Type::objects:
+      return value.is_array() && std::ranges::all_of(value, &nlohmann::json::is_object)
+                 ? ""
+                 : "an array of objects";
     case JsonMember::Type::texts: break;
   }
   return value.is_array() && std::all_of(value.begin(), value.end(), is_text)
@@ -29,14 +33,8 @@ std::string_view type_mismatch(const nlohmann::json& value, JsonMember::Type typ
 
 }  // namespace
 
-Result<nlohmann::json> json_body(const http::Request& request,
-                                 std::span<const JsonMember> members) {
-  auto body = request.body.empty() ? nlohmann::json::object()
-                                   : nlohmann::json::parse(request.body, nullptr, false);
-  if (!body.is_object()) {
-    return Error{ErrorCode::value_invalid, "the body is not a JSON object"};
-  }
-  for (const auto& [name, value] : body.items()) {
+Result<void> check_members(const nlohmann::json& object, std::span<const JsonMember> members) {
+  for (const auto& [name, value] : object.items()) {
     const auto member = std::ranges::find(members, std::string_view(name), &JsonMember::name);
     if (member == members.end()) {
       return Error{
@@ -48,9 +46,22 @@ Result<nlohmann::json> json_body(const http::Request& request,
     }
   }
   for (const auto& member : members) {
-    if (member.is_required && !body.contains(member.name)) {
+    if (member.is_required && !object.contains(member.name)) {
       return Error{ErrorCode::value_invalid, fmt::format("the body needs \"{}\"", member.name)};
     }
+  }
+  return {};
+}
+
+Result<nlohmann::json> json_body(const http::Request& request,
+                                 std::span<const JsonMember> members) {
+  auto body = request.body.empty() ? nlohmann::json::object()
+                                   : nlohmann::json::parse(request.body, nullptr, false);
+  if (!body.is_object()) {
+    return Error{ErrorCode::value_invalid, "the body is not a JSON object"};
+  }
+  if (const auto checked = check_members(body, members); !checked) {
+    return checked.error();
   }
   return body;
 }

@@ -12,11 +12,15 @@
 namespace hearth::gateway {
 
 struct JsonMember {
-  enum class Type : std::uint8_t { text, number, flag, texts };
+  enum class Type : std::uint8_t { text, number, flag, objects, texts };
   std::string_view name;
   Type type = Type::text;  ///< A number is an integer from 0 to 2^32 - 1.
   bool is_required = false;
 };
+
+/// Checks that `object` has no other members than these. Error: `value_invalid`.
+[[nodiscard]] Result<void> check_members(const nlohmann::json& object,
+                                         std::span<const JsonMember> members);
 
 /// Reads the body as a JSON object with no other members than these, so that a misspelt member is
 /// not ignored. An empty body is an empty object. Error: `value_invalid`.

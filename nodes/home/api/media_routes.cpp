@@ -1,11 +1,14 @@
 #include "nodes/home/api/media_routes.hpp"
 
 #include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/hls_routes.hpp"
+#include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/rendition_query.hpp"
-#include "nodes/home/media/hls_playlist.hpp"
+#include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
 
-#include <fmt/format.h>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <utility>
 
@@ -21,25 +24,6 @@ std::optional<MediaName> name_of(const http::PathValues& values, home::StreamPar
   return home && item ? std::optional{MediaName{*home, *item, part}} : std::nullopt;
 }
 
-http::Response hls_response(const home::Item& item, const home::Rendition& rendition) {
-  const auto limit = [](const char* name, std::uint32_t value) {
-    return value == 0 ? std::string() : fmt::format("&{}={}", name, value);
-  };
-  const auto bounds = limit("maxBitrateKbps", rendition.bitrate_max_kbps) +
-                      limit("maxHeight", rendition.height_max);
-  auto playlist = media::hls_playlist(item.duration_ms, [&](auto start_ms, auto length_ms) {
-    return fmt::format("segment.ts?startMs={}&lengthMs={}{}", start_ms, length_ms, bounds);
-  });
-  if (!playlist) {
-    return http::problem_of(playlist.error());
-  }
-  http::Response response;
-  response.fields.add("content-type", std::string(media::hls_playlist_mime));
-  response.fields.add("cache-control", "no-store");
-  response.body = std::move(playlist.value());
-  return response;
-}
-
 void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const MediaName& name,
                      const std::string& file, const http::ExchangePtr& exchange) {
   const auto query = http::Query::parse(exchange->request().query);
@@ -53,16 +37,35 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
     const auto rendition = item ? rendition_named(file, *query, item.value()) : item.error();
     if (!rendition) {
       exchange->respond(http::problem_of(rendition.error()));
-    } else if (file == "index.m3u8") {
-      exchange->respond(hls_response(item.value(), rendition.value()));
+    } else if (is_hls_text(file)) {
+      serve_hls_text(library, name.home, item.value(), file, *query, rendition.value(), exchange);
     } else {
       media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
       fetch.rendition = rendition.value();
       media::serve_media(loop, library, std::move(fetch), exchange, {.item = item.value()});
     }
   };
-  file == "index.m3u8" ? library.show(name.home, name.item, serve)
-                       : library.show_to_play(name.home, name.item, serve);
+  // A playlist that is planned here depends on the caller's languages, so it needs the item anew.
+  file.ends_with(".m3u8") && !query->find("copy")
+      ? library.show(name.home, name.item, serve)
+      : library.show_to_play(name.home, name.item, serve);
+}
+
+void serve_zip(media::MediaSource& library, const MediaName& name,
+               const http::ExchangePtr& exchange) {
+  library.show(name.home, name.item, [&library, name, exchange](const Result<home::Item>& item) {
+    item ? media::serve_archive(library, name.home, item.value(), exchange)
+         : exchange->respond(http::problem_of(item.error()));
+  });
+}
+
+void serve_lyrics(media::MediaSource& library, const MediaName& name,
+                  const http::ExchangePtr& exchange) {
+  media::fetch_lyrics(
+      library, name.home, name.item, [exchange](const Result<media::Lyrics>& found) {
+        exchange->respond(found ? json_response(200, lyrics_json(found.value()).dump())
+                                : http::problem_of(found.error()));
+      });
 }
 
 bool opens(const ApiContext& context, const std::string& capability, const MediaName& name) {
@@ -85,6 +88,10 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
           http::problem(403, "capability_invalid", "This URL is over or was never given."));
     } else if (is_original) {
       media::serve_media(loop, context.library, {name->home, name->item, part, {}}, exchange);
+    } else if (rendition->second == "lyrics.json") {
+      serve_lyrics(context.library, *name, exchange);
+    } else if (rendition->second == "archive.zip") {
+      serve_zip(context.library, *name, exchange);
     } else {
       serve_rendition(loop, context.library, *name, rendition->second, exchange);
     }

@@ -2,6 +2,7 @@
 
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/playback_route.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -34,6 +35,8 @@ void add_shared_routes(http::Router& router, const ApiContext& context, const No
   };
   router.add({"GET", "/api/v1/shared/{secret}/items"}, at_home(browse_route(context)));
   router.add({"GET", "/api/v1/shared/{secret}/items/{item}"}, at_home(item_route(context)));
+  router.add({"POST", "/api/v1/shared/{secret}/items/{item}/playback"},
+             at_home(playback_route(context)));
 }
 
 }  // namespace hearth::gateway

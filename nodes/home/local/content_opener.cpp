@@ -4,6 +4,7 @@
 #include "nodes/home/local/extractor.hpp"
 #include "nodes/home/local/file_content.hpp"
 #include "nodes/home/local/mailbox.hpp"
+#include "nodes/home/local/music_opener.hpp"
 #include "nodes/home/local/transcode_content.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/scan/media_type.hpp"
@@ -70,6 +71,11 @@ class ContentOpener::Impl {
         mailbox.post([this, pending] { retry_later(pending); });
       } else if (!file) {
         wanted->done(file.error());
+      } else if (is_converted_music(*wanted)) {
+        mailbox.post(
+            [this, pending, input = file.value(), samples = stated_samples(*file.value())] {
+              music_.open(transcoder_, pending, input, samples);
+            });
       } else if (media::is_transcoded(rendition.format)) {
         mailbox.post(
             [this, pending, input = file.value()] { open_transcode(transcoder_, pending, input); });
@@ -102,6 +108,7 @@ class ContentOpener::Impl {
 
   Disks disks_;
   std::shared_ptr<Extractor> extractor_;
+  MusicOpener music_;
   transcode::Transcoder transcoder_;
   http::EventLoop loop_;
   Mailbox mailbox_{[this](Mailbox::Task task) { loop_.post(std::move(task)); }};

@@ -1,7 +1,9 @@
 #include "nodes/home/local/extractor.hpp"
 
 #include "messages/seal/digest.hpp"
+#include "nodes/home/media/lyrics.hpp"
 #include "nodes/home/media/media_source.hpp"
+#include "nodes/home/media/subtitle_timing.hpp"
 #include "nodes/home/scan/media_type.hpp"
 
 #include <algorithm>
@@ -32,13 +34,28 @@ class MemoryContent final : public StreamContent {
     const auto format = order.request.rendition.format;
     auto header = order.header;
     header.size = bytes_.size();
-    header.mime = format == RenditionFormat::webvtt ? media::webvtt_mime
-                  : format == RenditionFormat::srt  ? media::srt_mime
-                                                    : picture_type_of(bytes_).mime;
+    header.mime = format == RenditionFormat::webvtt   ? media::webvtt_mime
+                  : format == RenditionFormat::lyrics ? media::lyrics_mime
+                  : format == RenditionFormat::srt    ? media::srt_mime
+                                                      : picture_type_of(bytes_).mime;
+    if (format == RenditionFormat::key_frames) {
+      header.mime = "text/plain";
+    }
     if (format != RenditionFormat::original) {
       header.version = seal::digest_as<ItemVersion>(bytes_);
     }
     return header;
+  }
+
+  /// Subtitles are cached in the film's own time, and shifted for each order.
+  [[nodiscard]] std::shared_ptr<MemoryContent> shifted_for(const Rendition& rendition) const {
+    if (rendition.start_ms == 0 ||
+        (rendition.format != RenditionFormat::srt && rendition.format != RenditionFormat::webvtt)) {
+      return nullptr;
+    }
+    const auto text =
+        media::shifted_subtitles(std::string(bytes_.begin(), bytes_.end()), rendition.start_ms);
+    return std::make_shared<MemoryContent>(Bytes(text.begin(), text.end()));
   }
 
  private:
@@ -49,7 +66,9 @@ void answer_orders(const std::vector<PendingOrder>& orders, Result<Bytes> bytes)
   const auto content = bytes ? std::make_shared<MemoryContent>(std::move(bytes.value())) : nullptr;
   for (const auto& pending : orders) {
     if (const auto order = pending.lock(); order && content) {
-      order->done(OpenedContent{content->header_for(*order), content});
+      const auto shifted = content->shifted_for(order->request.rendition);
+      const auto& sent = shifted ? shifted : content;
+      order->done(OpenedContent{sent->header_for(*order), sent});
     } else if (order) {
       order->done(bytes.error());
     }
@@ -84,6 +103,10 @@ Result<Extractor::Job> Extractor::job_for(const ContentOrder& order,
     job.task = ProbeTask::jpeg;
     job.parameters.width_max = rendition.width_max;
     job.parameters.height_max = rendition.height_max;
+  } else if (rendition.format == RenditionFormat::lyrics) {
+    job.task = ProbeTask::lyrics;
+  } else if (rendition.format == RenditionFormat::key_frames) {
+    job.task = ProbeTask::key_frames;
   } else if (rendition.format != RenditionFormat::original) {
     const auto& tracks = source.item.details.subtitles;
     if (rendition.subtitle >= tracks.size()) {

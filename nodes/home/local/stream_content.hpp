@@ -22,8 +22,8 @@ class StreamContent {
   StreamContent& operator=(const StreamContent&) = delete;
   virtual ~StreamContent() = default;
 
-  /// Reads exactly `bytes` from `offset` on, which must exist. Content of `size_unknown` is read in
-  /// order, may give fewer, and gives none once it is complete. One read at a time.
+  /// Reads exactly `bytes` from `offset` on, which must exist. A conversion is read in order and
+  /// may give fewer. Content of `size_unknown` gives none once it is complete. One read at a time.
   virtual void read(std::uint64_t offset, std::size_t bytes, OnRead done) = 0;
   /// What `read` would give, if that is at hand without waiting. This spares two thread switches,
   /// and leaves the bytes in this processor's cache.

@@ -60,9 +60,18 @@ void start_transcode(transcode::Transcoder& transcoder,
     order->done(Error{ErrorCode::overloaded, "the home has too many open files"});
     return;
   }
-  const std::shared_ptr<transcode::Output> output =
-      transcoder.open({std::move(input), order->source.item, order->request.rendition,
-                       order->client, order->request.offset});
+  auto item = order->source.item;
+  auto rendition = order->request.rendition;
+  if (const auto& cut = order->source.cut; !cut.image.is_zero()) {
+    const auto left_ms = item.duration_ms - std::min(item.duration_ms, rendition.start_ms);
+    const auto first_ms = cut.first_sample * 1000 / item.details.sample_rate_hz;
+    rendition.length_ms =
+        std::min(rendition.length_ms == 0 ? left_ms : rendition.length_ms, left_ms);
+    rendition.start_ms += first_ms;
+    item.duration_ms += first_ms;
+  }
+  const std::shared_ptr<transcode::Output> output = transcoder.open(
+      {std::move(input), std::move(item), rendition, order->client, order->request.offset});
   if (!order->client.is_zero()) {
     output->keep_for_resume();  // A relay that dies looks the same as a listener who leaves.
   }

@@ -1,9 +1,16 @@
 # media: the port through which protocols reach a library.
+find_package(ZLIB REQUIRED)
 hearth_layer(node_media FOLDER nodes/home/media
   SOURCES media_source.cpp media_response.cpp encoding.cpp hls_playlist.cpp playback_plan.cpp
-    grant_source.cpp
+    device_limits.cpp film_encoding.cpp film_plan.cpp hls_variants.cpp key_frames.cpp
+    subtitle_timing.cpp track_choice.cpp whole_fetch.cpp
+    grant_source.cpp lyrics.cpp
+    archive_files.cpp serve_archive.cpp zip_format.cpp
   HEADERS media_source.hpp serve_media.hpp encoding.hpp hls_playlist.hpp playback_plan.hpp
-    reply_deadline.hpp grant_source.hpp
-  INTERNAL media_response.hpp
+    film_encoding.hpp hls_variants.hpp key_frames.hpp subtitle_timing.hpp track_choice.hpp
+    whole_fetch.hpp
+    reply_deadline.hpp grant_source.hpp lyrics.hpp
+    archive_files.hpp byte_writer.hpp serve_archive.hpp zip_format.hpp
+  INTERNAL media_response.hpp device_limits.hpp film_plan.hpp
   PUBLIC hearth::machines hearth::node_http
-  PRIVATE fmt::fmt)
+  PRIVATE fmt::fmt ZLIB::ZLIB)

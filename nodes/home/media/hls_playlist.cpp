@@ -1,37 +1,127 @@
 #include "nodes/home/media/hls_playlist.hpp"
 
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/media/key_frames.hpp"
+
+#include <algorithm>
 #include <fmt/format.h>
+#include <iterator>
+#include <utility>
+#include <vector>
 
 namespace hearth::media {
 
 namespace {
 
-constexpr std::uint64_t hls_segment_ms = 4000;
-/// A shorter remainder might hold no frame, so it joins the segment before it. That segment's
-/// length still rounds to the target duration.
+/// A player waits for a whole segment, so those that are encoded are short.
+constexpr std::uint64_t short_segment_ms = 4000;
+/// Starting FFmpeg is much of the cost of a copied segment, so those are long, except the first.
+constexpr std::uint64_t long_segment_ms = 10'000;
+/// A shorter remainder might hold no frame or no sound, so it joins the segment before it.
 constexpr std::uint64_t hls_remainder_min_ms = 500;
 constexpr std::uint64_t hls_duration_max_ms = std::uint64_t{48} * 3600 * 1000;
+/// Enough for the muxer to have seen both streams.
+constexpr std::uint64_t hls_header_ms = 2000;
+
+/// The key frame that is nearest to `wanted_ms` after the start, and at least half as far.
+std::optional<std::uint64_t> key_frame_near(std::span<const std::uint64_t> times,
+                                            std::uint64_t start_ms, std::uint64_t wanted_ms) {
+  const auto aim_ms = start_ms + wanted_ms;
+  const auto later = std::ranges::lower_bound(times, aim_ms);
+  if (later != times.begin()) {
+    const auto earlier_ms = *std::prev(later);
+    if (earlier_ms >= start_ms + wanted_ms / 2 &&
+        (later == times.end() || aim_ms - earlier_ms <= *later - aim_ms)) {
+      return earlier_ms;
+    }
+  }
+  return later == times.end() ? std::nullopt : std::optional(*later);
+}
+
+std::uint64_t segment_end_ms(std::uint64_t start_ms, std::uint64_t duration_ms,
+                             std::span<const std::uint64_t> key_frames_ms, bool needs_key_frame) {
+  const auto wanted_ms = needs_key_frame && start_ms != 0 ? long_segment_ms : short_segment_ms;
+  const auto key_ms = key_frame_near(key_frames_ms, start_ms, wanted_ms);
+  auto end_ms = start_ms + wanted_ms;
+  if (end_ms < duration_ms && needs_key_frame) {
+    end_ms = key_ms.value_or(duration_ms);
+  } else if (end_ms < duration_ms && key_ms && *key_ms <= end_ms + wanted_ms * 3 / 4) {
+    end_ms = *key_ms;
+  }
+  return end_ms + hls_remainder_min_ms > duration_ms ? duration_ms : end_ms;
+}
+
+std::string playlist_text(std::uint64_t longest_ms, int version, std::string_view entries) {
+  return fmt::format(
+      "#EXTM3U\n#EXT-X-VERSION:{}\n#EXT-X-PLAYLIST-TYPE:VOD\n#EXT-X-MEDIA-SEQUENCE:0\n"
+      "#EXT-X-TARGETDURATION:{}\n{}#EXT-X-ENDLIST\n",
+      version, std::max<std::uint64_t>((longest_ms + 500) / 1000, 1), entries);
+}
+
+std::string playlist_entry(std::uint64_t length_ms, std::string_view url) {
+  return fmt::format("#EXTINF:{}.{:03},\n{}\n", length_ms / 1000, length_ms % 1000, url);
+}
 
 }  // namespace
 
-Result<std::string> hls_playlist(std::uint64_t duration_ms, const SegmentUrl& url_of) {
+Result<std::string> hls_playlist(const home::Rendition& rendition, std::uint64_t duration_ms,
+                                 std::span<const std::uint64_t> key_frames_ms,
+                                 const RenditionUrl& url_of) {
   if (duration_ms == 0 || duration_ms > hls_duration_max_ms) {
     return Error{ErrorCode::not_convertible,
                  "HLS needs a known duration of at most 48 hours: ask for MPEG-TS instead"};
   }
-  std::string text =
-      "#EXTM3U\n#EXT-X-VERSION:3\n#EXT-X-PLAYLIST-TYPE:VOD\n"
-      "#EXT-X-INDEPENDENT-SEGMENTS\n#EXT-X-MEDIA-SEQUENCE:0\n";
-  text += "#EXT-X-TARGETDURATION:" + std::to_string(hls_segment_ms / 1000) + '\n';
-  for (std::uint64_t start_ms = 0; start_ms < duration_ms;) {
-    const auto left_ms = duration_ms - start_ms;
-    const auto length_ms =
-        left_ms < hls_segment_ms + hls_remainder_min_ms ? left_ms : hls_segment_ms;
-    text += fmt::format("#EXTINF:{}.{:03},\n{}\n", length_ms / 1000, length_ms % 1000,
-                        url_of(start_ms, length_ms));
-    start_ms += length_ms;
+  // The key frames of a copied picture may refer to the segment before them.
+  std::string entries = rendition.copies_video ? "" : "#EXT-X-INDEPENDENT-SEGMENTS\n";
+  const bool is_fragmented = rendition.format == home::RenditionFormat::hls_fragment;
+  if (is_fragmented) {
+    auto header = rendition;
+    header.format = home::RenditionFormat::hls_header;
+    header.start_ms = 0;
+    header.length_ms = hls_header_ms;
+    entries += fmt::format("#EXT-X-MAP:URI=\"{}\"\n", url_of(header));
   }
-  return text + "#EXT-X-ENDLIST\n";
+  const bool needs_key_frame = rendition.starts_at_key_frame && !key_frames_ms.empty();
+  std::uint64_t longest_ms = 0;
+  auto segment = rendition;
+  for (segment.start_ms = 0; segment.start_ms < duration_ms;
+       segment.start_ms += segment.length_ms) {
+    segment.length_ms =
+        segment_end_ms(segment.start_ms, duration_ms, key_frames_ms, needs_key_frame) -
+        segment.start_ms;
+    segment.starts_at_key_frame = (needs_key_frame && segment.start_ms == 0) ||
+                                  std::ranges::binary_search(key_frames_ms, segment.start_ms);
+    longest_ms = std::max(longest_ms, segment.length_ms);
+    entries += playlist_entry(segment.length_ms, url_of(segment));
+  }
+  return playlist_text(longest_ms, is_fragmented ? 6 : 3, entries);
+}
+
+std::string hls_subtitle_playlist(std::uint64_t duration_ms, std::string_view url) {
+  return playlist_text(duration_ms, 3, playlist_entry(duration_ms, url));
+}
+
+http::Response hls_response(Result<std::string> playlist) {
+  if (!playlist) {
+    return http::problem_of(playlist.error());
+  }
+  http::Response response;
+  response.fields.add("content-type", std::string(hls_playlist_mime));
+  response.fields.add("cache-control", "no-store");
+  response.body = std::move(playlist.value());
+  return response;
+}
+
+void serve_hls_playlist(MediaSource& source, const NodeId& home, const home::Item& item,
+                        const home::Rendition& rendition, RenditionUrl url_of,
+                        http::ExchangePtr exchange) {
+  const auto answer = [rendition, duration_ms = item.duration_ms, url = std::move(url_of),
+                       asker =
+                           std::move(exchange)](const Result<std::vector<std::uint64_t>>& times) {
+    asker->respond(hls_response(times ? hls_playlist(rendition, duration_ms, times.value(), url)
+                                      : times.error()));
+  };
+  fetch_key_frames(source, home, item, answer);
 }
 
 }  // namespace hearth::media

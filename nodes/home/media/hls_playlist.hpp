@@ -1,9 +1,13 @@
 #pragma once
+// Video-on-demand media playlists (RFC 8216).
 
 #include "messages/base/result.hpp"
+#include "nodes/common/http/exchange.hpp"
+#include "nodes/home/media/media_source.hpp"
 
 #include <cstdint>
 #include <functional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -11,11 +15,27 @@ namespace hearth::media {
 
 inline constexpr std::string_view hls_playlist_mime = "application/vnd.apple.mpegurl";
 
-/// Returns the URL of the `hls_segment` rendition with these values. It may be relative.
-using SegmentUrl = std::function<std::string(std::uint64_t start_ms, std::uint64_t length_ms)>;
+/// Returns the URL that serves or lists this rendition. It may be relative.
+using RenditionUrl = std::function<std::string(const home::Rendition&)>;
 
-/// A video-on-demand media playlist (RFC 8216) with segments of four seconds.
+/// The playlist of a rendition in one of the HLS formats. If it has `starts_at_key_frame`, segments
+/// run from key frame to key frame for about ten seconds, which suits a copied picture and the
+/// variants beside it. Otherwise they last about four, and begin at key frames where they can.
 /// Errors: `not_convertible` if the duration is unknown or above 48 hours.
-[[nodiscard]] Result<std::string> hls_playlist(std::uint64_t duration_ms, const SegmentUrl& url_of);
+[[nodiscard]] Result<std::string> hls_playlist(const home::Rendition& rendition,
+                                               std::uint64_t duration_ms,
+                                               std::span<const std::uint64_t> key_frames_ms,
+                                               const RenditionUrl& url_of);
+
+/// The playlist of a subtitle track, which is a single WebVTT segment.
+[[nodiscard]] std::string hls_subtitle_playlist(std::uint64_t duration_ms, std::string_view url);
+
+/// A response with this playlist, or the problem document of its error.
+[[nodiscard]] http::Response hls_response(Result<std::string> playlist);
+
+/// Fetches the item's key frames, and answers with its `hls_playlist`.
+void serve_hls_playlist(MediaSource& source, const NodeId& home, const home::Item& item,
+                        const home::Rendition& rendition, RenditionUrl url_of,
+                        http::ExchangePtr exchange);
 
 }  // namespace hearth::media

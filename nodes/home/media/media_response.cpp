@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 #include <string_view>
 #include <utility>
 
@@ -97,13 +98,25 @@ MediaResponse::~MediaResponse() {
 void MediaResponse::start() {
   // The exchange keeps this alive, and lets go when it is over or the client has gone.
   exchange_->on_client_gone([self = shared_from_this()] { self->finish(); });
-  if (is_transcoded(name_.rendition.format) && exchange_->request().method == "HEAD") {
+  const auto& request = exchange_->request();
+  auto& rendition = name_.rendition;
+  const bool is_head = request.method == "HEAD";
+  const bool is_partial =
+      !is_head && request.fields.find("range").value_or("bytes=0-") != "bytes=0-";
+  rendition.needs_length = is_music(rendition.format) && (rendition.needs_length || is_partial);
+  const bool has_length = rendition.needs_length ||
+                          rendition.format == home::RenditionFormat::mp3 ||
+                          rendition.format == home::RenditionFormat::flac;
+  asks_for_length_ = has_length && (is_head || is_partial);
+  if (asks_for_length_) {
+    fetch(0, 1);
+  } else if (is_transcoded(rendition.format) && is_head) {
     fetch(home::size_unknown, home::size_unknown);
   } else if (name_.part == home::StreamPart::media &&
              name_.rendition.format == home::RenditionFormat::original) {
     look_up();
   } else {
-    fetch(0, 0);  // only the stream's header tells how large a cover is
+    fetch(options_.continues_at, 0);  // only the stream's header tells how large a cover is
   }
 }
 
@@ -218,6 +231,12 @@ void MediaResponse::decide_streamed(const home::StreamHeader& header) {
   head_ = media_head(header, "");
   head_.fields.set("accept-ranges", "none");
   head_.closes = options_.avoids_chunks;
+  if (options_.continues_at != 0) {
+    // RFC 8673 states a range of unknown length by a very large last position.
+    head_.status = 206;
+    head_.fields.add("content-range",
+                     fmt::format("bytes {}-9007199254740991/*", options_.continues_at));
+  }
   range_ = {0, http::length_unknown};
   bytes_follow_ = exchange_->request().method != "HEAD";
 }
@@ -259,21 +278,29 @@ void MediaResponse::fetch(std::uint64_t offset, std::uint64_t end) {
 
 void MediaResponse::on_header(const home::StreamHeader& header) {
   const auto self = shared_from_this();
+  const bool has_only_length = std::exchange(asks_for_length_, false);
   if (!decided_ && header.size == home::size_unknown) {
+    if (has_only_length && exchange_->request().method != "HEAD") {
+      fetch(0, 0);
+      return;
+    }
     decide_streamed(header);
   } else if (!decided_) {
-    if (header.size <= cover_bytes_max) {
+    const bool is_song = is_music(name_.rendition.format);
+    if (header.size <= cover_bytes_max && !is_song) {
       cover_header_ = header;
       gathering_ = true;
       return;
     }
-    bytes_follow_ =
-        decide(header, name_.part == home::StreamPart::art ? "" : quoted(header.version));
+    // A later scan may read more tags from the same file, and they move the bytes of a conversion.
+    const auto etag = is_song ? fmt::format("\"{}-{}\"", to_text(header.version), header.size)
+                              : quoted(header.version);
+    bytes_follow_ = decide(header, name_.part == home::StreamPart::art ? "" : etag);
     if (!bytes_follow_) {
       tell_head();
       return;
     }
-    if (range_.length != header.size) {
+    if (has_only_length || range_.length != header.size) {
       fetch(range_.first, range_.first + range_.length);
       return;
     }

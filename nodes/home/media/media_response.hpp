@@ -80,6 +80,7 @@ class MediaResponse final : public StreamConsumer,
   home::StreamHeader cover_header_;
   Bytes cover_;  ///< While `gathering_`.
   bool gathering_ = false;
+  bool asks_for_length_ = false;  ///< The fetch is of one byte, for the sake of its header.
   bool decided_ = false;
   bool begun_ = false;
   bool writing_ = false;

@@ -18,7 +18,7 @@ struct Fetch {
   ItemId item;
   home::StreamPart part = home::StreamPart::media;
   ItemVersion version;  ///< Zero: whichever there is; then pinned for what follows.
-  /// A transcode has `home::size_unknown`. At that offset it gives its header and starts no job.
+  /// At the offset `home::size_unknown`, a transcode gives a header of that size and starts no job.
   std::uint64_t offset = 0;
   std::uint64_t end = 0;  ///< First byte not wanted; 0: to the end.
   home::Rendition rendition = {};

@@ -1,10 +1,14 @@
 #include "nodes/home/media/playback_plan.hpp"
 
+#include "nodes/home/media/device_limits.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/film_plan.hpp"
+#include "nodes/home/media/track_choice.hpp"
 
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::media {
 
@@ -30,6 +34,9 @@ constexpr std::array rendition_names{
     RenditionNames{RenditionFormat::lpcm, "audio/L16", "pcm", "s16be"},
     RenditionNames{RenditionFormat::mpegts, "video/mp2t", "ts", "mpegts"},
     RenditionNames{RenditionFormat::hls_segment, "video/mp2t", "ts", "mpegts"},
+    RenditionNames{RenditionFormat::hls_fragment, "video/mp4", "m4s", "mp4"},
+    RenditionNames{RenditionFormat::hls_header, "video/mp4", "mp4", "mp4"},
+    RenditionNames{RenditionFormat::flac, "audio/flac", "flac", "flac"},
 };
 
 /// The largest picture of the DLNA profile JPEG_LRG.
@@ -42,98 +49,79 @@ RenditionNames names_of(const home::Item& item, RenditionFormat format) {
              : RenditionNames{format, item.mime, item.extension, item.details.container};
 }
 
-bool list_accepts(const std::vector<std::string>& list, std::string_view value) {
-  return list.empty() || value.empty() || std::ranges::find(list, value) != list.end();
-}
-
-/// Whether the device plays the item's video, if it has any, with this sound in this format.
-bool device_plays(const DeviceAbilities& device, const home::Item& item, RenditionFormat format,
-                  std::string_view audio_codec) {
+bool device_plays(const DeviceAbilities& device, const home::Item& item, RenditionFormat format) {
   const auto names = names_of(item, format);
-  const auto matches = [&](const PlayableFormat& playable) {
-    return playable.kind == item.kind && list_accepts(playable.mimes, names.mime) &&
-           list_accepts(playable.containers, names.container) &&
-           list_accepts(playable.video_codecs, item.details.video_codec) &&
-           list_accepts(playable.audio_codecs, audio_codec);
-  };
-  return std::ranges::count(device.formats, item.kind, &PlayableFormat::kind) == 0 ||
-         std::ranges::any_of(device.formats, matches);
+  return accepts(device, {item.kind, names.mime, names.container, {}, item.details.audio_codec});
 }
 
-bool sound_fits(const home::Item& item, const DeviceAbilities& device) {
-  return is_within(item.details.sample_rate_hz, device.sample_rate_max_hz) &&
-         is_within(item.details.channels, device.channels_max) &&
-         (item.kind != ItemKind::audio ||
-          is_within(item.details.bit_depth, device.audio_bit_depth_max));
+/// What rules a song's sound out in any container.
+std::string song_fault(const home::Item& song, const DeviceAbilities& device,
+                       const PlaybackChoices& choices) {
+  if (choices.handling_min == Handling::convert) {
+    return std::string(reason_of_failure);
+  }
+  return is_within(bitrate_kbps_of(song), choices.bitrate_max_kbps)
+             ? sound_fault(sound_of(song, {}), song.details.bit_depth, device)
+             : std::string(reason_of_quality);
 }
 
-bool picture_fits(const home::Item& item, const DeviceAbilities& device) {
-  return is_within(item.width, device.width_max) && is_within(item.height, device.height_max) &&
-         is_within(item.details.bit_depth, device.video_bit_depth_max) &&
-         (item.details.video_codec != "h264" ||
-          is_within(item.details.video_level, device.h264_level_max));
-}
-
-PlaybackPlan plan_track(const home::Item& item, const DeviceAbilities& device,
-                        home::Rendition rendition) {
-  rendition.copies_audio = true;
+PlaybackPlan plan_song(const home::Item& song, const DeviceAbilities& device,
+                       const PlaybackChoices& choices) {
+  auto fault = song_fault(song, device, choices);
+  if (fault.empty() && choices.handling_min <= Handling::keep &&
+      device_plays(device, song, RenditionFormat::original)) {
+    return {.sound = {Handling::keep, std::string(reason_to_keep)}};
+  }
+  home::Rendition rendition{.bitrate_max_kbps = choices.bitrate_max_kbps, .copies_audio = true};
   for (const auto format : {RenditionFormat::mp3, RenditionFormat::aac, RenditionFormat::opus}) {
     rendition.format = format;
-    if (encoding_of(item, rendition).copies_audio &&
-        (format == device.audio_target ||
-         device_plays(device, item, format, item.details.audio_codec))) {
-      return {PlaybackMethod::remux, rendition};
+    if (fault.empty() && encoding_of(song, rendition).copies_audio &&
+        (format == device.audio_target || device_plays(device, song, format))) {
+      return {
+          PlaybackMethod::remux, rendition, {}, {Handling::remux, std::string(reason_to_remux)}};
     }
   }
   rendition.copies_audio = false;
-  rendition.format = device.audio_target;
-  if (!is_within(encoding_of(item, rendition).audio_kbps, rendition.bitrate_max_kbps)) {
-    rendition.format = RenditionFormat::mp3;
+  for (const auto format : {device.audio_target, RenditionFormat::mp3}) {
+    rendition.format = format;
+    // Except for LPCM, whose codec is "pcm_s16be", the extension is FFmpeg's name of the codec.
+    const auto codec =
+        format == RenditionFormat::lpcm ? "pcm_s16be" : names_of(song, format).extension;
+    const auto limits = limits_of(device, codec, song.kind);
+    rendition.sample_rate_hz = limits.sample_rate_max_hz;
+    rendition.channels = limits.channels_max;
+    if (is_within(encoding_of(song, rendition).audio_kbps, rendition.bitrate_max_kbps)) {
+      break;
+    }
   }
-  return {PlaybackMethod::transcode, rendition};
+  if (fault.empty()) {
+    fault = accepts(device, {.kind = song.kind, .audio_codec = song.details.audio_codec})
+                ? "The player does not open this kind of file."
+                : codec_fault(song.details.audio_codec);
+  }
+  return {PlaybackMethod::transcode, rendition, {}, {Handling::convert, std::move(fault)}};
 }
 
-/// H.264 and AAC are what a transcode would give, so copying them needs no entry in `formats`.
-PlaybackPlan plan_film(const home::Item& item, const DeviceAbilities& device,
-                       home::Rendition rendition) {
-  const auto& details = item.details;
-  rendition.format = RenditionFormat::mpegts;
-  rendition.width_max = device.width_max;
-  rendition.height_max = device.height_max;
-  rendition.copies_video =
-      picture_fits(item, device) &&
-      (details.video_codec == "h264" ? details.bit_depth <= 8
-                                     : device_plays(device, item, rendition.format, "aac"));
-  rendition.copies_audio = details.audio_codec == "aac" ||
-                           device_plays(device, item, rendition.format, details.audio_codec);
-  const auto encoding = encoding_of(item, rendition);
-  rendition.copies_video = encoding.copies_video;
-  rendition.copies_audio = encoding.copies_audio && encoding.copies_video;
-  return {rendition.copies_video ? PlaybackMethod::remux : PlaybackMethod::transcode, rendition};
+PlaybackPlan plan_photo(const home::Item& photo, const DeviceAbilities& device) {
+  if (device_plays(device, photo, RenditionFormat::original)) {
+    return {.picture = {Handling::keep, std::string(reason_to_keep)}};
+  }
+  return {PlaybackMethod::transcode,
+          {.format = RenditionFormat::jpeg,
+           .width_max = converted_photo_pixels_max,
+           .height_max = converted_photo_pixels_max},
+          {Handling::convert, "The player does not open this kind of file."}};
 }
 
 }  // namespace
 
 PlaybackPlan plan_playback(const home::Item& item, const DeviceAbilities& device,
-                           std::uint32_t bitrate_max_kbps) {
-  const bool is_playable =
-      device_plays(device, item, RenditionFormat::original, item.details.audio_codec);
-  if (item.kind == ItemKind::image && !is_playable) {
-    return {PlaybackMethod::transcode,
-            {.format = RenditionFormat::jpeg,
-             .width_max = converted_photo_pixels_max,
-             .height_max = converted_photo_pixels_max}};
-  }
-  const bool fits =
-      is_playable && sound_fits(item, device) && is_within(bitrate_kbps_of(item), bitrate_max_kbps);
-  const home::Rendition limits{.bitrate_max_kbps = bitrate_max_kbps,
-                               .sample_rate_hz = device.sample_rate_max_hz,
-                               .channels = device.channels_max};
-  if (item.kind == ItemKind::audio && !fits) {
-    return plan_track(item, device, limits);
-  }
-  if (item.kind == ItemKind::video && !(fits && picture_fits(item, device))) {
-    return plan_film(item, device, limits);
+                           const PlaybackChoices& choices) {
+  switch (item.kind) {
+    case ItemKind::audio: return plan_song(item, device, choices);
+    case ItemKind::video: return plan_film(item, device, choices);
+    case ItemKind::image: return plan_photo(item, device);
+    case ItemKind::container: break;
   }
   return {};
 }

@@ -4,6 +4,7 @@
 #include "nodes/common/http/exchange.hpp"
 #include "nodes/home/media/media_source.hpp"
 
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -19,6 +20,8 @@ struct ServeOptions {
   std::optional<home::Item> item = {};
   /// Called once, when the answer is complete, has failed or was aborted, or the client has gone.
   std::function<void()> on_done = {};
+  /// The byte at which a converted film continues, after a transfer of it was cut.
+  std::uint64_t continues_at = 0;
 };
 
 /// ServedMedia is a handle on an answer in progress. Dropping it has no effect.
@@ -34,8 +37,9 @@ class ServedMedia {
 };
 
 /// Answers a GET or HEAD with the bytes of `fetch`, whose version, offset and end are ignored.
-/// Content of known size is served with ranges, an ETag and conditions. A transcode has none of
-/// these, and HEAD does not start it. Errors become problem documents.
+/// Content of known size is served with ranges, an ETag and conditions. So is converted music,
+/// if the home can tell its size. Another transcode has none of these, and HEAD does not start it.
+/// Errors become problem documents.
 ///
 /// Call it on the loop's thread. `loop` and `source` must live until the answer is done.
 std::weak_ptr<ServedMedia> serve_media(http::EventLoop& loop, MediaSource& source, Fetch fetch,

@@ -5,6 +5,7 @@
 #include "nodes/common/sandbox/sandbox.hpp"
 #include "nodes/common/support/companion_program.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/home/media/encoding.hpp"
 #include "nodes/home/transcode/ffmpeg_command.hpp"
 
 #include <algorithm>
@@ -73,7 +74,11 @@ Error error_of_exit(int status) {
 }  // namespace
 
 Job::Job(boost::asio::io_context& io, Request request)
-    : request_(std::move(request)), pipe_(io), exit_(io), stall_timer_(io), message_pipe_(io) {}
+    : request_(std::move(request)), pipe_(io), exit_(io), stall_timer_(io), message_pipe_(io) {
+  const auto encoding = media::encoding_of(request_.item, request_.rendition);
+  claim_.is_film = !media::is_music(request_.rendition.format);
+  claim_.kbps = request_.span.is_counted ? 0 : encoding.audio_kbps;
+}
 
 Job::~Job() {
   exit_.release();
@@ -85,12 +90,26 @@ bool Job::can_resume(const Request& other) const {
   }
   return child_ && !failure_ && other.listener == request_.listener &&
          other.item.id == request_.item.id && other.item.version == request_.item.version &&
-         other.rendition == request_.rendition && other.offset >= tail_start_ &&
+         other.rendition == request_.rendition && other.span == request_.span &&
+         other.offset >= tail_start_ &&
          (other.offset <= produced_ || is_reproducible(other.item, other.rendition));
 }
 
 bool Job::has_reached(std::uint64_t offset) const {
   return offset <= std::max(produced_, furthest_position());
+}
+
+bool Job::wants_turn() const {
+  return !failure_ && !is_reading_ && !is_drained_ &&
+         std::ranges::any_of(readers_, [this](const auto& reader) {
+           return reader.second.pending && reader.second.position >= produced_;
+         });
+}
+
+TurnClaim Job::claim() const {
+  auto claim = claim_;
+  claim.is_awaited = wants_turn() || (is_reading_ && has_readers());
+  return claim;
 }
 
 std::uint64_t Job::furthest_position() const {
@@ -106,7 +125,8 @@ Result<void> Job::spawn(const Options& options) {
   if (ffmpeg.empty()) {
     return Error{ErrorCode::converter_missing, "the home cannot find FFmpeg: install it there"};
   }
-  auto command = ffmpeg_arguments(request_.item, request_.rendition);
+  auto command = claim_.is_film ? ffmpeg_arguments(request_.item, request_.rendition)
+                                : music_arguments(request_.item, request_.rendition, request_.span);
   logs::debug("transcode.started", fmt::format("{} {}", ffmpeg, fmt::join(command, " ")));
   const auto launcher =
       options.launcher.empty() ? companion_program("hearth-sandbox") : options.launcher;
@@ -135,12 +155,14 @@ Result<void> Job::spawn(const Options& options) {
   return failure ? exhausted : Result<void>();
 }
 
-void Job::start(const Options& options, std::function<void()> on_exit) {
+void Job::start(const Options& options, std::function<void()> on_want,
+                std::function<void()> on_exit) {
   if (const auto spawned = spawn(options); !spawned) {
     logs::warning("transcode.failed", spawned.error().detail);
     fail(spawned.error());
     return;
   }
+  on_want_ = std::move(on_want);
   on_exit_ = std::move(on_exit);
   read_messages();
   serve();
@@ -149,6 +171,11 @@ void Job::start(const Options& options, std::function<void()> on_exit) {
 void Job::read_messages() {
   const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
     messages_.feed({message_buffer_.data(), bytes});
+    if (messages_.has_read_error() && request_.span.padded_count != 0 && !failure_) {
+      // FFmpeg would go on with silence, and the song would be complete before FFmpeg ends.
+      logs::warning("transcode.failed", error_of_exit(exit_unreadable).detail);
+      fail(error_of_exit(exit_unreadable));
+    }
     ended ? await_exit() : read_messages();
   };
   message_pipe_.async_read_some(boost::asio::buffer(message_buffer_), on_read);
@@ -218,7 +245,7 @@ void Job::serve(Reader& reader) {
   } else if (reader.position < produced_) {
     reply(take_from_tail(reader));
   } else if (!is_drained_) {
-    read_pipe();
+    on_want_();
   } else if (status_) {
     reply(outcome(reader));
   }
@@ -232,7 +259,7 @@ void Job::read_pipe() {
   stall_timer_.async_wait([weak = weak_from_this()](const Failure& cancelled) {
     const auto waits = [](const auto& reader) { return reader.second.pending != nullptr; };
     if (const auto job = weak.lock();
-        job && !cancelled && std::ranges::any_of(job->readers_, waits)) {
+        job && !cancelled && job->is_reading_ && std::ranges::any_of(job->readers_, waits)) {
       job->fail({ErrorCode::timed_out, "FFmpeg produced nothing for a minute"});
     }
   });
@@ -240,9 +267,11 @@ void Job::read_pipe() {
   const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
     is_reading_ = false;
     is_drained_ = ended.failed();
-    tail_.emplace_back(buffer_.data(), buffer_.data() + bytes);
-    produced_ += bytes;
-    const auto kept = request_.listener == NodeId{} ? 0 : tail_bytes_max;
+    tail_.push_back(part_.filter({buffer_.data(), bytes}));
+    produced_ += tail_.back().size();
+    claim_.served(produced_ > furthest_position() ? bytes : 0, std::chrono::steady_clock::now());
+    const bool may_resume = request_.listener != NodeId{} || !claim_.is_film;
+    const auto kept = may_resume && !request_.span.is_counted ? tail_bytes_max : 0;
     while (!tail_.empty() && tail_start_ + tail_.front().size() + kept <= furthest_position()) {
       tail_start_ += tail_.front().size();
       tail_.pop_front();

@@ -2,7 +2,9 @@
 
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/home/transcode/ffmpeg_messages.hpp"
+#include "nodes/home/transcode/mp4_part.hpp"
 #include "nodes/home/transcode/transcoder.hpp"
+#include "nodes/home/transcode/turns.hpp"
 
 #include <array>
 #include <boost/asio/io_context.hpp>
@@ -19,8 +21,8 @@
 namespace hearth::transcode {
 
 /// Job is one run of FFmpeg and the tail of its output. It reads the pipe only for a pending
-/// `read`, so a slow listener pauses FFmpeg. It lives on the transcoder's thread, and keeps itself
-/// alive until its process is reaped.
+/// `read` and in its turn, so a slow listener or a more urgent job pauses FFmpeg. It lives on the
+/// transcoder's thread, and keeps itself alive until its process is reaped.
 ///
 /// It may have several readers, each known by the id of its output. The fastest sets the pace.
 class Job : public std::enable_shared_from_this<Job> {
@@ -37,8 +39,14 @@ class Job : public std::enable_shared_from_this<Job> {
   [[nodiscard]] bool has_reached(std::uint64_t offset) const;
   [[nodiscard]] bool has_readers() const { return !readers_.empty(); }
 
-  /// Starts FFmpeg or fails the job. `on_exit` is called once the process is reaped.
-  void start(const Options& options, std::function<void()> on_exit);
+  /// Whether a reader waits for bytes that only `take_turn` can bring.
+  [[nodiscard]] bool wants_turn() const;
+  [[nodiscard]] TurnClaim claim() const;
+
+  /// Starts FFmpeg or fails the job. `on_want` is called when `wants_turn` may have become true,
+  /// and `on_exit` once the process is reaped.
+  void start(const Options& options, std::function<void()> on_want, std::function<void()> on_exit);
+  void take_turn() { read_pipe(); }
   void add_reader(std::uint64_t id, std::uint64_t offset) { readers_[id].position = offset; }
   void read(std::uint64_t id, std::size_t bytes_max, Output::OnRead done);
   /// Fails the reader's pending read, if there is one, but lets FFmpeg live.
@@ -71,7 +79,10 @@ class Job : public std::enable_shared_from_this<Job> {
   boost::asio::posix::stream_descriptor message_pipe_;
   std::array<char, 4096> message_buffer_{};
   FfmpegMessages messages_;
+  std::function<void()> on_want_;
   std::function<void()> on_exit_;
+  TurnClaim claim_;
+  Mp4Part part_{request_.rendition.format};
   std::optional<int> status_;
   std::optional<Error> failure_;
   bool is_reading_ = false;

@@ -2,22 +2,34 @@
 
 #include "nodes/common/support/logging.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/transcode/ffmpeg_command.hpp"
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
+#include <chrono>
 #include <fmt/format.h>
 #include <set>
 #include <utility>
+#include <vector>
 
 namespace hearth::transcode {
 
 namespace {
 
 /// A player's next request can overtake the news that it closed the previous one.
-constexpr Millis waiting_max{500};
+constexpr Millis replacing_after{500};
+/// The refusal comes before a stream gives up waiting for its content.
+constexpr Millis music_wait_max{100'000};
+/// A song's FFmpeg takes little memory, so more of them may exist than may work at once.
+constexpr std::size_t songs_per_job = 4;
 constexpr Millis lingering_max{3000};
+
+bool is_film(const Job& job) {
+  return !media::is_music(job.request().rendition.format);
+}
 
 Error replaced_error() {
   return {ErrorCode::in_use, "a newer request of the same listener replaced this stream"};
@@ -28,7 +40,7 @@ bool is_seek_in(const Request& older, const Request& newer) {
   moved.start_ms = newer.rendition.start_ms;
   return older.listener == newer.listener && older.item.id == newer.item.id &&
          older.rendition != newer.rendition && moved == newer.rendition &&
-         moved.format != home::RenditionFormat::hls_segment;
+         !media::is_hls(moved.format);
 }
 
 }  // namespace
@@ -92,12 +104,7 @@ void JobTable::add(std::uint64_t id, Request request) {
     entry.job->fail(checked.error());
     return;
   }
-  entry.deadline.expires_after(waiting_max);
-  entry.deadline.async_wait([this, job = entry.job](const boost::system::error_code&) {
-    if (job->is_waiting()) {
-      end_waiting(*job);
-    }
-  });
+  wait(entries_.find(id), replacing_after, &JobTable::replace_or_wait);
   start_waiting_jobs();
 }
 
@@ -141,22 +148,29 @@ std::shared_ptr<Job> JobTable::find_resumable(const Request& request) {
 }
 
 void JobTable::start_waiting_jobs() {
+  std::array<bool, 2> is_full{};  // For music, and for films.
   for (auto& [id, entry] : entries_) {
-    if (entry.job->is_waiting() && make_room()) {
-      start(*entry.job);
+    auto& is_hopeless = is_full.at(is_film(*entry.job) ? 1 : 0);
+    if (entry.job->is_waiting() && !is_hopeless) {
+      is_hopeless = !make_room(*entry.job);
+      if (!is_hopeless) {
+        start(*entry.job);
+      }
     }
   }
 }
 
-bool JobTable::make_room() {
-  const auto runs = [](const auto& entry) { return entry.second.job->is_running(); };
+bool JobTable::make_room(const Job& job) {
+  const auto runs = [&job](const auto& entry) {
+    return entry.second.job->is_running() && is_film(*entry.second.job) == is_film(job);
+  };
   std::set<const Job*> running;
   for (const auto& entry : entries_) {
     if (runs(entry)) {
       running.insert(entry.second.job.get());
     }
   }
-  if (running.size() < options_.jobs_max) {
+  if (running.size() < options_.jobs_max * (is_film(job) ? 1 : songs_per_job)) {
     return true;
   }
   const auto unheard = std::ranges::find_if(
@@ -167,29 +181,75 @@ bool JobTable::make_room() {
 }
 
 void JobTable::start(Job& job) {
-  job.start(options_, [this] {
-    --processes_;
-    start_waiting_jobs();
-  });
+  job.start(
+      options_, [this] { give_turns(); },
+      [this] {
+        --processes_;
+        start_waiting_jobs();
+        give_turns();
+      });
   if (job.is_running()) {
     ++processes_;
   }
 }
 
+void JobTable::give_turns() {
+  std::vector<Job*> jobs;
+  std::vector<TurnClaim> claims;
+  for (const auto& [id, entry] : entries_) {
+    if (auto* job = entry.job.get(); !job->is_waiting() && std::ranges::count(jobs, job) == 0) {
+      jobs.push_back(job);
+      claims.push_back(job->claim());
+    }
+  }
+  const auto now = std::chrono::steady_clock::now();
+  for (const auto chosen : choose_turns(claims, options_.jobs_max, now)) {
+    if (jobs[chosen]->wants_turn()) {
+      jobs[chosen]->take_turn();
+    }
+  }
+  if (std::ranges::any_of(jobs, &Job::wants_turn)) {
+    turn_timer_.expires_after(turn_kept_for);
+    turn_timer_.async_wait([this](const boost::system::error_code& cancelled) {
+      if (!cancelled) {
+        give_turns();
+      }
+    });
+  }
+}
+
+/// Calls `then` if the entry's job is still waiting after `time`.
+void JobTable::wait(Entries::iterator entry, Millis time,
+                    void (JobTable::*then)(Entries::iterator)) {
+  entry->second.deadline.expires_after(time);
+  entry->second.deadline.async_wait(
+      [this, id = entry->first, then](const boost::system::error_code&) {
+        if (const auto found = entries_.find(id);
+            found != entries_.end() && found->second.job->is_waiting()) {
+          (this->*then)(found);
+        }
+      });
+}
+
 /// Some players keep their old connection open until a seek has succeeded.
-void JobTable::end_waiting(Job& job) {
-  for (auto& [id, entry] : entries_) {
-    if (entry.job->is_running() && is_seek_in(entry.job->request(), job.request())) {
-      entry.job->fail(replaced_error());
+void JobTable::replace_or_wait(Entries::iterator entry) {
+  auto& job = *entry->second.job;
+  for (auto& [id, other] : entries_) {
+    if (other.job->is_running() && is_seek_in(other.job->request(), job.request())) {
+      other.job->fail(replaced_error());
       start(job);
       return;
     }
   }
+  wait(entry, is_film(job) ? options_.film_wait_max : music_wait_max, &JobTable::refuse);
+}
+
+void JobTable::refuse(Entries::iterator entry) {
   const auto reason = fmt::format(
       "the home is at its limit of {} transcoding jobs: stop a stream, or raise --transcode-jobs",
       options_.jobs_max);
   logs::info("transcode.refused", reason);
-  job.fail({ErrorCode::overloaded, reason});
+  entry->second.job->fail({ErrorCode::overloaded, reason});
 }
 
 void JobTable::linger(Entries::iterator entry) {

@@ -41,14 +41,18 @@ class JobTable {
   [[nodiscard]] Result<void> check(const Request& request) const;
   [[nodiscard]] std::shared_ptr<Job> find_resumable(const Request& request);
   void start_waiting_jobs();
-  [[nodiscard]] bool make_room();
+  [[nodiscard]] bool make_room(const Job& job);
   void start(Job& job);
-  void end_waiting(Job& job);
+  void wait(Entries::iterator entry, Millis time, void (JobTable::*then)(Entries::iterator));
+  void replace_or_wait(Entries::iterator entry);
+  void refuse(Entries::iterator entry);
+  void give_turns();
   void linger(Entries::iterator entry);
   void remove(Entries::iterator entry);
 
   Options options_;
   boost::asio::io_context io_;
+  boost::asio::steady_timer turn_timer_{io_};
   Entries entries_;  ///< By the id of their output, which is the order of arrival.
   std::atomic<std::uint64_t> last_id_ = 0;
   std::atomic<std::size_t> processes_ = 0;

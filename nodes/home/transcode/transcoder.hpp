@@ -6,6 +6,7 @@
 #include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
 #include "nodes/common/support/unique_fd.hpp"
+#include "nodes/home/transcode/music_command.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -18,7 +19,8 @@ namespace hearth::transcode {
 struct Options {
   std::string launcher = {};      ///< The path of `hearth-sandbox`. Empty: the installed one.
   std::string ffmpeg = "ffmpeg";  ///< A path, or a name to look up in PATH.
-  std::size_t jobs_max = 4;       ///< FFmpeg processes at once. Zero turns transcoding off.
+  std::size_t jobs_max = 4;       ///< Jobs that work at once. Zero turns transcoding off.
+  Millis film_wait_max{10'000};   ///< For a place. The film that holds one may last for hours.
 };
 
 struct Request {
@@ -27,6 +29,7 @@ struct Request {
   home::Rendition rendition = {};
   NodeId listener = {};      ///< Zero for the home's own protocols, which never resume.
   std::uint64_t offset = 0;  ///< Above zero, it resumes an output of the same listener.
+  SampleSpan span = {};      ///< Of music.
 };
 
 class JobTable;
@@ -45,7 +48,7 @@ class Output {
 
   /// Delivers the next 1 to `bytes_max` bytes. One read at a time. `done` may still be called just
   /// after this handle is dropped, but never after the transcoder's destructor has returned.
-  /// Errors: those of `media::check_transcode`, `overloaded` (the job limit, after half a second),
+  /// Errors: those of `media::check_transcode`, `overloaded` (it waited for a place in vain),
   /// `converter_missing`, `not_convertible`, `range_invalid` (the offset cannot be resumed),
   /// `in_use` (a seek of the listener replaced this request), `not_readable` (the disk failed),
   /// `timed_out` (FFmpeg stalled, or this output fell behind another one of its job).

@@ -49,7 +49,7 @@ DeviceAbilities console() {
 }
 
 PlaybackMethod method_for(const home::Item& item, std::uint32_t bitrate_max_kbps = 0) {
-  return plan_playback(item, console(), bitrate_max_kbps).method;
+  return plan_playback(item, console(), {bitrate_max_kbps}).method;
 }
 
 TEST(PlaybackPlan, WhatADevicePlaysIsLeftAlone) {
@@ -85,7 +85,7 @@ TEST(PlaybackPlan, LpcmGivesWayToMp3UnderABitRateLimit) {
   item.details.sample_rate_hz = 88'200;
   EXPECT_EQ(mime_of(item, plan_playback(item, console()).rendition),
             "audio/L16;rate=44100;channels=2");
-  EXPECT_EQ(extension_of(item, plan_playback(item, console(), 1000).rendition), "mp3");
+  EXPECT_EQ(extension_of(item, plan_playback(item, console(), {1000}).rendition), "mp3");
 }
 
 TEST(PlaybackPlan, AnUnknownPictureFormatBecomesJpeg) {
@@ -132,15 +132,17 @@ TEST(Encoding, AnyAcceptedRenditionStaysWithinItsLimits) {
 }
 
 TEST(HlsPlaylist, SegmentsCoverTheDurationAndATinyRemainderJoinsTheLast) {
-  const auto url = [](std::uint64_t start_ms, std::uint64_t length_ms) {
-    return std::to_string(start_ms) + '+' + std::to_string(length_ms);
+  const auto url = [](const home::Rendition& segment) {
+    return std::to_string(segment.start_ms) + '+' + std::to_string(segment.length_ms);
   };
-  EXPECT_THAT(hls_playlist(8020, url).value(),
-              testing::EndsWith("#EXT-X-TARGETDURATION:4\n#EXTINF:4.000,\n0+4000\n"
+  EXPECT_THAT(hls_playlist({}, 8020, {}, url).value(),
+              testing::EndsWith("#EXT-X-TARGETDURATION:4\n#EXT-X-INDEPENDENT-SEGMENTS\n"
+                                "#EXTINF:4.000,\n0+4000\n"
                                 "#EXTINF:4.020,\n4000+4020\n#EXT-X-ENDLIST\n"));
-  EXPECT_THAT(hls_playlist(8500, url).value(), testing::HasSubstr("#EXTINF:0.500,\n8000+500\n"));
-  EXPECT_FALSE(hls_playlist(0, url));
-  EXPECT_FALSE(hls_playlist(UINT64_MAX, url));
+  EXPECT_THAT(hls_playlist({}, 8500, {}, url).value(),
+              testing::HasSubstr("#EXTINF:0.500,\n8000+500\n"));
+  EXPECT_FALSE(hls_playlist({}, 0, {}, url));
+  EXPECT_FALSE(hls_playlist({}, UINT64_MAX, {}, url));
 }
 
 }  // namespace

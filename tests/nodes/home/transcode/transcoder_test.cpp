@@ -69,7 +69,7 @@ class Transcoding : public testing::Test {
   std::string folder_ = testing::TempDir() + "hearth-transcode-XXXXXX";
   std::string film_;
   NodeId listener_ = seal::random_id<NodeId>();
-  Transcoder transcoder_{{.launcher = HEARTH_SANDBOX, .jobs_max = 1}};
+  Transcoder transcoder_{{.launcher = HEARTH_SANDBOX, .jobs_max = 1, .film_wait_max = Millis{1}}};
 };
 
 TEST_F(Transcoding, ASecondRunResumesWithTheSameBytes) {
@@ -143,12 +143,38 @@ TEST_F(Transcoding, ADamagedFileStillPlays) {
 }
 
 TEST_F(Transcoding, ALingeringJobGivesUpItsPlace) {
-  auto first = transcoder_.open(request({RenditionFormat::lpcm}));
+  film_ = folder_ + "/noise.mkv";
+  const auto command =
+      "ffmpeg -nostdin -v error -f lavfi -i color=s=160x90:d=3,noise=alls=99:allf=t "
+      "-f lavfi -i anoisesrc=d=3 -c:v ffv1 -c:a flac " +
+      film_;
+  ASSERT_EQ(std::system(command.c_str()), 0);
+  const home::Rendition stream{RenditionFormat::mpegts};
+  auto first = transcoder_.open(request(stream));
   EXPECT_EQ(failure_of(*first), ErrorCode::none);
-  EXPECT_EQ(failure_of(*transcoder_.open(request({RenditionFormat::mp3}))), ErrorCode::overloaded);
+  EXPECT_EQ(failure_of(*transcoder_.open(request(stream))), ErrorCode::overloaded);
+  EXPECT_EQ(failure_of(*transcoder_.open(request({RenditionFormat::mp3}))), ErrorCode::none);
   first->keep_for_resume();
   first.reset();
-  EXPECT_EQ(failure_of(*transcoder_.open(request({RenditionFormat::mp3}))), ErrorCode::none);
+  const home::Rendition other{.format = RenditionFormat::mpegts, .height_max = 72};
+  EXPECT_EQ(failure_of(*transcoder_.open(request(other))), ErrorCode::none);
+}
+
+TEST_F(Transcoding, ASongThatPlaysOvertakesADownloadAndAnotherDownloadDoesNot) {
+  film_ = folder_ + "/long.wav";
+  const auto command = "ffmpeg -nostdin -v error -f lavfi -i anoisesrc=d=400:r=8000 " + film_;
+  ASSERT_EQ(std::system(command.c_str()), 0);
+  const home::Rendition song{.format = RenditionFormat::mp3, .bitrate_max_kbps = 32};
+  const auto first = transcoder_.open(request(song));
+  ASSERT_EQ(failure_of(*first), ErrorCode::none);
+  auto download = std::async(std::launch::async, [&first] { return read_rest(*first).size(); });
+  const auto second = transcoder_.open(request(song));
+  std::size_t meanwhile = 0;
+  while (download.wait_for(Millis{0}) != std::future_status::ready) {
+    meanwhile += read_once(*second).value().size();
+  }
+  EXPECT_GT(meanwhile, 10U * 4000) << "ten seconds to play";
+  EXPECT_LT(meanwhile, download.get() / 2);
 }
 
 TEST_F(Transcoding, AMissingProgramIsReported) {

@@ -1,0 +1,83 @@
+#include "nodes/home/api/hls_routes.hpp"
+
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/api/rendition_query.hpp"
+#include "nodes/home/media/hls_variants.hpp"
+#include "nodes/home/media/subtitle_timing.hpp"
+#include "nodes/home/media/whole_fetch.hpp"
+
+#include <fmt/format.h>
+#include <string>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+std::string segment_url(const home::Rendition& segment) {
+  std::string_view file = "segment.ts";
+  if (segment.format != home::RenditionFormat::hls_segment) {
+    file = segment.format == home::RenditionFormat::hls_header ? "header.mp4" : "segment.m4s";
+  }
+  return fmt::format("{}?{}", file, film_query(segment));
+}
+
+std::string playlist_url(const home::Rendition& rendition) {
+  return rendition.format == home::RenditionFormat::webvtt
+             ? fmt::format("subtitle.m3u8?track={}", rendition.subtitle)
+             : "index.m3u8?" + film_query(rendition);
+}
+
+Result<std::string> master_playlist(const home::Item& item, const http::Query& query,
+                                    const home::Rendition& best) {
+  if (item.kind != home::ItemKind::video) {
+    return Error{ErrorCode::not_convertible, "only a film has variants: ask for index.m3u8"};
+  }
+  media::SubtitleListing subtitles{query.find("subtitles") == "1"};
+  if (const auto shown = number_in(query, "track", 0, home::subtitles_max - 1);
+      shown && query.find("track")) {
+    subtitles.shown = shown.value();
+  }
+  return media::hls_variants(item, best, subtitles, playlist_url);
+}
+
+void serve_subtitle_segment(media::MediaSource& library, const media::Fetch& fetch,
+                            const http::ExchangePtr& exchange) {
+  media::fetch_whole(library, fetch, [exchange](const Result<std::string>& text) {
+    if (!text) {
+      exchange->respond(http::problem_of(text.error()));
+      return;
+    }
+    http::Response response;
+    response.fields.add("content-type", std::string(media::webvtt_mime));
+    response.fields.add("cache-control", "no-store");
+    response.body = media::with_timestamp_map(text.value());
+    exchange->respond(std::move(response));
+  });
+}
+
+}  // namespace
+
+bool is_hls_text(std::string_view file) {
+  return file.ends_with(".m3u8") || file == "segment.vtt";
+}
+
+void serve_hls_text(media::MediaSource& library, const NodeId& home, const home::Item& item,
+                    std::string_view file, const http::Query& query,
+                    const home::Rendition& rendition, const http::ExchangePtr& exchange) {
+  if (file == "master.m3u8") {
+    exchange->respond(media::hls_response(master_playlist(item, query, rendition)));
+  } else if (file == "subtitle.m3u8") {
+    exchange->respond(media::hls_response(media::hls_subtitle_playlist(
+        item.duration_ms, fmt::format("segment.vtt?track={}", rendition.subtitle))));
+  } else if (file == "segment.vtt") {
+    media::Fetch fetch{home, item.id, home::StreamPart::media, {}};
+    fetch.rendition = rendition;
+    serve_subtitle_segment(library, fetch, exchange);
+  } else {
+    media::serve_hls_playlist(library, home, item, rendition, segment_url, exchange);
+  }
+}
+
+}  // namespace hearth::gateway

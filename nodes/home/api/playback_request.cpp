@@ -1,0 +1,146 @@
+#include "nodes/home/api/playback_request.hpp"
+
+#include "nodes/home/api/json_body.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::gateway {
+
+namespace {
+
+using MemberType = JsonMember::Type;
+using NameList = std::vector<std::string>;
+
+constexpr std::size_t codec_abilities_max = 64;
+
+/// A limit is absent, zero, or from `least` to `most`.
+Result<void> check_limit(const nlohmann::json& object, const char* name, std::uint32_t least,
+                         std::uint32_t most) {
+  const auto value = object.value(name, 0U);
+  if (value != 0 && (value < least || value > most)) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("\"{}\" must be from {} to {}", name, least, most)};
+  }
+  return {};
+}
+
+Result<media::CodecLimits> codec_limits_in(const nlohmann::json& codec) {
+  static constexpr auto members = std::to_array<JsonMember>({
+      {"codec", MemberType::text, true},
+      {"profiles", MemberType::texts},
+      {"tags", MemberType::texts},
+      {"levelMax", MemberType::number},
+      {"bitDepthMax", MemberType::number},
+      {"widthMax", MemberType::number},
+      {"heightMax", MemberType::number},
+      {"frameRateMax", MemberType::number},
+      {"channelsMax", MemberType::number},
+      {"sampleRateMaxHz", MemberType::number},
+  });
+  if (const auto checked = check_members(codec, members); !checked) {
+    return checked.error();
+  }
+  for (const auto& checked :
+       {check_limit(codec, "widthMax", 16, 65'535), check_limit(codec, "heightMax", 16, 65'535),
+        check_limit(codec, "sampleRateMaxHz", 8000, 100'000'000)}) {
+    if (!checked) {
+      return checked.error();
+    }
+  }
+  return media::CodecLimits{.codec = codec.value("codec", ""),
+                            .profiles = codec.value("profiles", NameList{}),
+                            .tags = codec.value("tags", NameList{}),
+                            .level_max = codec.value("levelMax", 0U),
+                            .bit_depth_max = codec.value("bitDepthMax", 0U),
+                            .width_max = codec.value("widthMax", 0U),
+                            .height_max = codec.value("heightMax", 0U),
+                            .frame_rate_max = codec.value("frameRateMax", 0U),
+                            .channels_max = codec.value("channelsMax", 0U),
+                            .sample_rate_max_hz = codec.value("sampleRateMaxHz", 0U)};
+}
+
+Result<media::DeviceAbilities> device_in(const nlohmann::json& body) {
+  media::DeviceAbilities device{.film_target = home::RenditionFormat::hls_segment,
+                                .shows_hdr = body.value("hdr", false),
+                                .deinterlaces = false,
+                                .chooses_tracks = false};
+  const auto codecs = body.value("codecs", nlohmann::json::array());
+  if (codecs.size() > codec_abilities_max) {
+    return Error{ErrorCode::value_invalid, "\"codecs\" may have at most 64 entries"};
+  }
+  NameList names;
+  for (const auto& codec : codecs) {
+    const auto limits = codec_limits_in(codec);
+    if (!limits) {
+      return limits.error();
+    }
+    device.codecs.push_back(limits.value());
+    names.push_back(limits.value().codec);
+  }
+  auto in_hls = body.value("hlsCodecs", NameList{});
+  in_hls.insert(in_hls.end(), {"h264", "aac"});
+  // An empty list would accept everything, so each kind has an entry that no file matches.
+  for (const auto kind : {home::ItemKind::audio, home::ItemKind::video}) {
+    device.formats.push_back({kind, {}, {"hls"}, in_hls, in_hls});
+    if (const auto mimes = body.value("mimes", NameList{}); !mimes.empty() && !names.empty()) {
+      device.formats.push_back({kind, mimes, {}, names, names});
+    }
+  }
+  return device;
+}
+
+Result<media::PlaybackChoices> choices_in(const nlohmann::json& body) {
+  constexpr auto levels = std::to_array<std::string_view>({"keep", "remux", "convert"});
+  const auto* level = std::ranges::find(levels, body.value("atLeast", "keep"));
+  if (level == levels.end()) {
+    return Error{ErrorCode::value_invalid, "\"atLeast\" must be keep, remux or convert"};
+  }
+  for (const auto& checked : {check_limit(body, "maxBitrateKbps", 100, 100'000),
+                              check_limit(body, "maxHeight", 16, 2160)}) {
+    if (!checked) {
+      return checked.error();
+    }
+  }
+  const auto index = [&body](const char* name) {
+    return body.contains(name) ? std::optional(body.value(name, 0U)) : std::nullopt;
+  };
+  return media::PlaybackChoices{
+      .bitrate_max_kbps = body.value("maxBitrateKbps", 0U),
+      .height_max = body.value("maxHeight", 0U),
+      .sound = index("sound"),
+      .subtitle = index("subtitle"),
+      .wants_forced_only = body.value("forcedOnly", false),
+      .handling_min = static_cast<media::Handling>(level - levels.begin() + 1)};
+}
+
+}  // namespace
+
+Result<PlaybackRequest> playback_request(const http::Request& request) {
+  const auto body = json_body(request, {{"mimes", MemberType::texts},
+                                        {"codecs", MemberType::objects},
+                                        {"hlsCodecs", MemberType::texts},
+                                        {"hdr", MemberType::flag},
+                                        {"hlsSubtitles", MemberType::flag},
+                                        {"sound", MemberType::number},
+                                        {"subtitle", MemberType::number},
+                                        {"forcedOnly", MemberType::flag},
+                                        {"maxBitrateKbps", MemberType::number},
+                                        {"maxHeight", MemberType::number},
+                                        {"atLeast", MemberType::text}});
+  const auto device = body ? device_in(body.value()) : body.error();
+  const auto choices = device ? choices_in(body.value()) : device.error();
+  if (!choices) {
+    return choices.error();
+  }
+  return PlaybackRequest{device.value(), choices.value(),
+                         body.value().value("hlsSubtitles", false)};
+}
+
+}  // namespace hearth::gateway

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "messages/base/result.hpp"
+#include "nodes/common/http/message.hpp"
+#include "nodes/home/media/playback_plan.hpp"
+
+namespace hearth::gateway {
+
+struct PlaybackRequest {
+  media::DeviceAbilities device;
+  media::PlaybackChoices choices;
+  bool lists_subtitles = false;  ///< In the HLS playlist.
+};
+
+/// Reads the schema PlaybackRequest of openapi.json. Error: `value_invalid`.
+[[nodiscard]] Result<PlaybackRequest> playback_request(const http::Request& request);
+
+}  // namespace hearth::gateway

@@ -1,0 +1,153 @@
+#include "nodes/home/api/playback_route.hpp"
+
+#include "messages/base/language.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/api/playback_request.hpp"
+#include "nodes/home/api/rendition_query.hpp"
+#include "nodes/home/media/film_encoding.hpp"
+
+#include <array>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace hearth::gateway {
+
+namespace {
+
+template <class Value>
+void add_unless_default(nlohmann::ordered_json& json, const char* name, const Value& value) {
+  if (value != Value{}) {
+    json[name] = value;
+  }
+}
+
+template <class Track>
+nlohmann::ordered_json track_json(const Track& track) {
+  auto json = nlohmann::ordered_json::object();
+  add_unless_default(json, "language", track.language);
+  add_unless_default(json, "languageTag", language_tag(track.language));
+  add_unless_default(json, "title", track.title);
+  add_unless_default(json, "default", track.is_default);
+  return json;
+}
+
+nlohmann::ordered_json subtitle_json(const home::Subtitle& subtitle) {
+  auto json = track_json(subtitle);
+  add_unless_default(json, "forced", subtitle.is_forced);
+  add_unless_default(json, "forDeaf", subtitle.is_for_deaf);
+  return json;
+}
+
+std::string subtitle_url(const std::string& base, std::size_t track) {
+  return fmt::format("{}/subtitle.vtt?track={}", base, track);
+}
+
+std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
+                        const PlaybackRequest& asked, const MediaUrls& urls) {
+  const auto& rendition = plan.rendition;
+  if (plan.method == media::PlaybackMethod::original) {
+    return urls.media_url(item);
+  }
+  const auto base = urls.renditions_url(item);
+  if (!media::is_hls(rendition.format)) {
+    return fmt::format("{}/stream?format={}&{}", base, media::extension_of(item, rendition),
+                       film_query(rendition));
+  }
+  auto url = fmt::format("{}/master.m3u8?{}", base, film_query(rendition));
+  if (asked.lists_subtitles) {
+    const auto track = rendition.burnt_subtitle ? std::nullopt : plan.subtitles.track;
+    url += track ? fmt::format("&subtitles=1&track={}", *track) : "&subtitles=1";
+  }
+  return url;
+}
+
+Result<void> check_playback(const home::Item& item, const media::PlaybackChoices& choices) {
+  const auto& details = item.details;
+  if (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video) {
+    return Error{ErrorCode::not_convertible, "only songs and films are played: use mediaUrl"};
+  }
+  if (choices.sound >= details.sounds.size() ||
+      choices.subtitle >= details.subtitles.size() + details.picture_subtitles.size()) {
+    return Error{ErrorCode::value_invalid, "the item has no such track: use an index of its lists"};
+  }
+  return {};
+}
+
+nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& asked,
+                                 const MediaUrls& urls) {
+  constexpr std::array actions{"", "keep", "remux", "convert"};
+  const auto plan = media::plan_playback(item, asked.device, asked.choices);
+  nlohmann::ordered_json json{{"url", planned_url(item, plan, asked, urls)},
+                              {"hls", media::is_hls(plan.rendition.format)}};
+  const auto add = [&](const char* name, const media::StreamPlan& stream) {
+    if (stream.handling != media::Handling::none) {
+      json[name] = {{"action", actions.at(static_cast<std::size_t>(stream.handling))},
+                    {"reason", stream.reason}};
+    }
+    if (stream.track) {
+      json[name]["track"] = *stream.track;
+    }
+  };
+  add("picture", plan.picture);
+  add("sound", plan.sound);
+  add("subtitles", plan.subtitles);
+  if (plan.subtitles.track && !plan.rendition.burnt_subtitle) {
+    json["subtitles"]["url"] = subtitle_url(urls.renditions_url(item), *plan.subtitles.track);
+  }
+  return json;
+}
+
+}  // namespace
+
+http::RouteHandler playback_route(const ApiContext& context) {
+  return [context](const http::ExchangePtr& exchange, const http::PathValues& values) {
+    const auto home = home_of(values);
+    const auto id = home ? item_of(values.at("item")) : home.error();
+    const auto request = id ? playback_request(exchange->request()) : id.error();
+    if (!request) {
+      exchange->respond(http::problem_of(request.error()));
+      return;
+    }
+    const auto answer = [exchange, asked = request.value(),
+                         urls = urls_for(context, exchange->request(), home.value())](
+                            const Result<home::Item>& item) {
+      const auto checked = item ? check_playback(item.value(), asked.choices) : item.error();
+      exchange->respond(checked ? ok(plan_json(item.value(), asked, urls))
+                                : http::problem_of(checked.error()));
+    };
+    context.library.show(home.value(), id.value(), answer);
+  };
+}
+
+void add_tracks(nlohmann::ordered_json& json, const home::ItemDetails& details,
+                const std::string& base) {
+  for (const auto& subtitle : details.subtitles) {
+    auto& tracks = json["subtitles"];
+    nlohmann::ordered_json track{{"url", subtitle_url(base, tracks.size())},
+                                 {"external", subtitle.is_external}};
+    track.update(subtitle_json(subtitle));
+    tracks.push_back(std::move(track));
+  }
+  for (const auto& subtitle : details.picture_subtitles) {
+    json["pictureSubtitles"].push_back(subtitle_json(subtitle));
+  }
+  for (const auto& sound : details.sounds) {
+    auto track = track_json(sound);
+    track["codec"] = sound.codec;
+    add_unless_default(track, "channels", sound.channels);
+    add_unless_default(track, "sampleRateHz", sound.sample_rate_hz);
+    add_unless_default(track, "commentary", sound.is_commentary);
+    json["sounds"].push_back(std::move(track));
+  }
+  if (details.picture.frame_rate_mhz != 0) {
+    json["frameRate"] = details.picture.frame_rate_mhz / 1000.0;
+  }
+  if (details.picture.transfer != home::Transfer::sdr) {
+    json["hdr"] = details.picture.transfer == home::Transfer::pq ? "pq" : "hlg";
+  }
+}
+
+}  // namespace hearth::gateway

@@ -1,0 +1,18 @@
+#pragma once
+// POST …/items/{item}/playback, and the fields of an item from which a player's menus are made.
+
+#include "nodes/common/http/router.hpp"
+#include "nodes/home/api/api.hpp"
+
+#include <nlohmann/json_fwd.hpp>
+#include <string>
+
+namespace hearth::gateway {
+
+[[nodiscard]] http::RouteHandler playback_route(const ApiContext& context);
+
+/// Adds a film's tracks and traits. `base` is its media URL without an extension.
+void add_tracks(nlohmann::ordered_json& json, const home::ItemDetails& details,
+                const std::string& base);
+
+}  // namespace hearth::gateway

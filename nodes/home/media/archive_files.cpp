@@ -1,0 +1,171 @@
+#include "nodes/home/media/archive_files.hpp"
+
+#include "messages/base/limits.hpp"
+#include "messages/base/text.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <fmt/format.h>
+#include <map>
+#include <memory>
+#include <set>
+#include <utility>
+
+namespace hearth::media {
+
+namespace {
+
+using home::Collection;
+using home::Item;
+
+/// File systems allow 255 bytes, and a number may be added.
+constexpr std::size_t portable_name_bytes_max = 230;
+constexpr std::size_t archive_path_bytes_max = 8192;
+
+std::size_t extension_start(std::string_view name) {
+  constexpr std::size_t extension_bytes_max = 8;
+  const auto dot = name.rfind('.');
+  return dot != std::string_view::npos && name.size() - dot <= extension_bytes_max ? dot
+                                                                                   : name.size();
+}
+
+/// ArchiveLister browses one container after the other. Its pending question keeps it alive.
+class ArchiveLister final : public std::enable_shared_from_this<ArchiveLister> {
+ public:
+  ArchiveLister(MediaSource& source, const NodeId& home, std::function<bool()> is_wanted,
+                Reply<std::vector<ArchiveFile>> reply)
+      : source_(source), home_(home), is_wanted_(std::move(is_wanted)), reply_(std::move(reply)) {}
+
+  void add(const Item& container, const std::string& above) {
+    auto path = unique(above, portable_name(container.title), false) + '/';
+    pending_.push_back({container.id, container.collection, std::move(path)});
+  }
+
+  void browse(const std::string& cursor) {
+    source_.browse(home_, {pending_.front().id, cursor, limits::page_items_max},
+                   [self = shared_from_this()](const Result<home::ItemsPage>& page) {
+                     if (self->is_wanted_()) {
+                       page ? self->take(page.value()) : self->reply_(page.error());
+                     }
+                   });
+  }
+
+ private:
+  struct Folder {
+    ItemId id;
+    Collection collection = Collection::folder;
+    std::string path;
+  };
+
+  void take(const home::ItemsPage& page) {
+    members_.insert(members_.end(), page.items.begin(), page.items.end());
+    // A page without items counts too, so that no home can keep this going.
+    listed_ += std::max<std::size_t>(page.items.size(), 1);
+    if (listed_ > home::playlist_items_max ||
+        pending_.front().path.size() > archive_path_bytes_max) {
+      reply_(Error{ErrorCode::value_invalid,
+                   "an archive holds at most 10000 items: download smaller folders"});
+    } else if (std::ranges::any_of(page.items,
+                                   [](const Item& item) { return item.context.is_unavailable; })) {
+      reply_(Error{ErrorCode::item_unavailable,
+                   "some of these files are on a missing drive: connect it, and try again"});
+    } else if (!page.next.empty()) {
+      browse(page.next);
+    } else {
+      finish_folder();
+    }
+  }
+
+  void finish_folder() {
+    const auto folder = std::move(pending_.front());
+    pending_.pop_front();
+    const auto members = std::exchange(members_, {});
+    const bool has_discs = std::ranges::any_of(members, [&members](const Item& item) {
+      return std::max(item.details.disc, 1U) != std::max(members.front().details.disc, 1U);
+    });
+    std::size_t position = 0;
+    for (const auto& item : members) {
+      if (item.kind == home::ItemKind::container) {
+        add(item, folder.path);
+        continue;
+      }
+      auto above = folder.path;
+      auto name = portable_name(item.context.file_name.empty() ? item.title + '.' + item.extension
+                                                               : item.context.file_name);
+      if (folder.collection == Collection::album && has_discs) {
+        above += fmt::format("Disc {}/", std::max(item.details.disc, 1U));
+      } else if (folder.collection == Collection::playlist ||
+                 folder.collection == Collection::playlist_file) {
+        const auto digits = std::max<std::size_t>(std::to_string(members.size()).size(), 2);
+        name = fmt::format("{:0{}} - {}", ++position, digits, name);
+      }
+      files_.push_back(
+          {unique(above, name, true), item.id, item.version, item.size, item.added_at_ms});
+    }
+    if (!pending_.empty()) {
+      browse({});
+    } else if (files_.empty()) {
+      reply_(Error{ErrorCode::item_unknown, "there are no files in this item"});
+    } else {
+      reply_(std::move(files_));
+    }
+  }
+
+  std::string unique(const std::string& above, const std::string& name, bool is_file) {
+    const auto folded = [](const std::string& path) { return fold_case(path).value_or(path); };
+    const auto end = is_file ? extension_start(name) : name.size();
+    auto path = above + name;
+    auto& copies = copies_[folded(path)];
+    while (!taken_.insert(folded(path)).second) {
+      path = fmt::format("{}{} ({}){}", above, name.substr(0, end), ++copies + 1, name.substr(end));
+    }
+    return path;
+  }
+
+  MediaSource& source_;
+  NodeId home_;
+  std::function<bool()> is_wanted_;
+  Reply<std::vector<ArchiveFile>> reply_;
+  std::deque<Folder> pending_;
+  std::vector<Item> members_;  ///< Of the first of `pending_`, so far.
+  std::vector<ArchiveFile> files_;
+  std::set<std::string> taken_;
+  std::map<std::string, std::size_t> copies_;
+  std::size_t listed_ = 0;
+};
+
+}  // namespace
+
+bool has_archive(const Item& item) {
+  return item.kind == home::ItemKind::container && item.collection != Collection::view &&
+         item.collection != Collection::genre && !item.context.is_missing;
+}
+
+std::string portable_name(std::string_view name) {
+  const auto extension = name.substr(extension_start(name));
+  auto end = std::min(name.size(), portable_name_bytes_max) - extension.size();
+  while (end > 0 && end < name.size() && (static_cast<std::uint8_t>(name[end]) & 0xC0U) == 0x80) {
+    --end;
+  }
+  auto portable = std::string(name.substr(0, end)).append(extension);
+  const auto is_reserved = [](char c) {
+    return static_cast<std::uint8_t>(c) < ' ' ||
+           std::string_view(R"(/\:*?"<>|)").find(c) != std::string_view::npos;
+  };
+  std::ranges::replace_if(portable, is_reserved, '_');
+  portable.erase(portable.find_last_not_of(". ") + 1);
+  if (portable.starts_with('.')) {
+    portable.front() = '_';
+  }
+  return portable.empty() ? "_" : portable;
+}
+
+void list_archive_files(MediaSource& source, const NodeId& home, const Item& container,
+                        std::function<bool()> is_wanted, Reply<std::vector<ArchiveFile>> reply) {
+  const auto lister =
+      std::make_shared<ArchiveLister>(source, home, std::move(is_wanted), std::move(reply));
+  lister->add(container, {});
+  lister->browse({});
+}
+
+}  // namespace hearth::media

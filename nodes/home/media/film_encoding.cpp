@@ -1,0 +1,188 @@
+#include "nodes/home/media/film_encoding.hpp"
+
+#include "nodes/home/media/track_choice.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace hearth::media {
+
+namespace {
+
+/// What MPEG-TS needs for its tables and for padding each frame to whole packets.
+constexpr std::uint32_t transport_overhead_kbps = 60;
+/// Below this limit, the picture needs the bits more than the rear speakers do.
+constexpr std::uint32_t surround_limit_min_kbps = 4000;
+/// A copied segment lasts at least from one key frame to the next.
+constexpr std::uint32_t key_frame_gap_max_ms = 30'000;
+
+bool is_fragmented(home::RenditionFormat format) {
+  return format == home::RenditionFormat::hls_fragment ||
+         format == home::RenditionFormat::hls_header;
+}
+
+bool carries_sound(home::RenditionFormat format, std::string_view codec) {
+  if (codec == "ac3" || codec == "eac3") {
+    return format != home::RenditionFormat::hls_segment;
+  }
+  return codec == "aac" ||
+         (format == home::RenditionFormat::mpegts && (codec == "mp3" || codec == "mp2"));
+}
+
+bool carries_picture(home::RenditionFormat format, std::string_view codec) {
+  if (format == home::RenditionFormat::mpegts) {
+    return codec == "h264" || codec == "hevc" || codec == "mpeg2video";
+  }
+  return codec == "h264" ||
+         (is_fragmented(format) && (codec == "hevc" || codec == "av1" || codec == "vp9"));
+}
+
+/// Phones store upright films on their side. An older home does not say whether this is one.
+bool may_be_turned(const home::Item& item) {
+  const auto& picture = item.details.picture;
+  const auto& container = item.details.container;
+  return picture.pixel_width != 0
+             ? picture.orientation > 1
+             : item.height > item.width &&
+                   (container == "mp4" || container == "mov" || container == "3gp");
+}
+
+void choose_film_sound(const home::SoundTrack& sound, const home::Rendition& rendition,
+                       Encoding& encoding) {
+  const auto limit_kbps = rendition.bitrate_max_kbps;
+  encoding.sample_rate_hz =
+      step_below(capped(48'000, rendition.sample_rate_hz),
+                 {8000, 11'025, 16'000, 22'050, 24'000, 32'000, 44'100, 48'000});
+  if (rendition.surround != home::Surround::stereo && sound.channels > 2 &&
+      is_within(6, rendition.channels) && is_within(surround_limit_min_kbps, limit_kbps) &&
+      encoding.sample_rate_hz >= 32'000) {
+    encoding.is_ac3 =
+        rendition.surround == home::Surround::ac3 && carries_sound(rendition.format, "ac3");
+    encoding.channels = 6;
+    encoding.audio_kbps = encoding.is_ac3 ? 448 : 384;
+    return;
+  }
+  encoding.channels = capped(sound.channels == 1 ? 1 : 2, rendition.channels);
+  encoding.audio_kbps = encoding.has_video ? capped(160, limit_kbps / 6)
+                                           : capped(encoding.channels * 128, limit_kbps);
+}
+
+/// The height of the largest 16:9 picture that looks good at this rate.
+std::uint32_t height_for_rate(std::uint32_t video_max_kbps) {
+  if (is_within(3500, video_max_kbps)) {
+    return 1080;
+  }
+  if (video_max_kbps >= 1400) {
+    return 720;
+  }
+  return video_max_kbps >= 700 ? 540 : 360;
+}
+
+/// The picture gets square pixels by stretching one side, so that the other keeps its detail.
+void choose_picture_size(const home::Item& item, Encoding& encoding) {
+  const auto& picture = item.details.picture;
+  if (item.width == 0 || item.height == 0 || picture.pixel_width == 0 ||
+      picture.pixel_height == 0) {
+    return;
+  }
+  auto shape = static_cast<double>(picture.pixel_width) / picture.pixel_height;
+  shape = picture.orientation > 4 ? 1 / shape : shape;
+  const auto wide = item.width * std::max(shape, 1.0);
+  const auto high = item.height / std::min(shape, 1.0);
+  const auto scale = std::min({1.0, encoding.width_max / wide, encoding.height_max / high});
+  const auto even = [scale](double side) {
+    return std::max(2U, static_cast<std::uint32_t>(std::lround(side * scale)) / 2 * 2);
+  };
+  encoding.width = even(wide);
+  encoding.height = even(high);
+}
+
+void choose_picture(const home::Item& item, const home::Rendition& rendition, Encoding& encoding) {
+  if (rendition.bitrate_max_kbps != 0) {
+    const auto payload_kbps = std::min(rendition.bitrate_max_kbps, 40'000U) * 9 / 10;
+    const auto others_kbps = encoding.audio_kbps + transport_overhead_kbps;
+    encoding.video_max_kbps = std::max(payload_kbps, others_kbps + 16) - others_kbps;
+  }
+  auto height = height_for_rate(encoding.video_max_kbps);
+  auto width = height * 16 / 9;
+  if (item.height > item.width) {
+    std::swap(width, height);
+  }
+  encoding.width_max = capped(width, rendition.width_max);
+  encoding.height_max = capped(height, rendition.height_max);
+  choose_picture_size(item, encoding);
+  const auto rate_max = capped(converted_frame_rate_max, rendition.frame_rate_max);
+  if (!is_within_frame_rate(item, rate_max)) {
+    const auto tolerated_mhz = rate_max * 1010;
+    encoding.frame_step = (item.details.picture.frame_rate_mhz - 1) / tolerated_mhz + 1;
+  }
+}
+
+}  // namespace
+
+bool is_hls(home::RenditionFormat format) {
+  return format == home::RenditionFormat::hls_segment || is_fragmented(format);
+}
+
+bool is_film_format(home::RenditionFormat format) {
+  return format == home::RenditionFormat::mpegts || is_hls(format);
+}
+
+bool is_within_frame_rate(const home::Item& item, std::uint32_t frame_rate_max) {
+  return is_within(item.details.picture.frame_rate_mhz, std::uint64_t{frame_rate_max} * 1010);
+}
+
+std::string_view obstacle_to_copy(const home::Item& item, const home::Rendition& rendition) {
+  const auto& details = item.details;
+  if (rendition.burnt_subtitle) {
+    return "Subtitles are drawn into the picture.";
+  }
+  if (!carries_picture(rendition.format, details.video_codec)) {
+    return "The stream cannot carry the picture's codec.";
+  }
+  if (may_be_turned(item)) {
+    return "The picture must be turned upright.";
+  }
+  if (details.container == "avi" || details.container == "asf") {
+    return "The file does not say when to show each frame.";
+  }
+  if (!is_hls(rendition.format)) {
+    return {};
+  }
+  if (!is_within_frame_rate(item, converted_frame_rate_max)) {
+    return "HLS allows at most 60 frames a second.";
+  }
+  const auto gap_ms = details.picture.key_frame_gap_ms;
+  return gap_ms == 0 || gap_ms > key_frame_gap_max_ms
+             ? "The file lists too few key frames to seek in a copy."
+             : "";
+}
+
+Encoding film_encoding_of(const home::Item& item, const home::Rendition& rendition) {
+  Encoding encoding;
+  encoding.has_video = item.kind == home::ItemKind::video;
+  const auto sound = sound_of(item, rendition.sound);
+  const bool fits = is_within(bitrate_kbps_of(item), rendition.bitrate_max_kbps);
+  // Segments cut copied sound by its timestamps, which only a file with an index keeps steady.
+  encoding.copies_audio = rendition.copies_audio && fits &&
+                          carries_sound(rendition.format, sound.codec) &&
+                          is_within(sound.sample_rate_hz, rendition.sample_rate_hz) &&
+                          is_within(sound.channels, rendition.channels) &&
+                          (!is_hls(rendition.format) || item.details.picture.key_frame_gap_ms != 0);
+  choose_film_sound(sound, rendition, encoding);
+  if (encoding.has_video) {
+    encoding.copies_video = rendition.copies_video && fits &&
+                            (!is_hls(rendition.format) || rendition.starts_at_key_frame) &&
+                            obstacle_to_copy(item, rendition).empty() &&
+                            is_within(item.width, rendition.width_max) &&
+                            is_within(item.height, rendition.height_max) &&
+                            is_within_frame_rate(item, rendition.frame_rate_max);
+    // The rate of copied sound is unknown, so it cannot share a limit with encoded video.
+    encoding.copies_audio &= encoding.copies_video || rendition.bitrate_max_kbps == 0;
+    choose_picture(item, rendition, encoding);
+  }
+  return encoding;
+}
+
+}  // namespace hearth::media

@@ -1,0 +1,28 @@
+#pragma once
+// The part of encoding.hpp that concerns the formats for films.
+
+#include "nodes/home/media/encoding.hpp"
+
+#include <cstdint>
+#include <string_view>
+
+namespace hearth::media {
+
+/// The limit of Apple's HLS authoring specification, and of every converted picture.
+inline constexpr std::uint32_t converted_frame_rate_max = 60;
+
+[[nodiscard]] bool is_hls(home::RenditionFormat format);
+/// True for `mpegts` and for the parts of HLS.
+[[nodiscard]] bool is_film_format(home::RenditionFormat format);
+
+/// `encoding_of` for these formats.
+[[nodiscard]] Encoding film_encoding_of(const home::Item& item, const home::Rendition& rendition);
+
+/// A sentence on why the format cannot carry a copy of the picture. Empty if it can.
+[[nodiscard]] std::string_view obstacle_to_copy(const home::Item& item,
+                                                const home::Rendition& rendition);
+
+/// Whether the rate is unknown or within the limit, which phones exceed by a little.
+[[nodiscard]] bool is_within_frame_rate(const home::Item& item, std::uint32_t frame_rate_max);
+
+}  // namespace hearth::media

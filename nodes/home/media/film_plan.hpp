@@ -1,0 +1,18 @@
+#pragma once
+
+#include "nodes/home/media/playback_plan.hpp"
+
+#include <string_view>
+
+namespace hearth::media {
+
+inline constexpr std::string_view reason_to_keep = "The player reads it from the file.";
+inline constexpr std::string_view reason_to_remux = "It is copied unchanged into a stream.";
+inline constexpr std::string_view reason_of_quality = "It exceeds the chosen quality.";
+inline constexpr std::string_view reason_of_failure = "The player failed to play it unchanged.";
+
+/// `plan_playback` for a video.
+[[nodiscard]] PlaybackPlan plan_film(const home::Item& film, const DeviceAbilities& device,
+                                     const PlaybackChoices& choices);
+
+}  // namespace hearth::media

@@ -1,0 +1,177 @@
+#include "nodes/home/media/hls_variants.hpp"
+
+#include "messages/base/language.hpp"
+#include "nodes/home/media/film_encoding.hpp"
+#include "nodes/home/media/track_choice.hpp"
+
+#include <algorithm>
+#include <array>
+#include <fmt/format.h>
+#include <set>
+#include <tuple>
+
+namespace hearth::media {
+
+namespace {
+
+/// The limits of the lower qualities, which give 1080p, 720p, 540p and 360p.
+constexpr std::array<std::uint32_t, 4> ladder_kbps{8000, 3000, 1400, 600};
+
+double frame_rate_of(const home::Item& film, const Encoding& encoding) {
+  return film.details.picture.frame_rate_mhz / 1000.0 /
+         (encoding.copies_video ? 1 : encoding.frame_step);
+}
+
+/// The lowest H.264 level that holds the encoded picture, from 3.1 to 4.2.
+unsigned encoded_level(const home::Item& film, const Encoding& encoding) {
+  const auto blocks = ((encoding.width + 15) / 16) * ((encoding.height + 15) / 16);
+  const auto blocks_each_second = blocks * frame_rate_of(film, encoding);
+  if (blocks != 0 && blocks <= 3600 && blocks_each_second <= 108'000) {
+    return 31;
+  }
+  return blocks_each_second <= 245'760 ? 40 : 42;
+}
+
+/// As RFC 6381 names it.
+std::string picture_codec_name(const home::Item& film, const Encoding& encoding) {
+  if (!encoding.copies_video) {
+    return fmt::format("avc1.6400{:02x}", encoded_level(film, encoding));
+  }
+  const auto& details = film.details;
+  const auto& profile = details.picture.profile;
+  const bool is_deep = details.bit_depth > 8;
+  if (details.video_codec == "hevc") {
+    return fmt::format("hvc1.{}.L{}.B0", is_deep ? "2.4" : "1.6", details.video_level);
+  }
+  if (details.video_codec == "av1") {
+    return fmt::format("av01.0.{:02}M.{}", details.video_level, is_deep ? "10" : "08");
+  }
+  if (details.video_codec == "vp9") {
+    return is_deep ? "vp09.02.41.10" : "vp09.00.41.08";
+  }
+  std::string_view kind = is_deep ? "6e00" : "6400";
+  if (profile == "baseline" || profile == "main") {
+    kind = profile == "main" ? "4d40" : "42e0";
+  }
+  return fmt::format("avc1.{}{:02x}", kind, details.video_level);
+}
+
+std::string_view sound_codec_name(const home::SoundTrack& sound, const Encoding& encoding) {
+  if (sound.codec.empty()) {
+    return "";
+  }
+  if (encoding.copies_audio ? sound.codec == "ac3" : encoding.is_ac3) {
+    return ",ac-3";
+  }
+  return encoding.copies_audio && sound.codec == "eac3" ? ",ec-3" : ",mp4a.40.2";
+}
+
+struct VariantRates {
+  std::uint64_t mean_kbps = 0;
+  std::uint64_t peak_kbps = 0;
+};
+
+VariantRates variant_rates(const home::Item& film, const home::Rendition& variant) {
+  const auto encoding = encoding_of(film, variant);
+  if (encoding.copies_video) {
+    const auto sent = [&encoding](std::uint64_t file_kbps) {
+      return file_kbps * 105 / 100 + 60 + (encoding.copies_audio ? 0 : encoding.audio_kbps);
+    };
+    const auto mean_kbps = bitrate_kbps_of(film);
+    return {sent(mean_kbps),
+            sent(std::max<std::uint64_t>(mean_kbps, film.details.picture.peak_kbps))};
+  }
+  // At constant quality, x264 seldom needs more than a quarter of a bit for each pixel.
+  const auto pixels = encoding.width != 0 ? encoding.width * encoding.height
+                                          : encoding.width_max * encoding.height_max;
+  const auto free_kbps =
+      static_cast<std::uint32_t>(pixels * std::max(frame_rate_of(film, encoding), 24.0) / 4000) +
+      (encoding.copies_audio ? 640 : encoding.audio_kbps) + 60;
+  const std::uint64_t peak_kbps = capped(free_kbps, variant.bitrate_max_kbps);
+  return {peak_kbps * 3 / 4, peak_kbps};
+}
+
+std::string variant_attributes(const home::Item& film, const home::Rendition& variant) {
+  const auto encoding = encoding_of(film, variant);
+  const auto rates = variant_rates(film, variant);
+  auto text = fmt::format("BANDWIDTH={}000,AVERAGE-BANDWIDTH={}000,CODECS=\"{}{}\"",
+                          rates.peak_kbps, rates.mean_kbps, picture_codec_name(film, encoding),
+                          sound_codec_name(sound_of(film, variant.sound), encoding));
+  if (encoding.copies_video || encoding.width != 0) {
+    text += fmt::format(",RESOLUTION={}x{}", encoding.copies_video ? film.width : encoding.width,
+                        encoding.copies_video ? film.height : encoding.height);
+  }
+  if (const auto rate = frame_rate_of(film, encoding); rate > 0) {
+    text += fmt::format(",FRAME-RATE={:.3f}", std::min<double>(rate, converted_frame_rate_max));
+  }
+  constexpr std::array ranges{"SDR", "PQ", "HLG"};
+  const auto transfer = encoding.copies_video ? film.details.picture.transfer : home::Transfer::sdr;
+  return text + ",VIDEO-RANGE=" + ranges.at(static_cast<std::size_t>(transfer));
+}
+
+/// Names must differ within a group, and so must the tracks that a player may select by itself.
+std::string subtitle_renditions(const home::Item& film, std::optional<std::uint32_t> shown,
+                                const RenditionUrl& url_of) {
+  const auto& tracks = film.details.subtitles;
+  const auto kind_of = [&tracks](std::uint32_t index) {
+    const auto& track = tracks[index];
+    return std::tuple(language_tag(track.language), track.is_forced, track.is_for_deaf);
+  };
+  std::set<decltype(kind_of(0))> selectable;
+  if (shown && *shown < tracks.size()) {
+    selectable.insert(kind_of(*shown));
+  }
+  std::set<std::string> names;
+  std::string text;
+  for (std::uint32_t index = 0; index < tracks.size(); ++index) {
+    const auto& track = tracks[index];
+    auto name = subtitle_name(track);
+    std::erase_if(name, [](char c) { return c == '"' || c == '\n' || c == '\r'; });
+    while (!names.insert(name).second) {
+      name += fmt::format(" {}", index + 1);
+    }
+    const auto tag = language_tag(track.language);
+    const bool is_automatic = selectable.insert(kind_of(index)).second || shown == index;
+    text += fmt::format(
+        "#EXT-X-MEDIA:TYPE=SUBTITLES,GROUP-ID=\"subtitles\",NAME=\"{}\",LANGUAGE=\"{}\","
+        "DEFAULT={},AUTOSELECT={},FORCED={},{}URI=\"{}\"\n",
+        name, tag.empty() ? "und" : tag, shown == index && !track.is_forced ? "YES" : "NO",
+        is_automatic ? "YES" : "NO", track.is_forced && is_automatic ? "YES" : "NO",
+        track.is_for_deaf ? "CHARACTERISTICS=\"public.accessibility.transcribes-spoken-dialog,"
+                            "public.accessibility.describes-music-and-sound\","
+                          : "",
+        url_of({.format = home::RenditionFormat::webvtt, .subtitle = index}));
+  }
+  return text;
+}
+
+}  // namespace
+
+std::string hls_variants(const home::Item& film, const home::Rendition& best,
+                         const SubtitleListing& subtitles, const RenditionUrl& url_of) {
+  const auto group = subtitles.is_wanted ? subtitle_renditions(film, subtitles.shown, url_of) : "";
+  auto text = "#EXTM3U\n#EXT-X-VERSION:3\n" + group;
+  const auto list = [&](const home::Rendition& variant) {
+    text += fmt::format("#EXT-X-STREAM-INF:{},CLOSED-CAPTIONS=NONE{}\n{}\n",
+                        variant_attributes(film, variant),
+                        group.empty() ? "" : ",SUBTITLES=\"subtitles\"", url_of(variant));
+  };
+  list(best);
+  auto lower = best;
+  lower.format = home::RenditionFormat::hls_segment;
+  lower.copies_video = false;
+  lower.copies_audio = false;
+  lower.surround = home::Surround::stereo;
+  auto above_kbps = variant_rates(film, best).mean_kbps;
+  for (const auto limit_kbps : ladder_kbps) {
+    lower.bitrate_max_kbps = limit_kbps;
+    // A quality is worth its conversion only if it saves a third of the one above.
+    if (const auto rates = variant_rates(film, lower); rates.mean_kbps * 3 <= above_kbps * 2) {
+      list(lower);
+      above_kbps = rates.mean_kbps;
+    }
+  }
+  return text;
+}
+
+}  // namespace hearth::media

@@ -1,0 +1,23 @@
+#pragma once
+// The multivariant playlist of a film, by Apple's HLS authoring specification.
+
+#include "nodes/home/media/hls_playlist.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace hearth::media {
+
+struct SubtitleListing {
+  bool is_wanted = false;
+  std::optional<std::uint32_t> shown = {};  ///< The index of the track that is on at the start.
+};
+
+/// Lists `best` and then lower qualities in H.264 and stereo AAC, all cut at the same times.
+/// `url_of` names a media playlist. For a subtitle track it is given the format `webvtt`.
+[[nodiscard]] std::string hls_variants(const home::Item& film, const home::Rendition& best,
+                                       const SubtitleListing& subtitles,
+                                       const RenditionUrl& url_of);
+
+}  // namespace hearth::media

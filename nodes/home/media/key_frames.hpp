@@ -1,0 +1,22 @@
+#pragma once
+// A copied picture can begin only at a key frame.
+
+#include "nodes/home/media/media_source.hpp"
+
+#include <cstdint>
+#include <vector>
+
+namespace hearth::media {
+
+/// Replies with the ascending times of a film's key frames in milliseconds. The list is empty,
+/// and `reply` is called from inside the call, if the film has no index of them.
+void fetch_key_frames(MediaSource& source, const NodeId& home, const home::Item& film,
+                      Reply<std::vector<std::uint64_t>> reply);
+
+/// Replies with the time at which `rendition` really begins: the key frame before `start_ms` if it
+/// copies the picture, and otherwise `start_ms`, from inside the call. A stream and subtitles that
+/// are both asked for with that time as their `start_ms` are in step.
+void find_true_start(MediaSource& source, const NodeId& home, const home::Item& item,
+                     const home::Rendition& rendition, std::function<void(std::uint64_t)> reply);
+
+}  // namespace hearth::media

@@ -1,0 +1,176 @@
+#include "nodes/home/media/serve_archive.hpp"
+
+#include "messages/base/text.hpp"
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/media/archive_files.hpp"
+#include "nodes/home/media/zip_format.hpp"
+
+#include <algorithm>
+#include <deque>
+#include <memory>
+#include <utility>
+#include <zlib.h>
+
+namespace hearth::media {
+
+namespace {
+
+/// ArchiveResponse fetches one file at a time. The exchange keeps it alive.
+class ArchiveResponse final : public StreamConsumer,
+                              public std::enable_shared_from_this<ArchiveResponse> {
+ public:
+  ArchiveResponse(MediaSource& source, const NodeId& home, http::ExchangePtr exchange,
+                  http::Response head)
+      : source_(source), home_(home), exchange_(std::move(exchange)), head_(std::move(head)) {}
+  ~ArchiveResponse() override { finish(); }
+
+  void start(const home::Item& container) {
+    const auto self = shared_from_this();
+    exchange_->on_client_gone([self] { self->finish(); });
+    list_archive_files(
+        source_, home_, container, [self] { return !self->is_done_; },
+        [self](const Result<std::vector<ArchiveFile>>& files) {
+          files ? self->on_files(files.value()) : self->on_failed(files.error());
+        });
+  }
+
+  void on_header(const home::StreamHeader& header) override {
+    const auto self = shared_from_this();
+    if (header.size != entries_[current_].size) {
+      on_failed({ErrorCode::item_changed, ""});
+      return;
+    }
+    begin();
+    send(zip_entry_head(entries_[current_]), false);
+  }
+
+  void on_media(Bytes bytes) override {
+    auto& crc = entries_[current_].crc;
+    crc = static_cast<std::uint32_t>(::crc32_z(crc, bytes.data(), bytes.size()));
+    send(std::move(bytes), true);
+  }
+
+  void on_end() override {
+    const auto self = shared_from_this();
+    stream_.reset();
+    send(zip_entry_tail(entries_[current_]), false);
+    if (++current_ == files_.size()) {
+      send(zip_directory(entries_), false);
+    }
+  }
+
+  void on_failed(const Error& error) override {
+    const auto self = shared_from_this();
+    has_begun_ ? exchange_->abort() : exchange_->respond(http::problem_of(error));
+    finish();
+  }
+
+ private:
+  void on_files(const std::vector<ArchiveFile>& files) {
+    files_ = files;
+    for (const auto& file : files_) {
+      entries_.push_back({file.path, file.size, file.added_at_ms});
+    }
+    if (exchange_->request().method == "HEAD") {
+      begin();
+      finish();
+    } else {
+      pump();
+    }
+  }
+
+  void begin() {
+    if (!std::exchange(has_begun_, true)) {
+      exchange_->begin(std::move(head_), zip_size(entries_));
+    }
+  }
+
+  void send(Bytes bytes, bool is_media) {
+    queue_.emplace_back(std::move(bytes), is_media);
+    pump();
+  }
+
+  /// The next file is opened when all of the last one is out, so a slow client holds one stream.
+  void pump() {
+    if (is_writing_ || is_done_) {
+      return;
+    }
+    if (!queue_.empty()) {
+      write_next();
+    } else if (current_ == files_.size()) {
+      finish();
+    } else if (!stream_) {
+      const auto& file = files_[current_];
+      stream_ = source_.open({home_, file.item, home::StreamPart::media, file.version}, *this);
+    }
+  }
+
+  void write_next() {
+    is_writing_ = true;
+    auto piece = std::move(queue_.front());
+    queue_.pop_front();
+    const auto media_bytes = piece.second ? piece.first.size() : 0;
+    exchange_->write(std::move(piece.first), [self = shared_from_this(), media_bytes] {
+      self->is_writing_ = false;
+      if (self->stream_ && media_bytes != 0) {
+        self->stream_->taken(media_bytes);
+      }
+      self->pump();
+    });
+  }
+
+  void finish() {
+    is_done_ = true;
+    queue_.clear();
+    if (const auto stream = std::exchange(stream_, nullptr)) {
+      stream->cancel();
+    }
+  }
+
+  MediaSource& source_;
+  NodeId home_;
+  http::ExchangePtr exchange_;
+  http::Response head_;
+  std::vector<ArchiveFile> files_;
+  std::vector<ZipEntry> entries_;  ///< One for each of `files_`.
+  std::size_t current_ = 0;
+  std::shared_ptr<MediaStream> stream_;
+  std::deque<std::pair<Bytes, bool>> queue_;  ///< True for bytes of the stream.
+  bool has_begun_ = false;
+  bool is_writing_ = false;
+  bool is_done_ = false;
+};
+
+}  // namespace
+
+void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
+                   http::ExchangePtr exchange, http::Fields fields) {
+  if (!has_archive(container)) {
+    exchange->respond(http::problem_of(
+        {ErrorCode::value_invalid,
+         "this item has no archive: ask for an album, an artist, a folder or a playlist"}));
+    return;
+  }
+  const auto& artist = container.artist;
+  const auto name = artist.empty() ? container.title : artist + " - " + container.title;
+  http::Response head;
+  head.fields = std::move(fields);
+  head.fields.set("content-type", "application/zip");
+  head.fields.set("content-disposition", attachment_field(portable_name(name + ".zip")));
+  head.fields.set("accept-ranges", "none");
+  head.fields.set("cache-control", "no-store");
+  std::make_shared<ArchiveResponse>(source, home, std::move(exchange), std::move(head))
+      ->start(container);
+}
+
+std::string attachment_field(std::string_view file_name) {
+  std::string ascii(file_name);
+  const auto is_unsafe = [](char c) {
+    return c < ' ' || c > '~' || c == '"' || c == '\\' || c == '/' || c == '%' || c == ';';
+  };
+  std::ranges::replace_if(ascii, is_unsafe, '_');
+  return "attachment; filename=\"" + ascii + "\"; filename*=UTF-8''" +
+         percent_encoded(file_name, {}, HexCase::lower);
+}
+
+}  // namespace hearth::media

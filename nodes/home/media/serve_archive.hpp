@@ -1,0 +1,21 @@
+#pragma once
+
+#include "nodes/common/http/exchange.hpp"
+#include "nodes/home/media/media_source.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace hearth::media {
+
+/// Answers a GET or HEAD with the files of `container` as a ZIP archive, which is streamed and has
+/// a length. `fields` are added to an answer that is no error. Errors become problem documents.
+///
+/// Call it on the loop's thread. `source` must live until the exchange is over.
+void serve_archive(MediaSource& source, const NodeId& home, const home::Item& container,
+                   http::ExchangePtr exchange, http::Fields fields = {});
+
+/// The Content-Disposition of a download (RFC 6266).
+[[nodiscard]] std::string attachment_field(std::string_view file_name);
+
+}  // namespace hearth::media

@@ -1,0 +1,25 @@
+#pragma once
+// The parts of FFmpeg's command that songs and films share. Options are separated by spaces.
+
+#include "messages/home/home_messages.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::transcode {
+
+/// Opens the file on the standard input. Each call opens it anew, with a position of its own.
+[[nodiscard]] std::string input_options(unsigned threads, std::uint64_t seek_ms);
+
+/// How much to decode before the start. MPEG streams have no index, so a seek misses key frames.
+[[nodiscard]] std::uint64_t key_frame_search_ms(const home::Item& item);
+
+/// The stream specifier of a track in `ItemDetails::sounds`, or else of the default sound.
+[[nodiscard]] std::string sound_specifier(const home::Item& item,
+                                          std::optional<std::uint32_t> sound);
+
+[[nodiscard]] std::vector<std::string> split_options(const std::string& options);
+
+}  // namespace hearth::transcode
