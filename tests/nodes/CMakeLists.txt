@@ -32,16 +32,21 @@ target_compile_definitions(nodes_home_tests PRIVATE
   "HEARTH_TEST_MEDIA=\"${CMAKE_BINARY_DIR}/test_media\"")
 add_dependencies(nodes_home_tests probe_worker_helper)
 
-hearth_test(nodes_prober SOURCES nodes/home/scan/prober_parts_test.cpp LINKS hearth::node_prober)
+hearth_test(nodes_prober SOURCES nodes/home/scan/prober_parts_test.cpp
+  nodes/home/scan/description_text_test.cpp nodes/home/scan/tag_forms_test.cpp
+  LINKS hearth::node_prober)
 target_compile_definitions(nodes_prober_tests PRIVATE
   "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
 add_dependencies(nodes_prober_tests probe_worker_helper)
 
 hearth_test(nodes_transcode
   SOURCES
+    nodes/home/media/film_plan_test.cpp
     nodes/home/media/playback_plan_test.cpp nodes/common/sandbox/sandbox_test.cpp
+    nodes/home/transcode/turns_test.cpp nodes/home/media/archive_test.cpp
+    nodes/home/scan/cue_text_test.cpp nodes/home/media/lyrics_test.cpp
     nodes/home/transcode/transcoder_test.cpp nodes/common/sandbox/program_run_test.cpp
-  LINKS hearth::node_sandbox hearth::node_transcode)
+  LINKS hearth::node_sandbox hearth::node_scan hearth::node_transcode)
 target_compile_definitions(nodes_transcode_tests PRIVATE
   "HEARTH_SANDBOX=\"$<TARGET_FILE:hearth-sandbox>\"")
 
@@ -83,6 +88,7 @@ hearth_test(nodes_storage
 
 hearth_test(nodes_visit
   SOURCES nodes/home/renderer/play_queue_test.cpp nodes/home/visit/visit_policy_test.cpp
+    nodes/home/renderer/speakers_test.cpp
   LINKS hearth::node_renderer hearth::node_visit)
 
 hearth_test(nodes_health

@@ -22,21 +22,27 @@ set_tests_properties(system_demo_library PROPERTIES
 foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
     transcode_test.py  # with ffmpeg_tools.py
+    film_playback_test.py  # with picture_subtitles.py
     drill_network_test.py drill_test.py events_test.py export_test.py input_test.py tour_test.py
     health_test.py disk_test.py avatar_test.py suspension_test.py
     dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
     renderer_test.py visit_test.py
+    dlna_films_test.py renderer_habits_test.py  # They share tv_site.py.
     drill_inventory_test.py drill_outage_test.py
     addresses_test.py login_link_test.py content_test.py
     stress_test.py parking_test.py direct_test.py offline_lan_test.py
+    film_library_test.py
+    music_tags_test.py  # With helpers of content_test.py, prober_test.py and subsonic_music.py.
     prober_test.py access_test.py edge_test.py setup_test.py site_test.py
     acme_test.py https_test.py  # With https_site.py as their fixture.
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
+    subsonic_library_test.py  # It also uses subsonic_music.py.
     family_test.py recordings_test.py  # With family_site.py as their fixture.
     fair_shares_test.py lan_test.py computer_test.py
     backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
     fleet_test.py  # With paired_household.py.
+    conversion_test.py cue_test.py  # With the sites of content_test.py.
     small_objects_test.py stream_leak_test.py
     privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
   cmake_path(GET file STEM stem)
@@ -52,7 +58,8 @@ set_tests_properties(system_accounts_test system_start_test system_hostile_test
   system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
   system_serve_test system_edge_test system_acme_test system_offline_lan_test PROPERTIES COST 90)
 # subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The
-# tests have no network, so a fixture installs the one from npm.
+# tests have no network, so a fixture installs the one from npm. listener.mjs belongs to the music
+# journey, and http2_get.mjs sends a long URL.
 add_test(NAME system_subsonic_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/subsonic_clients")
 set_tests_properties(system_subsonic_npm PROPERTIES LABELS system FIXTURES_SETUP subsonic_npm)

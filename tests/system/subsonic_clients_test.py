@@ -30,8 +30,9 @@ class ForeignClientsTest(SubsonicSite):
     def test_sublime_music(self):
         # Debian's Python packages belong to Debian's interpreter.
         self.assertEqual(self.drive("/usr/bin/python3", DRIVERS / "sublime.py"), {
-            "artists": {"Ann": ["Shore", "Hills"], "Émile": ["Shore", "Nuit & Jour"]},
-            "albums": ["Hills", "Nuit & Jour", "Shore"],
+            "artists": {"Ann": ["Shore", "Hills"], "Émile": ["Shore", "Nuit & Jour"],
+                        "Unknown artist": ["Unknown album"]},
+            "albums": ["Hills", "Nuit & Jour", "Shore", "Unknown album"],
             "songs": ["Anchor", "Buoy", "Cliff"],
             "seconds": 4,
             "genres": ["Folk", "Jazz", "R&B", "Rock"],

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import os
 import pathlib
 import re
 import secrets
@@ -53,15 +54,27 @@ def write_library(folder):
     sound.unlink()
     make(folder / "Ann/Shore/cover.jpg", ["testsrc2=s=400x400"], "-frames:v 1")
     shutil.copy(MEDIA / "Films" / "Colours in Motion.mp4", folder / "Film.mp4")
+    (folder / "Film.en.srt").write_text("1\n00:00:00,500 --> 00:00:02,000\nHello\n")
     (folder / "Road.m3u").write_text("Ann/Shore/3.flac\nAnn/Hills/1.mp3\n")
+
+
+def names(entries):
+    return [entry.get("title") or entry["name"] for entry in entries]
+
+
+def record(method, body):
+    """`./dev journey music` checks these answers against the published OpenAPI description."""
+    if path := os.environ.get("HEARTH_SUBSONIC_ANSWERS"):
+        with open(path, "a", encoding="utf-8") as answers:
+            print(json.dumps([method, json.loads(body)]), file=answers)
 
 
 def check_fields(name, node):
     """Asserts the required fields and the types that apps' parsers depend on."""
     required = REQUIRED.get(name, set())
     if name == "album":
-        required = SONG_FIELDS if "isDir" in node else {"id", "name", "songCount", "duration",
-                                                        "created"}
+        required = SONG_FIELDS | {"name"} if "isDir" in node else {
+            "id", "name", "songCount", "duration", "created"}
     assert required <= node.keys(), (name, node)
     for field, value in node.items():
         if isinstance(value, dict | list):
@@ -91,6 +104,8 @@ def json_shape(node):
         if isinstance(value, dict | list):
             members = value if isinstance(value, list) else [value]
             shape |= {name: [json_shape(member) for member in members]} if members else {}
+        elif name == "musicBrainzId" and "name" not in node and "id" not in node:
+            shape[name] = [{"value": value}]  # XML has the fields of artistInfo as elements.
         elif (name, value) != ("value", ""):
             shape[name] = value if isinstance(value, str) else json.dumps(value)
     return shape
@@ -113,18 +128,20 @@ class App:
     def raw(self, method, headers=None, verb="GET", **parameters):
         return self.send(f"/rest/{method}.view?{self.form(**parameters)}", headers or {}, verb)
 
-    def answer(self, method, **parameters):
-        """The JSON answer to a form POST."""
-        status, head, body = self.send(
-            f"/rest/{method}", {"Content-Type": "application/x-www-form-urlencoded"}, "POST",
-            body=self.form(f="json", **parameters))
+    def answer(self, method, document=None, **parameters):
+        """The JSON answer to the POST of a form, or of a JSON document."""
+        form = self.form(f="json", **parameters)
+        path, kind = (f"{method}?{form}", "json") if document else (method, "x-www-form-urlencoded")
+        status, head, body = self.send(f"/rest/{path}", {"Content-Type": f"application/{kind}"},
+                                       "POST", body=document or form)
         assert (status, head["content-type"].split(";")[0]) == (200, "application/json"), body
+        record(method, body)
         answer = json.loads(body)["subsonic-response"]
         check_fields("subsonic-response", answer)
         return answer
 
-    def call(self, method, **parameters):
-        answer = self.answer(method, **parameters)
+    def call(self, method, document=None, **parameters):
+        answer = self.answer(method, document, **parameters)
         assert answer["status"] == "ok", (method, answer)
         return answer
 
@@ -139,9 +156,9 @@ class App:
         (name,) = answer.keys() - REQUIRED["subsonic-response"]
         return answer[name]
 
-    def error(self, method, **parameters):
+    def error(self, method, document=None, **parameters):
         """The error code, or None."""
-        return self.answer(method, **parameters).get("error", {}).get("code")
+        return self.answer(method, document, **parameters).get("error", {}).get("code")
 
 
 class SubsonicSite(unittest.TestCase):
@@ -152,16 +169,25 @@ class SubsonicSite(unittest.TestCase):
         return Cluster([cls.folder], regions="eu")
 
     @classmethod
+    def fill(cls):
+        write_library(cls.folder)
+
+    @classmethod
+    def wait_for_scan(cls):
+        cls.cluster.scanned(len(media_files(cls.folder)))
+
+    @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-subsonic-"))
         cls.addClassCleanup(shutil.rmtree, cls.folder, ignore_errors=True)
-        write_library(cls.folder)
+        cls.fill()
         cls.cluster = cls.make_cluster()
         cls.addClassCleanup(cls.cluster.close)
-        cls.cluster.start().scanned(len(media_files(cls.folder)))
+        cls.cluster.start()
         login = cls.new_password("phone")
         cls.app = App(cls.cluster.request, login["user"], login["password"])
-        everything = cls.app.get("search3", query="")
+        cls.wait_for_scan()
+        everything = cls.app.get("search3", query="", songCount=500)
         cls.songs = {song["title"]: song["id"] for song in everything["song"]}
         cls.albums = {album["name"]: album["id"] for album in everything["album"]}
         cls.artists = {artist["name"]: artist["id"] for artist in everything["artist"]}

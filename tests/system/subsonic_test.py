@@ -1,18 +1,17 @@
 """The OpenSubsonic API on real processes, in XML and JSON."""
 
+import json
+import pathlib
+import time
 import unittest
 import urllib.parse
 
 from cluster import EdgeCluster, wait_for
-from ffmpeg_tools import pitch_of, probe, samples_of
-from subsonic_site import ODD_TITLE, SONGS, TITLES, App, SubsonicSite
+from ffmpeg_tools import output_of, pitch_of, probe, samples_of
+from subsonic_site import ODD_TITLE, SONGS, TITLES, App, SubsonicSite, names
 
 UNKNOWN = "ab" * 16
 NO_TOKEN = {"t": None, "s": None}
-
-
-def names(entries):
-    return [entry.get("title") or entry["name"] for entry in entries]
 
 
 class SubsonicTest(SubsonicSite):
@@ -65,12 +64,9 @@ class SubsonicTest(SubsonicSite):
         self.assertTrue(self.app.get("getLicense")["valid"])
         self.assertTrue(self.app.get("getUser", username=self.app.user)["streamRole"])
         self.assertEqual(len(self.app.get("getUsers")["user"]), 1)
-        for method in ("getPodcasts", "getNewestPodcasts", "getInternetRadioStations", "getShares",
-                       "getChatMessages", "getLyrics", "getTopSongs"):
+        for method in ("getPodcasts", "getNewestPodcasts", "getInternetRadioStations",
+                       "getChatMessages"):
             self.assertFalse(any(self.app.get(method).values()), method)
-        for method in ("getArtistInfo", "getArtistInfo2", "getAlbumInfo", "getAlbumInfo2",
-                       "getSimilarSongs", "getSimilarSongs2", "getLyricsBySongId"):
-            self.assertFalse(any(self.app.get(method, id=self.artists["Ann"]).values()), method)
         self.assertIn("scanning", self.app.call("startScan")["scanStatus"])
         wait_for("the scan", lambda: self.app.call("getScanStatus")["scanStatus"] ==
                  {"scanning": False, "count": len(SONGS)})
@@ -83,7 +79,7 @@ class SubsonicTest(SubsonicSite):
                 ("getAlbumList2", {}, 10), ("getAlbumList2", {"type": "byYear"}, 10),
                 ("getAlbumList2", {"type": "best"}, 0), ("getRandomSongs", {"size": "-1"}, 0),
                 ("getArtists", {"musicFolderId": 7}, 70), ("star", {}, 10),
-                ("star", {"id": UNKNOWN}, 70), ("setRating", {"id": song, "rating": 5}, 0),
+                ("star", {"id": UNKNOWN}, 70), ("setRating", {"id": song}, 10),
                 ("getUser", {"username": "someone"}, 50), ("createUser", {}, 50),
                 ("stream", {"id": UNKNOWN}, 70), ("stream", {"id": song, "timeOffset": 99}, 0),
                 ("getCoverArt", {"id": self.songs["loose"]}, 70)):
@@ -116,7 +112,7 @@ class SubsonicTest(SubsonicSite):
     def test_artists_lead_to_albums_and_songs_with_their_tags(self):
         self.assertEqual({index["name"]: names(index["artist"])
                           for index in self.app.get("getArtists")["index"]},
-                         {"A": ["Ann"], "E": ["Émile"]})
+                         {"A": ["Ann"], "E": ["Émile"], "U": ["Unknown artist"]})
         artist = self.app.get("getArtist", id=self.artists["Ann"])
         self.assertEqual((artist["albumCount"], names(artist["album"])), (2, ["Shore", "Hills"]))
         album = self.app.get("getAlbum", id=self.albums["Shore"])
@@ -125,7 +121,8 @@ class SubsonicTest(SubsonicSite):
         song = self.app.get("getSong", id=self.songs["Buoy"])
         self.assertEqual([song[field] for field in ("track", "year", "suffix", "size", "albumId")],
                          [2, 1994, "flac", (self.folder / SONGS[1][0]).stat().st_size, album["id"]])
-        self.assertEqual({each["name"]: each["id"] for each in song["artists"]}, self.artists)
+        self.assertEqual(song["artists"],
+                         [{"id": self.artists[name], "name": name} for name in ("Ann", "Émile")])
 
     def test_genres_and_years_select_songs_and_albums(self):
         self.assertEqual({genre["value"]: (genre["songCount"], genre["albumCount"])
@@ -138,9 +135,10 @@ class SubsonicTest(SubsonicSite):
         self.assertCountEqual(names(drawn), ["Rock Slide", ODD_TITLE])
         self.assertEqual(self.album_list("byGenre", genre="Jazz"), ["Shore"])
         self.assertEqual(self.album_list("byYear", fromYear=2005, toYear=0),
-                         ["Nuit & Jour", "Shore"])
+                         ["Nuit & Jour", "Shore", "Unknown album"])
         self.assertEqual(self.album_list("alphabeticalByName", offset=1, size=1), ["Nuit & Jour"])
-        self.assertEqual(self.album_list("alphabeticalByArtist"), ["Hills", "Shore", "Nuit & Jour"])
+        self.assertEqual(self.album_list("alphabeticalByArtist"),
+                         ["Hills", "Shore", "Nuit & Jour", "Unknown album"])
         self.assertCountEqual(self.album_list("newest"), self.albums)
         self.assertEqual(self.album_list("highest"), [])
         drawn = self.app.call("getAlbumList2", type="random")["albumList2"]["album"]
@@ -213,6 +211,83 @@ class SubsonicTest(SubsonicSite):
                          ["Cliff", "Rock Slide"])
         self.assertEqual((file["readonly"], self.app.error("deletePlaylist", id=file["id"])),
                          (True, 50))
+
+    def test_the_longest_lists_are_saved_by_get(self):
+        songs = [self.songs["Anchor"]] * 10_000
+        body = self.app.raw("createPlaylist", f="json", name="Long", songId=songs)[2]
+        playlist = json.loads(body)["subsonic-response"]["playlist"]
+        self.app.call("deletePlaylist", id=playlist["id"])
+        self.assertEqual(playlist["songCount"], len(songs))
+        self.assertIn(b'status="ok"',
+                      self.gateway_app.raw("savePlayQueue", id=songs, current=songs[0])[2])
+        self.assertEqual(self.app.raw("savePlayQueue", id=songs + songs[:5500])[0], 414)
+        self.assertEqual(self.cluster.https("/api/v1/homes?" + "x" * 20_000)[0], 431)
+        form = self.app.form(id=songs[:2000], current=songs[0])
+        output_of(["node", pathlib.Path(__file__).with_name("subsonic_clients") / "http2_get.mjs",
+                   *map(self.cluster.edge.get, ("url", "address", "ca")),
+                   f"/rest/savePlayQueue?{form}"])
+        self.assertEqual(self.app.raw("getPlayQueue")[2].count(b"<entry "), 2000)
+
+    def test_a_share_is_a_link(self):
+        for app in (self.app, self.gateway_app):
+            self.assertTrue(app.get("getUser")["shareRole"])
+            (share,) = app.call("createShare", id=self.albums["Shore"], description="For Ben",
+                                expires=4_102_444_800_000)["shares"]["share"]
+            self.assertEqual((share["description"], share["expires"], names(share["entry"])),
+                             ("For Ben", "2100-01-01T00:00:00Z", ["Shore"]))
+            self.assertIn(share["url"], self.cluster.run("link", "ls").stdout.decode())
+            self.assertEqual(self.cluster.https(share["url"])[0], 200)
+            app.call("updateShare", id=share["id"], description="For Cy")
+            (kept,) = app.get("getShares")["share"]
+            self.assertEqual((kept["url"], kept["description"], kept["expires"]),
+                             (share["url"], "For Cy", share["expires"]))
+            app.call("updateShare", id=share["id"], expires=0)
+            self.assertNotIn("expires", app.get("getShares")["share"][0])
+            app.call("deleteShare", id=share["id"])
+            self.assertEqual(self.cluster.https(share["url"])[0], 404)
+            for method in ("updateShare", "deleteShare"):
+                self.assertEqual(app.error(method, id=share["id"]), 70)
+        for bad, code in (({"id": UNKNOWN}, 70), ({"id": self.artists["Ann"]}, 0), ({}, 10),
+                          ({"id": self.songs["Buoy"], "expires": int(time.time())}, 0)):
+            self.assertEqual(self.app.error("createShare", **bad), code, bad)
+        self.assertEqual(self.app.get("getShares")["share"], [])
+
+    def test_several_songs_are_shared_as_a_playlist_and_can_end_with_the_password(self):
+        login = self.new_password("lost phone")
+        app = App(self.cluster.https, login["user"], login["password"])
+        (share,) = app.call("createShare", id=[self.songs["Cliff"], self.songs["Anchor"]],
+                            description="Two")["shares"]["share"]
+        self.assertEqual(names(share["entry"]), ["Cliff", "Anchor"])
+        playlists = {each["name"]: each["id"] for each in app.get("getPlaylists")["playlist"]}
+        self.addCleanup(self.app.call, "deletePlaylist", id=playlists["Two"])
+        revoked = self.cluster.run("app-password", "revoke", login["id"])
+        self.assertIn(b"--with-created", revoked.stdout)
+        self.assertEqual(self.cluster.https(share["url"])[0], 200)
+        self.cluster.run("app-password", "revoke", login["id"], "--with-created")
+        self.assertEqual(self.cluster.https(share["url"])[0], 404)
+
+    def test_a_family_member_has_no_shares(self):
+        login = json.loads(self.cluster.run("app-password", "create", "--person", "Ben",
+                                            "--json").stdout)
+        app = App(self.cluster.https, login["user"], login["password"])
+        self.assertEqual((app.get("getUser")["shareRole"], app.get("getShares")["share"],
+                          app.error("createShare", id=self.songs["Cliff"])), (False, [], 50))
+
+    def test_a_film_has_captions_and_hls(self):
+        (film,) = self.app.get("getVideos")["video"]
+        info = self.app.get("getVideoInfo", id=film["id"])
+        self.assertEqual((names(info["captions"]), len(info["audioTrack"])), (["English"], 1))
+        for kind, start in ((None, b"1"), ("vtt", b"WEBVTT")):
+            text = self.app.raw("getCaptions", id=film["id"], format=kind)[2]
+            self.assertTrue(text.startswith(start) and b"Hello" in text, text)
+
+        def first_entry(playlist):
+            path = next(line for line in playlist.decode().splitlines() if line[0] != "#")
+            return self.cluster.https(f"/rest/{path}")[2]
+
+        playlist = self.cluster.https(
+            "/rest/hls.m3u8?" + self.app.form(id=film["id"], bitRate="200@160x90"))[2]
+        self.assertLessEqual(probe(first_entry(playlist))["video"]["height"], 90)
 
     def test_stars_are_the_accounts_favourites(self):
         ids = {"id": self.songs["Cliff"], "albumId": self.albums["Hills"],

@@ -1,10 +1,14 @@
 // Folders, artists, albums, songs and genres.
 
+#include "actors/library/list_key.hpp"
+#include "actors/library/music_tags.hpp"
 #include "actors/library/tag_values.hpp"
 #include "actors/library/text_folding.hpp"
 #include "messages/home/views.hpp"
+#include "nodes/common/http/text.hpp"
 #include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/music_folders.hpp"
 #include "nodes/home/subsonic/selection.hpp"
 
 #include <map>
@@ -15,16 +19,17 @@ namespace hearth::subsonic {
 
 namespace {
 
-/// LetterIndex groups entries by their first letter without its accent, and all others under "#".
+/// LetterIndex groups entries by the first letter of their sort name without its accent, and all
+/// others under "#".
 class LetterIndex {
  public:
   explicit LetterIndex(Format format) : format_(format) {}
 
-  void add(std::string_view name, const Element& entry) {
-    const auto folded = home::fold_letters(name);
+  void add(const home::Item& item, Describe describe) {
+    const auto folded = home::fold_letters(home::sort_name_of(item));
     const bool is_letter = !folded.empty() && folded.front() >= 'a' && folded.front() <= 'z';
     const char letter = is_letter ? static_cast<char>(folded.front() - 'a' + 'A') : '#';
-    groups_.try_emplace(letter, format_, "artist").first->second.add(entry);
+    groups_.try_emplace(letter, format_, "artist").first->second.add(describe(format_, item));
   }
 
   [[nodiscard]] ElementList groups() const {
@@ -41,9 +46,13 @@ class LetterIndex {
 };
 
 void get_music_folders(const CallPtr& call) {
-  auto folders = call->list("musicFolder");
-  folders.add(call->element().number("id", music_folder_id).text("name", "Library"));
-  call->succeed("musicFolders", call->element().list(folders));
+  list_music_folders(call, [call](const std::vector<MusicFolder>& all) {
+    auto folders = call->list("musicFolder");
+    for (const auto& folder : all) {
+      folders.add(call->element().number("id", folder.number).text("name", folder.name));
+    }
+    call->succeed("musicFolders", call->element().list(folders));
+  });
 }
 
 void get_indexes(const CallPtr& call) {
@@ -52,32 +61,36 @@ void get_indexes(const CallPtr& call) {
   if (!call->check_parameters()) {
     return;
   }
-  const auto index = std::make_shared<LetterIndex>(call->format());
+  // The home orders folders by their names, and the index by their sort names.
+  const auto folders = std::make_shared<std::map<std::string, home::Item>>();
   const auto files = std::make_shared<ElementList>(call->list("child"));
-  const auto add = [call, index, files](const home::Item& item) {
+  const auto add = [call, folders, files](const home::Item& item) {
     if (is_folder(item)) {
-      index->add(item.title, index_entry_of(call->format(), item));
+      folders->emplace(home::ListKey().text(home::sort_name_of(item)).then(item.id), item);
     } else if (is_playable(item)) {
       files->add(child_of(call->format(), item));
     }
   };
-  read_list(call, {ItemId{}}, {Span{}}, add, [call, index, files, since_ms] {
+  read_list(call, {call->music_folder()}, {Span{}}, add, [call, folders, files, since_ms] {
+    LetterIndex index(call->format());
+    for (const auto& [key, folder] : *folders) {
+      index.add(folder, index_entry_of);
+    }
     const auto changed_ms = static_cast<std::uint64_t>(call->unchanged_since_ms());
     auto body = call->element();
-    body.number("lastModified", changed_ms).text("ignoredArticles", "");
-    call->succeed("indexes",
-                  changed_ms > since_ms ? body.list(index->groups()).list(*files) : body);
+    body.number("lastModified", changed_ms).text("ignoredArticles", home::ignored_articles);
+    call->succeed("indexes", changed_ms > since_ms ? body.list(index.groups()).list(*files) : body);
   });
 }
 
 void get_artists(const CallPtr& call) {
   const auto index = std::make_shared<LetterIndex>(call->format());
   const Listing artists{home::view_id(home::View::artists), {}, {}, short_entries_max};
-  const auto add = [call, index](const home::Item& artist) {
-    index->add(artist.title, artist_of(call->format(), artist));
-  };
+  const auto add = [index](const home::Item& artist) { index->add(artist, artist_of); };
   read_list(call, artists, {Span{}}, add, [call, index] {
-    call->succeed("artists", call->element().text("ignoredArticles", "").list(index->groups()));
+    auto body = call->element();
+    body.text("ignoredArticles", home::ignored_articles).list(index->groups());
+    call->succeed("artists", body);
   });
 }
 
@@ -102,35 +115,25 @@ void answer_with_members(const CallPtr& call, const ItemId& container, Element h
             });
 }
 
-/// Looks up the item `id`, and answers "not found" unless `is_expected` accepts it.
-void with_item(const CallPtr& call, bool (*is_expected)(const home::Item&), Call::OnItem on_item) {
-  const auto id = call->parameters().id("id");
-  if (!call->check_parameters()) {
-    return;
-  }
-  call->show(id, [call, is_expected, found = std::move(on_item)](const home::Item& item) {
-    if (is_expected(item)) {
-      found(item);
-    } else {
-      call->fail(Failure{FailureCode::not_found, "This id belongs to another kind of item."});
-    }
-  });
-}
-
 void get_music_directory(const CallPtr& call) {
   static constexpr ContainerShape shape{"directory", "child", child_of};
   const auto id = call->parameters().text("id");
-  if (id == to_text(ItemId{}) || id == std::to_string(music_folder_id)) {
-    answer_with_members(call, {}, call->element().text("id", id).text("name", "Library"), shape);
+  const bool is_root = id == to_text(ItemId{});
+  if (is_root || (http::all_digits(id) && !id.empty() && !ItemId::parse(id))) {
+    find_music_folder(call, is_root ? "" : id, [call, id](const MusicFolder& found) {
+      answer_with_members(call, found.folder,
+                          call->element().text("id", id).text("name", found.name), shape);
+    });
     return;
   }
   const auto is_container = [](const home::Item& item) {
     return item.kind == home::ItemKind::container;
   };
-  with_item(call, is_container, [call](const home::Item& item) {
+  call->show_named("id", is_container, [call](const home::Item& item) {
     const auto& parent = is_folder(item) ? item.parent : item.context.artist;
     auto head = index_entry_of(call->format(), item);
-    head.optional_text("parent", parent.is_zero() ? "" : to_text(parent));
+    head.optional_text("parent", parent.is_zero() ? "" : to_text(parent))
+        .optional_number("playCount", item.context.marks.play_count);
     answer_with_members(call, item.id, head, shape);
   });
 }
@@ -139,7 +142,7 @@ void get_artist(const CallPtr& call) {
   const auto is_artist = [](const home::Item& item) {
     return item.collection == home::Collection::artist;
   };
-  with_item(call, is_artist, [call](const home::Item& artist) {
+  call->show_named("id", is_artist, [call](const home::Item& artist) {
     answer_with_members(call, artist.id, artist_of(call->format(), artist),
                         {"artist", "album", album_of});
   });
@@ -149,21 +152,16 @@ void get_album(const CallPtr& call) {
   const auto is_album = [](const home::Item& item) {
     return item.collection == home::Collection::album;
   };
-  with_item(call, is_album, [call](const home::Item& album) {
+  call->show_named("id", is_album, [call](const home::Item& album) {
     answer_with_members(call, album.id, album_of(call->format(), album),
                         {"album", "song", child_of});
   });
 }
 
 void get_song(const CallPtr& call) {
-  with_item(call, is_playable, [call](const home::Item& song) {
+  call->show_named("id", is_playable, [call](const home::Item& song) {
     call->succeed("song", child_of(call->format(), song));
   });
-}
-
-void get_videos(const CallPtr& call) {
-  answer_with_members(call, home::view_id(home::View::films), call->element(),
-                      {"videos", "video", child_of});
 }
 
 /// `runs` are the tracks by their genre tag, which may name several genres.
@@ -202,7 +200,6 @@ void add_browsing_methods(Methods& methods) {
   methods["getArtist"] = get_artist;
   methods["getAlbum"] = get_album;
   methods["getSong"] = get_song;
-  methods["getVideos"] = get_videos;
   methods["getGenres"] = get_genres;
 }
 

@@ -28,11 +28,21 @@ bool is_callback_name(std::string_view name) {
          std::all_of(name.begin(), name.end(), is_allowed);
 }
 
-/// Some apps post a form without naming its type.
+/// Some apps post a form without naming its type, or JSON under the type of a form.
 bool has_form(const http::Request& request) {
   const auto type = ascii_lower(request.fields.find("content-type").value_or(""));
-  return request.method == "POST" &&
+  return request.method == "POST" && !request.body.starts_with('{') &&
          (type.empty() || type.starts_with("application/x-www-form-urlencoded"));
+}
+
+unsigned http_status_for(FailureCode code) {
+  switch (code) {
+    case FailureCode::wrong_credentials:
+    case FailureCode::wrong_api_key: return 401;
+    case FailureCode::not_authorized: return 403;
+    case FailureCode::not_found: return 404;
+    default: return 400;
+  }
 }
 
 }  // namespace
@@ -49,7 +59,11 @@ Call::Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange)
     parameters_.parse(request.body);
   }
   const auto format = ascii_lower(parameters_.text("f"));
-  format_ = format == "json" || format == "jsonp" ? Format::json : Format::xml;
+  if (format == "json" || format == "jsonp") {
+    format_ = Format::json;
+  } else if (parameters_.text("c").starts_with("DSub")) {
+    format_ = Format::xml_without_contributors;
+  }
   if (format == "jsonp" && is_callback_name(parameters_.text("callback"))) {
     jsonp_callback_ = parameters_.text("callback");
   } else if (format == "jsonp") {
@@ -92,7 +106,8 @@ void Call::ask(const home::LibraryQuestion& question, OnPage on_page, IfMissing 
     if (page) {
       self->revision_ = page.value().revision;
       done(page.value());
-    } else if (if_missing == IfMissing::empty_page && is_missing(page.error().code)) {
+    } else if (if_missing == IfMissing::empty_page &&
+               (is_missing(page.error().code) || page.error().code == ErrorCode::home_outdated)) {
       done({});
     } else {
       self->fail(page.error());
@@ -123,6 +138,21 @@ void Call::show(const ItemId& id, OnItem on_item) {
   });
 }
 
+void Call::show_named(std::string_view parameter, bool (*is_expected)(const home::Item&),
+                      OnItem on_item) {
+  const auto id = parameters_.id(parameter);
+  if (!check_parameters()) {
+    return;
+  }
+  show(id, [this, is_expected, found = std::move(on_item)](const home::Item& item) {
+    if (is_expected(item)) {
+      found(item);
+    } else {
+      fail(Failure{FailureCode::not_found, "This id belongs to another kind of item."});
+    }
+  });
+}
+
 void Call::show_to_play(const ItemId& id, OnItem on_item) {
   if (const auto known = caller().source->recall(caller().home, id, media::recent_age_max)) {
     on_item(*known);
@@ -141,7 +171,7 @@ std::int64_t Call::unchanged_since_ms() {
 
 Element Call::envelope(std::string_view status) const {
   auto root = element();
-  root.optional_text("xmlns", format_ == Format::xml ? "http://subsonic.org/restapi" : "")
+  root.optional_text("xmlns", format_ != Format::json ? "http://subsonic.org/restapi" : "")
       .text("status", status)
       .text("version", "1.16.1")
       .text("type", "hearth")
@@ -165,7 +195,9 @@ void Call::succeed(const ElementList& body) {
 void Call::fail(const Failure& failure) {
   auto error = element();
   error.number("code", static_cast<std::uint64_t>(failure.code)).text("message", failure.message);
-  send(envelope("failed").child("error", error), failure.http_status);
+  const bool needs_status = fails_by_status_ && failure.http_status == 200;
+  send(envelope("failed").child("error", error),
+       needs_status ? http_status_for(failure.code) : failure.http_status);
 }
 
 void Call::fail(const Error& error) {
@@ -177,6 +209,8 @@ void Call::fail(const Error& error) {
     failure.code = FailureCode::not_authorized;
   } else if (error.code == ErrorCode::too_many_attempts) {
     failure.http_status = 429;
+  } else if (fails_by_status_) {
+    failure.http_status = 503;
   }
   fail(failure);
 }
@@ -203,7 +237,7 @@ void Call::send(const Element& root, unsigned http_status) {
     response.fields.add("allow", "GET, HEAD, POST, OPTIONS");
   }
   auto& body = response.body;
-  if (format_ == Format::xml) {
+  if (format_ != Format::json) {
     response.fields.add("content-type", "text/xml; charset=utf-8");
     body = R"(<?xml version="1.0" encoding="UTF-8"?>)";
     root.write("subsonic-response", body);

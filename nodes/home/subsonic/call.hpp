@@ -40,13 +40,17 @@ class Call final : public std::enable_shared_from_this<Call> {
  public:
   using OnPage = std::function<void(const home::ItemsPage&)>;
   using OnItem = std::function<void(const home::Item&)>;
-  /// What `ask` does when the item in question does not exist.
+  /// What `ask` does when the item in question does not exist, or the home is too old for it.
   enum class IfMissing : std::uint8_t { fail, empty_page };
 
   Call(std::shared_ptr<ServiceState> service, http::ExchangePtr exchange);
 
   void watch_client();
   void admit(Caller caller) { caller_ = std::move(caller); }
+  /// For methods whose URLs go to a player, which would take an error with 200 for media.
+  void fail_by_status() { fails_by_status_ = true; }
+  /// Limits the lists of this call to a music folder.
+  void narrow_to(const ItemId& folder) { music_folder_ = folder; }
 
   [[nodiscard]] bool is_over() const { return is_over_; }
   [[nodiscard]] Parameters& parameters() { return parameters_; }
@@ -54,6 +58,8 @@ class Call final : public std::enable_shared_from_this<Call> {
   [[nodiscard]] const http::ExchangePtr& exchange() const { return exchange_; }
   [[nodiscard]] http::EventLoop& loop() const { return service_->loop; }
   [[nodiscard]] UserState& user_state();
+  /// Zero: the whole library.
+  [[nodiscard]] const ItemId& music_folder() const { return music_folder_; }
 
   [[nodiscard]] Format format() const { return format_; }
   [[nodiscard]] Element element() const { return Element(format_); }
@@ -66,6 +72,10 @@ class Call final : public std::enable_shared_from_this<Call> {
   void ask(const home::LibraryQuestion& question, OnPage on_page,
            IfMissing if_missing = IfMissing::fail);
   void show(const ItemId& id, OnItem on_item);
+  /// Shows the item that a parameter names, and answers "not found" unless `is_expected` accepts
+  /// it.
+  void show_named(std::string_view parameter, bool (*is_expected)(const home::Item&),
+                  OnItem on_item);
   /// Like `show`, and saves the round trip if the item was listed a moment ago.
   void show_to_play(const ItemId& id, OnItem on_item);
   /// When this service first saw the revision of the last page. The library and the account's lists
@@ -91,7 +101,9 @@ class Call final : public std::enable_shared_from_this<Call> {
   Format format_ = Format::xml;
   std::string jsonp_callback_;
   Caller caller_;
+  ItemId music_folder_;
   std::uint64_t revision_ = 0;
+  bool fails_by_status_ = false;
   bool is_over_ = false;
 };
 

@@ -6,6 +6,8 @@
 #include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <fmt/format.h>
 
 namespace hearth::subsonic {
 
@@ -37,7 +39,7 @@ void append_xml(std::string_view text, std::string& out) {
 }  // namespace
 
 void Element::begin_field(std::string_view name) {
-  if (format_ == Format::xml) {
+  if (format_ != Format::json) {
     fields_.append(" ").append(name).append("=");
   } else {
     fields_.append(fields_.empty() ? "\"" : ",\"").append(name).append("\":");
@@ -46,7 +48,7 @@ void Element::begin_field(std::string_view name) {
 
 Element& Element::literal(std::string_view name, std::string_view value) {
   begin_field(name);
-  const std::string_view quote = format_ == Format::xml ? "\"" : "";
+  const std::string_view quote = format_ != Format::json ? "\"" : "";
   fields_.append(quote).append(value).append(quote);
   return *this;
 }
@@ -69,6 +71,10 @@ Element& Element::number(std::string_view name, std::uint64_t value) {
   return literal(name, std::to_string(value));
 }
 
+Element& Element::decimal(std::string_view name, double value) {
+  return std::isfinite(value) ? literal(name, fmt::format("{}", value)) : *this;
+}
+
 Element& Element::flag(std::string_view name, bool value) {
   return literal(name, value ? "true" : "false");
 }
@@ -88,6 +94,11 @@ Element& Element::optional_number(std::string_view name, std::uint64_t value) {
 
 Element& Element::optional_time(std::string_view name, std::int64_t unix_ms) {
   return unix_ms == 0 ? *this : time(name, unix_ms);
+}
+
+Element& Element::text_element(std::string_view name, std::string_view value) {
+  return format_ == Format::json || value.empty() ? optional_text(name, value)
+                                                  : child(name, Element(format_).content(value));
 }
 
 Element& Element::content(std::string_view value) {
@@ -146,11 +157,20 @@ ElementList& ElementList::add(const Element& element) {
 }
 
 ElementList& ElementList::add(std::uint64_t number) {
-  if (format_ == Format::xml) {
+  if (format_ != Format::json) {
     return add(Element(format_).content(std::to_string(number)));
   }
   begin_member();
   members_ += std::to_string(number);
+  return *this;
+}
+
+ElementList& ElementList::add(std::string_view text) {
+  if (format_ != Format::json) {
+    return add(Element(format_).content(text));
+  }
+  begin_member();
+  members_ += json_text(text);
   return *this;
 }
 

@@ -9,7 +9,12 @@
 
 namespace hearth::subsonic {
 
-enum class Format : std::uint8_t { xml, json };
+enum class Format : std::uint8_t {
+  xml,
+  json,
+  /// For DSub, which takes an element "artist" at any depth for a hit or a favourite.
+  xml_without_contributors,
+};
 
 class ElementList;
 
@@ -22,6 +27,8 @@ class Element {
 
   Element& text(std::string_view name, std::string_view value);
   Element& number(std::string_view name, std::uint64_t value);
+  /// Leaves out a value that is not finite.
+  Element& decimal(std::string_view name, double value);
   Element& flag(std::string_view name, bool value);
   Element& time(std::string_view name, std::int64_t unix_ms);
 
@@ -30,6 +37,8 @@ class Element {
   Element& optional_number(std::string_view name, std::uint64_t value);
   Element& optional_time(std::string_view name, std::int64_t unix_ms);
 
+  /// A field that XML has as a child element, unless it is empty.
+  Element& text_element(std::string_view name, std::string_view value);
   Element& content(std::string_view value);
   Element& child(std::string_view name, const Element& element);
   Element& list(const ElementList& elements);
@@ -53,6 +62,7 @@ class ElementList {
 
   ElementList& add(const Element& element);
   ElementList& add(std::uint64_t number);
+  ElementList& add(std::string_view text);
 
   [[nodiscard]] std::size_t size() const { return size_; }
 

@@ -1,7 +1,8 @@
 #include "nodes/home/subsonic/entities.hpp"
 
-#include "actors/library/tag_values.hpp"
+#include "actors/library/music_tags.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/subsonic/tag_fields.hpp"
 
 #include <algorithm>
 #include <string_view>
@@ -28,32 +29,9 @@ std::string path_part(std::string_view text, std::string_view fallback) {
 
 void add_marks(Element& element, const home::PersonalMarks& marks) {
   element.optional_time("starred", marks.favourite_at_ms)
+      .optional_number("userRating", marks.rating)
       .optional_number("playCount", marks.play_count)
       .optional_time("played", marks.play_count == 0 ? 0 : marks.played_at_ms);
-}
-
-/// The old fields hold one genre and one artist's id. OpenSubsonic's lists hold all of them.
-void add_credits(Format format, Element& element, const home::Item& item) {
-  const auto genre_names = home::genres_in(item.details.genre);
-  ElementList genres(format, "genres");
-  for (const auto name : genre_names) {
-    genres.add(Element(format).text("name", name));
-  }
-  ElementList artists(format, "artists");
-  const auto& credit = item.artist.empty() ? item.details.album_artist : item.artist;
-  const auto artist_names = home::artists_in(credit);
-  for (const auto name : artist_names) {
-    const auto id = artist_names.size() == 1 ? item.context.artist
-                                             : home::group_id(home::Collection::artist, name);
-    artists.add(Element(format).text("id", to_text(id)).text("name", name));
-  }
-  element.optional_text("artist", credit)
-      .optional_text("artistId", id_or_empty(item.context.artist))
-      .text("displayArtist", credit)
-      .optional_text("genre", genre_names.empty() ? std::string_view() : genre_names.front())
-      .optional_number("year", item.details.year)
-      .list(genres)
-      .list(artists);
 }
 
 void add_file(Element& element, const home::Item& file) {
@@ -65,23 +43,22 @@ void add_file(Element& element, const home::Item& file) {
       .number("bitRate", media::bitrate_kbps_of(file))
       .text("path", download_path(file))
       .flag("isVideo", is_video)
-      .text("type", is_video ? "video" : "music")
+      .text("type", is_video ? "video" : (file.details.is_audiobook ? "audiobook" : "music"))
       .optional_number("bookmarkPosition", file.context.marks.position_ms);
 }
 
 void add_song(Format format, Element& element, const home::Item& song) {
   const auto& details = song.details;
-  element.text("album", song.album.empty() ? std::string_view("Unknown album") : song.album)
+  const auto& album = song.context.album_title.empty() ? song.album : song.context.album_title;
+  element.text("album", album.empty() ? home::unknown_album : album)
       .optional_text("albumId", id_or_empty(song.context.album))
       .optional_number("track", song.track)
       .optional_number("discNumber", details.disc)
       .text("mediaType", "song")
       .number("bitDepth", details.bit_depth)
       .number("samplingRate", details.sample_rate_hz)
-      .number("channelCount", details.channels)
-      .text("displayAlbumArtist", details.album_artist)
-      .text("displayComposer", details.tag("composer"));
-  add_credits(format, element, song);
+      .number("channelCount", details.channels);
+  add_song_tags(format, element, song);
 }
 
 }  // namespace
@@ -92,6 +69,11 @@ bool is_playable(const home::Item& item) {
 
 bool is_folder(const home::Item& item) {
   return item.kind == home::ItemKind::container && item.collection == home::Collection::folder;
+}
+
+bool is_playlist(const home::Item& item) {
+  return item.collection == home::Collection::playlist ||
+         item.collection == home::Collection::playlist_file;
 }
 
 std::uint64_t seconds_of(std::uint64_t duration_ms) {
@@ -123,12 +105,23 @@ Element child_of(Format format, const home::Item& item) {
     add_song(format, child, item);
   } else if (item.kind == home::ItemKind::video) {
     child.optional_number("originalWidth", item.width)
-        .optional_number("originalHeight", item.height);
-  } else if (is_album) {
+        .optional_number("originalHeight", item.height)
+        .optional_text("album", item.details.film.series)
+        .optional_number("discNumber", item.details.film.season)
+        .optional_number("track", item.details.film.episode)
+        .optional_number("year", item.details.year);
+  } else {
+    // The schema lacks this field. The specification's examples have it, and apps rely on it.
+    child.text("name", item.title);
+  }
+  if (is_album) {
     child.text("album", item.title)
+        .number("songCount", item.context.child_count)
         .number("duration", seconds_of(item.duration_ms))
         .text("mediaType", "album");
-    add_credits(format, child, item);
+    add_album_child_tags(format, child, item);
+  } else if (item.collection == home::Collection::artist) {
+    child.text("mediaType", "artist");
   }
   return child;
 }
@@ -143,7 +136,7 @@ Element album_of(Format format, const home::Item& album) {
       .time("created", album.added_at_ms)
       .flag("isCompilation", album.details.is_compilation);
   add_marks(element, album.context.marks);
-  add_credits(format, element, album);
+  add_album_tags(format, element, album);
   return element;
 }
 
@@ -151,6 +144,7 @@ Element artist_of(Format format, const home::Item& artist) {
   auto element = index_entry_of(format, artist);
   element.optional_text("coverArt", id_or_empty(artist.context.picture))
       .number("albumCount", artist.context.child_count);
+  add_artist_tags(format, element, artist);
   return element;
 }
 
@@ -158,7 +152,8 @@ Element index_entry_of(Format format, const home::Item& item) {
   Element element(format);
   element.text("id", to_text(item.id))
       .text("name", item.title)
-      .optional_time("starred", item.context.marks.favourite_at_ms);
+      .optional_time("starred", item.context.marks.favourite_at_ms)
+      .optional_number("userRating", item.context.marks.rating);
   return element;
 }
 

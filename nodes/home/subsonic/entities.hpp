@@ -8,12 +8,11 @@
 
 namespace hearth::subsonic {
 
-/// The id of the only music folder, which is the whole library.
-inline constexpr std::uint32_t music_folder_id = 1;
-
 /// Audio and video. The protocol has no type for photos.
 [[nodiscard]] bool is_playable(const home::Item& item);
 [[nodiscard]] bool is_folder(const home::Item& item);
+/// The account's, or a file.
+[[nodiscard]] bool is_playlist(const home::Item& item);
 
 /// Rounded, and at least 1 for anything that has a duration.
 [[nodiscard]] std::uint64_t seconds_of(std::uint64_t duration_ms);

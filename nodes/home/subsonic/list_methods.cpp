@@ -1,6 +1,7 @@
 // Album lists, song lists, stars and search.
 
 #include "actors/library/tag_values.hpp"
+#include "actors/library/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
@@ -10,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <fmt/format.h>
 #include <map>
 #include <memory>
 #include <utility>
@@ -49,10 +51,13 @@ class ListAnswer : public std::enable_shared_from_this<ListAnswer> {
     });
   }
 
+  /// Audiobooks are drawn only from a genre or a music folder that the app has named.
   void send_random(const Listing& listing, const Filter& filter, std::uint32_t count) {
-    find_matches(call_, listing, filter, [self = shared_from_this(), listing, count](auto& spans) {
-      read_random(self->call_, listing, spans, count,
-                  [self](auto& items) { self->send_all(items); });
+    const auto self = shared_from_this();
+    const Draw draw{count, !filter.genre.empty() || !call_->music_folder().is_zero(),
+                    [self](const auto& items) { self->send_all(items); }};
+    find_matches(call_, listing, filter, [self, listing, draw](const auto& spans) {
+      read_random(self->call_, listing, spans, draw);
     });
   }
 
@@ -126,7 +131,7 @@ void send_played_albums(const ListAnswerPtr& answer, View view, Span window) {
             [answer, plays, view, window] { send_ranked_albums(answer, *plays, view, window); });
 }
 
-void send_starred_albums(const ListAnswerPtr& answer, Span window) {
+void send_marked_albums(const ListAnswerPtr& answer, View view, Span window) {
   const auto add = [answer, window](const home::Item& item) mutable {
     if (item.collection != home::Collection::album) {
       return;
@@ -138,7 +143,7 @@ void send_starred_albums(const ListAnswerPtr& answer, Span window) {
       answer->add(item);
     }
   };
-  read_list(answer->call(), {view_id(View::favourites), {}, {}, short_entries_max}, {Span{}}, add,
+  read_list(answer->call(), {view_id(view), {}, {}, short_entries_max}, {Span{}}, add,
             [answer] { answer->send(); });
 }
 
@@ -174,10 +179,8 @@ void get_album_list(const ListAnswerPtr& answer) {
     answer->send_random({albums}, {}, window.count);
   } else if (type == "recent" || type == "frequent") {
     send_played_albums(answer, type == "recent" ? View::history : View::most_played, window);
-  } else if (type == "starred") {
-    send_starred_albums(answer, window);
-  } else if (type == "highest") {
-    answer->send();  // There are no ratings.
+  } else if (type == "starred" || type == "highest") {
+    send_marked_albums(answer, type == "starred" ? View::favourites : View::rated, window);
   } else {
     answer->call()->fail(
         Failure{FailureCode::generic,
@@ -243,6 +246,11 @@ void get_starred(const CallPtr& call, std::string_view name, bool by_tags) {
       [answer](const home::Item& item) { answer->add(item); }, [answer] { answer->send(); });
 }
 
+/// To list everything, apps send nothing, two quotation marks or an asterisk.
+std::string query_of(std::string_view text) {
+  return std::string(text.find_first_not_of(" \t\"'*") == std::string_view::npos ? "" : text);
+}
+
 void search_library(const CallPtr& call, std::string_view name, bool by_tags) {
   auto& parameters = call->parameters();
   const auto window = [&parameters](const std::string& kind) {
@@ -254,11 +262,7 @@ void search_library(const CallPtr& call, std::string_view name, bool by_tags) {
   if (!call->check_parameters()) {
     return;
   }
-  // To list everything, apps send nothing, two quotation marks or an asterisk.
-  auto query = std::string(parameters.text("query"));
-  if (query.find_first_not_of(" \t\"'*") == std::string::npos) {
-    query.clear();
-  }
+  const auto query = query_of(parameters.text("query"));
   const auto answer = std::make_shared<MixedAnswer>(call, name, by_tags);
   const auto add = [answer](const home::Item& item) { answer->add(item); };
   const auto pending = std::make_shared<std::size_t>(parts.size());
@@ -269,6 +273,40 @@ void search_library(const CallPtr& call, std::string_view name, bool by_tags) {
       }
     });
   }
+}
+
+/// The oldest search. Its hits are not ranked, and each of its fields must contain its text.
+void search_fields(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  const Span window{parameters.number("offset", 0), parameters.number("count", 20)};
+  const auto newer_than_ms = parameters.large_number("newerThan");
+  if (!call->check_parameters()) {
+    return;
+  }
+  const auto folded = [&](auto name) { return home::fold_letters(parameters.text(name)); };
+  const auto accepts = [newer_than_ms, artist = folded("artist"), album = folded("album"),
+                        title = folded("title")](const home::Item& song) {
+    const auto has = [](const std::string& field, const std::string& text) {
+      return text.empty() || home::fold_letters(field).find(text) != std::string::npos;
+    };
+    return std::cmp_greater_equal(song.added_at_ms, newer_than_ms) && has(song.artist, artist) &&
+           has(song.album, album) && has(song.title, title);
+  };
+  const auto hits = std::make_shared<std::uint32_t>(0);
+  const auto matches = std::make_shared<ElementList>(call->list("match"));
+  const auto add = [call, window, accepts, hits, matches](const home::Item& song) {
+    if (accepts(song) && (*hits)++ >= window.offset && matches->size() < window.count) {
+      matches->add(child_of(call->format(), song));
+    }
+  };
+  const auto words = fmt::format("{} {} {} {}", parameters.text("any"), parameters.text("artist"),
+                                 parameters.text("album"), parameters.text("title"));
+  const Listing songs{view_id(View::tracks), {{home::SortField::title}}, query_of(words)};
+  read_list(call, songs, {Span{}}, add, [call, window, hits, matches] {
+    auto body = call->element();
+    body.number("offset", window.offset).number("totalHits", *hits).list(*matches);
+    call->succeed("searchResult", body);
+  });
 }
 
 }  // namespace
@@ -284,6 +322,7 @@ void add_list_methods(Methods& methods) {
   methods["getSongsByGenre"] = get_songs_by_genre;
   methods["getStarred"] = [](const CallPtr& call) { get_starred(call, "starred", false); };
   methods["getStarred2"] = [](const CallPtr& call) { get_starred(call, "starred2", true); };
+  methods["search"] = search_fields;
   methods["search2"] = [](const CallPtr& call) { search_library(call, "searchResult2", false); };
   methods["search3"] = [](const CallPtr& call) { search_library(call, "searchResult3", true); };
 }

@@ -13,13 +13,22 @@ namespace {
 
 constexpr std::size_t questions_in_flight_max = 16;
 
-home::LibraryQuestion question_for(const Listing& listing, Span span, const std::string& cursor) {
+home::LibraryQuestion question_for(const Call& call, const Listing& listing, Span span,
+                                   const std::string& cursor) {
   const auto limit = std::min<std::uint32_t>(span.count, limits::page_items_max);
-  const home::ListOptions options{cursor.empty() ? span.offset : 0, listing.sort, true};
+  const home::ListOptions options{.offset = cursor.empty() ? span.offset : 0,
+                                  .sort = listing.sort,
+                                  .counts = true,
+                                  .ranks = !listing.query.empty() && listing.sort.empty(),
+                                  .like = listing.like,
+                                  .seed = listing.seed,
+                                  .only_filters = !call.music_folder().is_zero()};
+  const auto& folder = call.music_folder();
+  const auto within = folder.is_zero() ? std::vector<ItemId>() : std::vector{folder};
   if (listing.query.empty()) {
-    return home::BrowseItems{listing.parent, cursor, limit, options};
+    return home::BrowseItems{listing.parent, cursor, limit, options, within};
   }
-  return home::SearchItems{listing.query, cursor, limit, listing.parent, options};
+  return home::SearchItems{listing.query, cursor, limit, listing.parent, options, within};
 }
 
 struct ListRead {
@@ -55,7 +64,7 @@ void read_next(const std::shared_ptr<ListRead>& read, const std::string& cursor)
     }
     read_next(read, continues ? page.next : std::string());
   };
-  read->call->ask(question_for(read->listing, read->remaining.back(), cursor), on_page,
+  read->call->ask(question_for(*read->call, read->listing, read->remaining.back(), cursor), on_page,
                   Call::IfMissing::empty_page);
 }
 
@@ -100,8 +109,8 @@ Spans slice(const Spans& spans, Span window) {
   return parts;
 }
 
-home::LibraryQuestion page_question(const Listing& listing, Span span) {
-  return question_for(listing, span, {});
+home::LibraryQuestion page_question(const Call& call, const Listing& listing, Span span) {
+  return question_for(call, listing, span, {});
 }
 
 void read_list(const CallPtr& call, Listing listing, Spans spans, Call::OnItem each, Done done) {

@@ -17,12 +17,15 @@ inline constexpr std::uint32_t answer_entries_max = 50'000;
 /// The limit for lists that take little room in an answer, such as artists.
 inline constexpr std::uint32_t short_entries_max = 250'000;
 
-/// One of the home's lists. An unknown parent gives an empty list.
+/// One of the home's lists. An unknown parent gives an empty list. Matches come best first,
+/// unless there is a `sort`.
 struct Listing {
   ItemId parent;
   std::vector<home::SortKey> sort = {};
   std::string query = {};  ///< If not empty, only the matches are listed.
   std::uint32_t entries_max = answer_entries_max;
+  ItemId like = {};  ///< As in `home::ListOptions`.
+  std::uint32_t seed = 0;
 };
 
 /// Consecutive positions in a list. By default, the whole list.
@@ -39,7 +42,8 @@ using Done = std::function<void()>;
 [[nodiscard]] Spans slice(const Spans& spans, Span window);
 
 /// The question for the first page of `span`.
-[[nodiscard]] home::LibraryQuestion page_question(const Listing& listing, Span span);
+[[nodiscard]] home::LibraryQuestion page_question(const Call& call, const Listing& listing,
+                                                  Span span);
 
 /// Calls `each` for the items of `spans`, in order.
 void read_list(const CallPtr& call, Listing listing, Spans spans, Call::OnItem each, Done done);

@@ -1,5 +1,6 @@
 // Streams, downloads and covers.
 
+#include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
 #include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/methods.hpp"
@@ -57,14 +58,6 @@ class MediaExchange final : public http::Exchange {
   http::Exchange& inner_;
 };
 
-void serve(const CallPtr& call, const home::Item& item, media::Fetch fetch, http::Fields fields) {
-  fetch.home = call->caller().home;
-  fetch.item = item.id;
-  media::serve_media(call->loop(), *call->caller().source, std::move(fetch),
-                     std::make_shared<MediaExchange>(call),
-                     {.fields = std::move(fields), .item = item});
-}
-
 void stream(const CallPtr& call) {
   const auto id = call->parameters().id("id");
   const auto options = read_stream_options(call->parameters());
@@ -78,7 +71,7 @@ void stream(const CallPtr& call) {
     }
     media::Fetch fetch;
     fetch.rendition = choose_rendition(item, options);
-    serve(call, item, fetch, call->common_fields());
+    serve_item(call, item, fetch, call->common_fields());
   });
 }
 
@@ -89,12 +82,13 @@ void download(const CallPtr& call) {
   }
   call->show(id, [call](const home::Item& item) {
     if (item.kind == home::ItemKind::container) {
-      call->fail(Failure{FailureCode::generic, "Hearth makes no archives: download each song."});
+      media::serve_archive(*call->caller().source, call->caller().home, item,
+                           std::make_shared<MediaExchange>(call), call->common_fields());
       return;
     }
     auto fields = call->common_fields();
-    fields.add("content-disposition", attachment_field(item.context.file_name));
-    serve(call, item, {}, std::move(fields));
+    fields.add("content-disposition", media::attachment_field(item.context.file_name));
+    serve_item(call, item, {}, std::move(fields));
   });
 }
 
@@ -119,7 +113,7 @@ void serve_cover(const CallPtr& call, const ItemId& id, std::uint32_t side) {
           side == 0 ? cover_side_max : std::clamp(side, cover_side_min, cover_side_max);
       fetch.rendition = {home::RenditionFormat::jpeg, bound, bound};
     }
-    serve(call, item, fetch, call->common_fields());
+    serve_item(call, item, fetch, call->common_fields());
   });
 }
 
@@ -132,6 +126,15 @@ void get_cover_art(const CallPtr& call) {
 }
 
 }  // namespace
+
+void serve_item(const CallPtr& call, const home::Item& item, media::Fetch fetch,
+                http::Fields fields) {
+  fetch.home = call->caller().home;
+  fetch.item = item.id;
+  media::serve_media(call->loop(), *call->caller().source, std::move(fetch),
+                     std::make_shared<MediaExchange>(call),
+                     {.fields = std::move(fields), .item = item});
+}
 
 void add_media_methods(Methods& methods) {
   methods["stream"] = stream;

@@ -76,6 +76,16 @@ std::string_view Parameters::text(std::string_view name) const {
   return {};
 }
 
+std::vector<std::string_view> Parameters::texts(std::string_view name) const {
+  std::vector<std::string_view> values;
+  for (const auto& [known, value] : entries_) {
+    if (known == name) {
+      values.emplace_back(value);
+    }
+  }
+  return values;
+}
+
 bool Parameters::flag(std::string_view name, bool fallback) {
   const auto value = ascii_lower(http::trimmed(text(name)));
   if (value == "true" || value == "1") {
@@ -120,10 +130,8 @@ std::uint32_t Parameters::number(std::string_view name, std::uint32_t fallback) 
 
 std::vector<std::uint32_t> Parameters::numbers(std::string_view name) {
   std::vector<std::uint32_t> values;
-  for (const auto& [known, value] : entries_) {
-    if (known == name) {
-      values.push_back(saturated(thousandths(name, value) / 1000));
-    }
+  for (const auto value : texts(name)) {
+    values.push_back(saturated(thousandths(name, value) / 1000));
   }
   return values;
 }
@@ -144,10 +152,8 @@ ItemId Parameters::id(std::string_view name) {
 
 std::vector<ItemId> Parameters::ids(std::string_view name) {
   std::vector<ItemId> values;
-  for (const auto& [known, value] : entries_) {
-    if (known == name) {
-      values.push_back(parse_id(name, value));
-    }
+  for (const auto value : texts(name)) {
+    values.push_back(parse_id(name, value));
   }
   return values;
 }

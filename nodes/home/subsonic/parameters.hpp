@@ -34,6 +34,7 @@ class Parameters {
 
   /// The first value. The view lasts until the next `parse`.
   [[nodiscard]] std::string_view text(std::string_view name) const;
+  [[nodiscard]] std::vector<std::string_view> texts(std::string_view name) const;
   [[nodiscard]] bool flag(std::string_view name, bool fallback);
   /// A whole number. A fraction is dropped, and a number above 2^32 - 1 becomes that.
   [[nodiscard]] std::uint32_t number(std::string_view name, std::uint32_t fallback);

@@ -1,4 +1,4 @@
-// Stars, plays, bookmarks and the play queue. They are the account's, so other devices see them.
+// Stars, ratings, plays, bookmarks and the play queue. All the account's devices see them.
 
 #include "messages/home/views.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -6,6 +6,7 @@
 #include "nodes/home/subsonic/methods.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <memory>
 #include <utility>
 
@@ -27,19 +28,14 @@ void record_change(const CallPtr& call, const ChangePersonal& change) {
 }
 
 /// Marks the items that exist, and succeeds if they were at least `required`.
-void mark_items(const CallPtr& call, PersonalAction action, const std::vector<ItemId>& ids,
+void mark_items(const CallPtr& call, std::vector<home::LibraryQuestion> changes,
                 std::size_t required) {
-  if (ids.empty()) {
+  if (changes.empty()) {
     call->parameters().require("id");
   }
   if (!call->check_parameters()) {
     return;
   }
-  std::vector<home::LibraryQuestion> changes(ids.size());
-  std::ranges::transform(ids, changes.begin(), [action](const ItemId& id) {
-    // Apps send a scrobble when a listener leaves a book, and delete bookmarks themselves.
-    return ChangePersonal{.action = action, .item = id, .keeps_position = true};
-  });
   const auto marked = std::make_shared<std::size_t>(0);
   const auto count = [marked](std::size_t /*index*/, const home::ItemsPage& page) {
     *marked += page.items.size();
@@ -54,19 +50,54 @@ void mark_items(const CallPtr& call, PersonalAction action, const std::vector<It
 }
 
 void set_stars(const CallPtr& call, PersonalAction action) {
-  std::vector<ItemId> ids;
+  std::vector<home::LibraryQuestion> changes;
   for (const auto* name : {"id", "albumId", "artistId"}) {
-    const auto given = call->parameters().ids(name);
-    ids.insert(ids.end(), given.begin(), given.end());
+    for (const auto& id : call->parameters().ids(name)) {
+      changes.emplace_back(ChangePersonal{.action = action, .item = id, .keeps_position = true});
+    }
   }
-  mark_items(call, action, ids, ids.size());
+  const auto required = changes.size();
+  mark_items(call, std::move(changes), required);
+}
+
+void set_rating(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  ChangePersonal change{PersonalAction::set_rating, parameters.id("id")};
+  parameters.require("rating");
+  change.index = parameters.number("rating", 0);
+  if (change.index > home::rating_max) {
+    parameters.reject(FailureCode::generic, "The rating must be 1 to 5, or 0 to remove it.");
+  }
+  record_change(call, change);
+}
+
+/// Zero, which means now, for a time that is unreadable or still to come: the play itself counts.
+std::int64_t play_time_ms(std::string_view text) {
+  // Some apps send seconds. As milliseconds they would be before 1974.
+  constexpr std::int64_t seconds_max = 100'000'000'000;
+  std::int64_t time = 0;
+  std::from_chars(text.data(), text.data() + text.size(), time);
+  time = time < seconds_max ? std::max<std::int64_t>(time, 0) * 1000 : time;
+  return time <= unix_now_ms() ? time : 0;
+}
+
+void count_plays(const CallPtr& call) {
+  const auto times = call->parameters().texts("time");
+  std::vector<home::LibraryQuestion> changes;
+  for (const auto& id : call->parameters().ids("id")) {
+    // Apps send a scrobble when a listener leaves a book, and delete bookmarks themselves.
+    ChangePersonal play{.action = PersonalAction::count_play, .item = id, .keeps_position = true};
+    play.at_ms = changes.size() < times.size() ? play_time_ms(times[changes.size()]) : 0;
+    changes.emplace_back(std::move(play));
+  }
+  // An app repeats a batch that failed, so one deleted song would count the others again.
+  mark_items(call, std::move(changes), 1);
 }
 
 void scrobble(const CallPtr& call) {
   auto& parameters = call->parameters();
   if (parameters.flag("submission", true)) {
-    // An app repeats a batch that failed, so one deleted song would count the others again.
-    mark_items(call, PersonalAction::count_play, parameters.ids("id"), 1);
+    count_plays(call);
     return;
   }
   const auto id = parameters.id("id");
@@ -205,6 +236,7 @@ void get_queue(const CallPtr& call, CurrentBy current_by) {
 void add_personal_methods(Methods& methods) {
   methods["star"] = [](const CallPtr& call) { set_stars(call, PersonalAction::favourite); };
   methods["unstar"] = [](const CallPtr& call) { set_stars(call, PersonalAction::unfavourite); };
+  methods["setRating"] = set_rating;
   methods["scrobble"] = scrobble;
   methods["getNowPlaying"] = get_now_playing;
   methods["getBookmarks"] = get_bookmarks;

@@ -55,7 +55,7 @@ void with_playlist(const CallPtr& call, std::string_view parameter, PlaylistUse 
   }
   call->show(id, [call, use, found = std::move(on_playlist)](const home::Item& item) {
     const bool is_file = item.collection == home::Collection::playlist_file;
-    if (!is_file && item.collection != home::Collection::playlist) {
+    if (!is_playlist(item)) {
       call->fail(Failure{FailureCode::not_found, "No playlist has this id."});
     } else if (is_file && use == PlaylistUse::write) {
       call->fail(Failure{FailureCode::not_authorized,

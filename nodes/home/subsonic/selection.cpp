@@ -21,6 +21,8 @@ namespace {
 constexpr std::uint32_t gap_read_max = 8;
 /// A larger sample is drawn in this many blocks of neighbours, which bounds the round trips.
 constexpr std::uint32_t sample_blocks_max = 100;
+/// In a library that is mostly audiobooks, the search for music ends after so many blocks.
+constexpr std::uint32_t tried_blocks_max = 2000;
 
 struct Bisection {
   CallPtr call;
@@ -61,7 +63,7 @@ void probe(const std::shared_ptr<Bisection>& search, const Spans& probes) {
   }
   std::vector<home::LibraryQuestion> questions;
   for (const auto span : probes) {
-    questions.push_back(page_question(search->listing, span));
+    questions.push_back(page_question(*search->call, search->listing, span));
   }
   const auto note = [search, probes](std::size_t index, const home::ItemsPage& page) {
     auto position = probes[index].offset;
@@ -91,13 +93,57 @@ std::string match_key(const home::Item& item, const Filter& filter) {
   return (is_early ? "<" : (is_late ? ">" : "+")) + tag;
 }
 
+struct Sample {
+  CallPtr call;
+  Listing listing;
+  Spans spans;
+  Draw draw;
+  std::uint32_t block_size = 1;
+  std::uint32_t blocks = 0;
+  std::set<std::uint32_t> drawn = {};
+  std::vector<home::Item> items = {};
+};
+
+/// Draws further blocks until there are enough items, or enough blocks were tried.
+void draw_blocks(const std::shared_ptr<Sample>& sample) {
+  auto& items = sample->items;
+  const auto count = sample->draw.count;
+  const auto blocks_max = std::min(sample->blocks, tried_blocks_max);
+  std::mt19937_64 random(seal::random_u64());
+  if (items.size() >= count || sample->drawn.size() == blocks_max) {
+    std::ranges::shuffle(items, random);
+    items.resize(std::min<std::size_t>(items.size(), count));
+    sample->draw.done(items);
+    return;
+  }
+  // Each round at least doubles the sample, so that there are few of them.
+  const auto wanted = std::min<std::size_t>(
+      blocks_max, std::max<std::size_t>(count / sample->block_size + 1, 2 * sample->drawn.size()));
+  std::vector<home::LibraryQuestion> questions;
+  while (sample->drawn.size() < wanted) {
+    const auto block = static_cast<std::uint32_t>(random() % sample->blocks);
+    if (sample->drawn.insert(block).second) {
+      for (const auto part :
+           slice(sample->spans, {block * sample->block_size, sample->block_size})) {
+        questions.push_back(page_question(*sample->call, sample->listing, part));
+      }
+    }
+  }
+  const auto keep = [sample](std::size_t /*index*/, const home::ItemsPage& page) {
+    std::ranges::copy_if(page.items, std::back_inserter(sample->items), [&](const auto& item) {
+      return sample->draw.with_audiobooks || !item.details.is_audiobook;
+    });
+  };
+  ask_each(sample->call, std::move(questions), keep, [sample] { draw_blocks(sample); });
+}
+
 }  // namespace
 
 void find_runs(const CallPtr& call, Listing listing, KeyOf key_of,
                std::function<void(const std::vector<Run>&)> done) {
   const auto search = std::make_shared<Bisection>(
       Bisection{call, std::move(listing), std::move(key_of), std::move(done)});
-  call->ask(page_question(search->listing, {0, 1}), [search](const home::ItemsPage& page) {
+  call->ask(page_question(*call, search->listing, {0, 1}), [search](const home::ItemsPage& page) {
     if (page.items.empty() || page.total == 0) {
       search->done({});
       return;
@@ -135,36 +181,15 @@ void find_matches(const CallPtr& call, Listing listing, const Filter& filter,
   });
 }
 
-void read_random(const CallPtr& call, const Listing& listing, const Spans& spans,
-                 std::uint32_t count, std::function<void(const std::vector<home::Item>&)> done) {
+void read_random(const CallPtr& call, const Listing& listing, const Spans& spans, Draw draw) {
   std::uint32_t total = 0;
   for (const auto span : spans) {
     total += span.count;
   }
-  const auto block_size = std::max(1U, (count + sample_blocks_max - 1) / sample_blocks_max);
+  const auto block_size = std::max(1U, (draw.count + sample_blocks_max - 1) / sample_blocks_max);
   const auto blocks = (total + block_size - 1) / block_size;
-  // The last block of the list may be short, so one more is drawn.
-  const auto wanted = std::min(blocks, count / block_size + 2);
-  std::mt19937_64 random(seal::random_u64());
-  std::set<std::uint32_t> drawn;
-  while (drawn.size() < wanted) {
-    drawn.insert(static_cast<std::uint32_t>(random() % blocks));
-  }
-  std::vector<home::LibraryQuestion> questions;
-  for (const auto block : drawn) {
-    for (const auto part : slice(spans, {block * block_size, block_size})) {
-      questions.push_back(page_question(listing, part));
-    }
-  }
-  const auto items = std::make_shared<std::vector<home::Item>>();
-  const auto keep = [items](std::size_t /*index*/, const home::ItemsPage& page) {
-    items->insert(items->end(), page.items.begin(), page.items.end());
-  };
-  ask_each(call, std::move(questions), keep, [items, count, found = std::move(done)] {
-    std::shuffle(items->begin(), items->end(), std::mt19937_64(seal::random_u64()));
-    items->resize(std::min<std::size_t>(items->size(), count));
-    found(*items);
-  });
+  draw_blocks(
+      std::make_shared<Sample>(Sample{call, listing, spans, std::move(draw), block_size, blocks}));
 }
 
 }  // namespace hearth::subsonic

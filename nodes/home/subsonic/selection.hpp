@@ -45,8 +45,13 @@ struct Filter {
 void find_matches(const CallPtr& call, Listing listing, const Filter& filter,
                   std::function<void(const Spans&)> done);
 
-/// Reads `count` different items of `spans` at random, or all of them if there are fewer.
-void read_random(const CallPtr& call, const Listing& listing, const Spans& spans,
-                 std::uint32_t count, std::function<void(const std::vector<home::Item>&)> done);
+struct Draw {
+  std::uint32_t count = 0;
+  bool with_audiobooks = false;
+  std::function<void(const std::vector<home::Item>&)> done;
+};
+
+/// Reads `draw.count` different items of `spans` at random, or all of them if there are fewer.
+void read_random(const CallPtr& call, const Listing& listing, const Spans& spans, Draw draw);
 
 }  // namespace hearth::subsonic

@@ -2,6 +2,7 @@
 
 #include "nodes/home/subsonic/call.hpp"
 #include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/music_folders.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -26,14 +27,6 @@ void answer_preflight(const Call& call) {
     response.fields.add("access-control-max-age", "86400");
   }
   call.exchange()->respond(std::move(response));
-}
-
-/// Apps send 0 or -1 for "all folders".
-void check_music_folder(Parameters& parameters) {
-  const auto folder = parameters.text("musicFolderId");
-  if (!folder.empty() && folder != "1" && folder != "0" && folder != "-1") {
-    parameters.reject(FailureCode::not_found, "There is only the music folder 1: choose it.");
-  }
 }
 
 Failure login_failure(FailureCode code) {
@@ -63,10 +56,11 @@ void authenticate_and_run(const ServiceState& service, const CallPtr& call, cons
     } else if (!call->is_over()) {
       call->exchange()->mark_authenticated();
       call->admit(caller.value());
-      check_music_folder(call->parameters());
-      if (call->check_parameters()) {
-        method(call);
-      }
+      find_music_folder(call, call->parameters().text("musicFolderId"),
+                        [call, method](const MusicFolder& chosen) {
+                          call->narrow_to(chosen.folder);
+                          method(call);
+                        });
     }
   });
 }
@@ -79,6 +73,11 @@ Methods all_methods() {
   add_playlist_methods(methods);
   add_personal_methods(methods);
   add_media_methods(methods);
+  add_discovery_methods(methods);
+  add_lyrics_methods(methods);
+  add_share_methods(methods);
+  add_transcoding_methods(methods);
+  add_video_methods(methods);
   add_unsupported_methods(methods);
   return methods;
 }
@@ -97,6 +96,9 @@ http::Handler make_handler(http::EventLoop& loop, Authenticator authenticate,
     const auto call = std::make_shared<Call>(service, exchange);
     const auto& verb = exchange->request().method;
     const auto name = method_name(exchange->request().path);
+    if (name == "getTranscodeStream") {
+      call->fail_by_status();
+    }
     if (verb == "OPTIONS") {
       answer_preflight(*call);
     } else if (verb != "GET" && verb != "HEAD" && verb != "POST") {

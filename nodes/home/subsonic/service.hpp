@@ -19,7 +19,8 @@ struct Caller {
   NodeId home;
   /// Bound to this caller. The service holds it until the answer or stream has ended.
   std::shared_ptr<media::MediaSource> source;
-  std::string user;  ///< The user name that goes with the credentials, also for an API key.
+  std::string user;        ///< The user name that goes with the credentials, also for an API key.
+  bool may_share = false;  ///< It is the owner of the home, who alone has links.
 };
 
 /// Checks credentials. It calls `reply` once on the loop's thread, and may do so at once.

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/media/encoding.hpp"
+#include "nodes/home/media/playback_plan.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -27,6 +28,9 @@ RenditionFormat format_named(std::string_view name, const home::Item& item) {
   if (name == "opus" || name == "ogg" || name == "oga") {
     return RenditionFormat::opus;
   }
+  if (name == "flac") {
+    return RenditionFormat::flac;
+  }
   const bool is_film = item.kind == home::ItemKind::video;
   return is_film && (name == "ts" || name == "mpegts") ? RenditionFormat::mpegts
                                                        : RenditionFormat::original;
@@ -37,6 +41,7 @@ RenditionFormat format_named(std::string_view name, const home::Item& item) {
 StreamOptions read_stream_options(Parameters& parameters) {
   StreamOptions options{ascii_lower(http::trimmed(parameters.text("format"))),
                         parameters.number("maxBitRate", 0), parameters.seconds_as_ms("timeOffset")};
+  options.needs_length = parameters.flag("estimateContentLength", false);
   if (const auto size = parameters.text("size"); !size.empty()) {
     const auto* end = size.data() + size.size();
     const auto* cross = std::from_chars(size.data(), end, options.width_max).ptr;
@@ -50,41 +55,33 @@ StreamOptions read_stream_options(Parameters& parameters) {
 
 home::Rendition choose_rendition(const home::Item& item, const StreamOptions& options) {
   const auto named = format_named(options.format, item);
-  const bool has_format = named == RenditionFormat::original || options.format == item.extension;
-  const bool fits = media::is_within(media::bitrate_kbps_of(item), options.bitrate_max_kbps) &&
-                    media::is_within(item.width, options.width_max) &&
-                    media::is_within(item.height, options.height_max);
-  if (options.format == "raw" || (has_format && fits && options.start_ms == 0)) {
-    return {};
-  }
-  home::Rendition rendition{named};
-  if (named == RenditionFormat::original) {
-    const bool is_film = item.kind == home::ItemKind::video;
-    rendition.format = is_film ? RenditionFormat::mpegts : RenditionFormat::mp3;
-  }
-  const bool has_video = rendition.format == RenditionFormat::mpegts;
+  const bool is_film = item.kind == home::ItemKind::video;
+  const bool has_video = is_film && !media::is_music(named);
+  media::PlaybackChoices choices;
   if (options.bitrate_max_kbps != 0) {
-    rendition.bitrate_max_kbps =
+    choices.bitrate_max_kbps =
         std::max(options.bitrate_max_kbps, has_video ? video_kbps_min : audio_kbps_min);
   }
-  rendition.start_ms = options.start_ms;
-  rendition.copies_audio = !has_video || item.details.audio_codec == "aac";
-  if (has_video) {
-    rendition.width_max = options.width_max;
-    rendition.height_max = options.height_max;
-    rendition.copies_video = item.details.video_codec == "h264" && item.details.bit_depth <= 8;
+  media::DeviceAbilities app{.width_max = options.width_max, .height_max = options.height_max};
+  const bool has_format = named == RenditionFormat::original || options.format == item.extension;
+  if (options.format == "raw" ||
+      (has_format && options.start_ms == 0 &&
+       media::plan_playback(item, app, choices).method == media::PlaybackMethod::original)) {
+    return {};
   }
+  // An app that asks for a conversion is trusted to play only what it names, or the default.
+  app.audio_target = media::is_music(named) ? named : RenditionFormat::mp3;
+  app.formats = {{home::ItemKind::audio, {media::mime_of(item, {app.audio_target})}},
+                 {home::ItemKind::video, {"video/mp2t"}, {}, {"h264"}, {"aac"}}};
+  app.video_bit_depth_max = 8;
+  app.shows_hdr = false;
+  choices.handling_min = media::Handling::remux;
+  auto played = item;
+  played.kind = has_video ? item.kind : home::ItemKind::audio;
+  auto rendition = media::plan_playback(played, app, choices).rendition;
+  rendition.start_ms = options.start_ms;
+  rendition.needs_length = options.needs_length;
   return rendition;
-}
-
-std::string attachment_field(std::string_view file_name) {
-  std::string ascii(file_name);
-  const auto is_unsafe = [](char c) {
-    return c < ' ' || c > '~' || c == '"' || c == '\\' || c == '/' || c == '%' || c == ';';
-  };
-  std::ranges::replace_if(ascii, is_unsafe, '_');
-  return "attachment; filename=\"" + ascii + "\"; filename*=UTF-8''" +
-         percent_encoded(file_name, {}, HexCase::lower);
 }
 
 }  // namespace hearth::subsonic

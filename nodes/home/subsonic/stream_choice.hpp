@@ -5,7 +5,6 @@
 
 #include <cstdint>
 #include <string>
-#include <string_view>
 
 namespace hearth::subsonic {
 
@@ -16,16 +15,14 @@ struct StreamOptions {
   std::uint64_t start_ms = 0;
   std::uint32_t width_max = 0;
   std::uint32_t height_max = 0;
+  bool needs_length = false;
 };
 
 [[nodiscard]] StreamOptions read_stream_options(Parameters& parameters);
 
-/// The original if it satisfies `options`, because only that can be served by ranges. A format that
-/// Hearth cannot make is only a preference, and is ignored.
+/// The original if it satisfies `options`. A format that Hearth cannot make is only a preference,
+/// and is ignored.
 [[nodiscard]] home::Rendition choose_rendition(const home::Item& item,
                                                const StreamOptions& options);
-
-/// The Content-Disposition of a download (RFC 6266).
-[[nodiscard]] std::string attachment_field(std::string_view file_name);
 
 }  // namespace hearth::subsonic

@@ -3,32 +3,36 @@
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"
-#include "nodes/home/subsonic/entities.hpp"
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/music_folders.hpp"
 
 namespace hearth::subsonic {
 
 namespace {
 
-Element user_of(const Call& call) {
+Element user_of(const Call& call, const std::vector<MusicFolder>& folders) {
   auto user = call.element();
   user.text("username", call.caller().user).flag("scrobblingEnabled", true);
   for (const auto* role : {"downloadRole", "playlistRole", "streamRole"}) {
     user.flag(role, true);
   }
   for (const auto* role : {"adminRole", "settingsRole", "uploadRole", "coverArtRole", "commentRole",
-                           "podcastRole", "jukeboxRole", "shareRole", "videoConversionRole"}) {
+                           "podcastRole", "jukeboxRole", "videoConversionRole"}) {
     user.flag(role, false);
   }
-  user.list(call.list("folder").add(music_folder_id));
+  auto numbers = call.list("folder");
+  for (const auto& folder : folders) {
+    numbers.add(folder.number);
+  }
+  user.flag("shareRole", call.caller().may_share).list(numbers);
   return user;
 }
 
 void get_user(const CallPtr& call) {
   const auto name = ascii_lower(http::trimmed(call->parameters().text("username")));
   if (name.empty() || name == ascii_lower(call->caller().user)) {
-    call->succeed("user", user_of(*call));
+    list_music_folders(call, [call](auto& all) { call->succeed("user", user_of(*call, all)); });
   } else {
     call->fail(Failure{FailureCode::not_authorized, "An app can ask only about its own user."});
   }
@@ -46,7 +50,7 @@ void answer_scan(const CallPtr& call, const Result<home::ScanShown>& scan) {
              shown.progress.state == home::ScanState::scanning || shown.finished < shown.run) {
     answer(true, shown.progress.done);
   } else {
-    call->ask(page_question({home::view_id(home::View::tracks)}, {0, 1}),
+    call->ask(page_question(*call, {home::view_id(home::View::tracks)}, {0, 1}),
               [answer](const home::ItemsPage& page) { answer(false, page.total); });
   }
 }
@@ -80,8 +84,8 @@ void start_scan(const CallPtr& call) {
 
 void get_extensions(const CallPtr& call) {
   auto extensions = call->list("openSubsonicExtensions");
-  for (const auto* name :
-       {"apiKeyAuthentication", "formPost", "indexBasedQueue", "transcodeOffset"}) {
+  for (const auto* name : {"apiKeyAuthentication", "formPost", "indexBasedQueue", "songLyrics",
+                           "topSongsByArtistId", "transcodeOffset", "transcoding"}) {
     extensions.add(call->element().text("name", name).list(call->list("versions").add(1)));
   }
   call->succeed(extensions);
@@ -97,7 +101,9 @@ void add_system_methods(Methods& methods) {
   };
   methods["getUser"] = get_user;
   methods["getUsers"] = [](const CallPtr& call) {
-    call->succeed("users", call->element().list(call->list("user").add(user_of(*call))));
+    list_music_folders(call, [call](const auto& all) {
+      call->succeed("users", call->element().list(call->list("user").add(user_of(*call, all))));
+    });
   };
   methods["getScanStatus"] = get_scan_status;
   methods["startScan"] = start_scan;

@@ -64,7 +64,7 @@ def main(address, user, password):
     adapter = SubsonicAdapter(config, pathlib.Path.home())
     try:
         albums = adapter.get_albums(AlbumSearchQuery(AlbumSearchQuery.Type.ALPHABETICAL_BY_NAME))
-        album = adapter.get_album(albums[-1].id)
+        album = adapter.get_album(next(each.id for each in albums if each.name == "Shore"))
         print(json.dumps({"albums": names(albums), **browse(adapter, album),
                           **edit(adapter, album.songs)}))
     finally:

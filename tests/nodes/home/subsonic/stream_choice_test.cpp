@@ -1,5 +1,6 @@
 #include "nodes/home/subsonic/stream_choice.hpp"
 
+#include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/subsonic/entities.hpp"
 
 #include <gtest/gtest.h>
@@ -48,7 +49,7 @@ TEST(SubsonicStream, AFilmThatIsTooLargeBecomesATransportStream) {
 }
 
 TEST(SubsonicStream, AFileNameCannotLeaveItsHeaderField) {
-  EXPECT_EQ(attachment_field("a\"\r\n;\u00E9.mp3"),
+  EXPECT_EQ(media::attachment_field("a\"\r\n;\u00E9.mp3"),
             R"(attachment; filename="a______.mp3"; filename*=UTF-8''a%22%0d%0a%3b%c3%a9.mp3)");
 }
 

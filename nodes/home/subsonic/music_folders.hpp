@@ -1,0 +1,31 @@
+#pragma once
+// The protocol's music folders. They are the media folders of a home that has several, or the
+// folders that were shared with the caller. Otherwise the whole library is the only one.
+
+#include "nodes/home/subsonic/call.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace hearth::subsonic {
+
+struct MusicFolder {
+  /// The protocol wants an integer. It is derived from `folder`, so it never changes.
+  std::uint32_t number = 1;
+  std::string name = "Library";
+  ItemId folder = {};  ///< Zero: the whole library.
+};
+
+/// There is always at least one.
+void list_music_folders(const CallPtr& call,
+                        std::function<void(const std::vector<MusicFolder>&)> done);
+
+/// Finds the folder with this number, or answers "not found". No number, -1, 0 and 1 always stand
+/// for the whole library.
+void find_music_folder(const CallPtr& call, std::string_view number,
+                       std::function<void(const MusicFolder&)> done);
+
+}  // namespace hearth::subsonic

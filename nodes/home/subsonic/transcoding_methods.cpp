@@ -1,0 +1,95 @@
+// The extension "transcoding": an app states what it plays, and is told what it gets.
+
+#include "nodes/home/subsonic/client_info.hpp"
+#include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/rendition_token.hpp"
+
+#include <utility>
+
+namespace hearth::subsonic {
+
+namespace {
+
+bool is_song(const home::Item& item) {
+  return item.kind == home::ItemKind::audio;
+}
+
+Element stream_element(const Call& call, const StreamDetails& stream) {
+  auto element = call.element();
+  element.text("protocol", "http")
+      .text("container", stream.container)
+      .text("codec", stream.codec)
+      .optional_number("audioChannels", stream.channels)
+      .optional_number("audioBitrate", stream.bits_per_second)
+      .optional_number("audioSamplerate", stream.sample_rate_hz)
+      .optional_number("audioBitdepth", stream.bit_depth);
+  return element;
+}
+
+void send_decision(const CallPtr& call, const home::Item& song, const TranscodeDecision& decision) {
+  const auto& rendition = decision.rendition;
+  const bool is_direct = rendition && rendition->format == home::RenditionFormat::original;
+  auto reasons = call->list("transcodeReason");
+  auto body = call->element();
+  body.flag("canDirectPlay", is_direct)
+      .flag("canTranscode", rendition && !is_direct)
+      .list(is_direct ? reasons : reasons.add(decision.reason))
+      .child("sourceStream", stream_element(*call, stream_details(song, {})));
+  if (!rendition) {
+    body.text("errorReason",
+              "No profile of the app fits. Hearth makes MP3, AAC in ADTS, Opus in Ogg and FLAC, "
+              "over HTTP.");
+  } else {
+    body.text("transcodeParams", rendition_token(*rendition));
+  }
+  if (rendition && !is_direct) {
+    body.child("transcodeStream", stream_element(*call, stream_details(song, *rendition)));
+  }
+  call->succeed("transcodeDecision", body);
+}
+
+void get_transcode_decision(const CallPtr& call) {
+  const auto client = read_client_info(call->exchange()->request().body);
+  if (!client) {
+    call->parameters().reject(FailureCode::generic, client.error().detail);
+  }
+  call->show_named("mediaId", is_song, [call, client](const home::Item& song) {
+    send_decision(call, song, decide_transcode(song, client.value()));
+  });
+}
+
+void get_transcode_stream(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  const auto id = parameters.id("mediaId");
+  parameters.require("transcodeParams");
+  const auto rendition = read_rendition_token(parameters.text("transcodeParams"));
+  if (!rendition) {
+    parameters.reject(FailureCode::generic,
+                      "Send transcodeParams as getTranscodeDecision has given them.");
+  }
+  media::Fetch fetch;
+  fetch.rendition = rendition.value_or(home::Rendition{});
+  if (fetch.rendition.format != home::RenditionFormat::original) {
+    fetch.rendition.start_ms += parameters.seconds_as_ms("offset");
+  }
+  if (!call->check_parameters()) {
+    return;
+  }
+  call->show_to_play(id, [call, fetch](const home::Item& item) {
+    if (is_playable(item)) {
+      serve_item(call, item, fetch, call->common_fields());
+    } else {
+      call->fail(Failure{FailureCode::not_found, "No song or film has this id."});
+    }
+  });
+}
+
+}  // namespace
+
+void add_transcoding_methods(Methods& methods) {
+  methods["getTranscodeDecision"] = get_transcode_decision;
+  methods["getTranscodeStream"] = get_transcode_stream;
+}
+
+}  // namespace hearth::subsonic

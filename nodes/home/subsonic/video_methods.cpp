@@ -1,0 +1,201 @@
+// Films and episodes: their list, their tracks, captions and HLS.
+
+#include "messages/base/language.hpp"
+#include "messages/base/text.hpp"
+#include "messages/home/views.hpp"
+#include "nodes/home/media/hls_playlist.hpp"
+#include "nodes/home/media/key_frames.hpp"
+#include "nodes/home/media/playback_plan.hpp"
+#include "nodes/home/media/track_choice.hpp"
+#include "nodes/home/subsonic/entities.hpp"
+#include "nodes/home/subsonic/list_reader.hpp"
+#include "nodes/home/subsonic/methods.hpp"
+#include "nodes/home/subsonic/rendition_token.hpp"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <fmt/format.h>
+#include <memory>
+#include <utility>
+
+namespace hearth::subsonic {
+
+namespace {
+
+constexpr std::array video_views{home::View::films, home::View::episodes, home::View::extras,
+                                 home::View::clips};
+constexpr std::size_t hls_variants_max = 16;
+constexpr std::uint32_t hls_film_kbps_min = 100;
+constexpr std::uint32_t hls_song_kbps_min = 8;
+
+bool is_video_item(const home::Item& item) {
+  return item.kind == home::ItemKind::video;
+}
+
+void list_videos(const CallPtr& call, const std::shared_ptr<ElementList>& videos,
+                 std::size_t view) {
+  if (view == video_views.size()) {
+    call->succeed("videos", call->element().list(*videos));
+    return;
+  }
+  read_list(
+      call, {home::view_id(video_views.at(view))}, {Span{}},
+      [call, videos](const home::Item& video) { videos->add(child_of(call->format(), video)); },
+      [call, videos, view] { list_videos(call, videos, view + 1); });
+}
+
+/// The id of a caption or a sound track is its index.
+void get_video_info(const CallPtr& call) {
+  call->show_named("id", is_video_item, [call](const home::Item& film) {
+    auto captions = call->list("captions");
+    for (const auto& track : film.details.subtitles) {
+      captions.add(call->element()
+                       .text("id", std::to_string(captions.size()))
+                       .text("name", media::subtitle_name(track)));
+    }
+    auto sounds = call->list("audioTrack");
+    for (const auto& track : film.details.sounds) {
+      const auto* language = find_language(track.language);
+      const std::string_view name = language != nullptr ? language->name : track.codec;
+      sounds.add(call->element()
+                     .text("id", std::to_string(sounds.size()))
+                     .text("name", track.title.empty() ? name : track.title)
+                     .optional_text("languageCode", track.language));
+    }
+    call->succeed("videoInfo",
+                  call->element().text("id", to_text(film.id)).list(captions).list(sounds));
+  });
+}
+
+/// The protocol cannot name a track, so Airsonic's `captionId` does. Without it, the person's
+/// languages choose one, or else the first is sent.
+void get_captions(const CallPtr& call) {
+  const auto wanted = call->parameters().numbers("captionId");
+  const bool is_webvtt = ascii_lower(call->parameters().text("format")) == "vtt";
+  call->show_named("id", is_video_item, [call, wanted, is_webvtt](const home::Item& film) {
+    const auto count = film.details.subtitles.size();
+    const auto preferred = media::plan_playback(film, {}).subtitles.track.value_or(0);
+    media::Fetch fetch;
+    fetch.rendition.format = is_webvtt ? home::RenditionFormat::webvtt : home::RenditionFormat::srt;
+    fetch.rendition.subtitle =
+        !wanted.empty() ? wanted.front() : (preferred < count ? preferred : 0);
+    if (fetch.rendition.subtitle < count) {
+      serve_item(call, film, fetch, call->common_fields());
+    } else {
+      call->fail(Failure{FailureCode::not_found, "This film has no such subtitles."});
+    }
+  });
+}
+
+/// Reads a bit rate such as "1000" or "1000@480x360".
+media::PlaybackChoices read_hls_choices(Parameters& parameters, std::string_view bitrate) {
+  media::PlaybackChoices choices;
+  const auto* end = bitrate.data() + bitrate.size();
+  const auto* rest = std::from_chars(bitrate.data(), end, choices.bitrate_max_kbps).ptr;
+  if (const auto* cross = std::find(rest, end, 'x'); cross != end && *rest == '@') {
+    rest = std::from_chars(cross + 1, end, choices.height_max).ptr;
+  }
+  if (rest != end) {
+    parameters.reject(FailureCode::generic, "A bitRate must be like 1000 or 1000@480x360.");
+  }
+  if (parameters.has("audioTrack")) {
+    choices.sound = parameters.number("audioTrack", 0);
+  }
+  return choices;
+}
+
+/// What the URLs in a playlist repeat of its own, because a player adds nothing to them.
+std::string repeated_query(Parameters& parameters) {
+  std::string query;
+  for (const auto* name : {"u", "p", "t", "s", "apiKey", "v", "c", "audioTrack"}) {
+    if (parameters.has(name)) {
+      query += fmt::format("&{}={}", name, percent_encoded(parameters.text(name)));
+    }
+  }
+  return query;
+}
+
+void send_hls_text(const CallPtr& call, const Result<std::string>& playlist) {
+  if (!playlist) {
+    call->fail(playlist.error());
+    return;
+  }
+  auto response = media::hls_response(playlist);
+  for (const auto common = call->common_fields(); const auto& field : common.all()) {
+    response.fields.set(field.name, field.value);
+  }
+  call->exchange()->respond(std::move(response));
+}
+
+/// Apps do not say what they play, so they get H.264 and AAC.
+home::Rendition hls_rendition(const home::Item& item, media::PlaybackChoices choices) {
+  auto& kbps = choices.bitrate_max_kbps;
+  kbps =
+      kbps == 0 ? 0 : std::max(kbps, is_video_item(item) ? hls_film_kbps_min : hls_song_kbps_min);
+  if (!is_video_item(item)) {
+    return {.format = home::RenditionFormat::hls_segment, .bitrate_max_kbps = kbps};
+  }
+  const media::DeviceAbilities player{
+      .formats = {{home::ItemKind::video, {}, {"hls"}, {"h264"}, {"aac"}}},
+      .video_bit_depth_max = 8,
+      .film_target = home::RenditionFormat::hls_segment,
+      .shows_hdr = false,
+      .deinterlaces = false,
+      .chooses_tracks = false};
+  choices.handling_min = media::Handling::remux;
+  return media::plan_playback(item, player, choices).rendition;
+}
+
+void send_hls_segments(const CallPtr& call, const home::Item& item,
+                       const media::PlaybackChoices& choices) {
+  const auto url_of = [id = to_text(item.id),
+                       query = repeated_query(call->parameters())](const home::Rendition& part) {
+    // Some players insist on a known extension at the end of a segment's URL.
+    return fmt::format("getTranscodeStream?mediaId={}&transcodeParams={}{}&suffix=.{}", id,
+                       rendition_token(part), query,
+                       part.format == home::RenditionFormat::hls_segment ? "ts" : "mp4");
+  };
+  const auto send = [call, url_of, rendition = hls_rendition(item, choices),
+                     duration_ms = item.duration_ms](const auto& key_frames) {
+    send_hls_text(
+        call, key_frames ? media::hls_playlist(rendition, duration_ms, key_frames.value(), url_of)
+                         : key_frames.error());
+  };
+  media::fetch_key_frames(*call->caller().source, call->caller().home, item, send);
+}
+
+/// Several bit rates give a multivariant playlist.
+void get_hls(const CallPtr& call) {
+  auto& parameters = call->parameters();
+  auto bitrates = parameters.texts("bitRate");
+  bitrates.resize(std::clamp<std::size_t>(bitrates.size(), 1, hls_variants_max));
+  std::string variants = "#EXTM3U\n";
+  for (const auto bitrate : bitrates) {
+    const std::uint64_t kbps = read_hls_choices(parameters, bitrate).bitrate_max_kbps;
+    variants += fmt::format("#EXT-X-STREAM-INF:BANDWIDTH={}\nhls.m3u8?id={}&bitRate={}{}\n",
+                            kbps * 1000, to_text(parameters.id("id")), percent_encoded(bitrate),
+                            repeated_query(parameters));
+  }
+  call->show_named("id", is_playable, [call, bitrates, variants](const home::Item& item) {
+    if (bitrates.size() > 1) {
+      send_hls_text(call, variants);
+    } else {
+      send_hls_segments(call, item, read_hls_choices(call->parameters(), bitrates.front()));
+    }
+  });
+}
+
+}  // namespace
+
+void add_video_methods(Methods& methods) {
+  methods["getVideos"] = [](const CallPtr& call) {
+    list_videos(call, std::make_shared<ElementList>(call->list("video")), 0);
+  };
+  methods["getVideoInfo"] = get_video_info;
+  methods["getCaptions"] = get_captions;
+  methods["hls"] = get_hls;
+  methods["hls.m3u8"] = get_hls;
+}
+
+}  // namespace hearth::subsonic
