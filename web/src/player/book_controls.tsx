@@ -51,7 +51,7 @@ export function ChapterList(): JSX.Element {
   };
   return (
     <section class="queue">
-      <div class="queue-head">
+      <div class="words">
         <h2>Chapters</h2>
         <span class="about">
           {index + 1} of {chapters.length}

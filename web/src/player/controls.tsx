@@ -205,10 +205,12 @@ function QueueList() {
   return (
     <section class="queue">
       <div class="queue-head">
-        <h2>Queue</h2>
-        <span class="about">
-          {index + 1} of {count(entries.length, "track")}
-        </span>
+        <div class="words">
+          <h2>Queue</h2>
+          <span class="about">
+            {index + 1} of {count(entries.length, "track")}
+          </span>
+        </div>
         {!linkSecret && <EndlessButton />}
         {!linkSecret && <Button icon={mdiPlaylistPlus} label="Save as a playlist" onClick={save} />}
         <Button onClick={() => player.load(queueOf([]))}>Clear</Button>

@@ -183,7 +183,11 @@ export class Film {
   private onTime(): void {
     if (video.readyState < 2) return;
     this.position = video.currentTime;
-    if (this.position > this.loadedAt + 5) this.strikes = 0;
+    // A browser that lacks the picture's codec may play the sound alone, and report nothing.
+    const isBlind =
+      !!this.status.peek().plan?.picture && video.videoWidth === 0 && !document.hidden;
+    if (isBlind && this.intactUrl && this.position > this.loadedAt + 1) void this.recover(true);
+    if (!isBlind && this.position > this.loadedAt + 5) this.strikes = 0;
     if (Math.abs(this.position - this.savedAt) >= 10) this.save();
   }
 

@@ -36,7 +36,10 @@ const formats: Record<string, Format> = {
  * Apple's browsers keep to plain URLs. The system fetches those by itself while the screen is
  * locked, whereas a Media Source depends on scripts, which iOS may suspend.
  */
-const mayJoin = "MediaSource" in window && !navigator.vendor.startsWith("Apple");
+const mayJoin =
+  "MediaSource" in window &&
+  !navigator.vendor.startsWith("Apple") &&
+  !("webkitSetPresentationMode" in HTMLVideoElement.prototype);
 
 function sourceFor(item: Item): Source | undefined {
   const { mediaUrl, transcodeUrl } = item;
