@@ -4,7 +4,7 @@ CPU time counts from the start of the program to the end of the first scan, and 
 processes. The peak memory is that of the home's own process, over the first scan, every view, a
 rescan and the restarts. A search is timed over HTTP, the first time that its word is asked for.
 A sync is timed in the app, which parses every answer, and must yield every song.
-The gap is the longest in a recording of Chromium, over albums of one tone in five formats.
+The gap is the longest in a recording of Chromium, over albums of one tone in six formats.
 """
 
 import argparse

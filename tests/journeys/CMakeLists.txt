@@ -6,7 +6,10 @@
 # service_regions.py and service_upgrade.py, and platforms.py with its parts platforms_tarball.py,
 # platforms_packages.py, platforms_boot.py, platforms_arm64.py and platforms_container.py with
 # platforms_steps.mjs, which use parts.py, built_files.py and tree_check.py as well.
+# films.py runs as root, with films_library.py, films_app.py, films_steps.mjs, webkit.py and
+# films_kodi.py.
 # years.py runs as root, with years_servers.py as its three servers.
+# music.py runs as root, with strawberry.py and opensubsonic_check.py.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"

@@ -2,9 +2,11 @@
 its own colour, so that what a player puts out tells the track and the place."""
 
 from ffmpeg_tools import make, output_of
+from picture_subtitles import write_pgs
 from prober_test import heic_from, tiff, with_app1
 
 SERIES, FILM, HDR_FILM, HEAVY_FILM = "Harbour Lights", "Red Desert", "Northern Sun", "Long Haul"
+DISC_FILM = "Stone Bridge"
 EPISODES = ["Pilot", "The Storm", "Low Tide"]
 PLOT = "A pilot returns to the harbour of her childhood, and finds the lighthouse dark."
 # Kodi keeps no position in the first three minutes.
@@ -85,7 +87,7 @@ def make_series(media, work):
                        "-default_mode", "passthrough", path])
 
 
-def make_films(media):
+def make_films(media, work):
     folder = media / f"Films/{FILM} (2021)"
     film = make(folder / "Red.Desert.2021.1080p.BluRay.x264.AAC-GRP.mp4",
                 [f"color=red:s=160x90:r=2:d={EPISODE_S}", f"sine=r=8000:d={EPISODE_S}"],
@@ -104,6 +106,10 @@ def make_films(media):
           "format=yuv420p10le"],
          f"-c:v libx265 -preset ultrafast -x265-params {X265} -color_primaries bt2020 "
          "-color_trc smpte2084 -colorspace bt2020nc")
+    disc = make(work / "disc.mkv", ["color=blue:s=160x90:r=5:d=60"], f"{H264} -g 15")
+    output_of(["ffmpeg", "-v", "error", "-i", disc, "-i", write_pgs(work / "fr.sup", [(1, 59)]),
+               *"-map 0 -map 1 -c copy -metadata:s:s language=fre".split(),
+               media / f"Films/{DISC_FILM} (1999).mkv"])
     # Filler data makes it 8 Mbit/s.
     make(media / f"Films/{HEAVY_FILM} (2019).mp4", ["color=blue:s=1280x720:r=2:d=60"],
          f"{H264} -g 4 -b:v 8M -minrate 8M -maxrate 8M -bufsize 8M -x264-params nal-hrd=cbr "
@@ -134,6 +140,6 @@ def make_photos(media, work):
 def make_library(work):
     media = work / "Media"
     make_series(media, work)
-    make_films(media)
+    make_films(media, work)
     make_photos(media, work)
     return media

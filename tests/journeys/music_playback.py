@@ -15,17 +15,18 @@ from machine import eventually
 RATE_HZ = 48_000
 TONE_HZ = 1000
 AMPLITUDE = 0.5
-# No length is a whole number of any codec's frames.
-TRACKS_S = (1.71, 1.33, 1.57)
+# No length is a whole number of any codec's frames. Each leaves time to convert the next track.
+TRACKS_S = (3.21, 3.33, 1.07)
 TITLES = [f"Part {number}" for number in range(1, len(TRACKS_S) + 1)]
 GAP_MAX_MS = 10
 # The album "Control" has a silence of this length in its sound, at the first joint.
 CONTROL_GAP_MS = 30
 ALBUM_GAIN_DB = -6
 TRACK_GAINS_DB = (-3, -12, -8)
-# The home converts Vorbis. The app takes the other formats as they are.
+# The home converts Vorbis, and cuts the disc image by its cue sheet. The app takes the other
+# formats as they are.
 FORMATS = {"Lossless": "flac", "Layer Three": "mp3", "Advanced": "m4a", "Opus": "opus",
-           "Vorbis": "ogg"}
+           "Vorbis": "ogg", "Disc Image": "cue"}
 
 
 def make_album(media: Path, title: str, extension: str) -> None:
@@ -36,6 +37,14 @@ def make_album(media: Path, title: str, extension: str) -> None:
         tone += f"*not(between(t,{TRACKS_S[0]},{TRACKS_S[0] + CONTROL_GAP_MS / 1000}))"
     command = ["ffmpeg", "-v", "error", "-f", "lavfi", "-i", f"aevalsrc='{tone}|{tone}':s=44100"]
     joints = itertools.pairwise(itertools.accumulate(TRACKS_S, initial=0.0))
+    if extension == "cue":
+        (folder / "Image.cue").write_text(
+            f'PERFORMER "Tone Generator"\nTITLE "{title}"\nFILE "Image.flac" WAVE\n' + "".join(
+                f'TRACK {index + 1:02} AUDIO\nTITLE "{TITLES[index]}"\n'
+                f"INDEX 01 00:{int(start):02}:{int(start % 1 * 75):02}\n"
+                for index, (start, _) in enumerate(joints)))
+        subprocess.run([*command, "-t", f"{sum(TRACKS_S):.2f}", folder / "Image.flac"], check=True)
+        return
     for index, (start, end) in enumerate(joints):
         tags = [f"title={TITLES[index]}", f"album={title}", "artist=Tone Generator",
                 f"track={index + 1}"]

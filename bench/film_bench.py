@@ -1,0 +1,114 @@
+"""Films as HLS, beside FFmpeg alone.
+
+The film is 1080p H.264 at 24 frames a second and 8 Mbit/s, with a key frame every two seconds and
+AC-3 5.1, in Matroska. CPU is that of the home and of all its children while a player fetches one
+minute of it through a gateway. The peer is one FFmpeg process that writes the same minute as HLS
+with the same encoders and settings.
+
+Times are measured in Chromium, in Hearth's app, with a round trip of 80 ms as in edge_bench.py.
+Tap to picture runs from the click on "Play" to the first frame that is shown. A seek goes to the
+middle of a segment that is not loaded, and ends with the first frame from there.
+"""
+
+import os
+import statistics
+import urllib.parse
+from pathlib import Path
+from typing import Any
+
+import network
+from browsers import chromium
+from dlna_bench import report
+from edge_bench import ROUNDS, add_distance, hearth
+from ffmpeg_tools import make, output_of
+
+HERE = Path(__file__).resolve().parent
+PART = os.environ.get("HEARTH_BENCH_PART", "")
+CLIP_S = 4
+SOUND = "-c:a aac -aac_coder fast -b:a 160k -ac 2"
+PICTURE = ("-vf yadif=deint=interlaced,scale=1280:720 -c:v libx264 -preset veryfast "
+           "-profile:v high -crf 22 -g 120 -bf 0")
+
+
+def make_films(work: Path) -> None:
+    clip = make(work / "clip.mp4", [f"testsrc2=s=1920x1080:r=24:d={CLIP_S},noise=alls=6:allf=t"],
+                "-preset veryfast -g 48 -sc_threshold 0 -b:v 8M -maxrate 8M -bufsize 4M")
+    (work / "Media").mkdir()
+    for name, seconds in (("Minute", 60), ("Long (2020)", 180)):
+        output_of(["ffmpeg", "-v", "error", "-stream_loop", "-1", "-i", clip, "-f", "lavfi", "-i",
+                   "anoisesrc=c=pink:r=48000:a=0.2", "-t", str(seconds), "-c:v", "copy", "-c:a",
+                   "ac3", "-ac", "6", work / f"Media/{name}.mkv"])
+
+
+def family_cpu_s(pid: int) -> float:
+    """User and system time of a process and of the children that it has reaped."""
+    fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
+
+
+def hearth_cpu_s(cluster: Any, url: str) -> float:
+    def fetch(part: str) -> bytes:
+        status, _, body = cluster.request(part, timeout=120)
+        assert status == 200, body
+        return bytes(body)
+
+    home = cluster.one("home")["pid"]
+    before = family_cpu_s(home)
+    for line in fetch(url).decode().splitlines():
+        if not line.startswith("#"):
+            fetch(urllib.parse.urljoin(url, line))
+    return family_cpu_s(home) - before
+
+
+def ffmpeg_cpu_s(work: Path, picture: str) -> float:
+    before = family_cpu_s(os.getpid())
+    output_of(["ffmpeg", "-v", "error", "-y", "-i", work / "Media/Minute.mkv", *picture.split(),
+               *SOUND.split(), "-f", "hls", "-hls_time", "6", "-hls_playlist_type", "vod",
+               work / "peer.m3u8"])
+    return family_cpu_s(os.getpid()) - before
+
+
+def film_named(cluster: Any, start: str) -> Any:
+    return next(item for item in cluster.media_items() if item["fileName"].startswith(start))
+
+
+def measure_cpu(work: Path) -> None:
+    with hearth(work, 2) as cluster:
+        url = film_named(cluster, "Minute")["hlsUrl"]
+        for part, metric, query, picture in (
+                ("remux", "A minute remuxed, CPU s (FFmpeg)", "", "-c:v copy"),
+                ("convert", "A minute converted to 720p, CPU s (FFmpeg)", "?maxHeight=720",
+                 PICTURE)):
+            if PART in ("", part):
+                report(metric, [(hearth_cpu_s(cluster, url + query), ffmpeg_cpu_s(work, picture))
+                                for _ in range(ROUNDS)])
+
+
+def measure_latency(work: Path) -> None:
+    with (hearth(work, 2, "--drills", "--netns") as cluster,
+          chromium("gateway", work / "browser", HERE / "film_bench_steps.mjs", cluster.edge["ca"],
+                   cluster.edge["address"].split(":")[0]) as browser):
+        browser("signIn", cluster.invitation())
+        page = f"{cluster.edge['url']}/#/item/{film_named(cluster, 'Long')['id']}"
+        add_distance(cluster)
+        # Later rounds would continue the film, so the first seek's place is cleared each time.
+        position = (f"/api/v1/homes/{cluster.home()['id']}/items/"
+                    f"{page.rsplit('/', 1)[1]}/position")
+        rounds = [(browser("tapToPicture", page, position), browser("seek", 99 + 10 * number))
+                  for number in range(ROUNDS)]
+    for metric, times in zip(("Tap to picture, ms", "Seek, ms"), zip(*rounds, strict=True),
+                             strict=True):
+        print(f"{metric:48}{statistics.median(times):9.2f}{'-':>9}{'-':>7}{len(times):7}")
+
+
+def measure(work: Path) -> None:
+    print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}", flush=True)
+    make_films(work)
+    if PART != "latency":
+        measure_cpu(work)
+    if PART in ("", "latency"):
+        measure_latency(work)
+
+
+if __name__ == "__main__":
+    network.run_isolated(measure)
