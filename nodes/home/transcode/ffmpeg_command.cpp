@@ -146,11 +146,16 @@ std::string stream_options(const home::Item& item, const Rendition& rendition,
 
 /// Segments are encoded separately, yet their sound must join without a click. All of them cut the
 /// film's sound on one grid of frames, and none keeps the encoder's lead-in or fade-out.
-std::string segment_sound_options(const Rendition& rendition, const Encoding& encoding) {
+std::string segment_sound_options(const home::Item& item, const Rendition& rendition,
+                                  const Encoding& encoding) {
   const auto end_ms = rendition.start_ms + rendition.length_ms;
   if (encoding.copies_audio) {
-    return fmt::format(R"( -bsf:a noise=amount=0:drop=lt(pts*tb\,{}/1000)+gte(pts*tb\,{}/1000))",
-                       rendition.start_ms, end_ms);
+    const auto muxer_rate = rendition.format == RenditionFormat::hls_segment
+                                ? 90'000
+                                : media::sound_of(item, rendition.sound).sample_rate_hz;
+    return fmt::format(
+        R"( -time_base:a 1:{} -bsf:a noise=amount=0:drop=lt(pts*tb\,{}/1000)+gte(pts*tb\,{}/1000))",
+        muxer_rate, rendition.start_ms, end_ms);
   }
   const std::uint64_t frame_samples = encoding.is_ac3 ? 1536 : 1024;
   const auto frame_at = [&](std::uint64_t time_ms) {
@@ -195,7 +200,12 @@ std::string segment_options(const home::Item& item, const Rendition& rendition,
   const bool seeks_to_key_frame = rendition.starts_at_key_frame && start_ms != 0 &&
                                   !encoding.copies_video &&
                                   (container == "matroska" || container == "webm");
-  const int early_input = seeks_to_key_frame || rendition.burnt_subtitle ? 1 : 0;
+  // FFmpeg 5 gives a bitstream filter the input's time base until every encoder has started, and
+  // the muxer's from then on. An encoder with an input of its own starts before anything is copied.
+  const bool is_partly_copied =
+      encoding.has_video && encoding.copies_video != encoding.copies_audio;
+  const int early_input =
+      seeks_to_key_frame || is_partly_copied || rendition.burnt_subtitle ? 1 : 0;
   std::string options = " -copyts -start_at_zero";
   options += seeks_to_key_frame ? " -noaccurate_seek" +
                                       input_options(threads_for(encoding), start_ms + seek_bias_ms)
@@ -205,7 +215,8 @@ std::string segment_options(const home::Item& item, const Rendition& rendition,
         1, rendition.burnt_subtitle ? minus_or_zero(early_ms, subtitle_lead_ms) : early_ms);
   }
   if (encoding.copies_video) {
-    options += picture_copy_options(item, rendition, key_frame_cut(item, rendition));
+    options += picture_copy_options(item, rendition, key_frame_cut(item, rendition)) +
+               " -time_base:v 1:90000";
   } else if (encoding.has_video) {
     const auto trim = fmt::format("trim=start={}ms:end={}ms,", start_ms, end_ms);
     // Without B-frames, decoding times cannot reach back into the previous segment.
@@ -217,7 +228,7 @@ std::string segment_options(const home::Item& item, const Rendition& rendition,
     options += fmt::format(" -to {}ms", end_ms + 500);  // No filter ends a copied stream.
   }
   return options + sound_options(item, rendition, early_input, 0) +
-         segment_sound_options(rendition, encoding);
+         segment_sound_options(item, rendition, encoding);
 }
 
 std::string muxer_options(const Rendition& rendition) {
