@@ -240,18 +240,19 @@ ListSource marks_source(const LibraryItems& items, View view, Missing missing) {
 /// An export has all of the caller's own ratings, also those of zero, and none from tags.
 ListSource rated_source(const LibraryItems& items, Missing missing) {
   auto source = marks_source(items, View::rated, missing);
-  if (missing != Missing::exported) {
-    source.candidates = [&items, own = source.candidates] {
-      auto refs = own();
-      std::erase_if(refs, [&items](Ref ref) { return stars_of(items, ref) == 0; });
-      for (const auto ref : refs_below(Ref::Table::entries, items.store().slot_count())) {
-        if (items.store().at(ref.slot()).rating != 0 && items.index().has(ref) &&
-            !items.marks(ref).is_rated) {
-          refs.push_back(ref);
-        }
+  auto with_tags = [&items, own = source.candidates] {
+    auto refs = own();
+    std::erase_if(refs, [&items](Ref ref) { return stars_of(items, ref) == 0; });
+    for (const auto ref : refs_below(Ref::Table::entries, items.store().slot_count())) {
+      if (items.store().at(ref.slot()).rating != 0 && items.index().has(ref) &&
+          !items.marks(ref).is_rated) {
+        refs.push_back(ref);
       }
-      return refs;
-    };
+    }
+    return refs;
+  };
+  if (missing != Missing::exported) {
+    source.candidates = std::move(with_tags);
   }
   source.key = [&items](Ref ref) {
     return ListKey().number(stars_of(items, ref)).descending().then(items.id(ref));

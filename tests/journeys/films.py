@@ -23,6 +23,7 @@ from webkit import webkit
 STEPS = Path(__file__).with_name("films_steps.mjs")
 LEFT_AT_S = 250
 TITLES = "main .card .title"
+TO_CONTINUE = "main//section[.//h2='Continue playing']"
 
 
 @contextlib.contextmanager
@@ -106,7 +107,7 @@ class Journey:
     def continue_in_browser(self, seconds):
         app = self.app
         app.go("")
-        app.tap(EPISODES[0])
+        app.tap(EPISODES[0], TO_CONTINUE)
         app.plays_from(seconds, pitch=TONES_HZ["ger"], lines=[FORCED_LINE])
         app.browser.press(" ")
         app.output(paused=True)
@@ -151,7 +152,7 @@ class Journey:
         app.tap("Back")
         app.holds("document.querySelector('.feature .primary')?.text.startsWith('Resume at 2:')")
         app.go("")
-        app.tap(FILM)
+        app.tap(FILM, TO_CONTINUE)
         app.output(lines=[line_at("eng", 130)], paused=False)
         app.tap("Back")
         app.tap(f"More for {FILM}")

@@ -53,7 +53,9 @@ class Steps:
         def has_focus():
             if title not in self.player.label("ListItem.Label"):
                 self.player.call("Input.Down")
-                raise AssertionError(f"{title} does not get the focus")
+                shown = [self.player.label(name) for name in
+                         ("System.CurrentWindow", "Container.FolderPath", "ListItem.Label")]
+                raise AssertionError(f"{title} does not get the focus in {folder}: {shown}")
 
         self.player.call("GUI.ActivateWindow", window="videos", parameters=[folder])
         eventually(has_focus)

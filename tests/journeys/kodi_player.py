@@ -37,6 +37,9 @@ class Kodi:
     def label(self, name):
         return self.call("XBMC.GetInfoLabels", labels=[name])[name]
 
+    def holds(self, condition):
+        return self.call("XBMC.GetInfoBooleans", booleans=[condition])[condition]
+
     def player_id(self):
         playing = [each["playerid"] for each in self.call("Player.GetActivePlayers")
                    if each["type"] != "picture"]
@@ -53,8 +56,10 @@ class Kodi:
                   value={"time": {"minutes": seconds // 60, "seconds": seconds % 60}})
 
     def stop(self):
+        wait_for("Kodi's start", lambda: not self.holds("System.HasActiveModalDialog"), 30)
         self.call("Player.Stop", playerid=self.player_id())
-        wait_for("Kodi's stop", lambda: not self.call("Player.GetActivePlayers"), 30)
+        wait_for("Kodi's stop", lambda: not self.holds(
+            "Player.HasMedia|System.HasActiveModalDialog|Window.IsActive(fullscreenvideo)"), 30)
 
     def colour(self):
         """The red, green and blue of the middle of the screen."""

@@ -47,6 +47,7 @@ export class Deck {
   /** Rises with every load, so that the diagnosis of an earlier one is dropped. */
   private round = 0;
   private timer: number | undefined;
+  private jointTimer: number | undefined;
 
   constructor(private readonly events: DeckEvents) {
     const on = (name: keyof HTMLMediaElementEventMap, handle: () => void) =>
@@ -198,6 +199,11 @@ export class Deck {
 
   private onTime(): void {
     const begun = this.stream?.advance();
+    // The element tells its time only four times a second, and the next level is due at the joint.
+    const untilJoint = this.stream?.untilJoint ?? Infinity;
+    clearTimeout(this.jointTimer);
+    if (untilJoint < 0.5 && this.state === "playing")
+      this.jointTimer = window.setTimeout(() => this.onTime(), untilJoint * 1000 + 1);
     if (this.audio.readyState === 0) return;
     if (begun) this.take(begun, 0);
     this.position = this.stream?.position ?? this.streamStart + this.audio.currentTime;

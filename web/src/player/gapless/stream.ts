@@ -78,6 +78,11 @@ export class GaplessStream {
     return Math.max(0, this.audio.currentTime - (this.current.origin ?? 0));
   }
 
+  /** Seconds until the next track begins. */
+  get untilJoint(): number {
+    return (this.next?.origin ?? Infinity) - this.audio.currentTime;
+  }
+
   canJoin(item: Item): boolean {
     // Firefox does not play what is appended after it has read to the end.
     return this.media.readyState !== "ended" && sourceOf(item)?.type === this.source.type;
