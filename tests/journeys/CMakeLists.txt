@@ -9,7 +9,8 @@
 # films.py runs as root, with films_library.py, films_app.py, films_steps.mjs, webkit.py and
 # films_kodi.py.
 # years.py runs as root, with years_servers.py as its three servers.
-# music.py runs as root, with strawberry.py and opensubsonic_check.py.
+# music.py runs as root, with strawberry.py, opensubsonic_check.py, music_playback.py and
+# music_steps.mjs. It and films.py listen through sound_card.py.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"

@@ -17,6 +17,7 @@ from films_library import (BLUE, DISC_FILM, EPISODE_S, EPISODES, FILM, FORCED_LI
                            make_library)
 from home_api import HomeApi, download
 from machine import AS_USER, Machine, eventually, run, step
+from sound_card import sound_card
 from two_lans import on_host
 from webkit import webkit
 
@@ -27,14 +28,16 @@ TO_CONTINUE = "main//section[.//h2='Continue playing']"
 
 
 @contextlib.contextmanager
-def in_chromium(folder):
-    with chromium("home", folder, STEPS, None) as do:
+def in_chromium(host, folder, sound_server):
+    with chromium(host, folder, STEPS, None, sound_server) as do:
         yield types.SimpleNamespace(**{name: functools.partial(do, name)
                                        for name in ("open", "click", "press", "evaluate")})
 
 
 @contextlib.contextmanager
 def slow_line():
+    """With the loopback's own packets of 64 kB, one connection would fill the queue alone."""
+    network.ip("home", "link set lo mtu 1500 gso_max_size 1500")
     run(*network.enter("home"), *"tc qdisc add dev lo root tbf rate 3mbit burst 128k latency 100ms"
         .split())
     yield
@@ -42,8 +45,8 @@ def slow_line():
 
 
 class Journey:
-    def __init__(self, home, api, browser):
-        self.home, self.api, self.app = home, api, App(browser)
+    def __init__(self, home, api, browser, card):
+        self.home, self.api, self.app = home, api, App(browser, card)
         self.pilot = api.find(EPISODES[0])
         browser.open(api.link)
         self.app.holds("!!document.querySelector('.shelf')")
@@ -180,8 +183,11 @@ class Journey:
         self.open_film(HEAVY_FILM)
         with slow_line():
             self.app.tap("Play")
-            began = self.app.output(lambda found: found["height"] < 720, paused=False)["time"]
-            self.app.output(lambda found: found["time"] > began + 5)
+            self.app.output(lambda found: found["time"] > 0, paused=False)
+            began = time.monotonic()
+            self.app.output(lambda found: found["time"] > 12)
+            # The original would take 32 seconds for these 12.
+            assert time.monotonic() - began < 24
         assert self.app.plan()[0].startswith("Converted. ")
 
     @step("The timeline has a Live Photo once and no film, zooms, and returns to the last photo")
@@ -241,9 +247,9 @@ def new_home(folder, media):
 def travel(work, media, name):
     print(f"In {name}:")
     is_webkit = name == "webkit"
-    browsing = webkit("home", work / name) if is_webkit else in_chromium(work / name)
-    with new_home(work / f"home-{name}", media) as (home, api), browsing as browser:
-        journey = Journey(home, api, browser)
+    with (new_home(work / f"home-{name}", media) as (home, api), sound_card(work / name) as card,
+          (webkit if is_webkit else in_chromium)("home", work / name, card.server) as browser):
+        journey = Journey(home, api, browser, card)
         journey.browse()
         journey.begin_series()
         journey.choose_language()

@@ -2,7 +2,9 @@
 
 import json
 
+from ffmpeg_tools import pitch_of
 from machine import eventually
+from sound_card import RATE_HZ
 
 VIDEO = "document.querySelector('video')"
 
@@ -19,26 +21,16 @@ STRICT_TAPS = """(() => {
   };
 })()"""
 
-# The pitch is that of the loudest tone. The colours are those of the left and the right half, and
-# of the place of subtitles.
+# The colours are those of the left and the right half, and of the place of subtitles.
 OUTPUT = f"""(video => {{
   if (!video || video.readyState < 2) return null;
-  if (!video.analyser) {{
-    const context = new AudioContext();
-    video.analyser = context.createAnalyser();
-    context.createMediaElementSource(video).connect(video.analyser).connect(context.destination);
-    context.resume();
-  }}
-  const levels = new Float32Array(video.analyser.frequencyBinCount);
-  video.analyser.getFloatFrequencyData(levels);
-  const hz = levels.indexOf(Math.max(...levels)) * video.analyser.context.sampleRate / 2048;
   const canvas = document.createElement("canvas").getContext("2d");
   canvas.drawImage(video, 0, 0, 20, 20);
   const at = (x, y) => [...canvas.getImageData(x, y, 1, 1).data].slice(0, 3);
   const lines = [...video.textTracks].filter(({{ mode }}) => mode === "showing")
     .flatMap(({{ activeCues }}) => [...(activeCues ?? [])].map(({{ text }}) => text));
   return {{ time: video.currentTime, paused: video.paused, height: video.videoHeight, lines,
-           pitch: Math.round(hz / 100) * 100, left: at(5, 5), right: at(15, 5), low: at(10, 17) }};
+           left: at(5, 5), right: at(15, 5), low: at(10, 17) }};
 }})({VIDEO})"""
 
 
@@ -48,10 +40,10 @@ def has_colour(found, expected):
 
 
 class App:
-    """`browser` has `open`, `click`, `press` and `evaluate`."""
+    """`browser` has `open`, `click`, `press` and `evaluate`, and plays on `card`."""
 
-    def __init__(self, browser):
-        self.browser = browser
+    def __init__(self, browser, card):
+        self.browser, self.card = browser, card
 
     def go(self, screen):
         self.browser.evaluate(f"void (location.hash = '#/{screen}')")
@@ -85,6 +77,9 @@ class App:
         """Waits until the film's output has the `expected` values, and returns it."""
         def check():
             found = self.browser.evaluate(OUTPUT)
+            if found:
+                heard = self.card.samples_from(self.card.sample_count() - RATE_HZ // 4)
+                found["pitch"] = heard and pitch_of(heard, RATE_HZ)
             assert found and expected.items() <= found.items() and is_right(found), (
                 found, expected, self.texts("main"))
             return found

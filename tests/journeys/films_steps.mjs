@@ -2,9 +2,11 @@
 
 import { serveSteps } from "./chromium.mjs";
 
-await serveSteps({
+process.env.PULSE_SERVER = process.argv[2];
+const steps = {
   open: async (page, url) => void (await page.goto(url)),
   click: (page, xpath) => page.locator(`xpath=${xpath}`).first().tap(),
   press: (page, key) => page.keyboard.press(key),
   evaluate: (page, expression) => page.evaluate(expression),
-});
+};
+await serveSteps(steps, [], "Pixel 7", true);

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 
 import browsers
 from machine import eventually
+from sound_card import RATE_HZ, SoundCard, sound_card
 
-RATE_HZ = 48_000
 TONE_HZ = 1000
 AMPLITUDE = 0.5
 # No length is a whole number of any codec's frames. Each leaves time to convert the next track.
@@ -84,17 +84,16 @@ class Recording(NamedTuple):
 
 class Listener(NamedTuple):
     do: Callable[..., Any]
-    tape: Path
+    card: SoundCard
 
     def record(self, album: str) -> Recording:
         def until_silence() -> "array.array[int]":
-            data = self.tape.read_bytes()[start:]
-            samples = array.array("h", data[:len(data) // 2 * 2])
+            samples = self.card.samples_from(start)
             assert any(samples) and not any(samples[-RATE_HZ // 2:]), "the sound has not ended"
             return samples
 
         self.do("openAlbum", album)
-        start = self.tape.stat().st_size // 2 * 2
+        start = self.card.sample_count()
         titles = self.do("playToEnd")
         assert titles == TITLES, titles
         samples = eventually(until_silence)
@@ -105,25 +104,10 @@ class Listener(NamedTuple):
 @contextlib.contextmanager
 def listening(login_url: str, work: Path) -> Iterator[Listener]:
     """Chromium, signed in, with a sound card whose output is recorded."""
-    def has_begun(path: Path) -> None:
-        assert path.exists(), f"{path} is missing; see {work / 'log'}"
-
-    work = work / "listener"
-    socket, tape = work / "sound.sock", work / "tape.raw"
-    with contextlib.ExitStack() as stack:
-        stack.enter_context(browsers.started(
-            None, work, "pulseaudio", "-n", "--exit-idle-time=-1", "--use-pid-file=no",
-            "-L", f"module-null-sink rate={RATE_HZ} norewinds=1",
-            "-L", f"module-native-protocol-unix socket={socket}"))
-        eventually(lambda: has_begun(socket))
-        stack.enter_context(browsers.started(
-            None, work, "parec", f"--server=unix:{socket}", "--device=null.monitor", "--raw",
-            "--format=s16le", f"--rate={RATE_HZ}", "--channels=1", "--latency-msec=100", tape))
-        eventually(lambda: has_begun(tape))
-        do = stack.enter_context(browsers.chromium(
-            None, work, Path(__file__).with_name("music_steps.mjs"), None, f"unix:{socket}"))
+    work, steps = work / "listener", Path(__file__).with_name("music_steps.mjs")
+    with sound_card(work) as card, browsers.chromium(None, work, steps, None, card.server) as do:
         do("logIn", login_url)
-        yield Listener(do, tape)
+        yield Listener(do, card)
 
 
 def longest_gap_ms(listener: Listener) -> float:

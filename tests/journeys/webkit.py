@@ -53,11 +53,11 @@ class WebKit:
 
 
 @contextlib.contextmanager
-def webkit(host, folder):
+def webkit(host, folder, sound_server):
     with started(host, folder, "Xvfb", "-displayfd", "1", "-screen", "0", "1280x900x24",
                  stdout=subprocess.PIPE) as server:
         display = server.stdout.readline().strip()
-        with started(host, folder, "env", f"DISPLAY=:{display}",
+        with started(host, folder, "env", f"DISPLAY=:{display}", f"PULSE_SERVER={sound_server}",
                      "WEBKIT_DISABLE_COMPOSITING_MODE=1", "WEBKIT_GST_ENABLE_HLS_SUPPORT=1",
                      "WebKitWebDriver", f"--port={PORT}"):
             browser = WebKit(host)
