@@ -63,8 +63,14 @@ Refs ListSearch::ordered(bool forgives) const {
   return found;
 }
 
+/// It is asked when the list's own members have none.
 bool ListSearch::scope_has_match() const {
   std::vector<std::uint8_t> hits(texts_.entries.slot_count(), 1);
+  for (const auto ref : list_.members()) {
+    if (ref.is_entry()) {
+      hits[ref.slot()] = 0;
+    }
+  }
   texts_.entries.narrow(query_, hits);
   for (Slot slot = 0; slot < hits.size(); ++slot) {
     if (hits[slot] != 0 && items_.index().has({Ref::Table::entries, slot})) {

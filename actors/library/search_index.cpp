@@ -9,10 +9,11 @@
 #include <range/v3/view/transform.hpp>
 
 #include <algorithm>
-#include <bit>
 #include <cstring>
+#include <optional>
 #include <set>
 #include <tuple>
+#include <utility>
 
 namespace hearth::home {
 
@@ -98,14 +99,43 @@ std::set<std::string> contractions_of_and(const std::vector<std::string>& words)
   return contractions;
 }
 
+/// Two letters with a space between them are a pair too.
 PairFilter filter_of(std::string_view text, PairFilter filter = {}) {
-  for (std::size_t at = 1; at < text.size(); ++at) {
-    const auto pair =
-        static_cast<std::uint8_t>(text[at - 1]) * 256U + static_cast<std::uint8_t>(text[at]);
+  const auto add = [&filter](char first, char second) {
+    const auto pair = static_cast<std::uint8_t>(first) * 256U + static_cast<std::uint8_t>(second);
     const auto bit = (pair * 0x9E3779B1U) >> 24U;  // Fibonacci hashing.
     filter[bit / 64] |= std::uint64_t{1} << (bit % 64);
+  };
+  for (std::size_t at = 1; at < text.size(); ++at) {
+    add(text[at - 1], text[at]);
+    if (at > 1 && text[at - 1] == ' ') {
+      add(text[at - 2], text[at]);
+    }
   }
   return filter;
+}
+
+bool has_pairs(const PairFilter& filter, const PairFilter& needed) {
+  return ((needed[0] & ~filter[0]) | (needed[1] & ~filter[1]) | (needed[2] & ~filter[2]) |
+          (needed[3] & ~filter[3])) == 0;
+}
+
+/// A text that resembles `word` has the pairs of one of these, whichever typo its beginning has.
+std::vector<PairFilter> filters_of_typos(std::string_view word) {
+  std::string head(word.substr(0, 8));
+  if (std::ranges::any_of(head, [](char c) { return static_cast<std::uint8_t>(c) >= 0x80; })) {
+    return {PairFilter{}};
+  }
+  std::vector<PairFilter> filters;
+  for (std::size_t at = 0; at < head.size(); ++at) {
+    filters.push_back(filter_of(head.substr(0, at), filter_of(head.substr(at + 1))));
+    if (at > 0) {
+      auto swapped = head;
+      std::swap(swapped[at - 1], swapped[at]);
+      filters.push_back(filter_of(swapped));
+    }
+  }
+  return filters;
 }
 
 }  // namespace
@@ -189,11 +219,9 @@ bool SearchQuery::matches(const SearchText& text) const {
 
 bool SearchQuery::matches(const PairFilter& filter, const char* text, const char* shared) const {
   const auto occurs = [&](const Spelling& spelling) {
-    const auto& needed = spelling.filter;
-    const auto missing = (needed[0] & ~filter[0]) | (needed[1] & ~filter[1]) |
-                         (needed[2] & ~filter[2]) | (needed[3] & ~filter[3]);
-    return missing == 0 && (std::strstr(shared, spelling.text.c_str()) != nullptr ||
-                            std::strstr(text, spelling.text.c_str()) != nullptr);
+    return has_pairs(filter, spelling.filter) &&
+           (std::strstr(shared, spelling.text.c_str()) != nullptr ||
+            std::strstr(text, spelling.text.c_str()) != nullptr);
   };
   return std::ranges::all_of(words_,
                              [&](const auto& word) { return std::ranges::any_of(word, occurs); });
@@ -223,31 +251,39 @@ void SearchIndex::erase(Slot slot) {
 
 void SearchIndex::narrow(const SearchQuery& query, std::vector<std::uint8_t>& flags) const {
   flags.resize(records_.size());
+  TextId held = {};
+  const char* shared = shared_[held].c_str();
   auto flag = flags.begin();
   for (const auto& record : records_) {
-    *flag = *flag != 0 && record.text &&
-                    query.matches(record.filter, record.text.get(), shared_[record.shared].c_str())
-                ? 1
-                : 0;
-    ++flag;
+    const bool is_candidate = *flag != 0 && record.text;
+    if (is_candidate && held != record.shared) {
+      held = record.shared;
+      shared = shared_[held].c_str();
+    }
+    *flag++ = is_candidate && query.matches(record.filter, record.text.get(), shared) ? 1 : 0;
   }
 }
 
-/// A typo spoils up to three pairs of letters, and each missing space one.
+/// Neighbours usually have the same names, which are then judged once.
 void SearchIndex::narrow(const SearchRank& words, std::vector<std::uint8_t>& flags) const {
-  const auto longest = std::ranges::max_element(words.words(), {}, &std::string::size);
-  const std::string_view word = longest == words.words().end() ? std::string_view() : *longest;
-  const auto needed = filter_of(word);
-  const auto spoilt_max = static_cast<int>(std::max<std::size_t>(4, word.size() / 3));
   flags.resize(records_.size());
+  const auto longest = std::ranges::max_element(words.words(), {}, &std::string::size);
+  const auto typos = filters_of_typos(longest == words.words().end() ? "" : *longest);
+  std::optional<TextId> names;
+  std::vector<std::string_view> not_in_names;
   auto flag = flags.begin();
   for (const auto& record : records_) {
-    int spoilt = 0;
-    for (std::size_t i = 0; i < needed.size(); ++i) {
-      spoilt += std::popcount(needed[i] & ~record.filter[i]);
+    const auto may_fit = [&record](const auto& typo) { return has_pairs(record.filter, typo); };
+    *flag = *flag != 0 && record.text && std::ranges::count_if(typos, may_fit) != 0 ? 1 : 0;
+    if (*flag != 0 && std::exchange(names, record.shared) != record.shared) {
+      not_in_names.assign(words.words().begin(), words.words().end());
+      std::erase_if(not_in_names,
+                    [&](auto word) { return resembles(word, shared_[record.shared]); });
     }
-    *flag =
-        *flag != 0 && record.text && spoilt <= spoilt_max && words.resembles(texts(record)) ? 1 : 0;
+    const auto is_in_title = [&record](std::string_view word) {
+      return resembles(word, {record.text.get() + record.title_at, record.title_bytes});
+    };
+    *flag = *flag != 0 && std::ranges::all_of(not_in_names, is_in_title) ? 1 : 0;
     ++flag;
   }
 }

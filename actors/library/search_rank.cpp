@@ -82,17 +82,40 @@ bool may_have_typo(std::string_view word) {
          typo_letters_min;
 }
 
-/// After one typo, one of the first two letters is still among the first two.
+/// After one typo, two of the first three letters are still among the first four. Only letters of
+/// one byte are tested.
 bool may_begin(std::string_view word, std::string_view text) {
-  const auto is_in_head = [text](char c) {
-    return c == text[0] || (text.size() > 1 && c == text[1]);
-  };
-  return is_in_head(word[0]) ||
-         (word.size() > 1 && (is_in_head(word[1]) || continues_letter(word[1])));
+  if (word.size() < 3 || continues_letter(word[1]) || continues_letter(word[2]) ||
+      (word.size() > 3 && continues_letter(word[3]))) {
+    return true;
+  }
+  unsigned found = 0;
+  for (std::size_t at = 0, letters = 0; at < text.size() && letters < 4; ++at) {
+    const char c = text[at];
+    found |= (c == word[0] ? 1U : 0U) | (c == word[1] ? 2U : 0U) | (c == word[2] ? 4U : 0U);
+    letters += c == ' ' || continues_letter(c) ? 0 : 1;
+  }
+  return (found & (found - 1)) != 0;
+}
+
+/// A quick test that most texts fail: after one typo, they lack at most one of the word's letters.
+bool has_letters_of(std::string_view word, std::string_view text) {
+  const auto bit_of = [](char c) { return std::uint64_t{1} << (static_cast<unsigned>(c) & 63U); };
+  std::uint64_t lacking = 0;
+  for (std::size_t at = 0; at < word.size(); ++at) {
+    lacking |= at + 1 < word.size() && continues_letter(word[at + 1]) ? 0 : bit_of(word[at]);
+  }
+  for (const char c : text) {
+    lacking &= ~bit_of(c);
+  }
+  return (lacking & (lacking - 1)) == 0;
 }
 
 /// The best fit at the start of any word of `text`.
 WordFit fit_in(std::string_view word, std::string_view text) {
+  if (!has_letters_of(word, text)) {
+    return WordFit::none;
+  }
   const bool forgives = may_have_typo(word);
   auto best = WordFit::none;
   for (std::size_t at = 0; at < text.size() && best != WordFit::whole; ++at) {
@@ -156,9 +179,13 @@ std::uint8_t SearchRank::of(const RankedTexts& texts) const {
   return static_cast<std::uint8_t>(worth * 20 / words_.size() + (is_all_of_title ? 60 : 0));
 }
 
+bool resembles(std::string_view word, std::string_view text) {
+  return fit_in(word, text) != WordFit::none;
+}
+
 bool SearchRank::resembles(const RankedTexts& texts) const {
   return !words_.empty() && std::ranges::all_of(words_, [&texts](const std::string& word) {
-    return fit_in(word, texts.title) != WordFit::none || fit_in(word, texts.names) != WordFit::none;
+    return home::resembles(word, texts.title) || home::resembles(word, texts.names);
   });
 }
 

@@ -13,6 +13,9 @@ struct RankedTexts {
   std::string_view names;  ///< Its artist, album and other tags.
 };
 
+/// Whether `word` fits a word of `text` in one of the forgiving ways.
+[[nodiscard]] bool resembles(std::string_view word, std::string_view text);
+
 /// SearchRank judges how well the words of a query fit an item. Spaces in the item's texts may be
 /// left out of a word, and a word of four letters or more may have one typo.
 class SearchRank {

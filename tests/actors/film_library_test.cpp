@@ -17,8 +17,8 @@ using testing::entry_at;
 using testing::id_at;
 using testing::titles_in;
 
-class FilmLibrary : public ::testing::Test, protected testing::StoredLibrary {
- protected:
+class FilmLibrary : public ::testing::Test, public testing::StoredLibrary {
+ public:
   static CatalogueEntry file_at(const std::string& path, std::optional<std::int64_t> taken = {}) {
     const bool is_image = path.ends_with(".jpg") || path.ends_with(".HEIC");
     auto entry = entry_at(path, is_image ? ItemKind::image : ItemKind::video);

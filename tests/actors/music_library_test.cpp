@@ -17,8 +17,8 @@ using testing::id_at;
 using testing::titles_in;
 using testing::track_at;
 
-class MusicLibrary : public ::testing::Test, protected testing::StoredLibrary {
- protected:
+class MusicLibrary : public ::testing::Test, public testing::StoredLibrary {
+ public:
   static ItemId album_id(const char* title, const char* artist) {
     return group_id(Collection::album, title, artist);
   }

@@ -4,6 +4,7 @@
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/rendition_query.hpp"
 #include "nodes/home/media/hls_variants.hpp"
+#include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/subtitle_timing.hpp"
 #include "nodes/home/media/whole_fetch.hpp"
 
@@ -63,9 +64,9 @@ bool is_hls_text(std::string_view file) {
   return file.ends_with(".m3u8") || file == "segment.vtt";
 }
 
-void serve_hls_text(media::MediaSource& library, const NodeId& home, const home::Item& item,
-                    std::string_view file, const http::Query& query,
-                    const home::Rendition& rendition, const http::ExchangePtr& exchange) {
+void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
+                    const http::ExchangePtr& exchange) {
+  const auto& [home, item, file, query, rendition] = wanted;
   if (file == "master.m3u8") {
     exchange->respond(media::hls_response(master_playlist(item, query, rendition)));
   } else if (file == "subtitle.m3u8") {
@@ -76,7 +77,13 @@ void serve_hls_text(media::MediaSource& library, const NodeId& home, const home:
     fetch.rendition = rendition;
     serve_subtitle_segment(library, fetch, exchange);
   } else {
-    media::serve_hls_playlist(library, home, item, rendition, segment_url, exchange);
+    const auto answer = [exchange, cut = rendition, duration_ms = item.duration_ms](
+                            const Result<std::vector<std::uint64_t>>& times) {
+      exchange->respond(media::hls_response(
+          times ? media::hls_playlist(cut, duration_ms, times.value(), segment_url)
+                : times.error()));
+    };
+    media::fetch_key_frames(library, home, item, answer);
   }
 }
 

@@ -11,9 +11,16 @@ namespace hearth::gateway {
 
 [[nodiscard]] bool is_hls_text(std::string_view file);
 
-/// `rendition` is what `rendition_named` made of `file` and `query`.
-void serve_hls_text(media::MediaSource& library, const NodeId& home, const home::Item& item,
-                    std::string_view file, const http::Query& query,
-                    const home::Rendition& rendition, const http::ExchangePtr& exchange);
+struct HlsText {
+  const NodeId& home;
+  const home::Item& item;
+  std::string_view file;
+  const http::Query& query;
+  /// What `rendition_named` made of `file` and `query`.
+  const home::Rendition& rendition;
+};
+
+void serve_hls_text(media::MediaSource& library, const HlsText& wanted,
+                    const http::ExchangePtr& exchange);
 
 }  // namespace hearth::gateway

@@ -38,7 +38,7 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
     if (!rendition) {
       exchange->respond(http::problem_of(rendition.error()));
     } else if (is_hls_text(file)) {
-      serve_hls_text(library, name.home, item.value(), file, *query, rendition.value(), exchange);
+      serve_hls_text(library, {name.home, item.value(), file, *query, rendition.value()}, exchange);
     } else {
       media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
       fetch.rendition = rendition.value();

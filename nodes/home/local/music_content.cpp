@@ -42,7 +42,7 @@ void MusicContent::read(std::uint64_t offset, std::size_t bytes, OnRead done) {
   });
 }
 
-void MusicContent::fill(OnRead done) {
+void MusicContent::fill(const OnRead& done) {
   if (!packed_.empty() || is_complete_) {
     done(Bytes());
     return;

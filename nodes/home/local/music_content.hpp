@@ -18,7 +18,7 @@ class MusicContent final : public StreamContent, public std::enable_shared_from_
                std::unique_ptr<transcode::Output> output, std::shared_ptr<FileContent> input);
 
   /// Calls `done` without bytes when the next ones after the head are at hand, or there are none.
-  void fill(OnRead done);
+  void fill(const OnRead& done);
   void read(std::uint64_t offset, std::size_t bytes, OnRead done) override;
 
  private:

@@ -183,6 +183,14 @@ void MusicOpener::count(const ContentOrder& order, const Conversion& conversion)
   count_on(conversion, *output, 0);
 }
 
+void MusicOpener::remember_count(const std::string& name, std::uint64_t count) {
+  const std::lock_guard lock(mutex_);
+  if (counts_.size() >= counts_remembered_max) {
+    counts_.clear();
+  }
+  counts_[name] = count;
+}
+
 void MusicOpener::count_on(const Conversion& conversion, transcode::Output& output,
                            std::uint64_t so_far) {
   // The order owns the output.
@@ -193,13 +201,7 @@ void MusicOpener::count_on(const Conversion& conversion, transcode::Output& outp
     } else if (order && !bytes.value().empty()) {
       count_on(conversion, output, so_far + bytes.value().size());
     } else if (order) {
-      {
-        const std::lock_guard lock(mutex_);
-        if (counts_.size() >= counts_remembered_max) {
-          counts_.clear();
-        }
-        counts_[conversion.count_name(*order)] = so_far;
-      }
+      remember_count(conversion.count_name(*order), so_far);
       order->job.reset();
       start(*order, conversion, so_far);
     }

@@ -31,6 +31,7 @@ class MusicOpener {
   struct Conversion;
 
   void count(const ContentOrder& order, const Conversion& conversion);
+  void remember_count(const std::string& name, std::uint64_t count);
   void count_on(const Conversion& conversion, transcode::Output& output, std::uint64_t so_far);
   static void start(const ContentOrder& order, Conversion conversion, std::uint64_t amount);
   [[nodiscard]] std::optional<std::uint64_t> known_count(const std::string& name);

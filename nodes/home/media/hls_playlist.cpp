@@ -1,7 +1,6 @@
 #include "nodes/home/media/hls_playlist.hpp"
 
 #include "nodes/common/http/problem.hpp"
-#include "nodes/home/media/key_frames.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -110,18 +109,6 @@ http::Response hls_response(Result<std::string> playlist) {
   response.fields.add("cache-control", "no-store");
   response.body = std::move(playlist.value());
   return response;
-}
-
-void serve_hls_playlist(MediaSource& source, const NodeId& home, const home::Item& item,
-                        const home::Rendition& rendition, RenditionUrl url_of,
-                        http::ExchangePtr exchange) {
-  const auto answer = [rendition, duration_ms = item.duration_ms, url = std::move(url_of),
-                       asker =
-                           std::move(exchange)](const Result<std::vector<std::uint64_t>>& times) {
-    asker->respond(hls_response(times ? hls_playlist(rendition, duration_ms, times.value(), url)
-                                      : times.error()));
-  };
-  fetch_key_frames(source, home, item, answer);
 }
 
 }  // namespace hearth::media

@@ -33,9 +33,4 @@ using RenditionUrl = std::function<std::string(const home::Rendition&)>;
 /// A response with this playlist, or the problem document of its error.
 [[nodiscard]] http::Response hls_response(Result<std::string> playlist);
 
-/// Fetches the item's key frames, and answers with its `hls_playlist`.
-void serve_hls_playlist(MediaSource& source, const NodeId& home, const home::Item& item,
-                        const home::Rendition& rendition, RenditionUrl url_of,
-                        http::ExchangePtr exchange);
-
 }  // namespace hearth::media

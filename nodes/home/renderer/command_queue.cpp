@@ -24,8 +24,9 @@ void CommandQueue::submit(const Done& done, Work work) {
 void CommandQueue::run_next() {
   timer_.reset();
   if (commands_.empty()) {
+    const auto only_poll = [this] { submit([](const Result<void>& /*polled*/) {}, {}); };
     if (const auto delay = on_idle_()) {
-      timer_ = loop_.after(*delay, [this] { submit([](const Result<void>& /*polled*/) {}, {}); });
+      timer_ = loop_.after(*delay, only_poll);
     }
     return;
   }

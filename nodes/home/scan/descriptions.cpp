@@ -79,7 +79,8 @@ ReadDescriptions sort_descriptions(const Descriptions& descriptions, std::string
     } else if (answer.readable &&
                (extension != "nfo" || answer.details.film.role != VideoRole::none)) {
       (extension == "nfo" ? read.nfo : (extension == "xmp" ? read.xmp : read.takeout)) = &answer;
-      keywords = clean_text(answer.keywords + ' ' + keywords, keywords_bytes_max);
+      keywords =
+          clean_text(std::string(answer.keywords).append(" ").append(keywords), keywords_bytes_max);
     }
   }
   return read;
@@ -200,7 +201,7 @@ std::string FolderDescriptions::takeout_path(const std::string& lower_name) cons
     stem.resize(found->before.size());
   }
   for (const auto& name : {stem + extension, stem}) {
-    path = path.empty() ? path_named(clipped_by_takeout(name) + number) : path;
+    path = path.empty() ? path_named(clipped_by_takeout(name).append(number)) : path;
   }
   return path;
 }

@@ -11,6 +11,9 @@
 #include <sys/eventfd.h>
 #include <utility>
 
+/// Of jemalloc, which a program that embeds the home may lack.
+extern "C" [[gnu::weak]] int mallctl(const char*, void*, std::size_t*, void*, std::size_t);
+
 namespace hearth::home {
 
 namespace {
@@ -98,6 +101,10 @@ class FolderScanner {
     }
     for (const auto& path : unreadable) {
       finished.unreadable.push_back(join_path(order.scope.folder, path));
+    }
+    // jemalloc returns freed pages only while their thread goes on allocating. 4096 is all arenas.
+    if (order.scope.is_whole() && mallctl != nullptr) {
+      mallctl("arena.4096.purge", nullptr, nullptr, nullptr, 0);
     }
     report(order, finished);
     send(std::move(finished));

@@ -9,6 +9,8 @@
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "nodes/home/subsonic/methods.hpp"
 
+#include <range/v3/view/join.hpp>
+
 #include <algorithm>
 #include <memory>
 #include <utility>
@@ -112,14 +114,12 @@ void send_artist_info(const CallPtr& call, const home::Item& artist, std::string
   };
   const auto show = [call, questions, name, describe,
                      id = artist.details.tag("musicbrainz_artistid")] {
-    const auto pages = std::make_shared<std::vector<home::ItemsPage>>(questions->size());
-    const auto keep = [pages](std::size_t index, auto& page) { (*pages)[index] = page; };
+    const auto pages = std::make_shared<std::vector<std::vector<home::Item>>>(questions->size());
+    const auto keep = [pages](std::size_t index, auto& page) { (*pages)[index] = page.items; };
     ask_each(call, *questions, keep, [call, pages, name, describe, id] {
       auto similar = call->list("similarArtist");
-      for (const auto& page : *pages) {
-        for (const auto& other : page.items) {
-          similar.add(describe(call->format(), other));
-        }
+      for (const auto& other : *pages | ranges::views::join) {
+        similar.add(describe(call->format(), other));
       }
       call->succeed(name, call->element().text_element("musicBrainzId", id).list(similar));
     });
