@@ -6,18 +6,32 @@ import os
 import re
 import shlex
 import subprocess
+import tempfile
+from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.MULTILINE)
 # Compiler warnings are left to the build. The analyzer's deep mode takes several times as long.
 EXTRA_FLAGS = ["-w", "-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
+# Most of the time goes into the libraries' headers, so this many sources are linted as one.
+BATCH_MAX = 16
 
 
 def compiler_flags(command: str) -> list[str]:
     """Returns the options of a command that CMake wrote, which ends in `-o OBJECT -c SOURCE`."""
     words = shlex.split(command)
     return [word for word in words[1:words.index("-o")] if not word.startswith("-ffile-prefix-map")]
+
+
+def joined(sources: list[Path]) -> str:
+    """The text of all, without the includes that an earlier one has."""
+    text, seen = "", set[str]()
+    for source in sources:
+        lines = source.read_text().splitlines()
+        text += "".join(f"{line}\n" for line in lines if line not in seen)
+        seen |= {line for line in lines if INCLUDE.match(line)}
+    return text
 
 
 class ClangTidy:
@@ -38,25 +52,43 @@ class ClangTidy:
         covered = {file for source in sources for file in self.inputs(source)}
         units = sorted(sources | (files - covered))
         self.cache.mkdir(parents=True, exist_ok=True)
+        alike = defaultdict(list)
+        for unit in units:
+            if not self.stamp(unit, files).exists():
+                alike[tuple(self.flags(unit)) if unit.suffix == ".cpp" else unit].append(unit)
+        batches = [group[at:at + BATCH_MAX] for group in alike.values()
+                   for at in range(0, len(group), BATCH_MAX)]
         with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-            results = list(pool.map(lambda unit: self.check(unit, files), units))
+            results = list(pool.map(lambda batch: self.check(batch, files), batches))
         return all(results)
 
-    def check(self, unit: Path, reported: set[Path]) -> bool:
-        inputs = self.inputs(unit)
-        names = sorted(re.escape(str(file.relative_to(self.root))) for file in inputs & reported)
-        command = ["clang-tidy", "--quiet", f"--header-filter=/({'|'.join(names)})$", str(unit),
-                   "--", *self.flags(unit), *EXTRA_FLAGS]
-        stamp = self.cache / self.key(command, inputs)
-        if stamp.exists():
-            return True
-        done = subprocess.run(command, cwd=self.build, capture_output=True, text=True, check=False)
+    def check(self, units: list[Path], reported: set[Path]) -> bool:
+        """A batch that is not clean is halved, until findings have their own file's name."""
+        stamps = [self.stamp(unit, reported) for unit in units]
+        with tempfile.NamedTemporaryFile("w", dir=self.build, suffix=".cpp") as batch:
+            print(joined(units), file=batch, flush=True)
+            command = self.command(units, units[0] if len(units) == 1 else batch.name, reported)
+            done = subprocess.run(command, cwd=self.build, capture_output=True, text=True,
+                                  check=False)
         clean = done.returncode == 0
+        if not clean and len(units) > 1:
+            halves = units[:len(units) // 2], units[len(units) // 2:]
+            return all([self.check(half, reported) for half in halves])
         findings = "" if clean else done.stdout or done.stderr
-        print(f"clang-tidy {unit.relative_to(self.root)}\n{findings}", end="", flush=True)
-        if clean and stamp.name == self.key(command, inputs):  # Nothing was edited meanwhile.
-            stamp.touch()
+        for unit, stamp in zip(units, stamps, strict=True):
+            print(f"clang-tidy {unit.relative_to(self.root)}\n{findings}", end="", flush=True)
+            if clean and stamp == self.stamp(unit, reported):  # Nothing was edited meanwhile.
+                stamp.touch()
         return clean
+
+    def command(self, units: list[Path], main: Path | str, reported: set[Path]) -> list[str]:
+        inputs = {file for unit in units for file in self.inputs(unit)}
+        names = sorted(re.escape(str(file.relative_to(self.root))) for file in inputs & reported)
+        return ["clang-tidy", "--quiet", f"--header-filter=/({'|'.join(names)})$", str(main), "--",
+                *self.flags(units[0]), *EXTRA_FLAGS]
+
+    def stamp(self, unit: Path, reported: set[Path]) -> Path:
+        return self.cache / self.key(self.command([unit], unit, reported), self.inputs(unit))
 
     def key(self, command: list[str], inputs: set[Path]) -> str:
         # The headers themselves are hashed, so a new include directory invalidates nothing.

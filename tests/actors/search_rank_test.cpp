@@ -20,7 +20,7 @@ class RankedSearch : public ::testing::Test {
     stored.put({entry});
   }
   Result<ItemsPage> page(const std::string& words, std::uint32_t limit, View view = View::tracks,
-                         const std::string& cursor = {}) {
+                         const std::string& cursor = {}) const {
     return stored.index.search({words, cursor, limit, view_id(view), {.ranks = true}},
                                LibraryView(stored.machine, scope));
   }

@@ -24,7 +24,7 @@ def trust(database, root):
 
 @contextlib.contextmanager
 def started(host, folder, *command, **pipes):
-    """A process on `host`, or here for None, with the home folder `folder`, where its log is too."""
+    """A process on `host`, or here for None, whose home folder `folder` also has its log."""
     folder.mkdir(exist_ok=True)
     environment = {"PATH": os.environ["PATH"], "HOME": str(folder), "LANG": "C.UTF-8"}
     with open(folder / "log", "ab") as log, subprocess.Popen(

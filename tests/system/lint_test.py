@@ -101,9 +101,9 @@ class ClangTidyTest(RepositoryTest):
         self.configure()
 
     def configure(self):
-        source = self.root / "nodes/new.cpp"
         self.write("build/compile_commands.json", json.dumps(
-            [{"file": str(source), "command": f"c++ -I{self.root} -o new.o -c {source}"}]))
+            [{"file": str(source), "command": f"c++ -I{self.root} -o new.o -c {source}"}
+             for source in self.root.glob("nodes/*.cpp")]))
 
     def test_findings_come_from_new_headers_only_and_are_not_cached(self):
         self.write("nodes/new.hpp", '#include "nodes/old.hpp"\nint NewName();\n')
@@ -113,6 +113,16 @@ class ClangTidyTest(RepositoryTest):
             self.assertIn("NewName", output)
             self.assertIn("AloneName", output)
             self.assertNotIn("OldName", output)
+
+    def test_sources_that_are_linted_together_are_judged_each_by_itself(self):
+        for name in ("one", "two"):
+            self.write(f"nodes/{name}.cpp", '#include "nodes/new.hpp"\nstatic int twin = 1;\n')
+        self.write("nodes/wrong.cpp", "int fetch() {\n  int* none = nullptr;\n  return *none;\n}\n")
+        self.configure()
+        output = self.lint(1)
+        self.assertIn("nodes/wrong.cpp:3:10: error: Dereference of null pointer", output)
+        self.assertEqual(output.count("error:"), 1, output)
+        self.assertNotIn("nodes/one.cpp", self.lint(1))
 
     def test_a_clean_result_serves_another_checkout_until_an_input_changes(self):
         self.assertIn("nodes/new.cpp", self.lint(0))

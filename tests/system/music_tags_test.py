@@ -144,7 +144,8 @@ class MusicTagsTest(unittest.TestCase):
         cls.items = {item["title"]: item for item in cls.site.media_items()}
 
     def listed(self, route):
-        return [item["title"] for item in self.site.pages(f"homes/{self.site.home()['id']}/{route}")]
+        home = self.site.home()["id"]
+        return [item["title"] for item in self.site.pages(f"homes/{home}/{route}")]
 
     def lyrics(self, item):
         status, _, body = self.site.get(item["lyricsUrl"])
