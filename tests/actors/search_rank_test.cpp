@@ -24,7 +24,8 @@ class RankedSearch : public ::testing::Test {
     return stored.index.search({words, cursor, limit, view_id(view), {.ranks = true}},
                                LibraryView(stored.machine, scope));
   }
-  std::string best(const std::string& words, std::uint32_t limit = 9, View view = View::tracks) {
+  std::string best(const std::string& words, std::uint32_t limit = 9,
+                   View view = View::tracks) const {
     return testing::titles_in(page(words, limit, view));
   }
 

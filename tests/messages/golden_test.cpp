@@ -160,6 +160,56 @@ TEST(Golden, TextTagsHaveTheBytesTheyAlwaysHadAndALimit) {
   EXPECT_FALSE(decode<home::ItemsPage>(encode(page)));
 }
 
+TEST(Golden, FilmsAndMusicHaveTheBytesTheyAlwaysHad) {
+  auto added = usual<home::ItemAdded>();
+  auto& item = added.entry.item;
+  auto& details = item.details;
+  details.subtitles = {{"a", "b", true, 1, true, false, true}};
+  details.picture_subtitles = {{"c", "d", false, 2, false, true, false}};
+  details.sounds = {{"e", "f", "g", 3, 4, 5, true, false}, {"h", "i", "j", 6, 7, 8, false, true}};
+  details.picture = {"k", "l", 9, 10, 11, 12, 13, home::Transfer::hlg, 6, true};
+  details.film = {home::VideoRole::episode, "m", "n", "o", 14, 15, 16, 17, 18};
+  details.chapters = {{19, "p"}, {20, "q"}};
+  details.is_audiobook = details.has_lyrics = true;
+  details.rating = 3;
+  added.entry.disk.sidecars = 21;
+  added.entry.series = {"r", "s", 22, "t", "u"};
+  added.entry.cue = {"v", "w", "x", 23, 24, {{"date", "y"}}, {{1, 25, "z", "A", {{"isrc", "B"}}}}};
+  expect_golden("film_added", home::CatalogueEvent{added});
+
+  const auto id = [](std::uint8_t number) { return ItemId{{number}}; };
+  item.collection = home::Collection::season;
+  item.context = {.marks = {.rating = 4, .is_rated = true},
+                  .languages = {"de", "en"},
+                  .film = {id(1), id(2), id(3), id(4), id(5), id(6), 26, {27, id(7)}},
+                  .is_media_folder = true,
+                  .album_title = "C",
+                  .album_artist = "D",
+                  .discs = {{28, "E"}},
+                  .roles = 29};
+  const home::ItemsPage page{{item}, ""};
+  expect_golden("film_page", page);
+  EXPECT_LE(encode(page).size(), encode(home::ItemsPage{}).size() + encoded_bytes_max(item));
+
+  const home::ListOptions options{.ranks = true, .like = id(8), .seed = 30, .only_filters = true};
+  expect_golden("mix_browse", home::BrowseItems{item.id, "", 2, options, {}});
+  auto request = usual<home::StreamRequest>();
+  request.rendition = {.format = home::RenditionFormat::hls_fragment,
+                       .needs_length = true,
+                       .sound = 0,
+                       .burnt_subtitle = 31,
+                       .frame_rate_max = 32,
+                       .surround = home::Surround::ac3,
+                       .starts_at_key_frame = true,
+                       .has_other_languages = true};
+  expect_golden("film_request", request);
+  const home::PersonalChanged rated{.account = AccountId{{1}},
+                                    .change = {.languages = {"de", "en"}},
+                                    .replaced = {{id(9), item.context.marks}},
+                                    .sets_languages = true};
+  expect_golden("personal_rated", rated);
+}
+
 TEST(Golden, AnEntryOfAGroupHasTheBytesItAlwaysHad) {
   expect_golden("group_events", usual<replication::GroupEvents>());
 }
