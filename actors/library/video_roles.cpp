@@ -90,7 +90,8 @@ class VideoPath {
 
 std::optional<NameMatch> find_extra_suffix(std::string_view name) {
   static const NamePattern suffix(
-      R"((?:(?:^|[._-]| - )(trailer|sample|featurette|behindthescenes|deletedscene|deleted)|)"
+      R"((?:(?:^|[._-]| - )(trailer|sample|featurette|behindthescenes|deletedscene|deleted|)"
+      R"(^rarbg(?:\.com)?|^etrg)|)"
       R"((?:-(?:scene|clip|interview|short|other|extra)| trailer| sample))[ _-]?\d{0,2}$)");
   return suffix.find(name);
 }
@@ -126,6 +127,19 @@ bool is_extra_video(const VideoPath& path, const VideoEvidence& evidence) {
          (path.folder().shelf == Shelf::maybe_extras && is_production(path.folder(1)));
 }
 
+/// "Show.2020.03.04.720p" is an episode of the season 2020.
+std::optional<EpisodeName> daily_episode(const VideoPath& path) {
+  static const NamePattern day(R"([ ._-]((?:19|20)\d\d)[ ._-]([01]\d)[ ._-]([0-3]\d)(?!\d))");
+  const auto found = day.find(path.name);
+  if (!found || !(path.shelf() == Shelf::series ||
+                  (path.shelf() == Shelf::none && path.film.is_release))) {
+    return std::nullopt;
+  }
+  auto title = std::string(found->groups[1]);
+  title.append("-").append(found->groups[2]).append("-").append(found->groups[3]);
+  return EpisodeName{read_series_name(found->before), found->number(1), 0, 0, 0, title};
+}
+
 /// The numbers and the title that its name and its folders give an episode.
 std::optional<EpisodeName> episode_by_path(const VideoPath& path, const VideoEvidence& evidence) {
   const auto& folder = path.folder(path.discs);
@@ -136,13 +150,28 @@ std::optional<EpisodeName> episode_by_path(const VideoPath& path, const VideoEvi
                  path.shelf() == Shelf::series || folder.name.find('0') != std::string::npos);
   const bool is_in_series = evidence.series_nfo || (is_season && path.shelf() != Shelf::family);
   auto read = read_episode_name(path.name);
+  if (!read && path.film.year == 0 && evidence.is_alone) {
+    read = read_episode_name(folder.name);  // Downloads often have a random name.
+  }
   if (!read && (is_in_series || (path.film.year == 0 && folder.shelf == Shelf::none))) {
-    read = read_episode_number(path.name, is_in_series || above.shelf == Shelf::series);
+    // The title of a series such as "24" is not the episode's number.
+    const bool has_title = is_season && (path.name.starts_with(above.name + ".") ||
+                                         path.name.starts_with(above.name + " "));
+    read = read_episode_number(path.name.substr(has_title ? above.name.size() : 0),
+                               is_in_series || above.shelf == Shelf::series);
     const bool is_likely =
         is_in_series || above.shelf == Shelf::series ||
         (read && (read->series.title.empty() ||
                   is_same_title(read->series.title, read_series_name(folder.name).title)));
     read = is_likely ? read : std::nullopt;
+  }
+  if (!read && !is_season) {
+    read = daily_episode(path);
+  }
+  static const NamePattern four_digits(R"((?<![\p{L}\d])(1[0-8]\d\d)(?![\p{L}\d]))");
+  if (const auto code = !read && is_season ? four_digits.find(path.name) : std::nullopt;
+      code && code->number(1) / 100 == season->season) {
+    read = EpisodeName{.episode = code->number(1)};
   }
   if (!read && is_in_series) {
     read = EpisodeName{.title = path.film.is_release && !time_in_name(path.name) ? path.film.title

@@ -117,12 +117,18 @@ TEST(FilmNames, EpisodesAreKnownByTheirNumbersOrTheirFolders) {
       {"TV Shows/Show/01 - Pilot.mkv", "episode Show 1/1: Pilot"},
       {"[Group] Show - 12 [1080p][ABCD1234].mkv", "episode Show 1/12: Episode 12"},
       {"24/Season 1/24 - S01E02.mkv", "episode 24 1/2: Episode 2"},
+      {"24/Season 1/24.102.hdtv.mkv", "episode 24 1/2: Episode 2"},
+      {"24/Season 1/24.mkv", "episode 24 1/24: Episode 24"},
+      {"Show/Season 10/show.1002.mkv", "episode Show 10/2: Episode 2"},
+      {"Show/Show.2020.03.04.720p.mkv", "episode Show 2020/0: 2020-03-04"},
+      {"TV/Show/Show 2020-03-04.mkv", "episode Show 2020/0: 2020-03-04"},
       {"1923/1923.S01E02.mkv", "episode 1923 1/2: Episode 2"},
       {"Extras/Season 1/Extras S01E01.mkv", "episode Extras 1/1: Episode 1"},
       {"Specials/Comedy night.mkv", "film: Comedy night"},
       {"Open Season 2 (2008)/Open Season 2 (2008).mkv", "film: Open Season 2 (2008)"},
       {"Series/Rocky/Rocky 2 (1979).mkv", "film: Rocky 2 (1979)"},
   });
+  expect_identified({{"Show.S01E02.720p-GRP/a8f3c1.mkv", "episode Show 1/2: Episode 2"}}, true);
   EXPECT_EQ(identified({.folder = "/mnt/Show (2020)", .path = "Season 1/S01E01.mkv"}),
             "episode Show (2020) 1/1: Episode 1");
 }
@@ -139,6 +145,8 @@ TEST(FilmNames, ExtrasAreNoFilms) {
       {"Up (2009)/VIDEO_TS/VTS_01_0.VOB", "extra: VTS_01_0"},
       {"Show/Season 1/Behind The Scenes/Show S01E01 B-roll.mkv", "extra: Show S01E01 B-roll"},
       {"Show (2020)/Extras/Season 1/Gags.mkv", "extra: Gags"},
+      {"Up.2009.720p-RARBG/RARBG.com.mp4", "extra: RARBG.com"},
+      {"Up.2009.720p-RARBG.mp4", "film: Up (2009)"},
       {"Shorts/Cloudy.mkv", "film: Cloudy"},
       {"The-Big-Short.mkv", "film: The-Big-Short"},
       {"Trailer Park (2006).mkv", "film: Trailer Park (2006)"},

@@ -62,7 +62,11 @@ def make_library(folder, work):
     matrix = flipped.index(b"tkhd") + 44
     flipped[matrix:matrix + 2] = flipped[matrix + 16:matrix + 18] = b"\xff\xff"
     (folder / "flipped.mp4").write_bytes(flipped)
-    return 8
+    make(work / "long.mkv", ["testsrc2=s=64x36:r=25:d=200", "anoisesrc=d=200:r=48000"],
+         "-preset ultrafast -g 50 -c:a ac3")
+    (folder / "piped.mkv").write_bytes(
+        output_of(["ffmpeg", "-i", work / "long.mkv", "-c", "copy", "-f", "matroska", "-"]))
+    return 9
 
 
 def frame_sums(framecrc):
@@ -248,6 +252,15 @@ class FilmPlaybackTest(unittest.TestCase):
         (full,) = (track for track in film["subtitles"] if not track.get("forced"))
         text = self.get(full["url"].replace(".vtt", ".srt") + "&startMs=15000").decode()
         self.assertEqual(text, srt((0, 2, "Across"), (5, 6, "Bye")))
+
+    def test_a_stream_starts_exactly_between_key_frames(self):
+        stream = self.get(self.items["two"]["transcodeUrl"] + "?startMs=17000")
+        self.assertEqual(len(frame_sums(decode(stream, FRAME_SUMS))), (SECONDS - 17) * RATE)
+
+    def test_a_film_without_an_index_seeks(self):
+        _, segments = self.playlist(self.items["piped"]["hlsUrl"])
+        self.assertGreater(len(segments), 20)
+        self.assertTrue(frame_sums(decode(self.get(segments[-2][1]), FRAME_SUMS)))
 
     def test_the_playlist_lists_subtitles_by_apples_rules(self):
         url = self.plan("two", SAFARI)["url"]

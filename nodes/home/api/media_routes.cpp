@@ -5,6 +5,7 @@
 #include "nodes/home/api/hls_routes.hpp"
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/rendition_query.hpp"
+#include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
 
@@ -40,9 +41,12 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
     } else if (is_hls_text(file)) {
       serve_hls_text(library, {name.home, item.value(), file, *query, rendition.value()}, exchange);
     } else {
-      media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
-      fetch.rendition = rendition.value();
-      media::serve_media(loop, library, std::move(fetch), exchange, {.item = item.value()});
+      const auto send = [&loop, &library, name, exchange, item](const home::Rendition& exact) {
+        media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
+        fetch.rendition = exact;
+        media::serve_media(loop, library, std::move(fetch), exchange, {.item = item.value()});
+      };
+      media::start_exactly(library, name.home, item.value(), rendition.value(), send);
     }
   };
   // A playlist that is planned here depends on the caller's languages, so it needs the item anew.

@@ -80,7 +80,8 @@ class QueryReader {
     }
     const auto index = number(name, 0, std::numeric_limits<std::uint32_t>::max());
     if (index >= count) {
-      refuse(fmt::format("{} must be below {}, the number of such tracks", name, count));
+      refuse(count == 0 ? fmt::format("the film has no track for {}: leave it out", name)
+                        : fmt::format("{} must be from 0 to {}", name, count - 1));
     }
     return index;
   }

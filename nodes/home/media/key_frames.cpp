@@ -65,4 +65,19 @@ void find_true_start(MediaSource& source, const NodeId& home, const home::Item& 
   fetch_key_frames(source, home, item, choose);
 }
 
+void start_exactly(MediaSource& source, const NodeId& home, const home::Item& item,
+                   home::Rendition rendition, std::function<void(const home::Rendition&)> reply) {
+  constexpr std::uint64_t unnoticed_ms = 100;
+  if (rendition.start_ms == 0 || rendition.format != home::RenditionFormat::mpegts) {
+    reply(rendition);
+    return;
+  }
+  rendition.copies_video &= item.details.picture.key_frame_gap_ms != 0;
+  find_true_start(source, home, item, rendition,
+                  [rendition, done = std::move(reply)](std::uint64_t start_ms) mutable {
+                    rendition.copies_video &= start_ms + unnoticed_ms >= rendition.start_ms;
+                    done(rendition);
+                  });
+}
+
 }  // namespace hearth::media

@@ -19,4 +19,9 @@ void fetch_key_frames(MediaSource& source, const NodeId& home, const home::Item&
 void find_true_start(MediaSource& source, const NodeId& home, const home::Item& item,
                      const home::Rendition& rendition, std::function<void(std::uint64_t)> reply);
 
+/// For players that cannot be told the true start. Replies with `rendition`, changed to convert
+/// the picture if a copy would begin before `start_ms`.
+void start_exactly(MediaSource& source, const NodeId& home, const home::Item& item,
+                   home::Rendition rendition, std::function<void(const home::Rendition&)> reply);
+
 }  // namespace hearth::media

@@ -2,6 +2,7 @@
 
 #include "actors/library/catalogue_store.hpp"
 #include "actors/library/scan_scope.hpp"
+#include "actors/library/video_roles.hpp"
 #include "messages/base/language.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
@@ -163,6 +164,16 @@ void add_subtitles(const std::string& folder, const FolderListing& listing, cons
   }
 }
 
+/// The one film of a folder, where samples and trailers do not count.
+FilmSidecars* only_feature(Films& films) {
+  const auto is_feature = [&films](const auto& film) {
+    return films.size() == 1 || !is_extra_name(display_name(film.first));
+  };
+  return std::ranges::count_if(films, is_feature) == 1
+             ? &std::ranges::find_if(films, is_feature)->second
+             : nullptr;
+}
+
 void add_posters(const std::string& folder, const FolderListing& listing, const SidecarDisk& disk,
                  Films& films) {
   std::map<std::string, std::string_view> pictures;
@@ -260,7 +271,7 @@ Films find_film_sidecars(const std::string& folder, const FolderListing& listing
     }
     const auto path = join_path(folder, name);
     const auto inside = disk.list(path);
-    add_subtitles(path, inside, disk, films, films.size() == 1 ? &films.begin()->second : nullptr);
+    add_subtitles(path, inside, disk, films, only_feature(films));
     for (const auto& episode : inside.folders) {
       if (const auto film = films.find(ascii_lower(episode)); film != films.end()) {
         const auto own = join_path(path, episode);

@@ -241,7 +241,9 @@ Findings probe_streams(const ByteSource& file) {
     }
   }
   answer.duration_ms = duration_ms_of(input, is_believable(video) ? *video : *audio, file.size());
-  describe_key_frames(input, answer.duration_ms, file.size(), answer.details.picture);
+  // A film that states no length has no index. Measuring it made one that nobody else will find.
+  describe_key_frames(input, context->duration > 0 ? answer.duration_ms : 0, file.size(),
+                      answer.details.picture);
   return found;
 }
 

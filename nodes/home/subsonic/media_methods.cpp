@@ -1,5 +1,6 @@
 // Streams, downloads and covers.
 
+#include "nodes/home/media/key_frames.hpp"
 #include "nodes/home/media/serve_archive.hpp"
 #include "nodes/home/media/serve_media.hpp"
 #include "nodes/home/subsonic/entities.hpp"
@@ -69,9 +70,13 @@ void stream(const CallPtr& call) {
       call->fail(Failure{FailureCode::not_found, "No song or film has this id."});
       return;
     }
-    media::Fetch fetch;
-    fetch.rendition = choose_rendition(item, options);
-    serve_item(call, item, fetch, call->common_fields());
+    media::start_exactly(*call->caller().source, call->caller().home, item,
+                         choose_rendition(item, options),
+                         [call, item](const home::Rendition& rendition) {
+                           media::Fetch fetch;
+                           fetch.rendition = rendition;
+                           serve_item(call, item, fetch, call->common_fields());
+                         });
   });
 }
 

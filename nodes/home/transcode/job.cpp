@@ -66,6 +66,10 @@ Error error_of_exit(int status) {
     return {ErrorCode::converter_missing,
             "FFmpeg does not start in the home's sandbox: use a binary, not a script or a snap"};
   }
+  if (status == 0) {
+    return {ErrorCode::not_convertible,
+            "the file has nothing to play at this time: it may be cut short, so copy it again"};
+  }
   return {
       ErrorCode::not_convertible,
       fmt::format("FFmpeg could not convert the file (exit status {}): use the original", status)};
