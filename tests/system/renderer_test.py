@@ -192,7 +192,7 @@ class BusyRendererTest(GmediarenderTest):
         self.assertEqual(self.tv.calls["SetAVTransportURI"], 1)
 
     def test_the_uri_waits_for_a_device_that_is_busy_after_stop(self):
-        self.play("Pruned")
+        self.play("Long")
         self.tv.busy_after["Stop"] = 1
         self.assert_plays(self.hearth("renderer", "next"), 1)
 

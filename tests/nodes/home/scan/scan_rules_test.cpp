@@ -104,5 +104,11 @@ TEST(Sidecars, GivesEachFilmItsOwnPosterAndSubtitles) {
   EXPECT_EQ(films.at("up.2").subtitle_paths, std::vector<std::string>{"Up.2.de.srt"});
 }
 
+TEST(Sidecars, ASampleDoesNotTakeTheSubtitleFolderFromAFilm) {
+  const auto films = find_film_sidecars("", {{"RARBG.com.mp4", "Up.mp4", "sample.mkv"}, {"Subs"}},
+                                        disk_with({{"Subs", {{"2_English.srt"}, {}}}}));
+  EXPECT_EQ(films.at("up").subtitle_paths, std::vector<std::string>{"Subs/2_English.srt"});
+}
+
 }  // namespace
 }  // namespace hearth::home
