@@ -9,7 +9,8 @@ build="${HEARTH_BUILD:-$here/../build/release}"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="${HEARTH_MEDIA:-$build/demo-media}"
 export PYTHONPATH="$here/../tests/system:$here/../tests/journeys" PATH="$PATH:/usr/sbin"
 export HEARTH_BENCH_ROUNDS="${1:-5}" HEARTH_BENCH_PART="${2:-}"
-if [[ ! $HEARTH_BENCH_ROUNDS =~ ^[1-9]$ || ! $HEARTH_BENCH_PART =~ ^(remux|convert|latency)?$ ]]; then
+if [[ ! $HEARTH_BENCH_ROUNDS =~ ^[1-9]$ ||
+  ! $HEARTH_BENCH_PART =~ ^(remux|convert|latency)?$ ]]; then
   echo "usage: film_bench.sh [ROUNDS [remux|convert|latency]], with 1 to 9 rounds" >&2
   exit 2
 fi

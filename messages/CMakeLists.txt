@@ -55,7 +55,7 @@ hearth_layer(messages FOLDER messages
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
     base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
-    base/text.hpp
+    base/split.hpp base/text.hpp
     base/types.hpp
     client/client_messages.hpp directory/chain_event.hpp directory/claim_messages.hpp
     directory/directory_messages.hpp directory/group_map.hpp directory/pairing_code.hpp
@@ -78,7 +78,7 @@ hearth_layer(messages FOLDER messages
     home/catalogue_events.hpp home/item_details.hpp home/library_question.hpp home/list_options.hpp
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp base/language.hpp home/film_streams.hpp
-    edge/edge_messages.hpp edge/home_name.hpp seal/edge_permit.hpp
+    edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp
     home/cue_sheet.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp

@@ -79,7 +79,8 @@ std::size_t home::encoded_bytes_max(const Item& item) {
   return struct_bytes<wire::Item>() + 3 * blob_bytes(ItemId::size) + blob_bytes(item.title.size()) +
          blob_bytes(item.artist.size()) + blob_bytes(item.album.size()) +
          blob_bytes(item.mime.size()) + blob_bytes(item.extension.size()) +
-         blob_bytes(item.art_extension.size()) + details_bytes(item.details) + music_bytes(item) + film_bytes(item) +
+         blob_bytes(item.art_extension.size()) + details_bytes(item.details) + music_bytes(item) +
+         film_bytes(item) +
          struct_bytes<wire::ItemContext>() + struct_bytes<wire::PersonalMarks>() +
          struct_bytes<wire::Languages>() + blob_bytes(item.context.languages.sound.size()) +
          blob_bytes(item.context.languages.subtitles.size()) + 3 * blob_bytes(ItemId::size) +

@@ -136,7 +136,8 @@ TEST_F(FilmLibrary, ASharedSeasonTellsNothingOfTheFolderAbove) {
   scope = LibraryScope({{testing::media_root, "Sea (2020)/Season 1"}});
   EXPECT_EQ(list(View::series), "Season 1");
   EXPECT_EQ(list(View::episodes), "A|B");
-  EXPECT_EQ(list(View::extras) + list(View::extras, sea), "");
+  EXPECT_EQ(list(View::extras), "");
+  EXPECT_EQ(list(View::extras, sea), "no item " + to_text(sea));
   EXPECT_FALSE(index.show({sea}, view()));
   const auto last = show(id_at("Sea (2020)/Season 1/S01E10 B.mkv"));
   EXPECT_EQ(last.details.film.series, "Season 1");

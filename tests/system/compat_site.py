@@ -42,6 +42,15 @@ def without(entries, *keys):
     return [{key: value for key, value in entry.items() if key not in keys} for entry in entries]
 
 
+def corrected(record):
+    """Corrects an object that 9c91c23 showed wrongly."""
+    if record.get("collection") == "month" and "Holiday" in record.get("children", ()):
+        return {**record, "childCount": 1, "children": ["Shore"]}  # A film is not in the timeline.
+    if record.get("album") == "Разное" and record.get("displayAlbumArtist") == "":
+        return {**record, "displayAlbumArtist": "Various Artists"}  # It is a compilation.
+    return record
+
+
 def known_part(actual, expected):
     """Returns `actual` without the JSON fields that were added after `expected` was recorded."""
     if isinstance(actual, dict) and isinstance(expected, dict):

@@ -9,16 +9,7 @@ import unittest
 
 from cluster import PROGRAM
 from compat_served import REFUSALS, ServedSite
-from compat_site import GOLDEN, HOUSEHOLDS, SERVERS, Site, known_part
-
-
-def corrected(record):
-    """Corrects an object that 9c91c23 showed wrongly."""
-    if record.get("collection") == "month" and "Holiday" in record.get("children", ()):
-        return {**record, "childCount": 1, "children": ["Shore"]}  # A film is not in the timeline.
-    if record.get("album") == "Разное" and record.get("displayAlbumArtist") == "":
-        return {**record, "displayAlbumArtist": "Various Artists"}  # It is a compilation.
-    return record
+from compat_site import GOLDEN, HOUSEHOLDS, SERVERS, Site, corrected, known_part
 
 
 class FoldersTest(unittest.TestCase):

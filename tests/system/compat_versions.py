@@ -13,7 +13,7 @@ import urllib.request
 import upnp
 from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
 from compat_served import ServedSite
-from compat_site import GOLDEN, HOUSEHOLDS, ROLES, SERVERS, Site, known_part
+from compat_site import GOLDEN, HOUSEHOLDS, ROLES, SERVERS, Site, corrected, known_part
 from friends_lan import ip
 from home_api import download
 from host_program import running_example
@@ -190,7 +190,9 @@ class ServedVersionsTest(unittest.TestCase):
         site.report()  # This uses each grant, as the recorded run did.
         report = comparable(site.report())
         site.stop(*HOUSEHOLDS, "serve", "ca")  # Their children free the fixed ports.
-        recorded = comparable(json.loads((GOLDEN / "9c91c23.json").read_bytes())["report"])
+        recorded = comparable(json.loads(
+            (GOLDEN / "9c91c23.json").read_bytes(),
+            object_hook=None if "home" in old else corrected)["report"])
         for part in ("catalogue", "grants", "edge"):
             self.assertEqual(known_part(report[part], recorded[part]), recorded[part], part)
 

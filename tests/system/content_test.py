@@ -219,6 +219,7 @@ class ContentCases:
                 self.assertEqual(sha256(response.read()), sha256(self.samples))
 
     def test_head_starts_no_job_and_a_job_ends_with_its_listener(self):
+        wait_for("the jobs of other tests to end", lambda: not self.site.children("ffmpeg"), 20)
         status, head, _ = self.site.get(self.lpcm_url(), method="HEAD")
         self.assertEqual((status, head["accept-ranges"]), (200, "none"))
         self.assertFalse(self.site.children("ffmpeg"))

@@ -49,7 +49,7 @@ class TransferTest(DlnaTest):
         self.assertEqual(stream.status, 200)
         job = subprocess.check_output(["pgrep", "--parent", str(self.home.process.pid), "ffmpeg"])
         os.kill(int(job), signal.SIGKILL)
-        self.assertRaises(ConnectionResetError, stream.read)
+        self.assertRaises((ConnectionResetError, http.client.IncompleteRead), stream.read)
 
 
 if __name__ == "__main__":

@@ -14,7 +14,7 @@ import tempfile
 import unittest
 import urllib.request
 
-from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
+from cluster import MEDIA, Cluster, alive, media_files, padded_film, wait_for
 from people import Person
 
 KEY = re.compile(r"day=(\d{4}-\d\d-\d\d)/region=([a-z]+)/([0-9a-f]{16})-(\d+)-(\d+)-(\d+)-"
@@ -120,6 +120,7 @@ class EventsTest(unittest.TestCase):
         Person(self.cluster, self.cluster.work, "ann").create("ann", "desk")
 
         os.kill(relay["pid"], signal.SIGKILL)
+        wait_for("its end", lambda: not alive(relay["pid"]))  # Until then, its socket accepts.
         self.store.unlink()
         aside.rename(self.store)
         wait_for("the killed super-peer's spool", lambda: self.counts()["stream"] == 5, 30, 0.5)

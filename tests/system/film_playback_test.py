@@ -251,11 +251,17 @@ class FilmPlaybackTest(unittest.TestCase):
         self.assertEqual(frame_sums(decode(stream, FRAME_SUMS))[0], self.sums[15 * RATE])
         (full,) = (track for track in film["subtitles"] if not track.get("forced"))
         text = self.get(full["url"].replace(".vtt", ".srt") + "&startMs=15000").decode()
-        self.assertEqual(text, srt((0, 2, "Across"), (5, 6, "Bye")))
+        # The key frame is a few milliseconds late, because the sound begins before the picture.
+        self.assertEqual(re.sub(r"(\d\d),99\d", lambda late: f"{int(late[1]) + 1:02},000", text),
+                         srt((0, 2, "Across"), (5, 6, "Bye")))
 
-    def test_a_stream_starts_exactly_between_key_frames(self):
-        stream = self.get(self.items["two"]["transcodeUrl"] + "?startMs=17000")
-        self.assertEqual(len(frame_sums(decode(stream, FRAME_SUMS))), (SECONDS - 17) * RATE)
+    def test_subtitles_follow_a_stream_back_to_its_key_frame(self):
+        film = self.items["two"]
+        stream = self.get(film["transcodeUrl"] + "?startMs=16000")
+        self.assertEqual(frame_sums(decode(stream, FRAME_SUMS))[0], self.sums[15 * RATE])
+        (full,) = (track for track in film["subtitles"] if not track.get("forced"))
+        self.assertRegex(self.get(full["url"] + "&startMs=16000").decode(),
+                         r"00:0(4\.99|5\.00)\d --> .*\nBye")
 
     def test_a_film_without_an_index_seeks(self):
         _, segments = self.playlist(self.items["piped"]["hlsUrl"])

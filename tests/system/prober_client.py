@@ -32,6 +32,9 @@ def decode(data):
         "subtitles": [(one["language"], one["title"], one["stream"])
                       for one in details["subtitles"]],
         "keywords": entry["keywords"],
+        # FFmpeg writes a comment as a description in some formats, which is only searched.
+        "remark": entry["keywords"] or next(
+            (tag["value"] for tag in details.get("tags", []) if tag["name"] == "comment"), ""),
         "playlist": [bytes(path).decode() for path in entry["playlist"]]}
 
 

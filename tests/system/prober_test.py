@@ -167,7 +167,7 @@ class ProberTest(unittest.TestCase):
             "comment=encore"))
         common = {"title": "Été", "artist": "AC/DC", "album": "Берег",
                   "genre": "Folk", "track": 3,
-                  "year": 1999, "keywords": "encore", "ms": 2000, "true_extension": ""}
+                  "year": 1999, "remark": "encore", "ms": 2000, "true_extension": ""}
         outputs = ["a.mp3", "a.flac", "a.m4a", "-c:a alac b.m4a", "a.ogg", "a.opus", "a.wv",
                    "a.tta", "a.wma", "a.mka", "-write_id3v2 1 a.aiff", "-write_id3v2 1 a.aac",
                    "a.spx", "a.oga", "-write_apetag 1 b.aac"]

@@ -37,7 +37,7 @@ def make_library(folder):
     make(folder / "old.avi", [RAMP, SCALE], "-c:v mpeg4 -q:v 1 -g 60 -c:a pcm_s16le")
     make(folder / "odd.mkv", ["testsrc=s=161x91:d=1"], "-c:v ffv1 -pix_fmt yuv444p10le")
     make(folder / "grain.mkv", ["color=gray:s=160x90:d=9,noise=alls=60:allf=t", TONE],
-         "-preset ultrafast -c:a flac")
+         "-preset ultrafast -g 75 -sc_threshold 0 -c:a flac")
     make(folder / "deep.mkv", [RAMP, TONE], "-t 1 -pix_fmt yuv420p10le -c:a ac3")
     shutil.copy(MEDIA / "Films/Upright.mp4", folder)
     # Its LPCM is far larger than all buffers, so a listener that stops reading keeps its job.

@@ -86,9 +86,10 @@ test("a URL that the home no longer accepts is renewed", async () => {
     await route.fulfill({ body, contentType: "application/json" });
   });
   const refused = page.waitForResponse((answer) => answer.status() === 403);
+  const served = page.waitForResponse((answer) => answer.ok() && answer.url().endsWith(".mp3"));
   await find(page, "Noon");
-  await refused;
-  assert.match((await plays(page)).source, /\.mp3$/);
+  await Promise.all([refused, served]);
+  await plays(page);
 });
 
 test("the quality limit makes the home convert", async () => {

@@ -13,6 +13,8 @@ namespace hearth::media {
 
 namespace {
 
+constexpr std::uint64_t unnoticed_ms = 50;
+
 /// The text may come from somebody else's home, so times out of order or range are left out.
 std::vector<std::uint64_t> key_frames_in(const std::string& text, std::uint64_t duration_ms) {
   std::vector<std::uint64_t> times;
@@ -59,7 +61,7 @@ void find_true_start(MediaSource& source, const NodeId& home, const home::Item& 
       done(start_ms);
       return;
     }
-    const auto later = std::ranges::upper_bound(times.value(), start_ms);
+    const auto later = std::ranges::upper_bound(times.value(), start_ms + unnoticed_ms);
     done(later == times.value().begin() ? 0 : *std::prev(later));
   };
   fetch_key_frames(source, home, item, choose);
@@ -67,7 +69,6 @@ void find_true_start(MediaSource& source, const NodeId& home, const home::Item& 
 
 void start_exactly(MediaSource& source, const NodeId& home, const home::Item& item,
                    home::Rendition rendition, std::function<void(const home::Rendition&)> reply) {
-  constexpr std::uint64_t unnoticed_ms = 100;
   if (rendition.start_ms == 0 || rendition.format != home::RenditionFormat::mpegts) {
     reply(rendition);
     return;

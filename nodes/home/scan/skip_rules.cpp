@@ -69,16 +69,6 @@ bool matches_parts(const std::vector<std::string>& parts, const std::vector<std:
 
 }  // namespace
 
-std::vector<std::string> split_at_any(std::string_view text, std::string_view separators) {
-  std::vector<std::string> parts;
-  for (auto start = text.find_first_not_of(separators); start != std::string_view::npos;) {
-    const auto end = text.find_first_of(separators, start);
-    parts.emplace_back(text.substr(start, end - start));
-    start = text.find_first_not_of(separators, end);
-  }
-  return parts;
-}
-
 bool is_housekeeping(std::string_view name) {
   // Only in capitals, because "Recycler" and "Recycled" are albums too.
   if (name == "RECYCLER" || name == "RECYCLED") {

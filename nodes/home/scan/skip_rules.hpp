@@ -1,5 +1,7 @@
 #pragma once
 
+#include "messages/base/split.hpp"
+
 #include <string>
 #include <string_view>
 #include <vector>
@@ -42,9 +44,5 @@ class IgnoreRules {
   std::vector<Pattern> patterns_;
   bool is_blank_ = true;
 };
-
-/// Splits `text` at any of `separators`, and leaves out empty parts.
-[[nodiscard]] std::vector<std::string> split_at_any(std::string_view text,
-                                                    std::string_view separators);
 
 }  // namespace hearth::home

@@ -3,7 +3,8 @@ hearth_layer(node_transcode FOLDER nodes/home/transcode
   SOURCES ffmpeg_input.cpp mp4_part.cpp picture_filters.cpp
     ffmpeg_command.cpp job.cpp job_table.cpp transcoder.cpp ffmpeg_messages.cpp
     music_command.cpp music_layout.cpp music_tags.cpp turns.cpp
-  HEADERS mp4_part.hpp ffmpeg_command.hpp transcoder.hpp music_command.hpp music_layout.hpp turns.hpp
+  HEADERS mp4_part.hpp ffmpeg_command.hpp transcoder.hpp music_command.hpp music_layout.hpp
+    turns.hpp
   INTERNAL picture_filters.hpp ffmpeg_input.hpp
     ffmpeg_messages.hpp job.hpp job_table.hpp music_tags.hpp
   PUBLIC hearth::node_media hearth::node_support

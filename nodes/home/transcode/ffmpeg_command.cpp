@@ -183,7 +183,8 @@ std::string key_frame_cut(const home::Item& item, const Rendition& rendition) {
   };
   const auto end_ms = rendition.start_ms + rendition.length_ms;
   return fmt::format(
-      R"(,noise=amount=0:drop=not(if(key\,st(0\,gte(pts*tb\,{}/1000)*lt(pts*tb\,{}/1000))\,ld(0))))",
+      R"(,noise=amount=0:drop=)"
+      R"(not(if(key\,st(0\,gte(pts*tb\,{}/1000)*lt(pts*tb\,{}/1000))\,ld(0))))",
       rendition.start_ms == 0 ? -far_ms : before(rendition.start_ms),
       end_ms >= item.duration_ms ? far_ms : before(end_ms));
 }

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 namespace hearth::home {
@@ -49,7 +50,9 @@ std::optional<std::vector<KeyFrame>> lone_key_frames(AvInput& film) {
     return std::nullopt;
   }
   if (!is_mp4) {
-    av_seek_frame(context, video->index, 0, AVSEEK_FLAG_BACKWARD);  // Only a seek reads the cues.
+    // Only a seek reads the cues. Without them and before any packet, it reads the whole file.
+    std::ignore = film.next_packet(*video);
+    av_seek_frame(context, video->index, 0, AVSEEK_FLAG_BACKWARD);
   }
   const auto count = avformat_index_get_entries_count(video);
   // An edit list that hides the first frames leaves a start that no stream can express.

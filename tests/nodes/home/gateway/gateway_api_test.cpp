@@ -168,10 +168,12 @@ TEST_F(GatewayApi, ShowsFieldsThatApplyAndNoOthers) {
     }
     return found;
   };
-  EXPECT_EQ(names(home_.items[0]), (std::set<std::string>{"id", "kind", "title", "addedAt"}));
+  EXPECT_EQ(names(home_.items[0]),
+            (std::set<std::string>{"id", "kind", "title", "addedAt", "zipUrl"}));
   EXPECT_EQ(names(home_.items[1]),
             (std::set<std::string>{"id", "parent", "kind", "title", "artist", "album", "track",
-                                   "durationMs", "size", "mime", "addedAt", "mediaUrl", "artUrl"}));
+                                   "durationMs", "size", "mime", "addedAt", "mediaUrl", "artUrl",
+                                   "artists"}));
   const auto song = json(home_path("/items/" + to_text(home_.items[1].item.id)));
   EXPECT_TRUE(song["mediaUrl"].get<std::string>().ends_with(".flac"));
   EXPECT_TRUE(song["artUrl"].get<std::string>().ends_with(".png"));
@@ -334,7 +336,7 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
     const bool is_elsewhere = path.starts_with("/api/v1/session") ||
                               path.starts_with("/api/v1/shared/") ||
                               path.starts_with("/api/v1/setup") || path == "/api/v1/https" ||
-                              path == "/api/v1/lan";
+                              path == "/api/v1/lan" || path.starts_with("/api/v1/screen");
     for (const auto& [method, operation] : methods.items()) {
       if (method != "parameters" && !is_elsewhere) {
         told.insert(method + " " + path);
