@@ -1,7 +1,6 @@
 #include "actors/directory/directory_machine.hpp"
 
 #include "actors/directory/account_rows.hpp"
-#include "actors/directory/edge_requests.hpp"
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
@@ -164,7 +163,8 @@ Result<Envelope> DirectoryMachine::answer(const Delivered& input, Instant now,
     case MessageKind::introduce_edge:
     case MessageKind::locate_home:
     case MessageKind::describe_edge:
-      return answer_edge_request(input, header.value(), config_.nodes, presence_, edges_);
+      return edges_.answer(input, header.value(), config_.nodes, presence_,
+                           [&](const std::string& typed) { return homes_named(typed, now); });
     default: break;
   }
   Question question{

@@ -4,13 +4,13 @@
 // what may be a little old: tickets, where a home is, who shares what with whom. Knows where the
 // homes are attached, as super-peers and other directories tell.
 
+#include "actors/directory/edge_requests.hpp"
 #include "actors/directory/errand.hpp"
 #include "actors/directory/guess_limit.hpp"
 #include "actors/directory/map_view.hpp"
 #include "actors/directory/presence_table.hpp"
 #include "actors/directory/recent_accounts.hpp"
 #include "actors/runtime/clock.hpp"
-#include "actors/runtime/edge_sessions.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/identity.hpp"
@@ -168,6 +168,7 @@ class DirectoryMachine {
   Result<AccountFound> find_account(const chain::AccountChain& account, const Asker& asker,
                                     const FindAccount& request, Instant now);
   [[nodiscard]] Result<AccountFound> look_up(const FindAccount& request, Instant now);
+  [[nodiscard]] std::vector<NodeId> homes_named(const std::string& typed, Instant now);
 
   Config config_;
   const WallClock& clock_;
@@ -185,7 +186,7 @@ class DirectoryMachine {
   unsigned elections_awaited_ = 0;
   std::vector<UnderWay> parked_;  ///< Unsent errands that wait for those elections, oldest first.
   PresenceTable presence_;
-  EdgeSessions edges_;
+  EdgeRequests edges_;
   RecentAccounts known_;
   GuessLimit<NodeId> wrong_by_device_{wrong_names_per_device_max};  ///< Of names of accounts.
   GuessLimit<AccountId> wrong_by_account_{wrong_names_per_account_max};

@@ -165,4 +165,18 @@ Result<AccountFound> DirectoryMachine::look_up(const FindAccount& request, Insta
   return AccountFound{id, account.value()->state().name};
 }
 
+std::vector<NodeId> DirectoryMachine::homes_named(const std::string& typed, Instant now) {
+  FindAccount wanted;
+  wanted.name = typed;
+  const auto found = look_up(wanted, now);
+  const auto account = found ? account_here(found.value().account) : found.error();
+  std::vector<NodeId> homes;
+  if (account && account.value()) {
+    for (const auto& member : account.value()->members()) {
+      homes.push_back(member.id);
+    }
+  }
+  return homes;
+}
+
 }  // namespace hearth::directory

@@ -4,32 +4,54 @@
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
 
+#include <algorithm>
+
 namespace hearth::directory {
 
-Result<Envelope> answer_edge_request(const Delivered& request, const Header& header,
-                                     const seal::NodeList& nodes, const PresenceTable& presence,
-                                     EdgeSessions& edges) {
+Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& header,
+                                      const seal::NodeList& nodes, const PresenceTable& presence,
+                                      const HomesNamed& homes_named) {
   if (header.kind == MessageKind::describe_edge) {
-    return pack(answer_header(header), edge::EdgeDescribed{edges.service()});
+    const auto told = unpack<edge::DescribeEdge>(request.envelope);
+    if (told && told.value().takes_name && request.role == Role::home) {
+      taking_names_.insert_or_assign(request.from, request.session);
+    } else if (!request.reply_to) {
+      taking_names_.erase(request.from);
+    }
+    return pack(answer_header(header), edge::EdgeDescribed{edges_.service()});
   }
   if (header.kind == MessageKind::introduce_edge) {
-    if (const auto introduced = edges.introduce(request, nodes); !introduced) {
+    if (const auto introduced = edges_.introduce(request, nodes); !introduced) {
       return introduced.error();
     }
     return pack(answer_header(header), Accepted{});
   }
-  if (!edges.has(request.from, request.session)) {
+  if (!edges_.has(request.from, request.session)) {
     return Error{ErrorCode::not_allowed, "only an edge locates homes by their label"};
   }
   const auto wanted = unpack<edge::LocateHome>(request.envelope);
   if (!wanted) {
     return wanted.error();
   }
-  const auto home = presence.home_with(wanted.value().label);
+  auto home = presence.home_with(wanted.value().label);
+  if (const auto& name = wanted.value().name; !name.empty()) {
+    const auto homes = homes_named(name);
+    const auto found = std::ranges::find_if(
+        homes, [this](const NodeId& each) { return taking_names_.contains(each); });
+    home = found == homes.end() ? std::nullopt : std::optional(*found);
+  }
   if (!home) {
     return Error{ErrorCode::home_offline, "no home with this label is attached"};
   }
   return pack(answer_header(header), edge::HomeLocated{*home, presence.super_peers_of(*home)});
+}
+
+void EdgeRequests::forget(const NodeId& node, std::uint64_t session) {
+  edges_.forget(node, session);
+  if (const auto found = taking_names_.find(node);
+      found != taking_names_.end() && found->second == session) {
+    taking_names_.erase(found);
+  }
 }
 
 }  // namespace hearth::directory

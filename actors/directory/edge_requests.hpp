@@ -4,13 +4,33 @@
 #include "actors/runtime/edge_sessions.hpp"
 #include "messages/envelope/header.hpp"
 
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
 namespace hearth::directory {
 
-/// Answers an `IntroduceEdge`, a `LocateHome` or a `DescribeEdge`. They need no account and no
-/// quorum. Errors: those that edge_messages.hpp names at each.
-[[nodiscard]] Result<Envelope> answer_edge_request(const Delivered& request, const Header& header,
-                                                   const seal::NodeList& nodes,
-                                                   const PresenceTable& presence,
-                                                   EdgeSessions& edges);
+/// EdgeRequests answers `IntroduceEdge`, `LocateHome` and `DescribeEdge`. They need no account and
+/// no quorum, and all that it knows ends with the session that told it. Pure.
+class EdgeRequests {
+ public:
+  /// Returns the devices of the account with this name. There are none if it is not known here.
+  using HomesNamed = std::function<std::vector<NodeId>(const std::string& name)>;
+
+  /// Errors: those that edge_messages.hpp names at each request.
+  [[nodiscard]] Result<Envelope> answer(const Delivered& request, const Header& header,
+                                        const seal::NodeList& nodes, const PresenceTable& presence,
+                                        const HomesNamed& homes_named);
+  void forget(const NodeId& node, std::uint64_t session);
+  /// Forgets the edges whose issuer is not in `nodes`, and drops their sessions.
+  void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders) {
+    edges_.keep_permitted(nodes, orders);
+  }
+
+ private:
+  EdgeSessions edges_;
+  std::map<NodeId, std::uint64_t> taking_names_;  ///< The sessions of homes that have said so.
+};
 
 }  // namespace hearth::directory

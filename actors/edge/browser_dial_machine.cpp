@@ -32,10 +32,27 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
     }
     return out;
   }
-  is_enabled_ = std::get<EnableBrowsers>(input).is_enabled;
-  pause_ = pause_first;
-  ask_directory(out);
+  const auto before = description();
+  if (const auto* taken = std::get_if<TakeName>(&input)) {
+    takes_name_ = taken->is_on;
+  } else {
+    is_enabled_ = std::get<EnableBrowsers>(input).is_enabled;
+    pause_ = pause_first;
+    ask_directory(out);
+  }
+  for (const auto& [id, server] : servers_) {
+    if (description() != before) {
+      tell_name(server, out);
+    }
+  }
   return out;
+}
+
+void BrowserDialMachine::tell_name(const PeerInfo& server, Effects& out) const {
+  if (server.role == Role::directory && (server.features & link::feature_edge) != 0) {
+    out.tells.push_back({server.node, link::TrafficClass::command,
+                         pack(header_to(server.node, "accounts"), description())});
+  }
 }
 
 BrowserDialMachine::Effects BrowserDialMachine::step(const PeerUp& up, Instant /*now*/) {
@@ -46,6 +63,9 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerUp& up, Instant /
   if (up.peer.role == Role::directory) {
     pause_ = pause_first;
     ask_directory(out);
+  }
+  if (description().takes_name) {
+    tell_name(up.peer, out);
   }
   return out;
 }
@@ -96,7 +116,7 @@ void BrowserDialMachine::ask_directory(Effects& out) {
   is_asking_ = true;
   out.asks.push_back({.token = questions_,
                       .to = directory.node,
-                      .envelope = pack(header_to(directory.node, "accounts"), DescribeEdge{})});
+                      .envelope = pack(header_to(directory.node, "accounts"), description())});
 }
 
 BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Instant /*now*/) {

@@ -19,6 +19,11 @@ struct EnableBrowsers {
   bool is_enabled = false;
 };
 
+/// The owner has turned the short address, DOMAIN/NAME, on or off.
+struct TakeName {
+  bool is_on = false;
+};
+
 /// The browser of this pair has shown a valid credential.
 struct Vouch {
   NodeId super_peer;
@@ -38,7 +43,7 @@ struct DialBrowser {
 /// the home machine keeps, and stores nothing.
 class BrowserDialMachine {
  public:
-  using External = std::variant<EnableBrowsers, Vouch>;
+  using External = std::variant<EnableBrowsers, Vouch, TakeName>;
   using Command = std::variant<EdgeService, DialBrowser, link::ParkingWish>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "browsers";
@@ -65,6 +70,8 @@ class BrowserDialMachine {
  private:
   [[nodiscard]] Result<Envelope> take_order(const Delivered& message, Effects& out) const;
   void ask_directory(Effects& out);
+  [[nodiscard]] DescribeEdge description() const { return {is_enabled_ && takes_name_}; }
+  void tell_name(const PeerInfo& server, Effects& out) const;
   void ask_again(bool has_edge, Effects& out);
   void wish_parking(const PeerInfo& super_peer, Effects& out) const;
   [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
@@ -73,6 +80,7 @@ class BrowserDialMachine {
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
   bool is_enabled_ = false;
+  bool takes_name_ = false;
   bool is_asking_ = false;
   std::uint32_t last_timer_ = 0;  ///< Earlier timers are void.
   std::size_t questions_ = 0;

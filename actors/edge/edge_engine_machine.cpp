@@ -1,5 +1,7 @@
 #include "actors/edge/edge_engine_machine.hpp"
 
+#include "messages/edge/tunnel.hpp"
+
 namespace hearth::edge {
 
 namespace {
@@ -106,6 +108,9 @@ void EdgeEngineMachine::read_hello(ConnectionId id, BytesView bytes, Instant now
   const auto& name = hello.value()->server_name;
   if (site_.tls != 0 && (name == domain_ || name == "www." + domain_)) {
     return pass_to_site(id, site_.tls, now, out);
+  }
+  if (site_.tunnels != 0 && name.starts_with(tunnel_label)) {
+    return pass_to_site(id, site_.tunnels, now, out);
   }
   const auto label = label_in(name, domain_);
   if (!label) {

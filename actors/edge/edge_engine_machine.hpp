@@ -39,8 +39,9 @@ struct EdgeLimits {
 
 /// The loopback ports at which the edge's own web site listens. 0: it does not.
 struct SitePorts {
-  std::uint16_t plain = 0;  ///< For every connection that speaks HTTP.
-  std::uint16_t tls = 0;    ///< For the domain itself and its `www`.
+  std::uint16_t plain = 0;    ///< For every connection that speaks HTTP.
+  std::uint16_t tls = 0;      ///< For the domain itself and its `www`.
+  std::uint16_t tunnels = 0;  ///< For every name that begins with `tunnel_label`.
 };
 
 /// Why the edge closed a browser's connection.

@@ -42,8 +42,13 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
   if (const auto* wanted = std::get_if<RouteWanted>(&input)) {
     return step(*wanted, now);
   }
-  config_.permit = std::get<NewPermit>(input).permit;
-  return {};
+  Effects out;
+  if (const auto* wanted = std::get_if<NameWanted>(&input)) {
+    look_up(*wanted, out);
+  } else {
+    config_.permit = std::get<NewPermit>(input).permit;
+  }
+  return out;
 }
 
 // ---- servers ----
@@ -121,6 +126,13 @@ EdgeMachine::Effects EdgeMachine::step(const Answered& answer, Instant now) {
   Effects out;
   if (const auto lookup = lookups_.extract(answer.token)) {
     take_location(lookup.mapped(), answer, now, out);
+  } else if (names_.has(answer.token)) {
+    const auto located =
+        answer.answer ? unpack<HomeLocated>(answer.answer.value()) : answer.answer.error();
+    if (const auto found = names_.answered(
+            answer.token, located ? std::optional(located.value().home) : std::nullopt)) {
+      out.commands.emplace_back(*found);
+    }
   } else {
     take_introduction(answer, now, out);
   }
@@ -261,6 +273,22 @@ void EdgeMachine::look_up(const HomeLabel& label, Effects& out) {
                         .to = best->info.node,
                         .budget = lookup_budget,
                         .envelope = pack(header_to(best->info), LocateHome{label})});
+  }
+}
+
+void EdgeMachine::look_up(const NameWanted& wanted, Effects& out) {
+  const bool has_room = !names_.is_full();
+  for (const auto& [id, server] : servers_) {
+    if (has_room && server.is_ready && server.info.role == Role::directory) {
+      names_.asked(++last_token_, wanted.visitor);
+      out.asks.push_back({.token = last_token_,
+                          .to = id,
+                          .budget = lookup_budget,
+                          .envelope = pack(header_to(server.info), LocateHome{{}, wanted.name})});
+    }
+  }
+  if (out.asks.empty()) {
+    out.commands.emplace_back(NameFound{wanted.visitor});
   }
 }
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/edge/edge_ports.hpp"
+#include "actors/edge/name_lookups.hpp"
 #include "actors/edge/route_cache.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/envelope/header.hpp"
@@ -43,8 +44,8 @@ struct NewPermit {
 /// nothing.
 class EdgeMachine {
  public:
-  using External = std::variant<RouteWanted, NewPermit>;
-  using Command = std::variant<EdgeCommand, EdgeStatus>;
+  using External = std::variant<RouteWanted, NewPermit, NameWanted>;
+  using Command = std::variant<EdgeCommand, EdgeStatus, NameFound>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edge";
 
@@ -107,6 +108,7 @@ class EdgeMachine {
   [[nodiscard]] const Server* best_super_peer(const Route& route, const RouteWanted& wanted,
                                               Instant now) const;
   void look_up(const HomeLabel& label, Effects& out);
+  void look_up(const NameWanted& wanted, Effects& out);
   void show_status(Effects& out);
   [[nodiscard]] std::vector<NodeId> listed_nodes() const;
   [[nodiscard]] Header header_to(const PeerInfo& server) const;
@@ -115,6 +117,7 @@ class EdgeMachine {
   std::map<NodeId, Server> servers_;
   RouteCache routes_;
   std::map<std::uint64_t, Lookup> lookups_;  ///< By token.
+  NameLookups names_;
   std::vector<Waiting> waiting_;
   std::uint64_t last_token_ = 0;
   EdgeStatus shown_;

@@ -70,6 +70,7 @@ constexpr std::array table{
     Permission{Role::client, accounts, MessageKind::locate_home},
     Permission{Role::client, relay, MessageKind::introduce_edge},
     Permission{Role::home, accounts, MessageKind::describe_edge},
+    Permission{Role::client, accounts, MessageKind::describe_edge},
     Permission{Role::home, relay, MessageKind::vouch_for_pair},
     Permission{Role::super_peer, browsers, MessageKind::order_browser_dial},
 

@@ -20,9 +20,13 @@ struct Codec<edge::LocateHome> {
   using Wire = wire::LocateHome;
   static void write(Wire::Builder to, const edge::LocateHome& from) {
     to.setLabel(data_of(from.label));
+    if (!from.name.empty()) {
+      to.setName(text_of(from.name));
+    }
   }
   static edge::LocateHome read(Wire::Reader from, FieldReader& in) {
-    return {in.id<edge::HomeLabel>(from.getLabel(), "label")};
+    return {in.id<edge::HomeLabel>(from.getLabel(), "label"),
+            in.text(from.getName(), limits::name_bytes_max, "name")};
   }
 };
 
@@ -45,8 +49,12 @@ struct Codec<edge::HomeLocated> {
 template <>
 struct Codec<edge::DescribeEdge> {
   using Wire = wire::DescribeEdge;
-  static void write(Wire::Builder /*to*/, const edge::DescribeEdge& /*from*/) {}
-  static edge::DescribeEdge read(Wire::Reader /*from*/, FieldReader& /*in*/) { return {}; }
+  static void write(Wire::Builder to, const edge::DescribeEdge& from) {
+    to.setTakesName(from.takes_name);
+  }
+  static edge::DescribeEdge read(Wire::Reader from, FieldReader& /*in*/) {
+    return {from.getTakesName()};
+  }
 };
 
 template <>

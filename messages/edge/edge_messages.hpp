@@ -29,6 +29,8 @@ struct IntroduceEdge {
 struct LocateHome {
   static constexpr MessageKind kind = MessageKind::locate_home;
   HomeLabel label;
+  /// If not empty, it asks for the home of this account that has said `takes_name`.
+  std::string name = {};
   friend bool operator==(const LocateHome&, const LocateHome&) = default;
 };
 
@@ -39,9 +41,11 @@ struct HomeLocated {
   friend bool operator==(const HomeLocated&, const HomeLocated&) = default;
 };
 
-/// From a home to a directory. Answer: `EdgeDescribed`.
+/// From a home, or with `link::feature_films` a client, to a directory. Answer: `EdgeDescribed`.
 struct DescribeEdge {
   static constexpr MessageKind kind = MessageKind::describe_edge;
+  /// For this session, edges may find the home by its account's name. A tell without it ends that.
+  bool takes_name = false;
   friend bool operator==(const DescribeEdge&, const DescribeEdge&) = default;
 };
 

@@ -10,6 +10,7 @@ struct IntroduceEdge {
 
 struct LocateHome {
   label @0 :Data;  # The first 16 bytes of a NodeId.
+  name @1 :Text;   # Of an account. If it is set, the label is zero.
 }
 
 struct HomeLocated {
@@ -18,6 +19,7 @@ struct HomeLocated {
 }
 
 struct DescribeEdge {
+  takesName @0 :Bool;
 }
 
 struct EdgeDescribed {

@@ -56,6 +56,25 @@ TEST_F(EdgeRoutes, AsksOnceForManyBrowsers) {
   EXPECT_TRUE(ordered<edge::RouteFound>() == 1 && last.asks.empty());
 }
 
+TEST_F(EdgeRoutes, AnswersANameOnceWhateverTheDirectoriesSay) {
+  const auto outcome = [this] { return only<edge::NameFound>(last.commands); };
+  last = machine.step(edge::NameWanted{7, "ann"}, now);
+  EXPECT_EQ(outcome().at(0).home, std::nullopt) << "no directory is there";
+  connect(directory, Role::directory);
+  last = machine.step(edge::NameWanted{8, "ann"}, now);
+  EXPECT_TRUE(outcome().empty());
+  locate();
+  EXPECT_EQ(outcome().at(0).home, home.id);
+
+  edge::NameLookups names;
+  for (const std::uint64_t token : {1U, 2U, 3U}) {
+    names.asked(token, 9);
+  }
+  EXPECT_FALSE(names.answered(1, std::nullopt));
+  EXPECT_TRUE(names.answered(2, home.id));
+  EXPECT_FALSE(names.answered(3, home.id));
+}
+
 TEST_F(EdgeRoutes, UsesAnOldRouteWhileNoDirectoryIsThere) {
   connect(directory, Role::directory);
   connect(self, Role::super_peer);

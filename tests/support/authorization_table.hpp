@@ -125,6 +125,7 @@ struct Leave {
       {Role::client, "relay", introduce_edge, {gateway}},
       // The domain is public, and a vouch counts only for a pair of the sender.
       {Role::home, "accounts", describe_edge, everybody},
+      {Role::client, "accounts", describe_edge, everybody},
       {Role::home, "relay", vouch_for_pair, everybody},
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
       // Whoever proves a join token: fleet_machine_test.cpp.

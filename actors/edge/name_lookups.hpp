@@ -1,0 +1,54 @@
+#pragma once
+
+#include "messages/base/ids.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+
+namespace hearth::edge {
+
+/// A visitor of the edge's site has typed DOMAIN/NAME. The answer is one `NameFound`.
+struct NameWanted {
+  std::uint64_t visitor = 0;
+  std::string name;
+};
+
+struct NameFound {
+  std::uint64_t visitor = 0;
+  std::optional<NodeId> home = {};  ///< None for a name that is off, and for one that nobody has.
+};
+
+/// NameLookups gathers the directories' answers about names. All of them are asked, because only
+/// those that have a session with the home know that it takes its account's name. Pure.
+class NameLookups {
+ public:
+  static constexpr std::size_t questions_max = 512;
+
+  [[nodiscard]] bool is_full() const { return visitors_.size() >= questions_max; }
+  [[nodiscard]] bool has(std::uint64_t token) const { return visitors_.contains(token); }
+  void asked(std::uint64_t token, std::uint64_t visitor) {
+    visitors_.emplace(token, visitor);
+    ++unanswered_[visitor];
+  }
+
+  /// Returns the outcome at the first home, or after the last answer. Precondition: `has(token)`.
+  [[nodiscard]] std::optional<NameFound> answered(std::uint64_t token,
+                                                  const std::optional<NodeId>& home) {
+    const auto visitor = visitors_.extract(token).mapped();
+    const auto open = unanswered_.find(visitor);
+    if (open == unanswered_.end() || (--open->second > 0 && !home)) {
+      return std::nullopt;
+    }
+    unanswered_.erase(open);
+    return NameFound{visitor, home};
+  }
+
+ private:
+  std::map<std::uint64_t, std::uint64_t> visitors_;  ///< By the token of a question.
+  std::map<std::uint64_t, std::size_t> unanswered_;  ///< By visitor.
+};
+
+}  // namespace hearth::edge
