@@ -2,18 +2,22 @@
 
 #include "actors/roles/roles.hpp"
 #include "nodes/common/account/directory_session.hpp"
+#include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/nearest_region.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/short_node.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
 #include "nodes/common/support/resolver.hpp"
+#include "nodes/common/support/tunnel_routes.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <future>
+#include <map>
 #include <memory>
 #include <poll.h>
 #include <set>
@@ -23,6 +27,7 @@ namespace hearth::cli::doctor {
 namespace {
 
 constexpr Millis network_patience{6000};
+constexpr Millis tunnel_patience{4000};
 constexpr std::string_view directory_port = "directory";
 constexpr std::string_view control_port = "super-peer control";
 constexpr std::string_view data_port = "super-peer data";
@@ -61,6 +66,7 @@ Verdict NetworkSteps::dns(const seal::NodeList& list) {
       ports_.push_back({node.id(), data_port, endpoint});
     }
   }
+  know_servers(list);
   resolve();
   std::set<std::string> known;
   std::set<std::string> unknown;
@@ -69,6 +75,9 @@ Verdict NetworkSteps::dns(const seal::NodeList& list) {
   }
   if (unknown.empty()) {
     return {Status::ok, fmt::format("found {}", fmt::join(known, ", "))};
+  }
+  if (const auto route = tunnel_route_to({ports_.front().endpoint}); route && route->proxy) {
+    return {Status::skipped, "names do not resolve here, but the proxy may know them"};
   }
   return {known.empty() ? Status::broken : Status::warning,
           fmt::format("no address was found for {}", fmt::join(unknown, ", ")),
@@ -105,6 +114,24 @@ void NetworkSteps::connect() {
   }
 }
 
+/// Whether a directory and a super-peer's data port can be reached as the programs try it.
+bool NetworkSteps::tunnels() const {
+  std::map<std::string_view, std::promise<void>> reached;
+  const std::array answers{reached[directory_port].get_future(), reached[data_port].get_future()};
+  Connector connector;
+  for (const auto& port : ports_) {
+    connector.connect({port.endpoint}, [&reached, purpose = port.purpose](UniqueFd socket) {
+      if (socket && reached.contains(purpose)) {
+        reached.extract(purpose).mapped().set_value();
+      }
+    });
+  }
+  const auto deadline = std::chrono::steady_clock::now() + tunnel_patience;
+  return std::ranges::all_of(answers, [deadline](const std::future<void>& answer) {
+    return answer.wait_until(deadline) == std::future_status::ready;
+  });
+}
+
 Verdict NetworkSteps::ports() {
   connect();
   std::set<std::string_view> listed;
@@ -130,8 +157,13 @@ Verdict NetworkSteps::ports() {
   if (closed.empty()) {
     return {Status::ok, fmt::format("all {} ports accept connections", open.size())};
   }
+  const auto route = served == listed ? std::nullopt : tunnel_route_to({ports_.front().endpoint});
+  if (route && tunnels()) {
+    return {Status::ok, "the servers' own ports are blocked, so Hearth uses " + to_text(*route)};
+  }
   return {served == listed ? Status::warning : Status::broken,
-          fmt::format("cannot connect to {}", fmt::join(closed, ", ")),
+          fmt::format("cannot connect to {}{}", fmt::join(closed, ", "),
+                      route ? ", nor by way of " + to_text(*route) : ""),
           "check that the server runs, and that its firewall and this machine's network let these "
           "TCP ports through"};
 }

@@ -33,6 +33,7 @@ class NetworkSteps {
 
   void resolve();
   void connect();
+  [[nodiscard]] bool tunnels() const;
 
   std::vector<Port> ports_;
   bool met_directory_ = false;

@@ -33,6 +33,9 @@ void print_path(std::FILE* out, const Json& path) {
   fmt::print(out, "{}\n", printable(owner.empty() ? name : name + "@" + owner));
   line("path", path_in_words(path));
   line("reason", text_at(path, "reason"));
+  if (path.contains("tunnel")) {
+    line("tunnel", text_at(path, "tunnel") + ", because the servers' own ports are blocked");
+  }
   if (const auto round_trip = figure_at(path, "roundTripMs");
       round_trip && text_at(path, "path") != "local") {
     line("round trip", *round_trip < 0.1 ? "under 0.1 ms" : rounded(*round_trip) + " ms");

@@ -9,9 +9,11 @@
 #include "nodes/cluster/roles/edge_site.hpp"
 #include "nodes/common/link/data_pool.hpp"
 #include "nodes/common/link/socket.hpp"
+#include "nodes/common/link/tunnel_server.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/support/descriptors.hpp"
 #include "nodes/common/support/files.hpp"
+#include "nodes/common/support/tunnel_routes.hpp"
 
 #include <fmt/format.h>
 #include <mutex>
@@ -71,13 +73,17 @@ void show_edge_traffic(Metrics& metrics, const SpliceCounters& counters) {
 Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOptions& options,
                         Bytes permit, const edge::EdgeService& service) {
   auto listeners = listen_on_all(options.listen);
-  const auto site = listeners ? start_edge_site(process, options, service) : listeners.error();
+  ActorInput<edge::EdgeMachine> input;
+  const auto tunnels = listeners ? TunnelServer::start(is_listed_server) : listeners.error();
+  const auto find = [&input](edge::NameWanted wanted) { input.post(std::move(wanted)); };
+  const auto site = tunnels ? start_edge_site(process, options, service, find) : tunnels.error();
   const auto dump = site ? EventDump::open(process, options.node, "edge") : site.error();
   if (!dump) {
     return dump.error();
   }
   auto& events = *dump.value();
-  ActorInput<edge::EdgeMachine> input;
+  auto ports = site.value()->ports();
+  ports.tunnels = tunnels.value()->port();
   const auto count_refusal = [&metrics = process.metrics(), &events](edge::Refusal why) {
     const auto reason = edge::refusal_names.at(static_cast<std::size_t>(why));
     metrics.count("hearth_edge_refused_total", {{"reason", std::string(reason)}});
@@ -85,8 +91,7 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   };
   const auto started_engine = edge::EdgeEngine::start(
       std::move(listeners.value().sockets), service.domain, descriptor_limit(),
-      {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal,
-       site.value()->ports()});
+      {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal, ports});
   if (!started_engine) {
     return started_engine.error();
   }
@@ -100,6 +105,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   const auto command = [&engine, &site, health](edge::EdgeMachine::Command order) {
     if (auto* for_engine = std::get_if<edge::EdgeCommand>(&order)) {
       engine.order(std::move(*for_engine));
+    } else if (const auto* found = std::get_if<edge::NameFound>(&order)) {
+      site.value()->take(*found);
     } else {
       health->take(std::get<edge::EdgeStatus>(order));
       site.value()->show(std::get<edge::EdgeStatus>(order).regions);

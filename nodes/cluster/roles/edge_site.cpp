@@ -29,15 +29,16 @@ class SiteHealth final : public HealthSource {
 
 }  // namespace
 
-Result<std::shared_ptr<site::Site>> start_edge_site(NodeProcess& process,
-                                                    const EdgeOptions& options,
-                                                    const edge::EdgeService& service) {
+Result<std::shared_ptr<site::Site>> start_edge_site(
+    NodeProcess& process, const EdgeOptions& options, const edge::EdgeService& service,
+    std::function<void(edge::NameWanted)> find_name) {
   auto started = site::Site::start({.service = service,
                                     .store = options.node.store,
                                     .mirror = process.data() / "packages",
                                     .certificate = options.site_certificate,
                                     .key = options.site_key,
-                                    .is_ready = [&process] { return process.is_ready(); }});
+                                    .is_ready = [&process] { return process.is_ready(); },
+                                    .find_name = std::move(find_name)});
   if (!started) {
     return started.error();
   }

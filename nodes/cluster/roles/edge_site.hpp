@@ -11,8 +11,8 @@ namespace hearth::cli {
 /// Starts the web site of the edge in `process`, and adds the health check "site". Call it before
 /// `NodeProcess::start`, and destroy the site before the process.
 /// Errors: those of `site::Site::start`.
-[[nodiscard]] Result<std::shared_ptr<site::Site>> start_edge_site(NodeProcess& process,
-                                                                  const EdgeOptions& options,
-                                                                  const edge::EdgeService& service);
+[[nodiscard]] Result<std::shared_ptr<site::Site>> start_edge_site(
+    NodeProcess& process, const EdgeOptions& options, const edge::EdgeService& service,
+    std::function<void(edge::NameWanted)> find_name);
 
 }  // namespace hearth::cli

@@ -6,6 +6,7 @@
 
 #include <condition_variable>
 #include <fmt/format.h>
+#include <map>
 #include <mutex>
 #include <thread>
 #include <utility>
@@ -58,6 +59,14 @@ class Site::Impl {
     loop_.post([this, shown = std::move(regions)] { view_.regions = shown; });
   }
 
+  void take(const edge::NameFound& found) {
+    loop_.post([this, found] {
+      if (const auto visitor = visitors_.extract(found.visitor)) {
+        visitor.mapped()->respond(short_address_response(found.home, options_.service));
+      }
+    });
+  }
+
   [[nodiscard]] std::vector<std::string> problems() const {
     const std::lock_guard lock(mutex_);
     return problems_;
@@ -73,7 +82,12 @@ class Site::Impl {
     options.limits.stall_deadline = Millis{60'000};
     options.handler = [this, is_tls = certificate != nullptr](const http::ExchangePtr& exchange) {
       view_.is_ready = options_.is_ready();
-      answer(exchange, view_, is_tls);
+      if (auto name = name_in(exchange->request(), view_.service); name && options_.find_name) {
+        visitors_.emplace(++last_visitor_, exchange);
+        options_.find_name({last_visitor_, std::move(*name)});
+      } else {
+        answer(exchange, view_, is_tls);
+      }
     };
     options.certificate = std::move(certificate);
     server = std::make_unique<http::PublicServer>(loop_, std::move(options));
@@ -139,6 +153,8 @@ class Site::Impl {
   SiteView view_;  ///< Belongs to the loop's thread.
   std::unique_ptr<http::PublicServer> plain_;
   std::unique_ptr<http::PublicServer> secure_;
+  std::map<std::uint64_t, http::ExchangePtr> visitors_;  ///< That wait for a name, on that thread.
+  std::uint64_t last_visitor_ = 0;
   edge::SitePorts ports_;
   mutable std::mutex mutex_;
   std::condition_variable_any wake_;
@@ -164,6 +180,10 @@ edge::SitePorts Site::ports() const {
 
 void Site::show(Regions regions) {
   impl_->show(std::move(regions));
+}
+
+void Site::take(const edge::NameFound& found) {
+  impl_->take(found);
 }
 
 std::vector<std::string> Site::problems() const {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/edge/edge_engine_machine.hpp"
+#include "actors/edge/name_lookups.hpp"
 #include "messages/edge/home_name.hpp"
 #include "nodes/cluster/site/site_page.hpp"
 #include "nodes/common/store/object_store.hpp"
@@ -21,6 +22,8 @@ struct SiteOptions {
   std::filesystem::path certificate = {};
   std::filesystem::path key = {};
   std::function<bool()> is_ready;  ///< Whether the edge is. It is called on the site's thread.
+  /// Asks for the home behind DOMAIN/NAME, on the site's thread. `Site::take` gets the answer.
+  std::function<void(edge::NameWanted)> find_name = {};
 };
 
 /// Site serves the service's web site on loopback, where the edge passes its visitors. It has one
@@ -35,6 +38,7 @@ class Site final {
 
   [[nodiscard]] edge::SitePorts ports() const;
   void show(Regions regions);
+  void take(const edge::NameFound& found);
   /// Why the packages or the certificate are out of date, each with a remedy.
   [[nodiscard]] std::vector<std::string> problems() const;
 

@@ -1,5 +1,6 @@
 #include "nodes/cluster/site/site_routes.hpp"
 
+#include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/cluster/site/file_download.hpp"
 #include "nodes/common/http/problem.hpp"
@@ -20,6 +21,12 @@ http::Response site_response(unsigned status, const char* type, std::string body
                       "default-src 'none'; style-src 'unsafe-inline'; img-src data:; "
                       "frame-ancestors 'none'");
   return response;
+}
+
+http::Response unknown_page() {
+  return http::problem(404, "not_found",
+                       "There is no such page or package. A short address works while its home is "
+                       "online and has it turned on, with `hearth screen address on`.");
 }
 
 http::Response health_of(const http::Request& request, const SiteView& view) {
@@ -63,7 +70,7 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
     return site_response(200, "application/json", status_json(view.regions));
   }
   if (request.path != "/") {
-    return http::problem(404, "not_found", "There is no such page or package.");
+    return unknown_page();
   }
   if (is_own && view.has_tls && !came_by_tls) {
     auto moved = site_response(307, "text/plain", secure + "/\n");
@@ -90,6 +97,30 @@ void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_b
   } else {
     exchange->respond(page_for(request, view, came_by_tls));
   }
+}
+
+std::optional<std::string> name_in(const http::Request& request, const edge::EdgeService& service) {
+  const auto authority = ascii_lower(request.host);
+  const auto host = authority.substr(0, authority.rfind(':'));
+  auto path = std::string_view(request.path).substr(request.path.empty() ? 0 : 1);
+  path.remove_suffix(path.ends_with('/') ? 1 : 0);
+  const auto name = percent_decoded(path);
+  const bool is_name = (request.method == "GET" || request.method == "HEAD") &&
+                       (host == service.domain || host == "www." + service.domain) &&
+                       path.find('/') == std::string_view::npos && path != "healthz" &&
+                       path != "status.json" && name && check_new_name(*name);
+  return is_name ? name : std::nullopt;
+}
+
+http::Response short_address_response(const std::optional<NodeId>& home,
+                                      const edge::EdgeService& service) {
+  if (!home) {
+    return unknown_page();
+  }
+  const auto screen = edge::url_of(*home, service) + "/tv";
+  auto moved = site_response(302, "text/plain", screen + "\n");
+  moved.fields.set("Location", screen);
+  return moved;
 }
 
 }  // namespace hearth::site

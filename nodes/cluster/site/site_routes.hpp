@@ -6,6 +6,8 @@
 #include "nodes/common/http/exchange.hpp"
 
 #include <memory>
+#include <optional>
+#include <string>
 
 namespace hearth::site {
 
@@ -20,5 +22,12 @@ struct SiteView {
 
 /// Serves /, /status.json, /healthz and /apt/. docs/operating/site.md describes them.
 void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_by_tls);
+
+/// The account's name, if the request is for the short address DOMAIN/NAME.
+[[nodiscard]] std::optional<std::string> name_in(const http::Request& request,
+                                                 const edge::EdgeService& service);
+/// Leads to the screen page of `home`. Without one, it is the answer for any unknown page.
+[[nodiscard]] http::Response short_address_response(const std::optional<NodeId>& home,
+                                                    const edge::EdgeService& service);
 
 }  // namespace hearth::site

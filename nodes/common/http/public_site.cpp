@@ -63,7 +63,9 @@ std::optional<Refusal> PublicSite::admit(Request& request) const {
                                url.text())};
   }
   const auto origin = request.fields.find("origin");
-  const bool is_open = !cross_origin_path.empty() && request.path.starts_with(cross_origin_path);
+  const bool is_open = std::ranges::any_of(cross_origin_paths, [&request](const std::string& path) {
+    return request.path.starts_with(path);
+  });
   const auto own = request.is_lan ? "http://" + ascii_lower(request.host) : url.text();
   if (origin && !is_open && ascii_lower(*origin) != own) {
     return Refusal{403, "origin_not_allowed", "Pages of other sites may not use this."};

@@ -15,8 +15,8 @@ namespace hearth::http {
 struct PublicSite {
   PublicUrl url;
   std::vector<AddressRange> proxies = {};  ///< Their X-Forwarded-For is believed.
-  /// Below this path no cookie counts, so pages of other origins may call it. Empty: nowhere.
-  std::string cross_origin_path = {};
+  /// Below these paths no cookie counts, so pages of other origins may call them.
+  std::vector<std::string> cross_origin_paths = {};
   /// It has no credentials and no secrets, so it serves every host and origin.
   bool is_open_to_all = false;
   /// Makes it a site of plain HTTP in a local network, which has no one URL. This function then

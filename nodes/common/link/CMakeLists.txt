@@ -2,11 +2,12 @@
 hearth_layer(node_socket FOLDER nodes/common/link
   SOURCES address_history.cpp connection_race.cpp connector.cpp socket.cpp data_pool.cpp
     data_socket.cpp local_subnets.cpp socket_setup.cpp
+    tunnel_dial.cpp tunnel_pump.cpp tunnel_server.cpp
   HEADERS connector.hpp socket.hpp data_pool.hpp data_socket.hpp
-    local_subnets.hpp socket_setup.hpp
-  INTERNAL address_history.hpp connection_race.hpp
+    local_subnets.hpp socket_setup.hpp tunnel_dial.hpp tunnel_server.hpp
+  INTERNAL address_history.hpp connection_race.hpp tunnel_attempt.hpp tunnel_pump.hpp
   PUBLIC hearth::node_support hearth::machines
-  PRIVATE Threads::Threads)
+  PRIVATE Threads::Threads hearth::node_http PkgConfig::HTTPS_LIBRARIES)
 hearth_alone(data_socket.cpp)  # <linux/tcp.h> clashes with <netinet/tcp.h>.
 
 # The link's wire over TCP: one CAF broker owns all connections of a node.

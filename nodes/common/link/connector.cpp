@@ -3,6 +3,7 @@
 #include "actors/link/name_history.hpp"
 #include "nodes/common/link/address_history.hpp"
 #include "nodes/common/link/connection_race.hpp"
+#include "nodes/common/link/tunnel_attempt.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -22,13 +23,18 @@ class Connector::Impl {
       : source_(source), resolver_(std::move(look_up)) {}
 
   Job connect(const std::vector<seal::Endpoint>& endpoints, Done done,
-              std::optional<std::uint32_t> rotation) {
+              std::optional<std::uint32_t> rotation, std::optional<Millis> patience = {}) {
     const std::lock_guard lock(mutex_);
     const auto job = ++last_job_;
     if (stopped_) {
       return job;
     }
     Pending pending{{endpoints.size(), rotation, now(), source_}, std::move(done), {}};
+    if (patience) {
+      pending.deadline = now() + *patience;
+    } else if (auto route = tunnel_route_to(endpoints)) {
+      pending.tunnel.emplace(std::move(*route), now());
+    }
     for (std::size_t i = 0; i < endpoints.size(); ++i) {
       if (const auto address = numeric_address(endpoints[i])) {
         pending.race.resolved(i, {*address});
@@ -79,6 +85,8 @@ class Connector::Impl {
     ConnectionRace race;
     Done done;  ///< Empty once forgotten. The thread that polls the sockets closes them.
     std::vector<Lookup> lookups;
+    std::optional<TunnelAttempt> tunnel = {};
+    Instant deadline = Instant::max();
   };
   struct Resolved {
     Job job = 0;
@@ -144,7 +152,16 @@ class Connector::Impl {
         }
       }
       auto socket = pending.race.advance(ready, now());
-      if (!socket && !pending.race.has_failed()) {
+      bool has_failed = pending.race.has_failed() || now() >= pending.deadline;
+      if (auto& tunnel = pending.tunnel) {
+        const bool is_tunnelled = !socket;
+        socket = socket ? std::move(socket) : tunnel->advance(ready, now(), has_failed);
+        has_failed = has_failed && tunnel->has_failed();
+        if (socket) {
+          remember_way(tunnel->route(), is_tunnelled);
+        }
+      }
+      if (!socket && !has_failed) {
         return false;
       }
       pending.done(std::move(socket));
@@ -162,7 +179,11 @@ class Connector::Impl {
     std::vector<pollfd> sockets{{wake_.get(), POLLIN, 0}};
     for (const auto& [job, pending] : pending_) {
       pending.race.watch(sockets);
-      until = std::min(until, pending.race.next_start());
+      until = std::min({until, pending.race.next_start(), pending.deadline});
+      if (pending.tunnel) {
+        pending.tunnel->watch(sockets);
+        until = std::min(until, pending.tunnel->next_start());
+      }
       for (const auto& lookup : pending.lookups) {
         until = std::min(until, lookup.patience_ends);
       }
@@ -205,6 +226,10 @@ Connector::~Connector() {
 Connector::Job Connector::connect(const std::vector<seal::Endpoint>& endpoints, Done done,
                                   std::optional<std::uint32_t> rotation) {
   return impl_->connect(endpoints, std::move(done), rotation);
+}
+
+void Connector::connect_within(Millis patience, const seal::Endpoint& endpoint, Done done) {
+  impl_->connect({endpoint}, std::move(done), {}, patience);
 }
 
 void Connector::forget(Job job) {

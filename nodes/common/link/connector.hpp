@@ -15,6 +15,7 @@ namespace hearth {
 /// Connector opens TCP connections to peers that have several addresses, some of which may be
 /// silent (RFC 8305, Happy Eyeballs). It starts with the address that worked last, and adds the
 /// next one after 250 ms or after a refusal. The first to accept wins, and the others are closed.
+/// If the peer is a server, a tunnel through an edge follows them: see tunnel_routes.hpp.
 ///
 /// It has one thread, which starts at first use. Call it from any other thread.
 class Connector final {
@@ -36,6 +37,8 @@ class Connector final {
   /// `rotation`: earlier successes are ignored, and each name starts at its address of that number.
   Job connect(const std::vector<seal::Endpoint>& endpoints, Done done,
               std::optional<std::uint32_t> rotation = {});
+  /// Like `connect`, but never by a tunnel, and `done` gets no socket after `patience`.
+  void connect_within(Millis patience, const seal::Endpoint& endpoint, Done done);
   /// Abandons a job. Its `done` is not called after this returns.
   void forget(Job job);
   /// Abandons all jobs, later ones too.

@@ -4,6 +4,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/tunnel_routes.hpp"
 
 #include <algorithm>
 #include <array>
@@ -28,6 +29,7 @@ constexpr std::size_t listed_addresses_asked = 6;
 class Downloads {
  public:
   explicit Downloads(const std::vector<seal::Endpoint>& endpoints) : connecting_(endpoints.size()) {
+    know_servers(endpoints);
     for (const auto& endpoint : endpoints) {
       connector_.connect({endpoint}, [this](UniqueFd socket) {
         const std::lock_guard lock(mutex_);

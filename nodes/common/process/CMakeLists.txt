@@ -13,7 +13,7 @@ hearth_layer(node_process FOLDER nodes/common/process
     health_monitor.hpp link_health.hpp avatar_workers.hpp
   PUBLIC hearth::actors hearth::node_link hearth::node_support hearth::node_store
   PRIVATE
-    hearth::node_admin hearth::node_storage hearth::storage_rocks fmt::fmt
+    hearth::edge_machines hearth::node_admin hearth::node_storage hearth::storage_rocks fmt::fmt
     nlohmann_json::nlohmann_json)
 target_precompile_headers(hearth_node_process REUSE_FROM hearth_actors)
 hearth_alone(order_desk.cpp running_nodes.cpp)

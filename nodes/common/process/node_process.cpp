@@ -1,5 +1,6 @@
 #include "nodes/common/process/node_process.hpp"
 
+#include "actors/edge/edge_finder.hpp"
 #include "actors/link/link_messages.hpp"
 #include "actors/runtime/compared_clock.hpp"
 #include "messages/seal/random.hpp"
@@ -21,6 +22,7 @@
 #include "nodes/common/support/endpoint_text.hpp"
 #include "nodes/common/support/logging.hpp"
 #include "nodes/common/support/ready_pipe.hpp"
+#include "nodes/common/support/tunnel_routes.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -124,6 +126,7 @@ struct NodeProcess::State {
   std::atomic<bool> serving{false};
   std::unique_ptr<AdminServer> admin;
 
+  [[nodiscard]] bool is_server() const { return link::is_listed(role) || role_name == "edge"; }
   Result<void> load();
   Result<void> bind(const std::vector<seal::Endpoint>& listen);
   Result<void> open_log();
@@ -147,6 +150,9 @@ Result<void> NodeProcess::State::load() {
   if (options.is_standalone) {
     return {};
   }
+  if (is_server()) {
+    forbid_tunnels();
+  }
   lists.emplace(options, identity, role, clock);
   if (auto loaded = lists->load(); !loaded) {
     return loaded;
@@ -156,6 +162,7 @@ Result<void> NodeProcess::State::load() {
            : !options.region.empty()
                ? options.region
                : nearest_region(nodes, identity.id, list_period, stop.token());
+  know_servers(nodes);
   return {};
 }
 
@@ -239,6 +246,7 @@ void NodeProcess::State::take_nodes() {
     stop.fail(changed.error());
   } else if (changed.value()) {
     link_health->follow(lists->current().list);
+    know_servers(lists->current().list);
     caf::anon_send(root, link::OfferNodeList{lists->current().bytes});
   }
 }
@@ -407,6 +415,13 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   }
   state.admin = std::move(started.value());
 
+  if (state.lists && !state.is_server()) {
+    const auto keep = [folder = state.options.cluster.parent_path()](const auto& service) {
+      remember_edge(folder, service);
+    };
+    actors.push_back(node_actor<edge::EdgeFinder>(
+        std::make_shared<edge::EdgeFinder>(state.identity.id), keep, [](const caf::actor&) {}));
+  }
   state.system.emplace(state.config);
   NodePorts ports;
   ports.link = state.link_maker();

@@ -5,6 +5,7 @@
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/support/commit_thread.hpp"
+#include "nodes/common/support/tunnel_routes.hpp"
 #include "storage/memory_event_log.hpp"
 
 #include <caf/scoped_actor.hpp>
@@ -27,6 +28,7 @@ struct ShortNode::State {
 ShortNode::ShortNode(const seal::Identity& self, Role role, const seal::NodeList& nodes,
                      std::vector<NodeActor> actors)
     : state_(std::make_unique<State>()) {
+  know_servers(nodes);
   TcpLinkOptions tcp;
   tcp.link.self = {self, role, {}};
   tcp.link.nodes = nodes;

@@ -9,7 +9,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     invitation.cpp journal.cpp
     output_target.cpp quantity.cpp text_file.cpp toml_file.cpp
     node_list_expiry.cpp
-    companion_program.cpp trusted_roots.cpp
+    companion_program.cpp trusted_roots.cpp tunnel_routes.cpp
     process_metrics.cpp temporary_folder.cpp typed_duration.cpp
   HEADERS
     account_line.hpp
@@ -20,7 +20,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     invitation.hpp journal.hpp
     output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
     health_check.hpp node_list_expiry.hpp worker_queue.hpp
-    companion_program.hpp trusted_roots.hpp
+    companion_program.hpp trusted_roots.hpp tunnel_routes.hpp
     process_metrics.hpp temporary_folder.hpp typed_duration.hpp version.hpp
   PUBLIC hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input

@@ -3,6 +3,7 @@
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/quantity.hpp"
 #include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/tunnel_routes.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -110,6 +111,7 @@ Result<Cluster> cluster_from(const toml::table& table, const std::filesystem::pa
 }  // namespace
 
 Result<Cluster> load_cluster(const std::filesystem::path& path) {
+  recall_edge(path.parent_path());
   const auto table = read_toml_file(path, cluster_bytes_max);
   return table ? cluster_from(table.value(), path) : table.error();
 }

@@ -1,5 +1,7 @@
 #include "nodes/home/api/path_route.hpp"
 
+#include "nodes/common/support/tunnel_routes.hpp"
+
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -71,12 +73,16 @@ std::string_view path_name(home::PathKind path) {
 nlohmann::ordered_json path_json(const NodeId& home, const client::PathView& view) {
   using Json = nlohmann::ordered_json;
   const auto [code, sentence] = words_for(view.reason);
-  return {{"home", to_text(home)},
-          {"path", path_name(view.path)},
-          {"reason", sentence},
-          {"reasonCode", code},
-          {"roundTripMs", static_cast<double>(view.round_trip.count()) / 1000},
-          {"bytesPerSecond", view.bytes_per_s ? Json(*view.bytes_per_s) : Json()}};
+  Json json{{"home", to_text(home)},
+            {"path", path_name(view.path)},
+            {"reason", sentence},
+            {"reasonCode", code},
+            {"roundTripMs", static_cast<double>(view.round_trip.count()) / 1000},
+            {"bytesPerSecond", view.bytes_per_s ? Json(*view.bytes_per_s) : Json()}};
+  if (const auto tunnel = tunnel_in_use(); tunnel && view.path == home::PathKind::relay) {
+    json["tunnel"] = to_text(*tunnel);
+  }
+  return json;
 }
 
 }  // namespace hearth::gateway
