@@ -28,7 +28,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
     renderer_test.py visit_test.py
-    dlna_films_test.py renderer_habits_test.py  # They share tv_site.py.
+    dlna_films_test.py renderer_habits_test.py  # With tv_site.py as their fixture.
     drill_inventory_test.py drill_outage_test.py
     addresses_test.py login_link_test.py content_test.py
     stress_test.py parking_test.py direct_test.py offline_lan_test.py
@@ -37,8 +37,9 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     prober_test.py access_test.py edge_test.py setup_test.py site_test.py
     acme_test.py https_test.py  # With https_site.py as their fixture.
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
-    subsonic_library_test.py  # It also uses subsonic_music.py.
+    subsonic_library_test.py  # With subsonic_music.py as its library.
     family_test.py recordings_test.py  # With family_site.py as their fixture.
+    screen_test.py
     fair_shares_test.py lan_test.py computer_test.py
     backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
     fleet_test.py  # With paired_household.py.
@@ -69,6 +70,7 @@ set_tests_properties(system_drill_directories_test system_drill_network_test sys
   system_drill_inventory_test system_drill_outage_test
   PROPERTIES PROCESSORS 2 COST 95)
 # They ask much of the machine.
+# page_test.py has page_music_library.py as its music.
 set_tests_properties(system_load_test system_page_test PROPERTIES RUN_SERIAL ON)
 # The tools of the browser tests, likewise installed by a fixture.
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)

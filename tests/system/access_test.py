@@ -63,7 +63,7 @@ class AccessTest(StreamTest):
         cls.ann.create("ann", "desk")
         cls.bob.create("bob", "laptop")
         cls.port = free_port()
-        attic = Person(cls.cluster, cls.work, "attic")
+        attic = cls.attic = Person(cls.cluster, cls.work, "attic")
         attic.environment = {**attic.environment, "XDG_RUNTIME_DIR": str(cls.work / "run")}
         home = Waiting(attic.command("home", "--pair", "--name", "Attic", "--media", media,
                                      "--admin", "127.0.0.1:0", "--public-url", PUBLIC,
@@ -132,12 +132,29 @@ class AccessTest(StreamTest):
         self.assertEqual(self.status(film), 401)
         self.assertEqual(self.status(film, {**phone, "Range": "bytes=5-9"}), 206)
         self.assertEqual(self.status(film, {**phone, "Sec-Fetch-Site": "same-site"}), 403)
-        for path in ("account", "setup", "https", "renderers", "visit"):
+        for path in ("account", "setup", "https", "screen-settings", "visit"):
             self.assertEqual(self.status("/api/v1/" + path, phone), 404)
         self.assertIn(wish["name"], [each["name"] for each in self.ann.json("login", "ls")])
         self.assert_cut(self.open(film, phone),
                         lambda: self.ann.json("login", "revoke", "ann's", "<b>PHONE"))
         self.assertEqual(self.status(self.base + "items", phone), 401)
+
+    def test_a_guest_plays_only_shared_things_on_a_screen_and_never_in_the_lan(self):
+        self.ann.json("share", "create", "Attic:Music", "--to", "bob", "--yes")
+        self.addCleanup(self.ann.json, "share", "revoke", "Attic:Music", "--to", "bob")
+        wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, 30, 0.3)
+        guest = self.sign_in(self.bob, "Bob's TV remote")
+        self.attic.json("screen", "phones", "on")
+        self.addCleanup(self.attic.json, "screen", "phones", "off")
+        self.assertFalse(self.json("/api/v1/session", guest)["can"]["renderers"])
+        code = self.json("/tv", method="POST")["code"]
+        screen = self.json("/api/v1/screens", guest, "POST", {"code": code}, schema="Screen")
+        (listed,) = self.json("/api/v1/renderers", guest)["renderers"]
+        self.assertEqual(listed["id"], screen["id"])
+        wish = {"home": self.base.split("/")[-2], "item": self.big}
+        self.assertEqual(self.status(f"/api/v1/renderers/{screen['id']}/play", guest, "POST", wish),
+                         404)
+        self.assertEqual(self.status("/api/v1/session", guest, "DELETE"), 204)
 
     def test_a_code_is_approved_as_it_is_typed_and_the_browser_signs_out(self):
         asked = self.json("/api/v1/session/requests", PAGE, "POST", {"name": "TV"},

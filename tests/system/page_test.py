@@ -69,6 +69,9 @@ class LogicTest(unittest.TestCase):
     def test_queue_windowing_and_routes(self):
         run_steps("logic")
 
+    def test_the_page_of_a_screen_suits_old_browsers(self):
+        run_steps("old_browsers")
+
 
 class PageTest(unittest.TestCase):
     @classmethod

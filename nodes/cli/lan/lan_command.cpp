@@ -8,6 +8,16 @@
 
 namespace hearth::cli {
 
+void print_answer(std::FILE* out, const Json& answer, LanLines (*describe)(const Json&)) {
+  if (describe == nullptr) {
+    fmt::print(out, "{}\n", escape_json_controls(answer.dump()));
+    return;
+  }
+  for (const auto& line : describe(answer)) {
+    fmt::print(out, "{}\n", printable(line));
+  }
+}
+
 CLI::App* add_lan_command(CLI::App& parent, Invocation& invocation, const ApiCommand& command,
                           LanRequest request, LanLines (*describe)(const Json&)) {
   const auto action = [ask = std::move(request), describe](
@@ -21,13 +31,7 @@ CLI::App* add_lan_command(CLI::App& parent, Invocation& invocation, const ApiCom
     if (!answer) {
       return answer.error();
     }
-    if (options.json) {
-      fmt::print(options.out, "{}\n", escape_json_controls(answer.value().dump()));
-      return {};
-    }
-    for (const auto& line : describe(answer.value())) {
-      fmt::print(options.out, "{}\n", printable(line));
-    }
+    print_answer(options.out, answer.value(), options.json ? nullptr : describe);
     return {};
   };
   return add_api_command(parent, invocation, command, action);

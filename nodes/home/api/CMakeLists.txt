@@ -19,16 +19,17 @@ hearth_layer(node_api FOLDER nodes/home/api
     rendition_query.cpp hls_routes.cpp playback_request.cpp playback_route.cpp
     credential_check.cpp grant_api.cpp grant_front.cpp grant_routes.cpp guess_pacer.cpp
     session_routes.cpp shared_routes.cpp avatar_routes.cpp
-    path_route.cpp personal_file.cpp transfer_routes.cpp
+    path_route.cpp personal_file.cpp transfer_routes.cpp receiver_urls.cpp
   HEADERS
     access.hpp account_port.hpp account_routes.hpp account_thread.hpp api.hpp api_server.hpp
     capability.hpp embedded_files.hpp item_json.hpp music_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
     rendition_query.hpp grant_routes.hpp guess_pacer.hpp
     path_route.hpp personal_file.hpp
+    amended_exchange.hpp media_routes.hpp playback_request.hpp playback_route.hpp
   INTERNAL
-    hls_routes.hpp playback_request.hpp playback_route.hpp
-    account_call.hpp account_json.hpp media_routes.hpp page_arguments.hpp
+    hls_routes.hpp receiver_urls.hpp
+    account_call.hpp account_json.hpp page_arguments.hpp
     page_routes.hpp transfer_routes.hpp
     credential_check.hpp grant_api.hpp grant_front.hpp session_routes.hpp shared_routes.hpp
   PUBLIC hearth::node_http hearth::node_media hearth::node_support

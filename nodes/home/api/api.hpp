@@ -10,6 +10,14 @@
 
 namespace hearth::gateway {
 
+/// RemotePlay is what a home adds so that its logins can play on screens and renderers.
+struct RemotePlay {
+  /// Answers a request of a screen, which has no login. Returns false for any other.
+  std::function<bool(const http::ExchangePtr&)> handle_screen;
+  std::function<void(http::Router&, const home::Grant& login)> add_login_routes;
+  std::function<bool(const home::Grant& login)> may_use_lan;
+};
+
 /// What the routes need. All of it outlives the router.
 struct ApiContext {
   media::MediaSource& library;
@@ -20,6 +28,8 @@ struct ApiContext {
   std::string capability = {};
   /// Returns the home's origin in its own network, or nothing. Empty at a gateway.
   std::function<std::string()> lan_url = {};
+  const RemotePlay* remote_play = nullptr;  ///< Null at a gateway.
+  home::GrantId login = {};                 ///< That `library` is bound to, if any.
 };
 
 struct MediaUrls;

@@ -46,7 +46,9 @@ class ApiServer::Impl {
         loop_(loop),
         capabilities_(options_.capability_secret),
         library_(source),
-        front_(loop, {library_, capabilities_, wall_now, {}, options_.lan_url}, options_.is_home) {}
+        front_(loop,
+               {library_, capabilities_, wall_now, {}, options_.lan_url, options_.remote_play},
+               options_.is_home) {}
 
   Result<void> listen() {
     auto server = http::Server::listen(

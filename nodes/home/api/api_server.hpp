@@ -15,6 +15,8 @@
 
 namespace hearth::gateway {
 
+struct RemotePlay;
+
 /// The ids of the longest playlist fit into one request.
 inline constexpr std::size_t api_body_bytes_max = 512U << 10U;
 
@@ -34,6 +36,7 @@ struct ApiOptions {
   ApiExtension extend = {};  ///< Is called last by `listen`, which fails with its error.
   bool is_home = true;       ///< False if the source is a gateway's.
   std::function<std::string()> lan_url = {};  ///< As in `ApiContext`.
+  const RemotePlay* remote_play = nullptr;    ///< Likewise. It outlives the server's last request.
 };
 
 /// Whom a home's address in its own network serves.

@@ -29,6 +29,7 @@ Bytes signed_text(const MediaName& name, BytesView end) {
   append(name.item.view());
   text.push_back(static_cast<std::uint8_t>(name.part));
   append(end);
+  append(name.login.is_zero() ? BytesView() : name.login.view());
   return text;
 }
 

@@ -3,6 +3,7 @@
 // any player can use it. The same within an hour, so that URLs can be compared and cached.
 
 #include "messages/base/ids.hpp"
+#include "messages/home/access_messages.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -16,6 +17,7 @@ struct MediaName {
   NodeId home;
   ItemId item;
   home::StreamPart part = home::StreamPart::media;
+  home::GrantId login = {};  ///< If not zero, the capability is only for a URL of this login.
 };
 
 class Capabilities {

@@ -6,6 +6,7 @@
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/home/api/page_routes.hpp"
+#include "nodes/home/api/receiver_urls.hpp"
 #include "nodes/home/api/session_routes.hpp"
 #include "nodes/home/subsonic/service.hpp"
 
@@ -115,13 +116,16 @@ GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home)
       subsonic_(subsonic::make_handler(loop, app_authenticator(loop, context_.library, check_),
                                        HEARTH_VERSION)) {
   add_app_routes(open_routes_);
-  add_sign_in_routes(open_routes_, check_);
+  add_sign_in_routes(open_routes_, check_, context_.remote_play);
 }
 
 bool GrantFront::handle_link_or_app(const http::ExchangePtr& exchange) {
   const auto& path = exchange->request().path;
   if (subsonic::is_subsonic_path(path)) {
     subsonic_(exchange);
+    return true;
+  }
+  if (context_.remote_play != nullptr && context_.remote_play->handle_screen(exchange)) {
     return true;
   }
   const auto token = link_token_in(path);
@@ -138,7 +142,9 @@ void GrantFront::handle_public(const http::ExchangePtr& exchange) {
   const auto& request = exchange->request();
   const bool needs_login = request.path.starts_with("/api/") || is_media_path(request.path);
   const bool signs_in = request.method == "POST" && request.path.starts_with("/api/v1/session");
-  if (auto refusal = needs_login ? refusal_of_other_pages(request) : std::nullopt) {
+  if (request.path.starts_with(receiver_path)) {
+    serve_receiver(loop_, context_, exchange);
+  } else if (auto refusal = needs_login ? refusal_of_other_pages(request) : std::nullopt) {
     exchange->respond(std::move(*refusal));
   } else if (needs_login && !signs_in) {
     open_login(exchange);

@@ -17,7 +17,7 @@ class GrantFront {
   /// `context` is that of the local API. `is_home`: its source is a home's own.
   GrantFront(http::EventLoop& loop, ApiContext context, bool is_home);
 
-  /// Answers a request for a share link or for the Subsonic API. Returns false for any other.
+  /// Answers a request for a share link, the Subsonic API or a screen. False for any other.
   [[nodiscard]] bool handle_link_or_app(const http::ExchangePtr& exchange);
   /// Answers any request from the internet, or from the home's own network.
   void handle_public(const http::ExchangePtr& exchange);

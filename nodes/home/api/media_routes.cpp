@@ -1,5 +1,6 @@
 #include "nodes/home/api/media_routes.hpp"
 
+#include "messages/base/split.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/hls_routes.hpp"
@@ -41,12 +42,19 @@ void serve_rendition(http::EventLoop& loop, media::MediaSource& library, const M
     } else if (is_hls_text(file)) {
       serve_hls_text(library, {name.home, item.value(), file, *query, rendition.value()}, exchange);
     } else {
-      const auto send = [&loop, &library, name, exchange, item](const home::Rendition& exact) {
+      const auto send = [&loop, &library, name, exchange, item, rendition](std::uint64_t start_ms) {
         media::Fetch fetch{name.home, name.item, home::StreamPart::media, {}};
-        fetch.rendition = exact;
+        fetch.rendition = rendition.value();
+        fetch.rendition.start_ms = start_ms;
         media::serve_media(loop, library, std::move(fetch), exchange, {.item = item.value()});
       };
-      media::start_exactly(library, name.home, item.value(), rendition.value(), send);
+      // Subtitles begin where the stream with the same query does.
+      const bool is_subtitle = file.starts_with("subtitle.");
+      const auto stream =
+          is_subtitle ? rendition_named("stream", *query, item.value()) : rendition;
+      stream && stream.value().format == home::RenditionFormat::mpegts
+          ? media::find_true_start(library, name.home, item.value(), stream.value(), send)
+          : send(rendition.value().start_ms);
     }
   };
   // A playlist that is planned here depends on the caller's languages, so it needs the item anew.
@@ -90,14 +98,10 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
         (is_art && !is_original && rendition->second != "thumbnail.jpg")) {
       exchange->respond(
           http::problem(403, "capability_invalid", "This URL is over or was never given."));
-    } else if (is_original) {
-      media::serve_media(loop, context.library, {name->home, name->item, part, {}}, exchange);
-    } else if (rendition->second == "lyrics.json") {
-      serve_lyrics(context.library, *name, exchange);
-    } else if (rendition->second == "archive.zip") {
-      serve_zip(context.library, *name, exchange);
     } else {
-      serve_rendition(loop, context.library, *name, rendition->second, exchange);
+      serve_media_request(
+          loop, context.library,
+          {{}, *name, is_original ? std::nullopt : std::optional(rendition->second)}, exchange);
     }
   };
   const auto path = std::string(is_art ? "/art" : "/media") + "/{capability}/{home}/{file}";
@@ -106,6 +110,31 @@ void add_route(http::Router& router, http::EventLoop& loop, const ApiContext& co
 }
 
 }  // namespace
+
+std::optional<MediaRequest> media_request(const http::Request& request, std::string_view prefix) {
+  const auto parts = split_at_any(request.path.substr(prefix.size()), "/");
+  if ((request.method != "GET" && request.method != "HEAD") || parts.size() < 4 ||
+      parts.size() > 5 || parts[0] != "media") {
+    return std::nullopt;
+  }
+  const auto name = name_of({{"home", parts[2]}, {"file", parts[3]}}, home::StreamPart::media);
+  const auto rendition = parts.size() == 5 ? std::optional(parts[4]) : std::nullopt;
+  return name ? std::optional(MediaRequest{parts[1], *name, rendition}) : std::nullopt;
+}
+
+void serve_media_request(http::EventLoop& loop, media::MediaSource& library,
+                         const MediaRequest& wanted, const http::ExchangePtr& exchange) {
+  const auto& name = wanted.name;
+  if (!wanted.rendition) {
+    media::serve_media(loop, library, {name.home, name.item, name.part, {}}, exchange);
+  } else if (*wanted.rendition == "lyrics.json") {
+    serve_lyrics(library, name, exchange);
+  } else if (*wanted.rendition == "archive.zip") {
+    serve_zip(library, name, exchange);
+  } else {
+    serve_rendition(loop, library, name, *wanted.rendition, exchange);
+  }
+}
 
 void add_media_routes(http::Router& router, http::EventLoop& loop, const ApiContext& context) {
   add_route(router, loop, context, home::StreamPart::media);

@@ -128,6 +128,7 @@ Result<PlaybackRequest> playback_request(const http::Request& request) {
                                         {"hlsCodecs", MemberType::texts},
                                         {"hdr", MemberType::flag},
                                         {"hlsSubtitles", MemberType::flag},
+                                        {"forReceiver", MemberType::flag},
                                         {"sound", MemberType::number},
                                         {"subtitle", MemberType::number},
                                         {"forcedOnly", MemberType::flag},
@@ -140,7 +141,8 @@ Result<PlaybackRequest> playback_request(const http::Request& request) {
     return choices.error();
   }
   return PlaybackRequest{device.value(), choices.value(),
-                         body.value().value("hlsSubtitles", false)};
+                         body.value().value("hlsSubtitles", false),
+                         body.value().value("forReceiver", false)};
 }
 
 }  // namespace hearth::gateway

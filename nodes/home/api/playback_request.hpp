@@ -10,6 +10,7 @@ struct PlaybackRequest {
   media::DeviceAbilities device;
   media::PlaybackChoices choices;
   bool lists_subtitles = false;  ///< In the HLS playlist.
+  bool is_for_receiver = false;  ///< The player has no cookie.
 };
 
 /// Reads the schema PlaybackRequest of openapi.json. Error: `value_invalid`.

@@ -5,6 +5,7 @@
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/playback_request.hpp"
+#include "nodes/home/api/receiver_urls.hpp"
 #include "nodes/home/api/rendition_query.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 
@@ -45,25 +46,6 @@ std::string subtitle_url(const std::string& base, std::size_t track) {
   return fmt::format("{}/subtitle.vtt?track={}", base, track);
 }
 
-std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
-                        const PlaybackRequest& asked, const MediaUrls& urls) {
-  const auto& rendition = plan.rendition;
-  if (plan.method == media::PlaybackMethod::original) {
-    return urls.media_url(item);
-  }
-  const auto base = urls.renditions_url(item);
-  if (!media::is_hls(rendition.format)) {
-    return fmt::format("{}/stream?format={}&{}", base, media::extension_of(item, rendition),
-                       film_query(rendition));
-  }
-  auto url = fmt::format("{}/master.m3u8?{}", base, film_query(rendition));
-  if (asked.lists_subtitles) {
-    const auto track = rendition.burnt_subtitle ? std::nullopt : plan.subtitles.track;
-    url += track ? fmt::format("&subtitles=1&track={}", *track) : "&subtitles=1";
-  }
-  return url;
-}
-
 Result<void> check_playback(const home::Item& item, const media::PlaybackChoices& choices) {
   const auto& details = item.details;
   if (item.kind != home::ItemKind::audio && item.kind != home::ItemKind::video) {
@@ -102,6 +84,25 @@ nlohmann::ordered_json plan_json(const home::Item& item, const PlaybackRequest& 
 
 }  // namespace
 
+std::string planned_url(const home::Item& item, const media::PlaybackPlan& plan,
+                        const PlaybackRequest& asked, const MediaUrls& urls) {
+  const auto& rendition = plan.rendition;
+  if (plan.method == media::PlaybackMethod::original) {
+    return urls.media_url(item);
+  }
+  const auto base = urls.renditions_url(item);
+  if (!media::is_hls(rendition.format)) {
+    return fmt::format("{}/stream?format={}&{}", base, media::extension_of(item, rendition),
+                       film_query(rendition));
+  }
+  auto url = fmt::format("{}/master.m3u8?{}", base, film_query(rendition));
+  if (asked.lists_subtitles) {
+    const auto track = rendition.burnt_subtitle ? std::nullopt : plan.subtitles.track;
+    url += track ? fmt::format("&subtitles=1&track={}", *track) : "&subtitles=1";
+  }
+  return url;
+}
+
 http::RouteHandler playback_route(const ApiContext& context) {
   return [context](const http::ExchangePtr& exchange, const http::PathValues& values) {
     const auto home = home_of(values);
@@ -111,8 +112,10 @@ http::RouteHandler playback_route(const ApiContext& context) {
       exchange->respond(http::problem_of(request.error()));
       return;
     }
+    const auto usual = urls_for(context, exchange->request(), home.value());
+    const bool is_signed = request.value().is_for_receiver && !context.login.is_zero();
     const auto answer = [exchange, asked = request.value(),
-                         urls = urls_for(context, exchange->request(), home.value())](
+                         urls = is_signed ? for_receiver(usual, context.login, id.value()) : usual](
                             const Result<home::Item>& item) {
       const auto checked = item ? check_playback(item.value(), asked.choices) : item.error();
       exchange->respond(checked ? ok(plan_json(item.value(), asked, urls))

@@ -45,7 +45,7 @@ http::Response no_content() {
   return {.status = 204, .fields = {}, .body = {}};
 }
 
-http::Response login_session(const home::Grant& login) {
+http::Response login_session(const home::Grant& login, const RemotePlay* remote_play) {
   const bool is_person = !login.person.empty();
   const bool is_owner = login.account.is_zero() && !is_person;
   SessionJson shown{{"id", to_text(login.id)}, {"name", login.name}};
@@ -60,7 +60,8 @@ http::Response login_session(const home::Grant& login) {
              {"login", std::move(shown)},
              {"can",
               {{"account", false},
-               {"renderers", false},
+               {"renderers", remote_play != nullptr && remote_play->may_use_lan(login)},
+               {"screens", remote_play != nullptr},
                {"visits", false},
                {"setup", false},
                {"https", false},
@@ -78,7 +79,8 @@ Result<std::string> browser_name(const nlohmann::json& body) {
   return checked ? Result<std::string>(std::move(name)) : checked.error();
 }
 
-void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& verified) {
+void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& verified,
+                    const RemotePlay* remote_play) {
   if (!verified && verified.error().code == ErrorCode::login_needed) {
     exchange->respond(http::problem(401, "login_needed",
                                     "This code has been used or has expired. Get a new one on a "
@@ -92,12 +94,13 @@ void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& v
     exchange->respond(json_response(202, R"({"signedIn":false})"));
   } else {
     exchange->mark_authenticated();
-    exchange->respond(with_cookie(login_session(grants.front()), exchange->request(),
+    exchange->respond(with_cookie(login_session(grants.front(), remote_play), exchange->request(),
                                   home::token_of(grants.front())));
   }
 }
 
-void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange) {
+void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
+             const RemotePlay* remote_play) {
   const auto body = json_body(exchange->request(), {{"invitation"}, {"request"}, {"name"}});
   auto name = body ? browser_name(body.value()) : body.error();
   if (name && body.value().contains("invitation") == body.value().contains("request")) {
@@ -116,7 +119,9 @@ void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange) {
     question->name = name.value();
   }
   check.ask(std::move(question), exchange->request(),
-            [exchange](const Result<Verified>& verified) { finish_sign_in(exchange, verified); });
+            [exchange, remote_play](const Result<Verified>& verified) {
+              finish_sign_in(exchange, verified, remote_play);
+            });
 }
 
 void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
@@ -159,6 +164,7 @@ void add_local_session_routes(http::Router& router, const Access& access, bool i
                             {"can",
                              {{"account", has("account")},
                               {"renderers", has("renderers")},
+                              {"screens", has("screens")},
                               {"visits", has("visit")},
                               {"setup", has("setup")},
                               {"https", has("https")},
@@ -180,10 +186,10 @@ void add_local_session_routes(http::Router& router, const Access& access, bool i
 void add_login_session_routes(http::Router& router, const ApiContext& context, const NodeId& home,
                               const home::Grant& login) {
   // Each start of the app renews the cookie, which would otherwise expire while it is in use.
-  router.add({"GET", session_path}, [login](const auto& exchange, const auto& /*values*/) {
+  router.add({"GET", session_path}, [context, login](const auto& exchange, const auto& /*values*/) {
     const auto& request = exchange->request();
-    exchange->respond(
-        with_cookie(login_session(login), request, login_cookie(request).value_or("")));
+    exchange->respond(with_cookie(login_session(login, context.remote_play), request,
+                                  login_cookie(request).value_or("")));
   });
   router.add({"DELETE", session_path},
              [context, home, id = login.id](const auto& exchange, const auto& /*values*/) {
@@ -196,9 +202,12 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
              });
 }
 
-void add_sign_in_routes(http::Router& router, CredentialCheck& check) {
+void add_sign_in_routes(http::Router& router, CredentialCheck& check,
+                        const RemotePlay* remote_play) {
   router.add({"POST", session_path},
-             [&check](const auto& exchange, const auto& /*values*/) { sign_in(check, exchange); });
+             [&check, remote_play](const auto& exchange, const auto& /*values*/) {
+               sign_in(check, exchange, remote_play);
+             });
   router.add(
       {"POST", "/api/v1/session/requests"},
       [&check](const auto& exchange, const auto& /*values*/) { request_code(check, exchange); });

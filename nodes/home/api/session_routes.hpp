@@ -19,7 +19,8 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
                               const home::Grant& login);
 
 /// For anybody on the internet. `check` must outlive the router.
-void add_sign_in_routes(http::Router& router, CredentialCheck& check);
+void add_sign_in_routes(http::Router& router, CredentialCheck& check,
+                        const RemotePlay* remote_play);
 
 /// Returns the value of the request's login cookie.
 [[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request);

@@ -109,6 +109,10 @@ void BrowserDialler::set_enabled(bool is_enabled) {
   state_->input.post(EnableBrowsers{is_enabled});
 }
 
+void BrowserDialler::take_name(bool is_on) {
+  state_->input.post(TakeName{is_on});
+}
+
 void BrowserDialler::stop() {
   state_->input.close();
 }

@@ -49,6 +49,8 @@ class BrowserDialler final {
   [[nodiscard]] NodeActor actor(const Membership& member);
   /// Any thread, also before the actor has started.
   void set_enabled(bool is_enabled);
+  /// Whether edges may find the home by its account's name. Likewise.
+  void take_name(bool is_on);
   /// Sends nothing more to the actor. Call it before the actor system ends.
   void stop();
 

@@ -101,7 +101,7 @@ void LanFront::follow_interfaces() {
 
 Result<void> LanFront::open(const dlna::LanInterface& interface) {
   http::PublicServerOptions options;
-  options.site.cross_origin_path = "/rest/";
+  options.site.cross_origin_paths = {"/rest/", "/cast/"};
   options.site.admit_in_lan = [this, interface](const auto& request, const std::string& host) {
     return admit(interface, request.peer, host);
   };

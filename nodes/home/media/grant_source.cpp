@@ -39,7 +39,7 @@ class GrantSource::Stream final : public MediaStream,
                                   public std::enable_shared_from_this<Stream> {
  public:
   Stream(const GrantSource& source, const ItemId& item, StreamConsumer& consumer)
-      : source_(source.loop_, source.below_, source.home_, source.grant_),
+      : source_(source.loop_, source.below_, source.home_, source.grant_, source.gate_),
         item_(item),
         consumer_(&consumer) {}
   ~Stream() override { Stream::cancel(); }
@@ -106,6 +106,14 @@ class GrantSource::Stream final : public MediaStream,
   }
 
   void check_grant() {
+    if (source_.gate_ && !source_.gate_(item_)) {
+      on_failed({ErrorCode::login_needed, ""});
+      return;
+    }
+    if (source_.grant_.id.is_zero()) {
+      check_later();
+      return;
+    }
     source_.below_.manage(source_.home_,
                           {.action = home::AccessAction::check, .grant = source_.grant_.id},
                           while_open([this](const Result<home::AccessShown>& held) {
@@ -140,8 +148,8 @@ class GrantSource::Stream final : public MediaStream,
 };
 
 GrantSource::GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId& home,
-                         home::Grant grant)
-    : loop_(loop), below_(below), home_(home), grant_(std::move(grant)) {}
+                         home::Grant grant, Gate gate)
+    : loop_(loop), below_(below), home_(home), grant_(std::move(grant)), gate_(std::move(gate)) {}
 
 void GrantSource::homes(Reply<client::HomesView> reply) {
   const bool is_owner = is_owners(grant_);

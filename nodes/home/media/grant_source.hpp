@@ -3,6 +3,7 @@
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/home/media/media_source.hpp"
 
+#include <functional>
 #include <memory>
 
 namespace hearth::media {
@@ -12,8 +13,13 @@ namespace hearth::media {
 /// its item has left the scope. The source may be destroyed before its streams and replies.
 class GrantSource final : public MediaSource {
  public:
-  /// `below` has verified `grant` at `home`. It must outlive this source and its streams.
-  GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId& home, home::Grant grant);
+  /// Whether a stream of this item may go on, as far as somebody other than the home decides.
+  using Gate = std::function<bool(const ItemId&)>;
+
+  /// `below` has verified `grant` at `home`. It must outlive this source and its streams. A grant
+  /// with the id zero stands for the home's own token.
+  GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId& home, home::Grant grant,
+              Gate gate = {});
 
   void homes(Reply<client::HomesView> reply) override;
   void ask(const NodeId& home, const home::LibraryQuestion& question,
@@ -30,6 +36,7 @@ class GrantSource final : public MediaSource {
   MediaSource& below_;
   NodeId home_;
   home::Grant grant_;
+  Gate gate_;
 };
 
 }  // namespace hearth::media

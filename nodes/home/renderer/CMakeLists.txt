@@ -10,6 +10,6 @@ hearth_layer(node_renderer FOLDER nodes/home/renderer
     clock_text.hpp command_queue.hpp control_point.hpp discovery.hpp play_queue.hpp player.hpp
     progress_recorder.hpp remote_control.hpp renderer_routes.hpp renderer_service.hpp
     speaker_groups.hpp start_watch.hpp track_collector.hpp track_server.hpp track_wishes.hpp
-    upnp_faults.hpp volume_control.hpp
+    device.hpp upnp_faults.hpp volume_control.hpp
   PUBLIC hearth::node_dlna
   PRIVATE hearth::node_api fmt::fmt nlohmann_json::nlohmann_json PkgConfig::GUPNP)

@@ -33,21 +33,26 @@ std::string reason_in(const Error& error) {
 
 }  // namespace
 
-Player::Player(const PlayerContext& context, ControlPoint& control)
-    : context_(context),
-      remote_(context.loop, control),
-      volume_(control, remote_.target()),
+Player::Player(http::EventLoop& loop, media::MediaSource& source, Device& device)
+    : loop_(loop),
+      source_(source),
+      remote_(device),
       commands_(
-          context.loop, [this](const Done& done) { poll(done); }, [this] { return on_idle(); }),
-      starts_(context.loop, [this] {
+          loop, [this](const Done& done) { poll(done); }, [this] { return on_idle(); }),
+      starts_(loop, [this] {
         return Error{ErrorCode::timed_out,
                      fmt::format("{} has not begun to play: {}", renderer().name,
-                                 problem_.empty() ? "see `hearth renderer status`" : problem_)};
+                                 problem().empty() ? "see `hearth renderer status`" : problem())};
       }) {}
+
+std::string Player::problem() const {
+  const auto obstacle = remote_.obstacle();
+  return !obstacle.empty() ? obstacle : problem_.empty() ? recorder_.problem() : problem_;
+}
 
 void Player::play(const PlayRequest& request, const Done& done) {
   commands_.submit(starts_.hold(done), [this, request](const Done& finish) {
-    incoming_ = std::make_shared<TrackCollector>(context_.loop, context_.source, request);
+    incoming_ = std::make_shared<TrackCollector>(loop_, source_, request);
     incoming_->first([this, request, finish](const Result<TrackBatch>& batch) {
       const auto checked =
           batch ? check_wishes(batch.value().tracks.at(batch.value().index), request.wishes)
@@ -172,7 +177,7 @@ void Player::volume(std::optional<unsigned> level, const media::Reply<unsigned>&
     }
   };
   commands_.submit(report_failure, [this, level, reply](const Done& finish) {
-    volume_.change(level, [reply, finish](const Result<unsigned>& reported) {
+    remote_.volume(level, [reply, finish](const Result<unsigned>& reported) {
       reply(reported);
       finish({});
     });
@@ -201,7 +206,7 @@ void Player::poll(const Done& done) {
       done(seen ? Result<void>() : seen.error());
       return;
     }
-    seen.value().is_unfetched = !server_.was_fetched(queue_.current().id);
+    seen.value().is_unfetched = !remote_.has_fetched(queue_.current().id);
     // A failure of the reaction shows in the state. It is not that of the command.
     react(seen.value(), [done](const Result<void>& /*reacted*/) { done({}); });
   });
@@ -260,7 +265,7 @@ void Player::announce_next(const Done& done) {
          : done(next.error());
   };
   ask_home(queue_.index() + 1, on_success(done, [this, announce] {
-             server_.offer(queue_.tracks().at(queue_.index() + 1), wishes_, {}, announce);
+             remote_.offer(home_, queue_.tracks().at(queue_.index() + 1), wishes_, {}, announce);
            }));
 }
 
@@ -318,16 +323,11 @@ void Player::advance(const Done& done) {
 }
 
 void Player::replace_queue(const PlayRequest& request, const TrackBatch& batch, const Done& done) {
-  remote_.sink([this, request, batch, done](const Result<std::string>& sink) {
-    if (!sink) {
-      done(sink.error());
-      return;
-    }
+  remote_.prepare(on_success(done, [this, request, batch, done] {
     if (queue_.is_loaded()) {
       recorder_.stop_track();
     }
     recorder_.reset();
-    server_.set_sink(sink.value());
     home_ = request.home;
     wishes_ = request.wishes;
     queue_ = {};
@@ -338,7 +338,7 @@ void Player::replace_queue(const PlayRequest& request, const TrackBatch& batch, 
     incoming_.reset();
     // The old URLs die after the renderer has let go of them, so that it shows no error.
     remote_.stop([this, batch, done](const Result<void>& /*stopped*/) {
-      server_.close();
+      remote_.withdraw();
       queue_.select(batch.index, batch.start);
       // Only now is this flag fresh. Later tracks and later tries ask the home.
       if (queue_.current().context.is_unavailable) {
@@ -348,7 +348,7 @@ void Player::replace_queue(const PlayRequest& request, const TrackBatch& batch, 
       }
       collect_more();
     });
-  });
+  }));
 }
 
 void Player::collect_more() {
@@ -379,8 +379,8 @@ void Player::ask_home(std::size_t index, const Done& done) {
       done(item ? Result<void>() : item.error());
     }
   };
-  context_.source.show(home_, queue_.tracks().at(index).id,
-                       media::with_deadline<home::Item>(context_.loop, judge));
+  source_.show(home_, queue_.tracks().at(index).id,
+                       media::with_deadline<home::Item>(loop_, judge));
 }
 
 /// Loads a track for a person, who should hear of an offline home now.
@@ -403,28 +403,27 @@ void Player::jump(std::size_t index, Millis start, const Done& done) {
 void Player::load(std::size_t index, Millis start, const Done& done) {
   queue_.select(index, start);
   outage_since_.reset();
-  server_.offer(
-      queue_.current(), wishes_, queue_.position(), [this, done](const Result<dlna::Offer>& offer) {
-        if (!offer) {
-          skip(offer.error(), done);
-          return;
-        }
-        offer_ = offer.value();
-        const Done on_started = [this, done](const Result<void>& started) {
-          if (!started) {
-            skip(started.error(), done);
-            return;
-          }
-          if (offer_.is_transcoded) {
-            queue_.select(queue_.index(), Millis(offer_.rendition.start_ms));
-          }
-          queue_.loaded(offer_.url, offer_.is_transcoded, loop_now());
-          recorder_.save_queue();
-          done({});
-        };
-        remote_.stop(
-            on_success(on_started, [this, on_started] { remote_.start(offer_, on_started); }));
-      });
+  const auto on_offer = [this, done](const Result<dlna::Offer>& offer) {
+    if (!offer) {
+      skip(offer.error(), done);
+      return;
+    }
+    offer_ = offer.value();
+    const Done on_started = [this, done](const Result<void>& started) {
+      if (!started) {
+        skip(started.error(), done);
+        return;
+      }
+      if (offer_.is_transcoded) {
+        queue_.select(queue_.index(), Millis(offer_.rendition.start_ms));
+      }
+      queue_.loaded(offer_.url, offer_.is_transcoded, loop_now());
+      recorder_.save_queue();
+      done({});
+    };
+    remote_.stop(on_success(on_started, [this, on_started] { remote_.start(offer_, on_started); }));
+  };
+  remote_.offer(home_, queue_.current(), wishes_, queue_.position(), on_offer);
 }
 
 /// Goes on with the next track, unless that would fail for the same reason.
@@ -456,7 +455,7 @@ void Player::stop_as(PlayState state, const Done& done) {
 void Player::release(PlayState state) {
   const bool was_loaded = queue_.is_loaded();
   queue_.unload(state);
-  server_.close();
+  remote_.withdraw();
   if (was_loaded && state != PlayState::finished) {
     state == PlayState::stopped ? recorder_.stop_track() : recorder_.save_position();
   }

@@ -1,13 +1,9 @@
 #pragma once
 
-#include "nodes/home/renderer/command_queue.hpp"
-#include "nodes/home/renderer/play_queue.hpp"
+#include "nodes/home/renderer/device.hpp"
 #include "nodes/home/renderer/progress_recorder.hpp"
-#include "nodes/home/renderer/remote_control.hpp"
 #include "nodes/home/renderer/start_watch.hpp"
 #include "nodes/home/renderer/track_collector.hpp"
-#include "nodes/home/renderer/track_server.hpp"
-#include "nodes/home/renderer/volume_control.hpp"
 
 #include <memory>
 #include <optional>
@@ -15,14 +11,14 @@
 
 namespace hearth::renderer {
 
-/// Player plays a queue on one renderer.
+/// Player plays a queue on one device.
 ///
 /// Each command begins with a poll, so it fails early if the renderer has gone, and leaves alone
 /// what somebody else has started. A command that starts a track replies when one has begun.
-/// Use it on the loop's thread, and destroy it after the loop has stopped.
+/// Use it on the loop's thread, and destroy it when `source` owes it no reply.
 class Player final {
  public:
-  Player(const PlayerContext& context, ControlPoint& control);
+  Player(http::EventLoop& loop, media::MediaSource& source, Device& device);
 
   /// Replaces the queue.
   void play(const PlayRequest& request, const Done& done);
@@ -40,17 +36,14 @@ class Player final {
   /// Sets the volume if a level is given, and replies with the level that the renderer reports.
   void volume(std::optional<unsigned> level, const media::Reply<unsigned>& reply);
 
-  void set_renderer(const Renderer& found) { remote_.set_target(found); }
-  [[nodiscard]] const Renderer& renderer() const { return remote_.target(); }
+  [[nodiscard]] const Renderer& renderer() const { return remote_.description(); }
   [[nodiscard]] const PlayQueue& queue() const { return queue_; }
   /// What the renderer was given for the current track.
   [[nodiscard]] const dlna::Offer& offer() const { return offer_; }
   [[nodiscard]] const NodeId& home_id() const { return home_; }
   [[nodiscard]] bool is_collecting() const { return collector_ != nullptr; }
   /// What went wrong last with this queue. Empty if nothing did.
-  [[nodiscard]] const std::string& problem() const {
-    return problem_.empty() ? recorder_.problem() : problem_;
-  }
+  [[nodiscard]] std::string problem() const;
 
  private:
   using Work = CommandQueue::Work;
@@ -74,15 +67,14 @@ class Player final {
   void release(PlayState state);
   void fail(const Error& why);
 
-  const PlayerContext& context_;
-  RemoteControl remote_;
-  VolumeControl volume_;
+  http::EventLoop& loop_;
+  media::MediaSource& source_;
+  Device& remote_;
   CommandQueue commands_;
   StartWatch starts_;
   NodeId home_;
   PlayQueue queue_;
-  ProgressRecorder recorder_{context_.source, home_, queue_};
-  TrackServer server_{context_, remote_.target(), home_};
+  ProgressRecorder recorder_{source_, home_, queue_};
   std::shared_ptr<TrackCollector> incoming_;  ///< Of a queue that has yet to replace `queue_`.
   std::shared_ptr<TrackCollector> collector_;
   TrackWishes wishes_;

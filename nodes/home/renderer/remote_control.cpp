@@ -142,10 +142,13 @@ void RemoteControl::poll(const media::Reply<Observation>& reply) {
   });
 }
 
-void RemoteControl::sink(const media::Reply<std::string>& reply) {
+void RemoteControl::prepare(const Done& done) {
   const Action action{"GetProtocolInfo", {}, {"Sink"}, Service::connections};
-  control_.call(target_, action, [reply](const Result<Outputs>& answer) {
-    is_silence(answer) ? reply(answer.error()) : reply(answer ? answer.value()[0] : std::string());
+  control_.call(target_, action, [this, done](const Result<Outputs>& answer) {
+    if (!is_silence(answer)) {
+      server_.set_sink(answer ? answer.value()[0] : std::string());
+    }
+    done(is_silence(answer) ? answer.error() : Result<void>());
   });
 }
 

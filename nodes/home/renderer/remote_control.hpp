@@ -1,9 +1,8 @@
 #pragma once
 
-#include "nodes/home/dlna/media_server.hpp"
-#include "nodes/home/renderer/command_queue.hpp"
-#include "nodes/home/renderer/control_point.hpp"
-#include "nodes/home/renderer/play_queue.hpp"
+#include "nodes/home/renderer/device.hpp"
+#include "nodes/home/renderer/track_server.hpp"
+#include "nodes/home/renderer/volume_control.hpp"
 
 #include <memory>
 #include <string>
@@ -11,30 +10,37 @@
 
 namespace hearth::renderer {
 
-/// RemoteControl speaks AVTransport and ConnectionManager to one renderer.
-/// It repeats a transport action that the renderer refuses for the moment. Make one call at a time,
-/// and keep the object until it is answered. Errors: `unreachable` without an answer, `overloaded`
-/// if the renderer stays busy, and `not_convertible` if it refuses.
-class RemoteControl {
+/// RemoteControl is a UPnP renderer as a `Device`. It repeats a transport action that the renderer
+/// refuses for the moment. Keep the object until a call is answered.
+class RemoteControl final : public Device {
  public:
-  RemoteControl(http::EventLoop& loop, ControlPoint& control) : loop_(loop), control_(control) {}
+  RemoteControl(const PlayerContext& context, ControlPoint& control)
+      : loop_(context.loop), control_(control), server_(context, target_) {}
 
   void set_target(Renderer target) { target_ = std::move(target); }
-  [[nodiscard]] const Renderer& target() const { return target_; }
+  [[nodiscard]] const Renderer& description() const override { return target_; }
+  void poll(const media::Reply<Observation>& reply) override;
+  void prepare(const Done& done) override;
 
-  void poll(const media::Reply<Observation>& reply);
-  /// The formats that it plays, as a protocolInfo list. Empty if it does not tell.
-  void sink(const media::Reply<std::string>& reply);
-  /// Sets the URI and plays it. Many renderers accept this only after `stop`.
-  void start(const dlna::Offer& offer, const Done& done);
-  /// Names the track that follows without a gap. Many renderers refuse, and it is not repeated.
-  void set_next(const dlna::Offer& offer, const Done& done);
-  void play(const Done& done);
-  void pause(const Done& done);
-  /// Also withdraws the next track, and waits a moment for the renderer to be stopped. A refusal is
-  /// no error, because renderers refuse to stop when they hold nothing.
-  void stop(const Done& done);
-  void seek(Millis position, const Done& done);
+  void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes, Millis from,
+             const media::Reply<dlna::Offer>& reply) override {
+    server_.offer(home, item, wishes, from, reply);
+  }
+  [[nodiscard]] bool has_fetched(const ItemId& item) const override {
+    return server_.was_fetched(item);
+  }
+  void withdraw() override { server_.close(); }
+
+  void start(const dlna::Offer& offer, const Done& done) override;
+  void set_next(const dlna::Offer& offer, const Done& done) override;
+  void play(const Done& done) override;
+  void pause(const Done& done) override;
+  /// Waits a moment for the renderer to be stopped.
+  void stop(const Done& done) override;
+  void seek(Millis position, const Done& done) override;
+  void volume(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) override {
+    volume_.change(percent, reply);
+  }
 
  private:
   struct Attempt;
@@ -47,6 +53,8 @@ class RemoteControl {
   http::EventLoop& loop_;
   ControlPoint& control_;
   Renderer target_;
+  TrackServer server_;
+  VolumeControl volume_{control_, target_};
   bool may_hold_next_ = false;
   std::shared_ptr<void> retry_timer_;
 };

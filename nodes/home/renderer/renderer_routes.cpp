@@ -58,6 +58,12 @@ Json playback_json(const Player& player) {
         player.offer().subtitle.value_or(UINT32_MAX) < names.size()) {
       json["subtitles"] = names[*player.offer().subtitle];
     }
+    if (item.kind == home::ItemKind::video) {
+      json["soundTracks"] = sound_names(item);
+      json["subtitleTracks"] = subtitle_names(item);
+      json["soundNumber"] = player.offer().sound ? *player.offer().sound + 1 : 0;
+      json["subtitleNumber"] = player.offer().subtitle ? *player.offer().subtitle + 1 : 0;
+    }
     json["collecting"] = player.is_collecting();
   }
   if (!player.problem().empty()) {
@@ -136,12 +142,14 @@ Result<Order> read_volume(const http::Request& request) {
   });
 }
 
-Result<void> take_interface(Discovery& discovery, const http::Request& request) {
+/// Only the holder of the local token chooses the network.
+Result<void> take_interface(Discovery& discovery, const Listener& listener,
+                            const http::Request& request) {
   const auto query = http::Query::parse(request.query);
   if (!query) {
     return Error{ErrorCode::value_invalid, "the query is not correctly percent-encoded"};
   }
-  const auto choice = query->find("interface");
+  const auto choice = listener.login.id.is_zero() ? query->find("interface") : std::nullopt;
   auto exists = choice ? dlna::check_interface(*choice) : Result<void>();
   if (choice && exists) {
     discovery.use_interface(*choice);
@@ -149,7 +157,9 @@ Result<void> take_interface(Discovery& discovery, const http::Request& request) 
   return exists;
 }
 
-void list_renderers(Discovery& discovery, const ExchangePtr& exchange) {
+void list_renderers(RendererService& renderers, const Listener& listener,
+                    const ExchangePtr& exchange) {
+  auto& discovery = renderers.discovery();
   const auto answer = [exchange](const Result<std::vector<Renderer>>& found) {
     if (!found) {
       exchange->respond(http::problem_of(found.error()));
@@ -162,32 +172,36 @@ void list_renderers(Discovery& discovery, const ExchangePtr& exchange) {
     exchange->respond(gateway::ok({{"renderers", std::move(shown)}}));
   };
   const auto usual = discovery.interface();
-  const auto chosen = take_interface(discovery, exchange->request());
-  chosen ? discovery.list(answer) : answer(chosen.error());
+  const auto chosen = take_interface(discovery, listener, exchange->request());
+  chosen ? renderers.list(listener, answer) : answer(chosen.error());
   discovery.use_interface(usual);
 }
 
-http::RouteHandler player_route(RendererService& renderers, const ReadOrder& read) {
-  return [&renderers, read](const ExchangePtr& exchange, const http::PathValues& values) {
-    const auto chosen = take_interface(renderers.discovery(), exchange->request());
+http::RouteHandler player_route(RendererService& renderers, const Listener& listener,
+                                const ReadOrder& read) {
+  return [&renderers, listener, read](const ExchangePtr& exchange, const http::PathValues& values) {
+    const auto chosen = take_interface(renderers.discovery(), listener, exchange->request());
     const auto order = chosen ? read(exchange->request()) : chosen.error();
     const auto carry_out = [exchange, order](const Result<Player*>& player) {
       player ? order.value()(*player.value(), exchange)
              : exchange->respond(http::problem_of(player.error()));
     };
-    order ? renderers.find_player(values.at("renderer"), carry_out) : carry_out(order.error());
+    order ? renderers.find_player(listener, values.at("renderer"), carry_out)
+          : carry_out(order.error());
   };
 }
 
 }  // namespace
 
-void add_renderer_routes(http::Router& router, RendererService& renderers) {
+void add_renderer_routes(http::Router& router, RendererService& renderers,
+                         const Listener& listener) {
   router.add({"GET", "/api/v1/renderers"},
-             [&renderers](const ExchangePtr& exchange, const http::PathValues& /*values*/) {
-               list_renderers(renderers.discovery(), exchange);
+             [&renderers, listener](const ExchangePtr& exchange, const auto& /*values*/) {
+               list_renderers(renderers, listener, exchange);
              });
   const auto add = [&](const char* method, const std::string& tail, const ReadOrder& read) {
-    router.add({method, "/api/v1/renderers/{renderer}" + tail}, player_route(renderers, read));
+    router.add({method, "/api/v1/renderers/{renderer}" + tail},
+               player_route(renderers, listener, read));
   };
   const auto plain = [](void (Player::*command)(const Done&)) {
     return [command](const http::Request& /*request*/) { return order_to(command); };

@@ -5,7 +5,8 @@
 
 namespace hearth::renderer {
 
-/// Adds the routes below /api/v1/renderers.
-void add_renderer_routes(http::Router& router, RendererService& renderers);
+/// Adds the routes below /api/v1/renderers, for `listener`.
+void add_renderer_routes(http::Router& router, RendererService& renderers,
+                         const Listener& listener = {});
 
 }  // namespace hearth::renderer

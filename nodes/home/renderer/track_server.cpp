@@ -7,8 +7,9 @@
 
 namespace hearth::renderer {
 
-void TrackServer::offer(const home::Item& item, const TrackWishes& wishes, Millis start,
-                        const media::Reply<dlna::Offer>& reply) {
+void TrackServer::offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes,
+                        Millis start, const media::Reply<dlna::Offer>& reply) {
+  home_ = home;
   const auto choices = choices_for(item, wishes);
   const auto wanted = offer_from(item, choices, static_cast<std::uint64_t>(start.count()));
   if (!wanted || wanted.value().rendition.start_ms == 0) {

@@ -22,15 +22,15 @@ struct PlayerContext {
 /// server that is not announced. That server runs from the first offer until `close`.
 class TrackServer {
  public:
-  /// `target` and `home` must outlive it.
-  TrackServer(const PlayerContext& context, const Renderer& target, const NodeId& home)
-      : context_(context), target_(target), home_(home) {}
+  /// `target` must outlive it.
+  TrackServer(const PlayerContext& context, const Renderer& target)
+      : context_(context), target_(target) {}
 
   /// `sink` is the renderer's list of formats.
   void set_sink(const std::string& sink) { sink_ = sink; }
   /// A converted film may begin at the key frame before `start`. It may reply inside the call.
   /// Errors: those of `dlna::MediaServer::start` and `dlna::MediaServer::offer`.
-  void offer(const home::Item& item, const TrackWishes& wishes, Millis start,
+  void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes, Millis start,
              const media::Reply<dlna::Offer>& reply);
   [[nodiscard]] bool was_fetched(const ItemId& item) const {
     return server_ && server_->was_fetched(item);
@@ -45,7 +45,7 @@ class TrackServer {
 
   const PlayerContext& context_;
   const Renderer& target_;
-  const NodeId& home_;
+  NodeId home_;
   std::string sink_;
   std::unique_ptr<dlna::MediaServer> server_;
 };

@@ -91,6 +91,12 @@ class HomeHttps::Impl {
     return started;
   }
 
+  void take_name(bool is_on) {
+    if (dialler_) {
+      dialler_->take_name(is_on);
+    }
+  }
+
   void stop() {
     std::promise<void> stopped;
     loop_.post([this, &stopped] {
@@ -149,6 +155,10 @@ void HomeHttps::add_routes(http::Router& router) {
 
 Result<void> HomeHttps::start(http::Handler site) {
   return impl_->start(std::move(site));
+}
+
+void HomeHttps::take_name(bool is_on) {
+  impl_->take_name(is_on);
 }
 
 void HomeHttps::stop() {

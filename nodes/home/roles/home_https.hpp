@@ -36,6 +36,8 @@ class HomeHttps final {
   void add_routes(http::Router& router);
   /// `site` answers the requests that come from the internet.
   [[nodiscard]] Result<void> start(http::Handler site);
+  /// Turns the short address on or off. It works while HTTPS is on and goes through an edge.
+  void take_name(bool is_on);
   void stop();
 
  private:

@@ -25,6 +25,7 @@
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/home_health.hpp"
 #include "nodes/home/roles/home_https.hpp"
+#include "nodes/home/roles/home_screens.hpp"
 #include "nodes/home/roles/lan_services.hpp"
 #include "nodes/home/scan/scanner.hpp"
 
@@ -129,6 +130,7 @@ class HomeNode::Impl {
     }
     loop_.stop();
     phones_.reset();
+    screens_.reset();
     lan_.reset();
     input_.close();
     if (backups_ != nullptr) {
@@ -307,8 +309,14 @@ class HomeNode::Impl {
       if (add_routes_) {
         add_routes_(loop, router);
       }
-      return add_lan(loop, source, router);
+      auto added = add_lan(loop, source, router);
+      if (added) {
+        screens_->start({loop, source, lan_->renderers(), address_.id}, router, options_.node.data,
+                        [this](bool is_on) { https_->take_name(is_on); });
+      }
+      return added;
     };
+    api.remote_play = &screens_->remote_play();
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -428,6 +436,7 @@ class HomeNode::Impl {
   std::optional<home::ObjectReader> objects_;
   std::optional<home::Scanner> scanner_;
   std::unique_ptr<LanServices> lan_;
+  std::unique_ptr<HomeScreens> screens_ = std::make_unique<HomeScreens>();
   std::unique_ptr<gateway::ApiServer> api_;
   std::optional<lan::LanFront> phones_;
   std::optional<HomeHttps> https_;

@@ -53,8 +53,9 @@ Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& sourc
     }
     server_ = std::move(server.value());
   }
-  auto& renderers =
-      renderers_.emplace(renderer::PlayerContext{loop, glib_, source, options.profiles_file});
+  renderers_ = std::make_unique<renderer::RendererService>(
+      renderer::PlayerContext{loop, glib_, source, options.profiles_file});
+  auto& renderers = *renderers_;
   auto& discovery = renderers.discovery();
   const auto usual_interface = options.interface.empty() ? "auto" : options.interface;
   discovery.use_interface(usual_interface);

@@ -24,6 +24,7 @@ class LanServices final {
                                                        const LanOptions& options,
                                                        const seal::Identity& identity,
                                                        const std::string& name);
+  [[nodiscard]] renderer::RendererService& renderers() { return *renderers_; }
 
  private:
   [[nodiscard]] Result<void> start(http::EventLoop& loop, media::MediaSource& source,
@@ -31,7 +32,7 @@ class LanServices final {
 
   dlna::GlibThread glib_;
   std::unique_ptr<dlna::MediaServer> server_;
-  std::optional<renderer::RendererService> renderers_;
+  std::unique_ptr<renderer::RendererService> renderers_;
   std::optional<visit::VisitService> visits_;
 };
 

@@ -1,0 +1,23 @@
+#pragma once
+// /cast/media/…: URLs for a Chromecast or an AirPlay receiver, which fetches without the login's
+// cookie. Each is signed for one item and one login, lasts 12 hours, and dies with the login.
+
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/item_json.hpp"
+
+#include <string_view>
+
+namespace hearth::gateway {
+
+inline constexpr std::string_view receiver_path = "/cast/";
+
+/// Turns the URLs that `login` gets for `item` into such URLs.
+[[nodiscard]] MediaUrls for_receiver(MediaUrls urls, const home::GrantId& login,
+                                     const ItemId& item);
+
+/// Answers a request below `receiver_path`. `context` is that of the local API.
+void serve_receiver(http::EventLoop& loop, const ApiContext& context,
+                    const http::ExchangePtr& exchange);
+
+}  // namespace hearth::gateway

@@ -1,0 +1,51 @@
+#pragma once
+
+#include "nodes/home/dlna/media_server.hpp"
+#include "nodes/home/renderer/command_queue.hpp"
+#include "nodes/home/renderer/control_point.hpp"
+#include "nodes/home/renderer/play_queue.hpp"
+#include "nodes/home/renderer/track_wishes.hpp"
+
+#include <optional>
+#include <string>
+
+namespace hearth::renderer {
+
+/// Device is what a `Player` plays on: a UPnP renderer or a browser's screen. Make one call at a
+/// time. A reply may come from inside the call. Errors: `unreachable` if the device is silent,
+/// `overloaded` if it stays busy, and `not_convertible` if it refuses.
+class Device {
+ public:
+  Device() = default;
+  Device(const Device&) = delete;
+  Device& operator=(const Device&) = delete;
+  virtual ~Device() = default;
+
+  [[nodiscard]] virtual const Renderer& description() const = 0;
+  /// What keeps it from playing and only a person there can mend. Empty: nothing.
+  [[nodiscard]] virtual std::string obstacle() const { return {}; }
+  virtual void poll(const media::Reply<Observation>& reply) = 0;
+  /// Learns what it plays. Call it before the first offer of a queue.
+  virtual void prepare(const Done& done) = 0;
+
+  /// Makes the URL for `start` or `set_next`. A converted film may begin before `from`.
+  virtual void offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes,
+                     Millis from, const media::Reply<dlna::Offer>& reply) = 0;
+  [[nodiscard]] virtual bool has_fetched(const ItemId& item) const = 0;
+  /// All URLs die.
+  virtual void withdraw() = 0;
+
+  /// Plays the offer. Many devices accept this only after `stop`.
+  virtual void start(const dlna::Offer& offer, const Done& done) = 0;
+  /// Names the track that follows without a gap. Many devices refuse.
+  virtual void set_next(const dlna::Offer& offer, const Done& done) = 0;
+  virtual void play(const Done& done) = 0;
+  virtual void pause(const Done& done) = 0;
+  /// Also withdraws the next track. A device that holds nothing is no error.
+  virtual void stop(const Done& done) = 0;
+  virtual void seek(Millis position, const Done& done) = 0;
+  /// Sets the volume if `percent` is given, and replies with what the device then has.
+  virtual void volume(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) = 0;
+};
+
+}  // namespace hearth::renderer

@@ -1,0 +1,203 @@
+#include "nodes/home/screen/screen_device.hpp"
+
+#include <chrono>
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace hearth::screen {
+
+using renderer::Transport;
+
+struct ScreenDevice::Listening {
+  http::ExchangePtr exchange;  ///< Null once the page has gone.
+  bool is_writing = false;
+  bool is_behind = false;  ///< An event was due during the write.
+};
+
+ScreenDevice::ScreenDevice(http::EventLoop& loop, renderer::Renderer description, Played played)
+    : loop_(loop), description_(std::move(description)), played_(std::move(played)) {}
+
+ScreenDevice::~ScreenDevice() = default;
+
+void ScreenDevice::listen(const http::ExchangePtr& exchange) {
+  close();
+  listening_ = std::make_shared<Listening>(Listening{exchange});
+  exchange->on_client_gone([weak = std::weak_ptr(listening_)] {
+    if (const auto listening = weak.lock()) {
+      listening->exchange = nullptr;
+    }
+  });
+  http::Response head;
+  head.fields.add("content-type", "text/event-stream");
+  head.fields.add("cache-control", "no-store");
+  head.fields.add("x-accel-buffering", "no");
+  exchange->begin(std::move(head), http::length_unknown);
+  send_soon();
+}
+
+void ScreenDevice::close() {
+  if (const auto old = std::exchange(listening_, nullptr); old && old->exchange) {
+    old->is_writing ? old->exchange->abort() : old->exchange->end();
+  }
+}
+
+void ScreenDevice::send_soon() {
+  send_timer_ = loop_.after(Millis{0}, [this] { send(); });  // Stop and start become one event.
+}
+
+void ScreenDevice::send() {
+  if (!listening_ || !listening_->exchange) {
+    return;
+  }
+  listening_->is_behind = listening_->is_writing;
+  if (std::exchange(listening_->is_writing, true)) {
+    return;
+  }
+  const auto text = fmt::format(
+      R"(data: {{"version":{},"name":{},"track":{},"next":{},"paused":{},"seeks":{},"seekMs":{},)"
+      R"("positionMs":{},"volume":{}}})"
+      "\n\n",
+      version_, nlohmann::json(description_.name).dump(), track_ ? track_->offer.metadata : "null",
+      next_ ? next_->offer.metadata : "null", is_paused_, seeks_, seek_target_.count(),
+      last_.seen.position.count(), volume_);
+  const auto exchange = listening_->exchange;
+  exchange->write(Bytes(text.begin(), text.end()), [this, weak = std::weak_ptr(listening_)] {
+    if (const auto listening = weak.lock()) {
+      listening->is_writing = false;
+      if (listening->is_behind) {
+        send_soon();
+      }
+    }
+  });
+}
+
+void ScreenDevice::take(const Report& report) {
+  heard_at_ = http::EventLoop::now();
+  if (next_ && report.seen.uri == next_->offer.url) {
+    track_ = std::exchange(next_, std::nullopt);
+    publish_tracks();
+  }
+  if (report.version != version_ || !track_ || report.seen.uri != track_->offer.url) {
+    return;
+  }
+  last_ = report;
+  seen_at_ = heard_at_;
+  if (report.seen.transport == Transport::paused || report.seen.transport == Transport::playing) {
+    is_paused_ = report.seen.transport == Transport::paused;  // By the TV's own remote control.
+  }
+}
+
+bool ScreenDevice::is_online() const {
+  return http::EventLoop::now() - heard_at_ < silence_max;
+}
+
+std::string ScreenDevice::obstacle() const {
+  return last_.is_blocked ? "press a key on the screen, so that its browser may play sound" : "";
+}
+
+void ScreenDevice::poll(const media::Reply<renderer::Observation>& reply) {
+  if (!is_online()) {
+    reply(Error{ErrorCode::unreachable,
+                description_.name + " is gone: open the home's /tv page there again"});
+    return;
+  }
+  auto seen = last_.seen;
+  if (seen.transport == Transport::playing && seen.position > Millis{0}) {
+    seen.position += std::chrono::round<Millis>(http::EventLoop::now() - seen_at_);
+  }
+  reply(seen);
+}
+
+/// A page that was approved a moment ago has yet to say what it plays.
+void ScreenDevice::prepare(const renderer::Done& done) {
+  if (browser_ || !is_online()) {
+    done(browser_ ? Result<void>() : Error{ErrorCode::unreachable, description_.name + " is gone"});
+    return;
+  }
+  prepare_timer_ = loop_.after(Millis{20}, [this, done] { prepare(done); });
+}
+
+void ScreenDevice::offer(const NodeId& home, const home::Item& item,
+                         const renderer::TrackWishes& wishes, Millis from,
+                         const media::Reply<dlna::Offer>& reply) {
+  const auto& track = offered_.emplace(
+      track_for(browser_.value_or(Browser{}), home, item, choices_for(item, wishes), from));
+  offered_from_ = from;
+  reply(dlna::Offer(track.offer));
+}
+
+void ScreenDevice::publish_tracks() {
+  std::map<home::ScreenKey, ItemId> played;
+  for (const auto& track : {track_, next_}) {
+    if (track) {
+      played.emplace(track->key, track->item);
+    }
+  }
+  played_(std::move(played));
+}
+
+void ScreenDevice::change(Transport expected) {
+  ++version_;
+  last_.seen.transport = expected;
+  last_.seen.uri = track_ ? track_->offer.url : "";
+  seen_at_ = http::EventLoop::now();
+  publish_tracks();
+  send_soon();
+}
+
+void ScreenDevice::withdraw() {
+  track_ = next_ = std::nullopt;
+  last_ = {};
+  change(Transport::stopped);
+}
+
+void ScreenDevice::start(const dlna::Offer& /*offer*/, const renderer::Done& done) {
+  track_ = offered_;
+  is_paused_ = false;
+  change(Transport::transitioning);
+  done({});
+}
+
+void ScreenDevice::set_next(const dlna::Offer& /*offer*/, const renderer::Done& done) {
+  next_ = offered_;
+  change(last_.seen.transport);
+  done({});
+}
+
+void ScreenDevice::play(const renderer::Done& done) {
+  is_paused_ = false;
+  change(Transport::playing);
+  done({});
+}
+
+void ScreenDevice::pause(const renderer::Done& done) {
+  is_paused_ = true;
+  last_.seen.position = {};  // The player's own estimate is newer.
+  change(Transport::paused);
+  done({});
+}
+
+void ScreenDevice::stop(const renderer::Done& done) {
+  withdraw();
+  done({});
+}
+
+void ScreenDevice::seek(Millis position, const renderer::Done& done) {
+  if (std::exchange(offered_from_, Millis{0}) != position || position == Millis{0}) {
+    ++seeks_;
+    last_.seen.position = seek_target_ = position;
+    change(last_.seen.transport);
+  }
+  done({});
+}
+
+void ScreenDevice::volume(std::optional<unsigned> percent, const media::Reply<unsigned>& reply) {
+  if (percent) {
+    volume_ = *percent;
+    change(last_.seen.transport);
+  }
+  reply(volume_);
+}
+
+}  // namespace hearth::screen

@@ -1,0 +1,123 @@
+#include "nodes/home/screen/screen_service.hpp"
+
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/media/grant_source.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace hearth::screen {
+
+namespace {
+
+constexpr Millis tick_period{1500};
+
+}  // namespace
+
+/// Running is its own player's source, so that it stays alive until every question is answered.
+class ScreenService::Running final : public media::MediaSource,
+                                     public std::enable_shared_from_this<Running> {
+ public:
+  Running(ScreenService& service, const home::Screen& screen)
+      : device(service.context_.loop, {to_text(screen.id), screen.name, "Screen"},
+               [&service, id = screen.id](auto played) {
+                 service.policy_.play(id, std::move(played));
+               }),
+        player(service.context_.loop, *this, device),
+        below_(service.context_.loop, service.context_.source, service.context_.home, screen.login,
+               [&service, id = screen.id](const ItemId& item) {
+                 const auto* found = service.policy().admit(id, true);
+                 return found != nullptr && std::ranges::any_of(found->played, [&](auto each) {
+                          return each.second == item;
+                        });
+               }) {}
+
+  void homes(media::Reply<client::HomesView> reply) override { below_.homes(std::move(reply)); }
+  void ask(const NodeId& home, const home::LibraryQuestion& question,
+           media::Reply<home::LibraryAnswer> reply) override {
+    below_.ask(home, question,
+               [self = shared_from_this(), reply](const auto& answer) { reply(answer); });
+  }
+  [[nodiscard]] std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
+                                                         media::StreamConsumer& consumer) override {
+    return below_.open(fetch, consumer);
+  }
+
+  ScreenDevice device;
+  renderer::Player player;
+  /// The renderers' list has the player for as long as this is set.
+  std::shared_ptr<renderer::Player> listed{&player, [](renderer::Player* /*not_owned*/) {}};
+
+ private:
+  media::GrantSource below_;
+};
+
+Result<home::Screen> ScreenService::approve(const std::string& code, const std::string& name,
+                                            const home::Grant& login, Millis length) {
+  const auto now = http::EventLoop::now();
+  // A TV whose browser was closed comes back as a new screen.
+  for (const auto& [id, old] : std::map(policy().screens())) {
+    if (old.login.id == login.id && old.name == name && !running_.at(id)->device.is_online()) {
+      policy_.end(id);
+    }
+  }
+  auto screen = policy().approve(
+      code,
+      {.name = name, .login = login, .ends_at = wall_now() + length, .deadline = now + length},
+      now);
+  if (screen) {
+    const auto running = std::make_shared<Running>(*this, screen.value());
+    running_.emplace(screen.value().id, running);
+    context_.renderers.add_screen(login.id, running->listed);
+    timer_ = context_.loop.after(Millis{0}, [this] { tick(); });
+  }
+  return screen;
+}
+
+void ScreenService::end(const home::ScreenKey& id) {
+  policy_.end(id);
+  follow_policy();
+}
+
+home::ScreenPolicy& ScreenService::policy() {
+  policy_.expire(http::EventLoop::now(), wall_now());
+  return policy_;
+}
+
+ScreenService::Parts ScreenService::parts_of(const home::ScreenKey& id) const {
+  const auto& running = running_.at(id);
+  return {{running, &running->device}, {running, &running->player}, running};
+}
+
+void ScreenService::follow_policy() {
+  for (auto each = running_.begin(); each != running_.end();) {
+    if (policy().screens().contains(each->first)) {
+      ++each;
+      continue;
+    }
+    const auto ended = each->second;
+    each = running_.erase(each);
+    ended->listed.reset();
+    ended->device.close();
+    ended->player.stop([](const Result<void>& /*stopped*/) {});  // This saves the position.
+  }
+}
+
+void ScreenService::tick() {
+  follow_policy();
+  for (const auto& [id, screen] : policy_.screens()) {
+    running_.at(id)->device.beat();
+    if (const auto login = screen.login.id; !login.is_zero()) {
+      context_.source.manage(context_.home, {.action = home::AccessAction::check, .grant = login},
+                             [this, login](const Result<home::AccessShown>& held) {
+                               if (!held && held.error().code == ErrorCode::login_needed) {
+                                 policy_.end_with(login);
+                                 follow_policy();
+                               }
+                             });
+    }
+  }
+  timer_ = running_.empty() ? nullptr : context_.loop.after(tick_period, [this] { tick(); });
+}
+
+}  // namespace hearth::screen
