@@ -154,6 +154,7 @@ class Parser final {
     reader.integer("films", workload.films, {0, 100'000});
     reader.number("grant_changes_per_s", workload.grant_changes_per_s, {0, 1e6});
     reader.integer("visits", workload.visits, {0, 100'000});
+    reader.integer("screens", workload.screens, {0, 100'000});
     reader.number("browsers_per_s", workload.browsers_per_s, {0, 1e6});
     const auto& topology = drill_.topology;
     if (workload.streams > 0 && (topology.homes == 0 || topology.clients == 0)) {
@@ -162,7 +163,8 @@ class Parser final {
     const auto requests_per_s = workload.browse_per_s + workload.rescans_per_s +
                                 workload.share_changes_per_s + workload.grant_changes_per_s +
                                 workload.browsers_per_s;
-    if (topology.homes == 0 && (requests_per_s > 0 || workload.films + workload.visits > 0)) {
+    if (topology.homes == 0 &&
+        (requests_per_s > 0 || workload.films + workload.visits + workload.screens > 0)) {
       reader.problem(reader.place(), "this workload asks homes: set \"homes\" to at least 1");
     }
     // Clients go round the households: the first ones have two before any has three.

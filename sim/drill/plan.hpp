@@ -45,6 +45,7 @@ struct Workload {
   std::uint32_t films = 0;         ///< Streams that outlast the run, of owners and guests.
   double grant_changes_per_s = 0;  ///< Changes and uses of logins, links and app passwords.
   std::uint32_t visits = 0;        ///< Running at any time.
+  std::uint32_t screens = 0;       ///< Phones that play on screens at any time.
   double browsers_per_s = 0;       ///< Connections through an edge, which the world then has.
 
   friend bool operator==(const Workload&, const Workload&) = default;

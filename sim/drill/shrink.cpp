@@ -132,6 +132,8 @@ class Shrinker final {
         0, [](Drill & drill) -> auto& { return drill.workload.films; });
     lower<std::uint32_t>(
         0, [](Drill & drill) -> auto& { return drill.workload.visits; });
+    lower<std::uint32_t>(
+        0, [](Drill & drill) -> auto& { return drill.workload.screens; });
     for (const auto rate :
          {&Workload::browse_per_s, &Workload::commands_per_s, &Workload::share_changes_per_s,
           &Workload::rescans_per_s, &Workload::profile_changes_per_s,

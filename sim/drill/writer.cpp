@@ -200,7 +200,8 @@ Pairs workload_of(const Workload& workload) {
                                    {"feuds", workload.feuds},
                                    {"thefts", workload.thefts},
                                    {"films", workload.films},
-                                   {"visits", workload.visits}}) {
+                                   {"visits", workload.visits},
+                                   {"screens", workload.screens}}) {
     if (count > 0) {
       pairs.emplace_back(key, std::to_string(count));
     }

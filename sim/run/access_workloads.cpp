@@ -1,5 +1,6 @@
 #include "sim/run/access_workloads.hpp"
 
+#include "sim/run/screen_workload.hpp"
 #include "sim/run/visit_workload.hpp"
 
 #include <algorithm>
@@ -27,6 +28,9 @@ AccessWorkloads::AccessWorkloads(Town& town, const drill::Workload& workload, st
   }
   for (std::uint32_t i = 0; i < workload.visits; ++i) {
     keep_visiting(people);
+  }
+  for (std::uint32_t i = 0; i < workload.screens; ++i) {
+    keep_using_screens(people);
   }
   if (people.world().limits().quota_bytes > 0) {
     people.later(newcomer_after, [this] {  // Only a client that starts asks for a ticket.

@@ -401,7 +401,7 @@ std::vector<std::string> checked_promises(const drill::Drill& drill) {
       {"P11", has_store(drill)},
       {"P12", has_store(drill)},
       {"P13", workload.share_changes_per_s + workload.grant_changes_per_s > 0 ||
-                  workload.visits > 0 || has_storm}};
+                  workload.visits + workload.screens > 0 || has_storm}};
   std::vector<std::string> checked;
   for (const auto& [promise, is_looked_after] : looked_after) {
     if (is_looked_after) {

@@ -29,6 +29,7 @@ std::vector<std::string> idle_workload(const drill::Drill& drill, const Counters
       {"films", workload.films > 0 && is_certain(1), "first byte"},
       {"grant_changes_per_s", is_certain(workload.grant_changes_per_s / 4), "grants used"},
       {"visits", workload.visits > 0 && is_certain(0.25), "requests in visits"},
+      {"screens", workload.screens > 0 && is_certain(0.25), "requests of screens"},
       {"browsers_per_s", is_certain(workload.browsers_per_s), "browsers served"},
       {"rescans_per_s", is_certain(workload.rescans_per_s), "rescans"},
       {"revocations", workload.revocations > 0, "revocations"},

@@ -129,6 +129,16 @@ std::vector<Mutant> of_scopes() {
       {"visits-never-expire", "P13", "visits", "a visit does not look at the time"},
       {"visit-the-next-network", "P13", "visits", "a visit goes on in another LAN"},
       {"visit-outlives-its-share", "P13", "visits", "a visit goes on when its share is revoked"},
+      {"approve-a-screen-twice", "P13", "screens", "a screen's code can be used again"},
+      {"approve-screens-from-the-lan", "P13", "screens",
+       "a login of the home's network approves a screen elsewhere"},
+      {"use-a-lan-screen-anywhere", "P13", "screens",
+       "the secret of a screen in the home's network holds at the public address"},
+      {"screen-url-opens-every-file", "P13", "screens", "a screen's URL opens other files too"},
+      {"screens-keep-old-urls", "P13", "screens", "a screen still gets what was played earlier"},
+      {"screens-never-expire", "P13", "screens", "a screen does not look at the time"},
+      {"keep-an-ended-screen", "P13", "screens", "a screen goes on after the command to end it"},
+      {"screen-outlives-its-login", "P13", "screens", "a screen goes on when its login is revoked"},
   };
 }
 
