@@ -38,6 +38,7 @@ function Screen() {
   const place = places.find((one) => one.name === name);
   if (name === "settings") return <SettingsScreen page={id} />;
   if (name === "pair") return <SettingsScreen page="account" />;
+  if (name === "screens") return <SettingsScreen page="screens" />;
   if (name === "renderer") return <RendererScreen id={id ?? "current"} />;
   if (!homeId.value) return <NoHome />;
   if (name === "" || name === "signin") return <StartScreen />;
@@ -154,7 +155,7 @@ export function Shell() {
     if (firstPath.current !== path) focusMain();
     firstPath.current = undefined;
   }, [path]);
-  const isAboutHome = !["settings", "pair"].includes(route.value.parts[0] ?? "");
+  const isAboutHome = !["settings", "pair", "screens"].includes(route.value.parts[0] ?? "");
   return (
     <div class="shell">
       <header>

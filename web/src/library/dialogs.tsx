@@ -1,6 +1,13 @@
 // The dialogs behind an item's menu. They are fetched when one is first opened.
 
-import { mdiCast, mdiDownload, mdiPlaylistMusic, mdiRefresh, mdiShareVariant } from "@mdi/js";
+import {
+  mdiCast,
+  mdiDownload,
+  mdiPlaylistMusic,
+  mdiPlus,
+  mdiRefresh,
+  mdiShareVariant,
+} from "@mdi/js";
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
@@ -13,9 +20,10 @@ import { saveText, saveUrl } from "../lib/save";
 import { useLoad } from "../lib/use_load";
 import * as player from "../player/player";
 import { saveQueue } from "../player/saved_queue";
-import { tell } from "../state/notices";
+import { AddScreen } from "../settings/screens";
+import { complain, tell } from "../state/notices";
 import { go } from "../state/router";
-import { hrefOf } from "../state/session";
+import { can, hrefOf } from "../state/session";
 import { Button, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
@@ -220,6 +228,7 @@ export async function exportM3u({ home, id }: Item): Promise<void> {
 /** Without an item, the renderer takes over the queue where it stands. */
 function PlayOn({ item }: { item?: Item }) {
   const found = useLoad(() => get<Renderers>("/renderers"));
+  const [isAdding, setAdding] = useState(false);
   const play = async (id: string) => {
     player.pause();
     if (!item) await saveQueue();
@@ -228,12 +237,19 @@ function PlayOn({ item }: { item?: Item }) {
     await send("POST", `/renderers/${encodeURIComponent(id)}/play`, body);
     go(`#/renderer/${encodeURIComponent(id)}`);
   };
+  if (isAdding) {
+    return (
+      <Dialog title="Play on">
+        <AddScreen onAdded={({ id }) => play(id).catch(complain)} />
+      </Dialog>
+    );
+  }
   return (
     <Dialog title="Play on">
       <Loaded of={found}>
         {({ renderers }) => (
           <div class="menu">
-            {renderers.length === 0 && (
+            {renderers.length === 0 && can("renderers") && (
               <p>No TV or speaker answered. It must be on, and in the same network as Hearth.</p>
             )}
             {renderers.map(({ id, name }) => (
@@ -241,12 +257,21 @@ function PlayOn({ item }: { item?: Item }) {
                 {name}
               </Button>
             ))}
-            <Button icon={mdiRefresh} onClick={found.reload}>
-              Search again
-            </Button>
+            {can("renderers") && (
+              <Button icon={mdiRefresh} onClick={found.reload}>
+                Search again
+              </Button>
+            )}
           </div>
         )}
       </Loaded>
+      {can("screens") && (
+        <div class="menu">
+          <Button icon={mdiPlus} onClick={() => setAdding(true)}>
+            Add a screen
+          </Button>
+        </div>
+      )}
     </Dialog>
   );
 }

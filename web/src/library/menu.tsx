@@ -34,7 +34,7 @@ import { creditsOf } from "../lib/music";
 import { enqueue, playMix } from "../player/commands";
 import { tell } from "../state/notices";
 import { back, go } from "../state/router";
-import { can, hrefOf } from "../state/session";
+import { can, canPlayOn, hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
 import {
@@ -171,7 +171,7 @@ function openItemMenu(item: Item, place?: Place): void {
       icon: mdiAccountGroup,
       run: async () => (await dialogs()).showCredits(item),
     },
-    can("renderers") && { text: "Play on …", icon: mdiCast, run: open("playOn") },
+    canPlayOn() && { text: "Play on …", icon: mdiCast, run: open("playOn") },
     can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
     { text: "Download", icon: mdiDownload, run: open("download") },
     isOwn && isPlaylist && { text: "Export as M3U", icon: mdiExport, run: open("exportM3u") },

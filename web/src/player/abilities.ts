@@ -60,6 +60,18 @@ function limitsOf(codec: string, tenBits: string | undefined, channels: number):
   }
 }
 
+/** What every Chromecast plays. Source: "Supported Media for Google Cast". */
+export const receiverAbilities: PlaybackRequest = {
+  mimes: ["video/mp4"],
+  codecs: [
+    { codec: "h264", bitDepthMax: 8, levelMax: 41, widthMax: 1920, heightMax: 1080 },
+    { codec: "aac", channelsMax: 2 },
+  ],
+  hlsCodecs: [],
+  hdr: false,
+  hlsSubtitles: true,
+};
+
 /** `channels` is the most that any sound track of the film has. */
 export function abilities(channels: number): PlaybackRequest {
   const known = codecs.filter(([, type]) => plays(type));

@@ -31,7 +31,7 @@ import { Words } from "../library/items";
 import { dialogs, FavouriteButton, MoreButton } from "../library/menu";
 import { Stars } from "../library/rating";
 import { showsLyrics, volume } from "../state/preferences";
-import { can } from "../state/session";
+import { canPlayOn } from "../state/session";
 import { Button, Icon } from "../ui/controls";
 import { Dialog, openDialog, openMenu } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
@@ -139,7 +139,7 @@ function Transport() {
 
 function PlayOnButton() {
   const open = async () => (await dialogs()).playOn();
-  return can("renderers") ? <Button icon={mdiCast} label="Play on …" onClick={open} /> : null;
+  return canPlayOn() ? <Button icon={mdiCast} label="Play on …" onClick={open} /> : null;
 }
 
 function openEntryMenu(item: Item, at: number): void {

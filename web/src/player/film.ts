@@ -9,7 +9,7 @@ import { isWatchedAt, resumePlace } from "../lib/progress";
 import { countPlay, rereadWhenSaved, savePosition } from "../library/changes";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
-import { abilities, needsHlsLibrary } from "./abilities";
+import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
 import { diagnose, retryDelay } from "./diagnosis";
 import { showSubtitles, video } from "./film_element";
 import { measureLine } from "./slow_line";
@@ -38,6 +38,8 @@ export class Film {
   readonly automatic = signal(qualityNow());
   /** Whether it plays once it is loaded, or waits for the play button. */
   shouldPlay = true;
+  /** The film is planned for a Chromecast or an AirPlay receiver, which fetches it by itself. */
+  private isCast = false;
   private hls: Hls | undefined;
   /** Of the stream in the element, until that fails. */
   private intactUrl: string | undefined;
@@ -85,6 +87,21 @@ export class Film {
     void this.load();
   }
 
+  /** Opens the browser's list of receivers. They can take only a URL, not what hls.js feeds. */
+  async cast(): Promise<void> {
+    if (!isSafari() && !this.isCast) {
+      this.isCast = true;
+      await this.load();
+      const { signal } = this.listeners;
+      if (video.readyState === 0 && this.intactUrl)
+        await new Promise((go) => video.addEventListener("loadedmetadata", go, { signal }));
+    }
+    await video.remote.prompt().catch(({ name }: Error) => {
+      if (name === "InvalidAccessError") tell("The film is ready. Tap the button again.");
+      else if (name !== "NotAllowedError") tell("This browser has found no TV to send it to.");
+    });
+  }
+
   seek(seconds: number): void {
     this.position = Math.max(0, Math.min(seconds, this.duration || seconds));
     video.currentTime = this.position;
@@ -114,6 +131,9 @@ export class Film {
     const limit = limitNamed(quality === "auto" ? this.automatic.peek() : quality);
     return send("POST", `${homePath(home)}/items/${id}/playback`, {
       ...abilities(Math.max(0, ...sounds.map(({ channels }) => channels ?? 0))),
+      ...(this.isCast && receiverAbilities),
+      // AirPlay can also be started from outside the page.
+      forReceiver: this.isCast || isSafari() || undefined,
       ...tracks,
       maxBitrateKbps: limit?.videoKbps,
       maxHeight: limit?.height,
@@ -135,7 +155,9 @@ export class Film {
     const round = (this.round += 1);
     clearTimeout(this.timer);
     const plan = await this.fetchPlan().catch((error: ApiError) => error);
-    const usesLibrary = !(plan instanceof ApiError) && plan.hls && needsHlsLibrary();
+    const playsHlsUrl = this.isCast && video.canPlayType("application/vnd.apple.mpegurl") !== "";
+    const usesLibrary =
+      !(plan instanceof ApiError) && plan.hls && needsHlsLibrary() && !playsHlsUrl;
     const library = usesLibrary ? await fetchHlsLibrary() : undefined;
     if (round !== this.round) return;
     if (plan instanceof ApiError) return this.waitOrFail(plan, () => this.load());

@@ -1,4 +1,4 @@
-// A remote control for the TV or speaker that Hearth plays to.
+// A remote control for the screen, TV or speaker that Hearth plays to.
 
 import {
   mdiCast,
@@ -16,7 +16,7 @@ import { facts } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { Words } from "../library/items";
 import { attempt } from "../state/notices";
-import { Button } from "../ui/controls";
+import { Button, Select } from "../ui/controls";
 import { SeekBar } from "../ui/seek_bar";
 import { Empty, Failure, Heading, Loaded } from "../ui/states";
 
@@ -46,6 +46,33 @@ function Volume({ path }: { path: string }) {
   );
 }
 
+/** The tracks count from 1, as the API takes them. */
+function Tracks({ of, choose }: { of: Playback; choose: (wish: object) => void }) {
+  const { soundTracks = [], subtitleTracks = [], soundNumber, subtitleNumber } = of;
+  const numbered = (names: string[]) =>
+    names.map((name, at): [string, string] => [`${at + 1}`, name]);
+  return (
+    <>
+      {soundTracks.length > 1 && (
+        <Select
+          label="Sound"
+          options={numbered(soundTracks)}
+          value={`${soundNumber || 1}`}
+          onChange={(sound) => choose({ sound })}
+        />
+      )}
+      {subtitleTracks.length > 0 && (
+        <Select
+          label="Subtitles"
+          options={[["off", "Off"], ...numbered(subtitleTracks)]}
+          value={subtitleNumber ? `${subtitleNumber}` : "off"}
+          onChange={(subtitles) => choose({ subtitles })}
+        />
+      )}
+    </>
+  );
+}
+
 export function RendererScreen({ id }: { id: string }) {
   const path = `/renderers/${encodeURIComponent(id)}`;
   const playback = useLoad(() => get<Playback>(path), path, 1000);
@@ -54,8 +81,11 @@ export function RendererScreen({ id }: { id: string }) {
   const seek = (seconds: number) =>
     attempt(order("seek", { positionMs: Math.round(seconds * 1000) }))();
   const isUnused =
-    id === "current" && playback.error instanceof ApiError && playback.error.status === 404;
-  const remote = ({ state, item, index = 0, length, positionMs = 0, error }: Playback) => {
+    id === "current" &&
+    playback.error instanceof ApiError &&
+    [400, 404].includes(playback.error.status);
+  const remote = (now: Playback) => {
+    const { state, item, index = 0, length, positionMs = 0, error } = now;
     const isOn = state === "playing" || state === "starting";
     return (
       <div class="panel remote">
@@ -84,6 +114,7 @@ export function RendererScreen({ id }: { id: string }) {
           <Button icon={mdiStop} label="Stop" onClick={order("stop")} />
         </div>
         <Volume path={`${path}/volume`} />
+        <Tracks of={now} choose={(wish) => attempt(order("tracks", wish))()} />
       </div>
     );
   };

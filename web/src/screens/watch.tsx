@@ -1,6 +1,7 @@
 // The film player, which fills the window.
 
 import {
+  mdiCast,
   mdiCogOutline,
   mdiFastForward10,
   mdiFullscreen,
@@ -26,7 +27,7 @@ import { video } from "../player/film_element";
 import { QualityMenu, TrackMenu } from "../player/film_menus";
 import { Trouble, useFilm } from "../player/film_stage";
 import { isRevisited, replace, route } from "../state/router";
-import { hrefOf } from "../state/session";
+import { hrefOf, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { openDialog } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
@@ -196,6 +197,9 @@ export function WatchScreen(props: { item: Item }) {
           <h1>{item.title}</h1>
           <span class="about">{about(item)}</span>
         </span>
+        {"remote" in video && signedIn()?.login && (
+          <Button icon={mdiCast} label="Chromecast or AirPlay" onClick={() => film.cast()} />
+        )}
         {document.pictureInPictureEnabled && (
           <Button
             icon={mdiPictureInPictureBottomRight}

@@ -10,6 +10,7 @@ import {
   mdiLanConnect,
   mdiLinkVariant,
   mdiLogout,
+  mdiMonitor,
   mdiPower,
   mdiSwapVertical,
   mdiTelevision,
@@ -21,7 +22,7 @@ import type { Ability } from "../api/types";
 import { Words } from "../library/items";
 import { MenuLink } from "../screens/lists";
 import { lastLogin } from "../state/preferences";
-import { can, homeId, homes, signedIn } from "../state/session";
+import { can, canPlayOn, homeId, homes, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Heading, Loading } from "../ui/states";
@@ -34,6 +35,7 @@ import { LibraryPage } from "./library";
 import { PersonsPage } from "./persons";
 import { PhonePage } from "./phone";
 import { PlaybackPage } from "./playback";
+import { ScreensPage } from "./screens";
 import { VisitPage } from "./visit";
 
 interface SettingsPage {
@@ -61,6 +63,14 @@ const pages: SettingsPage[] = [
     icon: mdiLanConnect,
     needsHome: true,
     Page: ConnectionPage,
+  },
+  {
+    name: "screens",
+    title: "Screens",
+    about: "Play on the browser of any TV",
+    icon: mdiMonitor,
+    needs: ["screens"],
+    Page: ScreensPage,
   },
   {
     name: "data",
@@ -163,7 +173,7 @@ function Menu() {
             <Words title={title} about={about} />
           </MenuLink>
         ))}
-        {can("renderers") && (
+        {canPlayOn() && (
           <MenuLink href="#/renderer/current" icon={mdiCast}>
             <Words title="Remote control" about="For the TV or speaker in use" />
           </MenuLink>

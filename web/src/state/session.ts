@@ -34,6 +34,8 @@ export function can(ability: Ability): boolean {
   return signedIn()?.can?.[ability] === true;
 }
 
+export const canPlayOn = (): boolean => can("renderers") || can("screens");
+
 /** The address of a screen that shows one item. */
 export function hrefOf(item: Pick<Item, "home" | "id">, screen = "item"): string {
   return withQuery(`#/${screen}/${item.id}`, {

@@ -1,0 +1,139 @@
+// Plays what the home has ordered. There is one media element, because many TVs have one decoder.
+
+import type { Orders, State, Track } from "./protocol";
+import { feed } from "./segments";
+import { media, photo, showTrack } from "./view";
+
+const reloadsMax = 5;
+
+export class Deck {
+  track: Track | null = null;
+  orders: Orders | undefined;
+  private isPaused = false;
+  private fault: "failed" | "blocked" | undefined;
+  /** In the element's time. It outlasts the element's own, which a reload resets. */
+  private seconds = 0;
+  private usesSpare = false;
+  private reloads = 0;
+  /** Rises with every load, so that the failure of an earlier one is dropped. */
+  private round = 0;
+  /** The home may still name it, until it hears that the next track has begun. */
+  private finishedUrl = "";
+
+  constructor(private readonly onChange: () => void) {
+    for (const name of ["playing", "pause", "waiting", "seeked"]) {
+      media.addEventListener(name, onChange);
+    }
+    media.addEventListener("loadedmetadata", () => {
+      if (this.seconds > 0) media.currentTime = this.seconds;
+    });
+    media.addEventListener("timeupdate", () => {
+      if (media.readyState < 2) return;
+      const isFirst = this.seconds === 0;
+      this.seconds = media.currentTime;
+      if (isFirst) onChange();
+    });
+    media.addEventListener("ended", () => this.onEnd());
+    media.addEventListener("error", () => this.recover(media.error?.code === 2));
+    photo.onload = onChange;
+    photo.onerror = () => this.recover(false);
+  }
+
+  get positionMs(): number {
+    return Math.round(this.seconds * 1000) + (this.track?.offsetMs ?? 0);
+  }
+
+  /** As the home counts it: from the start of the stream. */
+  get streamMs(): number {
+    return Math.round(this.seconds * 1000);
+  }
+
+  get state(): State {
+    if (!this.track) return "ended";
+    if (this.fault) return this.fault;
+    if (this.isPaused) return "paused";
+    if (this.track.kind === "image") return photo.complete ? "playing" : "loading";
+    if (media.ended) return "ended";
+    if (media.readyState < 3) return "loading";
+    return media.paused ? "paused" : "playing";
+  }
+
+  obey(orders: Orders): void {
+    const old = this.orders;
+    this.orders = orders;
+    const isBehind = orders.track?.url === this.finishedUrl;
+    if (old?.version === orders.version) return;
+    media.volume = orders.volume / 100;
+    this.isPaused = orders.paused;
+    if (!old || (orders.track?.url !== this.track?.url && !isBehind)) {
+      this.begin(orders.track, (old ? 0 : orders.positionMs) || (orders.track?.startMs ?? 0));
+    } else if (orders.seeks !== old.seeks) {
+      media.currentTime = this.seconds = orders.seekMs / 1000;
+    }
+    this.setPaused(orders.paused);
+  }
+
+  setPaused(isPaused: boolean): void {
+    this.isPaused = isPaused;
+    if (this.fault === "blocked") this.fault = undefined;
+    if (!this.track || this.track.kind === "image" || media.ended) return;
+    if (isPaused) return media.pause();
+    media.play().catch((error: Error) => {
+      if (error.name !== "NotAllowedError") return;
+      this.fault = "blocked";
+      this.onChange();
+    });
+  }
+
+  begin(track: Track | null, startMs = 0): void {
+    this.track = track;
+    this.seconds = startMs / 1000;
+    this.usesSpare = false;
+    this.reloads = 0;
+    showTrack(this.orders?.name ?? "", track);
+    this.load();
+  }
+
+  private load(): void {
+    const round = (this.round += 1);
+    const { track } = this;
+    this.fault = undefined;
+    media.textContent = "";
+    media.removeAttribute("src");
+    media.load();
+    photo.removeAttribute("src");
+    if (!track) return;
+    const url = (this.usesSpare && track.spareUrl) || track.url;
+    if (track.kind === "image") photo.src = url;
+    else if (url.indexOf(".m3u8") < 0 || !("MediaSource" in window)) media.src = url;
+    else feed(media, url, this.seconds).catch(() => round === this.round && this.recover(false));
+    if (track.subtitlesUrl) {
+      const subtitles = media.appendChild(document.createElement("track"));
+      subtitles.src = track.subtitlesUrl;
+      subtitles.track.mode = "showing";
+    }
+    this.setPaused(this.isPaused);
+  }
+
+  private onEnd(): void {
+    const next = this.orders?.next;
+    if (this.track && next && next.url !== this.track.url) {
+      this.finishedUrl = this.track.url;
+      this.begin(next);
+    }
+    this.onChange();
+  }
+
+  private recover(isNetwork: boolean): void {
+    const round = (this.round += 1);
+    if (isNetwork && this.reloads < reloadsMax) {
+      setTimeout(() => round === this.round && this.load(), 1000 * this.reloads++);
+    } else if (this.track?.spareUrl && !this.usesSpare) {
+      this.usesSpare = true;
+      this.load();
+    } else {
+      this.fault = "failed";
+      this.onChange();
+    }
+  }
+}
