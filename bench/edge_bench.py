@@ -34,6 +34,7 @@ from dlna_bench import report
 from ffmpeg_tools import make
 from machine import eventually, run
 from prober_test import id3v2
+from screen_bench import measure_screen, measure_tunnel
 from two_lans import on_host
 
 HERE = Path(__file__).resolve().parent
@@ -211,9 +212,21 @@ def measure_latency(work: Path) -> None:
     print(f"{'First load, compressed kB':48}{first_load / 1000:9.2f}{'-':>9}{'-':>7}{1:7}")
 
 
+def measure_screens(work: Path) -> None:
+    make_albums(work / "Media")
+    film = padded_film(work / "Media/Big.mp4", FILM_MIB)
+    with hearth(work, ALBUMS + 1, "--drills", "--netns") as cluster:
+        add_distance(cluster)
+        with chromium("gateway", work / "browser", HERE / "edge_bench_steps.mjs",
+                      cluster.edge["ca"], cluster.edge["address"].split(":")[0]) as browser:
+            measure_screen(cluster, browser, ROUNDS)
+        measure_tunnel(cluster, film, ROUNDS)
+
+
 def measure(work: Path) -> None:
     print(f"{'metric (peer)':48}{'ours':>9}{'peer':>9}{'ratio':>7}{'rounds':>7}", flush=True)
-    for name, part in (("cpu", measure_cpu), ("latency", measure_latency)):
+    for name, part in (("cpu", measure_cpu), ("latency", measure_latency),
+                       ("screen", measure_screens)):
         if os.environ.get("HEARTH_BENCH_PART", "") in ("", name):
             part(work / name)
 

@@ -60,7 +60,47 @@ async function loadImages(page, url, isCold, images) {
   }, images);
 }
 
-await serveSteps({ firstLoad, listAlbums, cookie, tapToSound, loadImages }, [
+let screen;
+
+/** The screen has a browser context of its own, and so its own connection. */
+async function addScreen(page) {
+  screen = await page.context().browser().newPage();
+  await screen.goto(new URL("/tv", page.url()).href);
+  await screen.locator("#code").waitFor();
+  await screen.keyboard.press("Enter");
+  await page.goto(new URL(`/#/screens/${await screen.innerText("#code")}`, page.url()).href);
+  await button(page, "Add the screen").tap();
+  await screen.getByRole("heading", { name: "TV" }).waitFor();
+}
+
+/** From the tap on the phone's `target` to the event `type` on the screen. */
+async function tapToEvent(page, target, type) {
+  const watch = (name) => {
+    const now = () => performance.timeOrigin + performance.now();
+    window.time = new Promise((resolve) => addEventListener(name, () => resolve(now()), true));
+  };
+  await Promise.all([page.evaluate(watch, "click"), screen.evaluate(watch, type)]);
+  await target.tap();
+  return (await screen.evaluate(() => window.time)) - (await page.evaluate(() => window.time));
+}
+
+async function playAndPause(page, album) {
+  await page.goto(new URL(`/#/item/${album}`, page.url()).href);
+  await button(page, /^More for Album/).first().tap();
+  await button(page, "Play on …").tap();
+  const sound = await tapToEvent(page, button(page.getByRole("dialog"), "TV"), "playing");
+  await page.waitForTimeout(2000);
+  const pause = await tapToEvent(page, button(page.getByRole("main"), "Pause"), "pause");
+  const roundTrip = await screen.evaluate(async () => {
+    const began = performance.now();
+    await fetch("/icon.svg", { cache: "no-store" });
+    return performance.now() - began;
+  });
+  return { sound, pause, roundTrip };
+}
+
+const steps = { firstLoad, listAlbums, cookie, tapToSound, loadImages };
+await serveSteps({ ...steps, signIn, addScreen, playAndPause }, [
   "--enable-benchmarking",
   "--enable-net-benchmarking",
   `--host-resolver-rules=MAP *.hearth.localhost ${process.argv[2]}`,

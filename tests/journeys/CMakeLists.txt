@@ -7,10 +7,11 @@
 # platforms_packages.py, platforms_boot.py, platforms_arm64.py and platforms_container.py with
 # platforms_steps.mjs, which use parts.py, built_files.py and tree_check.py as well.
 # films.py runs as root, with films_library.py, films_app.py, films_steps.mjs, webkit.py and
-# films_kodi.py.
+# films_kodi.py with kodi_player.py as its Kodi.
+# screen.py runs as root, with screen_steps.mjs and screen_hotel.py as its parts.
 # years.py runs as root, with years_servers.py as its three servers.
 # music.py runs as root, with strawberry.py, opensubsonic_check.py, music_playback.py and
-# music_steps.mjs. It and films.py listen through sound_card.py.
+# music_steps.mjs. It and films.py listen through sound_card.py as their speaker.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${CMAKE_BINARY_DIR}/demo-media"
