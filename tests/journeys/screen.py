@@ -95,7 +95,7 @@ class Journey:
         phone("playOn", self.item(FILM), FILM, TV)
         assert_colour(self.shows(lambda state: state["seconds"] > 1)["colour"], RED)
         phone("choose", "Subtitles", "English")
-        self.shows(lambda state: state["lines"] == [f"{PLANTED} ahead"] and not state["isPaused"])
+        self.shows(lambda state: state["lines"] == [f"{PLANTED} ahead"] and state["seconds"] > 4)
         phone("tap", "Quieter")
         phone("tap", "Pause")
         self.shows(lambda state: state["isPaused"] and state["volume"] == 0.95)
@@ -143,6 +143,8 @@ def use_laptop(site):
         site.home.hearth("pair", code, "--yes", *site.trust)
         eventually(lambda: site.laptop.hearth("library", "ls"))
         site.laptop.stop()
+        site.laptop.hearth("account", "create", "ben", "--recovery-key-file", "key", "--data",
+                           "ben", *site.trust)
         assert_laptop_plays(site, "Sunset", song, None)
     with step("It plays behind a firewall that allows only 443"), firewall(443):
         assert_laptop_plays(site, "Sunset", song, "")

@@ -54,12 +54,12 @@ def squid(folder):
 def assert_laptop_plays(site, title, original, way):
     """Commands and a gateway of the laptop reach the home by `way`."""
     laptop = site.laptop
-    laptop.hearth("device", "ls", *site.trust)
+    laptop.hearth("device", "ls", "--data", "ben", *site.trust)
     laptop.start("gateway", *site.trust)
     (item,) = eventually(lambda: laptop.json("library", "search", title)["items"])
     with on_host("guest"):
         assert download(item["mediaUrl"]) == original.read_bytes()
-    for command in (["path"], ["doctor", *site.trust]):
-        said = laptop.hearth(*command)
+    for command in ("path", "doctor"):
+        said = laptop.hearth(command)
         assert bool(re.search(f"port 443 of {DOMAIN}{way}", said)) == (way is not None), said
     laptop.stop()

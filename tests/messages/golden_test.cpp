@@ -71,6 +71,12 @@ TEST(Golden, EveryMessageHasTheBytesItAlwaysHad) {
   });
 }
 
+TEST(Golden, ShortAddressesHaveTheBytesTheyAlwaysHad) {
+  golden("messages/locate_home_by_name", pack(usual_header(), edge::LocateHome{{}, "ann"}).bytes());
+  golden("messages/describe_edge_with_name",
+         pack(usual_header(), edge::DescribeEdge{true}).bytes());
+}
+
 TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {
   expect_golden("recorded_event", usual<directory::RecordedEvent>());
   expect_golden("account_state", usual<directory::AccountState>());

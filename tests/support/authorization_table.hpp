@@ -128,8 +128,7 @@ struct Leave {
       {Role::client, "accounts", describe_edge, everybody},
       {Role::home, "relay", vouch_for_pair, everybody},
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
-      // Whoever proves a join token: fleet_machine_test.cpp.
-      {Role::client, "fleet", change_fleet, everybody},
+      {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
   };
   return table;
 }

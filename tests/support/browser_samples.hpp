@@ -14,11 +14,11 @@ inline void fill(Filler& f, edge::IntroduceEdge& to) {
 
 inline void fill(Filler& f, edge::LocateHome& to) {
   f.id(to.label);
-  f.text(to.name, limits::name_bytes_max);
+  to.name.assign(f.largest() ? limits::name_bytes_max : 0, 'x');
 }
 
-inline void fill(Filler& /*f*/, edge::DescribeEdge& to) {
-  to.takes_name = true;
+inline void fill(Filler& f, edge::DescribeEdge& to) {
+  to.takes_name = f.largest();
 }
 
 inline void fill(Filler& f, edge::HomeLocated& to) {

@@ -91,7 +91,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   };
   const auto started_engine = edge::EdgeEngine::start(
       std::move(listeners.value().sockets), service.domain, descriptor_limit(),
-      {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal, ports});
+      {[&input](edge::RouteWanted wanted) { input.post(std::move(wanted)); }, count_refusal,
+       ports});
   if (!started_engine) {
     return started_engine.error();
   }

@@ -1,6 +1,5 @@
 #include "nodes/common/process/node_process.hpp"
 
-#include "actors/edge/edge_finder.hpp"
 #include "actors/link/link_messages.hpp"
 #include "actors/runtime/compared_clock.hpp"
 #include "messages/seal/random.hpp"
@@ -8,6 +7,7 @@
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tcp_link.hpp"
 #include "nodes/common/process/actor_system.hpp"
+#include "nodes/common/process/edge_finder_actor.hpp"
 #include "nodes/common/process/link_health.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
 #include "nodes/common/process/runtime_door.hpp"
@@ -416,11 +416,7 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   state.admin = std::move(started.value());
 
   if (state.lists && !state.is_server()) {
-    const auto keep = [folder = state.options.cluster.parent_path()](const auto& service) {
-      remember_edge(folder, service);
-    };
-    actors.push_back(node_actor<edge::EdgeFinder>(
-        std::make_shared<edge::EdgeFinder>(state.identity.id), keep, [](const caf::actor&) {}));
+    actors.push_back(edge_finder_actor(state.identity.id, state.options.cluster));
   }
   state.system.emplace(state.config);
   NodePorts ports;

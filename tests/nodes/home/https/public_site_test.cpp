@@ -14,7 +14,7 @@ AddressRange range(std::string_view text) {
 }
 
 PublicSite site_behind_proxy() {
-  return {{"music.example", 8443}, {range("127.0.0.0/8"), range("10.1.0.0/16")}, "/rest/"};
+  return {{"music.example", 8443}, {range("127.0.0.0/8"), range("10.1.0.0/16")}, {"/rest/"}};
 }
 
 Request request_from(std::string peer, std::string host, std::string path = "/") {
