@@ -215,12 +215,13 @@ def measure_latency(work: Path) -> None:
 def measure_screens(work: Path) -> None:
     make_albums(work / "Media")
     film = padded_film(work / "Media/Big.mp4", FILM_MIB)
+    run("mount", "--bind", shutil.copy("/etc/hosts", work), "/etc/hosts")
     with hearth(work, ALBUMS + 1, "--drills", "--netns") as cluster:
         add_distance(cluster)
         with chromium("gateway", work / "browser", HERE / "edge_bench_steps.mjs",
                       cluster.edge["ca"], cluster.edge["address"].split(":")[0]) as browser:
             measure_screen(cluster, browser, ROUNDS)
-        measure_tunnel(cluster, film, ROUNDS)
+        measure_tunnel(cluster, film, work / "hosts", ROUNDS)
 
 
 def measure(work: Path) -> None:

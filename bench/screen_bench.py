@@ -7,7 +7,6 @@ For the tunnel, a gateway 80 ms from the home downloads a film through a relay. 
 round, a firewall on its host refuses all ports but the edge's.
 """
 
-import json
 import time
 from collections.abc import Callable
 from pathlib import Path
@@ -28,13 +27,15 @@ def measure_screen(cluster: Any, browser: Callable[..., Any], rounds: int) -> No
         report(metric, [(each[name], each["roundTrip"]) for each in times])
 
 
-def measure_tunnel(cluster: Any, film: Path, rounds: int) -> None:
-    edge_port = cluster.edge["address"].split(":")[1]
+def measure_tunnel(cluster: Any, film: Path, hosts: Path, rounds: int) -> None:
+    """`hosts` is the file that the cluster has as /etc/hosts."""
+    edge, edge_port = cluster.edge["address"].split(":")
+    hosts.write_text(f"{edge} hearth-tunnel.hearth.localhost\n")
     gateway = network.enter("gateway")
     firewall = ("table ip hotel { chain out { type filter hook output priority 0\n"
                 f"oifname lo accept\nct direction reply accept\ntcp dport {edge_port} accept\n"
                 "ip protocol tcp reject with tcp reset\n}\n}")
-    home = f"/api/v1/homes/{cluster.home()['id']}"
+    home = f"homes/{cluster.home()['id']}"
     (item,) = cluster.api(f"{home}/search?q={film.stem}")["items"]
 
     def megabits(is_tunnel: bool) -> float:
@@ -50,7 +51,7 @@ def measure_tunnel(cluster: Any, film: Path, rounds: int) -> None:
         run(*gateway, "ss", "--kill", "--tcp", "not", "dst", "127.0.0.1")
         eventually(download)
         rate = download()
-        way = json.loads(cluster.request(f"{home}/path")[2])
+        way = cluster.api(f"{home}/path")
         assert (way["path"], "tunnel" in way) == ("relay", is_tunnel), way
         return rate
 
