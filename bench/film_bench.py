@@ -88,9 +88,10 @@ def measure_latency(work: Path) -> None:
     with (hearth(work, 2, "--drills", "--netns") as cluster,
           chromium("gateway", work / "browser", HERE / "film_bench_steps.mjs", cluster.edge["ca"],
                    cluster.edge["address"].split(":")[0]) as browser):
+        # BBR would throttle a connection for ten seconds if its round trip grew later.
+        add_distance(cluster)
         browser("signIn", cluster.invitation())
         page = f"{cluster.edge['url']}/#/item/{film_named(cluster, 'Long')['id']}"
-        add_distance(cluster)
         # Later rounds would continue the film, so the first seek's place is cleared each time.
         position = (f"/api/v1/homes/{cluster.home()['id']}/items/"
                     f"{page.rsplit('/', 1)[1]}/position")

@@ -207,11 +207,15 @@ std::string segment_options(const home::Item& item, const Rendition& rendition,
       encoding.has_video && encoding.copies_video != encoding.copies_audio;
   const int early_input =
       seeks_to_key_frame || is_partly_copied || rendition.burnt_subtitle ? 1 : 0;
+  // FFmpeg decodes the first frames of each input to learn about it, which costs as much as copying
+  // a segment. They need not look right, and an input for sound needs none.
   std::string options = " -copyts -start_at_zero";
+  options += encoding.copies_video ? " -skip_loop_filter:v all -skip_idct:v all" : "";
   options += seeks_to_key_frame ? " -noaccurate_seek" +
                                       input_options(threads_for(encoding), start_ms + seek_bias_ms)
                                 : input_options(threads_for(encoding), early_ms);
   if (early_input == 1) {
+    options += rendition.burnt_subtitle ? "" : " -skip_frame:v all";
     options += input_options(
         1, rendition.burnt_subtitle ? minus_or_zero(early_ms, subtitle_lead_ms) : early_ms);
   }

@@ -185,6 +185,8 @@ export class Film {
     const hls = (this.hls = new Library({
       startPosition: this.position,
       enableWorker: false,
+      // A copied segment is long, and can play while the rest of it arrives.
+      progressive: true,
       backBufferLength: 60,
       maxMaxBufferLength: 60,
       preserveManualLevelOnError: true,
