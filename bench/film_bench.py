@@ -19,8 +19,9 @@ from typing import Any
 import network
 from browsers import chromium
 from dlna_bench import report
-from edge_bench import ROUNDS, add_distance, hearth
+from edge_bench import ROUNDS, add_distance, curl, hearth
 from ffmpeg_tools import make, output_of
+from machine import eventually, run
 
 HERE = Path(__file__).resolve().parent
 PART = os.environ.get("HEARTH_BENCH_PART", "")
@@ -88,8 +89,10 @@ def measure_latency(work: Path) -> None:
     with (hearth(work, 2, "--drills", "--netns") as cluster,
           chromium("gateway", work / "browser", HERE / "film_bench_steps.mjs", cluster.edge["ca"],
                    cluster.edge["address"].split(":")[0]) as browser):
-        # BBR would throttle a connection for ten seconds if its round trip grew later.
         add_distance(cluster)
+        # Parked connections keep the windows that suited the round trip at their start.
+        run(*network.enter("home"), "ss", "--kill", "--tcp", "not", "dst", "127.0.0.1")
+        eventually(lambda: curl(cluster, cluster.edge["url"]))
         browser("signIn", cluster.invitation())
         page = f"{cluster.edge['url']}/#/item/{film_named(cluster, 'Long')['id']}"
         # Later rounds would continue the film, so the first seek's place is cleared each time.
