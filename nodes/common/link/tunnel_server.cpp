@@ -88,16 +88,20 @@ class TunnelServer::Impl {
     const auto take = [this, tunnel, line](std::size_t size) {
       const auto server = parse_endpoint(line->substr(0, size - 1));
       if (server && size == line->size() && permit_(server.value())) {
-        connector_.connect_within(server_patience, server.value(), [this, tunnel](UniqueFd socket) {
-          loop_.post([tunnel, far = std::make_shared<UniqueFd>(std::move(socket))] {
-            join(tunnel, std::move(*far));
-          });
-        });
+        dial(tunnel, server.value());
       }
     };
     boost::asio::async_read_until(tunnel->tls,
                                   boost::asio::dynamic_buffer(*line, edge::tunnel_line_bytes_max),
                                   '\n', tunnel->then(take));
+  }
+
+  void dial(const Tunnel& tunnel, const seal::Endpoint& server) {
+    connector_.connect_within(server_patience, server, [this, tunnel](UniqueFd socket) {
+      loop_.post([tunnel, far = std::make_shared<UniqueFd>(std::move(socket))] {
+        join(tunnel, std::move(*far));
+      });
+    });
   }
 
   static void join(const Tunnel& tunnel, UniqueFd server) {

@@ -24,6 +24,8 @@ class Device {
   [[nodiscard]] virtual const Renderer& description() const = 0;
   /// What keeps it from playing and only a person there can mend. Empty: nothing.
   [[nodiscard]] virtual std::string obstacle() const { return {}; }
+  /// UPnP renderers need not seek in a pause, so their seek waits until they play again.
+  [[nodiscard]] virtual bool seeks_in_pause() const { return false; }
   virtual void poll(const media::Reply<Observation>& reply) = 0;
   /// Learns what it plays. Call it before the first offer of a queue.
   virtual void prepare(const Done& done) = 0;

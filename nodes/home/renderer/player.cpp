@@ -141,6 +141,7 @@ void Player::seek(Millis position, const Done& done) {
       finish({});
     };
     const bool needs_new_stream = !queue_.is_loaded() || queue_.is_transcoded();
+    const bool seeks_now = queue_.state() == PlayState::paused && remote_.seeks_in_pause();
     if (queue_.duration() != Millis(0) && position >= queue_.duration()) {
       finish(Error{ErrorCode::value_invalid,
                    fmt::format("{} is past the end of the track, which lasts {}",
@@ -149,7 +150,7 @@ void Player::seek(Millis position, const Done& done) {
       stop_as(PlayState::paused, on_success(finish, arrive));
     } else if (needs_new_stream) {
       jump(queue_.index(), position, finish);
-    } else if (queue_.defer_seek(position, loop_now())) {
+    } else if (!seeks_now && queue_.defer_seek(position, loop_now())) {
       recorder_.save_position();
       finish({});
     } else {

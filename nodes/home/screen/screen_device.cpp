@@ -99,7 +99,7 @@ std::string ScreenDevice::obstacle() const {
 void ScreenDevice::poll(const media::Reply<renderer::Observation>& reply) {
   if (!is_online()) {
     reply(Error{ErrorCode::unreachable,
-                description_.name + " is gone: open the home's /tv page there again"});
+                description_.name + " is gone: reload its page, or add it again"});
     return;
   }
   auto seen = last_.seen;

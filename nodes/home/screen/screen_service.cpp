@@ -107,15 +107,17 @@ void ScreenService::tick() {
   follow_policy();
   for (const auto& [id, screen] : policy_.screens()) {
     running_.at(id)->device.beat();
-    if (const auto login = screen.login.id; !login.is_zero()) {
-      context_.source.manage(context_.home, {.action = home::AccessAction::check, .grant = login},
-                             [this, login](const Result<home::AccessShown>& held) {
-                               if (!held && held.error().code == ErrorCode::login_needed) {
-                                 policy_.end_with(login);
-                                 follow_policy();
-                               }
-                             });
+    const auto login = screen.login.id;
+    if (login.is_zero()) {
+      continue;
     }
+    context_.source.manage(context_.home, {.action = home::AccessAction::check, .grant = login},
+                           [this, login](const Result<home::AccessShown>& held) {
+                             if (!held && held.error().code == ErrorCode::login_needed) {
+                               policy_.end_with(login);
+                               follow_policy();
+                             }
+                           });
   }
   timer_ = running_.empty() ? nullptr : context_.loop.after(tick_period, [this] { tick(); });
 }

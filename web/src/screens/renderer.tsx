@@ -86,6 +86,8 @@ export function RendererScreen({ id }: { id: string }) {
     [400, 404].includes(playback.error.status);
   const remote = (now: Playback) => {
     const { state, item, index = 0, length, positionMs = 0, error } = now;
+    // The last answer is out of date while the renderer is gone.
+    if (playback.error !== undefined) return null;
     const isOn = state === "playing" || state === "starting";
     return (
       <div class="panel remote">

@@ -32,7 +32,7 @@ export function AddScreen({ code, onAdded }: AddProps) {
   const hint = "Approve only a code on a screen that you see. It gets what you play on it.";
   return (
     <Form submit="Add the screen" onSubmit={add}>
-      {!code && <p>In the TV's browser, open the home's short address or {address}.</p>}
+      {!code && <p>In the TV's browser, open {address} or, if you have one, the short address.</p>}
       <Field label="Code" name="code" defaultValue={code} hint={hint} required {...verbatim} />
       <Field label="Name" name="name" defaultValue="TV" />
       <Select label="For" name="length" options={lengths} />
