@@ -7,13 +7,14 @@ import os
 import pathlib
 import shutil
 import ssl
+import subprocess
 import tempfile
 import time
 import unittest
 import urllib.parse
 
-from cluster import (MEDIA, Cluster, EdgeCluster, free_port, https_connection, media_files,
-                     padded_film, wait_for)
+from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, free_port, https_connection,
+                     media_files, padded_film, wait_for)
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
 
 PUBLIC = "https://attic.test"
@@ -140,12 +141,16 @@ class AccessTest(StreamTest):
         self.assertEqual(self.status(self.base + "items", phone), 401)
 
     def test_a_guest_plays_only_shared_things_on_a_screen_and_never_in_the_lan(self):
-        self.ann.json("share", "create", "Attic:Music", "--to", "bob", "--yes")
-        self.addCleanup(self.ann.json, "share", "revoke", "Attic:Music", "--to", "bob")
+        def phones(choice):
+            subprocess.run([PROGRAM, "screen", "phones", choice], env=self.attic.environment,
+                           check=True, capture_output=True)
+
+        share = self.ann.json("share", "create", "Attic:Music", "--to", "bob", "--yes")
+        self.addCleanup(self.ann.json, "share", "revoke", share["number"])
         wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, 30, 0.3)
         guest = self.sign_in(self.bob, "Bob's TV remote")
-        self.attic.json("screen", "phones", "on")
-        self.addCleanup(self.attic.json, "screen", "phones", "off")
+        phones("on")
+        self.addCleanup(phones, "off")
         self.assertFalse(self.json("/api/v1/session", guest)["can"]["renderers"])
         code = self.json("/tv", method="POST")["code"]
         screen = self.json("/api/v1/screens", guest, "POST", {"code": code}, schema="Screen")

@@ -161,7 +161,8 @@ class TranscodeTest(unittest.TestCase):
         for title in ("camera", "old", "grain"):
             with self.subTest(title):
                 segments = self.segments(title)
-                self.assertEqual(len(segments), 3)
+                # The picture of "grain" is copied, and copied segments are longer.
+                self.assertEqual(len(segments), 2 if title == "grain" else 3)
                 found = probe(b"".join(segments))
                 frames = 225 if title == "grain" else FRAMES
                 self.assertEqual(len(found["video"]["times"]), frames)
