@@ -54,8 +54,14 @@ void prepare_request(SoupSession* /*session*/, SoupMessage* message, void* /*dat
 GObjectPtr<GUPnPContext> open_context(const dlna::LanInterface& lan) {
   const GObjectPtr<GInetAddress> address(g_inet_address_new_from_string(lan.address.c_str()));
   g_autoptr(GError) error = nullptr;
-  GObjectPtr<GUPnPContext> context(
-      gupnp_context_new_full(lan.name.c_str(), address.get(), 0, GSSDP_UDA_VERSION_1_0, &error));
+  // GUPnP picks a free UDP port and then needs the TCP port of that number, which may be in use.
+  constexpr int ports_to_try = 16;
+  GObjectPtr<GUPnPContext> context;
+  for (int tried = 0; !context && tried < ports_to_try; ++tried) {
+    g_clear_error(&error);
+    context.reset(
+        gupnp_context_new_full(lan.name.c_str(), address.get(), 0, GSSDP_UDA_VERSION_1_0, &error));
+  }
   if (!context) {
     logs::warning("renderer.search_failed", "cannot search for renderers on an interface",
                   {{"interface", lan.name}, {"why", error == nullptr ? "" : error->message}});
