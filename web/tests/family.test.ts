@@ -171,7 +171,13 @@ test("a new person is invited, sees only their folders, and manages nothing", as
   await go(mia, "#/settings");
   await says(mia, "Signed in as Mia on Tablet");
   const offered = await mia.locator(".links .title").allTextContents();
-  assert.deepEqual(offered, ["Playback and appearance", "Connection", "Your data"]);
+  assert.deepEqual(offered, [
+    "Playback and appearance",
+    "Connection",
+    "Screens",
+    "Your data",
+    "Remote control",
+  ]);
   await inspect(mia, "person-settings");
   await go(mia, "#/settings/persons");
   await says(mia, "Ask the home's owner.");
