@@ -28,6 +28,7 @@ export interface FilmStatus {
 
 const silenceMs = 20_000;
 const starvedSecondsMax = 4;
+const firstSegmentSecondsMax = 10;
 
 export const fetchHlsLibrary = () => import("hls.js/light").catch(() => undefined);
 
@@ -182,16 +183,25 @@ export class Film {
     // retries are kept short, because they neither tell the person nor renew a URL.
     const retry = { maxNumRetry: 1, retryDelayMs: 500, maxRetryDelayMs: 500 };
     const patience = { maxTimeToFirstByteMs: 60_000, maxLoadTimeMs: 120_000 };
+    // WebKitGTK may never finish a seek that comes while it decodes the first picture of a film.
+    // So a place that may be in the first segment is sought only after that picture.
+    const { position } = this;
+    const seeksLate = position > 0 && position < firstSegmentSecondsMax;
     const hls = (this.hls = new Library({
-      startPosition: this.position,
+      startPosition: seeksLate ? 0 : position,
       enableWorker: false,
-      // A copied segment is long, and can play while the rest of it arrives.
-      progressive: true,
+      // A copied segment is long, and can play while the rest of it arrives. hls.js calls
+      // this experimental, so only Chromium, where it is tested, gets it.
+      progressive: navigator.userAgent.includes("Chrome/"),
       backBufferLength: 60,
       maxMaxBufferLength: 60,
       preserveManualLevelOnError: true,
       fragLoadPolicy: { default: { ...patience, timeoutRetry: retry, errorRetry: retry } },
     }));
+    if (seeksLate) {
+      const seek = () => this.hls === hls && video.currentTime < 0.5 && this.seek(position);
+      video.addEventListener("loadeddata", seek, { once: true, signal: this.listeners.signal });
+    }
     hls.on(Library.Events.MANIFEST_PARSED, (_, { levels }) => {
       hls.startLevel = levels.length - 1;
       // One slow segment must not make the home encode a picture that it can copy.
