@@ -29,6 +29,8 @@ export interface FilmStatus {
 const silenceMs = 20_000;
 const starvedSecondsMax = 4;
 const firstSegmentSecondsMax = 10;
+const firstPictureMs = 3000;
+const isChromium = navigator.userAgent.includes("Chrome/");
 
 export const fetchHlsLibrary = () => import("hls.js/light").catch(() => undefined);
 
@@ -172,10 +174,37 @@ export class Film {
       this.starvedSeconds = 0;
       if (library) this.attach(library.default, plan);
       else video.src = plan.url;
-      // If the browser wants a tap first, the play button stays on the screen.
-      if (this.shouldPlay) video.play().catch(() => {});
+      if (library && this.startsLate) this.startAfterFirstPicture(library.default);
+      else this.start();
     }
     showSubtitles(plan.subtitles?.url);
+  }
+
+  /** If the browser wants a tap first, the play button stays on the screen. */
+  private start(): void {
+    if (this.shouldPlay) video.play().catch(() => {});
+  }
+
+  /**
+   * WebKitGTK may never finish a seek that comes while it decodes a film's first picture. hls.js
+   * seeks to the starting place, and over the gap before the first frame unless the film is paused.
+   */
+  private get startsLate(): boolean {
+    return !isChromium && this.position < firstSegmentSecondsMax;
+  }
+
+  private startAfterFirstPicture(Library: typeof Hls): void {
+    const { hls, position } = this;
+    const picture = new Promise((go) => {
+      video.addEventListener("loadeddata", go, { once: true });
+      // After a long gap, no picture comes until hls.js has jumped.
+      hls?.once(Library.Events.FRAG_BUFFERED, () => setTimeout(go, firstPictureMs));
+    });
+    void picture.then(() => {
+      if (hls !== this.hls) return;
+      if (position > 0 && video.currentTime < 0.5) this.seek(position);
+      this.start();
+    });
   }
 
   private attach(Library: typeof Hls, plan: PlaybackPlan): void {
@@ -183,25 +212,17 @@ export class Film {
     // retries are kept short, because they neither tell the person nor renew a URL.
     const retry = { maxNumRetry: 1, retryDelayMs: 500, maxRetryDelayMs: 500 };
     const patience = { maxTimeToFirstByteMs: 60_000, maxLoadTimeMs: 120_000 };
-    // WebKitGTK may never finish a seek that comes while it decodes the first picture of a film.
-    // So a place that may be in the first segment is sought only after that picture.
-    const { position } = this;
-    const seeksLate = position > 0 && position < firstSegmentSecondsMax;
     const hls = (this.hls = new Library({
-      startPosition: seeksLate ? 0 : position,
+      startPosition: this.startsLate ? 0 : this.position,
       enableWorker: false,
       // A copied segment is long, and can play while the rest of it arrives. hls.js calls
       // this experimental, so only Chromium, where it is tested, gets it.
-      progressive: navigator.userAgent.includes("Chrome/"),
+      progressive: isChromium,
       backBufferLength: 60,
       maxMaxBufferLength: 60,
       preserveManualLevelOnError: true,
       fragLoadPolicy: { default: { ...patience, timeoutRetry: retry, errorRetry: retry } },
     }));
-    if (seeksLate) {
-      const seek = () => this.hls === hls && video.currentTime < 0.5 && this.seek(position);
-      video.addEventListener("loadeddata", seek, { once: true, signal: this.listeners.signal });
-    }
     hls.on(Library.Events.MANIFEST_PARSED, (_, { levels }) => {
       hls.startLevel = levels.length - 1;
       // One slow segment must not make the home encode a picture that it can copy.
