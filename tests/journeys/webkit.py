@@ -32,7 +32,10 @@ class WebKit:
             with on_host(self.host), OPENER.open(request, timeout=2 * PATIENCE_S) as answer:
                 return json.load(answer)["value"]
         except urllib.error.HTTPError as error:
-            raise RuntimeError(f"{path} {parameters}: {error.read().decode()}") from None
+            text = error.read().decode()
+            # A page that is being left has no answer, which fails a check but not the driver.
+            kind = AssertionError if "no such frame" in text else RuntimeError
+            raise kind(f"{path} {parameters}: {text}") from None
         except urllib.error.URLError as error:
             raise AssertionError(f"WebKitWebDriver does not listen: {error}") from None
 
