@@ -80,6 +80,22 @@ http::RouteHandler view_route(const ApiContext& context, home::View view) {
   };
 }
 
+/// A home of an earlier release lacks the views after `queue`. One that cannot be asked is taken to
+/// have them all.
+void list_views(const ApiContext& context, const ExchangePtr& exchange, const PathValues& values) {
+  const auto home = home_of(values);
+  if (!home) {
+    exchange->respond(http::problem_of(home.error()));
+    return;
+  }
+  context.library.show(
+      home.value(), home::view_id(home::View::series), [exchange](const Result<home::Item>& view) {
+        const bool is_older = !view && (view.error().code == ErrorCode::item_unknown ||
+                                        view.error().code == ErrorCode::home_outdated);
+        exchange->respond(ok(views_json(is_older)));
+      });
+}
+
 /// By the path that people see, or by the id that shares have.
 Result<home::FindFolder> folder_question(const http::Request& request) {
   const auto query = http::Query::parse(request.query);
@@ -181,9 +197,8 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
              });
   router.add({"GET", "/api/v1/homes/{home}/items"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/views"},
-             [](const ExchangePtr& exchange, const PathValues& values) {
-               const auto home = home_of(values);
-               exchange->respond(home ? ok(views_json()) : http::problem_of(home.error()));
+             [context](const ExchangePtr& exchange, const PathValues& values) {
+               list_views(context, exchange, values);
              });
   router.add({"GET", "/api/v1/homes/{home}/views/{view}"}, browse_route(context));
   router.add({"GET", "/api/v1/homes/{home}/queue"}, view_route(context, home::View::queue));

@@ -3,10 +3,10 @@
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/playback_route.hpp"
 #include "nodes/home/media/archive_files.hpp"
-#include "nodes/home/api/music_json.hpp"
-#include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -198,9 +198,12 @@ Json homes_json(const client::HomesView& view) {
   return {{"homes", std::move(own)}};
 }
 
-Json views_json() {
+Json views_json(bool is_home_older) {
   Json views = Json::array();
   for (const auto& each : home::view_names) {
+    if (is_home_older && each.view > home::View::queue) {
+      continue;
+    }
     views.push_back(
         {{"name", each.name}, {"id", to_text(home::view_id(each.view))}, {"title", each.title}});
   }
