@@ -1,5 +1,6 @@
 #include "nodes/common/store/open_store.hpp"
 
+#include "nodes/common/store/container_credentials.hpp"
 #include "nodes/common/store/s3_backend.hpp"
 #include "nodes/common/support/files.hpp"
 
@@ -13,9 +14,14 @@ Result<std::shared_ptr<ObjectStore>> open_store(std::string_view location,
                                                 const StoreOptions& options) {
   if (is_s3(location)) {
     const auto place = find_s3_place(location, options.variables);
-    const auto credentials = place ? find_s3_credentials(options.variables) : place.error();
-    if (!credentials) {
-      return credentials.error();
+    if (!place) {
+      return place.error();
+    }
+    if (const auto keys = find_s3_credentials(options.variables); !keys) {
+      const auto agent = ContainerCredentials::find_agent(options.variables);
+      if (!agent || agent.value().empty()) {
+        return agent ? keys.error() : agent.error();
+      }
     }
     return verified_store(s3_backend(place.value(), options), options.objects_verify_themselves);
   }

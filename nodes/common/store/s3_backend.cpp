@@ -5,13 +5,16 @@
 
 #include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
+#include "nodes/common/store/container_credentials.hpp"
 #include "nodes/common/store/s3_http.hpp"
 #include "nodes/common/store/s3_xml.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <fmt/format.h>
 #include <initializer_list>
+#include <openssl/evp.h>
 
 namespace hearth::store {
 namespace {
@@ -68,6 +71,29 @@ Error refusal_of(long status, const std::string& code) {
                                             : "check that the endpoint is an S3 service");
 }
 
+/// A bucket with Object Lock takes no upload without a checksum, and Content-MD5 is the one that
+/// every S3 service knows. It is left out where the system forbids MD5.
+Result<S3Request> with_checksum(S3Request request, const Deadline& deadline) {
+  const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> md5(EVP_MD_CTX_new(),
+                                                                    EVP_MD_CTX_free);
+  if (!md5 || EVP_DigestInit_ex(md5.get(), EVP_md5(), nullptr) != 1) {
+    return request;
+  }
+  const auto read = request.body.visit(deadline, [&md5](BytesView bytes) {
+    EVP_DigestUpdate(md5.get(), bytes.data(), bytes.size());
+    return Result<void>();
+  });
+  if (!read) {
+    return read.error();
+  }
+  std::array<std::uint8_t, 16> digest{};
+  std::array<std::uint8_t, 25> base64{};
+  EVP_DigestFinal_ex(md5.get(), digest.data(), nullptr);
+  const auto size = EVP_EncodeBlock(base64.data(), digest.data(), static_cast<int>(digest.size()));
+  request.headers.push_back("Content-MD5: " + std::string(base64.begin(), base64.begin() + size));
+  return request;
+}
+
 class S3Backend final : public Backend {
  public:
   S3Backend(const S3Place& place, StoreOptions options)
@@ -90,7 +116,7 @@ class S3Backend final : public Backend {
     }
     request.body = source;
     request.body_hash = hash.value();
-    const auto response = send(request, deadline);
+    const auto response = upload(request, deadline);
     return response ? Result<void>() : response.error();
   }
 
@@ -158,10 +184,26 @@ class S3Backend final : public Backend {
                         request.key.empty() ? place_.prefix : request.key, error.detail)};
   }
 
+  Result<S3Credentials> find_credentials(const Deadline& deadline) {
+    auto found = find_s3_credentials(options_.variables);
+    if (found) {
+      return found;
+    }
+    const auto agent = ContainerCredentials::find_agent(options_.variables);
+    return agent && !agent.value().empty()
+               ? container_.get(agent.value(), options_.variables, http_, deadline)
+               : Error{ErrorCode::not_allowed, found.error().detail};
+  }
+
+  Result<S3Response> upload(const S3Request& request, const Deadline& deadline) {
+    const auto checked = with_checksum(request, deadline);
+    return checked ? send(checked.value(), deadline) : checked.error();
+  }
+
   Result<S3Response> send_once(const S3Request& request, const Deadline& deadline) {
-    const auto credentials = find_s3_credentials(options_.variables);
+    const auto credentials = find_credentials(deadline);
     if (!credentials) {
-      return Error{ErrorCode::not_allowed, credentials.error().detail};
+      return credentials.error();
     }
     const auto emptied = request.sink == nullptr ? Result<void>() : request.sink->restart();
     auto response = emptied ? http_.send(request, credentials.value(), deadline) : emptied.error();
@@ -212,12 +254,12 @@ class S3Backend final : public Backend {
     if (id.empty()) {
       return named(request, {ErrorCode::message_malformed, "it began no multipart upload"});
     }
-    S3Request upload{"PUT", request.key, {{"uploadId", id}}};
-    const auto parts = send_parts(upload, source, deadline);
-    auto done = parts ? complete(upload, parts.value(), deadline) : parts.error();
+    S3Request whole{"PUT", request.key, {{"uploadId", id}}};
+    const auto parts = send_parts(whole, source, deadline);
+    auto done = parts ? complete(whole, parts.value(), deadline) : parts.error();
     if (!done && done.error().code != ErrorCode::stopping) {
-      upload.method = "DELETE";  // Parts are billed until they are aborted.
-      static_cast<void>(send_once(upload, Deadline({abort_timeout})));
+      whole.method = "DELETE";  // Parts are billed until they are aborted.
+      static_cast<void>(send_once(whole, Deadline({abort_timeout})));
     }
     return done;
   }
@@ -235,7 +277,7 @@ class S3Backend final : public Backend {
         return hash.error();
       }
       request.body_hash = hash.value();
-      const auto response = send(request, deadline);
+      const auto response = upload(request, deadline);
       if (!response) {
         return response.error();
       }
@@ -264,6 +306,7 @@ class S3Backend final : public Backend {
   S3Place place_;
   StoreOptions options_;
   S3Http http_;
+  ContainerCredentials container_;
 };
 
 }  // namespace

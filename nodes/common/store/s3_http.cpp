@@ -103,13 +103,16 @@ void configure(Exchange& exchange, const S3Place& place, const S3Credentials& cr
   const auto set = [&exchange](CURLoption option, auto value) {
     curl_easy_setopt(exchange.easy, option, value);
   };
-  set(CURLOPT_URL, canonical_url(place, request).c_str());
+  const bool is_signed = request.unsigned_url.empty();
+  set(CURLOPT_URL, (is_signed ? canonical_url(place, request) : request.unsigned_url).c_str());
   set(CURLOPT_PROTOCOLS_STR, "http,https");
   set(CURLOPT_HTTP_VERSION, static_cast<long>(CURL_HTTP_VERSION_1_1));
   set(CURLOPT_CUSTOMREQUEST, request.method.c_str());
-  set(CURLOPT_AWS_SIGV4, fmt::format("aws:amz:{}:s3", place.region).c_str());
-  set(CURLOPT_USERNAME, credentials.access_key.c_str());
-  set(CURLOPT_PASSWORD, credentials.secret_key.c_str());
+  if (is_signed) {
+    set(CURLOPT_AWS_SIGV4, fmt::format("aws:amz:{}:s3", place.region).c_str());
+    set(CURLOPT_USERNAME, credentials.access_key.c_str());
+    set(CURLOPT_PASSWORD, credentials.secret_key.c_str());
+  }
   set(CURLOPT_NOSIGNAL, 1L);
   set(CURLOPT_QUICK_EXIT, 1L);  // A cancelled call does not wait for its name lookup.
   set(CURLOPT_CONNECTTIMEOUT, connect_timeout_s);
@@ -117,7 +120,7 @@ void configure(Exchange& exchange, const S3Place& place, const S3Credentials& cr
   set(CURLOPT_LOW_SPEED_TIME, request.method == "POST" ? 0L : stall_timeout_s);
   set(CURLOPT_WRITEFUNCTION, &receive_body);
   set(CURLOPT_WRITEDATA, static_cast<void*>(&exchange));
-  if (place.is_loopback) {
+  if (place.is_loopback || !is_signed) {
     set(CURLOPT_PROXY, "");
   }
   set(CURLOPT_CAINFO, place.ca_bundle.empty() ? trusted_roots_file() : place.ca_bundle.c_str());

@@ -20,7 +20,8 @@ struct S3Request {
   Source body = {};
   std::string body_hash = sha256_hex({});
   Sink* sink = nullptr;  ///< Takes the body of a successful answer, in place of the response.
-  std::size_t first_bytes = 0;  ///< Asks only for so many, unless it is 0.
+  std::size_t first_bytes = 0;    ///< Asks only for so many, unless it is 0.
+  std::string unsigned_url = {};  ///< If set, the request goes there, unsigned and by no proxy.
 };
 
 struct S3Response {

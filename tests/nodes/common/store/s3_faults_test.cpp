@@ -61,6 +61,59 @@ TEST(S3Faults, APutIsSignedWithItsHashAndSentWholeAgainAfterServerErrors) {
   EXPECT_TRUE(request.ends_with("\r\n\r\nabc"));
 }
 
+TEST(S3Faults, EveryUploadHasTheChecksumThatObjectLockRequires) {
+  ScriptedS3 s3(
+      {answer(200),
+       answer(
+           200,
+           "<InitiateMultipartUploadResult><UploadId>u</UploadId></InitiateMultipartUploadResult>"),
+       answer(200, "", "ETag: 1"), answer(200, "", "ETag: 2"),
+       answer(200,
+              "<CompleteMultipartUploadResult><ETag>e</ETag></CompleteMultipartUploadResult>")});
+  const auto store = store_at(s3.endpoint());
+  EXPECT_TRUE(store->put("k", bytes_of("abc"), {}));
+  EXPECT_TRUE(store->put("k", bytes_of("12345678abc"), {}));
+  ASSERT_EQ(s3.requests().size(), 5U);
+  const std::string of_abc = "Content-MD5: kAFQmDzST7DWlj99KOF/cg==\r\n";  // RFC 1321, A.5.
+  EXPECT_THAT(s3.requests()[0], HasSubstr(of_abc));
+  EXPECT_THAT(s3.requests()[2], HasSubstr("Content-MD5: JdVa0oOqQAr0ZMdtcTwHrQ==\r\n"));
+  EXPECT_THAT(s3.requests()[3], HasSubstr(of_abc));
+}
+
+Result<std::shared_ptr<ObjectStore>> store_with_agent(const std::string& endpoint,
+                                                      const std::string& agent) {
+  return open_store("s3://bucket/p",
+                    {.variables = variables({{"AWS_ENDPOINT_URL", endpoint},
+                                             {"AWS_CONTAINER_CREDENTIALS_FULL_URI", agent},
+                                             {"AWS_CONTAINER_AUTHORIZATION_TOKEN", "the-pod"}})});
+}
+
+TEST(S3Faults, TemporaryCredentialsComeFromTheAgentOnceItGivesThem) {
+  ScriptedS3 agent({answer(403, "the-pod"), answer(200, "[1"),
+                    answer(200, R"({"AccessKeyId":"id","SecretAccessKey":"s","Token":"t"})")});
+  ScriptedS3 s3({answer(200)});
+  const auto store = store_with_agent(s3.endpoint(), agent.endpoint() + "/v1/credentials").value();
+  for (int refusals = 0; refusals < 2; ++refusals) {
+    const auto refused = store->put("k", bytes_of("x"), {});
+    ASSERT_EQ(code_of(refused), ErrorCode::not_allowed);
+    EXPECT_THAT(refused.error().detail, Not(HasSubstr("the-")));
+  }
+  EXPECT_TRUE(store->put("k", bytes_of("x"), {}));
+  EXPECT_TRUE(store->put("k", bytes_of("x"), {}));
+  ASSERT_EQ(agent.requests().size(), 3U);
+  EXPECT_THAT(agent.requests()[2], StartsWith("GET /v1/credentials "));
+  EXPECT_THAT(agent.requests()[2], HasSubstr("Authorization: the-pod\r\n"));
+  EXPECT_THAT(s3.requests().at(1), HasSubstr("Credential=id/"));
+  EXPECT_THAT(s3.requests().at(1), HasSubstr("x-amz-security-token: t\r\n"));
+}
+
+TEST(S3Faults, AnAgentOnAnotherHostNeedsHttps) {
+  for (const auto* agent : {"http://agent.invalid/", "http://localhost.invalid/",
+                            "http://localhost:1@agent.invalid/"}) {
+    EXPECT_FALSE(store_with_agent("http://127.0.0.1:9", agent)) << agent;
+  }
+}
+
 TEST(S3Faults, GivesUpAfterFiveAttempts) {
   ScriptedS3 s3({answer(502, "<html>")});
   EXPECT_EQ(text_at(*store_at(s3.endpoint()), "k"), "overloaded");
