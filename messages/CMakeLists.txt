@@ -79,6 +79,7 @@ hearth_layer(messages FOLDER messages
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp base/language.hpp home/film_streams.hpp
     edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
+    edge/certificate_policy.hpp
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp
     home/cue_sheet.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp

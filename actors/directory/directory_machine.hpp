@@ -66,6 +66,7 @@ class DirectoryMachine {
     std::shared_ptr<MapView> map;
     std::map<GroupId, GroupPort> groups;
     std::uint64_t quota_bytes = 0;  ///< A month, of any account; 0: no limit.
+    CertificatePort certificates = {};
   };
 
   /// `clock` and the rows of the groups outlive the machine.
@@ -186,7 +187,7 @@ class DirectoryMachine {
   unsigned elections_awaited_ = 0;
   std::vector<UnderWay> parked_;  ///< Unsent errands that wait for those elections, oldest first.
   PresenceTable presence_;
-  EdgeRequests edges_;
+  EdgeRequests edges_{config_.certificates};
   RecentAccounts known_;
   GuessLimit<NodeId> wrong_by_device_{wrong_names_per_device_max};  ///< Of names of accounts.
   GuessLimit<AccountId> wrong_by_account_{wrong_names_per_account_max};

@@ -18,7 +18,15 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& he
     } else if (!request.reply_to) {
       taking_names_.erase(request.from);
     }
-    return pack(answer_header(header), edge::EdgeDescribed{edges_.service()});
+    const auto policy =
+        certificates_ && request.role == Role::home ? certificates_() : edge::CertificatePolicy{};
+    const auto is_bound = [](const edge::Authority& each) { return !each.eab_key.empty(); };
+    // Anybody can call as a home, but only one with an account is attached.
+    if (std::ranges::any_of(policy.authorities, is_bound) &&
+        presence.super_peers_of(request.from).empty()) {
+      return Error{ErrorCode::home_offline, "the home is attached to no super-peer"};
+    }
+    return pack(answer_header(header), edge::EdgeDescribed{edges_.service(), policy});
   }
   if (header.kind == MessageKind::introduce_edge) {
     if (const auto introduced = edges_.introduce(request, nodes); !introduced) {

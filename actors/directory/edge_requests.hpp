@@ -2,14 +2,19 @@
 
 #include "actors/directory/presence_table.hpp"
 #include "actors/runtime/edge_sessions.hpp"
+#include "messages/edge/certificate_policy.hpp"
 #include "messages/envelope/header.hpp"
 
 #include <functional>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace hearth::directory {
+
+/// Returns the operator's present policy, without blocking. Empty: there is none.
+using CertificatePort = std::function<edge::CertificatePolicy()>;
 
 /// EdgeRequests answers `IntroduceEdge`, `LocateHome` and `DescribeEdge`. They need no account and
 /// no quorum, and all that it knows ends with the session that told it. Pure.
@@ -17,6 +22,8 @@ class EdgeRequests {
  public:
   /// Returns the devices of the account with this name. There are none if it is not known here.
   using HomesNamed = std::function<std::vector<NodeId>(const std::string& name)>;
+
+  explicit EdgeRequests(CertificatePort certificates) : certificates_(std::move(certificates)) {}
 
   /// Errors: those that edge_messages.hpp names at each request.
   [[nodiscard]] Result<Envelope> answer(const Delivered& request, const Header& header,
@@ -29,6 +36,7 @@ class EdgeRequests {
   }
 
  private:
+  CertificatePort certificates_;
   EdgeSessions edges_;
   std::map<NodeId, std::uint64_t> taking_names_;  ///< The sessions of homes that have said so.
 };

@@ -125,6 +125,11 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Ins
   const auto described =
       answer.answer ? unpack<EdgeDescribed>(answer.answer.value()) : answer.answer.error();
   if (described && is_enabled_) {
+    // The policy comes first, because the home orders its certificate when it hears of an edge.
+    if (const auto& policy = described.value().certificates;
+        std::exchange(policy_, policy) != policy) {
+      out.commands.emplace_back(policy);
+    }
     out.commands.emplace_back(described.value().service);
   }
   ask_again(described && !described.value().service.domain.empty(), out);

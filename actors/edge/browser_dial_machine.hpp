@@ -44,7 +44,7 @@ struct DialBrowser {
 class BrowserDialMachine {
  public:
   using External = std::variant<EnableBrowsers, Vouch, TakeName>;
-  using Command = std::variant<EdgeService, DialBrowser, link::ParkingWish>;
+  using Command = std::variant<EdgeService, DialBrowser, link::ParkingWish, CertificatePolicy>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "browsers";
 
@@ -79,6 +79,7 @@ class BrowserDialMachine {
   NodeId self_;
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
+  CertificatePolicy policy_;  ///< As the node was told last.
   bool is_enabled_ = false;
   bool takes_name_ = false;
   bool is_asking_ = false;

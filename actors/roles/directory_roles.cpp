@@ -134,6 +134,7 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
   return {
       DirectoryMachine::name,
       [config = group_config(member, settings), nodes = member.nodes, &clock,
+       certificates = settings.certificates,
        shared = std::move(shared)](caf::event_based_actor* root, const NodePorts& ports,
                                    const caf::actor& /*writer*/, const caf::actor& link) mutable {
         const auto views = shared->views;
@@ -142,8 +143,8 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
           const auto view = views.find(group);
           return view == views.end() ? NodeId{} : view->second->leader();
         };
-        DirectoryMachine::Config front{config.self, nodes, config.map, ports_of(*shared),
-                                       config.quota_bytes};
+        DirectoryMachine::Config front{
+            config.self, nodes, config.map, ports_of(*shared), config.quota_bytes, certificates};
         auto groups = spawn_groups(root, ports, link, config, clock, *shared);
         const auto hand_over = [groups = std::move(groups)](directory::ToGroup order) {
           caf::anon_send(groups.at(static_cast<std::uint32_t>(order.group)),

@@ -51,6 +51,7 @@ struct DirectorySettings {
   std::size_t accounts_held = directory::AccountGroup::accounts_max;
   replication::GroupOptions group = {};
   directory::AvatarPort avatars = {};  ///< Empty: the directory has no store.
+  directory::CertificatePort certificates = {};
 };
 
 /// The operator's way to a directory's replicas and back.

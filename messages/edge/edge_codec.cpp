@@ -58,18 +58,52 @@ struct Codec<edge::DescribeEdge> {
 };
 
 template <>
+struct Codec<edge::Authority> {
+  using Wire = wire::Authority;
+  static void write(Wire::Builder to, const edge::Authority& from) {
+    to.setDirectory(text_of(from.directory));
+    to.setEabKid(text_of(from.eab_kid));
+    to.setEabKey(text_of(from.eab_key));
+  }
+  static edge::Authority read(Wire::Reader from, FieldReader& in) {
+    constexpr auto most = edge::Authority::text_bytes_max;
+    edge::Authority authority{in.text(from.getDirectory(), most, "directory"),
+                              in.text(from.getEabKid(), most, "eab_kid"),
+                              in.text(from.getEabKey(), most, "eab_key")};
+    if (!authority.is_valid()) {
+      in.refuse("authorities", "has no https URL, or half a binding");
+    }
+    return authority;
+  }
+};
+
+template <>
 struct Codec<edge::EdgeDescribed> {
   using Wire = wire::EdgeDescribed;
   static void write(Wire::Builder to, const edge::EdgeDescribed& from) {
     to.setDomain(text_of(from.service.domain));
     to.setPort(from.service.port);
+    const auto& [authorities, before, within] = from.certificates;
+    if (!authorities.empty()) {
+      auto list = to.initAuthorities(static_cast<unsigned>(authorities.size()));
+      for (unsigned i = 0; i < list.size(); ++i) {
+        Codec<edge::Authority>::write(list[i], authorities[i]);
+      }
+    }
+    to.setRenewBefore(
+        static_cast<std::uint32_t>(before.time_since_epoch() / std::chrono::seconds(1)));
+    to.setRenewWithinMinutes(static_cast<std::uint16_t>(within / std::chrono::minutes(1)));
   }
   static edge::EdgeDescribed read(Wire::Reader from, FieldReader& in) {
     auto domain = in.text(from.getDomain(), edge::domain_bytes_max, "domain");
     if (!domain.empty() && (!edge::is_domain(domain) || from.getPort() == 0)) {
       in.refuse("domain", "is no DNS name with a port");
     }
-    return {{std::move(domain), from.getPort()}};
+    return {{std::move(domain), from.getPort()},
+            {in.list<edge::Authority>(from.getAuthorities(),
+                                      edge::CertificatePolicy::authorities_max, "authorities"),
+             WallTime(std::chrono::seconds(from.getRenewBefore())),
+             std::chrono::minutes(from.getRenewWithinMinutes())}};
   }
 };
 

@@ -4,6 +4,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
+#include "messages/edge/certificate_policy.hpp"
 #include "messages/edge/home_name.hpp"
 #include "messages/envelope/message_kind.hpp"
 
@@ -42,6 +43,7 @@ struct HomeLocated {
 };
 
 /// From a home, or with `link::feature_films` a client, to a directory. Answer: `EdgeDescribed`.
+/// Refused: `home_offline`, if the answer has a binding key and the home is not attached yet.
 struct DescribeEdge {
   static constexpr MessageKind kind = MessageKind::describe_edge;
   /// For this session, edges may find the home by its account's name. A tell without it ends that.
@@ -52,6 +54,7 @@ struct DescribeEdge {
 struct EdgeDescribed {
   static constexpr MessageKind kind = MessageKind::edge_described;
   EdgeService service;
+  CertificatePolicy certificates = {};  ///< Only for homes.
   friend bool operator==(const EdgeDescribed&, const EdgeDescribed&) = default;
 };
 

@@ -22,9 +22,18 @@ struct DescribeEdge {
   takesName @0 :Bool;
 }
 
+struct Authority {
+  directory @0 :Text;  # The https URL of an ACME directory.
+  eabKid @1 :Text;
+  eabKey @2 :Text;
+}
+
 struct EdgeDescribed {
   domain @0 :Text;  # Empty: the service has no edge.
   port @1 :UInt16;
+  authorities @2 :List(Authority);  # In order of preference.
+  renewBefore @3 :UInt32;           # Seconds since 1970; 0: no early renewal.
+  renewWithinMinutes @4 :UInt16;
 }
 
 struct OrderBrowserDial {

@@ -37,8 +37,8 @@ void SimSite::take(const edge::BrowserDialMachine::Command& command) {
     dial(*order);
   } else if (const auto* wish = std::get_if<link::ParkingWish>(&command)) {
     pool_.want(*wish);
-  } else {
-    service_ = std::get<edge::EdgeService>(command);
+  } else if (const auto* service = std::get_if<edge::EdgeService>(&command)) {
+    service_ = *service;
   }
 }
 

@@ -29,6 +29,13 @@ inline void fill(Filler& f, edge::HomeLocated& to) {
 inline void fill(Filler& f, edge::EdgeDescribed& to) {
   to.service.domain = f.largest() ? std::string(edge::domain_bytes_max, 'x') : "homes.test";
   f.number(to.service.port);
+  if (f.largest()) {
+    using edge::CertificatePolicy;
+    const auto longest = "https://" + std::string(edge::Authority::text_bytes_max - 8, 'x');
+    to.certificates = {{CertificatePolicy::authorities_max, {longest, longest, longest}},
+                       WallTime(std::chrono::seconds(0xFFFF'FFFFU)),
+                       CertificatePolicy::renew_within_max};
+  }
 }
 
 inline void fill(Filler& f, edge::OrderBrowserDial& to) {
