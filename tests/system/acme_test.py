@@ -20,6 +20,7 @@ from cluster import Cluster, EdgeCluster, alive, free_port, wait_for
 from https_site import Home, Http2Client, make_certificate, plain_request, tls_socket
 
 PAGE = {"Hearth-Page": "1"}
+BINDING_KEY = "k" * 64
 
 
 class RateLimitingCa(http.server.BaseHTTPRequestHandler):
@@ -91,14 +92,15 @@ class AcmeTest(unittest.TestCase):
         self.addCleanup(process.kill)
         return process
 
-    def start_pebble(self, lifetime_s=86400):
+    def start_pebble(self, lifetime_s=86400, is_bound=False):
         """Returns the process, and the file with its root."""
         dns, management = f"127.0.0.1:{free_port()}", f"127.0.0.1:{free_port()}"
         (self.work / "pebble.json").write_text(json.dumps({"pebble": {
             "listenAddress": f"127.0.0.1:{self.ca_port}", "managementListenAddress": management,
             "certificate": str(self.api_certificate), "privateKey": str(self.api_key),
             "httpPort": self.url.port, "tlsPort": self.url.port,
-            "certificateValidityPeriod": lifetime_s}}))
+            "certificateValidityPeriod": lifetime_s, "externalAccountBindingRequired": is_bound,
+            "externalAccountMACKeys": {"kid-1": BINDING_KEY}}}))
         self.spawn("pebble-challtestsrv", "-defaultIPv4", "127.0.0.1", "-defaultIPv6", "", "-dns01",
                    dns, "-http01", "", "-https01", "", "-tlsalpn01", "", "-management",
                    "127.0.0.1:0")
@@ -192,7 +194,8 @@ class AcmeTest(unittest.TestCase):
         self.home.wait_until("ready")
         self.connect(root)
 
-    def test_a_rate_limit_is_kept_over_a_restart_and_against_the_owner(self):
+    def start_rate_limiting_ca(self):
+        """Returns the server, and the time until which it refuses."""
         server = http.server.HTTPServer(("127.0.0.1", self.ca_port), RateLimitingCa)
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.load_cert_chain(self.api_certificate, self.api_key)
@@ -202,11 +205,75 @@ class AcmeTest(unittest.TestCase):
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)
+        return server, until
+
+    def publish_policy(self, text, authorities):
+        """Writes certificates.toml, and waits until every directory names so many CAs."""
+        directories = [each for each in self.cluster.ready["processes"]
+                       if each["role"] == "directory"]
+        for each in directories:
+            words = pathlib.Path(f"/proc/{each['pid']}/cmdline").read_text().split("\0")
+            path = pathlib.Path(words[words.index("--cluster") + 1]).with_name("certificates.toml")
+            path.write_text(text)
+            self.addCleanup(path.unlink, missing_ok=True)
+        ports = [int(each["admin"].rpartition(":")[2]) for each in directories]
+        wait_for("the policy", lambda: all(
+            f"\nhearth_certificate_authorities {authorities}\n".encode()
+            in plain_request(port, "/metrics")[2] for port in ports), 20, 0.2)
+
+    def test_a_home_falls_back_to_the_services_second_ca_and_renews_early(self):
+        def issued():
+            return self.home.metric('hearth_https_certificate_orders_total{outcome="issued"')
+
+        refusing, _ = self.start_rate_limiting_ca()
+        first = f'[[authority]]\ndirectory = "https://127.0.0.1:{self.ca_port}/dir"\n'
+        self.ca_port = free_port()
+        _, root = self.start_pebble(is_bound=True)
+        second = (f'[[authority]]\ndirectory = "https://127.0.0.1:{self.ca_port}/dir"\n'
+                  f'eab_kid = "kid-1"\neab_key = "{BINDING_KEY}"\n')
+        self.publish_policy(first + second, 2)
+        self.home.start("--https").wait_until("ready", patience=60)
+        self.assertEqual(refusing.requests, 1)
+        before = self.connect(root).socket.getpeercert()
+
+        self.assertEqual(self.home.https_command("renew").returncode, 0)
+        wait_for("the owner's renewal", lambda: issued() == 2, 60)
+        self.assertNotEqual(self.connect(root).socket.getpeercert(), before)
+
+        self.home.stop()
+        soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=2)
+        self.publish_policy(
+            f'renew_before = {soon:%Y-%m-%dT%H:%M:%SZ}\nrenew_within = "0s"\n{second}', 1)
+        self.assertEqual(self.home.start("--https").status()["state"], "ready")
+        wait_for("the operator's renewal", lambda: issued() == 1, 60)
+        self.assertNotIn(BINDING_KEY, self.home.log() + self.cluster.log())
+
+        self.publish_policy("[[authority]]\ndirectory = 'http://ca.test'\n", 1)
+        wait_for("the complaint", lambda: b"certificates.toml:1: an authority needs an https URL"
+                 in self.cluster.run("cluster", "check").stdout, 20, 0.5)
+
+    def test_lego_5_gets_its_flags_after_the_command(self):
+        """The stand-in refuses global flags as lego 5 does, and passes the rest to lego 4."""
+        lego = self.work / "lego5"
+        lego.write_text(f"""#!/bin/bash
+[[ $1 == run ]] || {{ echo "flag provided but not defined: -server"; exit 1; }}
+[[ $* != *--tls.port* ]] || exit 1
+shift
+exec {shutil.which("lego")} "${{@/--tls.address/--tls.port}}" run
+""")
+        lego.chmod(0o755)
+        _, root = self.start_pebble()
+        self.start_home("--https", "--lego", lego).wait_until("ready")
+        self.connect(root)
+
+    def test_a_rate_limit_is_kept_over_a_restart_and_against_the_owner(self):
+        server, until = self.start_rate_limiting_ca()
         status = self.start_home("--https").wait_until("failing", "rate-limiting")
         self.assertEqual(status["retryAt"], f"{until:%Y-%m-%dT%H:%M:%SZ}")
         self.home.stop()
         self.start_home("--https")
         self.home.https_command("on")
+        self.home.https_command("renew")
         time.sleep(3)  # Long enough for the home to hear of its edge and ask again.
         self.assertEqual((self.home.status(), server.requests), (status, 1))
 

@@ -11,7 +11,6 @@
 #include <CLI/Formatter.hpp>
 #include <fmt/format.h>
 #include <memory>
-#include <optional>
 #include <poll.h>
 
 namespace hearth::cli {
@@ -48,16 +47,20 @@ void print_status(const Json& status) {
   }
 }
 
-/// Without a `choice` it only reads.
-Result<Json> ask_home(ConnectionOptions options, std::optional<bool> choice) {
+enum class HttpsWish { status, on, off, renew };
+
+Result<Json> ask_home(ConnectionOptions options, HttpsWish wish) {
   options.prefers_home = true;
   const auto connection = find_connection(options, process_environment);
   if (!connection) {
     return connection.error();
   }
-  const auto ask = [choice](const Connection& with) {
+  const auto ask = [wish](const Connection& with) {
     const ApiClient api(with);
-    return choice ? api.send("PUT", "/https", {{"enabled", *choice}}) : api.get("/https");
+    return wish == HttpsWish::status ? api.get("/https")
+           : wish == HttpsWish::renew
+               ? api.post("/https")
+               : api.send("PUT", "/https", {{"enabled", wish == HttpsWish::on}});
   };
   auto status = ask(connection.value());
   if (status || status.error().code != ErrorCode::not_found) {
@@ -67,25 +70,30 @@ Result<Json> ask_home(ConnectionOptions options, std::optional<bool> choice) {
   return home ? ask(home.value()) : home.error();
 }
 
-void run_https(Invocation& invocation, const HttpsFlags& flags, std::optional<bool> choice) {
-  const auto answer = ask_home(flags.connection, choice);
+void run_https(Invocation& invocation, const HttpsFlags& flags, HttpsWish wish) {
+  const auto answer = ask_home(flags.connection, wish);
   if (!answer) {
     report(invocation, answer.error());
     return;
   }
   const auto& status = answer.value();
-  if (choice.value_or(false) && text_at(status, "mode") == "edge") {
+  if (wish == HttpsWish::on && text_at(status, "mode") == "edge") {
     fmt::print(stderr,
                "With HTTPS on, the home accepts the terms of its certificate authority (Let's "
-               "Encrypt, unless home.acme_directory names another).\nIts host name, which says "
+               "Encrypt, unless the service or home.acme_directory names another).\nIts host name, "
+               "which says "
                "nothing about you, is published in Certificate Transparency logs.\n");
   }
   if (flags.json) {
     fmt::print("{}\n", escape_json_controls(status.dump()));
   } else {
     print_status(status);
+    if (wish == HttpsWish::renew) {
+      fmt::print(
+          "The home orders a new certificate. `hearth https status` shows when it is there.\n");
+    }
   }
-  if (!choice && status.contains("problem")) {
+  if (wish == HttpsWish::status && status.contains("problem")) {
     invocation.exit_code = static_cast<int>(ExitCode::degraded);
   }
 }
@@ -97,7 +105,7 @@ void wait_for_certificate(const ApiClient& api) {
   constexpr Millis patience{120'000};
   for (Millis waited{0}; waited < patience; waited += pause) {
     auto status = api.get("/https");
-    status = status ? status : ask_home({}, std::nullopt);
+    status = status ? status : ask_home({}, HttpsWish::status);
     const auto state = status ? text_at(status.value(), "state") : "";
     if (state != "waiting" && state != "requesting") {
       return;
@@ -113,19 +121,20 @@ void add_https_commands(CLI::App& app, Invocation& invocation) {
   auto* group =
       app.add_subcommand("https", "Let browsers and phone apps reach a home from anywhere");
   group->require_subcommand(1);
-  const auto add = [&](const char* name, const char* help, std::optional<bool> choice) {
+  const auto add = [&](const char* name, const char* help, HttpsWish wish) {
     const auto flags = std::make_shared<HttpsFlags>();
     auto* command = group->add_subcommand(name, help);
     add_gateway_choice(*command, flags->connection);
     command->add_flag("--json", flags->json, "Print JSON");
-    command->callback([&invocation, flags, choice] { run_https(invocation, *flags, choice); });
+    command->callback([&invocation, flags, wish] { run_https(invocation, *flags, wish); });
   };
   add("on",
       "Turn HTTPS on. This accepts the terms of the certificate authority, which publishes the "
       "home's host name",
-      true);
-  add("off", "Turn HTTPS off and close its connections. Logins and links are kept", false);
-  add("status", "Show the home's address, its certificate and any problem", std::nullopt);
+      HttpsWish::on);
+  add("off", "Turn HTTPS off and close its connections. Logins and links are kept", HttpsWish::off);
+  add("renew", "Order a new certificate now, as after a revocation", HttpsWish::renew);
+  add("status", "Show the home's address, its certificate and any problem", HttpsWish::status);
 }
 
 }  // namespace hearth::cli

@@ -2,11 +2,13 @@
 hearth_layer(cluster_roles FOLDER nodes/cluster/roles
   SOURCES bandwidth_settings.cpp directory_role.cpp edge_role.cpp edge_site.cpp event_settings.cpp
     export_health.cpp fleet_settings.cpp replica_health.cpp store_settings.cpp super_peer_role.cpp
+    certificate_file.cpp relay_gauges.cpp
   HEADERS bandwidth_settings.hpp edge_role.hpp edge_site.hpp event_settings.hpp fleet_settings.hpp
-    export_health.hpp replica_health.hpp roles.hpp store_settings.hpp
+    export_health.hpp replica_health.hpp roles.hpp store_settings.hpp certificate_file.hpp
+    relay_gauges.hpp
   PUBLIC hearth::node_fleet hearth::node_process hearth::node_settings hearth::node_site
     hearth::node_events
   PRIVATE
     hearth::node_cluster hearth::node_storage hearth::storage_rocks hearth::node_edge
-    hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json)
+    hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json PkgConfig::TOMLPLUSPLUS)
 target_precompile_headers(hearth_cluster_roles REUSE_FROM hearth_actors)

@@ -2,6 +2,7 @@
 #include "actors/roles/roles.hpp"
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/fleet/admission.hpp"
+#include "nodes/cluster/roles/certificate_file.hpp"
 #include "nodes/cluster/roles/export_health.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/cluster/roles/roles.hpp"
@@ -13,6 +14,8 @@
 #include "nodes/common/support/files.hpp"
 #include "storage/rocks_event_log.hpp"
 
+#include <algorithm>
+#include <iterator>
 #include <memory>
 #include <utility>
 
@@ -56,13 +59,20 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   const auto emit = [events = dump.value()](TelemetryEvent event) {
     events->emit(std::move(event));
   };
+  const auto certificates = std::make_shared<CertificateFile>(options.node.cluster);
+  process.watch(certificates);
+  const auto checks = [&process, certificates] {
+    auto all = process.link_checks();
+    std::ranges::copy(certificates->checks(), std::back_inserter(all));
+    return all;
+  };
   ActorInput<replication::OperatorInput> input;
   const auto post = [&input](replication::OperatorRequest order) { input.post(std::move(order)); };
   auto listening = OperatorSocket::serve(
       process.data(),
       {post,
        [&process] { return process.log().copy_to(LogCopy::path_in(process.data()).string()); },
-       [&process] { return process.link_checks(); }});
+       checks});
   if (!listening) {
     return listening.error();
   }
@@ -85,7 +95,8 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
       [&passwords](directory::DerivePassword wanted, PasswordWorkers::Done done) {
         passwords.work(std::move(wanted), std::move(done));
       },
-      {.avatars = options.node.store ? avatars.port() : nullptr});
+      {.avatars = options.node.store ? avatars.port() : nullptr,
+       .certificates = [certificates] { return certificates->policy(); }});
   actors.insert(actors.end(), admission.value().begin(), admission.value().end());
   actors.push_back(dump.value()->actor());
   auto served = process.start(std::move(actors));

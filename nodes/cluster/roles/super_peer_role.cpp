@@ -3,6 +3,7 @@
 #include "nodes/cluster/events/stream_events.hpp"
 #include "nodes/cluster/fleet/member.hpp"
 #include "nodes/cluster/relay/splice_engine.hpp"
+#include "nodes/cluster/roles/relay_gauges.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/drain_socket.hpp"
@@ -63,6 +64,19 @@ Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listene
                              });
 }
 
+std::shared_ptr<RelayGauges> watch_load(NodeProcess& process, const relay::ShareLimits& shares,
+                                        ActorInput<relay::RelayMachine>& input,
+                                        const SpliceCounters& counters) {
+  auto gauges = std::make_shared<RelayGauges>(
+      fitting_limits(descriptor_limit()), shares.capacity,
+      RelayGauges::Ports{[&input](relay::DrainAsked asked) { input.post(asked); },
+                         [&counters] {
+                           return counters.bytes_to_clients.load() + counters.bytes_to_homes.load();
+                         }});
+  process.watch(gauges);
+  return gauges;
+}
+
 Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& member) {
   auto opened =
       NodeProcess::open(member.node(), Role::super_peer, "super-peer", options.listen, member);
@@ -94,9 +108,13 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
     return orders.error();
   }
   member.attach(process);
-  const auto command = [&splice = *engine.value(), &desk = *orders.value(), &dump,
-                        &streams](relay::RelayCommand order) {
-    if (const auto* shown = std::get_if<relay::DrainShown>(&order)) {
+  const auto gauges = watch_load(process, options.shares, input, engine.value()->counters());
+  const auto command = [&splice = *engine.value(), &desk = *orders.value(), &dump, &streams,
+                        gauges](relay::RelayCommand order) {
+    const auto* shown = std::get_if<relay::DrainShown>(&order);
+    if (shown != nullptr && shown->id == RelayGauges::request_id) {
+      gauges->take(shown->counts);
+    } else if (shown != nullptr) {
       if (shown->draining && shown->counts.streams == 0) {
         dump.begin_flush();
       }

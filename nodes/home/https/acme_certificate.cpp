@@ -5,6 +5,7 @@
 #include "nodes/common/support/text_file.hpp"
 #include "nodes/common/support/time_text.hpp"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
 #include <random>
@@ -32,19 +33,43 @@ AcmeCertificate::AcmeCertificate(const Context& context, std::string host)
   if (stored && stored.value()->covers(host_)) {
     current_ = stored.value();
   }
-  // An owner who has corrected a setting need not wait for the back-off of the old one.
+}
+
+bool AcmeCertificate::follows_service() const {
+  return !context_.options.is_chosen && !context_.policy.authorities.empty();
+}
+
+/// A change of the service's CAs replaces no certificate, because directories may differ in them.
+bool AcmeCertificate::is_issuer_wanted() const {
+  const auto& state = context_.state;
+  return state.issuer == context_.options.directory ||
+         (state.is_from_service && !context_.options.is_chosen);
+}
+
+void AcmeCertificate::choose_authorities() {
   const auto& options = context_.options;
-  const auto order = fmt::format("{} {} {} {} {} {}", host_, options.directory, options.email,
-                                 options.eab_kid, options.ca_file.string(), options.lego);
+  are_of_service_ = follows_service();
+  auto wanted = are_of_service_ ? context_.policy.authorities
+                                : std::vector{edge::Authority{options.directory, options.eab_kid}};
+  if (wanted == authorities_) {
+    return;
+  }
+  authorities_ = std::move(wanted);
+  // Whoever has corrected a setting need not wait for the back-off of the old one.
+  auto order = host_;
+  for (const auto& each : authorities_) {
+    order += fmt::format(" {} {} {}", each.directory, options.email, each.eab_kid);
+  }
+  order += fmt::format(" {} {}", options.ca_file.string(), options.lego);
   if (auto& state = context_.state; std::exchange(state.failed_order, order) != order) {
     state.retry = {};
     state.problem = {};
   }
+  schedules_.assign(authorities_.size(), context_.state.retry);
 }
 
 bool AcmeCertificate::is_ready(WallTime now) const {
-  return current_ && now < current_->not_after() &&
-         context_.state.issuer == context_.options.directory;
+  return current_ && now < current_->not_after() && is_issuer_wanted();
 }
 
 bool AcmeCertificate::is_due(WallTime now) const {
@@ -54,13 +79,26 @@ bool AcmeCertificate::is_due(WallTime now) const {
     return false;
   }
   const auto obtained = state.obtained_at <= now ? state.obtained_at : WallTime();
-  return !current_ || state.issuer != context_.options.directory ||
+  return !current_ || !is_issuer_wanted() || is_renewal_asked_ ||
+         now >= early_renewal_time(context_.policy, host_, obtained).value_or(WallTime::max()) ||
          now >= renewal_time(current_->not_before(), current_->not_after(), obtained);
 }
 
+/// The first of those that have not failed, or else the one whose pause ends first.
+std::size_t AcmeCertificate::next_turn() const {
+  return static_cast<std::size_t>(
+      std::min_element(schedules_.begin(), schedules_.end(),
+                       [](const auto& a, const auto& b) { return a.retry_at < b.retry_at; }) -
+      schedules_.begin());
+}
+
 void AcmeCertificate::poll(WallTime now, bool may_order) {
+  if (!run_ && may_order) {
+    choose_authorities();
+  }
   if (!run_ && may_order && is_due(now)) {
-    run_.emplace(context_.options, context_.folder / "lego", host_);
+    turn_ = next_turn();
+    run_.emplace(context_.options, authorities_.at(turn_), context_.folder / "lego", host_);
     forwarder_.emplace(context_.loop, run_->port());
   }
   const auto outcome = run_ ? run_->poll() : std::nullopt;
@@ -101,17 +139,26 @@ void AcmeCertificate::install(const std::string& pem, WallTime now) {
                   {{"cause", kept.error().detail}});
   }
   auto& state = context_.state;
-  state.issuer = context_.options.directory;
+  state.issuer = authorities_.at(turn_).directory;
+  state.is_from_service = are_of_service_;
   state.obtained_at = now;
   state.retry = {};
   state.problem = {};
+  schedules_.assign(schedules_.size(), {});
+  is_renewal_asked_ = false;
   save();
 }
 
 void AcmeCertificate::fail(const LegoFailure& failure, WallTime now) {
   auto& state = context_.state;
-  state.retry.fail(failure.kind, now, std::random_device()(), failure.retry_after);
+  schedules_.at(turn_).fail(failure.kind, now, std::random_device()(), failure.retry_after);
+  state.retry = schedules_.at(next_turn());
   context_.metrics.count(orders_metric, {{"outcome", label_of(failure.kind)}});
+  if (state.retry == RetrySchedule{}) {
+    logs::warning("https.next_authority", "the service's next certificate authority is asked",
+                  {{"cause", failure.problem.summary}});
+    return;
+  }
   // A missing program is looked for every few seconds, which is worth neither lines nor writes.
   if (std::exchange(state.problem, failure.problem) != failure.problem ||
       failure.kind != FailureKind::local) {

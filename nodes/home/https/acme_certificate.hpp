@@ -8,11 +8,13 @@
 
 #include <memory>
 #include <optional>
+#include <vector>
 
 namespace hearth::https {
 
 /// AcmeCertificate keeps a certificate for one host name: it loads the stored one, and orders a new
-/// one when there is none, when renewal is due, or when the ACME directory has changed.
+/// one when there is none, when renewal is due, or when the owner has changed the ACME directory.
+/// Of the service's CAs it asks the first, and the next whenever one fails.
 class AcmeCertificate final {
  public:
   /// All of these outlive it. It changes and saves `state`.
@@ -22,12 +24,15 @@ class AcmeCertificate final {
     const AcmeOptions& options;
     const std::filesystem::path& folder;
     StoredState& state;
+    const edge::CertificatePolicy& policy;
   };
 
   AcmeCertificate(const Context& context, std::string host);
 
   /// Finishes an order, or begins one if it is due and `may_order`.
   void poll(WallTime now, bool may_order);
+  /// Makes an order due, also if the certificate is young.
+  void renew() { is_renewal_asked_ = true; }
   /// Passes a TLS-ALPN-01 connection to lego. Returns false, and closes it, if lego is not running.
   bool answer_challenge(UniqueFd socket);
 
@@ -40,7 +45,11 @@ class AcmeCertificate final {
   [[nodiscard]] bool is_ordering() const { return run_.has_value(); }
 
  private:
+  [[nodiscard]] bool follows_service() const;
+  [[nodiscard]] bool is_issuer_wanted() const;
+  void choose_authorities();
   [[nodiscard]] bool is_due(WallTime now) const;
+  [[nodiscard]] std::size_t next_turn() const;
   void install(const std::string& pem, WallTime now);
   void fail(const LegoFailure& failure, WallTime now);
   void save() const;
@@ -48,6 +57,11 @@ class AcmeCertificate final {
   Context context_;
   std::string host_;
   std::shared_ptr<const http::TlsCertificate> current_;
+  std::vector<edge::Authority> authorities_;  ///< They change only between orders.
+  bool are_of_service_ = false;
+  std::vector<RetrySchedule> schedules_;  ///< One for each. The state has the one that is next.
+  std::size_t turn_ = 0;                  ///< The authority of `run_`.
+  bool is_renewal_asked_ = false;
   std::optional<LegoRun> run_;
   std::optional<ChallengeForwarder> forwarder_;  ///< While `run_` is there.
 };

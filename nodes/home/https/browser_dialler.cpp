@@ -42,6 +42,8 @@ struct BrowserDialler::State : std::enable_shared_from_this<State> {
 
   void carry_out(const EdgeService& service) const { ports.service(service); }
 
+  void carry_out(const CertificatePolicy& policy) const { ports.policy(policy); }
+
   void carry_out(const link::ParkingWish& wish) const { pool.want(wish); }
 
   void carry_out(const DialBrowser& order) {

@@ -2,6 +2,7 @@
 
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/wiring.hpp"
+#include "messages/edge/certificate_policy.hpp"
 #include "messages/edge/home_name.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/support/unique_fd.hpp"
@@ -31,12 +32,14 @@ struct BrowserConnection {
 /// Destroy it after the loop and the actors have stopped.
 class BrowserDialler final {
  public:
-  /// Both are called on the loop's thread.
+  /// All are called on the loop's thread.
   struct Ports {
     /// A directory has answered, after `set_enabled(true)` and then now and again. An empty domain
     /// means that the service runs no edge at present.
     std::function<void(const EdgeService&)> service;
     std::function<void(BrowserConnection)> accepted;
+    /// The operator's policy has changed. It comes before the `service` of the same answer.
+    std::function<void(const CertificatePolicy&)> policy = [](const CertificatePolicy&) {};
   };
 
   /// `pool` must outlive the dialler.

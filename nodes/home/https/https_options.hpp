@@ -14,7 +14,8 @@ struct AcmeOptions {
   std::filesystem::path ca_file;  ///< Verifies the directory's server. Empty: the system's roots.
   std::string eab_kid;            ///< Empty: no external account binding.
   std::filesystem::path eab_key_file;
-  std::string lego;  ///< A path, or a name in PATH.
+  std::string lego;        ///< A path, or a name in PATH.
+  bool is_chosen = false;  ///< The owner has set `directory`, so the service's CAs do not count.
 };
 
 /// An owner's own way in: a certificate of theirs, or a reverse proxy.

@@ -48,11 +48,14 @@ void add_https_routes(http::Router& router, std::optional<HttpsService>& service
     }
     service->update();
     const auto& request = exchange->request();
-    const auto done = request.method == "PUT" ? switch_https(*service, request) : Result<void>();
+    const auto done = request.method == "PUT"    ? switch_https(*service, request)
+                      : request.method == "POST" ? service->renew()
+                                                 : Result<void>();
     exchange->respond(done ? status_response(service->status()) : http::problem_of(done.error()));
   };
   router.add({"GET", "/api/v1/https"}, answer);
   router.add({"PUT", "/api/v1/https"}, answer);
+  router.add({"POST", "/api/v1/https"}, answer);
 }
 
 }  // namespace hearth::https

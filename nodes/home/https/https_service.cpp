@@ -101,6 +101,20 @@ Result<void> HttpsService::choose(bool is_enabled) {
   return {};
 }
 
+Result<void> HttpsService::renew() {
+  if (!acme_) {
+    return Error{ErrorCode::value_invalid,
+                 is_own() ? "this home uses your own certificate or proxy: renew it there"
+                          : "this home has no certificate yet: run `hearth https on`"};
+  }
+  if (!state_.retry.is_rate_limited) {
+    state_.retry.retry_at = {};
+  }
+  acme_->renew();
+  update();
+  return {};
+}
+
 void HttpsService::on_edge_url(const std::string& url) {
   if (!status_.is_enabled || is_own()) {
     return;
@@ -202,8 +216,9 @@ void HttpsService::update_edge(HttpsStatus& status) {
   status.state = State::waiting;
   if (const auto url = http::PublicUrl::parse(state_.url); url && ports_.want_edge) {
     if (!acme_) {
-      acme_.emplace(AcmeCertificate::Context{loop_, metrics_, options_.acme, folder_, state_},
-                    url.value().host);
+      acme_.emplace(
+          AcmeCertificate::Context{loop_, metrics_, options_.acme, folder_, state_, policy_},
+          url.value().host);
     }
     // Without an edge the CA could not reach the home, and would count that against it.
     acme_->poll(now, edge_ == Edge::present);

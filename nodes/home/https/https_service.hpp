@@ -36,12 +36,16 @@ class HttpsService final {
   /// Returns after the choice is on disk. Turning it on also retries at once, unless the CA has
   /// asked the home to wait. Errors: those of `write_file`.
   [[nodiscard]] Result<void> choose(bool is_enabled);
+  /// Orders a new certificate now, or when a pause that the CA asked for has ended.
+  /// Errors: `value_invalid` unless HTTPS is on and goes through an edge.
+  [[nodiscard]] Result<void> renew();
   [[nodiscard]] const HttpsStatus& status() const { return status_; }
   /// Brings `status` up to date. While HTTPS is on, that also happens every second.
   void update();
 
   /// The home's URL at the edge, as a directory has just told it. Empty: there is no edge.
   void on_edge_url(const std::string& url);
+  void on_policy(const edge::CertificatePolicy& policy) { policy_ = policy; }
   void on_browser(UniqueFd socket, const std::string& address, std::function<void()> vouch);
   void on_challenge(UniqueFd socket);
 
@@ -63,6 +67,7 @@ class HttpsService final {
   Ports ports_;
   http::Handler site_;
   StoredState state_;
+  edge::CertificatePolicy policy_;
   std::optional<Error> state_error_;  ///< The owner's choice is unknown, so HTTPS stays off.
   std::optional<Error> listen_error_;
   Edge edge_ = Edge::unknown;

@@ -23,6 +23,8 @@ constexpr const char* rate_limited =
 constexpr const char* unreachable =
     "the certificate authority cannot be reached or is out of service; the home keeps trying. If "
     "it lasts, check the network and home.acme_directory";
+constexpr const char* unsupported =
+    "the certificate authority does not offer TLS-ALPN-01, which homes need; choose another one";
 constexpr const char* account_lost =
     "the ACME account is no longer usable; the home makes a new one";
 constexpr const char* not_validated =
@@ -36,8 +38,7 @@ constexpr std::array<Symptom, 16> symptoms{{
     {"error:accountDoesNotExist", FailureKind::unreachable, account_lost, true},
     {"Could not parse file for account", FailureKind::unreachable, account_lost, true},
     {"Could not load RSA private key", FailureKind::unreachable, account_lost, true},
-    {"Requires arguments --kid and --hmac", FailureKind::refused,
-     "external account binding needs lego 4.14 or newer; install it and set home.lego"},
+    {"could not determine solvers", FailureKind::refused, unsupported},
     {"requires External Account Binding", FailureKind::refused,
      "the certificate authority requires external account binding; set home.acme_eab_kid and "
      "home.acme_eab_key_file"},
@@ -52,7 +53,7 @@ constexpr std::array<Symptom, 16> symptoms{{
      "the ACME server's own certificate is not trusted; check the clock, or name its root in "
      "home.acme_ca"},
     {"flag provided but not defined", FailureKind::local,
-     "this version of lego is not supported; install lego 4 and set home.lego"},
+     "this version of lego is not supported; install lego 4 or 5 and set home.lego"},
     {"", FailureKind::unreachable, unreachable},
 }};
 

@@ -61,12 +61,18 @@ void make_files_private(const std::filesystem::path& folder) {
 
 }  // namespace
 
-LegoRun::LegoRun(const AcmeOptions& options, std::filesystem::path folder, std::string host)
-    : folder_(std::move(folder)), host_(std::move(host)), started_(http::EventLoop::now()) {
-  not_started_ = start(options);
+LegoRun::LegoRun(AcmeOptions options, edge::Authority authority, std::filesystem::path folder,
+                 std::string host)
+    : options_(std::move(options)),
+      authority_(std::move(authority)),
+      folder_(std::move(folder)),
+      host_(std::move(host)),
+      started_(http::EventLoop::now()),
+      port_(free_loopback_port()) {
+  not_started_ = start();
 }
 
-Result<std::vector<std::string>> LegoRun::environment(const AcmeOptions& options) {
+Result<std::vector<std::string>> LegoRun::environment() {
   std::vector<std::string> variables;
   for (const char* name : {"PATH", "HTTPS_PROXY", "https_proxy", "NO_PROXY", "no_proxy",
                            "SSL_CERT_FILE", "SSL_CERT_DIR"}) {
@@ -74,11 +80,11 @@ Result<std::vector<std::string>> LegoRun::environment(const AcmeOptions& options
       variables.push_back(std::string(name) + "=" + value);
     }
   }
-  if (!options.ca_file.empty()) {
+  if (!options_.ca_file.empty()) {
     // lego gets a copy, because it reads neither a byte order mark nor UTF-16.
-    const auto roots = read_text_file(options.ca_file, lego_file_bytes_max);
+    const auto roots = read_text_file(options_.ca_file, lego_file_bytes_max);
     if (roots && roots.value().find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
-      return Error{ErrorCode::value_invalid, options.ca_file.string() + " has no PEM certificate"};
+      return Error{ErrorCode::value_invalid, options_.ca_file.string() + " has no PEM certificate"};
     }
     const auto copy = folder_ / "roots.pem";
     if (auto done = roots ? write_file(copy, roots.value(), 0600) : roots.error(); !done) {
@@ -86,24 +92,75 @@ Result<std::vector<std::string>> LegoRun::environment(const AcmeOptions& options
     }
     variables.push_back("LEGO_CA_CERTIFICATES=" + copy.string());
   }
-  if (!options.eab_kid.empty()) {
-    // Other users can read a command line, but not the environment.
-    const auto key = read_trimmed_file(options.eab_key_file, output_bytes_max);
+  if (!authority_.eab_kid.empty()) {
+    const auto key = authority_.eab_key.empty()
+                         ? read_trimmed_file(options_.eab_key_file, output_bytes_max)
+                         : Result<std::string>(authority_.eab_key);
     if (!key) {
       return key.error();
     }
-    variables.push_back("LEGO_EAB_HMAC=" + unpadded_base64url(key.value()));
+    authority_.eab_key = unpadded_base64url(key.value());
+    // Other users can read a command line, but not the environment.
+    variables.push_back("LEGO_EAB_KID=" + authority_.eab_kid);
+    variables.push_back("LEGO_EAB_HMAC=" + authority_.eab_key);
   }
   return variables;
 }
 
-std::optional<Problem> LegoRun::start(const AcmeOptions& options) {
-  const auto program = sandbox::find_bundled_program(options.lego);
+std::vector<std::string> LegoRun::command(const std::string& program) const {
+  const auto address = "127.0.0.1:" + std::to_string(port_);
+  std::vector<std::string> words{
+      program,
+      "--server=" + authority_.directory,
+      "--accept-tos",
+      "--email=" + (options_.email.empty() ? "hostmaster@" + host_ : options_.email),
+      "--domains=" + host_,
+      "--path=" + folder_.string(),
+      "--tls"};
+  const bool is_bound = !authority_.eab_kid.empty();
+  if (is_bound) {
+    words.emplace_back("--eab");
+  }
+  if (dialect_ == Dialect::version_5) {
+    words.insert(words.begin() + 1, "run");
+    words.push_back("--tls.address=" + address);
+    return words;
+  }
+  if (is_bound) {
+    words.push_back("--kid=" + authority_.eab_kid);
+  }
+  if (dialect_ == Dialect::key_flag) {
+    words.push_back("--hmac=" + authority_.eab_key);
+  }
+  words.insert(words.end(),
+               {"--key-type=ec256", "--http-timeout=30", "--tls.port=" + address, "run"});
+  return words;
+}
+
+bool LegoRun::change_dialect() {
+  const auto says = [this](const char* words) { return output_.find(words) != std::string::npos; };
+  const auto wanted = says("Requires arguments --kid and --hmac") ? Dialect::key_flag
+                      : says("flag provided but not defined")     ? Dialect::version_5
+                                                                  : Dialect::usual;
+  if (dialect_ != Dialect::usual || wanted == Dialect::usual) {
+    return false;
+  }
+  dialect_ = wanted;
+  if (dialect_ == Dialect::version_5) {
+    folder_ /= "5";  // It does not read the accounts of version 4.
+  }
+  output_.clear();
+  not_started_ = start();
+  return true;
+}
+
+std::optional<Problem> LegoRun::start() {
+  const auto program = sandbox::find_bundled_program(options_.lego);
   if (program.empty()) {
     return Problem{"lego is not installed; install it (Debian: apt install lego) or set home.lego"};
   }
   const auto made = make_folder(folder_);
-  const auto variables = made ? environment(options) : made.error();
+  const auto variables = made ? environment() : made.error();
   if (!variables) {
     return Problem{
         "a file for ACME cannot be used; check home.acme_ca, home.acme_eab_key_file "
@@ -111,7 +168,6 @@ std::optional<Problem> LegoRun::start(const AcmeOptions& options) {
         variables.error().detail};
   }
   remove_quietly(folder_ / "certificates");
-  port_ = free_loopback_port();
   std::array<int, 2> ends{-1, -1};
   if (port_ == 0 || ::pipe2(ends.data(), O_CLOEXEC) != 0) {
     return Problem{"lego cannot be started, because the home has no free port or descriptor"};
@@ -119,23 +175,8 @@ std::optional<Problem> LegoRun::start(const AcmeOptions& options) {
   output_pipe_ = UniqueFd(ends[0]);
   const UniqueFd write_end(ends[1]);
   ::fcntl(output_pipe_.get(), F_SETFL, O_NONBLOCK);
-  std::vector<std::string> command{
-      program,
-      "--server=" + options.directory,
-      "--accept-tos",
-      "--email=" + (options.email.empty() ? "hostmaster@" + host_ : options.email),
-      "--domains=" + host_,
-      "--key-type=ec256",
-      "--path=" + folder_.string(),
-      "--http-timeout=30",
-      "--tls",
-      "--tls.port=127.0.0.1:" + std::to_string(port_)};
-  if (!options.eab_kid.empty()) {
-    command.insert(command.end(), {"--eab", "--kid=" + options.eab_kid});
-  }
-  command.emplace_back("run");
   auto child = sandbox::ChildProcess::spawn(
-      std::move(command), {-1, write_end.get(), write_end.get()}, variables.value());
+      command(program), {-1, write_end.get(), write_end.get()}, variables.value());
   if (!child) {
     return Problem{"lego cannot be started; check home.lego", child.error().detail};
   }
@@ -152,7 +193,7 @@ std::optional<LegoRun::Outcome> LegoRun::poll() {
   }
   const bool has_ended = child_->exit_status().has_value();
   read_output();
-  return has_ended ? std::optional(collect()) : std::nullopt;
+  return has_ended && !change_dialect() ? std::optional(collect()) : std::nullopt;
 }
 
 void LegoRun::read_output() {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/edge/certificate_policy.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/home/https/https_options.hpp"
 #include "nodes/home/https/lego_failure.hpp"
@@ -20,7 +21,9 @@ class LegoRun final {
   using Outcome = std::variant<std::string, LegoFailure>;
 
   /// lego keeps its ACME account in `folder`. A failure to start is the outcome of `poll`.
-  LegoRun(const AcmeOptions& options, std::filesystem::path folder, std::string host);
+  /// An `authority` with a key id and no key has its key in the file that `options` names.
+  LegoRun(AcmeOptions options, edge::Authority authority, std::filesystem::path folder,
+          std::string host);
 
   /// The port of the challenge on 127.0.0.1.
   [[nodiscard]] std::uint16_t port() const { return port_; }
@@ -28,11 +31,24 @@ class LegoRun final {
   [[nodiscard]] std::optional<Outcome> poll();
 
  private:
-  [[nodiscard]] std::optional<Problem> start(const AcmeOptions& options);
-  [[nodiscard]] Result<std::vector<std::string>> environment(const AcmeOptions& options);
+  /// Debian's lego does not tell its version, so a run learns it from lego's first complaint.
+  enum class Dialect {
+    usual,      ///< Version 4.
+    key_flag,   ///< Before 4.14, the binding key cannot come from the environment.
+    version_5,  ///< The flags follow the command, and some have other names.
+  };
+
+  [[nodiscard]] std::optional<Problem> start();
+  [[nodiscard]] Result<std::vector<std::string>> environment();
+  [[nodiscard]] std::vector<std::string> command(const std::string& program) const;
+  /// Returns whether it has started lego again, in the dialect that its output asks for.
+  [[nodiscard]] bool change_dialect();
   void read_output();
   [[nodiscard]] Outcome collect();
 
+  AcmeOptions options_;
+  edge::Authority authority_;
+  Dialect dialect_ = Dialect::usual;
   std::filesystem::path folder_;
   std::string host_;
   Instant started_;

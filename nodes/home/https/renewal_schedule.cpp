@@ -1,6 +1,7 @@
 #include "nodes/home/https/renewal_schedule.hpp"
 
 #include <algorithm>
+#include <functional>
 
 namespace hearth::https {
 
@@ -35,6 +36,15 @@ void RetrySchedule::fail(FailureKind kind, WallTime now, std::uint32_t chance,
 WallTime renewal_time(WallTime not_before, WallTime not_after, WallTime obtained) {
   const auto third = (not_after - not_before) / 3;
   return std::max(not_after - third, obtained + std::min<Millis>(third, 24h));
+}
+
+std::optional<WallTime> early_renewal_time(const edge::CertificatePolicy& policy,
+                                           std::string_view host, WallTime obtained) {
+  if (obtained >= policy.renew_before) {
+    return std::nullopt;
+  }
+  const auto period = static_cast<std::size_t>(policy.renew_within.count()) + 1;
+  return policy.renew_before + Millis(std::hash<std::string_view>()(host) % period);
 }
 
 }  // namespace hearth::https

@@ -2,9 +2,11 @@
 // When a home asks its CA for a certificate. Pure: the caller supplies the time.
 
 #include "messages/base/types.hpp"
+#include "messages/edge/certificate_policy.hpp"
 
 #include <cstdint>
 #include <optional>
+#include <string_view>
 
 namespace hearth::https {
 
@@ -37,5 +39,10 @@ inline constexpr Millis retry_pause_max = std::chrono::days(8);
 /// Two thirds into the certificate's lifetime. With a wrong clock that time may have passed when
 /// the certificate arrives, so it is also a third of the lifetime, or a day, after `obtained`.
 [[nodiscard]] WallTime renewal_time(WallTime not_before, WallTime not_after, WallTime obtained);
+
+/// When the operator wants a certificate replaced that came at `obtained`, if at all. Each `host`
+/// has its own time within the policy's period.
+[[nodiscard]] std::optional<WallTime> early_renewal_time(const edge::CertificatePolicy& policy,
+                                                         std::string_view host, WallTime obtained);
 
 }  // namespace hearth::https

@@ -25,6 +25,7 @@ StoredState state_from(const nlohmann::json& json) {
   }
   json.at("url").get_to(state.url);
   json.at("issuer").get_to(state.issuer);
+  state.is_from_service = json.value("fromService", false);
   state.obtained_at = stored_time(json.at("obtainedAtMs"));
   const auto& failure = json.at("failure");
   failure.at("order").get_to(state.failed_order);
@@ -41,21 +42,24 @@ StoredState state_from(const nlohmann::json& json) {
 
 std::string encode_state(const StoredState& state) {
   using Json = nlohmann::ordered_json;
-  const Json json{{"version", state_version},
-                  {"choice", state.choice ? Json{{"enabled", state.choice->is_enabled},
-                                                 {"setting", state.choice->setting}}
-                                          : Json()},
-                  {"url", state.url},
-                  {"issuer", state.issuer},
-                  {"obtainedAtMs", state.obtained_at.time_since_epoch().count()},
-                  {"failure",
-                   {{"order", state.failed_order},
-                    {"outages", state.retry.outages},
-                    {"refusals", state.retry.refusals},
-                    {"retryAtMs", state.retry.retry_at.time_since_epoch().count()},
-                    {"rateLimited", state.retry.is_rate_limited},
-                    {"summary", state.problem.summary},
-                    {"detail", state.problem.detail}}}};
+  Json json{{"version", state_version},
+            {"choice", state.choice ? Json{{"enabled", state.choice->is_enabled},
+                                           {"setting", state.choice->setting}}
+                                    : Json()},
+            {"url", state.url},
+            {"issuer", state.issuer},
+            {"obtainedAtMs", state.obtained_at.time_since_epoch().count()},
+            {"failure",
+             {{"order", state.failed_order},
+              {"outages", state.retry.outages},
+              {"refusals", state.retry.refusals},
+              {"retryAtMs", state.retry.retry_at.time_since_epoch().count()},
+              {"rateLimited", state.retry.is_rate_limited},
+              {"summary", state.problem.summary},
+              {"detail", state.problem.detail}}}};
+  if (state.is_from_service) {
+    json["fromService"] = true;
+  }
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 

@@ -27,6 +27,7 @@ struct StoredState {
   std::string failed_order = {};  ///< The name and settings that `retry` and `problem` are about.
   RetrySchedule retry = {};
   Problem problem = {};
+  bool is_from_service = false;  ///< `issuer` was named by the service's operator.
 
   /// The owner's choice holds until the setting itself changes.
   [[nodiscard]] bool is_enabled(bool setting) const {

@@ -122,7 +122,12 @@ class HomeHttps::Impl {
                              std::move(connection.vouch));
       }
     };
-    return {on_service, on_accepted};
+    const auto on_policy = [this](const edge::CertificatePolicy& policy) {
+      if (service_) {
+        service_->on_policy(policy);
+      }
+    };
+    return {on_service, on_accepted, on_policy};
   }
 
   void shut_down() {

@@ -47,6 +47,7 @@ Result<void> read_acme_settings(const Settings& settings, https::AcmeOptions& ac
   acme.ca_file = settings.text("home.acme_ca");
   acme.eab_kid = trimmed_setting(settings, "home.acme_eab_kid");
   acme.eab_key_file = settings.text("home.acme_eab_key_file");
+  acme.is_chosen = settings.origin("home.acme_directory") != "default" || !acme.eab_kid.empty();
   acme.lego = settings.text("home.lego");
   return {};
 }
@@ -105,7 +106,7 @@ void add_https_settings(Schema& schema) {
       "Serve browsers through the service's edge. This accepts the terms of the CA, which "
       "publishes the home's host name");
   add("acme_directory", "https://acme-v02.api.letsencrypt.org/directory",
-      "URL of the ACME directory of the CA");
+      "URL of the ACME directory of the CA; setting it overrides those of the service");
   add("acme_email", "", "Contact address for the CA; optional");
   add("acme_ca", "", "PEM file that verifies the ACME server; default: the system's roots", true);
   add("acme_eab_kid", "", "Key id for a CA that requires external account binding");

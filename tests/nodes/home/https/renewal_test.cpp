@@ -76,6 +76,21 @@ TEST(Renewal, IsDueAtTwoThirdsAndNeverInALoop) {
   EXPECT_EQ(renewal_time(noon, noon + days(90), wrong_now), wrong_now + 24h);
 }
 
+TEST(Renewal, AnEarlyOneIsSpreadOverItsPeriodAndHappensOnce) {
+  const edge::CertificatePolicy policy{{}, noon, 6h};
+  std::array<int, 6> by_hour{};
+  for (int home = 0; home < 6000; ++home) {
+    const auto host = std::to_string(home) + ".homes.example";
+    const auto due = early_renewal_time(policy, host, noon - 1s).value_or(WallTime());
+    ++by_hour.at(static_cast<std::size_t>((due - noon) / 1h));
+    ASSERT_FALSE(early_renewal_time(policy, host, due));
+  }
+  for (const auto homes : by_hour) {
+    EXPECT_NEAR(homes, 1000, 150);
+  }
+  EXPECT_FALSE(early_renewal_time({}, "a.homes.example", WallTime()));
+}
+
 TEST(LegoOutput, ARateLimitKeepsItsTimeOutOfTheSummary) {
   const auto failure = explain_lego_output(
       "2027/01/15 08:00:00 [INFO] [a.example] acme: Obtaining bundled SAN certificate\n"

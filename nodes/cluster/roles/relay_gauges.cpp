@@ -1,0 +1,42 @@
+#include "nodes/cluster/roles/relay_gauges.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace hearth::cli {
+
+RelayGauges::RelayGauges(const relay::RelayLimits& limits, std::uint64_t bandwidth, Ports ports)
+    : limits_(limits), bandwidth_(bandwidth), ports_(std::move(ports)) {}
+
+void RelayGauges::take(const relay::RelayCounts& counts) {
+  const std::lock_guard lock(mutex_);
+  counts_ = counts;
+}
+
+void RelayGauges::poll(Instant now) {
+  if (now - polled_at_ < period) {
+    return;
+  }
+  ports_.ask({request_id, std::nullopt});
+  const auto sent = ports_.bytes_sent();
+  const std::chrono::duration<double> elapsed = now - std::exchange(polled_at_, now);
+  const std::lock_guard lock(mutex_);
+  bytes_per_second_ =
+      static_cast<double>(sent - std::exchange(bytes_sent_, sent)) / elapsed.count();
+}
+
+void RelayGauges::publish(Metrics& metrics) const {
+  const auto share = [](auto used, std::uint64_t limit) {
+    return limit == 0 ? 0 : static_cast<double>(used) / static_cast<double>(limit);
+  };
+  const std::lock_guard lock(mutex_);
+  publish_gauge(metrics, "hearth_relay_homes", "Homes that are attached here.", counts_.homes);
+  publish_gauge(
+      metrics, "hearth_relay_load_ratio",
+      "The largest share in use of the limits on homes, streams and bandwidth.",
+      std::max({share(counts_.homes, limits_.homes), share(counts_.streams, limits_.streams),
+                share(bytes_per_second_, bandwidth_)}));
+}
+
+}  // namespace hearth::cli

@@ -1,0 +1,45 @@
+#pragma once
+
+#include "actors/relay/relay_machine.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <mutex>
+
+namespace hearth::cli {
+
+/// RelayGauges publishes how full a super-peer is, which is what its autoscaler follows.
+class RelayGauges final : public HealthSource {
+ public:
+  /// The id of its questions to the relay machine.
+  static constexpr std::uint64_t request_id = ~std::uint64_t{0};
+  static constexpr Millis period{5000};
+
+  struct Ports {
+    std::function<void(relay::DrainAsked)> ask;  ///< The answer goes to `take`.
+    std::function<std::uint64_t()> bytes_sent;   ///< Since the start.
+  };
+
+  /// `bandwidth` is in bytes a second, and 0 if it is not known.
+  RelayGauges(const relay::RelayLimits& limits, std::uint64_t bandwidth, Ports ports);
+
+  /// Any thread.
+  void take(const relay::RelayCounts& counts);
+
+  [[nodiscard]] HealthChecks checks() const override { return {}; }
+  void publish(Metrics& metrics) const override;
+  void poll(Instant now) override;
+
+ private:
+  relay::RelayLimits limits_;
+  std::uint64_t bandwidth_;
+  Ports ports_;
+  Instant polled_at_{};
+  std::uint64_t bytes_sent_ = 0;
+  mutable std::mutex mutex_;  ///< For the members below.
+  relay::RelayCounts counts_;
+  double bytes_per_second_ = 0;
+};
+
+}  // namespace hearth::cli
