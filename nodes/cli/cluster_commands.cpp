@@ -1,5 +1,7 @@
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/doctor/network_steps.hpp"
+#include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
@@ -94,6 +96,20 @@ Result<std::vector<std::string>> lasting_problems(const ClusterClient& client) {
   return problems;
 }
 
+/// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
+std::vector<std::string> address_problems(const ClusterClient& client) {
+  const auto known = newest_list_at(client.folders().front().string(), "");
+  auto problems = known ? doctor::NetworkSteps().closed_super_peer_ports(known.value().nodes.list)
+                        : std::vector<std::string>();
+  for (auto& port : problems) {
+    port = fmt::format(
+        "the public address {} accepts no connection from this machine: check the firewall, the "
+        "DNS record and the super-peer's --public",
+        port);
+  }
+  return problems;
+}
+
 Result<ExitCode> check(const ClusterFlags& flags) {
   const auto client = ClusterClient::find(flags.data);
   const auto problems = client ? lasting_problems(client.value()) : client.error();
@@ -105,7 +121,7 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto now = wall_now();
   const auto exported = newest_local_export(client.value());
   const auto warnings = exports::export_warnings(exported, now);
-  auto others = problems.value();
+  auto others = problems.value().empty() ? address_problems(client.value()) : problems.value();
   if (const auto finding = exports::export_finding(exported, now)) {
     others.push_back(*finding);
   }

@@ -6,6 +6,7 @@
 #include "nodes/cluster/roles/event_settings.hpp"
 #include "nodes/cluster/roles/fleet_settings.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
+#include "nodes/cluster/site/site_routes.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/account/page_signer.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
@@ -79,6 +80,12 @@ Schema edge_schema() {
                     {""},
                     "Its key, if that is in another file",
                     /*is_path=*/true});
+  schema.push_back({"site",
+                    "acme_thumbprint",
+                    "site-acme-thumbprint",
+                    false,
+                    {""},
+                    "Of the ACME account that may get certificates for the bare domain"});
   return schema;
 }
 
@@ -239,6 +246,11 @@ Result<EdgeOptions> edge_options(const Settings& settings) {
   if (!member) {
     return member.error();
   }
+  const auto thumbprint = settings.text("site.acme_thumbprint");
+  if (!thumbprint.empty() && (thumbprint.size() != 43 || !site::is_acme_token(thumbprint))) {
+    return setting_error(settings, "site.acme_thumbprint",
+                         "give the 43 characters after the dot of an HTTP-01 answer");
+  }
   const fs::path given = settings.text("edge.permit");
   const auto permit = given.empty() ? node.value().data / edge_permit_file : given;
   member.value().permit = permit;
@@ -247,7 +259,8 @@ Result<EdgeOptions> edge_options(const Settings& settings) {
                      permit,
                      settings.text("site.certificate"),
                      settings.text("site.key"),
-                     member.value()};
+                     member.value(),
+                     thumbprint};
 }
 
 Result<GatewayOptions> gateway_options(const Settings& settings) {

@@ -160,7 +160,11 @@ std::string summary_text(const ServerFolder& folder, const ServerEntry& self,
   text +=
       "\nOn the PC with the media:  hearth home --join INVITATION --account NAME --media FOLDER\n"
       "On every other computer:   hearth gateway --join INVITATION\n";
-  text += edge.is_on() ? edge.instructions(self.address.host) : "";
+  std::vector<std::string> hosts;
+  for (const auto& server : servers_of(folder.list())) {
+    hosts.push_back(server.address.host);
+  }
+  text += edge.is_on() ? edge.instructions(hosts) : "";
   if (folder.root_file({})) {
     text += fmt::format(
         "\nThe root keys are root-1.key and root-2.key in {}.\nTo take them offline, "

@@ -8,6 +8,8 @@
 #include "nodes/common/support/toml_file.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <set>
 
 namespace hearth::cli {
 namespace {
@@ -63,6 +65,25 @@ Result<ServerEdge> edge_named_by(const ServeFlags& flags) {
   const auto before = remembered ? remembered.value() : ServerEdge{};
   const auto service = parse_edge_domain(*flags.domain, before.service.port);
   return service ? Result(ServerEdge{service.value(), before.listen}) : service.error();
+}
+
+/// A name can have only one CNAME, so several servers need their addresses.
+std::set<std::string> wildcard_records(const std::string& domain,
+                                       const std::vector<std::string>& hosts) {
+  if (hosts.size() == 1) {
+    return {wildcard_record(domain, hosts.front())};
+  }
+  std::set<std::string> records;
+  for (const auto& host : hosts) {
+    const auto addresses = look_up({host, 1});
+    for (const auto& address : addresses) {
+      records.insert(wildcard_record(domain, numeric_endpoint(address).host));
+    }
+    if (addresses.empty()) {
+      records.insert(fmt::format("*.{}.  A  (the address of {})", domain, host));
+    }
+  }
+  return records;
 }
 
 }  // namespace
@@ -136,11 +157,15 @@ Result<void> ServerEdge::remember(const fs::path& server) const {
   return error ? file_error(error.value(), server / "edge", "remove") : Result<void>();
 }
 
-std::string ServerEdge::instructions(const std::string& host) const {
+std::string ServerEdge::instructions(const std::vector<std::string>& hosts) const {
   auto text = fmt::format(
-      "\nBrowsers reach homes through the edge on TCP port {}: open it too, and create this DNS "
-      "record:\n\n    {}\n\n",
-      service.port, wildcard_record(service.domain, host));
+      "\nBrowsers reach homes through the edge on TCP port {}: open it too, and create {}:\n\n    "
+      "{}\n\n",
+      service.port, hosts.size() == 1 ? "this DNS record" : "these DNS records in place of a CNAME",
+      fmt::join(wildcard_records(service.domain, hosts), "\n    "));
+  if (hosts.size() > 1) {
+    text += "Give every server the same --domain. A browser then tries another when one is lost.\n";
+  }
   if (bound().port != service.port) {
     text += fmt::format("The edge listens on port {}: forward port {} to it.\n", bound().port,
                         service.port);

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace hearth::cli {
 
@@ -33,8 +34,8 @@ struct ServerEdge {
   /// Writes edge.toml in `server`. Without an edge it removes that file and the edge's folder.
   [[nodiscard]] Result<void> remember(const std::filesystem::path& server) const;
 
-  /// What the operator has to set up, given the server's public `host`.
-  [[nodiscard]] std::string instructions(const std::string& host) const;
+  /// What the operator has to set up, given the public `hosts` of all servers.
+  [[nodiscard]] std::string instructions(const std::vector<std::string>& hosts) const;
 };
 
 }  // namespace hearth::cli

@@ -13,7 +13,7 @@ import unittest
 import urllib.error
 import urllib.request
 
-from cluster import in_background, padded_film, wait_for
+from cluster import free_port, in_background, padded_film, wait_for
 from founding_test import AUTH, CONFLICT, USAGE, Site
 from paired_household import Household
 
@@ -162,6 +162,14 @@ class MembershipTest(FleetCase):
         twin.take_files()
         self.assertIn("cluster sign --delegate", refusal(twin, *twin.flags)[1])
 
+    def test_check_names_a_public_address_that_leads_nowhere(self):
+        self.found(["eu"])
+        dead = f"127.0.0.1:{free_port()}"
+        self.wait_listed([self.join("relay", "--public-data", dead).ready()])
+        checked = self.site.run("cluster", "check", "--data", self.directories[0].data, code=7)
+        self.assertIn(f"{dead} (super-peer data) accepts no connection", checked.stdout)
+        self.assertNotIn("super-peer control", checked.stdout)
+
     def test_an_edge_turns_unready_and_finishes_its_connections(self):
         self.found(["eu"])
         self.join("relay").ready()
@@ -204,6 +212,8 @@ class StreamTest(FleetCase):
 
         watched = in_background(watch)
         wait_for("the stream", lambda: old.metric("hearth_splice_active") == 1)
+        wait_for("its gauges", lambda: old.metric("hearth_relay_homes") == 1
+                 and 0 < old.metric("hearth_relay_load_ratio") < 0.01, 15, 0.5)
         began = time.monotonic()
         new = self.join("new").ready()
 

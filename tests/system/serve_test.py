@@ -259,6 +259,15 @@ class ServeTest(unittest.TestCase):
         self.assertIn("has accounts already", new.operate(*restore, *confirm, code=CONFLICT))
         self.assertEqual((new.data / "node_list").read_bytes(), listed)
 
+    def test_several_servers_get_an_address_record_each(self):
+        self.add_server("second", "127.0.0.2:21100", self.server)
+        self.server.stop()
+        self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443",
+                          until="hearth https on")
+        records = re.findall(r"\*\.homes\.example\. +(A|CNAME) +(\S+)",
+                             (self.server.folder / "log").read_text())
+        self.assertEqual(records, [("A", "127.0.0.1"), ("A", "127.0.0.2")])
+
     def test_check_notices_a_domain_without_an_edge(self):
         (self.server.data / "edge.toml").write_text('domain = "homes.example:21443"\n')
         checked = self.server.attempt("cluster", "check")

@@ -13,6 +13,7 @@ import urllib.parse
 from cluster import MEDIA, EdgeCluster, https_connection, wait_for
 
 USAGE, NOT_FOUND, CONFLICT = 2, 3, 4
+THUMBPRINT = "t" * 43
 
 
 def output_of(*command, **more):
@@ -40,7 +41,8 @@ class SiteTest(unittest.TestCase):
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.environment.update(GNUPGHOME=str(cls.keyring),
                                        HEARTH_SITE__CERTIFICATE=str(cls.work / "site.pem"),
-                                       HEARTH_SITE__KEY=str(cls.work / "site.key"))
+                                       HEARTH_SITE__KEY=str(cls.work / "site.key"),
+                                       HEARTH_SITE__ACME_THUMBPRINT=THUMBPRINT)
         cls.cluster.start()
         cls.address = cls.cluster.edge["address"]
         cls.store = cls.cluster.data / "store/apt"
@@ -170,6 +172,25 @@ class SiteTest(unittest.TestCase):
         for path in ("/apt/../identity", "/apt/%2e%2e/identity", "/apt/", "/events/", "/avatars/"):
             self.assertIn(self.get(path)[0], (400, 404), path)
         self.assertEqual(self.get("/", "POST")[0], 405)
+
+    def test_it_answers_acme_challenges_for_the_bare_domain_only(self):
+        path = "/.well-known/acme-challenge/"
+        self.assertEqual(self.get(path + "a-B_1", Host="hearth.localhost"),
+                         (200, f"a-B_1.{THUMBPRINT}".encode()))
+        self.assertEqual(self.get(path + "%3Cb%3E", Host="hearth.localhost")[0], 404)
+        self.assertEqual(self.get(path + "a", Host="home.hearth.localhost")[0], 400)
+        self.assertEqual(self.get(path + "a", Host="other.test")[0], 404)
+
+    def test_dns_generate_keeps_added_records(self):
+        out, added = self.work / "kept", '_psl 3600 TXT "pull request"\n'
+        flags = ("dns", "generate", "--domain", "homes.example.net", "--out", out)
+        zone = out / "zones/homes.example.net"
+        self.cluster.run(*flags)
+        zone.write_text(zone.read_text() + added)
+        for _ in range(2):
+            self.assertEqual(self.cluster.run(*flags, "--nameserver", "ns.test").returncode, 0)
+        self.assertTrue(zone.read_text().endswith("geoip!edges\n" + added))
+        self.assertEqual([zone.read_text().count(word) for word in (" SOA ", " NS ")], [1, 1])
 
     def test_dns_generate_checks_its_input(self):
         def generate(*flags):

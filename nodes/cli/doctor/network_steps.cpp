@@ -132,6 +132,26 @@ bool NetworkSteps::tunnels() const {
   });
 }
 
+/// One open address of a node's port is enough.
+std::vector<std::string> NetworkSteps::closed_ports() const {
+  std::vector<std::string> closed;
+  for (const auto& port : ports_) {
+    if (std::ranges::none_of(ports_, [&port](const Port& other) {
+          return other.is_open && other.node == port.node && other.purpose == port.purpose;
+        })) {
+      closed.push_back(fmt::format("{} ({})", to_text(port.endpoint), port.purpose));
+    }
+  }
+  return closed;
+}
+
+std::vector<std::string> NetworkSteps::closed_super_peer_ports(seal::NodeList list) {
+  std::erase_if(list.nodes, [](const auto& node) { return node.role != Role::super_peer; });
+  static_cast<void>(dns(list));
+  connect();
+  return closed_ports();
+}
+
 Verdict NetworkSteps::ports() {
   connect();
   std::set<std::string_view> listed;
@@ -148,12 +168,7 @@ Verdict NetworkSteps::ports() {
     return {Status::broken, "the node list lacks a directory or a super-peer",
             "the operator must sign a list with both"};
   }
-  std::vector<std::string> closed;
-  for (const auto& port : ports_) {
-    if (!open.contains({port.node, port.purpose})) {
-      closed.push_back(fmt::format("{} ({})", to_text(port.endpoint), port.purpose));
-    }
-  }
+  const auto closed = closed_ports();
   if (closed.empty()) {
     return {Status::ok, fmt::format("all {} ports accept connections", open.size())};
   }

@@ -5,6 +5,7 @@
 #include "nodes/cli/doctor/verdict.hpp"
 #include "nodes/common/support/address.hpp"
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -22,6 +23,9 @@ class NetworkSteps {
   [[nodiscard]] Verdict clock(const seal::NodeList& list);
   [[nodiscard]] Verdict directory() const;
 
+  /// The super-peers' ports in `list` that accept no connection from here. Call no step with it.
+  [[nodiscard]] std::vector<std::string> closed_super_peer_ports(seal::NodeList list);
+
  private:
   struct Port {
     NodeId node;
@@ -33,6 +37,7 @@ class NetworkSteps {
 
   void resolve();
   void connect();
+  [[nodiscard]] std::vector<std::string> closed_ports() const;
   [[nodiscard]] bool tunnels() const;
 
   std::vector<Port> ports_;

@@ -7,6 +7,7 @@
 #include "nodes/common/store/open_store.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/text_file.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -94,8 +95,17 @@ Result<void> write_dns_files(const std::filesystem::path& out, const DnsPlan& pl
   }
   std::error_code error;
   std::filesystem::create_directories(out / "zones", error);
-  const auto done = error ? file_error(error.value(), out / "zones", "cannot make")
-                          : write_file(out / "zones" / plan.domain, gdnsd_zone(plan), 0644);
+  const auto zone = out / "zones" / plan.domain;
+  const auto before = is_there(zone) ? read_text_file(zone, 1U << 24U) : std::string();
+  if (!before) {
+    return before.error();
+  }
+  // The records of somebody else's zone would clash with ours.
+  const bool is_ours = before.value().find("`hearth dns generate`") != std::string::npos;
+  const auto done =
+      error ? file_error(error.value(), out / "zones", "cannot make")
+            : write_file(zone, gdnsd_zone(plan) + (is_ours ? added_records(before.value()) : ""),
+                         0644);
   return done ? write_file(out / "config", gdnsd_config(plan), 0644) : done;
 }
 

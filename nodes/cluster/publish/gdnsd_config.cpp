@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 #include <map>
 #include <numbers>
+#include <sstream>
 
 namespace hearth::cli {
 namespace {
@@ -129,13 +130,26 @@ std::string gdnsd_config(const DnsPlan& plan) {
 
 std::string gdnsd_zone(const DnsPlan& plan) {
   auto text = fmt::format(
-      "; Written by `hearth dns generate`, which replaces it.\n"
+      "; Written by `hearth dns generate`, which keeps the lines that you add at the end.\n"
       "@ 300 SOA {}. hostmaster.{}. {} 7200 1800 1209600 300\n",
       plan.nameservers.front(), plan.domain, static_cast<std::uint32_t>(plan.serial));
   for (const auto& name : plan.nameservers) {
     text += fmt::format("@ 86400 NS {}.\n", name);
   }
   return text + "@ 5/5 DYNA geoip!edges\n* 5/5 DYNA geoip!edges\n";
+}
+
+std::string added_records(const std::string& zone) {
+  std::string added;
+  std::istringstream lines(zone);
+  for (std::string line; std::getline(lines, line);) {
+    const auto starts = [&line](const char* words) { return line.starts_with(words); };
+    if (!starts("; Written by `hearth") && !starts("@ 300 SOA ") && !starts("@ 86400 NS ") &&
+        !starts("@ 5/5 DYNA ") && !starts("* 5/5 DYNA ")) {
+      added += line + "\n";
+    }
+  }
+  return added;
 }
 
 }  // namespace hearth::cli

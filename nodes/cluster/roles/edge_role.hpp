@@ -18,6 +18,7 @@ struct EdgeOptions {
   std::filesystem::path site_certificate = {};
   std::filesystem::path site_key = {};
   MemberOptions member = {};
+  std::string site_acme_thumbprint = {};
 };
 
 /// Runs an edge until it is asked to stop. Errors: see roles.hpp; `certificate_invalid`.

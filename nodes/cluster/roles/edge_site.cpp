@@ -38,7 +38,8 @@ Result<std::shared_ptr<site::Site>> start_edge_site(
                                     .certificate = options.site_certificate,
                                     .key = options.site_key,
                                     .is_ready = [&process] { return process.is_ready(); },
-                                    .find_name = std::move(find_name)});
+                                    .find_name = std::move(find_name),
+                                    .acme_thumbprint = options.site_acme_thumbprint});
   if (!started) {
     return started.error();
   }

@@ -27,6 +27,7 @@ class Site::Impl {
   explicit Impl(SiteOptions options)
       : options_(std::move(options)), mirror_(options_.store, options_.mirror) {
     view_.service = options_.service;
+    view_.acme_thumbprint = options_.acme_thumbprint;
     view_.has_tls = !options_.certificate.empty();
     view_.repository = mirror_.repository();
   }

@@ -24,6 +24,7 @@ struct SiteOptions {
   std::function<bool()> is_ready;  ///< Whether the edge is. It is called on the site's thread.
   /// Asks for the home behind DOMAIN/NAME, on the site's thread. `Site::take` gets the answer.
   std::function<void(edge::NameWanted)> find_name = {};
+  std::string acme_thumbprint = {};  ///< Of the account whose HTTP-01 challenges it answers.
 };
 
 /// Site serves the service's web site on loopback, where the edge passes its visitors. It has one

@@ -66,6 +66,14 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
     return site_response(400, "text/plain",
                          "Homes speak HTTPS. Begin the address with https://.\n");
   }
+  // The answer needs no state (RFC 8555, 8.3), so every edge can give it.
+  if (constexpr std::string_view challenges = "/.well-known/acme-challenge/";
+      is_own && !view.acme_thumbprint.empty() && request.path.starts_with(challenges)) {
+    const auto token = request.path.substr(challenges.size());
+    return is_acme_token(token)
+               ? site_response(200, "text/plain", token + "." + view.acme_thumbprint)
+               : unknown_page();
+  }
   if (request.path == "/status.json") {
     return site_response(200, "application/json", status_json(view.regions));
   }
@@ -85,6 +93,12 @@ http::Response page_for(const http::Request& request, const SiteView& view, bool
 }
 
 }  // namespace
+
+bool is_acme_token(std::string_view text) {
+  return !text.empty() && text.find_first_not_of(
+                              "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_") ==
+                              std::string_view::npos;
+}
 
 void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_by_tls) {
   const auto& request = exchange->request();

@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace hearth::site {
 
@@ -18,7 +19,11 @@ struct SiteView {
   bool is_ready = false;  ///< The edge is, as its /readyz says.
   Regions regions;
   std::shared_ptr<const Repository> repository;
+  std::string acme_thumbprint = {};
 };
+
+/// Whether `text` is base64url without padding, as ACME's tokens and thumbprints are.
+[[nodiscard]] bool is_acme_token(std::string_view text);
 
 /// Serves /, /status.json, /healthz and /apt/. docs/operating/site.md describes them.
 void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_by_tls);
