@@ -24,12 +24,24 @@ groups:
           runbook: docs/operating/alerts.md#hearthquorumlost
 
       - alert: HearthServerDown
-        expr: up{job=~"(.*/)?hearth.*"} == 0
+        expr: |
+          up{job=~"(.*/)?hearth.*"} == 0
+          or up{app_kubernetes_io_name="hearth"} == 0
+          or (up == 0 and on (job, instance) max_over_time(hearth_build_info[1d]))
         for: 2m
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} does not answer."
           runbook: docs/operating/alerts.md#hearthserverdown
+
+      # An edge dials each super-peer at its public address, as homes do.
+      - alert: HearthSuperPeerUnreachable
+        expr: hearth_edge_super_peers < on (instance) hearth_servers_listed{role="super-peer"}
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} does not reach every super-peer at its public address."
+          runbook: docs/operating/alerts.md#hearthsuperpeerunreachable
 
       - alert: HearthNoSpareDirectory
         expr: |

@@ -56,6 +56,39 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: up{job="kubernetes-pods",instance="a"}
+        values: "1x4 0x25"
+      - series: hearth_build_info{job="kubernetes-pods",instance="a"}
+        values: "1x4"
+      - series: up{job="kubernetes-pods",instance="b"}
+        values: "0x30"
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: HearthServerDown
+        exp_alerts:
+          - exp_labels: {severity: warning, job: kubernetes-pods, instance: a}
+            exp_annotations:
+              summary: "a does not answer."
+              runbook: docs/operating/alerts.md#hearthserverdown
+
+  - interval: 1m
+    input_series:
+      - series: hearth_edge_super_peers{instance="edge"}
+        values: "3x4 2x25"
+      - series: hearth_servers_listed{instance="edge",role="super-peer"}
+        values: "3x30"
+    alert_rule_test:
+      - {alertname: HearthSuperPeerUnreachable, eval_time: 8m, exp_alerts: []}
+      - alertname: HearthSuperPeerUnreachable
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: edge}
+            exp_annotations:
+              summary: "edge does not reach every super-peer at its public address."
+              runbook: docs/operating/alerts.md#hearthsuperpeerunreachable
+
+  - interval: 1m
+    input_series:
       - series: hearth_raft_failure_tolerance{instance="a"}
         values: "1x4 0x25"
       - series: hearth_servers_listed{instance="a",role="directory"}

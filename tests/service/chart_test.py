@@ -9,6 +9,7 @@ import tomllib
 import unittest
 from pathlib import Path
 
+import yaml
 from cluster import PROGRAM, free_port, wait_for
 from pods import CHART, render, run
 
@@ -150,6 +151,43 @@ class RenderingTest(unittest.TestCase):
                 grace = each["spec"]["template"]["spec"]["terminationGracePeriodSeconds"]
                 self.assertGreater(grace, int(drain.removesuffix("s")) + 30)
                 self.assertNotIn("replicas", each["spec"], "an upgrade would undo the autoscaler")
+
+    def test_an_edge_stays_ready_until_its_load_balancer_has_dropped_it(self):
+        _, edge = sorted(of_kind(self.rendered["production"], "Deployment"),
+                         key=lambda each: "edge" in each["metadata"]["name"])
+        pod = edge["spec"]["template"]["spec"]
+        self.assertEqual(pod["containers"][0]["lifecycle"]["preStop"]["exec"]["command"],
+                         ["sleep", "60"])
+        self.assertGreater(pod["terminationGracePeriodSeconds"], 60 + 120)
+
+    def test_super_peers_scale_with_their_load(self):
+        metrics = {each["metadata"]["name"]: each["spec"]["metrics"][1:]
+                   for each in of_kind(self.rendered["production"], "HorizontalPodAutoscaler")}
+        self.assertEqual(metrics, {"hearth-edge": [], "hearth-super-peer": [{
+            "type": "Pods", "pods": {"metric": {"name": "hearth_relay_load_ratio"},
+                                     "target": {"type": "AverageValue", "averageValue": "600m"}}}]})
+
+    def test_only_the_chosen_source_of_credentials_reaches_the_pods(self):
+        for source, expected in [("variables", {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"}),
+                                 ("file", {"AWS_SHARED_CREDENTIALS_FILE"}), ("identity", set())]:
+            for each in workloads(render("production", {"store": {"credentials": source}})):
+                pod = each["spec"]["template"]["spec"]
+                self.assertEqual({variable["name"] for variable in pod["containers"][0]["env"]
+                                  if variable["name"].startswith("AWS_")}, expected)
+                self.assertEqual("store" in [volume["name"] for volume in pod["volumes"]],
+                                 source == "file")
+
+    def test_the_platforms_get_load_balancers_that_households_reach(self):
+        def balancers(platform):
+            values = yaml.safe_load((CHART / f"values-{platform}.yaml").read_text())
+            return [each for each in of_kind(render("production", values), "Service")
+                    if each["spec"].get("type") == "LoadBalancer"]
+
+        ports = [port["port"] for each in balancers("k3s") for port in each["spec"]["ports"]]
+        self.assertCountEqual(ports, [80, 443, 24374])
+        self.assertEqual([each["metadata"]["annotations"][
+            "service.beta.kubernetes.io/aws-load-balancer-scheme"] for each in balancers("eks")],
+            ["internet-facing"] * 3)
 
     def test_production_cannot_be_drilled_by_accident(self):
         self.assertNotIn("fault.sh", json.dumps(self.rendered["production"]))

@@ -20,6 +20,7 @@ superPeer:
 
 edge:
   domain: hearth.localhost
+  lingerSeconds: 0
   drainSeconds: 2
   autoscaling: {minReplicas: 1, maxReplicas: 2}
   resources:

@@ -15,7 +15,7 @@ directory:
 
 superPeer:
   drainSeconds: 300
-  autoscaling: {minReplicas: 2, maxReplicas: 50}
+  autoscaling: {minReplicas: 2, maxReplicas: 50, loadPercent: 60}
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 4Gi}

@@ -14,16 +14,21 @@ image:
   pullSecrets: []
 
 # You create these objects, so that no secret is in a values file or in Helm's history.
-clusterConfigMap: hearth-cluster  # cluster.toml, node_list and exports.key.pub
+clusterConfigMap: hearth-cluster  # cluster.toml, node_list, exports.key.pub, certificates.toml
 joinSecret: hearth-join           # the key `token`
 
 logLevel: info
+serviceAccount: ""  # Of all pods. You create it; the default is the namespace's.
 
 store:
   location: ""  # s3://BUCKET/PREFIX. Without it, each pod has a folder of its own.
   endpoint: ""  # The URL of an S3 service other than Amazon's.
   region: ""
-  secret: hearth-store  # the keys AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY
+  # variables: the Secret has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, and a change needs a restart.
+  # file:      its key `credentials` is AWS's credentials file, which may change and hold a token.
+  # identity:  there is no Secret, and EKS Pod Identity serves the `serviceAccount`.
+  credentials: variables
+  secret: hearth-store
 
 events:
   retention: 90d
@@ -78,6 +83,9 @@ superPeer:
     minReplicas: 2
     maxReplicas: 10
     cpuPercent: 60
+    # Also scale at this share of the limits on homes, streams and bandwidth. It needs an adapter
+    # that serves hearth_relay_load_ratio as a custom metric. 0 turns it off.
+    loadPercent: 0
     extraMetrics: []  # Further entries of the autoscaler's `metrics`.
   resources:
     requests: {cpu: 500m, memory: 512Mi, ephemeral-storage: 2Gi}
@@ -89,6 +97,9 @@ edge:
   domain: homes.example.net
   # A kubernetes.io/tls Secret for the bare domain. Without it, the web site has plain HTTP only.
   tlsSecret: ""
+  acmeThumbprint: ""  # Of the ACME account that gets that certificate: docs/operating/site.md.
+  # A deleted pod stays ready for this long before it drains, until load balancers have dropped it.
+  lingerSeconds: 60
   drainSeconds: 60
   service:
     type: ClusterIP

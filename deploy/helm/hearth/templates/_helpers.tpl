@@ -66,13 +66,23 @@ account_bandwidth = {{ toJson . }}
 {{- end }}
 {{- if eq .role "edge" }}
 domain = {{ tpl .values.domain .root | toJson }}
-{{- if .values.tlsSecret }}
+{{- if or .values.tlsSecret .values.acmeThumbprint }}
 
 [site]
+{{- end }}
+{{- with .values.acmeThumbprint }}
+acme_thumbprint = {{ toJson . }}
+{{- end }}
+{{- if .values.tlsSecret }}
 certificate = "/etc/hearth-tls/tls.crt"
 key = "/etc/hearth-tls/tls.key"
 {{- end }}
 {{- end }}
+{{- end }}
+
+{{/* The source of the S3 credentials, or nothing without S3. */}}
+{{- define "hearth.credentials" -}}
+{{ if .root.Values.store.location }}{{ default "variables" .root.Values.store.credentials }}{{ end }}
 {{- end }}
 
 {{- define "hearth.hasDrills" -}}
@@ -129,6 +139,12 @@ spec:
       resource:
         name: cpu
         target: {type: Utilization, averageUtilization: {{ $scaling.cpuPercent }}}
+    {{- if and $scaling.loadPercent (eq .role "super-peer") }}
+    - type: Pods
+      pods:
+        metric: {name: hearth_relay_load_ratio}
+        target: {type: AverageValue, averageValue: {{ mul 10 $scaling.loadPercent }}m}
+    {{- end }}
     {{- with $scaling.extraMetrics }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

@@ -13,7 +13,10 @@ annotations:
 {{/* A pod's `spec` without its containers. After the drain come the last usage and events. */}}
 {{- define "hearth.pod" -}}
 {{- $all := .root.Values -}}
-terminationGracePeriodSeconds: {{ add (default 0 .values.drainSeconds) 45 }}
+terminationGracePeriodSeconds: {{ add (default 0 .values.lingerSeconds) (default 0 .values.drainSeconds) 45 }}
+{{- with $all.serviceAccount }}
+serviceAccountName: {{ quote . }}
+{{- end }}
 automountServiceAccountToken: false
 enableServiceLinks: false
 {{- if include "hearth.hasDrills" . }}
@@ -61,6 +64,10 @@ volumes:
   {{- /* An export on its way to or from the store may be too big for memory. */}}
   - name: {{ if eq .role "directory" }}scratch{{ else }}data{{ end }}
     emptyDir: {}
+  {{- if eq (include "hearth.credentials" .) "file" }}
+  - name: store
+    secret: {secretName: {{ quote $all.store.secret }}, defaultMode: 288}
+  {{- end }}
   {{- with .values.tlsSecret }}
   - name: tls
     secret: {secretName: {{ quote . }}, defaultMode: 288}
@@ -89,9 +96,13 @@ env:
   - {name: TMPDIR, value: /var/tmp}
   {{- end }}
   {{- if $all.store.location }}
+  {{- if eq (include "hearth.credentials" .) "variables" }}
   {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}
   - name: {{ . }}
     valueFrom: {secretKeyRef: {name: {{ quote $all.store.secret }}, key: {{ . }}}}
+  {{- end }}
+  {{- else if eq (include "hearth.credentials" .) "file" }}
+  - {name: AWS_SHARED_CREDENTIALS_FILE, value: /etc/hearth-store/credentials}
   {{- end }}
   {{- with $all.store.endpoint }}
   - {name: AWS_ENDPOINT_URL_S3, value: {{ quote . }}}
@@ -109,6 +120,9 @@ volumeMounts:
   {{- if eq .role "directory" }}
   - {name: scratch, mountPath: /var/tmp}
   {{- end }}
+  {{- if eq (include "hearth.credentials" .) "file" }}
+  - {name: store, mountPath: /etc/hearth-store, readOnly: true}
+  {{- end }}
   {{- if .values.tlsSecret }}
   - {name: tls, mountPath: /etc/hearth-tls, readOnly: true}
   {{- end }}
@@ -125,6 +139,10 @@ args:
   {{- end }}
 {{ include "hearth.container" . }}
 resources: {{ toJson .values.resources }}
+{{- with .values.lingerSeconds }}
+# kube-proxy passes connections to a terminating pod only while that is ready.
+lifecycle: {preStop: {exec: {command: [sleep, {{ int . | quote }}]}}}
+{{- end }}
 # The admin port opens only when the server has joined and has opened its log.
 startupProbe:
   httpGet: {path: /healthz, port: admin}

@@ -1,0 +1,23 @@
+# Amazon EKS. Give this file after that of the environment. It needs the AWS Load Balancer
+# Controller, the Pod Identity Agent, the EBS CSI driver and ExternalDNS: docs/operating/kubernetes.md.
+serviceAccount: hearth
+store: {credentials: identity}
+
+directory:
+  service:
+    type: LoadBalancer
+    # Without these, the balancer is internal, or hides the callers' addresses.
+    annotations: &balancer
+      service.beta.kubernetes.io/aws-load-balancer-type: external
+      service.beta.kubernetes.io/aws-load-balancer-scheme: internet-facing
+      service.beta.kubernetes.io/aws-load-balancer-nlb-target-type: ip
+      service.beta.kubernetes.io/aws-load-balancer-target-group-attributes: preserve_client_ip.enabled=true
+
+superPeer:
+  # A pod knows only its node's private address, so ExternalDNS gives the public one a name.
+  publicAddress: $(NODE_NAME).nodes.example.net
+
+edge:
+  service:
+    type: LoadBalancer
+    annotations: *balancer
