@@ -37,7 +37,9 @@ class Page(contextlib.AbstractContextManager):
         self.thread.start()
 
     def follow(self):
-        with self.site.open(self.path + "events") as events:
+        # The end of a screen cuts its stream of events.
+        with contextlib.suppress(ConnectionResetError), \
+                self.site.open(self.path + "events") as events:
             while self.is_on and (line := events.readline()):
                 if line.startswith(b"data: "):
                     self.orders = json.loads(line[6:])
@@ -220,6 +222,14 @@ class ScreenTest(StreamTest):
         self.home.run("screen", "phones", "on")
         self.assertTrue(self.json("/api/v1/session", self.phone)["can"]["renderers"])
         self.assertEqual((self.json(*play)["state"], radio.state), ("playing", "PLAYING"))
+        radio.faults["Stop"] = 501
+        stops = radio.calls["Stop"]
+        self.home.run("screen", "phones", "off")
+        wait_for("the order to stop", lambda: radio.calls["Stop"] > stops)
+        self.assertEqual(self.status(*play), 404)
+        del radio.faults["Stop"]
+        self.home.run("screen", "phones", "on")
+        self.assertEqual(self.json(*play)["state"], "playing")
         self.home.run("screen", "phones", "off")
         wait_for("the stop", lambda: radio.state == "STOPPED")
         self.assertEqual(self.status(*play), 404)

@@ -47,8 +47,11 @@ void RendererService::find_player(const Listener& listener, const std::string& t
   const bool means_current = typed == "current";
   const auto screens = seat.live_screens();
   auto busy = screens;
-  for (auto& [id, each] : seat.players) {
-    busy.push_back(&each.player);
+  // A device that is slow to stop, or refuses to, must not keep a login in control of it.
+  if (may_use_lan(listener.login)) {
+    for (auto& [id, each] : seat.players) {
+      busy.push_back(&each.player);
+    }
   }
   std::erase_if(busy, [&](const Player* player) {
     return !player->queue().is_loaded() || (!means_current && typed != player->renderer().id);
@@ -72,12 +75,18 @@ void RendererService::find_player(const Listener& listener, const std::string& t
       return;
     }
   }
+  const Error ended{ErrorCode::not_found, "this screen has ended: add it again with its new code"};
   if (!may_use_lan(listener.login)) {
-    reply(Error{ErrorCode::not_found, "this screen has ended: add it again with its new code"});
+    reply(ended);
     return;
   }
-  discovery_.find(wanted, [this, listener, reply](const Result<Renderer>& found) {
-    found ? reply(&lan_player(listener, found.value())) : reply(found.error());
+  discovery_.find(wanted, [this, listener, reply, ended](const Result<Renderer>& found) {
+    if (!found) {
+      reply(found.error());
+      return;
+    }
+    // The owner may have said no during the search.
+    may_use_lan(listener.login) ? reply(&lan_player(listener, found.value())) : reply(ended);
   });
 }
 
