@@ -92,6 +92,7 @@ hearth_layer(machines FOLDER actors
     relay/parked_table.cpp home/home_parking.cpp
     link/spare_table.cpp
     client/lan_search.cpp home/lan_admission.cpp home/unconfirmed_accounts.cpp
+    home/home_asks.cpp home/home_dormancy.cpp link/link_detours.cpp link/link_idle.cpp
   HEADERS
     client/object_window.hpp home/object_requests.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
@@ -176,6 +177,7 @@ hearth_layer(machines FOLDER actors
     relay/parked_table.hpp home/home_parking.hpp home/closing_page.hpp
     client/path_choice.hpp home/door_machine.hpp
     client/lan_search.hpp home/lan_admission.hpp home/unconfirmed_accounts.hpp
+    home/dormancy.hpp link/handshake_pace.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 target_precompile_headers(hearth_machines PRIVATE

@@ -134,6 +134,7 @@ std::string DirectoryMachine::source_of(const NodeId& peer) const {
 Effects<ToGroup> DirectoryMachine::step(const Delivered& input, Instant now) {
   Effects<Command> effects;
   auto result = answer(input, now, effects);
+  effects.events = edges_.take_events();
   serve_lines(effects);
   if (result && !result.value()) {
     return effects;  // somebody else answers
@@ -347,6 +348,7 @@ Result<Envelope> DirectoryMachine::send(UnderWay errand, Effects<Command>& effec
   }
   if (errand.last.is_event) {
     leave_line(errand);
+    wake_homes(order.account, effects);
   }
   effects.asks.push_back({++token_last_, leader, order_budget, link::TrafficClass::command,
                           pack_order(config_.self.id, leader, order)});

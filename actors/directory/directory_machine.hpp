@@ -155,6 +155,7 @@ class DirectoryMachine {
   Result<TicketIssued> issue_ticket(const chain::AccountChain& account, const Asker& asker,
                                     const RequestTicket& request, Instant now);
   [[nodiscard]] Result<void> check_quota(const NodeId& home);
+  void wake_homes(const AccountId& id, Effects<Command>& effects);
 
   // ---- of other accounts ----
 

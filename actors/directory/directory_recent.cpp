@@ -140,6 +140,24 @@ Result<HomesListed> DirectoryMachine::list_homes(const chain::AccountChain& acco
   return added ? Result<HomesListed>(std::move(listed)) : added.error();
 }
 
+/// The homes of an account and those shared with it follow its chain. They are woken before an
+/// event is committed, because it may remove them from the list, and this directory may fail.
+void DirectoryMachine::wake_homes(const AccountId& id, Effects<Command>& effects) {
+  if (!config_.groups.contains(config_.map->get()->group_of(bucket_of(id.view())))) {
+    return;
+  }
+  const auto account = account_here(id);
+  const auto listed = account && account.value() ? list_homes(*account.value()) : HomesListed{};
+  if (!listed) {
+    return;
+  }
+  for (const auto& home : listed.value().homes) {
+    for (const auto& super_peer : home.super_peers) {
+      effects.link.emplace_back(WakeHome{super_peer, seal::node_id_of(home.keys.signing)});
+    }
+  }
+}
+
 Result<TicketIssued> DirectoryMachine::issue_ticket(const chain::AccountChain& account,
                                                     const Asker& asker,
                                                     const RequestTicket& request, Instant now) {

@@ -5,6 +5,7 @@
 #include "messages/envelope/codec.hpp"
 
 #include <algorithm>
+#include <array>
 
 namespace hearth::directory {
 
@@ -22,9 +23,12 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& he
         certificates_ && request.role == Role::home ? certificates_() : edge::CertificatePolicy{};
     const auto is_bound = [](const edge::Authority& each) { return !each.eab_key.empty(); };
     // Anybody can call as a home, but only one with an account is attached.
-    if (std::ranges::any_of(policy.authorities, is_bound) &&
-        presence.super_peers_of(request.from).empty()) {
+    const bool is_attached = !presence.super_peers_of(request.from).empty();
+    if (std::ranges::any_of(policy.authorities, is_bound) && !is_attached) {
       return Error{ErrorCode::home_offline, "the home is attached to no super-peer"};
+    }
+    if (told && is_attached) {
+      note(told.value().order, policy);
     }
     return pack(answer_header(header), edge::EdgeDescribed{edges_.service(), policy});
   }
@@ -52,6 +56,18 @@ Result<Envelope> EdgeRequests::answer(const Delivered& request, const Header& he
     return Error{ErrorCode::home_offline, "no home with this label is attached"};
   }
   return pack(answer_header(header), edge::HomeLocated{*home, presence.super_peers_of(*home)});
+}
+
+void EdgeRequests::note(const edge::CertificateOrder& order,
+                        const edge::CertificatePolicy& policy) {
+  constexpr std::array actions{"", "first", "renewed", "rate_limited"};
+  const auto outcome = static_cast<std::size_t>(order.outcome);
+  if (outcome == 0 || outcome >= actions.size()) {
+    return;
+  }
+  const bool is_named = order.authority > 0 && order.authority <= policy.authorities.size();
+  const auto authority = is_named ? policy.authorities[order.authority - 1U].directory : "default";
+  events_.push_back({"certificate", {{"action", actions.at(outcome)}, {"kind", authority}}});
 }
 
 void EdgeRequests::forget(const NodeId& node, std::uint64_t session) {

@@ -29,6 +29,8 @@ class EdgeRequests {
   [[nodiscard]] Result<Envelope> answer(const Delivered& request, const Header& header,
                                         const seal::NodeList& nodes, const PresenceTable& presence,
                                         const HomesNamed& homes_named);
+  /// What homes have reported of their certificates since the last call.
+  [[nodiscard]] std::vector<TelemetryEvent> take_events() { return std::exchange(events_, {}); }
   void forget(const NodeId& node, std::uint64_t session);
   /// Forgets the edges whose issuer is not in `nodes`, and drops their sessions.
   void keep_permitted(const seal::NodeList& nodes, std::vector<LinkOrder>& orders) {
@@ -36,7 +38,10 @@ class EdgeRequests {
   }
 
  private:
+  void note(const edge::CertificateOrder& order, const edge::CertificatePolicy& policy);
+
   CertificatePort certificates_;
+  std::vector<TelemetryEvent> events_;
   EdgeSessions edges_;
   std::map<NodeId, std::uint64_t> taking_names_;  ///< The sessions of homes that have said so.
 };

@@ -35,17 +35,32 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const External& input, Inst
   const auto before = description();
   if (const auto* taken = std::get_if<TakeName>(&input)) {
     takes_name_ = taken->is_on;
+  } else if (const auto* order = std::get_if<CertificateOrder>(&input)) {
+    if (untold_.size() < CertificatePolicy::authorities_max) {
+      untold_.push_back(*order);
+    }
+    ask_directory(out);
   } else {
     is_enabled_ = std::get<EnableBrowsers>(input).is_enabled;
+    is_answered_ = false;
     pause_ = pause_first;
     ask_directory(out);
   }
+  keep_directories(out);
   for (const auto& [id, server] : servers_) {
     if (description() != before) {
       tell_name(server, out);
     }
   }
   return out;
+}
+
+/// A directory knows of the short address only for as long as the session lasts that told it.
+void BrowserDialMachine::keep_directories(Effects& out) {
+  const bool are_needed = is_enabled_ && (takes_name_ || !is_answered_ || !untold_.empty());
+  if (std::exchange(keeps_directories_, are_needed) != are_needed) {
+    out.link.emplace_back(KeepDirectories{are_needed});
+  }
 }
 
 void BrowserDialMachine::tell_name(const PeerInfo& server, Effects& out) const {
@@ -114,9 +129,12 @@ void BrowserDialMachine::ask_directory(Effects& out) {
     return ask_again(false, out);
   }
   is_asking_ = true;
+  tells_order_ = !untold_.empty();
+  auto question = description();
+  question.order = tells_order_ ? untold_.front() : CertificateOrder{};
   out.asks.push_back({.token = questions_,
                       .to = directory.node,
-                      .envelope = pack(header_to(directory.node, "accounts"), description())});
+                      .envelope = pack(header_to(directory.node, "accounts"), question)});
 }
 
 BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Instant /*now*/) {
@@ -124,6 +142,9 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Ins
   is_asking_ = false;
   const auto described =
       answer.answer ? unpack<EdgeDescribed>(answer.answer.value()) : answer.answer.error();
+  if (described && tells_order_) {
+    untold_.erase(untold_.begin());
+  }
   if (described && is_enabled_) {
     // The policy comes first, because the home orders its certificate when it hears of an edge.
     if (const auto& policy = described.value().certificates;
@@ -131,8 +152,10 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Answered& answer, Ins
       out.commands.emplace_back(policy);
     }
     out.commands.emplace_back(described.value().service);
+    is_answered_ = true;
+    keep_directories(out);
   }
-  ask_again(described && !described.value().service.domain.empty(), out);
+  ask_again(described && !described.value().service.domain.empty() && untold_.empty(), out);
   return out;
 }
 

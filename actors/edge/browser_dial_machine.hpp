@@ -43,7 +43,7 @@ struct DialBrowser {
 /// the home machine keeps, and stores nothing.
 class BrowserDialMachine {
  public:
-  using External = std::variant<EnableBrowsers, Vouch, TakeName>;
+  using External = std::variant<EnableBrowsers, Vouch, TakeName, CertificateOrder>;
   using Command = std::variant<EdgeService, DialBrowser, link::ParkingWish, CertificatePolicy>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "browsers";
@@ -72,6 +72,7 @@ class BrowserDialMachine {
   void ask_directory(Effects& out);
   [[nodiscard]] DescribeEdge description() const { return {is_enabled_ && takes_name_}; }
   void tell_name(const PeerInfo& server, Effects& out) const;
+  void keep_directories(Effects& out);
   void ask_again(bool has_edge, Effects& out);
   void wish_parking(const PeerInfo& super_peer, Effects& out) const;
   [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
@@ -79,11 +80,15 @@ class BrowserDialMachine {
   NodeId self_;
   seal::NodeList nodes_;
   std::map<NodeId, PeerInfo> servers_;
-  CertificatePolicy policy_;  ///< As the node was told last.
+  std::vector<CertificateOrder> untold_;  ///< Oldest first. Each goes with one question.
+  bool tells_order_ = false;              ///< The question under way has the first of them.
+  CertificatePolicy policy_;              ///< As the node was told last.
   bool is_enabled_ = false;
   bool takes_name_ = false;
   bool is_asking_ = false;
-  std::uint32_t last_timer_ = 0;  ///< Earlier timers are void.
+  bool is_answered_ = false;        ///< Since the owner last turned it on.
+  bool keeps_directories_ = false;  ///< As the link was told.
+  std::uint32_t last_timer_ = 0;    ///< Earlier timers are void.
   std::size_t questions_ = 0;
   Millis pause_ = pause_first;
 };

@@ -15,8 +15,10 @@ void DirectAccess::set(const SetDirectAddresses& input, Commands& out) {
   tell_door(out);
 }
 
-void DirectAccess::take_sessions(bool takes, Commands& out) {
-  if (std::exchange(takes_sessions_, takes) != takes) {
+void DirectAccess::take_sessions(bool takes, bool announces, Commands& out) {
+  if (takes != takes_sessions_ || announces != announces_) {
+    takes_sessions_ = takes;
+    announces_ = announces;
     tell_door(out);
   }
 }
@@ -71,7 +73,7 @@ bool DirectAccess::is_waiting() const {
 void DirectAccess::tell_door(Commands& out) const {
   SetDoor door{addresses_.subnets, addresses_.allows_internet, {}, takes_sessions_};
   for (const auto& [kind, endpoint] : addresses_.shown.addresses) {
-    if (takes_sessions_ && kind == PathKind::lan && endpoint.host.find(':') == std::string::npos) {
+    if (announces_ && kind == PathKind::lan && endpoint.host.find(':') == std::string::npos) {
       door.beacons.push_back(make_beacon(home_, endpoint));
     }
   }

@@ -25,8 +25,8 @@ class DirectAccess {
 
   void set(const SetDirectAddresses& input, Commands& out);
   [[nodiscard]] bool carries_sessions() const { return addresses_.carries_sessions; }
-  /// Whether the door takes sessions from the home's subnets, and announces itself there.
-  void take_sessions(bool takes, Commands& out);
+  /// Whether the door takes sessions from the home's subnets, and whether it says so there.
+  void take_sessions(bool takes, bool announces, Commands& out);
   /// Answers `ShowAddresses`, and makes the door accept the key of that session.
   [[nodiscard]] AddressesShown show(const ClientSessions& sessions, std::uint64_t session,
                                     Commands& out);
@@ -42,6 +42,7 @@ class DirectAccess {
   ExchangeKey home_;
   SetDirectAddresses addresses_;
   bool takes_sessions_ = false;
+  bool announces_ = false;
   std::map<std::uint64_t, DoorKey> keys_;  ///< By session.
   /// By client that was served directly. Empty while it has a session or cannot have one.
   std::map<NodeId, std::optional<Instant>> absent_since_;

@@ -11,6 +11,7 @@
 
 #include <range/v3/algorithm/find.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::home {
@@ -18,7 +19,7 @@ namespace hearth::home {
 bool HomeMachine::has_heard(Instant now) const {
   const auto grace = config_.offline_grace / (HEARTH_MUTANT("halve-the-grace") ? 2 : 1);
   return (now - devices_heard_ < grace || HEARTH_MUTANT("grace-never-ends")) &&
-         !unconfirmed_.contains({});
+         !unconfirmed_.contains({}) && !dormancy_.is_stale();
 }
 
 bool HomeMachine::is_trusted(const PublicKeys& keys, Instant now) const {
@@ -41,6 +42,7 @@ std::optional<PublicKeys> HomeMachine::keys_of(const NodeId& client) const {
 }
 
 void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
+  stay_awake(now, effects);
   // The home judges last, whatever tickets said: only keys that it trusts, only end to end.
   if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
     HEARTH_PROBE(true, "home: a stranger is turned away");
@@ -134,6 +136,9 @@ void HomeMachine::on_page(const directory::ChainPage& page, const NodeId& from, 
   if (page.length >= known) {
     if (page.length <= trust_.chain().length()) {
       confirm_account(effects);
+      const auto peer = directories_up_.find(from);
+      dormancy_.heard(
+          peer != directories_up_.end() && (peer->second.features & link::feature_idle) != 0, now);
     }
     devices_heard_ = now;
     lan_.heard(effects.appends);
@@ -187,11 +192,17 @@ void HomeMachine::review_lan(Instant now, HomeEffects& effects) {
   if (!direct_.carries_sessions()) {
     return;
   }
-  const bool is_served = !attached_.empty() && !directories_up_.empty() && unheard_ == 0;
+  // Where the home needs a detour to its directories, a gateway beside it reaches none.
+  const bool has_directory =
+      std::ranges::any_of(directories_up_, [](const auto& each) { return !each.second.tunnelled; });
+  const bool is_served =
+      !attached_.empty() && (dormancy_.is_stale() || (has_directory && unheard_ == 0));
   lan_.review(is_served, std::chrono::duration_cast<Millis>(now - devices_heard_), now,
               effects.appends);
   // The home is a device of its own account: if it may not come in, nobody may.
-  direct_.take_sessions(lan_.is_open() && may_come_in(config_.self.id, now), effects.commands);
+  const bool is_open = lan_.is_open() && may_come_in(config_.self.id, now);
+  // A dormant home does not notice that the servers have failed until a gateway knocks.
+  direct_.take_sessions(is_open || dormancy_.is_dormant(), is_open, effects.commands);
   for (const auto& peer : lan_.keeps_sessions() ? std::vector<PeerInfo>{} : sessions_.all()) {
     if (!peer.tunnelled) {
       sessions_.remove(peer.session);

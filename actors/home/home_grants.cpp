@@ -109,6 +109,36 @@ LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) cons
   return caller.device.is_zero() ? LibraryScope::all() : scope_of(caller.device, now);
 }
 
+/// What the owner asks at the home depends on no directory, unless it is about a grant.
+void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
+  const bool manages = std::holds_alternative<ManageAccess>(input.question);
+  if (manages || !input.grant.is_zero() || access_.is_link(sole_id(input.question))) {
+    stay_awake(now, effects);
+    if (dormancy_.hold(input)) {
+      return;
+    }
+  }
+  const auto caller = caller_with(input.grant, now);
+  auto answered =
+      caller ? answer_caller(caller.value(), input.question, now, effects) : caller.error();
+  if (answered && manages) {
+    on_use(now, effects);  // A home in use hears sooner that a grant's device was revoked.
+  }
+  effects.commands.emplace_back(LocalAnswer{input.id, std::move(answered)});
+}
+
+void HomeMachine::take(const LocateStream& input, Instant now, HomeEffects& effects) {
+  if (!input.grant.is_zero() || access_.is_link(sole_id(input.request.within))) {
+    stay_awake(now, effects);
+    if (dormancy_.hold(input)) {
+      return;
+    }
+  }
+  auto found = locate(caller_with(input.grant, now), input.request, now);
+  effects.commands.emplace_back(
+      StreamLocated{input.id, std::move(found.header), std::move(found.source)});
+}
+
 Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
                                                  const LibraryQuestion& question, Instant now,
                                                  HomeEffects& effects) {

@@ -167,6 +167,13 @@ bool HomeMachine::take_grantee(const Answered& input, Instant now, HomeEffects& 
   return true;
 }
 
+/// The last question about each was answered, and a moment ago.
+bool HomeMachine::are_guests_known(Instant now) const {
+  return std::all_of(followed_.begin(), followed_.end(), [now](const auto& entry) {
+    return entry.second.token == 0 && entry.second.due > now + guests_retry;
+  });
+}
+
 /// A device of theirs may have been enrolled a moment ago.
 void HomeMachine::hasten_grantees() {
   for (auto& [grantee, followed] : followed_) {

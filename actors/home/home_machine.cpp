@@ -23,17 +23,7 @@ constexpr std::uint32_t tick_timer = 1;
 /// There is little to do, and there are many homes to a machine that rehearses them. Whoever is no
 /// longer trusted goes within this time.
 constexpr Millis tick_calm{5000};
-/// A revocation is heard within this time while a directory is in contact (P3 allows 60 s).
-constexpr Millis devices_period{5000};
-/// Likewise where nobody has asked for anything for a while.
-constexpr Millis devices_period_idle{30'000};
 constexpr Millis idle_after{30'000};
-constexpr Millis retry_first{500};
-constexpr Millis retry_most{15'000};
-constexpr std::chrono::hours certificate_renewal{10 * 24};
-/// Until a home whose certificate is refused asks for another.
-constexpr Millis certificate_patience{2000};
-constexpr Millis ask_budget{3000};
 
 }  // namespace
 
@@ -88,6 +78,7 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
 HomeEffects HomeMachine::start(Instant now) {
   devices_heard_ = now;
   used_at_ = now;
+  dormancy_.use(now);
   HomeEffects effects;
   if (unconfirmed_.may_be_closed()) {
     raise_alarm({ErrorCode::chain_forked, unverified_closing}, effects);
@@ -128,17 +119,9 @@ HomeEffects HomeMachine::step(const NodesListed& input, Instant now) {
 HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
   HomeEffects effects;
   if (const auto* local = std::get_if<LocalQuestion>(&input)) {
-    const auto caller = caller_with(local->grant, now);
-    auto answered =
-        caller ? answer_caller(caller.value(), local->question, now, effects) : caller.error();
-    if (answered && std::holds_alternative<ManageAccess>(local->question)) {
-      on_use(now, effects);  // A home in use hears sooner that a grant's device was revoked.
-    }
-    effects.commands.emplace_back(LocalAnswer{local->id, std::move(answered)});
+    take(*local, now, effects);
   } else if (const auto* stream = std::get_if<LocateStream>(&input)) {
-    auto found = locate(caller_with(stream->grant, now), stream->request, now);
-    effects.commands.emplace_back(
-        StreamLocated{stream->id, std::move(found.header), std::move(found.source)});
+    take(*stream, now, effects);
   } else if (const auto* read = std::get_if<ObjectRead>(&input)) {
     objects_.finish(*read, object_locator(now), effects);
   } else if (const auto* named = std::get_if<SetPublicUrl>(&input)) {
@@ -161,6 +144,7 @@ HomeEffects HomeMachine::step(const TimerFired& /*input*/, Instant now) {
   ask_directory(now, effects);
   drop_strangers(now, effects);
   review_super_peers(now, effects);
+  review_dormancy(now, effects);
   rest(now, effects);
   const auto until_due = std::chrono::duration_cast<Millis>(devices_due_ - now);
   const auto pause =
@@ -171,11 +155,12 @@ HomeEffects HomeMachine::step(const TimerFired& /*input*/, Instant now) {
 
 /// Guests keep it awake: what is shared with them may end at any time.
 bool HomeMachine::is_idle(Instant now) const {
-  return now - used_at_ > idle_after && followed_.empty() && !direct_.is_waiting() &&
-         !lan_.is_waiting();
+  return dormancy_.is_dormant() || (now - used_at_ > idle_after && followed_.empty() &&
+                                    !direct_.is_waiting() && !lan_.is_waiting());
 }
 
 void HomeMachine::on_use(Instant now, HomeEffects& effects) {
+  stay_awake(now, effects);
   if (is_idle(now)) {
     devices_due_ = std::min(devices_due_, now + tick_calm);
     wake_within(tick_calm, now, effects);
@@ -194,8 +179,9 @@ void HomeMachine::rest(Instant now, HomeEffects& effects) {
 
 /// Nothing is missing that a later tick could bring.
 bool HomeMachine::is_settled() const {
+  const bool has_account = dormancy_.is_stale() ? dormancy_.is_dormant() : !directories_up_.empty();
   return config_.nodes.nodes.empty() || trust_.chain().is_closed() ||
-         (!directories_up_.empty() && !trust_.certificate().empty() && choice_.is_settled() &&
+         (has_account && !trust_.certificate().empty() && choice_.is_settled() &&
           attached_.size() == super_peers_up_.size());
 }
 
@@ -210,7 +196,11 @@ HomeEffects HomeMachine::step(const PeerUp& input, Instant now) {
   wake_within(tick_busy, now, effects);
   if (peer.role == Role::directory) {
     directories_up_.insert_or_assign(peer.node, peer);
-    devices_due_ = now;
+    devices_due_ = dormancy_.is_dormant() ? devices_due_ : now;
+    if (dormancy_.is_waking()) {  // Both are asked, because somebody may be waiting.
+      directory_turn_ = static_cast<std::size_t>(std::ranges::find(directories_, peer.node) -
+                                                 directories_.begin());
+    }
     certificate_due_ = trust_.certificate().empty() ? now : certificate_due_;
     ask_directory(now, effects);
   } else if (peer.role == Role::super_peer) {
@@ -239,7 +229,9 @@ HomeEffects HomeMachine::step(const PeerDown& input, Instant now) {
   forget(super_peers_up_);
   time_.lost(input.session);
   std::erase_if(attached_, [&](const auto& entry) { return entry.second == input.session; });
-  sessions_.remove(input.session);
+  if (sessions_.remove(input.session)) {
+    dormancy_.use(now);
+  }
   wish_parking(now, effects);
   direct_.review(sessions_, !attached_.empty(), now, effects.commands);
   wake_within(tick_busy, now, effects);
@@ -248,19 +240,28 @@ HomeEffects HomeMachine::step(const PeerDown& input, Instant now) {
 
 HomeEffects HomeMachine::step(const Delivered& input, Instant now) {
   HomeEffects effects;
-  if (const auto header = header_of(input.envelope);
-      header && header.value().kind == MessageKind::fetch_object && input.reply_to &&
-      sessions_.has(input.from)) {
+  take(input, now, effects);
+  return effects;
+}
+
+void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects) {
+  const auto header = header_of(input.envelope);
+  if (header && header.value().kind != MessageKind::leave_relay) {
     on_use(now, effects);
+    if (dormancy_.hold(input)) {
+      return;
+    }
+  }
+  if (header && header.value().kind == MessageKind::fetch_object && input.reply_to &&
+      sessions_.has(input.from)) {
     objects_.take(input, header.value(), object_locator(now), effects);
-    return effects;
+    return;
   }
   auto result = answer({input.from, input.role, input.session}, input.envelope, now, effects);
   wish_parking(now, effects);
   if (input.reply_to) {
     effects.replies.push_back({*input.reply_to, std::move(result)});
   }
-  return effects;
 }
 
 Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request, Instant now,
@@ -269,7 +270,6 @@ Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request
   if (!header) {
     return header.error();
   }
-  on_use(now, effects);
   if (asker.role == Role::super_peer) {
     return answer_super_peer(asker, header.value(), request, now, effects);
   }
@@ -369,107 +369,6 @@ Result<Envelope> HomeMachine::on_dial(const Asker& asker, const Header& header,
   stream.value().pair = order.value().pair;
   effects.commands.emplace_back(std::move(stream.value()));
   return pack(answer_header(header), Accepted{});
-}
-
-void HomeMachine::ask_directory(Instant now, HomeEffects& effects) {
-  const NodeId* up = nullptr;
-  for (std::size_t i = 0; up == nullptr && i < directories_.size(); ++i) {
-    const auto& id = directories_[(directory_turn_ + i) % directories_.size()];
-    up = directories_up_.contains(id) ? &id : nullptr;
-  }
-  if (up == nullptr) {
-    return;
-  }
-  const auto header = header_to(*up, "accounts");
-  if (now >= certificate_due_ && !trust_.chain().is_closed() &&
-      !is_pending(Purpose::certificate, *up)) {
-    ask(Purpose::certificate, *up, pack(header, directory::RegisterHome{}), effects);
-  }
-  if (now >= devices_due_ && !is_pending(Purpose::devices, *up)) {
-    devices_due_ = now + (is_idle(now) ? devices_period_idle : devices_period);
-    ask(Purpose::devices, *up, pack(header, directory::FetchChain{trust_.chain().length(), {}, {}}),
-        effects);
-  }
-  ask_grantees(*up, now, effects);
-}
-
-HomeEffects HomeMachine::step(const Answered& input, Instant now) {
-  HomeEffects effects;
-  if (HEARTH_MUTANT("never-ask-again") && !input.answer &&
-      kind_of(input.answer.error().code) == ErrorKind::transient) {
-    return effects;
-  }
-  if (take_grantee(input, now, effects)) {
-    return effects;
-  }
-  const auto taken = pending_.extract(input.token);
-  if (!taken || !input.answer) {
-    HEARTH_PROBE(taken && !input.answer, "home: a directory or super-peer does not answer");
-    if (taken && (taken.mapped().purpose == Purpose::certificate ||
-                  taken.mapped().purpose == Purpose::devices)) {
-      ask_later(taken.mapped().purpose, now);
-      if (kind_of(input.answer.error().code) == ErrorKind::transient) {
-        turn_from(taken.mapped().to);
-      }
-    }
-    if (taken && taken.mapped().purpose == Purpose::attachment) {
-      on_refused(taken.mapped().to, input.answer.error().code, now, effects);
-    }
-    if (taken && input.answer.error().code == ErrorCode::certificate_invalid) {
-      HEARTH_PROBE(true, "home: its certificate is worth nothing any more");
-      // Whoever signed it may have been struck; or the super-peer knows the signer not yet.
-      certificate_due_ = std::min(certificate_due_, now + certificate_patience);
-    }
-    wake_within(tick_busy, now, effects);  // the tick asks again
-    return effects;
-  }
-  const auto& [purpose, to] = taken.mapped();
-  unheard_ = purpose == Purpose::attachment ? unheard_ : 0;
-  if (purpose == Purpose::attachment) {
-    on_attached(to, effects);
-  } else if (purpose == Purpose::devices) {
-    if (const auto page = unpack<directory::ChainPage>(input.answer.value())) {
-      on_page(page.value(), to, now, effects);
-    }
-  } else if (purpose == Purpose::handing) {
-    devices_due_ = now;  // whether there is more to hand
-  } else if (const auto registered = unpack<directory::HomeRegistered>(input.answer.value())) {
-    certificate_due_ = now + certificate_renewal;
-    trust(trust_.decide(registered.value()), effects);
-    for (const auto& [id, peer] : super_peers_up_) {
-      attach(id, effects);
-    }
-  }
-  return effects;
-}
-
-/// A directory that is connected may be cut off from its leaders, and then tells of no revocation.
-void HomeMachine::turn_from(const NodeId& directory) {
-  const auto failed = std::find(directories_.begin(), directories_.end(), directory);
-  if (failed != directories_.end() && !HEARTH_MUTANT("stay-with-one-directory")) {
-    directory_turn_ = static_cast<std::size_t>(failed - directories_.begin()) + 1;
-  }
-}
-
-/// Ten thousand homes that nobody has enrolled yet must not keep a directory busy.
-void HomeMachine::ask_later(Purpose purpose, Instant now) {
-  const auto pause = std::min(retry_most, retry_first * (1U << std::min(unheard_, 6U)));
-  ++unheard_;
-  (purpose == Purpose::certificate ? certificate_due_ : devices_due_) = now + pause;
-}
-
-std::uint64_t HomeMachine::ask(Purpose purpose, const NodeId& to, Envelope envelope,
-                               HomeEffects& effects) {
-  const auto token = ++token_last_;
-  pending_.emplace(token, Pending{purpose, to});
-  effects.asks.push_back({token, to, ask_budget, link::TrafficClass::command, std::move(envelope)});
-  return token;
-}
-
-bool HomeMachine::is_pending(Purpose purpose, const NodeId& to) const {
-  return std::any_of(pending_.begin(), pending_.end(), [&](const auto& entry) {
-    return entry.second.purpose == purpose && entry.second.to == to;
-  });
 }
 
 }  // namespace hearth::home

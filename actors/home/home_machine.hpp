@@ -6,6 +6,7 @@
 #include "actors/access/access_machine.hpp"
 #include "actors/home/client_sessions.hpp"
 #include "actors/home/direct_access.hpp"
+#include "actors/home/dormancy.hpp"
 #include "actors/home/home_parking.hpp"
 #include "actors/home/lan_admission.hpp"
 #include "actors/home/object_requests.hpp"
@@ -56,6 +57,7 @@ class HomeMachine {
   [[nodiscard]] HomeEffects step(const TimerFired& input, Instant now);
   [[nodiscard]] HomeEffects step(const PeerTime& input, Instant now);
   [[nodiscard]] HomeEffects step(const NodesListed& input, Instant now);
+  [[nodiscard]] HomeEffects step(const AccountChanging& input, Instant now);
   [[nodiscard]] HomeEffects step(const HomeExternal& input, Instant now);
 
   /// Whether that super-peer has told the home that it is attached there.
@@ -71,6 +73,8 @@ class HomeMachine {
   [[nodiscard]] const chain::ChainFollower& history() const { return trust_.chain(); }
   /// Whether `client` would be let in now: a device of its account, or a guest's.
   [[nodiscard]] bool may_come_in(const NodeId& client, Instant now) const;
+  /// It decides on nobody before it has asked a directory again. See `Dormancy`.
+  [[nodiscard]] bool is_dormant() const { return dormancy_.is_stale(); }
   /// What `client` would be shown now.
   [[nodiscard]] LibraryScope scope_of(const NodeId& client, Instant now) const;
   /// How many events it knows of an account that it is shared with.
@@ -83,6 +87,10 @@ class HomeMachine {
  private:
   /// Of the next look, while something is to be mended.
   static constexpr Millis tick_busy{500};
+  /// A revocation is heard within this time while a directory is in contact (P3 allows 60 s).
+  static constexpr Millis devices_period{5000};
+  /// Likewise where nobody has asked for anything for a while.
+  static constexpr Millis devices_period_idle{30'000};
   enum class Purpose : std::uint8_t { certificate, devices, attachment, handing };
   struct Pending {
     Purpose purpose;
@@ -104,6 +112,10 @@ class HomeMachine {
     std::uint64_t session = 0;
   };
 
+  void take(const Delivered& input, Instant now, HomeEffects& effects);
+  void take(const LocalQuestion& input, Instant now, HomeEffects& effects);
+  void take(const LocateStream& input, Instant now, HomeEffects& effects);
+  void take(const Answered& input, Instant now, HomeEffects& effects);
   Result<Envelope> answer(const Asker& asker, const Envelope& request, Instant now,
                           HomeEffects& effects);
   Result<Envelope> answer_super_peer(const Asker& asker, const Header& header,
@@ -148,10 +160,17 @@ class HomeMachine {
   void drop_strangers(Instant now, HomeEffects& effects);
   static void end_streams(const std::vector<directory::Device>& trusted,
                           const std::vector<directory::Device>& still, HomeEffects& effects);
-  /// Of a directory, within the grace, and the account is not unconfirmed.
+  /// Of a directory, within the grace, and the account is neither unconfirmed nor stale.
   [[nodiscard]] bool has_heard(Instant now) const;
   [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
   [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
+
+  // ---- dormancy ----
+
+  void stay_awake(Instant now, HomeEffects& effects);
+  void wake(Instant now, HomeEffects& effects);
+  [[nodiscard]] bool can_be_woken() const;
+  void review_dormancy(Instant now, HomeEffects& effects);
 
   // ---- guests ----
 
@@ -162,6 +181,7 @@ class HomeMachine {
   void ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects);
   bool take_grantee(const Answered& input, Instant now, HomeEffects& effects);
   void hasten_grantees();
+  [[nodiscard]] bool are_guests_known(Instant now) const;
 
   // ---- logins, links and app passwords ----
 
@@ -196,6 +216,8 @@ class HomeMachine {
   LanAdmission lan_;
   HomeParking parking_;
   SuperPeerChoice choice_;
+  Dormancy dormancy_;
+  Idle idle_told_;
   std::vector<NodeId> super_peers_kept_;  ///< Connected, as the link was told.
   std::map<NodeId, PeerInfo> directories_up_;
   std::map<NodeId, PeerInfo> super_peers_up_;

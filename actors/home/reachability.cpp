@@ -64,7 +64,8 @@ Obstacle ReachabilityTracker::obstacle_of(const HomeMachine& machine, Instant no
     return Obstacle::not_registered;
   }
   // The home is a device of its own account, so only the end of the grace keeps it out.
-  return machine.may_come_in(home_, now) ? Obstacle::none : Obstacle::grace_over;
+  return machine.is_dormant() || machine.may_come_in(home_, now) ? Obstacle::none
+                                                                 : Obstacle::grace_over;
 }
 
 Reachability ReachabilityTracker::assess(const HomeMachine& machine, const HomeEffects& effects,

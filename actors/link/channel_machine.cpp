@@ -122,7 +122,7 @@ void ChannelMachine::send(const FrameHeader& header, BytesView body, Bytes& out)
   HEARTH_CHECK(proven_ && body.size() <= body_bytes_max);
   std::array<std::uint8_t, frame_header_bytes> head{};
   write_header(header, head.data());
-  append_sealed(session_.send, head, body, out);
+  append_sealed(session_.send, header.kind == FrameKind::beat ? BytesView() : head, body, out);
 }
 
 std::optional<ChannelEvent> ChannelMachine::on_unit(std::span<std::uint8_t> unit,
@@ -268,7 +268,8 @@ std::optional<ChannelEvent> ChannelMachine::on_length(BytesView unit) {
   // Nothing but an introduction may come first, so that is all a stranger can make us keep.
   const auto least = proven_ ? frame_header_bytes + tag_bytes : introduction_frame_bytes;
   const auto most = proven_ ? limits::frame_bytes_max + tag_bytes : introduction_frame_bytes;
-  if (length < least || length > most) {
+  const bool is_beat = proven_ && length == tag_bytes;
+  if ((length < least && !is_beat) || length > most) {
     return fail(Rejection::oversized);
   }
   expect(Stage::body, length);
@@ -281,6 +282,9 @@ std::optional<ChannelEvent> ChannelMachine::on_body(std::span<std::uint8_t> unit
     return fail(Rejection::decryption);
   }
   expect(Stage::length, length_bytes);
+  if (plain.value().empty()) {
+    return FrameReceived{{.kind = FrameKind::beat}, {}};
+  }
   const auto header = read_header(plain.value());
   if (!header) {
     return fail(Rejection::malformed);

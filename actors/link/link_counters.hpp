@@ -35,6 +35,8 @@ class LinkCounters {
   /// The directories and super-peers with which the link has a session. Never null.
   using Servers = std::map<NodeId, Role>;
   std::atomic<std::shared_ptr<const Servers>> servers{std::make_shared<const Servers>()};
+  /// A dormant home has left its directories, and has not failed to reach one since.
+  std::atomic<bool> needs_no_directory = false;
 
  private:
   std::array<std::atomic<std::uint64_t>, link_count_count> counts_{};

@@ -149,8 +149,9 @@ void LinkMachine::send_gossip(Instant now) {
 }
 
 void LinkMachine::ask_time(const LinkTime& at) {
-  const auto request =
-      is_listed(self_.role) ? std::nullopt : time_sync_.start_round(at, is_at_rest_);
+  const auto request = is_listed(self_.role)
+                           ? std::nullopt
+                           : time_sync_.start_round(at, is_at_rest_ || idle_.is_unused);
   if (!request) {
     return;
   }

@@ -11,6 +11,10 @@ namespace hearth::link {
 
 void LinkMachine::received(std::uint64_t connection, BytesView bytes, const LinkTime& at) {
   if (auto* session = find(connection)) {
+    const bool is_hello = session->sent == 0 && strangers_.contains(connection);
+    if (is_hello && !pace_.admits(bytes, session->source, at.now)) {
+      return reject(connection, Rejection::crowded, at);
+    }
     return take(*session, session->merge.from_own(bytes), at);
   }
   for (const auto& copy : spares_.received(connection, bytes, at)) {
@@ -71,7 +75,8 @@ void LinkMachine::on_frame(LinkSession& session, const FrameReceived& frame, con
   const bool is_message = header.kind == FrameKind::request || header.kind == FrameKind::answer ||
                           header.kind == FrameKind::tell || header.kind == FrameKind::node_list;
   const bool has_body = is_message || header.kind == FrameKind::tunnel ||
-                        header.kind == FrameKind::duplicate ||
+                        header.kind == FrameKind::duplicate || header.kind == FrameKind::wake ||
+                        header.kind == FrameKind::detour ||
                         header.kind == FrameKind::list_version || header.kind == FrameKind::time;
   if ((header.flags != 0 && !is_message) || (!has_body && !frame.body.empty())) {
     reject(session.number, Rejection::malformed, at);
@@ -84,6 +89,9 @@ void LinkMachine::on_frame(LinkSession& session, const FrameReceived& frame, con
       break;
     case FrameKind::ping: on_ping(session, header.correlation); break;
     case FrameKind::pong: on_pong(session, header.correlation, at); break;
+    case FrameKind::beat: on_beat(session, at); break;
+    case FrameKind::wake: on_wake(session, frame.body, at); break;
+    case FrameKind::detour: on_detour(session, frame, at); break;
     case FrameKind::tunnel: on_tunnel(session, header.correlation, frame.body, at); break;
     case FrameKind::tunnel_closed:
       on_tunnel_closed(TunnelEnd{session.number, header.correlation}, at);
@@ -234,6 +242,7 @@ void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, cons
 }
 
 void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {
+  session.beats = session.beats && session.dialled;  // A home that pings is in use again.
   if (session.via && session.paused) {
     HEARTH_PROBE(true, "link: a tunnel owes a pong");
     session.pong_owed = correlation;

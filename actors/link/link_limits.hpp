@@ -49,6 +49,13 @@ struct LinkLimits {
   Millis ping_at_rest{220'000};
   Millis ping_at_rest_min{55'000};
   Millis silence_at_rest{600'000};  ///< Then such a one has gone.
+  /// Of an unused home with its super-peers. P8 needs its loss noticed within `beat_silence_max`.
+  Millis beat_period{11'000};
+  Millis beat_silence_max{13'000};
+  /// A directory that has said nothing for so long, or for four round trips to a super-peer, is
+  /// tried through super-peers. The direct way is tried again after `detour_life`.
+  Millis detour_after{1000};
+  Millis detour_life{300'000};
   /// Two connections, one dialled by each side, that are proven within this time crossed.
   Millis crossing_window{3000};
   /// A process that runs answers within this, when another one comes with its keys.

@@ -25,7 +25,7 @@ LinkMachine::LinkMachine(LinkOptions options)
       plan_(options.seed) {
   self_.features = feature_time | feature_views | feature_edge | feature_access | feature_fleet |
                    feature_service | feature_parking | feature_direct | feature_spares |
-                   feature_small | feature_persons | feature_lan | feature_films |
+                   feature_small | feature_persons | feature_lan | feature_films | feature_idle |
                    (signed_list().empty() ? 0 : feature_node_lists);
 }
 
@@ -151,7 +151,7 @@ void LinkMachine::reply(const Reply& reply, const LinkTime& at) {
 
 void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
   if (const auto* dial = std::get_if<Dial>(&order)) {
-    if (nodes_.find(dial->node) == nullptr) {
+    if (nodes_.find(dial->node) == nullptr || is_parked(dial->node)) {
       awaited_.insert(dial->node);
     } else if (dial->node != self_.identity.id) {
       plan_.want(dial->node);
@@ -179,6 +179,13 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
     self_.load = told->load;
   } else if (const auto* state = std::get_if<Rest>(&order)) {
     rest(state->is_at_rest, at);
+  } else if (const auto* idle = std::get_if<Idle>(&order)) {
+    set_idle(*idle, at);
+  } else if (const auto* kept = std::get_if<KeepDirectories>(&order)) {
+    keeps_directories_ = kept->are_kept;
+    set_idle(idle_, at);
+  } else if (const auto* wake = std::get_if<WakeHome>(&order)) {
+    send_wake(wake->super_peer, wake->home.view());
   }
 }
 
@@ -188,7 +195,7 @@ void LinkMachine::let_go(const NodeId& node, const LinkTime& at) {
   answer_all(requests_.give_up(node));
   std::vector<std::uint64_t> numbers;
   for (const auto& [number, session] : sessions_) {
-    const bool is_dial = session.dialled && !session.via && session.expected == node;
+    const bool is_dial = session.dialled && session.expected == node;
     if (session_of(node) == &session || (!session.peer && is_dial)) {
       numbers.push_back(number);
     }
@@ -239,23 +246,22 @@ Result<void> LinkMachine::replace_nodes(BytesView signed_list, const LinkTime& a
   }
   outputs_.emplace_back(NodesListed{nodes_});
   send_gossip(at.now);
-  for (const auto& node : std::exchange(awaited_, {})) {
-    order(Dial{node}, at);
-  }
+  dial_awaited(at);
   return {};
 }
 
 void LinkMachine::sweep(const LinkTime& at) {
   if (auto late = requests_.expire(at.now); !late.empty()) {
     answer_all(std::move(late));
-    for (const auto& entry : session_by_peer_) {
-      pump(entry.first, at.now);  // with the credit that came back
+    for (const auto& peer : requests_.awaited_peers()) {
+      pump(peer, at.now);  // with the credit that came back
     }
-    pump_own(at.now);
   }
   watch_clock(at);
   sweep_twins(at);
   sweep_strangers(at);
+  sweep_idle(at);
+  sweep_detours(at);
   sweep_sessions(at);
   sweep_probes(at.now);
   send_gossip(at.now);
@@ -266,7 +272,7 @@ void LinkMachine::sweep(const LinkTime& at) {
 
 std::optional<Instant> LinkMachine::wake_at(Instant now) const {
   auto wake = std::min({plan_.next().value_or(Instant::max()), requests_.next_deadline(),
-                        gossip_.wake_at(), probes_wake_at(), spares_.wake_at()});
+                        gossip_.wake_at(), probes_wake_at(), spares_.wake_at(), beat_due_});
   if (!strangers_.empty() || !expected_.empty()) {
     wake = std::min(wake, now + sweep_period);
   }

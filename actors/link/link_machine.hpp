@@ -8,6 +8,7 @@
 // dialled. Of two processes with the same keys the elder keeps its session.
 
 #include "actors/link/dial_plan.hpp"
+#include "actors/link/handshake_pace.hpp"
 #include "actors/link/link_limits.hpp"
 #include "actors/link/link_output.hpp"
 #include "actors/link/link_session.hpp"
@@ -93,6 +94,8 @@ class LinkMachine final {
 
   [[nodiscard]] const seal::NodeList& nodes() const { return nodes_; }
   [[nodiscard]] const Bytes& signed_list() const { return gossip_.signed_list(); }
+  /// See `LinkCounters`.
+  [[nodiscard]] bool needs_no_directory() const { return needs_no_directory_; }
 
   // ---- for tests and metrics ----
 
@@ -196,6 +199,25 @@ class LinkMachine final {
   [[nodiscard]] bool may_outlive(std::uint64_t elder, Instant now);
   void on_duplicate(const LinkSession& session, const FrameReceived& frame, const LinkTime& at);
 
+  // link_idle.cpp: homes that nobody uses
+  void set_idle(const Idle& order, const LinkTime& at);
+  [[nodiscard]] bool is_parked(const NodeId& node) const;
+  void park_directories(const LinkTime& at);
+  void dial_awaited(const LinkTime& at);
+  void sweep_idle(const LinkTime& at);
+  void on_beat(LinkSession& session, const LinkTime& at);
+  void on_wake(const LinkSession& session, BytesView body, const LinkTime& at);
+  void send_wake(const NodeId& to, BytesView body);
+
+  // link_detours.cpp: from a home to a directory through a super-peer
+  [[nodiscard]] LinkSession* next_carrier(std::uint64_t after);
+  [[nodiscard]] bool is_detour_due(const LinkSession& session, Instant now);
+  [[nodiscard]] bool detour(const LinkSession& failed, Instant now);
+  void on_detour(LinkSession& session, const FrameReceived& frame, const LinkTime& at);
+  [[nodiscard]] bool pass_detour_on(const TunnelEnd& end, BytesView directory_id);
+  [[nodiscard]] bool accept_detour(const TunnelEnd& end, const NodeId& via, const LinkTime& at);
+  void sweep_detours(const LinkTime& at);
+
   // link_flow.cpp: bytes go out
   void push(LinkSession& session, OutFrame frame);
   void push_frame(LinkSession& session, FrameKind kind, std::uint64_t correlation,
@@ -243,7 +265,13 @@ class LinkMachine final {
   RequestTable requests_;
   TunnelTable tunnels_;
   DialPlan plan_;
-  std::set<NodeId> awaited_;            ///< To be dialled as soon as a node list has them.
+  HandshakePace pace_;
+  /// To be dialled as soon as a node list has them, and they are not parked.
+  std::set<NodeId> awaited_;
+  Idle idle_;
+  bool keeps_directories_ = false;
+  bool needs_no_directory_ = false;
+  Instant beat_due_ = Instant::max();
   bool is_at_rest_ = false;             ///< Nobody uses this node.
   Instant next_check_{};                ///< Of silence and expiry.
   std::optional<Millis> clock_offset_;  ///< Of the wall clock from the steady one.

@@ -81,8 +81,9 @@ struct Rejected {
   Rejection reason = Rejection::malformed;
 };
 
-using LinkOutput = std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading,
-                                ResumeReading, DeliverTo, AnswerAsker, PeerUp, PeerDown, PeerTime,
-                                PeerHealth, NodesListed, IdentityTaken, Counted, Rejected>;
+using LinkOutput =
+    std::variant<OpenConnection, SendBytes, CloseConnection, PauseReading, ResumeReading, DeliverTo,
+                 AnswerAsker, PeerUp, PeerDown, PeerTime, PeerHealth, NodesListed, AccountChanging,
+                 IdentityTaken, Counted, Rejected>;
 
 }  // namespace hearth::link

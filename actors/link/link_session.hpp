@@ -48,6 +48,8 @@ struct LinkSession {
   bool paused = false;
   bool tells_time = false;         ///< The peer is a server that answers a `time_request`.
   bool awaits_keep_alive = false;  ///< It was pinged after a long rest, and has not answered.
+  bool beats = false;              ///< Between an unused home and its super-peer.
+  bool may_detour = false;  ///< A home's call to a directory, which super-peers may carry instead.
 
   /// Bytes that the wire, or the peer at a tunnel's far end, has not yet taken.
   std::size_t unsent = 0;

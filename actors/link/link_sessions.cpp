@@ -13,6 +13,10 @@ namespace hearth::link {
 namespace {
 
 constexpr Millis check_period_least{1000};
+/// A look at all sessions takes time. When thousands fall silent, one look must serve for many.
+constexpr std::size_t sessions_per_millisecond_of_pause = 500;
+/// While a directory is down, its homes must not keep the super-peers busy.
+constexpr std::uint32_t tries_per_detour = 4;
 
 /// Of sessions that owe answers, or take too little.
 Millis check_period(const LinkLimits& limits) {
@@ -102,7 +106,10 @@ void LinkMachine::dial(const DialPlan::Try& attempt, const LinkTime& at) {
     plan_.failed(attempt.node);
     return;
   }
-  expect(connect(*node, attempt.number, std::nullopt, at.now), attempt.node);
+  auto& session = connect(*node, attempt.number, std::nullopt, at.now);
+  session.may_detour = self_.role == Role::home && node->role == Role::directory &&
+                       attempt.number % tries_per_detour == 0;
+  expect(session, attempt.node);
 }
 
 void LinkMachine::dial_home(const DialHome& order, Instant now) {
@@ -169,6 +176,9 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   if (proven.spare_of) {
     return on_spare_proven(session, proven, at);
   }
+  if (session.via && self_.role == Role::directory && proven.role != Role::home) {
+    return reject(number, Rejection::role, at);
+  }
   if (is_crowded(session, proven.node)) {
     reject(number, Rejection::crowded, at);
     return;
@@ -211,6 +221,7 @@ void LinkMachine::on_proven(std::uint64_t number, const PeerProven& proven, cons
   next_check_ = std::min(next_check_, at.now + look_period(limits_));
   session_by_peer_[proven.node] = number;
   plan_.came(proven.node, at.now);
+  needs_no_directory_ = needs_no_directory_ && proven.role != Role::directory;
   start_probing(session);
   if (self_.role == Role::directory && proven.role == Role::directory &&
       (proven.features & feature_spares) != 0) {
@@ -323,7 +334,7 @@ void LinkMachine::forget(std::uint64_t number, bool tell_far_end, const LinkTime
 
 void LinkMachine::end_peer(const LinkSession& session, const LinkTime& at) {
   if (!session.peer) {
-    if (session.expected) {
+    if (session.expected && !detour(session, at.now)) {
       plan_.failed(*session.expected);
       if (session_of(*session.expected) == nullptr && !is_coming(*session.expected)) {
         answer_all(requests_.give_up(*session.expected));
@@ -354,7 +365,7 @@ void LinkMachine::sweep_strangers(const LinkTime& at) {
     for (const auto number : *unproven) {
       const auto& session = sessions_.at(number);
       const auto patience = session.dialled ? limits_.dial_deadline : limits_.accept_deadline;
-      if (at.now - session.opened > patience) {
+      if (at.now - session.opened > patience || is_detour_due(session, at.now)) {
         late.push_back(number);
       }
     }
@@ -374,6 +385,10 @@ void LinkMachine::sweep_strangers(const LinkTime& at) {
 /// Who has dialled asks: it has few sessions, and the other then hears of it. A tunnel needs nobody
 /// who asks while it rests: it ends with either of the connections that carry it.
 LinkMachine::Watch LinkMachine::watch_of(const LinkSession& session) const {
+  if (session.beats) {
+    const auto unanswered = limits_.beat_period + limits_.silence_max;
+    return {never, session.dialled ? unanswered : limits_.beat_silence_max, never};
+  }
   const auto peer = session.peer->role;
   const bool rests = session.dialled ? is_at_rest_ && may_rest(self_.role, peer) &&
                                            requests_.usage_of(session.peer->node).in_flight == 0
@@ -469,6 +484,8 @@ void LinkMachine::sweep_sessions(const LinkTime& at) {
       }
     }
   }
+  const Millis pause(sessions_.size() / sessions_per_millisecond_of_pause);
+  next_check_ = std::max<Instant>(next_check_, at.now + pause);
   for (const auto& [number, reason] : over) {
     if (sessions_.count(number) != 0) {
       reject(number, reason, at);

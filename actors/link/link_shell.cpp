@@ -103,9 +103,15 @@ LinkTime LinkShell::now() const {
 }
 
 void LinkShell::settle() {
+  // Other threads must not see a moment in which a directory is neither connected nor excused.
+  auto& is_excused = parts_.counters->needs_no_directory;
+  if (machine_.needs_no_directory()) {
+    is_excused = true;
+  }
   for (auto& output : machine_.take_outputs()) {
     carry_out(output);
   }
+  is_excused = machine_.needs_no_directory();
   arm();
 }
 
@@ -208,6 +214,12 @@ void LinkShell::announce(const PeerTime& time) {
 void LinkShell::announce(const PeerHealth& health) {
   for (const auto& watcher : watchers_) {
     caf::anon_send(watcher, health);
+  }
+}
+
+void LinkShell::announce(const AccountChanging& news) {
+  for (const auto& watcher : watchers_) {
+    caf::anon_send(watcher, news);
   }
 }
 

@@ -75,8 +75,9 @@ void LinkMachine::on_tunnel(LinkSession& session, std::uint64_t tunnel, BytesVie
   const auto out = *route->opposite;
   auto* next = find(out.session);
   // However many tunnels there are: together they must not cost the session that carries them.
-  if (next == nullptr || next->backlog() > limits_.backlog_max / 2 ||
-      !tunnels_.queue(out, bytes.size())) {
+  const bool is_detour = next != nullptr && next->peer->role == Role::directory;
+  const auto backlog_max = is_detour ? limits_.backlog_low : limits_.backlog_max / 2;
+  if (next == nullptr || next->backlog() > backlog_max || !tunnels_.queue(out, bytes.size())) {
     count(LinkCount::tunnels_overflowed);
     close_tunnel(end);
     return;

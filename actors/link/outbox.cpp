@@ -17,7 +17,8 @@ BytesView body_of(const OutFrame& frame) {
 }
 
 std::size_t lane_of(const FrameHeader& header) {
-  const bool pulse = header.kind == FrameKind::ping || header.kind == FrameKind::pong;
+  const bool pulse = header.kind == FrameKind::ping || header.kind == FrameKind::pong ||
+                     header.kind == FrameKind::beat;
   return pulse ? 0 : 1 + static_cast<std::size_t>(header.traffic);
 }
 

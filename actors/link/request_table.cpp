@@ -231,6 +231,16 @@ std::vector<Settled> RequestTable::give_up(const NodeId& peer) {
       ErrorCode::outcome_unknown, ErrorCode::unreachable);
 }
 
+std::set<NodeId> RequestTable::awaited_peers() const {
+  std::set<NodeId> peers;
+  for (const auto& [correlation, pending] : pending_) {
+    if (pending.session == 0) {
+      peers.insert(pending.question.to);
+    }
+  }
+  return peers;
+}
+
 RequestTable::Usage RequestTable::usage_of(const NodeId& id) const {
   Usage usage;
   const auto found = peers_.find(id);

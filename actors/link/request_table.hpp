@@ -11,6 +11,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 namespace hearth::link {
@@ -69,6 +70,9 @@ class RequestTable {
 
   /// Nobody will come: requests to `peer` that wait end as `unreachable`.
   [[nodiscard]] std::vector<Settled> give_up(const NodeId& peer);
+
+  /// Those for whom requests wait.
+  [[nodiscard]] std::set<NodeId> awaited_peers() const;
 
   /// Not after the first deadline of those that wait; `max` when none does.
   [[nodiscard]] Instant next_deadline() const {

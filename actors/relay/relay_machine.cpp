@@ -17,6 +17,10 @@ constexpr std::uint32_t tick_timer = 1;
 /// A ticket's end is acted upon within a second.
 constexpr Millis tick_interval{500};
 
+bool is_restless(const PeerInfo& home) {
+  return (home.features & link::feature_idle) == 0;
+}
+
 }  // namespace
 
 RelayMachine::RelayMachine(NodeId self, seal::NodeList nodes, const WallClock& clock,
@@ -155,19 +159,28 @@ void RelayMachine::forget_session(const NodeId& node, Effects& out) {
   } else if (peer.info.role == Role::client || peer.info.role == Role::home) {
     out.commands.emplace_back(RemoveKey{seal::data_key(peer.info.exported).name});
   }
-  if (peer.certified_until) {
-    presence_.departed(node);
-  }
+  note_departure(node, peer);
   // No ticket ends a browser's pair. The browser connects again, perhaps by another super-peer.
   cut(browsers_.pairs_of(node), ErrorCode::unreachable, out);
   edges_.forget(node, peer.info.session);
   // The link ends tunnels together with their session: only our own list is left to clear.
-  for (auto& [parties, standing] : standings_) {
-    if (parties.client == node || parties.home == node) {
-      standing.tunnels.clear();
+  for (auto own = standings_.lower_bound({node, NodeId{}});
+       own != standings_.end() && own->first.client == node; ++own) {
+    own->second.tunnels.clear();
+  }
+  for (const auto& client : peer.callers) {
+    if (const auto standing = standings_.find({client, node}); standing != standings_.end()) {
+      standing->second.tunnels.clear();
     }
   }
   peers_.erase(at);
+}
+
+void RelayMachine::note_departure(const NodeId& home, const Peer& peer) {
+  if (peer.certified_until) {
+    presence_.departed(home);
+    restless_homes_ -= is_restless(peer.info) ? 1 : 0;
+  }
 }
 
 const RelayMachine::Peer* RelayMachine::session_of(const Delivered& message) const {
@@ -195,6 +208,7 @@ RelayCounts RelayMachine::counts() const {
   for (const auto& [parties, standing] : standings_) {
     counts.tunnels += standing.tunnels.size();
   }
+  counts.restless_homes = restless_homes_;
   counts.streams = pairs_.size();
   counts.bills = usage_.open_bills();
   return counts;
@@ -258,8 +272,13 @@ Result<void> RelayMachine::attach(const Delivered& message) {
   if (closed_.contains(certificate.value().account)) {
     return Error{ErrorCode::account_closed, "the home's account was deleted"};
   }
-  if (!peer.certified_until && presence_.homes().size() >= limits_.homes) {
-    return Error{ErrorCode::limit_reached, "homes of this super-peer"};
+  if (!peer.certified_until) {
+    const std::size_t restless = is_restless(peer.info) ? 1 : 0;
+    if (presence_.homes().size() >= limits_.homes ||
+        restless_homes_ + restless > limits_.restless_homes) {
+      return Error{ErrorCode::limit_reached, "homes of this super-peer"};
+    }
+    restless_homes_ += restless;
   }
   peer.certified_until = certificate.value().not_after;
   peer.account = certificate.value().account;
@@ -414,6 +433,7 @@ void RelayMachine::on(const TunnelOffer& offer, const Answered& answer, Instant 
                                      .b_session = offer.tunnel.home_session,
                                      .b_tunnel = offer.home_tunnel});
   standing->second.tunnels.push_back(offer.tunnel);
+  peers_.at(home).callers.insert(client);
   end_tunnels(offer.parties, standing->second, limits_.tunnels_per_standing, out);
   out.replies.push_back({offer.reply_to, pack(answer_header(offer.request), Accepted{})});
 }

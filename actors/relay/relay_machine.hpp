@@ -31,6 +31,8 @@ namespace hearth::relay {
 /// What one super-peer puts up with. Counts at one moment.
 struct RelayLimits {
   std::size_t homes = 20'000;
+  /// Of these, homes of releases that ping every 2 s, and so take five times the processor.
+  std::size_t restless_homes = 20'000;
   std::size_t streams = 8192;
   std::size_t standing_per_client = 64;  ///< Homes that one client holds a ticket for.
   std::size_t tunnels_per_standing = 4;  ///< Of one client to one home: the oldest gives way.
@@ -84,6 +86,7 @@ class RelayMachine {
     std::uint64_t tunnel_last = 0;  ///< Of a client: the highest number that it has named.
     Instant leave_due{};            ///< When it may be told again to leave.
     bool may_park = false;          ///< As the engine was told.
+    std::set<NodeId> callers = {};  ///< Of a home: the clients that had tunnels in this session.
   };
   struct Tunnel {
     std::uint64_t client_session = 0;
@@ -167,6 +170,7 @@ class RelayMachine {
   void relieve(Instant now, Effects& out);
   void cut_what_stayed(Effects& out);
   void detach(const NodeId& home, Peer& peer, Effects& out);
+  void note_departure(const NodeId& home, const Peer& peer);
   void report_presence(Instant now, Effects& out);
   void snapshot_into(storage::Append& append);
 
@@ -200,6 +204,7 @@ class RelayMachine {
   bool draining_ = false;
   Instant drain_ends_{};  ///< Then what has not moved is cut. After a restart nothing is left.
   std::uint16_t load_told_ = 0;
+  std::size_t restless_homes_ = 0;
   Instant overdue_at_{};  ///< No ticket ends before, and certificates are looked at again.
   std::uint64_t next_token_ = 1;
   std::uint64_t next_tunnel_ = 1;

@@ -59,8 +59,9 @@ struct RelayCounts {
   std::size_t homes = 0;
   std::size_t clients = 0;
   std::size_t tunnels = 0;
-  std::size_t streams = 0;  ///< Open, or waiting for the home.
-  std::size_t bills = 0;    ///< That accounts' groups have not counted.
+  std::size_t streams = 0;         ///< Open, or waiting for the home.
+  std::size_t bills = 0;           ///< That accounts' groups have not counted.
+  std::size_t restless_homes = 0;  ///< See `RelayLimits`.
 };
 
 /// Answered with `DrainShown`.

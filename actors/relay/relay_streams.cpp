@@ -252,8 +252,8 @@ void RelayMachine::note_verdict(const ClientAndHome& parties, const Answered& an
 }
 
 void RelayMachine::detach(const NodeId& home, Peer& peer, Effects& out) {
+  note_departure(home, peer);
   peer.certified_until.reset();
-  presence_.departed(home);
   out.link.emplace_back(DropPeer{home, peer.info.session});
 }
 

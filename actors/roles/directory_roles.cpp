@@ -150,8 +150,8 @@ NodeActor accounts_actor(const Membership& member, const WallClock& clock,
           caf::anon_send(groups.at(static_cast<std::uint32_t>(order.group)),
                          std::move(order.request));
         };
-        MachinePorts<DirectoryMachine> borrowed{nullptr, nullptr,   {},
-                                                link,    hand_over, ports.failed};
+        MachinePorts<DirectoryMachine> borrowed{nullptr,   nullptr,      {},          link,
+                                                hand_over, ports.failed, shared->emit};
         shared->replicas = nullptr;  // an actor that holds another keeps it from ending
         return root->spawn<caf::linked>(machine_actor<DirectoryMachine>,
                                         std::make_shared<DirectoryMachine>(std::move(front), clock),

@@ -252,6 +252,7 @@ caf::behavior machine_actor(caf::stateful_actor<MachineActorState<M>>* self,
       [self](const NodesListed& input) { detail::step_if_wanted(self, input); },
       [self](const PeerTime& input) { detail::step_if_wanted(self, input); },
       [self](const PeerHealth& input) { detail::step_if_wanted(self, input); },
+      [self](const AccountChanging& input) { detail::step_if_wanted(self, input); },
       [step](const ExternalInput<typename M::External>& input) { step(input.value); },
       [self](const Durable&) {
         self->state.queue.durable();

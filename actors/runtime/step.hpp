@@ -85,6 +85,9 @@ struct PeerHealth {
   Millis round_trip{0};
   bool is_silent = false;
 };
+/// A super-peer tells a home that its account, or that of a guest, is being changed. Nothing proves
+/// it. For machines that have a `step` for it.
+struct AccountChanging {};
 struct TimerFired {
   std::uint32_t timer = 0;
 };
@@ -177,8 +180,24 @@ struct Rest {  ///< Of a client or home: whether nobody uses it. Then it seldom 
                ///< that serve it are still there.
   bool is_at_rest = false;
 };
+/// Of a home. One that is unused sends its super-peers few keep-alives. One that is dormant has no
+/// connection to a directory either, whatever `Dial` has said.
+struct Idle {
+  bool is_unused = false;
+  bool is_dormant = false;
+  friend bool operator==(const Idle&, const Idle&) = default;
+};
+/// Of a home: stay connected to the directories also while it is dormant.
+struct KeepDirectories {
+  bool are_kept = false;
+};
+/// Of a directory: `home` is to hear `AccountChanging` from that super-peer. It may get lost.
+struct WakeHome {
+  NodeId super_peer;
+  NodeId home;
+};
 using LinkOrder = std::variant<Dial, LetGo, AttachTunnel, BridgeTunnel, EndBridge, DropPeer,
-                               TellLoad, Rest, DialHome>;
+                               TellLoad, Rest, DialHome, Idle, KeepDirectories, WakeHome>;
 
 /// What a step wants, in the order in which it is done. All but `timers` wait until the appends
 /// of this step and of all steps before it are durable.

@@ -43,6 +43,27 @@ groups:
           summary: "{{ $labels.instance }} does not reach every super-peer at its public address."
           runbook: docs/operating/alerts.md#hearthsuperpeerunreachable
 
+      # Needs the blackbox exporter: docs/operating/monitoring.md.
+      - alert: HearthPhonesCannotConnect
+        expr: probe_success{job="hearth-browser"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not answer a browser."
+          runbook: docs/operating/alerts.md#hearthphonescannotconnect
+
+      # A series begins with its first report, which `increase` would not count.
+      - alert: HearthCertificatesRefused
+        expr: |
+          sum by (authority) (
+            increase(hearth_home_certificates_total{outcome="rate_limited"}[6h]) > 0
+            or hearth_home_certificates_total{outcome="rate_limited"}
+              unless hearth_home_certificates_total offset 6h)
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate authority {{ $labels.authority }} is rate-limiting homes."
+          runbook: docs/operating/alerts.md#hearthcertificatesrefused
+
       - alert: HearthNoSpareDirectory
         expr: |
           hearth_raft_failure_tolerance < 1

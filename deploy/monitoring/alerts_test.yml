@@ -89,6 +89,33 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: probe_success{job="hearth-browser",instance="192.0.2.1"}
+        values: "1x4 0x10"
+      - series: hearth_home_certificates_total{authority="default",outcome="first"}
+        values: "1+1x400"
+      - series: hearth_home_certificates_total{authority="default",outcome="rate_limited"}
+        values: "_x10 1x400"
+    alert_rule_test:
+      - {alertname: HearthPhonesCannotConnect, eval_time: 6m, exp_alerts: []}
+      - alertname: HearthPhonesCannotConnect
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: hearth-browser, instance: 192.0.2.1}
+            exp_annotations:
+              summary: "192.0.2.1 does not answer a browser."
+              runbook: docs/operating/alerts.md#hearthphonescannotconnect
+      - {alertname: HearthCertificatesRefused, eval_time: 9m, exp_alerts: []}
+      - alertname: HearthCertificatesRefused
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: warning, authority: default}
+            exp_annotations:
+              summary: "The certificate authority default is rate-limiting homes."
+              runbook: docs/operating/alerts.md#hearthcertificatesrefused
+      - {alertname: HearthCertificatesRefused, eval_time: 390m, exp_alerts: []}
+
+  - interval: 1m
+    input_series:
       - series: hearth_raft_failure_tolerance{instance="a"}
         values: "1x4 0x25"
       - series: hearth_servers_listed{instance="a",role="directory"}

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,6 +28,16 @@ struct Authority {
            is_word(eab_key) && eab_kid.empty() == eab_key.empty();
   }
   friend bool operator==(const Authority&, const Authority&) = default;
+};
+
+/// How a home's order ended, as far as that bears on a CA's limits.
+struct CertificateOrder {
+  /// `first`: the home had no certificate for its name. A receiver ignores what it does not know.
+  enum class Outcome : std::uint8_t { none, first, renewed, rate_limited };
+
+  Outcome outcome = Outcome::none;
+  std::uint8_t authority = 0;  ///< Its place in the policy, from 1. 0: it is not of the policy.
+  friend bool operator==(const CertificateOrder&, const CertificateOrder&) = default;
 };
 
 struct CertificatePolicy {

@@ -51,9 +51,12 @@ struct Codec<edge::DescribeEdge> {
   using Wire = wire::DescribeEdge;
   static void write(Wire::Builder to, const edge::DescribeEdge& from) {
     to.setTakesName(from.takes_name);
+    to.setOrderOutcome(static_cast<std::uint8_t>(from.order.outcome));
+    to.setOrderAuthority(from.order.authority);
   }
   static edge::DescribeEdge read(Wire::Reader from, FieldReader& /*in*/) {
-    return {from.getTakesName()};
+    return {from.getTakesName(),
+            {edge::CertificateOrder::Outcome{from.getOrderOutcome()}, from.getOrderAuthority()}};
   }
 };
 

@@ -48,6 +48,7 @@ struct DescribeEdge {
   static constexpr MessageKind kind = MessageKind::describe_edge;
   /// For this session, edges may find the home by its account's name. A tell without it ends that.
   bool takes_name = false;
+  CertificateOrder order = {};  ///< For the operator's events.
   friend bool operator==(const DescribeEdge&, const DescribeEdge&) = default;
 };
 

@@ -34,7 +34,7 @@ Error malformed(const char* what) {
 
 bool is_kind(std::uint8_t number) {
   return number >= static_cast<std::uint8_t>(FrameKind::request) &&
-         number <= static_cast<std::uint8_t>(FrameKind::copy);
+         number <= static_cast<std::uint8_t>(FrameKind::detour);
 }
 
 bool is_role(std::uint8_t number) {

@@ -17,6 +17,7 @@
 namespace hearth::link {
 
 enum class FrameKind : std::uint8_t {
+  beat = 0,     ///< An empty plaintext, which has no header. The keep-alive of an unused home.
   request = 1,  ///< Body: envelope. Answered with the same correlation.
   answer = 2,   ///< Body: envelope.
   failure = 3,  ///< No body; `error` says why.
@@ -33,6 +34,8 @@ enum class FrameKind : std::uint8_t {
   time_request = 13,  ///< No body. Answered with the same correlation.
   time = 14,          ///< Body: the sender's wall clock, in milliseconds since 1970.
   copy = 15,          ///< On a spare connection. Body: its session's bytes from `correlation` on.
+  wake = 16,          ///< To a super-peer, body: a home's id. It passes it on without a body.
+  detour = 17,        ///< Opens the tunnel `correlation`. To a super-peer, body: a directory's id.
 };
 
 // Bits in the correlation of an introduction. Each names frames that the sender understands.
@@ -50,6 +53,7 @@ inline constexpr std::uint64_t feature_small = 1024;    ///< Small objects on th
 inline constexpr std::uint64_t feature_persons = 2048;  ///< Persons, and personal data as a whole.
 inline constexpr std::uint64_t feature_lan = 4096;      ///< Sessions in the home's own network.
 inline constexpr std::uint64_t feature_films = 8192;    ///< See `home::needs_films`.
+inline constexpr std::uint64_t feature_idle = 16'384;   ///< `beat`, `wake` and `detour`.
 
 /// Consensus is never refused; commands have credit; bulk has at most half of it.
 enum class TrafficClass : std::uint8_t { consensus = 0, command = 1, bulk = 2 };

@@ -20,6 +20,8 @@ struct HomeLocated {
 
 struct DescribeEdge {
   takesName @0 :Bool;
+  orderOutcome @1 :UInt8;    # Of a certificate: 0 none, 1 first, 2 renewed, 3 rate-limited.
+  orderAuthority @2 :UInt8;  # Its place in the policy, from 1, or 0.
 }
 
 struct Authority {

@@ -228,9 +228,11 @@ Result<SuperPeerOptions> super_peer_options(const Settings& settings) {
   const auto member = super_peer_member_options(settings, options.listen.front().port,
                                                 options.data_listen.front().port);
   const auto shares = member ? share_limits(settings) : member.error();
-  if (!shares) {
-    return shares.error();
+  const auto homes = shares ? max_homes(settings) : shares.error();
+  if (!homes) {
+    return homes.error();
   }
+  options.max_homes = homes.value();
   options.member = member.value();
   options.shares = shares.value();
   return options;

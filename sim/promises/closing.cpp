@@ -92,7 +92,7 @@ class Closing final : public Checker {
     for (const auto* home : household.homes) {
       const auto* machine = home->machine<home::HomeMachine>();
       const auto follows = machine != nullptr ? machine->follows() : std::nullopt;
-      if (!follows || !looked_at_.insert(home->id()).second) {
+      if (!follows || machine->is_dormant() || !looked_at_.insert(home->id()).second) {
         continue;
       }
       const auto closing = closing_of(follows->account);

@@ -123,7 +123,8 @@ class Forks final : public Checker {
                 : nullptr;
     for (const auto* home : household.homes) {
       const auto* machine = home->machine<home::HomeMachine>();
-      if (copy == nullptr || machine == nullptr || machine->has_raised_alarm()) {
+      if (copy == nullptr || machine == nullptr || machine->has_raised_alarm() ||
+          machine->is_dormant()) {
         continue;
       }
       const auto& history = machine->history();

@@ -62,6 +62,18 @@ std::set<NodeId> HomeContact::led_directories() const {
   return led;
 }
 
+/// Directly, or through a super-peer at which it is attached.
+bool HomeContact::reaches(const SimNode& home, const SimNode& directory) const {
+  if (reach_.is_clear(home, directory)) {
+    return true;
+  }
+  const auto* machine = home.machine<home::HomeMachine>();
+  return machine != nullptr && std::ranges::any_of(scene_.world().nodes(), [&](const auto& node) {
+           return machine->is_attached_to(node->id()) && reach_.is_clear(home, *node) &&
+                  reach_.is_clear(*node, directory);
+         });
+}
+
 void HomeContact::watch(const SimNode& home, const std::set<NodeId>& led) {
   if (reach_.may_be_hindered(home)) {
     homes_.erase(home.id());
@@ -77,7 +89,7 @@ void HomeContact::watch(const SimNode& home, const std::set<NodeId>& led) {
         choose_nodes(member.nodes, Role::directory, member.region, home.id(), directories_wanted);
   }
   const bool is_in_contact = std::ranges::any_of(watched.directories, [&](const NodeId& id) {
-    return led.contains(id) && reach_.is_clear(home, *scene_.world().find(id));
+    return led.contains(id) && reaches(home, *scene_.world().find(id));
   });
   const auto now = scene_.now();
   watched.calm_since = watched.calm_since.value_or(now);

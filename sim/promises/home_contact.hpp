@@ -42,6 +42,7 @@ class HomeContact final {
   };
 
   [[nodiscard]] std::set<NodeId> led_directories() const;
+  [[nodiscard]] bool reaches(const SimNode& home, const SimNode& directory) const;
   void watch(const SimNode& home, const std::set<NodeId>& led);
   void note_chains(const SimNode& home, Watched& watched);
 

@@ -48,7 +48,7 @@ class HomeDoors final : public Checker {
       for (const auto* client : household.clients) {
         if (machine->may_come_in(client->id(), now)) {
           judge_scope(home, client->id(), machine->scope_of(client->id(), now));
-        } else {
+        } else if (!machine->is_dormant()) {
           expect_no_share(home, client->id(), household);
         }
       }

@@ -112,7 +112,8 @@ class OfflineGrace final : public Checker {
       if (may_come_in && now > over_at) {
         return tell("P3", "lets devices in after its offline grace");
       }
-      if (!may_come_in && is_within && chain != nullptr && chain->find(client->id()) != nullptr) {
+      if (!may_come_in && !machine->is_dormant() && is_within && chain != nullptr &&
+          chain->find(client->id()) != nullptr) {
         return tell("P7", "turns a known device away within its offline grace");
       }
     }

@@ -111,7 +111,7 @@ class Succession final : public Checker {
     }
     for (const auto* home : household.homes) {
       const auto* machine = home->machine<home::HomeMachine>();
-      if (machine != nullptr && machine->follows() != last) {
+      if (machine != nullptr && !machine->is_dormant() && machine->follows() != last) {
         violate(home->name(), "follows another chain than the directories have");
       }
     }

@@ -88,7 +88,7 @@ Result<bool> ListKeeper::poll(const link::LinkCounters& link, Instant now) {
     from_link_ = std::move(adopted);
     offer(*from_link_);
   }
-  download_if_cut_off(*link.servers.load(), now);
+  download_if_cut_off(link, now);
   // Asking whether the clock is trusted costs more than the rest of a poll.
   if (role_ == Role::directory && current_.list.is_delegated() && clock_.trusted()) {
     if (const auto due = seal::renewal_if_due(current_.bytes, current_.list, self_, clock_.now())) {
@@ -133,11 +133,12 @@ void ListKeeper::offer(const Bytes& signed_list) {
   }
 }
 
-void ListKeeper::download_if_cut_off(const link::LinkCounters::Servers& connected, Instant now) {
-  const bool has_directory = std::any_of(connected.begin(), connected.end(), [](const auto& each) {
-    return each.second == Role::directory;
-  });
-  if (has_directory) {
+void ListKeeper::download_if_cut_off(const link::LinkCounters& link, Instant now) {
+  const auto connected = link.servers.load();
+  const bool has_directory =
+      std::any_of(connected->begin(), connected->end(),
+                  [](const auto& each) { return each.second == Role::directory; });
+  if (has_directory || link.needs_no_directory) {
     download_pause_ = Millis{0};
   } else if (download_pause_ == Millis{0} || now >= download_due_) {
     download_pause_ = seal::next_download_pause(download_pause_);

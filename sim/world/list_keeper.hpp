@@ -47,7 +47,7 @@ class ListKeeper {
   [[nodiscard]] Result<void> check_server();
   [[nodiscard]] Result<void> read_changed_file();
   void offer(const Bytes& signed_list);
-  void download_if_cut_off(const link::LinkCounters::Servers& connected, Instant now);
+  void download_if_cut_off(const link::LinkCounters& link, Instant now);
 
   std::vector<SigningKey> roots_;
   Role role_;

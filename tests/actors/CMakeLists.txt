@@ -29,6 +29,7 @@ hearth_test(actors
     actors/manager_directories_test.cpp
     actors/hedged_reads_test.cpp actors/link_rest_test.cpp actors/neighbourhood_test.cpp
     actors/relay_load_test.cpp actors/link_gossip_test.cpp actors/directory_sign_up_test.cpp
+    actors/link_idle_test.cpp actors/home_dormancy_test.cpp
   LINKS hearth::actors)
 
 hearth_test(library

@@ -77,6 +77,7 @@ class HomeGuests : public ::testing::Test {
                bool tunnelled = false) {
     PeerInfo peer{who.id, role, who.keys, session, tunnelled, test::noon, {}, secret_of(9)};
     peer.handshake_hash.fill(static_cast<std::uint8_t>(session));
+    peer.features = features;
     take(bench.step(PeerUp{peer}));
   }
   void take(HomeEffects from) {
@@ -88,8 +89,11 @@ class HomeGuests : public ::testing::Test {
     for (auto& order : from.link) {
       if (const auto* drop = std::get_if<DropPeer>(&order)) {
         dropped.insert(drop->node);
+      } else if (const auto* told = std::get_if<Idle>(&order)) {
+        idle = *told;
       }
     }
+    std::move(from.replies.begin(), from.replies.end(), std::back_inserter(late_replies));
     std::move(from.asks.begin(), from.asks.end(), std::back_inserter(asks));
   }
   /// Directories and super-peers answer what was asked, as honest ones do.
@@ -179,6 +183,9 @@ class HomeGuests : public ::testing::Test {
   std::vector<Ask> asks;
   std::vector<EndStreams> ends;
   std::set<NodeId> dropped;
+  std::vector<Reply> late_replies;
+  Idle idle;
+  std::uint64_t features = 0;      ///< Of all peers.
   std::vector<AccountId> fetched;  ///< Chains of other accounts.
   test::FixedClock clock;
   test::Disk disk;

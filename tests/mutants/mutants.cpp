@@ -167,6 +167,8 @@ std::vector<Mutant> of_admission() {
        "a home never looks at a guest's account again"},
       {"stay-with-one-directory", "P3", "leaderless-neighbour",
        "a home goes on asking a directory that has no leader"},
+      {"take-no-detour", "P3", "only-the-relay-reaches",
+       "a home does not call its directories through a super-peer"},
       {"grace-never-ends", "P3", "offline-grace", "an isolated home serves for ever"},
       {"keep-streams-past-the-grace", "P3", "offline-grace",
        "streams go on when the offline grace is over"},

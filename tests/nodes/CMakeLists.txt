@@ -93,7 +93,7 @@ hearth_test(nodes_visit
   LINKS hearth::node_renderer hearth::node_visit)
 
 hearth_test(nodes_health
-  SOURCES nodes/common/process/health_test.cpp
+  SOURCES nodes/common/process/health_test.cpp nodes/common/process/server_room_test.cpp
   LINKS hearth::cluster_roles)
 
 # Drills on a cluster that runs, without one.

@@ -46,6 +46,8 @@ struct LinkNode {
   std::map<std::uint64_t, Bytes> raw;  ///< Sent on connections that no machine is at the end of.
   std::set<std::uint64_t> closed;      ///< Connections that the machine closed.
   std::optional<Error> must_stop;
+  int woken = 0;
+  std::set<std::string> blocked;  ///< Hosts that its connections do not reach.
   bool reachable = true;
   bool reads = true;  ///< False: takes nothing off its connections.
   bool runs = true;   ///< False: does nothing as time passes, not even close a connection.
@@ -205,6 +207,8 @@ class LinkWorld {
       node.times[time->session] = time->wall;
     } else if (const auto* health = std::get_if<PeerHealth>(&output)) {
       node.health.insert_or_assign(health->node, *health);
+    } else if (std::holds_alternative<AccountChanging>(output)) {
+      ++node.woken;
     } else if (const auto* counted = std::get_if<link::Counted>(&output)) {
       ++node.counted[counted->what];
     } else if (auto* taken = std::get_if<link::IdentityTaken>(&output)) {
@@ -216,7 +220,8 @@ class LinkWorld {
 
   void connect(LinkNode& from, const link::OpenConnection& dial) {
     const auto to = std::find_if(nodes_.begin(), nodes_.end(), [&](const auto& node) {
-      return node->host == dial.endpoint.host && node->reachable;
+      return node->host == dial.endpoint.host && node->reachable &&
+             !from.blocked.contains(node->host);
     });
     if (to == nodes_.end()) {
       return;  // a black hole: the machine's deadline ends it

@@ -39,7 +39,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
     subsonic_library_test.py  # With subsonic_music.py as its library.
     family_test.py recordings_test.py  # With family_site.py as their fixture.
-    screen_test.py
+    screen_test.py dormancy_test.py
     fair_shares_test.py lan_test.py computer_test.py
     backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
     fleet_test.py  # With paired_household.py.
@@ -57,7 +57,8 @@ endforeach()
 set_tests_properties(system_accounts_test system_start_test system_hostile_test
   system_library_test system_membership_test system_quorum_loss_test system_shares_test
   system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
-  system_serve_test system_edge_test system_acme_test system_offline_lan_test PROPERTIES COST 90)
+  system_serve_test system_edge_test system_acme_test system_offline_lan_test
+  system_dormancy_test PROPERTIES COST 90)
 # subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The
 # tests have no network, so a fixture installs the one from npm. listener.mjs belongs to the music
 # journey, and http2_get.mjs sends a long URL.

@@ -5,6 +5,7 @@ import http.server
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import ssl
@@ -225,6 +226,13 @@ class AcmeTest(unittest.TestCase):
         def issued():
             return self.home.metric('hearth_https_certificate_orders_total{outcome="issued"')
 
+        def reported():
+            return [(outcome, port) for each in self.cluster.ready["processes"]
+                    if each["role"] == "directory" for port, outcome in re.findall(
+                        r'certificates_total{authority=".*:(\d+)/dir",outcome="(\w+)"',
+                        plain_request(int(each["admin"].rsplit(":", 1)[1]),
+                                      "/metrics")[2].decode())]
+
         refusing, _ = self.start_rate_limiting_ca()
         first = f'[[authority]]\ndirectory = "https://127.0.0.1:{self.ca_port}/dir"\n'
         self.ca_port = free_port()
@@ -239,6 +247,9 @@ class AcmeTest(unittest.TestCase):
         self.assertEqual(self.home.https_command("renew").returncode, 0)
         wait_for("the owner's renewal", lambda: issued() == 2, 60)
         self.assertNotEqual(self.connect(root).socket.getpeercert(), before)
+        wait_for("the home's reports", lambda: sorted(reported()) == [
+            ("first", str(self.ca_port)), ("rate_limited", str(refusing.server_port)),
+            ("renewed", str(self.ca_port))], 20, 0.2)
 
         self.home.stop()
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=2)

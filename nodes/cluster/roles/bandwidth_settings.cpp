@@ -2,6 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
+#include "nodes/common/process/server_room.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/quantity.hpp"
 
@@ -37,6 +38,26 @@ void add_bandwidth_settings(Schema& schema) {
   };
   add("bandwidth", "bandwidth", "The rate that all accounts share fairly, like 900Mbit");
   add("account_bandwidth", "account-bandwidth", "The most that one account gets, like 50Mbit");
+  schema.push_back({"super-peer",
+                    "max_homes",
+                    "max-homes",
+                    false,
+                    {"auto"},
+                    "The most homes that attach; auto derives it from memory and descriptors"});
+}
+
+Result<std::size_t> max_homes(const Settings& settings) {
+  const auto text = settings.text("super-peer.max_homes");
+  const auto word = fold_case(normalize_typed(text)).value_or(text);
+  if (word.empty() || word == "auto") {
+    return std::size_t{0};
+  }
+  const auto homes = parse_quantity(word, {{"", 1}, {"k", 1000}});
+  if (!homes || *homes == 0 || *homes > ServerRoom::sessions_max) {
+    return setting_error(settings, "super-peer.max_homes",
+                         "write a number from 1 to 200000, or auto");
+  }
+  return static_cast<std::size_t>(*homes);
 }
 
 Result<relay::ShareLimits> share_limits(const Settings& settings) {

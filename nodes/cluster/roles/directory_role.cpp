@@ -56,7 +56,14 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   if (!dump) {
     return dump.error();
   }
-  const auto emit = [events = dump.value()](TelemetryEvent event) {
+  static constexpr const char* orders_metric = "hearth_home_certificates_total";
+  process.metrics().describe(orders_metric, "Certificate orders that homes have reported.");
+  const auto emit = [events = dump.value(), &process](TelemetryEvent event) {
+    if (event.type == "certificate") {
+      process.metrics().count(orders_metric,
+                              {{"outcome", std::get<std::string>(event.fields.at(0).second)},
+                               {"authority", std::get<std::string>(event.fields.at(1).second)}});
+    }
     events->emit(std::move(event));
   };
   const auto certificates = std::make_shared<CertificateFile>(options.node.cluster);

@@ -32,10 +32,12 @@ void RelayGauges::publish(Metrics& metrics) const {
   };
   const std::lock_guard lock(mutex_);
   publish_gauge(metrics, "hearth_relay_homes", "Homes that are attached here.", counts_.homes);
+  publish_gauge(metrics, "hearth_relay_homes_max", "The limit on homes.", limits_.homes);
   publish_gauge(
       metrics, "hearth_relay_load_ratio",
       "The largest share in use of the limits on homes, streams and bandwidth.",
       std::max({share(counts_.homes, limits_.homes), share(counts_.streams, limits_.streams),
+                share(counts_.restless_homes, limits_.restless_homes),
                 share(bytes_per_second_, bandwidth_)}));
 }
 

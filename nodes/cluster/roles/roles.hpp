@@ -25,6 +25,7 @@ struct SuperPeerOptions {
   std::vector<seal::Endpoint> data_listen;
   MemberOptions member;
   relay::ShareLimits shares = {};
+  std::size_t max_homes = 0;  ///< 0: as many as the machine has room for.
 };
 
 [[nodiscard]] Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop);

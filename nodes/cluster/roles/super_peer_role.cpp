@@ -8,10 +8,12 @@
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/node_process.hpp"
+#include "nodes/common/process/server_room.hpp"
 #include "nodes/common/support/descriptors.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <fmt/format.h>
 
 namespace hearth::cli {
 
@@ -38,21 +40,43 @@ void show(Metrics& metrics, const SpliceCounters& counters) {
                     static_cast<double>(counters.unproven.load()));
 }
 
-/// The link has half of the descriptors: homes leave some of that to clients, so that one that
-/// finds no room is told so, and goes elsewhere.
-relay::RelayLimits fitting_limits(std::size_t descriptors) {
+Result<ServerRoom> room_of(const SuperPeerOptions& options) {
+  const auto descriptors = descriptor_limit();
+  if (options.max_homes == 0) {
+    return room_within(descriptors, memory_limit());
+  }
+  const auto room = room_for_homes(options.max_homes, descriptors);
+  if (const auto needed =
+          room_for_homes(options.max_homes, 0).link_descriptors + ServerRoom::other_descriptors_min;
+      needed > descriptors) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("super-peer.max_homes: {} homes need {} file descriptors, and the "
+                             "limit is {}: raise the hard limit (ulimit -Hn), or lower the key",
+                             options.max_homes, needed, descriptors)};
+  }
+  return room;
+}
+
+/// `fitting` leaves half of what it is given to the link.
+SpliceEngineOptions engine_beside(const ServerRoom& room) {
+  const auto rest = descriptor_limit() - room.link_descriptors;
+  return fitting({}, 2 * std::min<std::size_t>(rest, UINT32_MAX));
+}
+
+relay::RelayLimits fitting_limits(const ServerRoom& room) {
   relay::RelayLimits limits;
-  limits.homes = std::min(limits.homes, descriptors / 8 * 3);
-  limits.streams = std::min(limits.streams, fitting({}, descriptors).limits.connections / 2);
+  limits.homes = room.homes;
+  limits.streams = std::min(limits.streams, engine_beside(room).limits.connections / 2);
   limits.browsers.strangers = std::min(limits.browsers.strangers, limits.streams / 2);
   return limits;
 }
 
 Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listeners,
+                                                   const ServerRoom& room,
                                                    const relay::ShareLimits& shares,
                                                    ActorInput<relay::RelayMachine>& input,
                                                    events::StreamEvents& streams) {
-  auto options = fitting({}, descriptor_limit());
+  auto options = engine_beside(room);
   options.shares = shares;
   options.on_join = [&streams](relay::ConnectionId client) {
     streams.joined(client, std::chrono::steady_clock::now());
@@ -64,11 +88,12 @@ Result<std::unique_ptr<SpliceEngine>> start_engine(std::vector<UniqueFd> listene
                              });
 }
 
-std::shared_ptr<RelayGauges> watch_load(NodeProcess& process, const relay::ShareLimits& shares,
+std::shared_ptr<RelayGauges> watch_load(NodeProcess& process, const ServerRoom& room,
+                                        const relay::ShareLimits& shares,
                                         ActorInput<relay::RelayMachine>& input,
                                         const SpliceCounters& counters) {
   auto gauges = std::make_shared<RelayGauges>(
-      fitting_limits(descriptor_limit()), shares.capacity,
+      fitting_limits(room), shares.capacity,
       RelayGauges::Ports{[&input](relay::DrainAsked asked) { input.post(asked); },
                          [&counters] {
                            return counters.bytes_to_clients.load() + counters.bytes_to_homes.load();
@@ -84,17 +109,20 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
     return opened.error();
   }
   auto& process = *opened.value();
-  auto listeners = listen_on_all(options.data_listen);
+  const auto room = room_of(options);
+  auto listeners = room ? listen_on_all(options.data_listen) : room.error();
   const auto opened_dump =
       listeners ? EventDump::open(process, options.node, "super-peer") : listeners.error();
   if (!opened_dump) {
     return opened_dump.error();
   }
+  process.set_room(room.value());
   auto& dump = *opened_dump.value();
   events::StreamEvents streams([&dump](TelemetryEvent event) { dump.emit(std::move(event)); },
                                [&dump](TelemetryEvent event) { dump.tally(std::move(event)); });
   ActorInput<relay::RelayMachine> input;
-  auto engine = start_engine(std::move(listeners.value().sockets), options.shares, input, streams);
+  auto engine = start_engine(std::move(listeners.value().sockets), room.value(), options.shares,
+                             input, streams);
   if (!engine) {
     return engine.error();
   }
@@ -108,7 +136,8 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
     return orders.error();
   }
   member.attach(process);
-  const auto gauges = watch_load(process, options.shares, input, engine.value()->counters());
+  const auto gauges =
+      watch_load(process, room.value(), options.shares, input, engine.value()->counters());
   const auto command = [&splice = *engine.value(), &desk = *orders.value(), &dump, &streams,
                         gauges](relay::RelayCommand order) {
     const auto* shown = std::get_if<relay::DrainShown>(&order);
@@ -124,10 +153,10 @@ Result<void> serve_super_peer(const SuperPeerOptions& options, FleetMember& memb
       splice.order(std::move(order));
     }
   };
-  auto started = process.start(
-      {super_peer_actor(process.membership(), process.clock(), {command, input.spawned()},
-                        fitting_limits(descriptor_limit())),
-       dump.actor()});
+  auto started =
+      process.start({super_peer_actor(process.membership(), process.clock(),
+                                      {command, input.spawned()}, fitting_limits(room.value())),
+                     dump.actor()});
   if (started) {
     started = process.serve(listeners.value().bound);
   }

@@ -39,15 +39,15 @@ struct TcpLinkState {
 using Broker = caf::io::stateful_broker<TcpLinkState>;
 
 /// Peers must not use up the descriptors that the rest of the node needs.
-void fit_into_descriptors(link::LinkLimits& limits) {
-  const auto half = descriptor_limit() / 2;
-  limits.strangers = std::min(limits.strangers, half / 4);
-  limits.sessions = std::min(limits.sessions, half - limits.strangers);
+void fit_into_descriptors(link::LinkLimits& limits, std::size_t given) {
+  const auto share = given != 0 ? given : descriptor_limit() / 2;
+  limits.strangers = std::min(limits.strangers, share / 4);
+  limits.sessions = std::min(limits.sessions, share - limits.strangers);
 }
 
 caf::behavior tcp_link(Broker* self, const std::shared_ptr<TcpLinkOptions>& options,
                        const std::function<void(const Error&)>& failed) {
-  fit_into_descriptors(options->link.limits);
+  fit_into_descriptors(options->link.limits, options->descriptors);
   auto& link = self->state.link;
   link = std::make_unique<TcpLink>(self, *options, failed);
   for (auto& listener : options->listeners) {

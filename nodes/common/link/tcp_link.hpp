@@ -24,6 +24,7 @@ struct TcpLinkOptions {
   std::shared_ptr<link::LinkCounters> counters = std::make_shared<link::LinkCounters>();
   /// For a process with many links, which share its thread. Null: the link has its own.
   std::shared_ptr<Connector> connector = {};
+  std::size_t descriptors = 0;  ///< That its peers may take. 0: half of those of the process.
 };
 
 /// Spawns the link as a broker, linked to the root that is given. Use once.

@@ -48,7 +48,7 @@ HealthCheck LinkHealth::check_super_peers() const {
 
 HealthCheck LinkHealth::check_directory() const {
   HealthCheck check{"directory"};
-  if (connected(Role::directory) == 0) {
+  if (connected(Role::directory) == 0 && !link_.needs_no_directory) {
     check.problems.emplace_back(
         "no directory is connected, so devices cannot find homes: check the network and that the "
         "server runs; `hearth doctor` tests each step");

@@ -78,7 +78,7 @@ Result<bool> NodeListKeeper::poll(const link::LinkCounters& link, Instant now) {
     from_link_ = std::move(adopted);
     offer(*from_link_);
   }
-  download_if_cut_off(*link.servers.load(), now);
+  download_if_cut_off(link, now);
   renew_if_due();
   if (current_.list.version() == before) {
     return false;
@@ -129,19 +129,19 @@ void NodeListKeeper::offer(const Bytes& signed_list) {
                 {{"serial", std::to_string(struck_by_.serial)}});
 }
 
-void NodeListKeeper::download_if_cut_off(const link::LinkCounters::Servers& connected,
-                                         Instant now) {
+void NodeListKeeper::download_if_cut_off(const link::LinkCounters& link, Instant now) {
   if (downloaded_.valid() && downloaded_.wait_for(Millis{0}) == std::future_status::ready) {
     offer(downloaded_.get().bytes);
   }
   const auto& nodes = current_.list.nodes;
-  const bool has_directory = std::any_of(connected.begin(), connected.end(), [](const auto& each) {
-    return each.second == Role::directory;
-  });
+  const auto connected = link.servers.load();
+  const bool has_directory =
+      std::any_of(connected->begin(), connected->end(),
+                  [](const auto& each) { return each.second == Role::directory; });
   const bool is_only_directory = std::all_of(nodes.begin(), nodes.end(), [this](const auto& each) {
     return each.role != Role::directory || each.keys == self_.keys;
   });
-  if (has_directory || is_only_directory) {
+  if (has_directory || link.needs_no_directory || is_only_directory) {
     download_due_.reset();
     download_pause_ = Millis{0};
     return;

@@ -41,7 +41,7 @@ class NodeListKeeper {
   [[nodiscard]] Result<void> check_listed(const seal::NodeList& list) const;
   [[nodiscard]] Result<void> read_changed_file();
   void offer(const Bytes& signed_list);
-  void download_if_cut_off(const link::LinkCounters::Servers& connected, Instant now);
+  void download_if_cut_off(const link::LinkCounters& link, Instant now);
   void renew_if_due();
 
   NodeOptions options_;

@@ -11,6 +11,7 @@
 #include "nodes/common/process/link_health.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
 #include "nodes/common/process/runtime_door.hpp"
+#include "nodes/common/process/server_room.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/store/object_store.hpp"
 #include "nodes/common/support/admin_server.hpp"
@@ -57,8 +58,6 @@ storage::RocksOptions log_options(const std::filesystem::path& data, std::string
 
 /// How often the node list is looked at.
 constexpr Millis list_period{1000};
-/// Room for the 20,000 homes that a super-peer takes, and for their clients.
-constexpr std::size_t server_sessions_max = 32'768;
 
 }  // namespace
 
@@ -98,6 +97,7 @@ struct NodeProcess::State {
   Role role = Role::none;
   std::string role_name;
   std::string region;
+  std::optional<ServerRoom> room;
   SystemClock own_clock;
   Metrics metrics;
   std::unique_ptr<DataFolder> folder;
@@ -224,7 +224,10 @@ LinkMaker NodeProcess::State::link_maker() {
     tcp.link.roots = lists->cluster().roots;
   }
   if (link::is_listed(role)) {
-    tcp.link.limits.sessions = server_sessions_max;
+    const auto fitted = room ? *room : room_within(descriptor_limit(), memory_limit());
+    tcp.link.limits.sessions = fitted.sessions;
+    tcp.link.limits.strangers = fitted.strangers;
+    tcp.descriptors = fitted.link_descriptors;
   }
   tcp.link.seed = seal::random_u64();
   tcp.listeners = std::move(listeners);
@@ -353,6 +356,9 @@ void NodeProcess::adopt(UniqueFd socket, Bytes first) {
   if (state_->link) {
     adopt_connection(state_->link, std::move(socket), std::move(first));
   }
+}
+void NodeProcess::set_room(const ServerRoom& room) {
+  state_->room = room;
 }
 bool NodeProcess::is_connected_to(Role role) const {
   const auto servers = state_->counters->servers.load();

@@ -29,6 +29,8 @@ class RocksEventLog;
 
 namespace hearth::cli {
 
+struct ServerRoom;
+
 /// What a role adds to `NodeProcess::serve`. The functions are called on its thread, and may be
 /// empty.
 struct ServeHooks {
@@ -75,6 +77,8 @@ class NodeProcess final {
   [[nodiscard]] Metrics& metrics();
   /// Adds the checks and metrics of a role to those of the link. Call it before `start`.
   void watch(std::shared_ptr<HealthSource> source);
+  /// Replaces what a server derives from its machine. Call it before `start`.
+  void set_room(const ServerRoom& room);
   /// See `LinkHealth`. Any thread.
   [[nodiscard]] HealthChecks link_checks() const;
   [[nodiscard]] const std::filesystem::path& data() const;

@@ -15,6 +15,8 @@ namespace hearth::https {
 
 namespace {
 
+using Outcome = edge::CertificateOrder::Outcome;
+
 constexpr const char* certificate_file = "certificate.pem";
 constexpr const char* orders_metric = "hearth_https_certificate_orders_total";
 
@@ -79,7 +81,7 @@ bool AcmeCertificate::is_due(WallTime now) const {
     return false;
   }
   const auto obtained = state.obtained_at <= now ? state.obtained_at : WallTime();
-  return !current_ || !is_issuer_wanted() || is_renewal_asked_ ||
+  return !current_ || !is_issuer_wanted() || state.is_renewal_asked ||
          now >= early_renewal_time(context_.policy, host_, obtained).value_or(WallTime::max()) ||
          now >= renewal_time(current_->not_before(), current_->not_after(), obtained);
 }
@@ -130,6 +132,7 @@ void AcmeCertificate::install(const std::string& pem, WallTime now) {
          now);
     return;
   }
+  report(current_ ? Outcome::renewed : Outcome::first);
   current_ = parsed.value();
   context_.metrics.count(orders_metric, {{"outcome", "issued"}});
   logs::info("https.certificate_issued", "the home has a new certificate",
@@ -145,12 +148,15 @@ void AcmeCertificate::install(const std::string& pem, WallTime now) {
   state.retry = {};
   state.problem = {};
   schedules_.assign(schedules_.size(), {});
-  is_renewal_asked_ = false;
+  state.is_renewal_asked = false;
   save();
 }
 
 void AcmeCertificate::fail(const LegoFailure& failure, WallTime now) {
   auto& state = context_.state;
+  if (failure.kind == FailureKind::rate_limited) {
+    report(Outcome::rate_limited);
+  }
   schedules_.at(turn_).fail(failure.kind, now, std::random_device()(), failure.retry_after);
   state.retry = schedules_.at(next_turn());
   context_.metrics.count(orders_metric, {{"outcome", label_of(failure.kind)}});
@@ -166,6 +172,10 @@ void AcmeCertificate::fail(const LegoFailure& failure, WallTime now) {
                   {{"retry_at", time_text(state.retry.retry_at)}});
     save();
   }
+}
+
+void AcmeCertificate::report(Outcome outcome) const {
+  context_.order_ended({outcome, static_cast<std::uint8_t>(are_of_service_ ? turn_ + 1 : 0)});
 }
 
 void AcmeCertificate::save() const {

@@ -6,6 +6,7 @@
 #include "nodes/home/https/lego_run.hpp"
 #include "nodes/home/https/stored_state.hpp"
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -25,14 +26,13 @@ class AcmeCertificate final {
     const std::filesystem::path& folder;
     StoredState& state;
     const edge::CertificatePolicy& policy;
+    const std::function<void(const edge::CertificateOrder&)>& order_ended;
   };
 
   AcmeCertificate(const Context& context, std::string host);
 
   /// Finishes an order, or begins one if it is due and `may_order`.
   void poll(WallTime now, bool may_order);
-  /// Makes an order due, also if the certificate is young.
-  void renew() { is_renewal_asked_ = true; }
   /// Passes a TLS-ALPN-01 connection to lego. Returns false, and closes it, if lego is not running.
   bool answer_challenge(UniqueFd socket);
 
@@ -52,6 +52,7 @@ class AcmeCertificate final {
   [[nodiscard]] std::size_t next_turn() const;
   void install(const std::string& pem, WallTime now);
   void fail(const LegoFailure& failure, WallTime now);
+  void report(edge::CertificateOrder::Outcome outcome) const;
   void save() const;
 
   Context context_;
@@ -61,7 +62,6 @@ class AcmeCertificate final {
   bool are_of_service_ = false;
   std::vector<RetrySchedule> schedules_;  ///< One for each. The state has the one that is next.
   std::size_t turn_ = 0;                  ///< The authority of `run_`.
-  bool is_renewal_asked_ = false;
   std::optional<LegoRun> run_;
   std::optional<ChallengeForwarder> forwarder_;  ///< While `run_` is there.
 };

@@ -115,6 +115,10 @@ void BrowserDialler::take_name(bool is_on) {
   state_->input.post(TakeName{is_on});
 }
 
+void BrowserDialler::report(const CertificateOrder& order) {
+  state_->input.post(order);
+}
+
 void BrowserDialler::stop() {
   state_->input.close();
 }

@@ -54,6 +54,8 @@ class BrowserDialler final {
   void set_enabled(bool is_enabled);
   /// Whether edges may find the home by its account's name. Likewise.
   void take_name(bool is_on);
+  /// Tells a directory how an order has ended. Likewise.
+  void report(const CertificateOrder& order);
   /// Sends nothing more to the actor. Call it before the actor system ends.
   void stop();
 

@@ -107,10 +107,15 @@ Result<void> HttpsService::renew() {
                  is_own() ? "this home uses your own certificate or proxy: renew it there"
                           : "this home has no certificate yet: run `hearth https on`"};
   }
-  if (!state_.retry.is_rate_limited) {
-    state_.retry.retry_at = {};
+  auto asked = state_;
+  asked.is_renewal_asked = true;
+  if (!asked.retry.is_rate_limited) {
+    asked.retry.retry_at = {};
   }
-  acme_->renew();
+  if (auto saved = save_state(folder_, asked); !saved) {
+    return saved;
+  }
+  state_ = std::move(asked);
   update();
   return {};
 }
@@ -216,9 +221,9 @@ void HttpsService::update_edge(HttpsStatus& status) {
   status.state = State::waiting;
   if (const auto url = http::PublicUrl::parse(state_.url); url && ports_.want_edge) {
     if (!acme_) {
-      acme_.emplace(
-          AcmeCertificate::Context{loop_, metrics_, options_.acme, folder_, state_, policy_},
-          url.value().host);
+      acme_.emplace(AcmeCertificate::Context{loop_, metrics_, options_.acme, folder_, state_,
+                                             policy_, ports_.order_ended},
+                    url.value().host);
     }
     // Without an edge the CA could not reach the home, and would count that against it.
     acme_->poll(now, edge_ == Edge::present);

@@ -25,6 +25,7 @@ class HttpsService final {
     std::function<void(const HttpsStatus&)> status_changed;
     /// Whether the home is connected to a super-peer, through which edges reach it.
     std::function<bool()> has_super_peer = [] { return true; };
+    std::function<void(const edge::CertificateOrder&)> order_ended = [](const auto&) {};
   };
 
   /// It keeps its files in `folder`, which it makes when it first needs it.

@@ -26,6 +26,7 @@ StoredState state_from(const nlohmann::json& json) {
   json.at("url").get_to(state.url);
   json.at("issuer").get_to(state.issuer);
   state.is_from_service = json.value("fromService", false);
+  state.is_renewal_asked = json.value("renewalAsked", false);
   state.obtained_at = stored_time(json.at("obtainedAtMs"));
   const auto& failure = json.at("failure");
   failure.at("order").get_to(state.failed_order);
@@ -59,6 +60,9 @@ std::string encode_state(const StoredState& state) {
               {"detail", state.problem.detail}}}};
   if (state.is_from_service) {
     json["fromService"] = true;
+  }
+  if (state.is_renewal_asked) {
+    json["renewalAsked"] = true;
   }
   return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -27,7 +27,8 @@ struct StoredState {
   std::string failed_order = {};  ///< The name and settings that `retry` and `problem` are about.
   RetrySchedule retry = {};
   Problem problem = {};
-  bool is_from_service = false;  ///< `issuer` was named by the service's operator.
+  bool is_from_service = false;   ///< `issuer` was named by the service's operator.
+  bool is_renewal_asked = false;  ///< By the owner, and not done yet.
 
   /// The owner's choice holds until the setting itself changes.
   [[nodiscard]] bool is_enabled(bool setting) const {

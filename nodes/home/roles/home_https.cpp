@@ -68,6 +68,7 @@ class HomeHttps::Impl {
     if (!options.node.is_standalone) {
       dialler_.emplace(loop, pool, dialler_ports());
       ports.want_edge = [this](bool is_wanted) { dialler_->set_enabled(is_wanted); };
+      ports.order_ended = [this](const edge::CertificateOrder& order) { dialler_->report(order); };
     }
     service_.emplace(loop, process.metrics(), options.https, options.node.data / "https",
                      std::move(ports));

@@ -1,0 +1,59 @@
+#include "nodes/common/process/server_room.hpp"
+
+#include "actors/link/link_limits.hpp"
+
+#include <algorithm>
+#include <fstream>
+#include <string>
+#include <unistd.h>
+
+namespace hearth::cli {
+namespace {
+
+/// In the process and in the kernel together. See docs/operating/capacity.md.
+constexpr std::uint64_t bytes_per_session = 8000;
+
+std::size_t strangers_beside(std::size_t sessions) {
+  return std::max(link::LinkLimits().strangers, sessions / 128);
+}
+
+}  // namespace
+
+ServerRoom room_within(std::size_t descriptors, std::uint64_t memory_bytes) {
+  const auto most =
+      std::min<std::uint64_t>(memory_bytes / 3 / bytes_per_session, ServerRoom::sessions_max);
+  const auto half = descriptors / 2;
+  const auto strangers = std::min(strangers_beside(std::min(most, half)), half / 4);
+  return {std::min(most / 4 * 3, descriptors / 8 * 3), std::min(most, half - strangers), strangers,
+          half};
+}
+
+ServerRoom room_for_homes(std::size_t homes, std::size_t descriptors) {
+  const auto strangers = strangers_beside(homes);
+  const auto least = homes + homes / 128 + 32;
+  const auto link = std::max(descriptors / 2, least + strangers);
+  return {homes, std::min(link - strangers, homes / 3 * 4 + 1024), strangers, link};
+}
+
+std::uint64_t memory_limit(const std::filesystem::path& root) {
+  auto limit = static_cast<std::uint64_t>(::sysconf(_SC_PHYS_PAGES)) *
+               static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
+  const auto lower_to = [&limit](const std::filesystem::path& file) {
+    if (std::uint64_t bytes = 0; std::ifstream(file) >> bytes) {  // "max" is no number.
+      limit = std::min(limit, bytes);
+    }
+  };
+  auto folder = root / "sys/fs/cgroup";
+  lower_to(folder / "memory/memory.limit_in_bytes");
+  lower_to(folder / "memory.max");
+  std::ifstream groups(root / "proc/self/cgroup");
+  for (std::string line; std::getline(groups, line);) {
+    for (const auto& name : std::filesystem::path(line.starts_with("0::/") ? line.substr(4) : "")) {
+      folder /= name;
+      lower_to(folder / "memory.max");
+    }
+  }
+  return limit;
+}
+
+}  // namespace hearth::cli
