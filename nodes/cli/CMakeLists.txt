@@ -14,6 +14,7 @@ hearth_layer(cli FOLDER nodes/cli
     lan/visit_commands.cpp library_access.cpp local_nodes.cpp node_commands.cpp node_status.cpp
     quota_command.cpp recovery/recover_command.cpp recovery/stopped_folder.cpp role_commands.cpp
     autostart_commands.cpp role_flags.cpp backup/commands.cpp doctor/data_steps.cpp
+    doctor/browser_path.cpp
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
@@ -26,10 +27,11 @@ hearth_layer(cli FOLDER nodes/cli
     recovery/stopped_folder.hpp role_flags.hpp role_joining.hpp
     service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
+    doctor/browser_path.hpp
   PUBLIC hearth::cli_library hearth::node_launch CLI11::CLI11
   PRIVATE
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt
-    nlohmann_json::nlohmann_json hearth::node_store hearth::node_http
+    nlohmann_json::nlohmann_json hearth::node_store hearth::node_http hearth::edge_machines
     PkgConfig::TOMLPLUSPLUS)
 hearth_alone(account/page_commands.cpp recovery/recover_command.cpp)
 

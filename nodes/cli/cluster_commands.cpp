@@ -1,5 +1,6 @@
 #include "nodes/cli/cluster_text.hpp"
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/doctor/browser_path.hpp"
 #include "nodes/cli/doctor/network_steps.hpp"
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
@@ -97,7 +98,8 @@ Result<std::vector<std::string>> lasting_problems(const ClusterClient& client) {
 }
 
 /// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
-std::vector<std::string> address_problems(const ClusterClient& client) {
+std::vector<std::string> address_problems(const ClusterClient& client,
+                                          std::vector<std::string>& warnings) {
   const auto known = newest_list_at(client.folders().front().string(), "");
   auto problems = known ? doctor::NetworkSteps().closed_super_peer_ports(known.value().nodes.list)
                         : std::vector<std::string>();
@@ -106,6 +108,11 @@ std::vector<std::string> address_problems(const ClusterClient& client) {
         "the public address {} accepts no connection from this machine: check the firewall, the "
         "DNS record and the super-peer's --public",
         port);
+  }
+  const auto path = known ? doctor::path_to_edges(known.value().nodes.list) : std::nullopt;
+  if (path && path->status != doctor::Status::ok) {
+    (path->status == doctor::Status::skipped ? warnings : problems)
+        .push_back(path->detail + ": " + path->remedy);
   }
   return problems;
 }
@@ -120,8 +127,9 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto cluster = health_of(surveys.value());
   const auto now = wall_now();
   const auto exported = newest_local_export(client.value());
-  const auto warnings = exports::export_warnings(exported, now);
-  auto others = problems.value().empty() ? address_problems(client.value()) : problems.value();
+  auto warnings = exports::export_warnings(exported, now);
+  auto others =
+      problems.value().empty() ? address_problems(client.value(), warnings) : problems.value();
   if (const auto finding = exports::export_finding(exported, now)) {
     others.push_back(*finding);
   }

@@ -36,6 +36,9 @@ ExitCode walk_steps(const std::vector<DoctorStep>& steps, bool json) {
   auto code = ExitCode::ok;
   for (const auto& step : steps) {
     const auto [status, detail, remedy] = step.examine();
+    if (status == doctor::Status::skipped && detail.empty()) {
+      continue;
+    }
     const auto* word = status_names.at(static_cast<std::size_t>(status));
     taken.push_back(json_object({{"step", json_text(step.name)},
                                  {"status", json_text(word)},
@@ -91,6 +94,9 @@ ExitCode run_doctor(const DoctorFlags& flags) {
   steps.insert(steps.end(), {{"home", [&] { return media.home(flags.home); }},
                              {"listing", [&] { return media.listing(); }},
                              {"first-byte", [&] { return media.first_byte(); }}});
+  if (!machine.is_standalone()) {
+    steps.push_back({"browsers", [&] { return media.browsers(); }});
+  }
   return walk_steps(steps, flags.json);
 }
 

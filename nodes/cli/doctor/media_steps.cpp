@@ -1,6 +1,7 @@
 #include "nodes/cli/doctor/media_steps.hpp"
 
 #include "messages/base/text.hpp"
+#include "nodes/cli/doctor/browser_path.hpp"
 #include "nodes/cli/library/path_command.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/account/questions.hpp"
@@ -127,6 +128,20 @@ Verdict with_phones(Verdict verdict, const LocalNode* home) {
 }
 
 }  // namespace
+
+Verdict MediaSteps::browsers() const {
+  std::optional<Verdict> path;
+  if (const auto* home = machine_.find("home"); home != nullptr && !home->url.empty()) {
+    const auto connection = connection_to(*home);
+    const auto status =
+        connection ? ApiClient(connection.value()).get("/https") : connection.error();
+    path = status ? path_to_home(status.value()) : std::nullopt;
+  }
+  if (!path && machine_.find("directory") != nullptr) {
+    path = path_to_edges(machine_.list());
+  }
+  return path.value_or(Verdict{Status::skipped, {}});
+}
 
 Verdict MediaSteps::device() const {
   if (const auto* local = machine_.find("home")) {

@@ -24,6 +24,9 @@ class MediaSteps {
   [[nodiscard]] Verdict home(std::string wanted);
   [[nodiscard]] Verdict listing();
   [[nodiscard]] Verdict first_byte() const;
+  /// The way of a browser to this machine's home, or on a server to the edges. The verdict has
+  /// no detail if there is no such way.
+  [[nodiscard]] Verdict browsers() const;
 
  private:
   const MachineSteps& machine_;

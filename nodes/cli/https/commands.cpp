@@ -3,6 +3,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/cli/api_command.hpp"
+#include "nodes/cli/doctor/browser_path.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/support/terminal.hpp"
@@ -39,6 +40,7 @@ void print_status(const Json& status) {
   fmt::print("{}\n", headline_of(text_at(status, "state")));
   for (const auto& [label, field] : {std::pair{"Address", "url"},
                                      {"Certificate expires", "expiresAt"},
+                                     {"Path", "path"},
                                      {"Problem", "problem"},
                                      {"Next attempt", "retryAt"}}) {
     if (const auto value = text_at(status, field); !value.empty()) {
@@ -76,7 +78,12 @@ void run_https(Invocation& invocation, const HttpsFlags& flags, HttpsWish wish) 
     report(invocation, answer.error());
     return;
   }
-  const auto& status = answer.value();
+  auto status = answer.value();
+  if (const auto path = wish == HttpsWish::status ? doctor::path_to_home(status) : std::nullopt) {
+    const bool fails = path->status == doctor::Status::warning && !status.contains("problem");
+    status[fails ? "problem" : "path"] =
+        path->detail + (path->remedy.empty() ? "" : ": " + path->remedy);
+  }
   if (wish == HttpsWish::on && text_at(status, "mode") == "edge") {
     fmt::print(stderr,
                "With HTTPS on, the home accepts the terms of its certificate authority (Let's "

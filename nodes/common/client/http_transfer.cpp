@@ -130,6 +130,7 @@ Result<void> perform(CURL* easy, const TransferRequest& request) {
   std::array<char, CURL_ERROR_SIZE> said{};
   curl_easy_setopt(easy, CURLOPT_CONNECT_TO, route.get());
   curl_easy_setopt(easy, CURLOPT_ERRORBUFFER, said.data());
+  curl_easy_setopt(easy, CURLOPT_SSL_VERIFYPEER, request.trusts_any_issuer ? 0L : 1L);
   if (request.trusted_root) {
     trust_only(easy, *request.trusted_root);
   }

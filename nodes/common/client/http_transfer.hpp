@@ -37,6 +37,8 @@ struct TransferRequest {
   std::string connect_to = {};
   /// PEM of the only CA that is trusted, in place of the system's. The request uses HTTP/1.1.
   std::optional<std::string> trusted_root = {};
+  /// Only the name in the certificate is checked. For requests that send and believe nothing.
+  bool trusts_any_issuer = false;
 };
 
 /// Redirects are not followed, proxies not used: a token goes to the gateway that was named.

@@ -1,0 +1,23 @@
+#pragma once
+// The way that a browser takes, tried from this machine at every address of a name.
+
+#include "messages/seal/node_list.hpp"
+#include "nodes/cli/doctor/verdict.hpp"
+#include "nodes/common/client/api_client.hpp"
+
+#include <optional>
+
+namespace hearth::cli::doctor {
+
+// Both return `warning` if an address fails, and `skipped` if this machine finds no address, which
+// may be the fault of its own name server. They block for a few seconds.
+
+/// Whether each address of the homes' names has a ready edge. Nothing if the directories of `list`
+/// know of no edge.
+[[nodiscard]] std::optional<Verdict> path_to_edges(const seal::NodeList& list);
+
+/// Whether each address leads to the home whose answer to `GET /https` is `status`. Nothing unless
+/// that home is ready for browsers through an edge.
+[[nodiscard]] std::optional<Verdict> path_to_home(const Json& status);
+
+}  // namespace hearth::cli::doctor
