@@ -14,8 +14,9 @@ namespace hearth::link {
 class HandshakePace {
  public:
   static constexpr Millis window{100};
-  /// The second half is for sources that have had none in the window, so that a few cannot use all.
-  static constexpr std::size_t homes_per_window = 100;
+  /// A handshake takes up to a millisecond, so these leave half of the time to others. The second
+  /// half of them is for sources that have had none in the window, so that a few cannot use all.
+  static constexpr std::size_t homes_per_window = 50;
 
   /// `first`: the bytes with which a connection begins.
   [[nodiscard]] bool admits(BytesView first, const std::string& source, Instant now) {

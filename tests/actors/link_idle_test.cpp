@@ -146,8 +146,8 @@ TEST_F(LinkIdle, ReturningHomesArePacedAndClientsAreNot) {
     }
     return proven;
   };
-  EXPECT_EQ(come(70, 20, true), 50);
-  EXPECT_EQ(come(70, 90, false), 50);
+  EXPECT_EQ(come(70, 20, true), 25);
+  EXPECT_EQ(come(70, 90, false), 25);
   EXPECT_TRUE(RawPeer(world, relay, phone).is_proven());
   world.pass(100ms);
   EXPECT_EQ(come(10, 160, true), 10);
