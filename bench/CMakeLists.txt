@@ -22,6 +22,9 @@ target_link_libraries(event_log_bench PRIVATE
 add_executable(relay_bench relay_bench.cpp)
 target_link_libraries(relay_bench PRIVATE hearth_warnings hearth::node_relay)
 
+add_executable(stress_bench stress_bench.cpp)
+target_link_libraries(stress_bench PRIVATE hearth_warnings hearth::machines)
+
 add_executable(sim_bench sim_bench.cpp sim_bench_bare.cpp sim_bench_stack.cpp)
 target_include_directories(sim_bench PRIVATE "${PROJECT_SOURCE_DIR}")
 target_compile_definitions(sim_bench PRIVATE HEARTH_BENCH="${CMAKE_CURRENT_SOURCE_DIR}")

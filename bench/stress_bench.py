@@ -1,9 +1,11 @@
 """What homes cost a directory and a super-peer, and whether anything grows.
 
-    idle    Two runs without clients, with a fifth of the homes and with all of them. The slope
-            between them is the memory and CPU time of one idle home, without the fixed part.
-    soak    One long run. One client for every 250 homes browses and plays, and 2 % of the homes
-            restart each minute.
+    machines  A full super-peer and a directory with all attachments, without sockets.
+    idle      The memory and CPU time of a dormant home, with a tenth of the homes and with all.
+    return    What listeners notice when the homes of a lost super-peer go to theirs.
+    traffic   An hour of the packets of dormant homes, which includes one refresh of each.
+    soak      One long run. One client for every 250 homes browses and plays, and 2 % of the homes
+              restart each minute.
 
 A row is `metric  value`. docs/operating/capacity.md turns the figures into machines.
 """
@@ -16,16 +18,10 @@ from pathlib import Path
 from typing import Any
 
 from cluster import MEDIA, PROGRAM, Cluster
+from stress_bench_idle import households_of, idle, returning, row, traffic
 
 OUTPUT = Path(os.environ["HEARTH_BENCH_OUTPUT"])
-IDLE_DURATION = "60s"
-# The kernel objects of one TCP connection in an epoll set. An idle one has no buffers.
-SOCKET_SLABS = ("TCP", "sock_inode_cache", "dentry", "filp", "eventpoll_epi", "eventpoll_pwq",
-                "ep_head")
-
-
-def row(metric: str, value: float) -> None:
-    print(f"{metric:<52}{value:>12,.{0 if value == int(value) else 2}f}", flush=True)
+DEFAULT_HOMES = {"machines": 0, "idle": 19_000, "return": 7600, "traffic": 200, "soak": 5000}
 
 
 def stress(cluster: Cluster, name: str, *flags: object) -> Any:
@@ -37,29 +33,6 @@ def stress(cluster: Cluster, name: str, *flags: object) -> Any:
         sys.exit(done.returncode)
     (OUTPUT / f"{name}.json").write_bytes(done.stdout)
     return json.loads(done.stdout)
-
-
-def socket_kernel_bytes() -> int:
-    """Zero unless the user may read /proc/slabinfo, which is for root."""
-    try:
-        slabs = [line.split() for line in Path("/proc/slabinfo").read_text().splitlines()]
-    except OSError:
-        return 0
-    return sum(int(slab[3]) for slab in slabs if slab[0] in SOCKET_SLABS)
-
-
-def idle(cluster: Cluster, homes: int) -> None:
-    few, many = (stress(cluster, f"idle-{count}", "--homes", count, "--clients", 0, "--churn", 0,
-                        "--for", IDLE_DURATION) for count in (homes // 5, homes))
-    added = many["homesAttached"] - few["homesAttached"]
-    for low, high in zip(few["servers"], many["servers"], strict=True):
-        name = f"idle.{high['role']}"
-        row(f"{name}.bytes_per_home",
-            (high["memoryBytes"]["last"] - low["memoryBytes"]["last"]) // added)
-        row(f"{name}.percent_of_a_core_per_1000_homes",
-            (high["cpuCores"] - low["cpuCores"]) / added * 1e5)
-    if kernel_bytes := socket_kernel_bytes():
-        row("idle.kernel_bytes_per_connection", kernel_bytes)
 
 
 def soak(cluster: Cluster, homes: int, duration: str) -> None:
@@ -80,20 +53,31 @@ def soak(cluster: Cluster, homes: int, duration: str) -> None:
         row(f"{name}.percent_of_a_core", process["cpuCores"] * 100)
 
 
-def main(part: str = "both", homes: str = "5000", duration: str = "1h") -> None:
-    if part not in ("idle", "soak", "both") or not homes.isdecimal() or int(homes) < 5:
-        sys.exit("usage: stress_bench.sh [idle|soak|both [HOMES [DURATION]]], with 5 homes or more")
+def run_part(part: str, homes: int, duration: str) -> None:
+    if part == "machines":
+        subprocess.run([Path(PROGRAM).parent / "bench/stress_bench"], check=True)
+    elif part == "idle":
+        idle(homes)
+    elif part == "return":
+        returning(homes)
+    elif part == "traffic":
+        traffic(homes)
+    else:
+        with households_of("eu") as households:
+            try:
+                soak(households.cluster, homes, duration)
+            finally:
+                (OUTPUT / "servers.log").write_text(households.cluster.log())
+
+
+def main(part: str = "all", homes: str = "", duration: str = "1h") -> None:
+    parts = {"all": [*DEFAULT_HOMES], "both": ["idle", "soak"]}.get(part, [part])
+    if parts[0] not in DEFAULT_HOMES or (homes and (not homes.isdecimal() or int(homes) < 10)):
+        sys.exit(f"usage: stress_bench.sh [all|{'|'.join(DEFAULT_HOMES)} [HOMES [DURATION]]], with "
+                 "10 homes or more")
     MEDIA.mkdir(parents=True, exist_ok=True)
-    cluster = Cluster([MEDIA], regions="eu")
-    try:
-        cluster.start()
-        if part != "soak":
-            idle(cluster, int(homes))
-        if part != "idle":
-            soak(cluster, int(homes), duration)
-    finally:
-        (OUTPUT / "servers.log").write_text(cluster.log())
-        cluster.close()
+    for each in parts:
+        run_part(each, int(homes or DEFAULT_HOMES[each]), duration)
 
 
 if __name__ == "__main__":

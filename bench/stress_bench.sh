@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # `hearth stress` against a directory and a super-peer; stress_bench.py says what is measured. It
-# runs on a loopback of its own, which needs root or user namespaces.
+# runs on a loopback of its own, and needs root.
 #
-#   stress_bench.sh [idle|soak|both [HOMES [DURATION]]]    default: both, 5,000 homes, 1h
+#   stress_bench.sh [PART [HOMES [DURATION]]]    default: all parts; DURATION is that of the soak
 #
 # The reports of `hearth stress` and the servers' log go to $HEARTH_BENCH_OUTPUT, by default the
 # folder stress-bench in the build folder.
