@@ -21,6 +21,7 @@ from two_lans import HOME_NAME, Site, create_network, on_host
 
 DOMAIN = "homes.hearth.test"
 ADDRESSES = {"edge": "192.0.2.5", "ca": "192.0.2.6"}
+NAME_SERVER_ADMIN = "127.0.0.1:8055"
 LAST_PACKET = b"end of the capture"  # tcpdump loses what it has not written when it is stopped.
 
 
@@ -38,6 +39,22 @@ def create_edge_network(work):
 
 
 @contextlib.contextmanager
+def authority(folder, port, **settings):
+    """Runs one CA in a folder that `pebble` has made. Yields the file of its root, and its URL."""
+    host, root = ADDRESSES["ca"], folder / f"root-{port}.pem"
+    (folder / f"{port}.json").write_text(json.dumps({"pebble": {
+        "listenAddress": f"{host}:{port}", "managementListenAddress": f"{host}:{port + 1000}",
+        "certificate": "server.pem", "privateKey": "server.key", "httpPort": 80, "tlsPort": 443,
+        **settings}}))
+    with started("ca", folder, "env", "PEBBLE_VA_NOSLEEP=1", "pebble", "-config", f"{port}.json",
+                 "-dnsserver", f"{host}:53"):
+        eventually(lambda: run(*network.enter("ca"), "curl", "-sSf", "--noproxy", "*", "--cacert",
+                               folder / "server.pem", "-o", root,
+                               f"https://{host}:{port + 1000}/roots/0"))
+        yield root, f"https://{host}:{port}/dir"
+
+
+@contextlib.contextmanager
 def pebble(folder):
     """Runs the CA, whose name server leads every name to the edge. Yields the file of its root,
     and the flags with which a home uses it."""
@@ -46,18 +63,17 @@ def pebble(folder):
     run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-noenc",
         "-subj", "/CN=Pebble", "-addext", f"subjectAltName=IP:{host}", "-keyout",
         folder / "server.key", "-out", own)
-    (folder / "pebble.json").write_text(json.dumps({"pebble": {
-        "listenAddress": f"{host}:14000", "managementListenAddress": f"{host}:15000",
-        "certificate": "server.pem", "privateKey": "server.key", "httpPort": 80, "tlsPort": 443}}))
     with (started("ca", folder, "pebble-challtestsrv", "-defaultIPv4", ADDRESSES["edge"],
                   "-defaultIPv6", "", "-dns01", f"{host}:53", "-http01", "", "-https01", "",
-                  "-tlsalpn01", "", "-management", "127.0.0.1:0"),
-          started("ca", folder, "env", "PEBBLE_VA_NOSLEEP=1", "pebble", "-config", "pebble.json",
-                  "-dnsserver", f"{host}:53")):
-        eventually(lambda: run(*network.enter("ca"), "curl", "-sSf", "--noproxy", "*", "--cacert",
-                               own, "-o", folder / "root.pem", f"https://{host}:15000/roots/0"))
-        yield folder / "root.pem", ("--acme-directory", f"https://{host}:14000/dir",
-                                    "--acme-ca", own)
+                  "-tlsalpn01", "", "-management", NAME_SERVER_ADMIN),
+          authority(folder, 14000) as (root, directory)):
+        yield root, ("--acme-directory", directory, "--acme-ca", own)
+
+
+def set_addresses(name, addresses):
+    """The name server of `pebble` answers with these addresses, always in this order."""
+    run(*network.enter("ca"), "curl", "-sSf", "--noproxy", "*", f"http://{NAME_SERVER_ADMIN}/add-a",
+        "--data", json.dumps({"host": name, "addresses": addresses}))
 
 
 class Capture:

@@ -79,7 +79,9 @@ async function seekInFilm(page, title, seconds) {
     return end;
   }, seconds);
   await playsBeyond(seconds + 1);
-  return { before, bufferedS, after: await colourOf(video) };
+  const after = await colourOf(video);
+  await page.goBack(); // A film's screen has no navigation.
+  return { before, bufferedS, after };
 }
 
 async function viewPhoto(page, title) {
@@ -120,7 +122,24 @@ async function openLink(page, link, heading) {
   return response.status();
 }
 
+/** Waits until the open page gets an answer from the home again. */
+function awaitHome(page) {
+  return page.evaluate(async () => {
+    const end = Date.now() + 300_000;
+    while (Date.now() < end) {
+      const answer = await fetch("/api/v1/session", { cache: "no-store" }).catch(() => null);
+      if (answer?.ok) return;
+      await new Promise((resolve) => setTimeout(resolve, 1000));
+    }
+    throw new Error("the home has not answered for five minutes");
+  });
+}
+
 await serveSteps({
+  awaitHome,
+  secondsAhead: (page) =>
+    page.locator("audio[data-active]").evaluate(({ buffered, currentTime }) =>
+      buffered.end(buffered.length - 1) - currentTime),
   signIn,
   openAlbum,
   play,

@@ -1,6 +1,6 @@
 """Runs the service in three regions with its real engines. See README.md beside it.
 
-The parts are `engines`, `regions` and `upgrade`. Without an argument all of them run.
+The parts are `engines`, `regions`, `upgrade` and `phones`. Without an argument all of them run.
 """
 
 import os
@@ -10,6 +10,7 @@ from pathlib import Path
 
 import network
 from machine import SOURCE, run, step
+from service_phones import run_phones
 from service_regions import run_regions
 from service_upgrade import run_upgrade
 
@@ -25,7 +26,9 @@ def run_engine_tests(_work):
                     print(f"\n  {line} ", end="")
 
 
-PARTS = {"engines": run_engine_tests, "regions": run_regions, "upgrade": run_upgrade}
+# `phones` replaces the name server, so it comes last.
+PARTS = {"engines": run_engine_tests, "regions": run_regions, "upgrade": run_upgrade,
+         "phones": run_phones}
 
 
 def main(work):
@@ -42,5 +45,6 @@ if __name__ == "__main__":
     if sys.argv[1:2] != ["--inside"]:
         if not PARTS.keys() >= set(sys.argv[1:]):
             sys.exit(f"choose from: {' '.join(PARTS)}")
-        os.environ["HEARTH_JOURNEY_PARTS"] = " ".join(sys.argv[1:] or PARTS)
+        os.environ["HEARTH_JOURNEY_PARTS"] = " ".join(sorted(sys.argv[1:] or PARTS,
+                                                             key=list(PARTS).index))
     network.run_isolated(main)

@@ -1,16 +1,14 @@
 """The Helm chart against a real kube-apiserver over etcd. No pod runs here: see pods_test.py."""
 
 import json
-import os
-import secrets
-import subprocess
 import tempfile
 import tomllib
 import unittest
 from pathlib import Path
 
 import yaml
-from cluster import PROGRAM, free_port, wait_for
+from cluster import PROGRAM
+from control_plane import ControlPlane
 from pods import CHART, render, run
 
 ENVIRONMENTS = ("dev", "integration", "test", "stage", "production")
@@ -26,50 +24,11 @@ def workloads(objects):
 
 class ApiServerTest(unittest.TestCase):
     @classmethod
-    def start(cls, *command):
-        with (cls.work / f"{command[0]}.log").open("wb") as log:
-            process = subprocess.Popen([*map(str, command)], stdout=log, stderr=log)
-        cls.addClassCleanup(process.wait)
-        cls.addClassCleanup(process.kill)
-        return process
-
-    @classmethod
     def setUpClass(cls):
-        cls.work = work = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        etcd, peer, port = (f"http://127.0.0.1:{free_port()}", f"http://127.0.0.1:{free_port()}",
-                            free_port())
-        token = secrets.token_hex(16)
-        (work / "tokens").write_text(f"{token},admin,1,system:masters\n")
-        run("openssl", "genrsa", "-out", work / "accounts.key", "2048")
-        cls.start("etcd", f"--data-dir={work}/etcd", f"--listen-client-urls={etcd}",
-                  f"--advertise-client-urls={etcd}", f"--listen-peer-urls={peer}")
-        server = cls.start(
-            "kube-apiserver", f"--etcd-servers={etcd}", f"--secure-port={port}",
-            "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", f"--cert-dir={work}",
-            "--endpoint-reconciler-type=none", "--service-cluster-ip-range=10.96.0.0/16",
-            f"--token-auth-file={work}/tokens", "--service-account-issuer=https://hearth.test",
-            f"--service-account-key-file={work}/accounts.key",
-            f"--service-account-signing-key-file={work}/accounts.key")
-        (work / "config").touch(0o600)
-        (work / "config").write_text(json.dumps({
-            "apiVersion": "v1", "kind": "Config", "current-context": "test",
-            "clusters": [{"name": "test", "cluster": {
-                "server": f"https://127.0.0.1:{port}",
-                "certificate-authority": f"{work}/apiserver.crt"}}],
-            "users": [{"name": "test", "user": {"token": token}}],
-            "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}))
-        cls.environment = {"PATH": os.environ["PATH"], "HOME": str(work),
-                           "KUBECONFIG": str(work / "config")}
-        wait_for("the API server", lambda: server.poll() is not None or cls.call(
-            "kubectl", "get", "--raw", "/readyz").returncode == 0, 120, 1)
-        if server.poll() is not None:
-            raise AssertionError((work / "kube-apiserver.log").read_text()[-2000:])
-
-    @classmethod
-    def call(cls, *command, objects=None):
-        listed = json.dumps({"apiVersion": "v1", "kind": "List", "items": objects})
-        return subprocess.run([*map(str, command)], env=cls.environment, input=listed, text=True,
-                              capture_output=True, timeout=120, check=False)
+        work = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        control_plane = cls.enterClassContext(ControlPlane(work))
+        control_plane.start_api_server()
+        cls.call = control_plane.call
 
     def create(self, namespace, objects, *flags):
         return self.call("kubectl", "create", "-n", namespace, "--validate=strict", "-f", "-",
