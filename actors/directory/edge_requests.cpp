@@ -66,7 +66,9 @@ void EdgeRequests::note(const edge::CertificateOrder& order,
     return;
   }
   const bool is_named = order.authority > 0 && order.authority <= policy.authorities.size();
-  const auto authority = is_named ? policy.authorities[order.authority - 1U].directory : "default";
+  const auto url = is_named ? policy.authorities[order.authority - 1U].directory : "//default";
+  const auto host = url.find("//") + 2;
+  const auto authority = url.substr(host, url.find('/', host) - host);
   events_.push_back({"certificate", {{"action", actions.at(outcome)}, {"kind", authority}}});
 }
 

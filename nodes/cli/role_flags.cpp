@@ -37,7 +37,8 @@ ConfigSources sources_with(const std::string& role, const RoleFlags& flags) {
     std::erase_if(sources.environment, [](const std::string& variable) {
       // A misspelt limit is kept too, so that it is refused instead of being ignored.
       const bool is_limit =
-          variable.starts_with("HEARTH_SUPER_PEER__") && variable.find("BAND") < variable.find('=');
+          variable.starts_with("HEARTH_SUPER_PEER__") &&
+          std::min(variable.find("BAND"), variable.find("MAX")) < variable.find('=');
       return !variable.starts_with("HEARTH_EVENTS__") && !variable.starts_with("HEARTH_SITE__") &&
              !is_limit;
     });

@@ -112,7 +112,8 @@ class Journey:
             "store": {"location": self.store.location(), "endpoint": self.store.endpoint,
                       "region": REGION, "credentials": "file"},
             "directory": {"publicAddress": NODES[1], "resources": small},
-            "superPeer": {"resources": small},
+            # A browser that fills its buffer at full speed would starve an emulated node.
+            "superPeer": {"resources": small, "bandwidth": "6Mbit"},
             "edge": {"domain": DOMAIN, "resources": small,
                      "nodeSelector": {"kubernetes.io/hostname": "node-1"}}}))
         self.call("helm", "install", "hearth", CHART, "-f", CHART / "values-test.yaml", "-f",

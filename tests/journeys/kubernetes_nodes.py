@@ -46,7 +46,8 @@ busybox sed -i s/NUMBER/$number/ /etc/cni/net.d/pods.conflist
 containerd >/var/log/containerd.log 2>&1 &
 kube-proxy --kubeconfig /etc/kubernetes/config --cluster-cidr {POD_NETWORK} &
 until [ -S /run/containerd/containerd.sock ]; do sleep 1; done
-kubelet --kubeconfig /etc/kubernetes/config --config /etc/kubelet.yaml --node-ip $address
+kubelet --kubeconfig /etc/kubernetes/config --config /etc/kubelet.yaml --node-ip $address \\
+  --housekeeping-interval 10m
 """
 FILES = {
     "etc/passwd": "root:x:0:0::/root:/bin/sh\n",
@@ -67,6 +68,9 @@ cni = {bin_dir = "/usr/lib/cni"}
 kind: KubeletConfiguration
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
+# Statistics would take most of an emulated processor.
+localStorageCapacityIsolation: false
+volumeStatsAggPeriod: 1h
 """,
 }
 

@@ -229,7 +229,7 @@ class AcmeTest(unittest.TestCase):
         def reported():
             return [(outcome, port) for each in self.cluster.ready["processes"]
                     if each["role"] == "directory" for port, outcome in re.findall(
-                        r'certificates_total{authority=".*:(\d+)/dir",outcome="(\w+)"',
+                        r'certificates_total{authority=".*:(\d+)",outcome="(\w+)"',
                         plain_request(int(each["admin"].rsplit(":", 1)[1]),
                                       "/metrics")[2].decode())]
 

@@ -103,12 +103,13 @@ Verdict try_each_address(const seal::Endpoint& name, const std::string& url,
   if (dead.empty()) {
     return {Status::ok, fmt::format("{} answers at each of its addresses", shown)};
   }
-  return {Status::warning,
-          fmt::format("{} does not answer this machine at {}, so phones {}", shown,
-                      fmt::join(dead, ", "),
-                      dead.size() == tries.size() ? "probably cannot connect"
-                                                  : "may wait before they try another address"),
-          "the operator must start the edge there, open its port, or remove the DNS record"};
+  return {
+      Status::warning,
+      fmt::format("{} does not answer this machine at {}, so phones {}", shown,
+                  fmt::join(dead, ", "),
+                  dead.size() == tries.size() ? "probably cannot connect"
+                                              : "may wait before they try another address"),
+      "the operator must start or restart the edge there, open its port, or remove the DNS record"};
 }
 
 }  // namespace

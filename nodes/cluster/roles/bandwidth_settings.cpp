@@ -48,9 +48,13 @@ void add_bandwidth_settings(Schema& schema) {
 
 Result<std::size_t> max_homes(const Settings& settings) {
   const auto text = settings.text("super-peer.max_homes");
-  const auto word = fold_case(normalize_typed(text)).value_or(text);
+  auto word = fold_case(normalize_typed(text)).value_or(text);
   if (word.empty() || word == "auto") {
     return std::size_t{0};
+  }
+  if (const auto mark = word.find_first_of(",._ '");
+      word.size() > 4 && mark == word.size() - 4 && word.back() != 'k') {
+    word.erase(mark, 1);  // It separates thousands.
   }
   const auto homes = parse_quantity(word, {{"", 1}, {"k", 1000}});
   if (!homes || *homes == 0 || *homes > ServerRoom::sessions_max) {

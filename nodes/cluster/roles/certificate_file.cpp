@@ -16,6 +16,12 @@ constexpr std::size_t certificate_file_bytes_max = 64U << 10U;
 
 Result<edge::Authority> authority_in(const std::filesystem::path& path, const toml::node& node) {
   constexpr auto text = toml::node_type::string;
+  for (const auto* key : {"renew_before", "renew_within"}) {
+    if (const auto* misplaced = node.is_table() ? node.as_table()->get(key) : nullptr) {
+      return toml_error(path, *misplaced,
+                        "move `" + std::string(key) + "` above the first [[authority]]");
+    }
+  }
   if (auto checked =
           check_toml_keys(path, node, {{"directory", text}, {"eab_kid", text}, {"eab_key", text}});
       !checked) {
@@ -28,7 +34,7 @@ Result<edge::Authority> authority_in(const std::filesystem::path& path, const to
   if (!authority.is_valid()) {
     return toml_error(path, node,
                       "an authority needs an https URL in `directory`, and both `eab_kid` and "
-                      "`eab_key` or neither, each of at most 512 characters without spaces");
+                      "`eab_key` or neither, each of at most 512 ASCII characters without spaces");
   }
   return authority;
 }

@@ -40,7 +40,8 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
                                      {"read-errors-applying", 20591},
                                      {"read-errors-telling-a-chain", 607632},
                                      {"operator-who-asks-everybody", 710000059},
-                                     {"leaderless-neighbour", 1}};
+                                     {"leaderless-neighbour", 1},
+                                     {"dormant-homes", 1}};
 
 const std::filesystem::path found_folder =
     std::filesystem::path(HEARTH_SOURCE_DIR) / "tests/sim/run/found";
