@@ -55,7 +55,7 @@ class Households:
                                    stdout=subprocess.PIPE, stderr=errors)
         self.runs.append(run)
         wait_for("the homes", lambda: "running" in log.read_text() or run.poll() is not None, 600)
-        assert run.poll() is None, log.read_text()
+        assert run.poll() is None, log.read_text() + self.cluster.log()[-2000:]
         self.homes += homes
         return run
 

@@ -8,6 +8,8 @@
 # platforms_steps.mjs, which use parts.py, built_files.py and tree_check.py as well.
 # films.py runs as root, with films_library.py, films_app.py, films_steps.mjs, webkit.py and
 # films_kodi.py with kodi_player.py as its Kodi.
+# kubernetes.py runs as root, with kubernetes_nodes.py as its nodes. service_phones.py is a further
+# part of service.py as well.
 # screen.py runs as root, with screen_steps.mjs and screen_hotel.py as its parts.
 # years.py runs as root, with years_servers.py as its three servers.
 # music.py runs as root, with strawberry.py, opensubsonic_check.py, music_playback.py and

@@ -157,7 +157,7 @@ class Journey:
         wait_for("the end of what was read ahead", lambda: phone("heardUntil", 1, 1)[0]["playedS"]
                  > track["playedS"] + ahead + 2, ahead + 60, 2)
         (track,) = phone("heardUntil", 1, 1)
-        print(f"{track['playedS']:.0f} s played, {max(track['stalledS'], 0):.1f} s lost ... ", end="")
+        print(f"{track['playedS']:.0f} s played, {track['stalledS']:.1f} s lost ... ", end="")
         assert track["stalledS"] < 1, track
 
     @step("The super-peer's pod is deleted, and the music plays on")

@@ -69,7 +69,7 @@ TEST(FrameHeader, RefusesUnknownKindsClassesAndFlags) {
     bytes[at] = value;
     return !read_header(bytes).ok();
   };
-  for (const auto kind : Bytes{0, 16, 255}) {
+  for (const auto kind : Bytes{0, 18, 255}) {
     EXPECT_TRUE(refuses(0, kind)) << int{kind};
   }
   for (const auto flags : Bytes{2, 3, 128}) {

@@ -43,6 +43,15 @@ Error with_way_back(const Error& error, const DirectoryOptions& options) {
               "node list, and let it take this one's place with `hearth cluster member replace`"};
 }
 
+void count_certificate(const TelemetryEvent& event, Metrics& metrics) {
+  if (event.type == "certificate") {
+    const auto* name = "hearth_home_certificates_total";
+    metrics.describe(name, "Certificate orders that homes have reported.");
+    metrics.count(name, {{"outcome", std::get<std::string>(event.fields.at(0).second)},
+                         {"authority", std::get<std::string>(event.fields.at(1).second)}});
+  }
+}
+
 }  // namespace
 
 Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
@@ -56,14 +65,8 @@ Result<void> run_directory(const DirectoryOptions& options, StopSignals& stop) {
   if (!dump) {
     return dump.error();
   }
-  static constexpr const char* orders_metric = "hearth_home_certificates_total";
-  process.metrics().describe(orders_metric, "Certificate orders that homes have reported.");
   const auto emit = [events = dump.value(), &process](TelemetryEvent event) {
-    if (event.type == "certificate") {
-      process.metrics().count(orders_metric,
-                              {{"outcome", std::get<std::string>(event.fields.at(0).second)},
-                               {"authority", std::get<std::string>(event.fields.at(1).second)}});
-    }
+    count_certificate(event, process.metrics());
     events->emit(std::move(event));
   };
   const auto certificates = std::make_shared<CertificateFile>(options.node.cluster);

@@ -11,7 +11,7 @@ hearth_layer(node_process FOLDER nodes/common/process
     short_node.hpp system_clock.hpp
     node_list_keeper.hpp
     health_monitor.hpp link_health.hpp avatar_workers.hpp server_room.hpp
-  INTERNAL edge_finder_actor.hpp
+  INTERNAL edge_finder_actor.hpp log_options.hpp
   PUBLIC hearth::actors hearth::node_link hearth::node_support hearth::node_store
   PRIVATE
     hearth::edge_machines hearth::node_admin hearth::node_storage hearth::storage_rocks fmt::fmt

@@ -9,6 +9,7 @@
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/edge_finder_actor.hpp"
 #include "nodes/common/process/link_health.hpp"
+#include "nodes/common/process/log_options.hpp"
 #include "nodes/common/process/node_list_keeper.hpp"
 #include "nodes/common/process/runtime_door.hpp"
 #include "nodes/common/process/server_room.hpp"
@@ -39,22 +40,6 @@
 namespace hearth::cli {
 
 namespace {
-
-storage::RocksOptions log_options(const std::filesystem::path& data, std::string_view role) {
-  storage::RocksOptions options{(data / "log").string(), nullptr};
-  if (role == "home") {
-    // It keeps its catalogue in memory, and may live in the process of another program.
-    options.write_buffer_bytes = std::size_t{4} << 20U;
-    options.cache_bytes = std::size_t{1} << 20U;
-    options.has_own_threads = true;
-  } else if (role == "super-peer") {
-    // Bills and events are deleted within seconds, but fill the write buffer until it is flushed.
-    options.write_buffer_bytes = std::size_t{2} << 20U;
-    // Each is read back once, in order.
-    options.cache_bytes = std::size_t{128} << 10U;
-  }
-  return options;
-}
 
 /// How often the node list is looked at.
 constexpr Millis list_period{1000};
