@@ -4,6 +4,7 @@
 #include <caf/io/middleman.hpp>
 #include <caf/send.hpp>
 
+#include <sys/socket.h>
 #include <utility>
 
 namespace hearth {
@@ -38,6 +39,7 @@ caf::message_handler TcpWire::handlers() {
       [this](const caf::io::connection_passivated_msg& m) { on_out_of_tokens(m.handle); },
       [this](const caf::io::data_transferred_msg& m) {
         if (const auto number = number_of(m.handle)) {
+          connections_.at(*number).queued -= m.written;
           shell_->written(*number, m.remaining);
         }
       },
@@ -120,8 +122,26 @@ void TcpWire::on_data(Handle handle, std::vector<char>& bytes) {
   if (shrinks) {
     bytes = std::vector<char>(bytes);  // CAF takes this vector back as its read buffer.
   }
+  reading_ = *number;
   shell_->received(*number,
                    BytesView(reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()));
+  reading_ = 0;
+  if (const auto* open = find(*number); std::exchange(has_answered_, false) && open != nullptr) {
+    shell_->written(*number, open->queued);
+  }
+}
+
+/// The answer to a keep-alive is most of what an idle server does. Through CAF it would take two
+/// changes of the epoll set and another turn of the loop. Returns how many bytes the kernel took.
+std::size_t TcpWire::answer_at_once(std::uint64_t number, const Connection& connection,
+                                    BytesView bytes) {
+  if (number != reading_ || connection.queued > 0 || bytes.size() > link::keep_alive_bytes_max) {
+    return 0;
+  }
+  const auto taken = ::send(static_cast<int>(connection.handle->id()), bytes.data(), bytes.size(),
+                            MSG_DONTWAIT | MSG_NOSIGNAL);
+  has_answered_ = has_answered_ || taken > 0;
+  return taken > 0 ? static_cast<std::size_t>(taken) : 0;
 }
 
 void TcpWire::on_closed(Handle handle) {
@@ -158,6 +178,11 @@ void TcpWire::send(std::uint64_t number, BytesView bytes) {
     connection->early.insert(connection->early.end(), bytes.begin(), bytes.end());
     return;
   }
+  bytes = bytes.subspan(answer_at_once(number, *connection, bytes));
+  if (bytes.empty()) {
+    return;
+  }
+  connection->queued += bytes.size();
   auto& out = self_->wr_buf(*connection->handle);
   if (out.empty() && bytes.size() <= link::keep_alive_bytes_max &&
       out.capacity() > link::idle_buffer_bytes) {

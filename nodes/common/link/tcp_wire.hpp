@@ -64,6 +64,7 @@ class TcpWire final : public link::Wire {
     std::optional<Handle> handle;  ///< None while it connects.
     Bytes early;                   ///< Sent before there was a handle.
     Connector::Job dial = 0;
+    std::size_t queued = 0;  ///< Bytes that CAF has been given, and has not written.
     bool paused = false;
     bool out_of_tokens = false;
     bool reads_much = false;
@@ -75,6 +76,8 @@ class TcpWire final : public link::Wire {
   void on_accept(Handle handle);
   void on_adopt(const AdoptTcp& order);
   void on_data(Handle handle, std::vector<char>& bytes);
+  [[nodiscard]] std::size_t answer_at_once(std::uint64_t number, const Connection& connection,
+                                           BytesView bytes);
   void on_closed(Handle handle);
   void on_out_of_tokens(Handle handle);
   void on_resume(std::uint64_t number);
@@ -86,6 +89,8 @@ class TcpWire final : public link::Wire {
   caf::io::broker* self_;
   link::LinkShell* shell_ = nullptr;
   std::map<std::uint64_t, Connection> connections_;
+  std::uint64_t reading_ = 0;  ///< The connection whose bytes the shell is taking, or 0.
+  bool has_answered_ = false;  ///< `answer_at_once` has written to it.
   // Handles are descriptor numbers and come back; our numbers do not.
   std::unordered_map<Handle, std::uint64_t> numbers_;
   std::unordered_map<Handle, std::uint64_t> closing_;  ///< Broken, and CAF not told yet.
