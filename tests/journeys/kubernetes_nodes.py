@@ -69,7 +69,6 @@ kind: KubeletConfiguration
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
 # Statistics would take most of an emulated processor.
-localStorageCapacityIsolation: false
 volumeStatsAggPeriod: 1h
 """,
 }
