@@ -139,6 +139,7 @@ def returning(homes: int) -> None:
         listeners = households.start(20, "--clients", 20, "--region", "us", "--pause", "1s",
                                      "--stream-rate", "1MB", "--for", "60s")
         time.sleep(5)
+        assert cluster.process
         cluster.process.send_signal(signal.SIGSTOP)  # It would start the super-peer again.
         os.kill(cluster.one("super-peer", "eu")["pid"], signal.SIGKILL)
         began = time.monotonic()

@@ -75,8 +75,9 @@ void HomeMachine::take(const Answered& input, Instant now, HomeEffects& effects)
     if (taken && taken.mapped().purpose == Purpose::attachment) {
       on_refused(taken.mapped().to, input.answer.error().code, now, effects);
     }
-    if (taken && input.answer.error().code == ErrorCode::certificate_invalid) {
-      HEARTH_PROBE(true, "home: its certificate is worth nothing any more");
+    const bool is_void = taken && input.answer.error().code == ErrorCode::certificate_invalid;
+    HEARTH_PROBE(is_void, "home: its certificate is worth nothing any more");
+    if (is_void) {
       // Whoever signed it may have been struck; or the super-peer knows the signer not yet.
       certificate_due_ = std::min(certificate_due_, now + certificate_patience);
     }

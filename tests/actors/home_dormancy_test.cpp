@@ -5,10 +5,10 @@
 namespace hearth::home::guests {
 namespace {
 
-using std::chrono_literals::operator""min;
+using namespace std::chrono_literals;
 
 class HomeDormancy : public HomeGuests {
- protected:
+ public:
   HomeDormancy() { features = link::feature_idle; }
 
   void doze() {

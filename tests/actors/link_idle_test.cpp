@@ -12,7 +12,7 @@ using namespace hearth::testing;
 using namespace std::chrono_literals;
 
 class LinkIdle : public ::testing::Test {
- protected:
+ public:
   LinkIdle() {
     world.order(relay, Dial{directory.id()});
     world.order(house, Dial{relay.id()});

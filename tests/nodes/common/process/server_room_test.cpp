@@ -38,7 +38,7 @@ TEST(ServerRoom, ANumberOfHomesTakesMoreThanHalfOfTheDescriptorsIfItMust) {
 
 TEST(ServerRoom, MemoryIsTheLowestLimitOfAllEnclosingControlGroups) {
   const test::TempFolder folder;
-  const auto root = folder.path();
+  const auto& root = folder.path();
   const auto write = [&root](const std::string& name, const char* text) {
     std::filesystem::create_directories((root / name).parent_path());
     std::ofstream(root / name) << text;
