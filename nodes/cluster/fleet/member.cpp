@@ -12,7 +12,8 @@
 namespace hearth::cli {
 namespace {
 
-constexpr Millis join_patience{60'000};
+/// On Kubernetes, the first directory may see its node list two minutes after the others.
+constexpr Millis join_patience{240'000};
 constexpr Millis join_pause{1000};
 /// A killed predecessor at the same address keeps its session for 5 s.
 constexpr Millis address_patience{10'000};
