@@ -98,23 +98,22 @@ Result<std::vector<std::string>> lasting_problems(const ClusterClient& client) {
 }
 
 /// A super-peer dials the directories, so they do not notice that its own address leads nowhere.
-std::vector<std::string> address_problems(const ClusterClient& client,
-                                          std::vector<std::string>& warnings) {
-  const auto known = newest_list_at(client.folders().front().string(), "");
-  auto problems = known ? doctor::NetworkSteps().closed_super_peer_ports(known.value().nodes.list)
-                        : std::vector<std::string>();
-  for (auto& port : problems) {
-    port = fmt::format(
-        "the public address {} accepts no connection from this machine: check the firewall, the "
-        "DNS record and the super-peer's --public",
-        port);
+/// Its ports are tried only if nothing else is wrong, because a stopped one is already named.
+void add_address_problems(const seal::NodeList& list, std::vector<std::string>& problems,
+                          std::vector<std::string>& warnings) {
+  if (problems.empty()) {
+    for (const auto& port : doctor::NetworkSteps().closed_super_peer_ports(list)) {
+      problems.push_back(fmt::format(
+          "the public address {} accepts no connection from this machine: check the firewall, the "
+          "DNS record and the super-peer's --public",
+          port));
+    }
   }
-  const auto path = known ? doctor::path_to_edges(known.value().nodes.list) : std::nullopt;
+  const auto path = doctor::path_to_edges(list);
   if (path && path->status != doctor::Status::ok) {
     (path->status == doctor::Status::skipped ? warnings : problems)
         .push_back(path->detail + ": " + path->remedy);
   }
-  return problems;
 }
 
 Result<ExitCode> check(const ClusterFlags& flags) {
@@ -128,8 +127,10 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   const auto now = wall_now();
   const auto exported = newest_local_export(client.value());
   auto warnings = exports::export_warnings(exported, now);
-  auto others =
-      problems.value().empty() ? address_problems(client.value(), warnings) : problems.value();
+  auto others = problems.value();
+  if (const auto known = newest_list_at(client.value().folders().front().string(), "")) {
+    add_address_problems(known.value().nodes.list, others, warnings);
+  }
   if (const auto finding = exports::export_finding(exported, now)) {
     others.push_back(*finding);
   }

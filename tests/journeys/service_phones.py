@@ -57,11 +57,12 @@ def run_phones(work):
         servers.acme_flags = servers.acme_flags[2:]
         home = servers.machine("home", "home")
         servers.join_home(home, "ann", "--media", make_library(work))
-        assert "forbidden by policy" in home.log.read_text(), "the first CA has not refused"
+        assert re.search("https.next_authority.*refused the request", home.log.read_text())
         link = home.json("login", "invite")["url"]
         addresses = printed_addresses(servers)
         assert addresses == list(HOSTS.values()), addresses
-        set_addresses(urlsplit(link).hostname, addresses)
+        for name in (urlsplit(link).hostname, f"check.{DOMAIN}"):  # It knows no wildcards.
+            set_addresses(name, addresses)
         with chromium("guest", work / "phone", STEPS, root) as phone:
             with step("A phone that trusts only the second CA plays through the first server"):
                 phone("signIn", link)
@@ -78,4 +79,6 @@ def run_phones(work):
                 def is_reported():
                     return servers.running["two"].hearth("cluster", "check", "--json", code=7)
 
-                assert HOSTS["edge"] in json.dumps(json.loads(eventually(is_reported)))
+                findings = "\n".join(json.loads(eventually(is_reported))["findings"])
+                assert f"at {HOSTS['edge']}:443, so phones may wait" in findings, findings
+                assert "hearth cluster retire" in findings, findings
