@@ -7,13 +7,15 @@
 #include <algorithm>
 #include <atomic>
 #include <chrono>
+#include <cstdlib>
 #include <utility>
 
 namespace hearth::cli {
 namespace {
 
-/// On Kubernetes, the first directory may see its node list two minutes after the others.
-constexpr Millis join_patience{240'000};
+constexpr Millis join_patience{60'000};
+/// The first directory's pod may see its node list two minutes after the other pods.
+constexpr Millis pod_join_patience{240'000};
 constexpr Millis join_pause{1000};
 /// A killed predecessor at the same address keeps its session for 5 s.
 constexpr Millis address_patience{10'000};
@@ -23,7 +25,8 @@ constexpr Millis edge_linger{15'000};
 constexpr Millis usage_patience{15'000};
 
 Millis patience_with(ErrorCode code) {
-  return code == ErrorCode::unreachable      ? join_patience
+  const bool is_pod = std::getenv("KUBERNETES_SERVICE_HOST") != nullptr;
+  return code == ErrorCode::unreachable      ? (is_pod ? pod_join_patience : join_patience)
          : code == ErrorCode::already_exists ? address_patience
                                              : Millis{0};
 }
