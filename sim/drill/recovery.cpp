@@ -1,5 +1,7 @@
 #include "sim/drill/recovery.hpp"
 
+#include <range/v3/algorithm/find.hpp>
+
 #include <algorithm>
 #include <cmath>
 #include <utility>
@@ -70,6 +72,12 @@ void watch_commands(const Drill& drill, Millis at,
   }
 }
 
+/// For so long, the samples of `probe` still show an outage that is over.
+Millis window_of(const Drill& drill, std::string_view probe) {
+  const auto bound = ranges::find(drill.steady_state, probe, &SteadyState::probe);
+  return bound == drill.steady_state.end() ? SteadyState{}.window : bound->window;
+}
+
 }  // namespace
 
 void watch_bounds(const Drill& drill, Millis at,
@@ -118,7 +126,8 @@ void judge_recovery(const Drill& drill, Sampled sampled, RunOutcome& outcome) {
   }
   for (auto& [name, samples] : sampled.by_probe) {
     ProbeSeries series{name, std::move(samples), {}, {}, {}};
-    split_series(series, first, restored);
+    const auto memory = sampled.breaches.empty() ? Millis{0} : window_of(drill, name);
+    split_series(series, first, restored ? std::optional(*restored + memory) : std::nullopt);
     outcome.probes.push_back(std::move(series));
   }
   if (!drill.method.empty()) {

@@ -328,6 +328,11 @@ class LiveRun final {
       setting_.tell(sampled_.end, "no probe left its bound: the fault was masked, or not caused");
     }
     judge_recovery(drill_, std::move(sampled_), outcome_);
+    if (is_observed()) {
+      for (auto& band : outcome_.faults) {
+        band.end = band.begin;  // Nobody tells when the operator undoes the fault.
+      }
+    }
   }
 
   std::nullopt_t abort(std::string why) {

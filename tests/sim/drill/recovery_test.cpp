@@ -38,6 +38,20 @@ TEST(Recovery, RunsFromTheFirstFaultToTheLastBadObservation) {
   EXPECT_EQ(outcome.phases[1].end, Millis(21s));
 }
 
+TEST(Recovery, AfterBeginsWhenTheWindowHasForgottenTheOutage) {
+  Drill drill;
+  drill.method = {{10s, 5s, 0s, 1, KillProcess{}}};
+  drill.steady_state = {{"browse.success_ratio", Side::at_least, 0.9, 4s}};
+  Sampled sampled;
+  sampled.end = 60s;
+  sampled.breaches[0] = {11s, 15s, true};
+  sampled.by_probe["browse.success_ratio"] = {{9s, 1}, {14s, 0}, {17s, 0.5}, {20s, 1}};
+  RunOutcome outcome;
+  judge_recovery(drill, sampled, outcome);
+  EXPECT_EQ(outcome.probes.at(0).during, 0.25);
+  EXPECT_EQ(outcome.probes.at(0).after, 1);
+}
+
 TEST(Recovery, IsNoneWhereABoundWasHeldAgainstNothing) {
   Drill drill;
   drill.steady_state = {{"browse.success_ratio", Side::at_least, 0.9, 4s}};
@@ -92,8 +106,8 @@ TEST(Recovery, SplitsEveryProbeWhereTheFaultCameAndWhereItWasOver) {
   const auto outcome = judged(12s, 22s);
   ASSERT_EQ(outcome.probes.size(), 1U);
   EXPECT_EQ(outcome.probes[0].before, 1);
-  EXPECT_EQ(outcome.probes[0].during, 2.0 / 11);  // Good at 10 and 11 of 10 to 20.
-  EXPECT_LT(*outcome.probes[0].after, 1);
+  EXPECT_EQ(outcome.probes[0].during, 5.0 / 15);  // Bad at 12 to 21, of 10 to 24.
+  EXPECT_EQ(outcome.probes[0].after, 1);
 }
 
 }  // namespace
