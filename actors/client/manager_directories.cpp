@@ -42,19 +42,19 @@ ManagerMachine::Effects ManagerMachine::step(const NodesListed& input, Instant /
   return effects;
 }
 
-/// The nearest is back: the others are further off for no reason any more.
-ManagerMachine::Effects ManagerMachine::step(const PeerUp& input, Instant /*now*/) {
+/// The nearest is back: the others are further off for no reason any more. What was asked while
+/// none was connected does not wait for one that stays lost.
+ManagerMachine::Effects ManagerMachine::step(const PeerUp& input, Instant now) {
   connected_.insert_or_assign(input.peer.node, input.peer.session);
   if (input.peer.role == Role::directory && (input.peer.features & link::feature_service) != 0) {
     serving_avatars_.insert(input.peer.node);
   } else {
     serving_avatars_.erase(input.peer.node);
   }
-  silent_.erase(input.peer.node);
   if (!directories_.empty() && input.peer.node == directories_.front()) {
     directory_ = 0;
   }
-  return {};
+  return step(PeerHealth{input.peer.node, input.peer.session, {}, false}, now);
 }
 
 /// What would be asked there now would wait for a connection that may never come.
@@ -63,7 +63,7 @@ ManagerMachine::Effects ManagerMachine::step(const PeerDown& input, Instant /*no
   if (lost != connected_.end() && lost->second == input.session) {
     connected_.erase(lost);
     serving_avatars_.erase(input.node);
-    silent_.erase(input.node);
+    silent_.insert(input.node);
     if (directory() == input.node) {
       leave(directory_);
     }

@@ -157,7 +157,7 @@ class ManagerMachine {
   bool is_patient_ = false;                    ///< The last answer was none.
   unsigned refusals_ = 0;                      ///< Rounds without one, of the directory asked now.
   unsigned retries_ = 0;                       ///< Likewise, of any directory.
-  std::set<NodeId> silent_;                    ///< Connected, and answering no pings.
+  std::set<NodeId> silent_;                    ///< Lost, or answering no pings.
   chain::ChainFollower known_;
   /// `known_` and the events signed since. Empty before a fetch, and after one of them failed.
   std::optional<chain::ChainFollower> draft_;

@@ -56,6 +56,16 @@ TEST_F(ManagerFailover, SendsTheSameEventToADirectoryThatIsNotSilent) {
   EXPECT_TRUE(machine.step(Answered{first.token, done}, {}).commands.empty());
 }
 
+TEST_F(ManagerFailover, TakesTheFirstDirectoryThatReturnsAfterAllWereLost) {
+  for (const auto& directory : {nearest, second, third}) {
+    static_cast<void>(machine.step(PeerDown{directory, 0}, {}));
+  }
+  PeerUp up;
+  up.peer.node = enrol(10).at(0).to == third ? second : third;
+  EXPECT_LE(machine.step(up, {}).timers.at(0).after, 10ms);
+  EXPECT_EQ(retried().at(0).to, up.peer.node);
+}
+
 TEST_F(ManagerFailover, KeepsWaitingWhenAllDirectoriesAreSilent) {
   const auto first = first_append();
   for (const auto& directory : {third, second, nearest}) {
