@@ -23,7 +23,7 @@ hearth_layer(machines FOLDER actors
     link/inbound_table.cpp link/link_flow.cpp link/link_frames.cpp link/link_machine.cpp
     link/link_sessions.cpp link/link_tunnels.cpp link/link_twins.cpp link/outbox.cpp
     link/prelude.cpp link/reassembly.cpp link/request_table.cpp link/tunnel_table.cpp
-    relay/admission.cpp relay/presence_reporter.cpp relay/relay_drain.cpp
+    relay/admission.cpp relay/ejection.cpp relay/presence_reporter.cpp relay/relay_drain.cpp
     relay/relay_engine_machine.cpp relay/relay_machine.cpp relay/relay_streams.cpp
     relay/relay_load.cpp relay/relay_usage.cpp relay/usage_outbox.cpp
     replication/applied_rows.cpp raft/ballot.cpp replication/founding_members.cpp
@@ -116,7 +116,8 @@ hearth_layer(machines FOLDER actors
     link/inbound_table.hpp link/link_limits.hpp link/link_machine.hpp link/link_output.hpp
     link/link_self.hpp link/link_session.hpp link/outbox.hpp link/prelude.hpp link/reassembly.hpp
     link/rejection.hpp link/request_table.hpp link/tunnel_table.hpp
-    relay/admission.hpp relay/presence_reporter.hpp relay/relay_engine_machine.hpp
+    relay/admission.hpp relay/ejection.hpp relay/presence_reporter.hpp
+    relay/relay_engine_machine.hpp
     relay/relay_machine.hpp relay/relay_ports.hpp relay/usage_outbox.hpp
     replication/applied_rows.hpp raft/ballot.hpp replication/founding_members.hpp
     replication/export_pieces.hpp raft/freshness.hpp

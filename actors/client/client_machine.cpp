@@ -123,7 +123,7 @@ ClientEffects ClientMachine::step(const Delivered& input, Instant now) {
   if (unpack<relay::LeaveRelay>(input.envelope)) {
     HEARTH_PROBE(true, "client: a super-peer drains");
     for (auto& [id, home] : homes_) {
-      home.session->leave(input.from);
+      home.session->leave(input.from, now);
     }
     advance(now, effects);
   }
@@ -351,8 +351,10 @@ void ClientMachine::try_question(Waiting& waiting, Instant now, ClientEffects& e
     return;
   }
   if (const auto* plan = std::get_if<PlanStream>(&waiting.question.question)) {
-    auto planned = session->plan(*plan, super_peers_up_, config_.nodes, now);
-    if (planned) {
+    if (auto planned = session->plan(*plan, super_peers_up_, config_.nodes, now)) {
+      if (plan->blamed) {
+        session->blame(*plan->blamed, effects);
+      }
       answer(id, Answer{std::move(planned.value())}, effects);
     }
     return;

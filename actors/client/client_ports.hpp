@@ -48,8 +48,10 @@ struct PlanStream {
   home::StreamRequest request;
   std::uint32_t attempt = 0;
   std::optional<SlowRelay> slow = {};
-  /// If set, the answer waits until this super-peer is silent or disconnected.
+  /// If set, the answer waits until this super-peer is silent, disconnected or asks to be left.
   std::optional<NodeId> once_lost = {};
+  /// If set, this super-peer is told that a stream which it slowed keeps up elsewhere.
+  std::optional<NodeId> blamed = {};
 };
 
 /// Where the home accepts direct connections. Answer: `HomeAddresses`.

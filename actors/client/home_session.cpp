@@ -27,6 +27,10 @@ constexpr Millis standby_renewal{2000};
 constexpr Millis detour_least{40};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};
+/// A tunnel swings this often at most between a near super-peer that refuses it and the next.
+constexpr Millis return_period{60'000};
+/// A super-peer repeats its request to be left every minute, and takes up to half of one to do so.
+constexpr Millis leave_life{100'000};
 /// Longer than films. One that is longer yet goes on with another ticket after a short break.
 constexpr std::chrono::hours stream_longest{6};
 
@@ -72,6 +76,7 @@ void HomeSession::rest(Instant now) {
 void HomeSession::advance(const std::optional<NodeId>& directory, const SuperPeersUp& super_peers,
                           bool is_at_rest, Instant now, ClientEffects& effects) {
   keeps_ticket_ = !is_at_rest || now < streams_until_;
+  std::erase_if(leaving_, [now](const auto& each) { return now - each.second >= leave_life; });
   if (phase_ == Phase::up) {
     renew(super_peers, now, effects);
     return;
@@ -309,6 +314,12 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
   }
 }
 
+void HomeSession::blame(const NodeId& super_peer, ClientEffects& effects) {
+  effects.asks.push_back(
+      {new_number_(), super_peer, ask_budget, link::TrafficClass::command,
+       pack(header_to(self_, super_peer, "relay"), relay::PresentTicket{home_, ticket_, true})});
+}
+
 void HomeSession::expect_new_super_peer(Instant now) {
   if (phase_ == Phase::up) {
     renewal_due_ = std::min(renewal_due_, now);
@@ -323,12 +334,11 @@ void HomeSession::set_silent(const NodeId& super_peer, bool is_silent) {
   }
 }
 
-/// Only one that was unavailable when the tunnel opened, so that the tunnel never swings between a
-/// super-peer that refuses it and the next.
-bool HomeSession::has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers) const {
+bool HomeSession::has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers,
+                               Instant now) const {
   const auto via = super_peers.find(via_);
   const bool was_away = nearer.session > peer_->session || nearer.node == left_for_silence_;
-  return was_away && via != super_peers.end() &&
+  return (was_away || now >= return_due_) && via != super_peers.end() &&
          via->second.round_trip >= std::max(4 * nearer.round_trip, detour_least);
 }
 
@@ -349,7 +359,8 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
     return;
   }
   if (best == nullptr || best->node == via_ || silent_.contains(best->node) ||
-      now - ticket_since_ >= limits::ticket_life || (!flees && !has_returned(*best, super_peers))) {
+      now - ticket_since_ >= limits::ticket_life ||
+      (!flees && !has_returned(*best, super_peers, now))) {
     move_.reset();
     return;
   }
@@ -368,6 +379,7 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
     HEARTH_PROBE(flees, "client: a tunnel leaves a silent super-peer");
     move_->has_begun = true;
     left_for_silence_ = flees ? via_ : NodeId{};
+    return_due_ = now + return_period;
     effects.link.emplace_back(DropPeer{home_, peer_->session});
   }
 }
@@ -409,7 +421,8 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
     return Error{ErrorCode::home_offline, "no session with the home"};
   }
   const auto& watched = question.once_lost;
-  if (watched && super_peers.contains(*watched) && !silent_.contains(*watched)) {
+  if (watched && super_peers.contains(*watched) && !silent_.contains(*watched) &&
+      !leaving_.contains(*watched)) {
     return Error{ErrorCode::unreachable, "the watched super-peer still answers"};
   }
   streams_until_ = now + stream_longest;

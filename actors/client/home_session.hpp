@@ -48,8 +48,10 @@ class HomeSession {
   void dial(const seal::Endpoint& endpoint, ClientEffects& effects);
   void peer_up(const PeerInfo& peer);
   void peer_down(const PeerDown& down, Instant now);
-  /// That super-peer drains: what begins now takes another one, where there is one.
-  void leave(const NodeId& super_peer) { leaving_.insert(super_peer); }
+  /// That super-peer drains or is ejected: what begins now takes another one, where there is one.
+  void leave(const NodeId& super_peer, Instant now) { leaving_[super_peer] = now; }
+  /// Tells the super-peer that a stream which it slowed keeps up elsewhere.
+  void blame(const NodeId& super_peer, ClientEffects& effects);
   /// A super-peer has joined, and the home may be moving there: asks for the next ticket early.
   void expect_new_super_peer(Instant now);
   /// A silent super-peer is avoided like one that drains.
@@ -119,7 +121,8 @@ class HomeSession {
                                      const StreamRoute& route);
   void take_ticket(Bytes ticket, Instant now);
   void renew(const SuperPeersUp& super_peers, Instant now, ClientEffects& effects);
-  [[nodiscard]] bool has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers) const;
+  [[nodiscard]] bool has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers,
+                                  Instant now) const;
   void on_tunnel_opened(const Answered& input, Instant now);
 
   NodeId self_;
@@ -145,7 +148,7 @@ class HomeSession {
   bool denied_ = false;   ///< A directory was asked for another, and gave none.
   Instant renew_at_{};    ///< A link that is full refuses at once: no sooner than that.
   std::vector<NodeId> ticket_super_peers_;
-  std::set<NodeId> leaving_;             ///< Super-peers that drain, in their present session.
+  std::map<NodeId, Instant> leaving_;    ///< When each super-peer last asked to be left.
   std::map<NodeId, Instant> presented_;  ///< Since when each super-peer has the present ticket.
 
   /// A move of the tunnel to another super-peer.
@@ -159,6 +162,7 @@ class HomeSession {
   std::optional<Move> move_;
   std::set<NodeId> silent_;
   NodeId left_for_silence_;  ///< The super-peer that the tunnel last moved away from.
+  Instant return_due_{};     ///< Before then, the tunnel moves only to one that was away.
 
   std::uint64_t quota_token_ = 0;  ///< Of the last `PresentTicket` to `via_`.
   bool is_over_quota_ = false;

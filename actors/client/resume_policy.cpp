@@ -16,6 +16,11 @@ constexpr std::uint32_t doublings_max = 3;
 /// paths too. Each move would restart TCP for nothing, so 20 Mbit/s is enough to stay.
 constexpr std::uint64_t playable_rate_max = 16'000'000;
 constexpr std::uint64_t download_rate_min = 2'500'000;
+/// The next super-peer must bring so much, and so soon, to show that the first was at fault.
+constexpr std::uint64_t proof_bytes = credit_min / 4;
+constexpr Millis proof_within{2000};
+/// As long as a question waits for its answer.
+constexpr Millis watch_period{5000};
 
 }  // namespace
 
@@ -32,6 +37,11 @@ void ResumePolicy::planned(const StreamRoute& route, Instant now) {
 }
 
 void ResumePolicy::received(std::uint64_t bytes, Instant now) {
+  if (suspect_ && has_media_) {
+    suspect_->bytes += bytes;
+  } else if (suspect_) {
+    *suspect_ = {suspect_->super_peer, suspect_->left_at, now, 0};
+  }
   new_untaken_ += bytes;
   progress_at_ = now;
   in_vain_ = 0;
@@ -53,19 +63,23 @@ ResumePolicy::Taken ResumePolicy::taken(std::uint64_t bytes, Instant now) {
   return {fresh, resumes};
 }
 
+std::uint64_t ResumePolicy::enough() const {
+  return needed_ > playable_rate_max ? download_rate_min : needed_;
+}
+
 std::optional<StreamBroken> ResumePolicy::too_slow(Instant now) {
   if (!route_ || !pace_ || needed_ == 0) {
     return std::nullopt;
   }
   const auto pace = *std::exchange(pace_, std::nullopt);
   const bool may_leave = now - planned_at_ >= route_->stay_for || pace < route_->unless_below;
-  const auto enough = needed_ > playable_rate_max ? download_rate_min : needed_;
-  if (pace >= enough || !may_leave) {
+  if (pace >= enough() || !may_leave) {
     return std::nullopt;
   }
   HEARTH_PROBE(true, "client: a stream leaves a slow super-peer");
   if (!route_->direct) {
     slow_ = SlowRelay{route_->super_peer, std::max<std::uint64_t>(pace, 1)};
+    suspect_ = Suspect{route_->super_peer, now};
   }
   return StreamBroken{{ErrorCode::overloaded, "the stream is slower than its media"}, true};
 }
@@ -89,11 +103,37 @@ std::optional<PlanStream> ResumePolicy::watch(const NodeId& home) const {
   return asked;
 }
 
+std::optional<PlanStream> ResumePolicy::follow_up(const NodeId& home, Instant now) {
+  if (!route_ || route_->direct) {
+    return std::nullopt;
+  }
+  PlanStream asked{home, {}};
+  asked.request.credit = credit_min;
+  if (is_transcode_ && pace_ && now >= watch_due_) {
+    pace_.reset();
+    watch_due_ = now + watch_period;
+    asked.once_lost = route_->super_peer;
+    return asked;
+  }
+  if (!suspect_ || suspect_->bytes < proof_bytes) {
+    return std::nullopt;
+  }
+  const auto suspect = *std::exchange(suspect_, std::nullopt);
+  const auto took = std::chrono::ceil<Millis>(now - suspect.first_media_at);
+  const bool keeps_up = suspect.bytes * 1000 >= enough() * static_cast<std::uint64_t>(took.count());
+  if (!keeps_up || now - suspect.left_at > proof_within ||
+      suspect.super_peer == route_->super_peer) {
+    return std::nullopt;
+  }
+  asked.blamed = suspect.super_peer;
+  return asked;
+}
+
 std::optional<StreamBroken> ResumePolicy::watched(const PlanStream& question,
                                                   const Result<Answer>& answer) const {
   const auto* plan = answer ? std::get_if<StreamPlan>(&answer.value()) : nullptr;
-  if (plan == nullptr || !route_ || has_media_ || question.once_lost != route_->super_peer ||
-      plan->route.super_peer == route_->super_peer) {
+  if (plan == nullptr || !route_ || (has_media_ && !is_transcode_) ||
+      question.once_lost != route_->super_peer || plan->route.super_peer == route_->super_peer) {
     return std::nullopt;
   }
   HEARTH_PROBE(true, "client: a stream that is opening leaves a silent super-peer");
@@ -111,6 +151,7 @@ Resume ResumePolicy::after_break(const StreamBroken& broken, Instant now) {
   const bool blames_relay = !std::exchange(moving_, false) && !(route && route->direct);
   if (route && blames_relay && broken.error.code == ErrorCode::timed_out) {
     slow_ = SlowRelay{route->super_peer, 0};
+    suspect_ = Suspect{route->super_peer, now};
   }
   pace_.reset();
   old_untaken_ += std::exchange(new_untaken_, 0);

@@ -79,6 +79,10 @@ class ResumePolicy {
   /// The question whose answer says that the super-peer is lost. Empty if media has come, or the
   /// path is direct.
   [[nodiscard]] std::optional<PlanStream> watch(const NodeId& home) const;
+  /// Call after media or a pace, and treat the question like that of `watch`. It reports the
+  /// super-peer that was left as slow once the stream keeps up elsewhere. A transcode, whose pace
+  /// says nothing about its path, asks instead whether its super-peer wants to be left.
+  [[nodiscard]] std::optional<PlanStream> follow_up(const NodeId& home, Instant now);
   /// Takes the answer to `watch`, and returns the break to make if another super-peer is there.
   [[nodiscard]] std::optional<StreamBroken> watched(const PlanStream& question,
                                                     const Result<Answer>& answer) const;
@@ -87,6 +91,15 @@ class ResumePolicy {
 
  private:
   [[nodiscard]] bool must_rest(Instant now) const;
+  [[nodiscard]] std::uint64_t enough() const;
+
+  /// A super-peer that the stream has just left as slow, and what has come since.
+  struct Suspect {
+    NodeId super_peer;
+    Instant left_at;
+    Instant first_media_at{};
+    std::uint64_t bytes = 0;
+  };
 
   Instant progress_at_;
   Instant taken_at_;
@@ -105,6 +118,8 @@ class ResumePolicy {
   std::uint64_t needed_ = 0;
   std::optional<std::uint64_t> pace_;
   std::optional<SlowRelay> slow_;  ///< Repeated in every question until a plan comes.
+  std::optional<Suspect> suspect_;
+  Instant watch_due_{};
 };
 
 }  // namespace hearth::client

@@ -170,6 +170,10 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
     HEARTH_PROBE(true, "home: a further super-peer stands in");
     since_ = now;
     ++chosen_;
+  } else if (up == 0 && now - since_ >= patience && !closed_since_.empty()) {
+    HEARTH_PROBE(true, "home: it tries a super-peer that had sent it away");
+    closed_since_.clear();
+    choose_again();
   } else if (state_ == State::too_many && now - since_ >= calm) {
     HEARTH_PROBE(true, "home: a stand-in among super-peers may go");
     chosen_ = enough;

@@ -20,7 +20,8 @@ namespace hearth::home {
 ///
 /// One that drains or is full is closed: the next one takes its place at once, and it is left when
 /// the home is attached to others, after 2 s for its clients to move. It is not chosen again for
-/// ten minutes, or for half of one where fewer than two others are left. Pure.
+/// ten minutes, or for half of one where fewer than two others are left, unless no other answers.
+/// Pure.
 class SuperPeerChoice {
  public:
   static constexpr std::size_t wanted = 2;

@@ -1,13 +1,17 @@
 // The part of the relay machine that empties it for its operator. Homes are asked to attach
 // elsewhere and leave; their clients follow them, and streams move when their last ticket that
 // names this super-peer ends. Whoever is still here is served: a home that finds no other place
-// stays reachable until the operator's patience ends.
+// stays reachable until the operator's patience ends. An ejected super-peer asks the same, but
+// refuses and cuts nobody.
 
 #include "actors/relay/relay_machine.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
+#include <range/v3/algorithm/count.hpp>
+
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace hearth::relay {
@@ -17,6 +21,8 @@ namespace {
 constexpr std::size_t told_at_least = 16;
 constexpr std::size_t ticks_to_tell_all = 64;
 constexpr Millis told_again_after{60'000};
+/// With fewer others, a home that left an ejected super-peer would have no standby.
+constexpr std::ptrdiff_t others_for_homes = 2;
 
 }  // namespace
 
@@ -40,19 +46,42 @@ void RelayMachine::on(const DrainAsked& asked, Instant now, Effects& out) {
   out.commands.emplace_back(DrainShown{asked.id, draining_, counts()});
 }
 
-void RelayMachine::send_away(Instant now, Effects& out) {
-  if (!draining_) {
+void RelayMachine::on_slow(const NodeId& client, const AccountId& account, Instant now,
+                           Effects& out) {
+  if (!ejection_.report(client, account, now)) {
     return;
   }
-  if (now >= drain_ends_) {
+  std::set<AccountId> streaming;
+  for (const auto& [pair, each] : pairs_) {
+    streaming.insert(each.account);
+  }
+  if (!ejection_.judge(std::move(streaming), now)) {
+    return;
+  }
+  is_ejected_ = true;
+  for (const auto& [parties, standing] : standings_) {
+    const auto peer = peers_.find(parties.client);
+    if (peer != peers_.end() && peer->second.leave_due <= now) {
+      tell_to_leave(peer->first, peer->second, now, out);
+    }
+  }
+}
+
+void RelayMachine::send_away(Instant now, Effects& out) {
+  if (!draining_ && !is_ejected_) {
+    return;
+  }
+  if (draining_ && now >= drain_ends_) {
     return cut_what_stayed(out);
   }
+  const bool tells_homes = draining_ || ranges::count(admission_.nodes().nodes, Role::super_peer,
+                                                      &seal::ListedNode::role) > others_for_homes;
   auto room = std::max(told_at_least, peers_.size() / ticks_to_tell_all);
   // Clients come first, so that they move their tunnels while their homes are still here.
   for (const bool tells_clients : {true, false}) {
     for (auto& [id, peer] : peers_) {
       const bool is_client = peer.info.role == Role::client && !edges_.has(id, peer.info.session);
-      const bool has_turn = tells_clients ? is_client : peer.certified_until.has_value();
+      const bool has_turn = tells_clients ? is_client : tells_homes && peer.certified_until;
       if (room > 0 && has_turn && peer.leave_due <= now) {
         --room;
         tell_to_leave(id, peer, now, out);

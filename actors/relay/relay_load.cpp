@@ -26,7 +26,7 @@ std::uint16_t RelayMachine::load() const {
   const auto most = std::max({share_of(presence_.homes().size(), limits_.homes),
                               share_of(restless_homes_, limits_.restless_homes),
                               share_of(pairs_.size(), limits_.streams)});
-  return draining_ ? link::load_full : static_cast<std::uint16_t>(most);
+  return draining_ || is_ejected_ ? link::load_full : static_cast<std::uint16_t>(most);
 }
 
 void RelayMachine::tell_load(Effects& out) {
@@ -37,7 +37,7 @@ void RelayMachine::tell_load(Effects& out) {
 
 /// Homes that nobody uses now are asked to go on elsewhere. Who finds no other place stays.
 void RelayMachine::relieve(Instant now, Effects& out) {
-  if (draining_ || load() < link::load_crowded) {
+  if (draining_ || is_ejected_ || load() < link::load_crowded) {
     return;
   }
   std::set<NodeId> used;

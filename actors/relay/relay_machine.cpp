@@ -94,6 +94,7 @@ RelayMachine::Effects RelayMachine::start(Instant /*now*/) {
 RelayMachine::Effects RelayMachine::step(const TimerFired&, Instant now) {
   Effects out;
   out.timers.push_back({tick_timer, tick_interval});
+  is_ejected_ = ejection_.holds(now);
   end_overdue(now, out);
   send_away(now, out);
   relieve(now, out);
@@ -211,6 +212,7 @@ RelayCounts RelayMachine::counts() const {
   counts.restless_homes = restless_homes_;
   counts.streams = pairs_.size();
   counts.bills = usage_.open_bills();
+  counts.is_ejected = is_ejected_;
   return counts;
 }
 
@@ -228,7 +230,7 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
     done = attach(message);
     report_presence(now, out);
   } else if (header.value().kind == MessageKind::present_ticket) {
-    done = present_ticket(message, now);
+    done = present_ticket(message, now, out);
   } else if (header.value().kind == MessageKind::introduce_edge) {
     done = introduce_edge(message, out);
   } else if (header.value().kind == MessageKind::vouch_for_pair) {
@@ -286,7 +288,7 @@ Result<void> RelayMachine::attach(const Delivered& message) {
   return {};
 }
 
-Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now) {
+Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now, Effects& out) {
   const auto request = unpack<PresentTicket>(message.envelope);
   if (!request) {
     return request.error();
@@ -296,8 +298,11 @@ Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now)
   if (!standing) {
     return standing.error();
   }
-  // The ticket stands either way. The refusal stops the client's small objects, which are free.
   const auto* home = attached(request.value().home);
+  if (home != nullptr && request.value().was_slow) {
+    on_slow(message.from, home->account, now, out);
+  }
+  // The ticket stands either way. The refusal stops the client's small objects, which are free.
   const bool fetches_objects = (client.features & link::feature_small) != 0;
   return home != nullptr && fetches_objects ? check_quota(*home) : Result<void>();
 }
@@ -306,7 +311,7 @@ Result<void> RelayMachine::introduce_edge(const Delivered& message, Effects& out
   const bool is_repeated = edges_.has(message.from, message.session);
   auto introduced = edges_.introduce(message, admission_.nodes());
   if (introduced && is_repeated) {
-    return draining_ ? Error{ErrorCode::stopping, {}} : introduced;
+    return draining_ || is_ejected_ ? Error{ErrorCode::stopping, {}} : introduced;
   }
   if (introduced) {
     const auto& peer = peers_.at(message.from).info;
@@ -386,6 +391,9 @@ Result<void> RelayMachine::offer_tunnel(const Delivered& message, const Header& 
     return Error{ErrorCode::value_invalid, "the tunnel's number is not new in this session"};
   }
   client.tunnel_last = open.tunnel;
+  if (is_ejected_) {
+    tell_to_leave(message.from, client, now, out);  // The next tick would follow its first stream.
+  }
   const auto* home = attached(open.home);
   if (home == nullptr) {
     return Error{ErrorCode::home_offline, "the home is not here"};

@@ -7,6 +7,7 @@
 
 #include "actors/relay/admission.hpp"
 #include "actors/relay/browser_pairs.hpp"
+#include "actors/relay/ejection.hpp"
 #include "actors/relay/presence_reporter.hpp"
 #include "actors/relay/relay_ports.hpp"
 #include "actors/relay/suspension_list.hpp"
@@ -128,7 +129,7 @@ class RelayMachine {
   Result<void> attach(const Delivered& message);
   Result<void> offer_tunnel(const Delivered& message, const Header& header, Instant now,
                             Effects& out);
-  Result<void> present_ticket(const Delivered& message, Instant now);
+  Result<void> present_ticket(const Delivered& message, Instant now, Effects& out);
   Result<void> introduce_edge(const Delivered& message, Effects& out);
   Result<void> take_vouch(const Delivered& message, Effects& out);
 
@@ -162,6 +163,7 @@ class RelayMachine {
   void review_parking(const NodeId& id, Instant now, Effects& out);
   void note_verdict(const ClientAndHome& parties, const Answered& answer, Instant now,
                     Effects& out);
+  void on_slow(const NodeId& client, const AccountId& account, Instant now, Effects& out);
   void send_away(Instant now, Effects& out);
   void tell_to_leave(const NodeId& id, Peer& peer, Instant now, Effects& out);
   /// How much of what it takes it has: of `link::load_full`.
@@ -201,6 +203,8 @@ class RelayMachine {
   RelayLimits limits_;
   PresenceReporter presence_;
   std::uint64_t epoch_ = 0;
+  Ejection ejection_;
+  bool is_ejected_ = false;  ///< As of the last tick or report.
   bool draining_ = false;
   Instant drain_ends_{};  ///< Then what has not moved is cut. After a restart nothing is left.
   std::uint16_t load_told_ = 0;

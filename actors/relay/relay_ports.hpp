@@ -62,6 +62,7 @@ struct RelayCounts {
   std::size_t streams = 0;         ///< Open, or waiting for the home.
   std::size_t bills = 0;           ///< That accounts' groups have not counted.
   std::size_t restless_homes = 0;  ///< See `RelayLimits`.
+  bool is_ejected = false;         ///< See `Ejection`.
 };
 
 /// Answered with `DrainShown`.

@@ -43,6 +43,13 @@ groups:
           summary: "{{ $labels.instance }} does not reach every super-peer at its public address."
           runbook: docs/operating/alerts.md#hearthsuperpeerunreachable
 
+      - alert: HearthSuperPeerSlow
+        expr: avg_over_time(hearth_relay_ejected[30m]) > 1 / 3
+        labels: {severity: warning}
+        annotations:
+          summary: "Clients keep finding {{ $labels.instance }} slow."
+          runbook: docs/operating/alerts.md#hearthsuperpeerslow
+
       # Needs the blackbox exporter: docs/operating/monitoring.md.
       - alert: HearthPhonesCannotConnect
         expr: probe_success{job="hearth-browser"} == 0

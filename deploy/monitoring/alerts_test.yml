@@ -89,6 +89,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: hearth_relay_ejected{instance="relay"}
+        values: "0x30 1x15"
+    alert_rule_test:
+      - {alertname: HearthSuperPeerSlow, eval_time: 34m, exp_alerts: []}
+      - alertname: HearthSuperPeerSlow
+        eval_time: 44m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: relay}
+            exp_annotations:
+              summary: "Clients keep finding relay slow."
+              runbook: docs/operating/alerts.md#hearthsuperpeerslow
+
+  - interval: 1m
+    input_series:
       - series: probe_success{job="hearth-browser",instance="192.0.2.1"}
         values: "1x4 0x10"
       - series: hearth_home_certificates_total{authority="default",outcome="first"}

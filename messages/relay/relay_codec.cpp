@@ -65,10 +65,11 @@ struct Codec<PresentTicket> {
   static void write(Wire::Builder to, const PresentTicket& from) {
     to.setHome(data_of(from.home));
     to.setTicket(data_of(from.ticket));
+    to.setWasSlow(from.was_slow);
   }
   static PresentTicket read(Wire::Reader from, FieldReader& in) {
     return {in.id<NodeId>(from.getHome(), "home"),
-            in.bytes(from.getTicket(), limits::ticket_bytes_max, "ticket")};
+            in.bytes(from.getTicket(), limits::ticket_bytes_max, "ticket"), from.getWasSlow()};
   }
 };
 

@@ -56,6 +56,7 @@ struct PresentTicket {
   static constexpr MessageKind kind = MessageKind::present_ticket;
   NodeId home;
   Bytes ticket;
+  bool was_slow = false;  ///< A stream that was too slow here keeps up at another super-peer.
   friend bool operator==(const PresentTicket&, const PresentTicket&) = default;
 };
 

@@ -27,8 +27,9 @@ struct OrderDial {
 }
 
 struct PresentTicket {
-  home @0 :Data;    # NodeId, 32 bytes.
-  ticket @1 :Data;  # Signed: docs/dev/formats/ticket.md. Opaque here.
+  home @0 :Data;     # NodeId, 32 bytes.
+  ticket @1 :Data;   # Signed: docs/dev/formats/ticket.md. Opaque here.
+  wasSlow @2 :Bool;  # A stream that was too slow here keeps up at another super-peer.
 }
 
 struct LeaveRelay {

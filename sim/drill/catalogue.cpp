@@ -107,10 +107,13 @@ constexpr CatalogueEntry entries[] = {
      "The clock of a directory is five minutes behind, and that of a super-peer five ahead.",
      beyond, ""},
     {42, "superpeer-slow",
-     "A super-peer stays alive, but carries a quarter of what each of its streams needs.", within,
-     ""},
+     "A super-peer stays alive, but carries between a fortieth and three quarters of what a "
+     "stream needs.",
+     within, ""},
     {43, "dns-failure",
-     "No name resolves for 40 s, and all clients lose their connections as it begins.", within, ""},
+     "No name resolves for 40 s. As that begins, a region dies and all clients lose their "
+     "connections.",
+     within, ""},
     {44, "node-list-wrong",
      "A node list that omits one region's servers is rolled out, and corrected 40 s later.", within,
      ""},

@@ -30,6 +30,9 @@ class FaultDriver {
   virtual void heal_all() = 0;
 };
 
+/// The rate in Mbit/s of one run. Each factor of ten in the fault's range is equally likely.
+[[nodiscard]] double draw_rate(const LimitBandwidth& fault, const Chance& chance);
+
 /// What a live cluster can be made to suffer: what signals, an emptied data folder, an operator and
 /// an emulated network between the processes can do on one host.
 [[nodiscard]] bool has_live_form(const FaultAction& action);

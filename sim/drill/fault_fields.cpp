@@ -104,6 +104,7 @@ struct Fields {
   void operator()(LimitBandwidth& f) const {
     v.links(f.links);
     v.number("rate_mbit", f.rate_mbit, {0.001, 100'000, true});
+    v.number("down_to_mbit", f.down_to_mbit, {0, 100'000, false});
   }
   void operator()(ClogLinks& f) const {
     v.links(f.links);

@@ -191,7 +191,8 @@ struct ReorderFrames {
 struct LimitBandwidth {
   static constexpr std::string_view name = "link.bandwidth";
   LinkChoice links;
-  double rate_mbit = 1;  ///< Of each directed pair of nodes.
+  double rate_mbit = 1;     ///< Of each directed pair of nodes.
+  double down_to_mbit = 0;  ///< If not 0, each run draws its rate between the two.
   friend bool operator==(const LimitBandwidth&, const LimitBandwidth&) = default;
 };
 /// Frames wait and all arrive when the clog ends; nothing is lost. `swizzle`: each node of `from`

@@ -3,6 +3,7 @@
 #include "sim/drill/driver.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <tuple>
 
 namespace hearth::drill {
@@ -68,6 +69,15 @@ Millis duration_of(const Drill& drill) {
 
 Millis rollback_at(const Drill& drill) {
   return std::max(duration_of(drill) - drill.verify.converge_within, Millis{0});
+}
+
+double draw_rate(const LimitBandwidth& fault, const Chance& chance) {
+  constexpr std::uint64_t steps = 1000;
+  if (fault.down_to_mbit <= 0) {
+    return fault.rate_mbit;
+  }
+  const auto part = static_cast<double>(chance(steps + 1)) / steps;
+  return fault.rate_mbit * std::pow(fault.down_to_mbit / fault.rate_mbit, part);
 }
 
 bool has_live_form(const FaultAction& action) {

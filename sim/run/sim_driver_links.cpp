@@ -114,9 +114,9 @@ void SimDriver::on(const drill::ReorderFrames& fault, Undo& undo) {
 }
 
 void SimDriver::on(const drill::LimitBandwidth& fault, Undo& undo) {
+  const auto rate = drill::draw_rate(fault, [this](auto bound) { return random_.below(bound); });
   on_links(
-      fault.links,
-      [fault](Way& way) { way.bytes_per_ns = std::min(way.bytes_per_ns, fault.rate_mbit / 8000); },
+      fault.links, [rate](Way& way) { way.bytes_per_ns = std::min(way.bytes_per_ns, rate / 8000); },
       undo);
 }
 

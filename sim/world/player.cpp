@@ -70,7 +70,7 @@ void Player::on_plan(Result<client::Answer> answer) {
   auto& plan = std::get<client::StreamPlan>(answer.value());
   ports_.paths->route(plan);
   policy_.planned(plan.route, ports_.timers->now());
-  later(client::ResumePolicy::watch_after, [this] { watch(); });
+  later(client::ResumePolicy::watch_after, [this] { watch(policy_.watch(start_.home)); });
   link::DataRequest request{
       {plan.data, plan.data_key},
       plan.home,
@@ -99,8 +99,8 @@ void Player::on_opened(Result<OpenedData> opened) {
   tick();
 }
 
-void Player::watch() {
-  if (const auto question = policy_.watch(start_.home)) {
+void Player::watch(const std::optional<client::PlanStream>& question) {
+  if (question) {
     ports_.plan(*question, [this, alive = std::weak_ptr(alive_),
                             asked = *question](const Result<client::Answer>& answer) {
       const auto lost = alive.expired() || over_ ? std::nullopt : policy_.watched(asked, answer);
@@ -167,6 +167,8 @@ void Player::weigh_path(std::optional<std::uint64_t> pace) {
   }
   if (leave) {
     on_broken(*leave);
+  } else {
+    watch(policy_.follow_up(start_.home, now));
   }
 }
 

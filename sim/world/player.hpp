@@ -44,7 +44,7 @@ class Player final {
   void on_broken(const client::StreamBroken& broken);
   void tell_break(const Error& error);
   void play();
-  void watch();
+  void watch(const std::optional<client::PlanStream>& question);
   void tick();
   void end();
   template <class Action>

@@ -219,6 +219,17 @@ TEST_F(SuperPeerChoiceTest, LooksForWhoDoesNotAnswerSeldom) {
   EXPECT_EQ(choice.connected().back(), node(3));
 }
 
+TEST_F(SuperPeerChoiceTest, ReturnsToOneThatSentItAwayIfNoOtherAnswers) {
+  choice = SuperPeerChoice(around({1, 2, 3}));
+  up = {node(2), node(3)};
+  choice.close(node(1), now);
+  pass(Millis(5000));
+  EXPECT_FALSE(choice.is_chosen(node(1)));
+  up.clear();
+  pass(Millis(5000));
+  EXPECT_TRUE(choice.is_chosen(node(1)));
+}
+
 TEST_F(SuperPeerChoiceTest, DoesNotStayAtACrowdedOneWhereThereAreOthers) {
   choice.met(node(1), Millis(10), link::load_crowded, now);
   EXPECT_EQ(choice.chosen(), (std::vector{node(2), node(3), node(1)}));

@@ -33,6 +33,9 @@ void RelayGauges::publish(Metrics& metrics) const {
   const std::lock_guard lock(mutex_);
   publish_gauge(metrics, "hearth_relay_homes", "Homes that are attached here.", counts_.homes);
   publish_gauge(metrics, "hearth_relay_homes_max", "The limit on homes.", limits_.homes);
+  publish_gauge(metrics, "hearth_relay_ejected",
+                "1 while clients have found this super-peer slow, and are sent elsewhere.",
+                counts_.is_ejected ? 1 : 0);
   publish_gauge(
       metrics, "hearth_relay_load_ratio",
       "The largest share in use of the limits on homes, streams and bandwidth.",

@@ -326,7 +326,8 @@ Result<void> LiveDriver::on(const ReorderFrames& fault, std::vector<Lasting>& la
 }
 
 Result<void> LiveDriver::on(const LimitBandwidth& fault, std::vector<Lasting>& lasting) {
-  return disturb(fault.links, Json{{"rate_mbit", fault.rate_mbit}}.dump(), lasting);
+  const auto rate = draw_rate(fault, [this](auto bound) { return random_.below(bound); });
+  return disturb(fault.links, Json{{"rate_mbit", rate}}.dump(), lasting);
 }
 
 Result<void> LiveDriver::on(const HealAll& /*fault*/, std::vector<Lasting>& /*lasting*/) {

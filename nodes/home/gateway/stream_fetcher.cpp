@@ -73,7 +73,7 @@ void StreamFetcher::on_plan(Result<client::Answer> answer) {
   policy_.planned(plan->route, heard_at_);
   retry_ = loop_.after(client::ResumePolicy::watch_after, [weak = weak_from_this()] {
     if (const auto self = weak.lock()) {
-      self->watch();
+      self->watch(self->policy_.watch(self->fetch_.home));
     }
   });
   connection_ = connect_stream(loop_, pool_, std::move(*plan), purpose_of(fetch_, header_told_),
@@ -84,8 +84,7 @@ void StreamFetcher::on_plan(Result<client::Answer> answer) {
                                });
 }
 
-void StreamFetcher::watch() {
-  const auto question = policy_.watch(fetch_.home);
+void StreamFetcher::watch(const std::optional<client::PlanStream>& question) {
   if (!question || !connection_) {
     return;
   }
@@ -134,6 +133,7 @@ void StreamFetcher::on_effects(client::ReceiverEffects effects) {
   } else {
     move_if_better();
   }
+  watch(policy_.follow_up(fetch_.home, http::EventLoop::now()));
 }
 
 /// Asks once, and only when the path limits the stream. An encoder, not the path, sets the pace of

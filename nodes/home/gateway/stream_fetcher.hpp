@@ -31,7 +31,7 @@ class StreamFetcher final : public media::MediaStream,
  private:
   void plan();
   void on_plan(Result<client::Answer> answer);
-  void watch();
+  void watch(const std::optional<client::PlanStream>& question);
   void on_effects(client::ReceiverEffects effects);
   void on_header(const home::StreamHeader& header);
   void ask_needed_rate();

@@ -135,6 +135,27 @@ TEST_F(TunnelDrain, UsesTheOldTunnelUntilTheNewOneDisplacesIt) {
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
+TEST_F(TunnelDrain, ReturnsWhenTheNearSuperPeerNoLongerAsksToBeLeft) {
+  take(bench.step(Answered{drain().token, pack({}, Accepted{})}));
+  peer_up(attic, Role::home, 5, true);
+  const auto renew = [this] {
+    asks.clear();
+    tick(25s);
+    answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+    for (const auto& ask : std::exchange(asks, {})) {
+      take(bench.step(Answered{ask.token, pack({}, Accepted{})}));
+    }
+    ask_ui(++question, PlanStream{attic.id, {}});
+  };
+  for (int renewals = 0; renewals < 3; ++renewals) {
+    renew();
+  }
+  EXPECT_FALSE(last_order<DropPeer>());
+  renew();
+  renew();
+  EXPECT_EQ(complete_move(5, 6), relay_a.id);
+}
+
 TEST_F(TunnelDrain, KeepsTheOldTunnelIfTheNewOneIsRefused) {
   take(bench.step(Answered{drain().token, Error{ErrorCode::home_offline, {}}}));
   EXPECT_TRUE(sends_a_page_at_once());

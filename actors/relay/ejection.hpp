@@ -1,0 +1,45 @@
+#pragma once
+
+#include "messages/base/ids.hpp"
+#include "messages/base/types.hpp"
+
+#include <cstddef>
+#include <map>
+#include <set>
+
+namespace hearth::relay {
+
+/// Ejection decides when a super-peer sends its users elsewhere because it is slow.
+///
+/// A client reports it when a stream that was too slow here keeps up at another super-peer. Each
+/// client and each account counts once, so neither one bad line nor one liar ejects it. Call
+/// `report`, and `judge` if that returns true. Pure.
+class Ejection {
+ public:
+  static constexpr Millis report_life{60'000};
+  static constexpr std::size_t accounts_least = 2;
+  /// One in so many of the accounts with streams must report.
+  static constexpr std::size_t one_in = 4;
+  /// The time doubles for each ejection that follows another within `period_most`.
+  static constexpr Millis period_first{120'000};
+  static constexpr Millis period_most{1'920'000};
+
+  /// `account` owns the stream's home. Returns whether the report can change the verdict.
+  [[nodiscard]] bool report(const NodeId& client, const AccountId& account, Instant now);
+  /// `streaming` are the accounts that have streams here. Returns whether an ejection begins.
+  bool judge(std::set<AccountId> streaming, Instant now);
+
+  [[nodiscard]] bool holds(Instant now) const { return now < ends_; }
+
+ private:
+  struct Report {
+    AccountId account;
+    Instant at;
+  };
+
+  std::map<NodeId, Report> reports_;
+  Instant ends_ = Instant::min();
+  Millis period_ = period_first;
+};
+
+}  // namespace hearth::relay
