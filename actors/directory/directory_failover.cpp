@@ -2,6 +2,7 @@
 
 #include "actors/directory/directory_machine.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::directory {
@@ -12,6 +13,7 @@ constexpr Millis watch_period{100};
 /// How long after a directory falls silent requests wait for new leaders. After that they are
 /// refused at once, so that clients try a directory on the other side of a partition.
 constexpr Millis election_wait{1200};
+constexpr unsigned handover_looks = 5;
 
 }  // namespace
 
@@ -88,6 +90,16 @@ void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effe
     const Error unknown{ErrorCode::outcome_unknown, "the directory that led is gone: ask again"};
     on_answer({token, unknown}, effects);
   }
+}
+
+/// While all directories answer, a group has no leader only for the few round trips of a handover.
+/// A refusal would send the client to a distant directory for the next ten seconds.
+bool DirectoryMachine::may_wait_for_handover(UnderWay& errand) const {
+  const auto is_missed = [this](const auto& session) {
+    return is_gone(session.first) && config_.nodes.find(session.first) != nullptr;
+  };
+  return !sessions_.empty() && std::ranges::none_of(sessions_, is_missed) &&
+         !is_gone(leader_of(errand.last.order.group)) && ++errand.looks_parked <= handover_looks;
 }
 
 bool DirectoryMachine::is_gone(const NodeId& directory) const {

@@ -323,7 +323,7 @@ Result<Envelope> DirectoryMachine::send(UnderWay errand, Effects<Command>& effec
   HEARTH_PROBE(is_gone(leader), "directory: a leader is gone, and nobody has said so yet");
   if (leader.is_zero() || is_gone(leader)) {
     HEARTH_PROBE(leader.is_zero(), "directory: no leader is known");
-    if (elections_awaited_ > 0) {
+    if (elections_awaited_ > 0 || may_wait_for_handover(errand)) {
       HEARTH_PROBE(true, "directory: a request waits for an election");
       parked_.push_back(std::move(errand));
       watch(effects);

@@ -104,11 +104,13 @@ class DirectoryMachine {
     unsigned redirected = 0;
     std::uint64_t place = 0;     ///< In its asker's line; zero: in none, or no longer.
     bool is_leaderless = false;  ///< Whom it asked led no more at the last look.
+    unsigned looks_parked = 0;
   };
   /// By place; nothing: it has not come so far that it would have to wait.
   using Line = std::map<std::uint64_t, std::optional<UnderWay>>;
 
   [[nodiscard]] std::string source_of(const NodeId& peer) const;
+  [[nodiscard]] bool may_wait_for_handover(UnderWay& errand) const;
   [[nodiscard]] bool is_gone(const NodeId& directory) const;
   void refresh_map();
   Result<Envelope> answer(const Delivered& input, Instant now, Effects<Command>& effects);

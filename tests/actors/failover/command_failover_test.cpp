@@ -152,6 +152,29 @@ TEST_F(FrontFailover, GivesBackWhatWasSentToASilentLeaderAndHoldsTheRetryForTheN
   EXPECT_EQ(place.effects.asks.at(0).to, new_leader);
 }
 
+TEST_F(FrontFailover, HoldsARequestDuringAHandoverButNotForLong) {
+  PeerUp up;
+  up.peer.node = new_leader;
+  up.peer.role = Role::directory;
+  up.peer.session = 1;
+  place.step(up);
+  for (const bool is_led_again : {true, false}) {
+    place.leader = NodeId{};
+    ask();
+    for (int look = 1; look < 5; ++look) {
+      place.step(next_look);
+      ASSERT_TRUE(place.effects.replies.empty());
+    }
+    place.leader = is_led_again ? new_leader : NodeId{};
+    place.step(next_look);
+    EXPECT_EQ(place.effects.asks.size(), is_led_again ? 1U : 0U);
+    if (is_led_again) {
+      place.step(Answered{place.effects.asks.at(0).token, Error{ErrorCode::not_found, {}}});
+    }
+  }
+  EXPECT_EQ(refusal(), ErrorCode::no_quorum);
+}
+
 TEST_F(FrontFailover, RefusesAtOnceWhenNoElectionHasReplacedASilentLeader) {
   place.step(PeerHealth{old_leader, 1, {}, true});
   ask();
