@@ -45,7 +45,7 @@ hearth_layer(messages FOLDER messages
     base/names.cpp
     home/library_codec.cpp home/library_question.cpp home/personal_codec.cpp
     base/legacy_text.cpp base/language.cpp home/film_streams_codec.cpp
-    edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp
+    edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp edge/renewal_schedule.cpp
     home/access_codec.cpp seal/md5.cpp
     directory/avatar_codec.cpp directory/avatar_image.cpp directory/suspension_codec.cpp
     fleet/fleet_codec.cpp seal/join_token.cpp
@@ -79,7 +79,7 @@ hearth_layer(messages FOLDER messages
     home/personal_events.hpp home/personal_messages.hpp home/rendition.hpp home/views.hpp
     base/legacy_text.hpp base/language.hpp home/film_streams.hpp
     edge/edge_messages.hpp edge/home_name.hpp edge/tunnel.hpp seal/edge_permit.hpp
-    edge/certificate_policy.hpp
+    edge/certificate_policy.hpp edge/renewal_schedule.hpp
     home/access_messages.hpp seal/md5.hpp home/object_messages.hpp home/film_facts.hpp
     home/cue_sheet.hpp
     directory/avatar_image.hpp directory/avatar_messages.hpp directory/suspension_messages.hpp

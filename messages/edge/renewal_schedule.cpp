@@ -1,4 +1,4 @@
-#include "nodes/home/https/renewal_schedule.hpp"
+#include "messages/edge/renewal_schedule.hpp"
 
 #include <algorithm>
 #include <functional>
@@ -31,6 +31,16 @@ void RetrySchedule::fail(FailureKind kind, WallTime now, std::uint32_t chance,
   pause += Millis(chance % (pause.count() / 4 + 1));
   retry_at = std::clamp(not_before.value_or(now), now + pause, now + retry_pause_max);
   is_rate_limited = kind == FailureKind::rate_limited;
+}
+
+/// A time that is further away than any pause was noted while the clock was wrong.
+bool RetrySchedule::is_paused(WallTime now) const {
+  return now < retry_at && retry_at - now <= retry_pause_max;
+}
+
+std::size_t next_turn(std::span<const RetrySchedule> authorities) {
+  return static_cast<std::size_t>(
+      std::ranges::min_element(authorities, {}, &RetrySchedule::retry_at) - authorities.begin());
 }
 
 WallTime renewal_time(WallTime not_before, WallTime not_after, WallTime obtained) {

@@ -4,8 +4,10 @@
 #include "messages/base/types.hpp"
 #include "messages/edge/certificate_policy.hpp"
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string_view>
 
 namespace hearth::https {
@@ -29,12 +31,16 @@ struct RetrySchedule {
   /// `not_before` is the time that the CA named, if it named one.
   void fail(FailureKind kind, WallTime now, std::uint32_t chance,
             std::optional<WallTime> not_before = {});
+  [[nodiscard]] bool is_paused(WallTime now) const;
 
   friend bool operator==(const RetrySchedule&, const RetrySchedule&) = default;
 };
 
 /// No retry is further away than this, whatever the CA or a wrong clock said.
 inline constexpr Millis retry_pause_max = std::chrono::days(8);
+
+/// Which CA is asked next: the first that has not failed, or else the one whose pause ends first.
+[[nodiscard]] std::size_t next_turn(std::span<const RetrySchedule> authorities);
 
 /// Two thirds into the certificate's lifetime. With a wrong clock that time may have passed when
 /// the certificate arrives, so it is also a third of the lifetime, or a day, after `obtained`.

@@ -17,9 +17,6 @@ struct CatalogueEntry {
   std::string_view name;
   std::string_view says;
   Tolerance tolerance = Tolerance::within;
-  std::string_view waits_for;  ///< Empty: it ships as a file, and runs.
-
-  [[nodiscard]] bool runnable() const { return waits_for.empty(); }
 };
 
 /// In the order of their numbers.
@@ -27,8 +24,8 @@ struct CatalogueEntry {
 [[nodiscard]] const CatalogueEntry* find_in_catalogue(std::string_view name);
 
 /// The drill of a file, or of `NAME.toml` in the first of `folders` that has it. A word with a
-/// slash or the ending ".toml" is a file. Errors: `not_found`, with the nearest name, or what the
-/// disaster waits for; `not_readable`; `value_invalid`, with every problem of the file on a line of
+/// slash or the ending ".toml" is a file. Errors: `not_found`, with the nearest name;
+/// `not_readable`; `value_invalid`, with every problem of the file on a line of
 /// its own.
 [[nodiscard]] Result<Drill> load_drill(const std::string& name_or_file,
                                        std::span<const std::filesystem::path> folders);

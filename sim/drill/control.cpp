@@ -15,9 +15,8 @@ namespace {
 
 bool has_household(const NodeChoice& choice, const Topology& topology) {
   const auto nodes = candidates(choice, topology);
-  return std::any_of(nodes.begin(), nodes.end(), [](const Node& node) {
-    return node.role != Role::directory && node.role != Role::super_peer;
-  });
+  return std::any_of(nodes.begin(), nodes.end(),
+                     [](const Node& node) { return !is_server(node.role); });
 }
 
 bool names_household(const NodeChoice& choice, const Topology& topology) {

@@ -44,10 +44,6 @@ std::vector<fs::path> files_in(std::span<const fs::path> folders) {
 }
 
 Error unknown_drill(const std::string& name, std::span<const fs::path> folders) {
-  if (const auto* entry = find_in_catalogue(name); entry != nullptr && !entry->runnable()) {
-    return {ErrorCode::not_found,
-            fmt::format("{} cannot run yet: it waits for {}", name, entry->waits_for)};
-  }
   std::vector<std::string> known;
   for (const auto& listed : list_drills(folders)) {
     known.push_back(listed.name);
@@ -83,8 +79,7 @@ Result<Drill> load_drill(const std::string& name_or_file, std::span<const fs::pa
 std::vector<ListedDrill> list_drills(std::span<const fs::path> folders) {
   std::vector<ListedDrill> drills;
   for (const auto& entry : catalogue()) {
-    drills.push_back({std::string(entry.name), std::string(entry.says), entry.tolerance,
-                      entry.runnable(), std::string(entry.waits_for)});
+    drills.push_back({std::string(entry.name), std::string(entry.says), entry.tolerance, true, {}});
   }
   for (const auto& file : files_in(folders)) {
     const auto drill = read_drill(file);

@@ -12,8 +12,8 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Role any_role[] = {Role::directory, Role::super_peer, Role::home, Role::client,
-                             Role::gateway};
+constexpr Role any_role[] = {Role::directory, Role::super_peer, Role::home,
+                             Role::client,    Role::gateway,    Role::edge};
 constexpr Role with_disk[] = {Role::directory, Role::super_peer, Role::home};
 constexpr Role with_applier[] = {Role::directory, Role::home};
 constexpr Role services[] = {Role::directory, Role::super_peer};
@@ -80,6 +80,13 @@ struct Fields {
   void operator()(SlowProcess& f) const {
     v.nodes(f.nodes, any_role);
     v.number("factor", f.factor, {1, 10'000, true});
+  }
+  void operator()(UpgradeProcess& f) const {
+    v.nodes(f.nodes, any_role);
+    v.flag("back", f.back);
+  }
+  void operator()(FailAuthorities& f) const {
+    integer(v, "count", f.count, {1, FailAuthorities::all, false});
   }
   void operator()(ResetProcess& f) const { v.nodes(f.nodes, homes); }
   void operator()(KillRegion& f) const {
@@ -227,7 +234,7 @@ bool is_momentary(const FaultAction& action) {
       StrikeNode::name,     HalfOpenLinks::name, RebindNat::name,     RotBits::name,
       StepClock::name,      LeapInTime::name,    ReconnectHerd::name, PoisonEvent::name,
       RenewNodeList::name,  RecoverQuorum::name, RestoreExport::name, DamageStore::name,
-      HealAll::name};
+      UpgradeProcess::name, HealAll::name};
   for (const auto name : names) {
     if (name == name_of(action)) {
       return true;

@@ -13,7 +13,8 @@ using namespace std::chrono_literals;
 
 constexpr Millis day = 24h;
 constexpr double groups_max = 1024;  ///< Of accounts.
-constexpr std::string_view role_words[] = {"directory", "super-peer", "home", "client", "gateway"};
+constexpr std::string_view role_words[] = {"directory", "super-peer", "home",
+                                           "client",    "gateway",    "edge"};
 
 std::vector<std::string> names_of_nodes(const Topology& topology) {
   std::vector<std::string> names;

@@ -42,6 +42,13 @@ struct RestartProcess {
   NodeChoice nodes;
   friend bool operator==(const RestartProcess&, const RestartProcess&) = default;
 };
+/// Starts again as the next release, or with `back` as the one before. The simulator has only one.
+struct UpgradeProcess {
+  static constexpr std::string_view name = "process.upgrade";
+  NodeChoice nodes;
+  bool back = false;
+  friend bool operator==(const UpgradeProcess&, const UpgradeProcess&) = default;
+};
 /// The operator moves a damaged log aside and starts the home again: it keeps its keys, scans its
 /// media anew and asks the directory whom to trust.
 struct ResetProcess {
@@ -355,6 +362,16 @@ struct DamageStore {
   friend bool operator==(const DamageStore&, const DamageStore&) = default;
 };
 
+// ---- certificate authorities ----
+
+/// The first `count` of the homes' CAs answer no order.
+struct FailAuthorities {
+  static constexpr std::string_view name = "ca.outage";
+  static constexpr std::uint32_t all = 2;  ///< The simulated service names so many.
+  std::uint32_t count = all;
+  friend bool operator==(const FailAuthorities&, const FailAuthorities&) = default;
+};
+
 // ---- load, and what people store ----
 
 /// These lose all their connections within `within` and come back.
@@ -395,7 +412,8 @@ using FaultAction =
                  PowerLoss, WipeDisk, RotBits, FillDisk, FailDisk, StallDisk,                     //
                  OffsetClock, DriftClock, StepClock, LeapInTime,                                  //
                  SleepHome, FailDns, WrongNodeList, RenewNodeList, RecoverQuorum, RestoreExport,  //
-                 FailStore, DamageStore, ReconnectHerd, HotItem, PoisonEvent, HealAll>;
+                 FailStore, DamageStore, ReconnectHerd, HotItem, PoisonEvent, UpgradeProcess,
+                 FailAuthorities, HealAll>;
 
 /// "link.partition" and so on: what the file says after `fault =`.
 [[nodiscard]] std::string_view name_of(const FaultAction& action);

@@ -7,8 +7,8 @@
 namespace hearth::drill {
 namespace {
 
-constexpr std::array<std::string_view, 5> role_names = {"directory", "super-peer", "home", "client",
-                                                        "gateway"};
+constexpr std::array<std::string_view, 6> role_names = {"directory", "super-peer", "home",
+                                                        "client",    "gateway",    "edge"};
 
 void add_service(std::vector<Node>& nodes, Role role, const std::string& region,
                  std::uint32_t count) {
@@ -57,6 +57,9 @@ std::vector<Node> nodes_of(const Topology& topology) {
     add_people(nodes, Role::home, topology, topology.homes);
     add_people(nodes, Role::client, topology, topology.clients);
     add_people(nodes, Role::gateway, topology, topology.gateways);
+  }
+  for (const auto& region : topology.regions) {
+    add_service(nodes, Role::edge, region, topology.edges_per_region);
   }
   return nodes;
 }

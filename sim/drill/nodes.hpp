@@ -20,7 +20,12 @@ namespace hearth::drill {
 inline constexpr Millis between_regions{40};
 inline constexpr Millis to_households{8};  ///< On top, from anywhere.
 
-enum class Role : std::uint8_t { directory, super_peer, home, client, gateway };
+enum class Role : std::uint8_t { directory, super_peer, home, client, gateway, edge };
+
+/// Whether nodes of this role belong to the operator, and stand in a region.
+[[nodiscard]] constexpr bool is_server(Role role) {
+  return role == Role::directory || role == Role::super_peer || role == Role::edge;
+}
 
 /// "super-peer" and so on.
 [[nodiscard]] std::string_view name_of(Role role);
@@ -33,7 +38,8 @@ struct Topology {
   std::uint32_t gateways = 0;
   std::uint32_t homes = 0;
   std::uint32_t clients = 0;
-  std::uint32_t rocks_homes = 0;  ///< That many homes run real RocksDB, home/1 first.
+  std::uint32_t rocks_homes = 0;       ///< That many homes run real RocksDB, home/1 first.
+  std::uint32_t edges_per_region = 0;  ///< With edges, all homes serve browsers.
 
   friend bool operator==(const Topology&, const Topology&) = default;
 };
@@ -46,8 +52,8 @@ struct Node {
   friend bool operator==(const Node&, const Node&) = default;
 };
 
-/// Every node, by region and role, then homes, clients, gateways by number. Stable: seeds count on
-/// this order.
+/// Every node, by region and role, then homes, clients, gateways by number, then edges.
+/// Stable: seeds count on this order.
 [[nodiscard]] std::vector<Node> nodes_of(const Topology& topology);
 
 /// A set of nodes: those named, and else all of `role` near `region`. Empty fields match

@@ -111,6 +111,7 @@ class Parser final {
     }
     reader.integer("directories_per_region", topology.directories_per_region, {0, 16});
     reader.integer("super_peers_per_region", topology.super_peers_per_region, {0, 64});
+    reader.integer("edges_per_region", topology.edges_per_region, {0, 16});
     reader.integer("gateways", topology.gateways, {0, 100'000});
     reader.integer("homes", topology.homes, {0, 100'000});
     reader.integer("clients", topology.clients, {0, 100'000});
@@ -123,7 +124,8 @@ class Parser final {
       reader.problem(place, fmt::format("\"regions\" must be 1 to {} names", regions_max));
     }
     for (auto region = regions.begin(); region != regions.end(); ++region) {
-      if (!is_name(*region, 16) || role_from(*region)) {
+      // Files from before the role "edge" may call a region so.
+      if (!is_name(*region, 16) || role_from(*region).value_or(Role::edge) != Role::edge) {
         reader.problem(place, fmt::format("a region is 1 to 16 lower-case letters, digits and "
                                           "hyphens, and no role: not \"{}\"",
                                           *region));
@@ -156,7 +158,10 @@ class Parser final {
     reader.integer("visits", workload.visits, {0, 100'000});
     reader.integer("screens", workload.screens, {0, 100'000});
     reader.number("browsers_per_s", workload.browsers_per_s, {0, 1e6});
-    const auto& topology = drill_.topology;
+    auto& topology = drill_.topology;
+    if (workload.browsers_per_s > 0) {
+      topology.edges_per_region = std::max(topology.edges_per_region, 1U);
+    }
     if (workload.streams > 0 && (topology.homes == 0 || topology.clients == 0)) {
       reader.problem(entry->place, "streams need a home and a client, and the topology lacks one");
     }

@@ -26,6 +26,8 @@ const std::vector<Probe>& probes() {
       {"stream.open_p99", ProbeUnit::duration_ms, "time to a stream's first byte"},
       {"stream.gap_p95", ProbeUnit::duration_ms, "longest silence of an open stream"},
       {"stream.rebuffer_ratio", ProbeUnit::ratio, "time that players waited, of time played"},
+      {"edge.success_ratio", ProbeUnit::ratio, "requests of phones and screens answered in time"},
+      {"edge.p99", ProbeUnit::duration_ms, "time to an answer through an edge"},
       {"error.lines", ProbeUnit::count, "lines at level error in the logs"},
   };
   return all;
@@ -82,9 +84,10 @@ double draw_rate(const LimitBandwidth& fault, const Chance& chance) {
 
 bool has_live_form(const FaultAction& action) {
   static constexpr std::string_view names[] = {
-      "process.kill",   "process.restart", "process.reset", "process.pause",  "region.kill",
-      "region.restore", "node.replace",    "disk.wipe",     "link.partition", "link.latency",
-      "link.loss",      "link.duplicate",  "link.reorder",  "link.bandwidth", "all.heal"};
+      "process.kill",   "process.restart", "process.reset", "process.pause",
+      "region.kill",    "region.restore",  "node.replace",  "disk.wipe",
+      "link.partition", "link.latency",    "link.loss",     "link.duplicate",
+      "link.reorder",   "link.bandwidth",  "all.heal",      "process.upgrade"};
   return std::find(std::begin(names), std::end(names), name_of(action)) != std::end(names);
 }
 

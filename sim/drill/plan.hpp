@@ -46,7 +46,7 @@ struct Workload {
   double grant_changes_per_s = 0;  ///< Changes and uses of logins, links and app passwords.
   std::uint32_t visits = 0;        ///< Running at any time.
   std::uint32_t screens = 0;       ///< Phones that play on screens at any time.
-  double browsers_per_s = 0;       ///< Connections through an edge, which the world then has.
+  double browsers_per_s = 0;       ///< Connections through an edge.
 
   friend bool operator==(const Workload&, const Workload&) = default;
 };

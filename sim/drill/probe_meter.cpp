@@ -10,7 +10,8 @@ namespace {
 
 using Kind = Wait::Kind;
 
-/// Commands and openings take several round trips: across regions, over a second is normal.
+/// Commands, openings and TLS connections take several round trips: across regions, over a second
+/// is normal.
 constexpr Millis deadline_of_exchanges{1500};
 constexpr Millis deadline_max{5000};
 constexpr Millis window_min{1000};  ///< A shorter one would skip observations between samples.
@@ -87,6 +88,9 @@ void ProbeMeter::began(const Wait& wait, Instant at) {
 void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took) {
   if (took && restarted_at_) {
     took = std::min(*took, elapsed(*restarted_at_, at));
+  }
+  if (!took && wait.kind == Kind::edge && restarted_at_ && at - *restarted_at_ < deadline) {
+    return dropped(wait);  // A leap of time takes every home offline, and browsers do not retry.
   }
   // A client can wait for several pages of one home. The duration tells which of them came; a
   // failure is taken to be the oldest.
@@ -175,11 +179,11 @@ const SteadyState* ProbeMeter::bound_on(std::string_view probe) const {
 }
 
 Millis ProbeMeter::deadline_of(Kind kind) const {
-  static constexpr std::string_view probe_by_kind[] = {"browse.p99", "directory.commit_p99",
-                                                       "stream.open_p99", "stream.gap_p95"};
+  static constexpr std::string_view probe_by_kind[] = {
+      "browse.p99", "directory.commit_p99", "stream.open_p99", "stream.gap_p95", "edge.p99"};
   const auto* bound = bound_on(probe_by_kind[static_cast<std::size_t>(kind)]);
   if (bound == nullptr || bound->side != Side::at_most) {
-    return kind == Kind::command || kind == Kind::opening ? deadline_of_exchanges : deadline;
+    return kind == Kind::page || kind == Kind::gap ? deadline : deadline_of_exchanges;
   }
   return std::clamp(Millis(std::llround(bound->bound)), deadline, deadline_max);
 }
@@ -275,6 +279,12 @@ Reading ProbeMeter::read(std::string_view probe, Instant now, std::optional<Mill
   }
   if (probe == "browse.p99") {
     return quantile_of(durations(Kind::page, span, deadline), 0.99);
+  }
+  if (probe == "edge.success_ratio") {
+    return mean_of(successes(Kind::edge, span));
+  }
+  if (probe == "edge.p99") {
+    return quantile_of(durations(Kind::edge, span, deadline), 0.99);
   }
   if (probe == "directory.success_ratio") {
     return mean_of(successes(Kind::command, span));

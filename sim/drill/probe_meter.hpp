@@ -18,7 +18,8 @@ namespace hearth::drill {
 /// Wait identifies something that a user waits for.
 struct Wait {
   /// An `opening` lasts until a stream's first byte, a `gap` until the next byte of an open stream.
-  enum class Kind : std::uint8_t { page, command, opening, gap };
+  /// With `edge`, a phone or a screen waits for its home's answer.
+  enum class Kind : std::uint8_t { page, command, opening, gap, edge };
 
   Kind kind = Kind::page;
   std::uint64_t client = 0;

@@ -167,6 +167,9 @@ Pairs topology_of(const Topology& topology) {
   Pairs pairs = {{"regions", list_of(topology.regions)},
                  {"directories_per_region", std::to_string(topology.directories_per_region)},
                  {"super_peers_per_region", std::to_string(topology.super_peers_per_region)}};
+  if (topology.edges_per_region > 0) {
+    pairs.emplace_back("edges_per_region", std::to_string(topology.edges_per_region));
+  }
   if (topology.gateways > 0) {
     pairs.emplace_back("gateways", std::to_string(topology.gateways));
   }

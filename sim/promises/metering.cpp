@@ -142,10 +142,15 @@ class Metering final : public Checker {
 
   /// For clients, or else for browsers through the edge.
   MovedByHome moved_by(const Book& book, bool for_browsers = false) {
-    const auto* edge = scene_.world().find("edge");
+    std::set<HostId> edges;
+    for (const auto& node : scene_.world().nodes()) {
+      if (node->spec().role == drill::Role::edge) {
+        edges.insert(node->host());
+      }
+    }
     MovedByHome all;
     for (const auto& [parties, moved] : book.node->moved()) {
-      if ((edge != nullptr && parties.first == edge->host()) == for_browsers) {
+      if (edges.contains(parties.first) == for_browsers) {
         add_moved(moved, all[parties.second]);
       }
     }

@@ -144,7 +144,7 @@ class Parking final : public Checker {
 
   [[nodiscard]] static bool is_client(const SimNode& node) {
     const auto role = node.spec().role;
-    return (role == drill::Role::client || role == drill::Role::gateway) && node.name() != "edge";
+    return role == drill::Role::client || role == drill::Role::gateway;
   }
 
   /// Null if the connection is of somebody else, or may still be in its handshake.

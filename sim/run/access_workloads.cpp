@@ -31,6 +31,7 @@ AccessWorkloads::AccessWorkloads(Town& town, const drill::Workload& workload, st
   }
   for (std::uint32_t i = 0; i < workload.screens; ++i) {
     keep_using_screens(people);
+    browsers.add_screen();
   }
   if (people.world().limits().quota_bytes > 0) {
     people.later(newcomer_after, [this] {  // Only a client that starts asks for a ticket.

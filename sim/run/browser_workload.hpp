@@ -1,31 +1,43 @@
 #pragma once
 
+#include "sim/run/certificates.hpp"
+#include "sim/run/geo_dns.hpp"
 #include "sim/run/people.hpp"
 
 #include <list>
+#include <map>
 #include <memory>
 #include <optional>
 
 namespace hearth::sim {
 
-/// BrowserWorkload connects to homes through the edge, and expects each home to echo its bytes.
+/// BrowserWorkload connects to homes through the edges, and expects each home to echo its bytes.
 /// Browsers sign in at every other home. The rest get only strangers, for whom nobody is charged.
+/// In a world without edges it does nothing.
 class BrowserWorkload final {
  public:
   explicit BrowserWorkload(People& people);
   ~BrowserWorkload();
 
+  /// A phone makes one request on a new connection.
   void connect();
+  /// A screen keeps its connection, and makes a request each second.
+  void add_screen();
   /// Closes the connections. Call before the world ends.
   void stop();
 
  private:
-  struct Browser;
-  void judge(const Browser& browser);
+  class Browser;
+  [[nodiscard]] std::unique_ptr<Browser> draw_browser(bool is_screen);
+  void keep_asking(Browser& screen, Millis waited);
 
   People& people_;
-  std::optional<HostId> host_;
-  std::list<std::unique_ptr<Browser>> browsers_;  ///< The oldest first.
+  std::optional<GeoDns> dns_;
+  std::optional<Certificates> certificates_;
+  std::map<const SimNode*, HostId> hosts_;  ///< Of the browsers of each home, in its region.
+  std::uint64_t last_number_ = 0;
+  std::list<std::unique_ptr<Browser>> phones_;  ///< The oldest first.
+  std::list<std::unique_ptr<Browser>> screens_;
 };
 
 }  // namespace hearth::sim

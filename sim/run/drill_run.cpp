@@ -96,7 +96,6 @@ WorldOptions options_of(const drill::Drill& drill, std::uint64_t seed,
   options.folders = drill.sim.folders;
   options.households = drill.sim.households;
   options.lans = drill.sim.lans;
-  options.has_edge = drill.workload.browsers_per_s > 0;
   set_limits(drill.sim, options.limits);
   if (!drill.sim.without.empty()) {
     options.real_seal = false;  // The checks of libsodium cannot be switched off.

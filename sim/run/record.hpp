@@ -86,6 +86,8 @@ class Record final : public Observer {
   [[nodiscard]] std::vector<std::string> waiting() const;
   [[nodiscard]] const std::map<std::string, std::uint64_t>& counters() const { return counters_; }
 
+  /// For waits that no observer hears of.
+  [[nodiscard]] drill::ProbeMeter& meter() { return meter_; }
   /// Counts something that people did and that no observer hears of.
   void count(const std::string& what) { ++counters_[what]; }
   /// Whether the playback ever got its first byte.

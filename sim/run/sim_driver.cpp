@@ -107,9 +107,7 @@ SimDriver::Nodes SimDriver::chosen(const drill::NodeChoice& choice) {
 SimDriver::Nodes SimDriver::of_region(const std::string& region) {
   Nodes nodes;
   for (const auto& node : world_.nodes()) {
-    const auto role = node->spec().role;
-    if (node->spec().region == region &&
-        (role == drill::Role::directory || role == drill::Role::super_peer)) {
+    if (node->spec().region == region && is_server(node->spec().role)) {
       nodes.push_back(node.get());
     }
   }
@@ -159,6 +157,10 @@ void SimDriver::on(const drill::RestartProcess& fault, Undo&) {
     node->crash();
     start_again(*node);
   }
+}
+
+void SimDriver::on(const drill::UpgradeProcess& fault, Undo& undo) {
+  on(drill::RestartProcess{fault.nodes}, undo);
 }
 
 void SimDriver::on(const drill::ResetProcess& fault, Undo&) {

@@ -63,6 +63,7 @@ class SimDriver final : public drill::FaultDriver {
 
   void on(const drill::KillProcess& fault, Undo& undo);
   void on(const drill::RestartProcess& fault, Undo& undo);
+  void on(const drill::UpgradeProcess& fault, Undo& undo);
   void on(const drill::ResetProcess& fault, Undo& undo);
   void on(const drill::PauseProcess& fault, Undo& undo);
   void on(const drill::SlowProcess& fault, Undo& undo);
@@ -96,6 +97,7 @@ class SimDriver final : public drill::FaultDriver {
   void poison(SimNode& node, storage::EventLog& log, std::uint32_t records);
   void on(const drill::FailStore& fault, Undo& undo);
   void on(const drill::DamageStore& fault, Undo& undo);
+  void on(const drill::FailAuthorities& fault, Undo& undo);
   void on(const drill::HealAll& fault, Undo& undo);
   void on(const drill::DrainRegion& fault, Undo& undo);
   void on(const drill::ReplaceNode& fault, Undo& undo);

@@ -1,4 +1,4 @@
-// SimDriver: the faults of the object store.
+// SimDriver: the faults of what others run, the object store and the CAs.
 
 #include "sim/run/record.hpp"
 #include "sim/run/sim_driver.hpp"
@@ -17,6 +17,11 @@ void SimDriver::on(const drill::DamageStore& fault, Undo& /*undo*/) {
   if (!world_.store() || !world_.store()->damage(fault)) {
     record_.violate("plan", "world", "the store has too few objects to damage so many");
   }
+}
+
+void SimDriver::on(const drill::FailAuthorities& fault, Undo& undo) {
+  auto& outages = world_.ca_outages();
+  undo.emplace_back([&outages, outage = outages.insert(fault.count)] { outages.erase(outage); });
 }
 
 }  // namespace hearth::sim

@@ -232,6 +232,7 @@ drill::Drill draw_swarm(std::uint64_t seed) {
   draw_world(all.fork("swarm world"), drill);
   draw_limits(shape, drill.sim);
   drill.workload = draw_workload(work);
+  drill.topology.edges_per_region = drill.workload.browsers_per_s > 0 ? 1 : 0;
   if (drill.sim.link_credit > 0) {
     fit_to_narrow_links(drill.workload);
   }

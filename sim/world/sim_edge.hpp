@@ -29,8 +29,11 @@ class SimEdge final : public MachineRules<SimEdge, edge::EdgeEngineMachine> {
   void take(const edge::EdgeMachine::Command& command) {
     if (const auto* wanted = std::get_if<edge::EdgeCommand>(&command)) {
       splicer_.post([this, copy = *wanted](Instant now) { return order(copy, now); });
+    } else if (const auto* shown = std::get_if<edge::EdgeStatus>(&command)) {
+      status = *shown;
     }
   }
+  edge::EdgeStatus status;
   Post<edge::EdgeMachine> actor;
 
   SpliceEffects accepted(relay::ConnectionId id, const std::string& source, Instant now) override {

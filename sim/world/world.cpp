@@ -46,13 +46,6 @@ bool is_service(Place role) {
   return role == Place::directory || role == Place::super_peer;
 }
 
-/// An address has no slashes.
-std::string host_name_of(const drill::Node& node) {
-  auto name = node.name;
-  std::replace(name.begin(), name.end(), '/', '.');
-  return name;
-}
-
 void join_lan(Network& network, HostId host, std::uint32_t lan) {
   const auto number = static_cast<std::uint32_t>(host);
   network.routes().join_lan(host, lan);
@@ -60,6 +53,12 @@ void join_lan(Network& network, HostId host, std::uint32_t lan) {
 }
 
 }  // namespace
+
+std::string host_name_of(const drill::Node& node) {
+  auto name = node.name;
+  std::replace(name.begin(), name.end(), '/', '.');
+  return name;
+}
 
 seal::ListedNode listed(const drill::Node& node, const seal::Identity& identity) {
   seal::ListedNode entry;
@@ -108,9 +107,6 @@ World::World(const WorldOptions& options, Observer& observer)
   };
   add_nodes();
   found_households();
-  if (options.has_edge) {
-    add_edge();
-  }
 }
 
 World::~World() {
@@ -141,8 +137,8 @@ void World::add_nodes() {
     const auto& spec = specs[i];
     NodeParts parts;
     parts.spec = spec;
-    parts.host = network_.add_host(host_name_of(spec), spec.region, !is_service(spec.role));
-    if (options_.lans > 0 && !is_service(spec.role)) {
+    parts.host = network_.add_host(host_name_of(spec), spec.region, !is_server(spec.role));
+    if (options_.lans > 0 && !is_server(spec.role)) {
       const auto lan = random_.fork("lan", i).between(1, options_.lans);
       join_lan(network_, parts.host, static_cast<std::uint32_t>(lan));
     }
@@ -167,29 +163,15 @@ void World::add_nodes() {
     network_.set_service(parts.host, service_times());
     parts.disk->faults().set(disk_times());
     parts.manages = spec.role == Place::client;
-    parts.serves_browsers = options_.has_edge && spec.role == Place::home;
+    parts.serves_browsers = options_.topology.edges_per_region > 0 && spec.role == Place::home;
+    if (spec.role == Place::edge) {
+      parts.edge_permit =
+          seal::sign_edge_permit(identities[i].id, {edge_domain, edge_port}, identities.front());
+    }
     nodes_.push_back(std::make_unique<SimNode>(node_world_, std::move(parts)));
     by_name_.emplace(spec.name, nodes_.back().get());
     by_id_.emplace(nodes_.back()->id(), nodes_.back().get());
   }
-}
-
-void World::add_edge() {
-  const auto& issuer = nodes_.front()->member();
-  NodeParts parts;
-  parts.spec = {"edge", Place::gateway, issuer.region};
-  parts.host = network_.add_host(parts.spec.name, parts.spec.region, false);
-  parts.member = issuer;
-  parts.signed_list = signed_list_;
-  parts.member.self = draw_identity();
-  parts.link_seed = random_.fork("edge link").next();
-  parts.disk = std::make_unique<MemoryNodeDisk>(engine_, random_.fork("edge disk"));
-  parts.edge_permit =
-      seal::sign_edge_permit(parts.member.self.id, {edge_domain, edge_port}, issuer.self);
-  network_.set_service(parts.host, service_times());
-  nodes_.push_back(std::make_unique<SimNode>(node_world_, std::move(parts)));
-  by_name_.emplace("edge", nodes_.back().get());
-  by_id_.emplace(nodes_.back()->id(), nodes_.back().get());
 }
 
 /// As many households as there are clients and homes for: client and home number n are of
@@ -211,7 +193,7 @@ void World::found_households() {
     if (node->spec().role == Place::home) {
       household_by_node_[node.get()] = household_for(homes++);
       households_[household_by_node_[node.get()]].homes.push_back(node.get());
-    } else if (!is_service(node->spec().role)) {
+    } else if (!is_server(node->spec().role)) {
       household_by_node_[node.get()] = household_for(clients++);
       households_[household_by_node_[node.get()]].clients.push_back(node.get());
     }

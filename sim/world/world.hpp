@@ -40,9 +40,6 @@ struct WorldOptions {
   /// hundredth of the time on it, and notice faults as well.
   std::optional<bool> real_seal;
   drill::Profile profile;  ///< What messages and syncs cost every machine.
-  /// With an edge, "edge" in the first region, whose permit the first directory has signed. All
-  /// homes then serve browsers.
-  bool has_edge = false;
   /// Above zero, the node list is delegated and the directories renew it for this long.
   Millis list_lease{0};
   std::uint32_t folders = 0;  ///< As in `drill::SimSettings`, and so is the next.
@@ -50,6 +47,8 @@ struct WorldOptions {
   std::uint32_t lans = 0;  ///< At most 250. Homes and clients are drawn into them.
 };
 
+/// An address has no slashes.
+[[nodiscard]] std::string host_name_of(const drill::Node& node);
 /// The entry of the node list for a directory or super-peer.
 [[nodiscard]] seal::ListedNode listed(const drill::Node& node, const seal::Identity& identity);
 
@@ -77,6 +76,8 @@ class World final {
   [[nodiscard]] Trace& trace() { return trace_; }
   /// Null unless it is set, which is done before anything boots.
   [[nodiscard]] std::shared_ptr<SimStore>& store() { return node_world_.store; }
+  /// The `count` of each `ca.outage` that lasts.
+  [[nodiscard]] std::multiset<std::uint32_t>& ca_outages() { return ca_outages_; }
   [[nodiscard]] const drill::Topology& topology() const { return options_.topology; }
   [[nodiscard]] const NodeLimits& limits() const { return options_.limits; }
   [[nodiscard]] std::uint32_t groups() const { return options_.groups; }
@@ -141,7 +142,6 @@ class World final {
  private:
   void add_nodes();
   void found_households();
-  void add_edge();
   void on_failed(const std::string& node, const Error& why);
   [[nodiscard]] seal::Identity draw_identity();
   /// Makes `node` a new machine with new keys, and adds these to `list_`.
@@ -178,6 +178,7 @@ class World final {
   std::set<const SimNode*> stay_down_;
   std::map<std::string, unsigned> restarts_;
   std::vector<Failure> failures_;
+  std::multiset<std::uint32_t> ca_outages_;
 };
 
 }  // namespace hearth::sim

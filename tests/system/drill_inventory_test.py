@@ -5,6 +5,7 @@ The cluster is a `hearth up`, and the inventory's commands pass each fault to it
 """
 
 import json
+import re
 import subprocess
 import sys
 import time
@@ -40,6 +41,9 @@ objectives = { rto = "30s", hold = "2s" }
 verify = { converge_within = "30s" }
 [live]
 """
+TWO_UPGRADES = """method = [
+  { at = "1s", fault = "process.upgrade", nodes = ["home/1"] },
+  { at = "4s", fault = "process.upgrade", nodes = ["eu/directory/1"] }]"""
 CONFIRM = ("--confirm", "Ann's cluster")
 
 
@@ -67,9 +71,10 @@ class InventoryTest(LiveTest):
                       f'roles = ["{host.removesuffix("-eu")}"]']
         (self.cluster.work / "cluster.toml").write_text("\n".join(lines))
 
-    def start(self, *flags, fault="process.kill", lasts="3s", live=""):
+    def start(self, *flags, fault="process.kill", lasts="3s", live="", method=""):
         (self.cluster.work / "outage.toml").write_text(
-            DRILL.replace("FAULT", fault).replace("LASTS", lasts) + live)
+            re.sub("method = .*", lambda usual: method or usual[0], DRILL)
+            .replace("FAULT", fault).replace("LASTS", lasts) + live)
         driver = subprocess.Popen(
             [PROGRAM, "drill", "run", "outage.toml", "--on", "cluster.toml", "--seeds", "1",
              "--json", *flags], cwd=self.cluster.work, stdin=subprocess.PIPE,
@@ -119,6 +124,17 @@ class InventoryTest(LiveTest):
         run = self.live_run(self.start(*CONFIRM), 1)
         self.assertEqual(run["aborted"], "`kill` on home ended with code 255: no route")
         self.assertEqual(self.faults(), ["end home"])
+
+    def test_no_server_is_upgraded_before_the_last_one_is_back(self):
+        self.write_inventory(upgrade=["sh", "-c", f"echo upgrade {{host}} >>{self.log}; sleep 9"])
+        run = self.live_run(self.start(*CONFIRM, method=TWO_UPGRADES), 1)
+        self.assertIn("`upgrade` on directory-eu was not begun, because home", run["aborted"])
+        self.assertEqual(self.faults(), ["upgrade home"])
+
+    def test_an_upgrade_that_fails_aborts_the_run(self):
+        self.write_inventory(upgrade=["sh", "-c", "echo no package >&2; exit 100"])
+        run = self.live_run(self.start(*CONFIRM, method=TWO_UPGRADES), 1)
+        self.assertEqual(run["aborted"], "`upgrade` on home ended with code 100: no package")
 
     def test_an_abort_bound_ends_the_fault(self):
         bound = 'abort_if = [{ probe = "browse.success_ratio", below = 0.8 }]'

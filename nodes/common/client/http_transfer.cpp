@@ -171,7 +171,13 @@ List header_lines(const TransferRequest& request) {
 
 Result<TransferHead> transfer(const TransferRequest& request) {
   static const bool ready = curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK;
-  const Easy easy{ready ? curl_easy_init() : nullptr};
+  std::shared_ptr<void> own;
+  auto& easy = request.kept_connection != nullptr ? *request.kept_connection : own;
+  if (easy) {
+    curl_easy_reset(easy.get());
+  } else if (ready) {
+    easy = Easy{curl_easy_init()};
+  }
   if (!easy) {
     return Error{ErrorCode::unreachable, "libcurl does not start"};
   }
@@ -186,6 +192,7 @@ Result<TransferHead> transfer(const TransferRequest& request) {
   set(CURLOPT_PROTOCOLS_STR, "http,https");
   set(CURLOPT_PROXY, "");
   set(CURLOPT_NOSIGNAL, 1L);
+  set(CURLOPT_DNS_CACHE_TIMEOUT, 0L);
   set(CURLOPT_CONNECTTIMEOUT, connect_seconds);
   set(CURLOPT_LOW_SPEED_LIMIT, 1L);
   set(CURLOPT_LOW_SPEED_TIME, stall_seconds);

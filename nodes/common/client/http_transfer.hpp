@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -39,6 +40,8 @@ struct TransferRequest {
   std::optional<std::string> trusted_root = {};
   /// Only the name in the certificate is checked. For requests that send and believe nothing.
   bool trusts_any_issuer = false;
+  /// Transfers with the same place, which starts empty, reuse a connection. One at a time.
+  std::shared_ptr<void>* kept_connection = nullptr;
 };
 
 /// Redirects are not followed, proxies not used: a token goes to the gateway that was named.

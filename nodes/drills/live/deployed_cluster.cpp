@@ -69,6 +69,9 @@ class DeployedCluster final {
       end_faults(name);
       return std::string("{}");
     }
+    if (ServerCommand::changes_version(action)) {
+      return change_version(action, *server);
+    }
     // A command that fails may have struck all the same, so it is undone in any case.
     server->is_struck = server->is_struck || action != "restart";
     server->forget_health();
@@ -96,13 +99,29 @@ class DeployedCluster final {
     bool is_struck = false;
     bool is_healthy = false;
     Instant checked;
-    std::optional<ServerCommand> check;  ///< The `status` command that is running.
+    std::optional<ServerCommand> check;   ///< The `status` command that is running.
+    std::optional<ServerCommand> change;  ///< Likewise `upgrade` or `downgrade`.
 
     void forget_health() {
       is_healthy = false;
       check.reset();
     }
   };
+
+  /// It runs beside the probes. A second server never stops before the first is back.
+  Result<std::string> change_version(const std::string& action, Server& server) {
+    for (const auto& other : servers_) {
+      if (!other.is_healthy) {
+        return Error{ErrorCode::change_under_way,
+                     fmt::format("`{}` on {} was not begun, because {} is not healthy: mend it, or "
+                                 "leave more time between the steps",
+                                 action, server.entry->name, other.entry->name)};
+      }
+    }
+    server.forget_health();
+    server.change.emplace(inventory_, action, *server.entry);
+    return std::string("{}");
+  }
 
   /// Of the server `name`, or of all if it is empty. Servers that we did not strike are left alone.
   void end_faults(const std::string& name) {
@@ -134,13 +153,19 @@ class DeployedCluster final {
     }
   }
 
-  std::string status() {
+  Result<std::string> status() {
     // During a fault the answer is known, and the survivors have better things to do.
     const bool is_fault_on = std::any_of(servers_.begin(), servers_.end(),
                                          [](const Server& server) { return server.is_struck; });
     auto processes = Json::array();
     for (auto& server : servers_) {
-      if (!is_fault_on) {
+      if (const auto changed = server.change ? server.change->result() : std::nullopt) {
+        server.change.reset();
+        if (!*changed) {
+          return *changed;
+        }
+      }
+      if (!is_fault_on && !server.change) {
         refresh(server);
       }
       const bool is_fresh = is_fault_on || steady_now() - server.checked < answer_life;
@@ -151,7 +176,11 @@ class DeployedCluster final {
       // The probes alone tell how the cluster is.
       processes.push_back({{"name", "gateway"}, {"state", "serving"}});
     }
-    return Json{{"gateway", probe_.gateway}, {"token", probe_.token}, {"processes", processes}}
+    return Json{{"gateway", probe_.gateway},
+                {"token", probe_.token},
+                {"link", inventory_.link},
+                {"trusted_root", inventory_.trusted_root},
+                {"processes", processes}}
         .dump(-1, ' ', false, Json::error_handler_t::replace);
   }
 

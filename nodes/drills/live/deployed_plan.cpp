@@ -37,6 +37,9 @@ std::optional<std::vector<std::string>> commands_of(const FaultAction& action,
   if (std::holds_alternative<RestartProcess>(action)) {
     return Commands{"restart"};
   }
+  if (const auto* upgrade = std::get_if<UpgradeProcess>(&action)) {
+    return Commands{upgrade->back ? "downgrade" : "upgrade"};
+  }
   if (std::holds_alternative<RestoreRegion>(action)) {
     return Commands{"end"};
   }
@@ -79,6 +82,7 @@ Result<void> check_inventory(const Drill& drill, const Inventory& inventory) {
 ClusterStatus listed_in(const Inventory& inventory) {
   ClusterStatus status;
   status.is_deployed = true;
+  status.link = inventory.link;
   for (const auto& server : inventory.servers) {
     for (const auto& role : server.roles) {
       status.processes.push_back({server.name, role, server.region});
@@ -106,6 +110,11 @@ Result<LivePlan> plan_deployed(const Drill& drill, const Inventory& inventory, b
     return unfit(
         "account commands need the cluster's files: set `data` in [probe] to the data folder of "
         "the test account's gateway");
+  }
+  if (drill.workload.browsers_per_s > 0 && inventory.link.empty()) {
+    return unfit(
+        "phones need something to fetch: set `link` in [probe] to the `media` URL that `hearth "
+        "link create` prints for a file of the test account");
   }
   if (observe) {
     return plan_observed(drill, listed_in(inventory));

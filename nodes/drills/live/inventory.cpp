@@ -2,7 +2,9 @@
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/user_folders.hpp"
+#include "nodes/common/support/text_file.hpp"
 #include "nodes/common/support/toml_file.hpp"
+#include "sim/drill/nodes.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -142,8 +144,11 @@ class InventoryReader final {
   }
 
   void read_probe(const toml::table& probe) {
-    check_keys(probe,
-               {{"gateway", Type::string}, {"token_file", Type::string}, {"data", Type::string}});
+    check_keys(probe, {{"gateway", Type::string},
+                       {"token_file", Type::string},
+                       {"data", Type::string},
+                       {"link", Type::string},
+                       {"ca_file", Type::string}});
     inventory_.gateway = text(probe, "gateway", "the URL of the test account's gateway");
     if (!inventory_.gateway.empty() && !inventory_.gateway.starts_with("http://") &&
         !inventory_.gateway.starts_with("https://")) {
@@ -151,11 +156,24 @@ class InventoryReader final {
     }
     inventory_.token_file = path(probe, "token_file");
     inventory_.data = path(probe, "data");
+    inventory_.link = text(probe, "link");
+    if (!inventory_.link.empty() && !inventory_.link.starts_with("https://")) {
+      refuse(*probe.get("link"),
+             "`link` must be the `media` URL of `hearth link create`, with https");
+    }
+    if (const auto file = path(probe, "ca_file"); !file.empty()) {
+      const auto pem = read_text_file(file, Inventory::file_bytes_max);
+      inventory_.trusted_root = pem ? pem.value() : "";
+      if (!pem) {
+        refuse(*probe.get("ca_file"), pem.error().detail);
+      }
+    }
   }
 
   void read_commands(const toml::table& commands) {
     TomlKeys keys;
-    for (const auto* action : {"status", "kill", "lose", "pause", "restart", "end", "survey"}) {
+    for (const auto* action :
+         {"status", "kill", "lose", "pause", "restart", "end", "survey", "upgrade", "downgrade"}) {
       keys.emplace(action, Type::none);
     }
     check_keys(commands, keys);
@@ -244,14 +262,14 @@ class InventoryReader final {
 
   std::vector<std::string> read_roles(const toml::table& table, std::string unit) {
     const std::string wanted =
-        R"(`roles` must be a list of "directory", "super-peer", "home" or "gateway")";
+        R"(`roles` must be a list of "directory", "super-peer", "edge", "home" or "gateway")";
     const auto* given = table.get("roles");
     if (given == nullptr) {
       unit = unit.substr(0, unit.rfind(".service"));
       if (unit == "hearth-server") {
         return {"directory", "super-peer"};
       }
-      if (unit == "hearth-directory" || unit == "hearth-super-peer") {
+      if (unit == "hearth-directory" || unit == "hearth-super-peer" || unit == "hearth-edge") {
         return {unit.substr(unit.find('-') + 1)};
       }
       refuse(table, fmt::format("the roles of the unit {} are not known: {}", unit, wanted));
@@ -259,8 +277,7 @@ class InventoryReader final {
     }
     auto roles = texts(*given, wanted);
     for (const auto& role : roles) {
-      const bool is_known =
-          role == "directory" || role == "super-peer" || role == "home" || role == "gateway";
+      const bool is_known = role_from(role).value_or(Role::client) != Role::client;
       if (!is_known || std::count(roles.begin(), roles.end(), role) > 1) {
         refuse(*given, wanted + ", each once");
       }

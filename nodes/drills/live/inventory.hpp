@@ -31,6 +31,8 @@ struct Inventory {
   std::string gateway;
   std::filesystem::path token_file;  ///< Empty: the gateway is asked for its token.
   std::filesystem::path data;        ///< Has the cluster's files, for account commands. Optional.
+  std::string link;                  ///< What phones and screens fetch. Optional.
+  std::string trusted_root;          ///< PEM. Empty: the system's CAs.
   std::filesystem::path folder;      ///< Of the inventory file. Relative paths start here.
   /// Argument lists with placeholders, by action, such as "kill".
   std::map<std::string, std::vector<std::string>> commands;

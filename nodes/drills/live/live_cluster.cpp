@@ -98,6 +98,8 @@ Result<ClusterStatus> parse_status(std::string_view answer) {
   if (json.is_object() && list != json.end() && list->is_array()) {
     status.gateway = text_at(json, "gateway");
     status.token = text_at(json, "token");
+    status.link = text_at(json, "link");
+    status.trusted_root = text_at(json, "trusted_root");
     status.error_lines = number_at(json, "error_lines");
     status.network = json.contains("network") && json["network"] == true;
     for (const auto& entry : *list) {

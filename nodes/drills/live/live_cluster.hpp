@@ -30,6 +30,8 @@ struct ClusterStatus {
   bool network = false;                ///< Its processes talk through one that takes orders too.
   std::vector<LiveProcess> processes;  ///< Directories first.
   bool is_deployed = false;            ///< An inventory describes it, so its logs are out of reach.
+  std::string link = {};               ///< As in `Inventory`, and so is the next.
+  std::string trusted_root = {};
 
   [[nodiscard]] bool all_serve() const;
 };

@@ -198,6 +198,10 @@ Result<void> LiveDriver::on(const RestartProcess& fault, std::vector<Lasting>& /
   return restart("restart", chosen(fault.nodes));
 }
 
+Result<void> LiveDriver::on(const UpgradeProcess& fault, std::vector<Lasting>& /*lasting*/) {
+  return restart(fault.back ? "downgrade" : "upgrade", chosen(fault.nodes));
+}
+
 /// What an operator does by hand: the log goes, the keys stay, and it starts anew.
 Result<void> LiveDriver::on(const ResetProcess& fault, std::vector<Lasting>& /*lasting*/) {
   return restart("wipe", chosen(fault.nodes));

@@ -65,6 +65,7 @@ class LiveDriver final : public FaultDriver {
   [[nodiscard]] std::vector<std::string> all_processes() const;
 
   Result<void> on(const KillProcess& fault, std::vector<Lasting>& lasting);
+  Result<void> on(const UpgradeProcess& fault, std::vector<Lasting>& lasting);
   Result<void> on(const RestartProcess& fault, std::vector<Lasting>& lasting);
   Result<void> on(const ResetProcess& fault, std::vector<Lasting>& lasting);
   Result<void> on(const PauseProcess& fault, std::vector<Lasting>& lasting);

@@ -16,8 +16,8 @@ Error refused(std::string detail) {
 }
 
 bool is_of(const Node& node, const LiveProcess& process) {
-  const bool is_service = node.role == Role::directory || node.role == Role::super_peer;
-  return process.role == name_of(node.role) && (!is_service || process.region == node.region);
+  return process.role == name_of(node.role) &&
+         (!is_server(node.role) || process.region == node.region);
 }
 
 std::uint32_t count_of(const ClusterStatus& cluster, Role role, const std::string& region = {}) {
@@ -35,6 +35,7 @@ Result<Topology> standing(const Topology& wanted, const ClusterStatus& cluster) 
   stands.rocks_homes = 0;
   stands.directories_per_region = std::numeric_limits<std::uint32_t>::max();
   stands.super_peers_per_region = stands.directories_per_region;
+  stands.edges_per_region = stands.directories_per_region;
   for (const auto& region : wanted.regions) {
     const auto directories = count_of(cluster, Role::directory, region);
     const auto super_peers = count_of(cluster, Role::super_peer, region);
@@ -47,6 +48,8 @@ Result<Topology> standing(const Topology& wanted, const ClusterStatus& cluster) 
     }
     stands.directories_per_region = std::min(stands.directories_per_region, directories);
     stands.super_peers_per_region = std::min(stands.super_peers_per_region, super_peers);
+    stands.edges_per_region =
+        std::min(stands.edges_per_region, count_of(cluster, Role::edge, region));
   }
   return stands;
 }
@@ -136,8 +139,11 @@ Result<void> check_nodes(const FaultAction& action, const LivePlan& plan) {
   return {};
 }
 
-Result<void> check_faults(const LivePlan& plan) {
+Result<void> check_faults(const LivePlan& plan, const ClusterStatus& cluster) {
   for (const auto& fault : plan.drill.method) {
+    if (std::holds_alternative<UpgradeProcess>(fault.action) && !cluster.is_deployed) {
+      return refused("hearth up runs one release: run this drill on an inventory with `upgrade`");
+    }
     for (const auto& checked : {check_links(fault.action, plan), check_nodes(fault.action, plan)}) {
       if (!checked) {
         return checked;
@@ -148,6 +154,10 @@ Result<void> check_faults(const LivePlan& plan) {
 }
 
 bool can_measure(std::string_view probe, const Drill& drill, const ClusterStatus& cluster) {
+  if (probe.starts_with("edge.")) {
+    return !cluster.link.empty() &&
+           (drill.workload.browsers_per_s > 0 || drill.workload.screens > 0);
+  }
   return is_measured_live(probe, drill.workload) &&
          !(cluster.is_deployed && probe == "error.lines");
 }
@@ -177,7 +187,7 @@ std::vector<std::string> not_measured(const Drill& drill, const ClusterStatus& c
     names.insert(names.begin(), "rpo_events");
   }
   for (const auto& bound : drill.steady_state) {
-    if (!is_measured_live(bound.probe, drill.workload)) {
+    if (!can_measure(bound.probe, drill, cluster) && bound.probe != "error.lines") {
       names.push_back(bound.probe);
     }
   }
@@ -217,9 +227,7 @@ std::vector<Node> struck_by(const FaultAction& action, const Topology& topology)
       NodeChoice choice;
       choice.region = fault.region;
       auto all = candidates(choice, topology);
-      std::erase_if(all, [](const Node& node) {
-        return node.role != Role::directory && node.role != Role::super_peer;
-      });
+      std::erase_if(all, [](const Node& node) { return !is_server(node.role); });
       return all;
     } else {
       return {};
@@ -245,7 +253,7 @@ Result<LivePlan> plan_live(const Drill& drill, const ClusterStatus& cluster) {
   if (plan.drill.method.empty() && !drill.method.empty()) {
     return refused("the simulator alone can make the faults of this drill");
   }
-  for (const auto& checked : {check_faults(plan), check_probes(drill, cluster)}) {
+  for (const auto& checked : {check_faults(plan, cluster), check_probes(drill, cluster)}) {
     if (!checked) {
       return checked.error();
     }

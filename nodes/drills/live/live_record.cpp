@@ -39,6 +39,17 @@ void LiveRecord::asked_page(std::size_t person, Instant at, std::optional<Millis
   ++counters_[took ? "pages" : "pages that did not come"];
 }
 
+void LiveRecord::edge_requested(std::size_t browser, Instant at) {
+  const std::lock_guard lock(mutex_);
+  meter_.began({Wait::Kind::edge, browser, 0}, at);
+}
+
+void LiveRecord::asked_edge(std::size_t browser, Instant at, std::optional<Millis> took) {
+  const std::lock_guard lock(mutex_);
+  meter_.ended({Wait::Kind::edge, browser, 0}, at, took);
+  ++counters_[took ? "browsers served" : "browsers not served"];
+}
+
 void LiveRecord::asked_stream(std::size_t player, Instant at) {
   const std::lock_guard lock(mutex_);
   players_[player] = {at, at, false, false};

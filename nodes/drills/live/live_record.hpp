@@ -31,6 +31,10 @@ class LiveRecord final {
   /// A page of the home was asked by this person. `took`: nothing where it did not come.
   void asked_page(std::size_t person, Instant at, std::optional<Millis> took);
 
+  /// The same for a phone or a screen.
+  void edge_requested(std::size_t browser, Instant at);
+  void asked_edge(std::size_t browser, Instant at, std::optional<Millis> took);
+
   // Of the player number `player`: it asks for a title, gets bytes, wants more of them.
   void asked_stream(std::size_t player, Instant at);
   void wants_bytes(std::size_t player, Instant at);

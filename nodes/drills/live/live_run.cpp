@@ -57,7 +57,8 @@ class LiveRun final {
         record_(drill_.steady_state),
         accounts_(drill_.steady_state),
         moments_(is_observed() ? std::vector<Moment>{} : moments_of(drill_.method)) {
-    for (auto* rate : {&drill_.workload.browse_per_s, &drill_.workload.commands_per_s}) {
+    for (auto* rate : {&drill_.workload.browse_per_s, &drill_.workload.commands_per_s,
+                       &drill_.workload.browsers_per_s}) {
       *rate = *rate > 0 ? std::max(*rate, requests_per_s_min) : 0;
     }
     outcome_.seed = setting.seed;
@@ -111,6 +112,8 @@ class LiveRun final {
     if (!library) {
       return abort(library.error().detail);
     }
+    library.value().link = status.link;
+    library.value().trusted_root = status.trusted_root;
     return std::move(library.value());
   }
 

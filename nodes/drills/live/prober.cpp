@@ -2,11 +2,11 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>
+#include <cmath>
 #include <fmt/format.h>
 #include <poll.h>
 #include <utility>
@@ -93,14 +93,15 @@ Result<Library> find_library(const std::string& gateway, const std::string& toke
 Prober::Prober(Library library, const Topology& topology, const Workload& workload,
                LiveRecord& record)
     : library_(std::move(library)), record_(record) {
-  if (workload.browse_per_s > 0) {
-    const auto people = std::clamp<std::size_t>(topology.clients, 1, people_max);
-    const auto every = std::chrono::duration_cast<Instant::duration>(
-        std::chrono::duration<double>(static_cast<double>(people) / workload.browse_per_s));
-    for (std::size_t i = 0; i < people; ++i) {
-      const auto first = every * static_cast<int>(i) / static_cast<int>(people);
-      threads_.emplace_back([this, i, first, every] { browse(i, first, every); });
-    }
+  repeat(topology.clients, workload.browse_per_s, [this](std::size_t person) { browse(person); });
+  if (!library_.link.empty()) {
+    // There are so many phones that none has to wait for its last request.
+    const auto phones = std::ceil(workload.browsers_per_s * (page_budget / 1.0s));
+    repeat(static_cast<std::size_t>(phones), workload.browsers_per_s,
+           [this](std::size_t phone) { use_edge(phone, nullptr); });
+    screens_.resize(std::min<std::size_t>(workload.screens, people_max));
+    repeat(screens_.size(), static_cast<double>(screens_.size()),
+           [this](std::size_t screen) { use_edge(people_max + screen, &screens_[screen]); });
   }
   const auto players = std::min<std::size_t>(workload.streams, players_max);
   for (std::size_t i = 0; i < players; ++i) {
@@ -131,28 +132,53 @@ bool Prober::wait_until(Instant at) {
   return !stop_;
 }
 
-/// One page after the other, as a person asks: the next one is due `every` later, or as soon as
+/// One request after the other, as a person asks: the next one is due in its time, or as soon as
 /// this one came or failed.
-void Prober::browse(std::size_t person, Instant::duration first, Instant::duration every) {
-  for (auto due = steady_now() + first; wait_until(due);
-       due = std::max(due + every, steady_now())) {
-    TransferRequest request;
-    request.url = library_.page_url;
-    request.token = library_.token;
-    request.budget = page_budget;
-    request.on_body = [](BytesView) { return true; };
-    request.on_wait = [this] { return !stopping(); };
-    const auto begin = steady_now();
-    record_.page_requested(person, begin);
-    const auto head = cli::transfer(request);
-    if (stopping()) {
-      return;
-    }
-    const auto end = steady_now();
-    const bool came = head && head.value().status == 200;
-    record_.asked_page(
-        person, end,
-        came ? std::optional(std::chrono::duration_cast<Millis>(end - begin)) : std::nullopt);
+void Prober::repeat(std::size_t people, double per_s, const std::function<void(std::size_t)>& ask) {
+  const auto count = static_cast<int>(std::clamp<std::size_t>(people, 1, people_max));
+  for (int i = 0; i < count && per_s > 0; ++i) {
+    const auto step = std::chrono::duration_cast<Instant::duration>(1.0s / per_s);
+    threads_.emplace_back([this, i, count, step, ask] {
+      for (auto due = steady_now() + (step * i); wait_until(due);
+           due = std::max(due + (step * count), steady_now())) {
+        ask(static_cast<std::size_t>(i));
+      }
+    });
+  }
+}
+
+std::optional<Millis> Prober::fetch(TransferRequest request) const {
+  request.budget = page_budget;
+  request.on_body = [](BytesView) { return true; };
+  request.on_wait = [this] { return !stopping(); };
+  const auto begin = steady_now();
+  const auto head = cli::transfer(request);
+  return head && is_good(head.value().status)
+             ? std::optional(std::chrono::duration_cast<Millis>(steady_now() - begin))
+             : std::nullopt;
+}
+
+void Prober::browse(std::size_t person) {
+  TransferRequest request;
+  request.url = library_.page_url;
+  request.token = library_.token;
+  record_.page_requested(person, steady_now());
+  if (const auto took = fetch(std::move(request)); !stopping()) {
+    record_.asked_page(person, steady_now(), took);
+  }
+}
+
+void Prober::use_edge(std::size_t browser, std::shared_ptr<void>* kept_connection) {
+  TransferRequest request;
+  request.url = library_.link;
+  request.range = "0-3999";
+  request.kept_connection = kept_connection;
+  if (!library_.trusted_root.empty()) {
+    request.trusted_root = library_.trusted_root;
+  }
+  record_.edge_requested(browser, steady_now());
+  if (const auto took = fetch(std::move(request)); !stopping()) {
+    record_.asked_edge(browser, steady_now(), took);
   }
 }
 

@@ -1,8 +1,10 @@
 #pragma once
-// The people of a live run: they browse the home and play its titles through the gateway, as fast
-// as the drill's workload says, and tell the record what they get.
+// The people of a live run: they browse the home and play its titles through the gateway, and fetch
+// a link through the edges, as fast as the drill's workload says. They tell the record what they
+// get.
 
 #include "messages/base/result.hpp"
+#include "nodes/common/client/http_transfer.hpp"
 #include "nodes/drills/live/live_record.hpp"
 #include "sim/drill/plan.hpp"
 
@@ -27,6 +29,8 @@ struct Library {
   std::string token;
   std::string page_url;  ///< Of the home's first page.
   std::vector<Title> titles;
+  std::string link = {};  ///< As in `Inventory`, and so is the next.
+  std::string trusted_root = {};
 };
 
 /// Asks until a home is online and, where the workload has streams, lists a title. Blocks.
@@ -50,7 +54,12 @@ class Prober final {
   ~Prober();  ///< Waits for the last answers, at most some seconds.
 
  private:
-  void browse(std::size_t person, Instant::duration first, Instant::duration every);
+  /// `people` threads call `ask` with their numbers, `per_s` times a second in all.
+  void repeat(std::size_t people, double per_s, const std::function<void(std::size_t)>& ask);
+  /// How long it took. Nothing: it failed.
+  [[nodiscard]] std::optional<Millis> fetch(cli::TransferRequest request) const;
+  void browse(std::size_t person);
+  void use_edge(std::size_t browser, std::shared_ptr<void>* kept_connection);
   void play(std::size_t player, double bytes_per_s);
   /// False: it stops.
   bool play_on(std::size_t player, const Title& title, double bytes_per_s);
@@ -62,6 +71,7 @@ class Prober final {
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   bool stop_ = false;
+  std::vector<std::shared_ptr<void>> screens_;  ///< Their connections.
   std::vector<std::thread> threads_;
 };
 

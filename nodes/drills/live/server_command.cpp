@@ -33,7 +33,8 @@ Result<sandbox::ProgramRun> run_from_inventory(const Inventory& inventory,
 ServerCommand::ServerCommand(const Inventory& inventory, const std::string& action,
                              const InventoryServer& server, Millis lasts)
     : label_(fmt::format("`{}` on {}", action, server.name)),
-      deadline_(std::chrono::steady_clock::now() + patience),
+      patience_(changes_version(action) ? upgrade_patience : patience),
+      deadline_(std::chrono::steady_clock::now() + patience_),
       run_(run_from_inventory(inventory, command_for(inventory, action, server, lasts))) {}
 
 std::optional<Result<std::string>> ServerCommand::result() {
@@ -50,7 +51,7 @@ std::optional<Result<std::string>> ServerCommand::result() {
   }
   run_.value().child->kill();
   return failure(ErrorCode::timed_out,
-                 fmt::format("did not end within {} s", patience.count() / 1000));
+                 fmt::format("did not end within {} s", patience_.count() / 1000));
 }
 
 Result<std::string> ServerCommand::wait() {

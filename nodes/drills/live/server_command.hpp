@@ -15,6 +15,11 @@ class ServerCommand final {
  public:
   /// A command that takes longer has failed.
   static constexpr Millis patience{15'000};
+  static constexpr Millis upgrade_patience{600'000};
+
+  [[nodiscard]] static bool changes_version(const std::string& action) {
+    return action == "upgrade" || action == "downgrade";
+  }
 
   /// Starts it. If that fails, `result` says so.
   ServerCommand(const Inventory& inventory, const std::string& action,
@@ -30,6 +35,7 @@ class ServerCommand final {
   [[nodiscard]] Error failure(ErrorCode code, const std::string& why) const;
 
   std::string label_;
+  Millis patience_;
   Instant deadline_;
   Result<sandbox::ProgramRun> run_;
 };

@@ -76,8 +76,7 @@ bool AcmeCertificate::is_ready(WallTime now) const {
 
 bool AcmeCertificate::is_due(WallTime now) const {
   const auto& state = context_.state;
-  // A time that is further away than any pause was noted while the clock was wrong.
-  if (now < state.retry.retry_at && state.retry.retry_at - now <= retry_pause_max) {
+  if (state.retry.is_paused(now)) {
     return false;
   }
   const auto obtained = state.obtained_at <= now ? state.obtained_at : WallTime();
@@ -86,20 +85,12 @@ bool AcmeCertificate::is_due(WallTime now) const {
          now >= renewal_time(current_->not_before(), current_->not_after(), obtained);
 }
 
-/// The first of those that have not failed, or else the one whose pause ends first.
-std::size_t AcmeCertificate::next_turn() const {
-  return static_cast<std::size_t>(
-      std::min_element(schedules_.begin(), schedules_.end(),
-                       [](const auto& a, const auto& b) { return a.retry_at < b.retry_at; }) -
-      schedules_.begin());
-}
-
 void AcmeCertificate::poll(WallTime now, bool may_order) {
   if (!run_ && may_order) {
     choose_authorities();
   }
   if (!run_ && may_order && is_due(now)) {
-    turn_ = next_turn();
+    turn_ = next_turn(schedules_);
     run_.emplace(context_.options, authorities_.at(turn_), context_.folder / "lego", host_);
     forwarder_.emplace(context_.loop, run_->port());
   }
@@ -158,7 +149,7 @@ void AcmeCertificate::fail(const LegoFailure& failure, WallTime now) {
     report(Outcome::rate_limited);
   }
   schedules_.at(turn_).fail(failure.kind, now, std::random_device()(), failure.retry_after);
-  state.retry = schedules_.at(next_turn());
+  state.retry = schedules_.at(next_turn(schedules_));
   context_.metrics.count(orders_metric, {{"outcome", label_of(failure.kind)}});
   if (state.retry == RetrySchedule{}) {
     logs::warning("https.next_authority", "the service's next certificate authority is asked",

@@ -49,7 +49,6 @@ class AcmeCertificate final {
   [[nodiscard]] bool is_issuer_wanted() const;
   void choose_authorities();
   [[nodiscard]] bool is_due(WallTime now) const;
-  [[nodiscard]] std::size_t next_turn() const;
   void install(const std::string& pem, WallTime now);
   void fail(const LegoFailure& failure, WallTime now);
   void report(edge::CertificateOrder::Outcome outcome) const;

@@ -2,8 +2,8 @@
 // What a home remembers about HTTPS across restarts. docs/dev/formats/https.md has the format.
 
 #include "messages/base/result.hpp"
+#include "messages/edge/renewal_schedule.hpp"
 #include "nodes/home/https/https_status.hpp"
-#include "nodes/home/https/renewal_schedule.hpp"
 
 #include <filesystem>
 #include <optional>

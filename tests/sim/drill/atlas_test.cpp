@@ -172,9 +172,9 @@ TEST(DrawnFaults, StayWithinTheAtlas) {
 /// Of every sort that a cluster of today survives, and of no other: see `Artist` in draw.cpp.
 TEST(DrawnFaults, AreTheSameForTheSameSeedAndOfEverySort) {
   const std::set<std::string_view> never{
-      FailStore::name,     DamageStore::name,  RestoreRegion::name, LeapInTime::name,
-      SleepHome::name,     FailDns::name,      WrongNodeList::name, RenewNodeList::name,
-      RecoverQuorum::name, RestoreExport::name};
+      FailStore::name,     DamageStore::name,   RestoreRegion::name,  LeapInTime::name,
+      SleepHome::name,     FailDns::name,       WrongNodeList::name,  RenewNodeList::name,
+      RecoverQuorum::name, RestoreExport::name, UpgradeProcess::name, FailAuthorities::name};
   std::set<std::string_view> wanted;
   for (const auto& action : all_faults()) {
     if (!never.contains(name_of(action))) {

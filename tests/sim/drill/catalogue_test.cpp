@@ -37,15 +37,13 @@ TEST(DrillCatalogue, NumbersThemInOrder) {
   EXPECT_GE(number, 42);
 }
 
-TEST(DrillCatalogue, ShipsAFileForEachThatRunsAndForNoOther) {
+TEST(DrillCatalogue, ShipsAFileForEachAndForNoOther) {
   for (const auto& entry : catalogue()) {
     const auto drill = load_drill(std::string(entry.name), shipped());
-    ASSERT_EQ(drill.ok(), entry.runnable()) << entry.name << '\n' << drill.error().detail;
-    if (drill.ok()) {
-      EXPECT_EQ(drill.value().name, entry.name);
-      EXPECT_EQ(drill.value().says, entry.says);
-      EXPECT_EQ(drill.value().tolerance, entry.tolerance) << entry.name;
-    }
+    ASSERT_TRUE(drill) << entry.name << '\n' << drill.error().detail;
+    EXPECT_EQ(drill.value().name, entry.name);
+    EXPECT_EQ(drill.value().says, entry.says);
+    EXPECT_EQ(drill.value().tolerance, entry.tolerance) << entry.name;
   }
   for (const auto& file : fs::directory_iterator(shipped().front())) {
     EXPECT_NE(find_in_catalogue(file.path().stem().string()), nullptr) << file.path();
@@ -54,12 +52,10 @@ TEST(DrillCatalogue, ShipsAFileForEachThatRunsAndForNoOther) {
 
 TEST(DrillCatalogue, KeepsRunsShortEnoughForManySeeds) {
   for (const auto& entry : catalogue()) {
-    if (entry.runnable()) {
-      const auto drill = load_drill(std::string(entry.name), shipped()).value();
-      const bool is_small = nodes_of(drill.topology).size() <= 20;
-      EXPECT_LE(duration_of(drill), Millis(is_small ? 360'000 : 180'000)) << entry.name;
-      EXPECT_LE(nodes_of(drill.topology).size(), 100U) << entry.name;
-    }
+    const auto drill = load_drill(std::string(entry.name), shipped()).value();
+    const bool is_small = nodes_of(drill.topology).size() <= 20;
+    EXPECT_LE(duration_of(drill), Millis(is_small ? 360'000 : 180'000)) << entry.name;
+    EXPECT_LE(nodes_of(drill.topology).size(), 100U) << entry.name;
   }
 }
 
@@ -72,12 +68,6 @@ TEST(DrillCatalogue, ComesBackFromItsOwnWriter) {
     EXPECT_EQ(again.drill, drill) << written;
     EXPECT_EQ(to_toml(again.drill), written);
   }
-}
-
-TEST(DrillCatalogue, TellsWhatADrillWaitsFor) {
-  EXPECT_EQ(load_drill("upgrade-rollback", shipped()).error(),
-            (Error{ErrorCode::not_found,
-                   "upgrade-rollback cannot run yet: it waits for a second released version"}));
 }
 
 TEST(DrillCatalogue, NamesTheDrillThatWasMeant) {
@@ -95,17 +85,14 @@ TEST(DrillCatalogue, ListsAsJson) {
   EXPECT_EQ(first["tolerance"], "within");
   EXPECT_EQ(first["runnable"], true);
   EXPECT_TRUE(first["waitsFor"].is_null());
-  EXPECT_EQ(list["drills"][22]["waitsFor"], "a second released version");
 }
 
 TEST(DrillCatalogue, HasItsTableInTheDocumentation) {
   const auto page = text_of(fs::path(HEARTH_SOURCE_DIR) / "docs/drills/catalogue.md");
   for (const auto& entry : catalogue()) {
     EXPECT_THAT(page, testing::HasSubstr(fmt::format(
-                          "| {} | {}{}{} | {} | {} |", entry.number, entry.runnable() ? "`" : "",
-                          entry.name, entry.runnable() ? "`" : "",
+                          "| {} | `{}` | {} | {} |", entry.number, entry.name,
                           entry.tolerance == Tolerance::within ? "within" : "beyond", entry.says)));
-    EXPECT_THAT(page, testing::HasSubstr(std::string(entry.waits_for)));
   }
 }
 

@@ -210,9 +210,8 @@ TEST(HearthDrill, ListsDrillsForPeopleAndPrograms) {
   const Shell shell;
   const auto people = shell.run("hearth drill list");
   EXPECT_THAT(people.out, HasSubstr("region-loss-hard"));
-  EXPECT_THAT(people.out, HasSubstr("(waits for a second released version)"));
   const auto programs = json::parse(shell.run("hearth drill list --json").out);
-  EXPECT_EQ(programs.at("drills").size(), 49U);
+  EXPECT_EQ(programs.at("drills").size(), 52U);
   const auto& first = programs.at("drills").at(0);
   for (const auto* key : {"name", "says", "tolerance", "runnable", "waitsFor"}) {
     EXPECT_TRUE(first.contains(key)) << key;

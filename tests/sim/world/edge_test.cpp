@@ -22,7 +22,7 @@ using namespace std::chrono_literals;
 class Browser {
  public:
   Browser(World& world, HostId host, const NodeId& home, bool signs_in)
-      : socket_(world.network(), world.engine(), host, {"edge", edge_port},
+      : socket_(world.network(), world.engine(), host, {"eu.edge.1", edge_port},
                 {.bytes =
                      [this](const Bytes& bytes) {
                        received_.insert(received_.end(), bytes.begin(), bytes.end());
@@ -61,7 +61,7 @@ class SimulatedEdge : public ::testing::TestWithParam<std::uint64_t> {
     made.seed = seed;
     made.topology = {.regions = {"eu", "us", "ap"}, .homes = 1, .clients = 1};
     made.rocks = false;
-    made.has_edge = true;
+    made.topology.edges_per_region = 1;
     return made;
   }
 
@@ -153,7 +153,7 @@ TEST_P(SimulatedEdge, GoesOnWithoutDirectoriesAlsoAfterSuperPeersRestart) {
 }
 
 TEST_P(SimulatedEdge, ServesAgainAfterItsOwnRestartAndTheHomes) {
-  for (auto* node : {world.find("edge"), &home}) {
+  for (auto* node : {world.find("eu/edge/1"), &home}) {
     node->crash();
     node->boot();
     world.run_for(100ms);

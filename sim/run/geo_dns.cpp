@@ -1,0 +1,76 @@
+#include "sim/run/geo_dns.hpp"
+
+#include "sim/world/sim_edge.hpp"
+
+#include <algorithm>
+
+namespace hearth::sim {
+
+namespace {
+
+constexpr Millis check_every{2000};
+constexpr Millis answer_life{5000};
+constexpr int checks_to_drop = 2;
+constexpr int checks_to_restore = 3;
+
+}  // namespace
+
+GeoDns::GeoDns(People& people)
+    : people_(people),
+      host_(people.world().network().add_host("gdnsd", people.world().topology().regions.back(),
+                                              false)) {
+  for (const auto& node : people.world().nodes()) {
+    if (node->spec().role == drill::Role::edge) {
+      watched_.push_back({node.get()});
+    }
+  }
+  people.later(Millis(people.random().below(check_every.count())), [this] { check(); });
+}
+
+bool GeoDns::is_healthy(SimNode& edge) {
+  if (!edge.up() || people_.world().network().routes().way(edge.host(), host_).blocked) {
+    return false;
+  }
+  auto& status = edge.edge()->status;
+  return status.directories > 0 && status.regions[edge.spec().region].super_peers_open > 0;
+}
+
+void GeoDns::check() {
+  for (auto& each : watched_) {
+    each.contrary_checks = is_healthy(*each.edge) == each.is_up ? 0 : each.contrary_checks + 1;
+    if (each.contrary_checks == (each.is_up ? checks_to_drop : checks_to_restore)) {
+      each = {each.edge, !each.is_up};
+    }
+  }
+  people_.later(check_every, [this] { check(); });
+}
+
+/// If no region is healthy, the answer is the nearest.
+GeoDns::Edges GeoDns::answer(const std::string& region) const {
+  auto regions = people_.world().topology().regions;
+  std::ranges::rotate(regions, std::ranges::find(regions, region));
+  regions.push_back(region);
+  Edges edges;
+  for (std::size_t i = 0; edges.empty(); ++i) {
+    for (const auto& each : watched_) {
+      if (each.edge->spec().region == regions[i] && (each.is_up || i + 1 == regions.size())) {
+        edges.push_back(each.edge);
+      }
+    }
+  }
+  return edges;
+}
+
+GeoDns::Edges GeoDns::resolve(const std::string& region) {
+  const auto now = people_.world().engine().now();
+  auto& cached = cached_[region];
+  if (now >= cached.until) {
+    cached = {answer(region), now + answer_life};
+  }
+  auto edges = cached.edges;
+  std::ranges::rotate(
+      edges, edges.begin() + static_cast<std::ptrdiff_t>(people_.random().below(edges.size())));
+  return edges;
+}
+
+}  // namespace hearth::sim

@@ -1,0 +1,44 @@
+#pragma once
+
+#include "sim/run/people.hpp"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace hearth::sim {
+
+/// GeoDns stands for gdnsd with the files of `hearth dns generate`, and for the resolvers that
+/// cache its answers. docs/operating/dns.md has the times.
+class GeoDns final {
+ public:
+  using Edges = std::vector<const SimNode*>;
+
+  /// `people` outlives it. The world has edges.
+  explicit GeoDns(People& people);
+
+  /// The healthy edges of `region`, or else those of the next region that has some.
+  [[nodiscard]] Edges resolve(const std::string& region);
+
+ private:
+  struct Watched {
+    SimNode* edge = nullptr;
+    bool is_up = true;
+    int contrary_checks = 0;
+  };
+  struct Cached {
+    Edges edges;
+    Instant until;
+  };
+
+  void check();
+  [[nodiscard]] bool is_healthy(SimNode& edge);
+  [[nodiscard]] Edges answer(const std::string& region) const;
+
+  People& people_;
+  HostId host_;
+  std::vector<Watched> watched_;
+  std::map<std::string, Cached> cached_;  ///< By the region that asks.
+};
+
+}  // namespace hearth::sim
