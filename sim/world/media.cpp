@@ -17,7 +17,6 @@ constexpr std::size_t playlist_files = 2;
 /// A block is the marker and filler that follows from its number: a window of 64 bytes tells where
 /// it is.
 constexpr std::size_t block_bytes = 64;
-using Block = std::array<std::uint8_t, block_bytes>;
 
 std::uint64_t mixed(std::uint64_t value) {
   value += 0x9e3779b97f4a7c15;
@@ -28,32 +27,32 @@ std::uint64_t mixed(std::uint64_t value) {
 
 /// Every byte of every stream comes by here twice: a word is a sum, which the processor makes
 /// several of at once.
-Block block_of(std::uint64_t inode, std::uint64_t number) {
+void write_block(std::uint64_t inode, std::uint64_t number, std::uint8_t* to) {
   constexpr std::uint64_t factor = 0x9e3779b97f4a7c15;
   constexpr std::uint64_t words = block_bytes / sizeof(std::uint64_t);
   const auto first = (inode * 0x100000001b3 + number * words) * factor;
-  std::array<std::uint64_t, words> filler;
-  for (std::uint64_t i = 0; i < words; ++i) {
+  for (std::uint64_t i = plaintext_marker.size() / sizeof first; i < words; ++i) {
     const auto word = first + i * factor;
-    filler[i] = word ^ (word >> 32U);
+    const auto filler = word ^ (word >> 32U);
+    std::memcpy(to + i * sizeof filler, &filler, sizeof filler);
   }
-  Block block;
-  std::memcpy(block.data(), filler.data(), block.size());
-  std::memcpy(block.data(), plaintext_marker.data(), plaintext_marker.size());
-  return block;
+  std::memcpy(to, plaintext_marker.data(), plaintext_marker.size());
 }
 
-/// Calls `visit` with the right bytes for each part of `bytes_count` from `offset` on that lies in
-/// one block, and with where it begins; until that says to stop.
+/// Calls `visit` with the right bytes for each few blocks of `bytes_count` from `offset` on, and
+/// with where they begin; until that says to stop.
 template <class Visit>
 void visit_blocks(std::uint64_t inode, std::uint64_t offset, std::size_t bytes_count, Visit visit) {
+  std::array<std::uint8_t, 64 * block_bytes> blocks;
   std::size_t done = 0;
   while (done < bytes_count) {
     const auto at = offset + done;
-    const auto block = block_of(inode, at / block_bytes);
     const auto begin = static_cast<std::size_t>(at % block_bytes);
-    const auto count = std::min(block_bytes - begin, bytes_count - done);
-    if (!visit(done, BytesView(block).subspan(begin, count))) {
+    const auto count = std::min(blocks.size() - begin, bytes_count - done);
+    for (std::size_t i = 0; i < begin + count; i += block_bytes) {
+      write_block(inode, (at + i) / block_bytes, &blocks[i]);
+    }
+    if (!visit(done, BytesView(blocks).subspan(begin, count))) {
       return;
     }
     done += count;
