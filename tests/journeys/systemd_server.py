@@ -21,7 +21,8 @@ FILES = {
     "etc/group": f"root:x:0:\n{USER}:x:1000:\nnogroup:x:65534:\n",
     "etc/shadow": f"root:*:::::::\nsshd:*:::::::\n{USER}:*:::::::\n",
     "etc/sudoers": 'Defaults secure_path="/usr/sbin:/usr/bin", !fqdn\n'
-                   f"{USER} ALL=(root) NOPASSWD: /usr/sbin/hearth-fault, /usr/sbin/change-release\n",
+                   f"{USER} ALL=(root) NOPASSWD: /usr/sbin/hearth-fault, "
+                   "/usr/sbin/change-release\n",
     "etc/ssh/sshd_config": "HostKey /etc/ssh/host_key\nAuthorizedKeysFile /etc/ssh/authorized\n"
                            f"AuthenticationMethods publickey\nAllowUsers {USER}\n",
     "etc/systemd/system/journey.target":

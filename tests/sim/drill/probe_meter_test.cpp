@@ -33,7 +33,8 @@ RunOutcome measure_outage(const SteadyState& bound, Millis length, Millis timeou
   for (Millis at = 0s; at <= sampled.end; at += 200ms) {
     const auto now = meter_time(at);
     const bool is_down = at >= outage_begin && at < outage_begin + length;
-    for (const auto kind : {Wait::Kind::page, Wait::Kind::command, Wait::Kind::opening}) {
+    for (const auto kind :
+         {Wait::Kind::page, Wait::Kind::command, Wait::Kind::opening, Wait::Kind::edge}) {
       waiting.emplace_back(Wait{kind, 1, 1}, at);
       meter.began(waiting.back().first, now);
     }

@@ -33,7 +33,8 @@ TEST(DrillCheck, RefusesWhatRunRefusesInTheSameWords) {
   shell.write("typo.toml", small_drill_with("process.kill", "process.kil"));
   auto empty = small_drill_with("streams = { count = 1, rate_mbit = 1 }", "");
   shell.write("empty.toml", empty.erase(empty.find("clients = 2"), 11));
-  for (const std::string drill : {"typo.toml", "empty.toml", "none.toml", "upgrade-rollback"}) {
+  shell.write("waits.toml", "waits_for = [\"blobs\"]\n" + small_drill());
+  for (const std::string drill : {"typo.toml", "empty.toml", "none.toml", "waits.toml"}) {
     const auto checked = shell.run("hearth drill check " + drill);
     EXPECT_EQ(checked.exit_code, 2) << drill;
     EXPECT_EQ(checked.out, "");
