@@ -159,7 +159,7 @@ class Journey:
             seek("audio[data-active]", LONG_S - 8)
             browser.open(f"{self.url}/#/films")
             browser.click("a", FILM)
-            browser.click("a", "Play")
+            browser.click("a", "Start over")  # The home remembers where the phone stopped.
             seek("video", SEEK_S)
             assert_colour(browser.evaluate("""
                 const canvas = document.createElement("canvas").getContext("2d");
