@@ -2,6 +2,8 @@
 
 #include "sim/world/sim_edge.hpp"
 
+#include <range/v3/algorithm/rotate.hpp>
+
 #include <algorithm>
 
 namespace hearth::sim {
@@ -48,7 +50,7 @@ void GeoDns::check() {
 /// If no region is healthy, the answer is the nearest.
 GeoDns::Edges GeoDns::answer(const std::string& region) const {
   auto regions = people_.world().topology().regions;
-  std::ranges::rotate(regions, std::ranges::find(regions, region));
+  ranges::rotate(regions, std::ranges::find(regions, region));
   regions.push_back(region);
   Edges edges;
   for (std::size_t i = 0; edges.empty(); ++i) {
@@ -68,8 +70,8 @@ GeoDns::Edges GeoDns::resolve(const std::string& region) {
     cached = {answer(region), now + answer_life};
   }
   auto edges = cached.edges;
-  std::ranges::rotate(
-      edges, edges.begin() + static_cast<std::ptrdiff_t>(people_.random().below(edges.size())));
+  ranges::rotate(edges,
+                 edges.begin() + static_cast<std::ptrdiff_t>(people_.random().below(edges.size())));
   return edges;
 }
 
