@@ -158,7 +158,8 @@ class InventoryTest(LiveTest):
         self.cluster.order({"order": "pause", "process": "home", "for_ms": 4000})
         run = self.live_run(driver, 0)
         self.assertAlmostEqual(run["rtoMs"], 4000, delta=1000)
-        self.assertEqual(run["faults"][0]["toMs"], run["faults"][0]["fromMs"], "an invented end")
+        (fault,) = run["timeline"]["faults"]
+        self.assertEqual(fault["toMs"], fault["fromMs"], "an invented end")
         self.assertEqual(self.log.read_text(), "")
 
 
