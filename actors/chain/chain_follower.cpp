@@ -134,7 +134,7 @@ Result<void> ChainFollower::check(const ReadEvent& read) const {
   const auto* enrolled = enrolled_by(read);
   auto checked =
       chain_->check(read, enrolled != nullptr && ever_.contains(id_of(enrolled->device)));
-  if (HEARTH_MUTANT("continue-another-history") && !checked &&
+  if (HEARTH_MUTANT("continue-another-history") && enrolled != nullptr && !checked &&
       checked.error().code == ErrorCode::chain_moved) {
     return {};
   }
