@@ -25,6 +25,10 @@ std::string_view missing_workload(const Drill& drill, std::string_view probe) {
         workload.commands_per_s + workload.share_changes_per_s + workload.profile_changes_per_s;
     return rate > 0 ? "" : "commands_per_s";
   }
+  if (probe.starts_with("edge.")) {
+    const bool has_screens = workload.screens > 0 && drill.topology.edges_per_region > 0;
+    return workload.browsers_per_s > 0 || has_screens ? "" : "browsers_per_s";
+  }
   const bool needs_pages =
       probe.starts_with("browse.") || probe.starts_with("home.") || probe.starts_with("session.");
   return needs_pages && workload.browse_per_s == 0 ? "browse_per_s" : "";
