@@ -223,6 +223,7 @@ class RelayMachine {
   UsageOutbox usage_;
   SuspensionList suspended_;
   std::size_t bills_refused_ = 0;
+  std::optional<directory::UsageMonth> billed_month_;  ///< In which bills were last written.
   struct Closed {
     WallTime until;  ///< When the last certificate of its homes is over.
     NodeId said_by;

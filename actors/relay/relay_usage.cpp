@@ -27,8 +27,9 @@ Result<void> RelayMachine::check_outbox(const Peer& home) const {
   return {};
 }
 
+/// A refuted clock dates no bill, because directories refuse one whose month is yet to come.
 directory::UsageMonth RelayMachine::this_month() const {
-  return directory::month_of(clock_.now());
+  return billed_month_ && !clock_.trusted() ? *billed_month_ : directory::month_of(clock_.now());
 }
 
 void RelayMachine::charge(const PairMetered& metered) {
@@ -42,7 +43,8 @@ void RelayMachine::charge(const PairMetered& metered) {
 void RelayMachine::write_bills(Effects& out) {
   storage::Append append;
   append.stream = stream;
-  usage_.write(this_month(), sequence_ + 1, append);
+  billed_month_ = this_month();
+  usage_.write(*billed_month_, sequence_ + 1, append);
   if (append.rows.empty()) {
     return;
   }

@@ -174,6 +174,18 @@ TEST_F(RelayUsage, BeginsANewBillWithTheMonth) {
   EXPECT_EQ(bills[1].bytes.to_clients, 10U);
 }
 
+TEST_F(RelayUsage, KeepsItsMonthWhileItsClockIsRefuted) {
+  gather_all();
+  const auto pair = play();
+  meter(pair, 100);
+  clock.time += 400 * 24h;
+  clock.trust = Error{ErrorCode::clock_wrong, ""};
+  meter(pair, 10);
+  ASSERT_EQ(written().size(), 1U);
+  EXPECT_EQ(written()[0].month, directory::month_of(test::noon));
+  EXPECT_EQ(written()[0].bytes.to_clients, 110U);
+}
+
 /// Back-pressure: who has a bill already costs no room.
 TEST_F(RelayUsage, BeginsNoStreamsOfOthersWhenItsOutboxIsFull) {
   gather_all({.bills = 1});
