@@ -21,7 +21,7 @@ constexpr Millis guests_retry{5000};
 constexpr Millis guests_pause_least{
     2000};  ///< A stranger who knocks must not keep directories busy.
 constexpr Millis guests_budget{3000};
-constexpr std::size_t asked_at_once_max = 8;
+constexpr std::ptrdiff_t asked_at_once_max = 8;
 
 }  // namespace
 
@@ -101,14 +101,19 @@ LibraryScope HomeMachine::scope_of(const NodeId& client, Instant now) const {
 
 // ---- their chains ----
 
+/// The one that has been due for longest goes first, or a few could keep all others waiting.
 void HomeMachine::ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects) {
-  std::size_t under_way = 0;
-  for (auto& [grantee, followed] : followed_) {
-    under_way += followed.token != 0 ? 1 : 0;
-    if (followed.token != 0 || now < followed.due || under_way >= asked_at_once_max) {
-      continue;
+  const auto is_asked = [](const auto& entry) { return entry.second.token != 0; };
+  const auto due = [&](const auto& entry) {
+    return is_asked(entry) ? Instant::max() : entry.second.due;
+  };
+  for (auto under_way = std::ranges::count_if(followed_, is_asked); under_way < asked_at_once_max;
+       ++under_way) {
+    const auto next = std::ranges::min_element(followed_, {}, due);
+    if (next == followed_.end() || now < due(*next)) {
+      return;
     }
-    ++under_way;
+    auto& [grantee, followed] = *next;
     followed.asked = now;
     followed.directory = directory;
     followed.due = now + guests_period;
@@ -161,6 +166,8 @@ bool HomeMachine::take_grantee(const Answered& input, Instant now, HomeEffects& 
   }
   if (!fresh.value().empty() && length > trust_.length_of(account)) {
     followed.due = now;  // there is more
+  }
+  if (followed.due <= now || std::ssize(followed_) > asked_at_once_max) {
     ask_directory(now, effects);
   }
   drop_strangers(now, effects);

@@ -208,6 +208,21 @@ TEST_F(HomeGuests, TheChainOfAnAccountIsFollowedAsLongAsSomethingIsShared) {
   (void)again.step(TimerFired{1});
 }
 
+TEST_F(HomeGuests, EveryAccountIsAskedAfterWhileAStrangerKeepsKnocking) {
+  constexpr std::uint8_t accounts = 30;
+  const auto films = folder("Films");
+  for (std::uint8_t each = 1; each <= accounts; ++each) {
+    book.add(directory::ShareGranted{AccountId{{each}}, attic.id, films, 0}, owner);
+  }
+  pass();
+  fetched.clear();
+  for (int knock = 0; knock < 3; ++knock) {
+    EXPECT_EQ(tunnel(guest), ErrorCode::not_allowed);
+    pass(3s);
+  }
+  EXPECT_EQ(std::set(fetched.begin(), fetched.end()).size(), accounts);
+}
+
 TEST_F(HomeGuests, GuestsSurviveARestart) {
   grant({});
   test::MachineBench<HomeMachine> again(disk, config, clock);
