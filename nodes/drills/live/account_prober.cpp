@@ -296,11 +296,14 @@ Result<void> AccountProber::open(Millis budget) {
   return state_->refused ? Result<void>(*state_->refused) : Result<void>();
 }
 
+/// As in the simulator, three commands in four are changes, and one manager makes all changes of an
+/// account. Any manager reads, so that a stale answer in another region shows.
 void AccountProber::ask() {
   const auto account = seal::random_u64() % state_->accounts.size();
   const auto& managers = state_->accounts[account].managers;
-  auto& manager = *managers[seal::random_u64() % managers.size()];
-  if (seal::random_u64() % 2 == 0) {
+  const bool reads = seal::random_u64() % 4 == 0;
+  auto& manager = *managers[(reads ? seal::random_u64() : account) % managers.size()];
+  if (reads) {
     return state_->send({Kind::reads, account, 0}, manager, client::ListDevices{});
   }
   const auto name = ++state_->name_last;

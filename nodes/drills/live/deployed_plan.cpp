@@ -130,7 +130,9 @@ Result<LivePlan> plan_deployed(const Drill& drill, const Inventory& inventory, b
   for (const auto& fault : drill.method) {
     if (!std::holds_alternative<HealAll>(fault.action) &&
         struck_by(fault.action, plan.value().drill.topology).empty()) {
-      return unfit(fmt::format("the inventory has no server for {}", one_line(fault.action)));
+      return unfit(
+          fmt::format("the inventory has no server for {}: add one with that region and role",
+                      one_line(fault.action)));
     }
   }
   // The plan takes as many nodes from each region as the smallest has. A server beyond those would

@@ -164,8 +164,11 @@ class InventoryReader final {
     if (const auto file = path(probe, "ca_file"); !file.empty()) {
       const auto pem = read_text_file(file, Inventory::file_bytes_max);
       inventory_.trusted_root = pem ? pem.value() : "";
-      if (!pem) {
-        refuse(*probe.get("ca_file"), pem.error().detail);
+      if (inventory_.trusted_root.find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
+        refuse(*probe.get("ca_file"),
+               fmt::format("{}: name the CA's PEM file, or leave `ca_file` out if the system "
+                           "trusts that CA",
+                           pem ? file.string() + " has no PEM certificate" : pem.error().detail));
       }
     }
   }

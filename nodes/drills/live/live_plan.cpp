@@ -79,7 +79,9 @@ Result<void> check_names(const NodeChoice& choice, const LivePlan& plan) {
   for (const auto& name : choice.names) {
     if (std::none_of(there.begin(), there.end(),
                      [&name](const Node& node) { return node.name == name; })) {
-      return refused(fmt::format("the cluster has no process for {}", name));
+      return refused(fmt::format(
+          "the cluster has no process for {}: name another node in the drill, or add this one",
+          name));
     }
   }
   return {};

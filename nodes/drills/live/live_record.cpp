@@ -28,26 +28,19 @@ void LiveRecord::begin() {
   error_lines_before_ = error_lines_;
 }
 
-void LiveRecord::page_requested(std::size_t person, Instant at) {
+void LiveRecord::requested(const Wait& request, Instant at) {
   const std::lock_guard lock(mutex_);
-  meter_.began({Wait::Kind::page, person, 0}, at);
+  meter_.began(request, at);
 }
 
-void LiveRecord::asked_page(std::size_t person, Instant at, std::optional<Millis> took) {
+void LiveRecord::answered(const Wait& request, Instant at, std::optional<Millis> took) {
   const std::lock_guard lock(mutex_);
-  meter_.ended({Wait::Kind::page, person, 0}, at, took);
-  ++counters_[took ? "pages" : "pages that did not come"];
-}
-
-void LiveRecord::edge_requested(std::size_t browser, Instant at) {
-  const std::lock_guard lock(mutex_);
-  meter_.began({Wait::Kind::edge, browser, 0}, at);
-}
-
-void LiveRecord::asked_edge(std::size_t browser, Instant at, std::optional<Millis> took) {
-  const std::lock_guard lock(mutex_);
-  meter_.ended({Wait::Kind::edge, browser, 0}, at, took);
-  ++counters_[took ? "browsers served" : "browsers not served"];
+  meter_.ended(request, at, took);
+  if (request.kind == Wait::Kind::edge) {
+    ++counters_[took ? "browsers served" : "browsers not served"];
+  } else {
+    ++counters_[took ? "pages" : "pages that did not come"];
+  }
 }
 
 void LiveRecord::asked_stream(std::size_t player, Instant at) {

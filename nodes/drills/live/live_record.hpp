@@ -26,14 +26,10 @@ class LiveRecord final {
   /// How long the cluster took to come up is no part of its steady state.
   void begin();
 
-  /// Starts the wait that `asked_page` ends.
-  void page_requested(std::size_t person, Instant at);
-  /// A page of the home was asked by this person. `took`: nothing where it did not come.
-  void asked_page(std::size_t person, Instant at, std::optional<Millis> took);
-
-  /// The same for a phone or a screen.
-  void edge_requested(std::size_t browser, Instant at);
-  void asked_edge(std::size_t browser, Instant at, std::optional<Millis> took);
+  /// A person asks for a page, or a phone or a screen asks an edge.
+  void requested(const Wait& request, Instant at);
+  /// `took`: nothing where the answer did not come.
+  void answered(const Wait& request, Instant at, std::optional<Millis> took);
 
   // Of the player number `player`: it asks for a title, gets bytes, wants more of them.
   void asked_stream(std::size_t player, Instant at);

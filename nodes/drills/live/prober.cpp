@@ -147,25 +147,25 @@ void Prober::repeat(std::size_t people, double per_s, const std::function<void(s
   }
 }
 
-std::optional<Millis> Prober::fetch(TransferRequest request) const {
+void Prober::fetch(const Wait& wait, TransferRequest request) {
   request.budget = page_budget;
   request.on_body = [](BytesView) { return true; };
   request.on_wait = [this] { return !stopping(); };
   const auto begin = steady_now();
+  record_.requested(wait, begin);
   const auto head = cli::transfer(request);
-  return head && is_good(head.value().status)
-             ? std::optional(std::chrono::duration_cast<Millis>(steady_now() - begin))
-             : std::nullopt;
+  const auto took = std::chrono::duration_cast<Millis>(steady_now() - begin);
+  if (!stopping()) {
+    record_.answered(wait, steady_now(),
+                     head && is_good(head.value().status) ? std::optional(took) : std::nullopt);
+  }
 }
 
 void Prober::browse(std::size_t person) {
   TransferRequest request;
   request.url = library_.page_url;
   request.token = library_.token;
-  record_.page_requested(person, steady_now());
-  if (const auto took = fetch(std::move(request)); !stopping()) {
-    record_.asked_page(person, steady_now(), took);
-  }
+  fetch({Wait::Kind::page, person, 0}, std::move(request));
 }
 
 void Prober::use_edge(std::size_t browser, std::shared_ptr<void>* kept_connection) {
@@ -176,10 +176,7 @@ void Prober::use_edge(std::size_t browser, std::shared_ptr<void>* kept_connectio
   if (!library_.trusted_root.empty()) {
     request.trusted_root = library_.trusted_root;
   }
-  record_.edge_requested(browser, steady_now());
-  if (const auto took = fetch(std::move(request)); !stopping()) {
-    record_.asked_edge(browser, steady_now(), took);
-  }
+  fetch({Wait::Kind::edge, browser, 0}, std::move(request));
 }
 
 void Prober::play(std::size_t player, double bytes_per_s) {

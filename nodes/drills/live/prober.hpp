@@ -56,8 +56,7 @@ class Prober final {
  private:
   /// `people` threads call `ask` with their numbers, `per_s` times a second in all.
   void repeat(std::size_t people, double per_s, const std::function<void(std::size_t)>& ask);
-  /// How long it took. Nothing: it failed.
-  [[nodiscard]] std::optional<Millis> fetch(cli::TransferRequest request) const;
+  void fetch(const Wait& wait, cli::TransferRequest request);
   void browse(std::size_t person);
   void use_edge(std::size_t browser, std::shared_ptr<void>* kept_connection);
   void play(std::size_t player, double bytes_per_s);

@@ -189,6 +189,10 @@ TEST(DrillWarnings, NameBoundsThatTestNothing) {
               ElementsAre(HasSubstr(R"(write "at_least")")));
   EXPECT_THAT(of_bound("browse.p99", Side::at_least, 100),
               ElementsAre(HasSubstr(R"(write "at_most")")));
+  EXPECT_THAT(of_bound("edge.success_ratio", Side::at_least, 0.99),
+              ElementsAre(HasSubstr("add browsers_per_s")));
+  drill.workload.browsers_per_s = 1;
+  EXPECT_THAT(of_bound("edge.success_ratio", Side::at_least, 0.99), IsEmpty());
 }
 
 TEST(DrillWarnings, NameAnObjectiveForCommandsThatTestsNothing) {

@@ -81,7 +81,9 @@ TEST(LivePlan, TakesWhatStandsOfALargerDrill) {
   EXPECT_EQ(struck_by(plan.value().drill.method[0].action, stands).size(), 1U);
   drill = drill_of({KillProcess{named("us/super-peer/2")}});
   drill.topology.super_peers_per_region = 2;
-  EXPECT_EQ(refusal_of(drill), "the cluster has no process for us/super-peer/2");
+  EXPECT_EQ(refusal_of(drill),
+            "the cluster has no process for us/super-peer/2: name another node in the drill, or "
+            "add this one");
 }
 
 TEST(LivePlan, WantsRegionsAndDirectoriesToBeThere) {

@@ -24,8 +24,8 @@ TEST_F(LiveRecordTest, HasNothingToSayBeforeAnybodyAsked) {
 }
 
 TEST_F(LiveRecordTest, CountsPagesOfTheLastTenSeconds) {
-  record_.asked_page(1, at(0s), std::nullopt);
-  record_.asked_page(2, at(1s), 20ms);
+  record_.answered({Wait::Kind::page, 1, 0}, at(0s), std::nullopt);
+  record_.answered({Wait::Kind::page, 2, 0}, at(1s), 20ms);
   EXPECT_EQ(record_.probe("browse.success_ratio", at(1s)), 0.5);
   EXPECT_EQ(record_.probe("browse.p99", at(1s)), 20);
   EXPECT_EQ(record_.probe("session.connected_ratio", at(1s)), 0.5);
@@ -58,9 +58,9 @@ TEST_F(LiveRecordTest, SeesAStreamThatTrickles) {
 }
 
 TEST_F(LiveRecordTest, SeesAPageThatIsOverdue) {
-  record_.page_requested(1, at(0s));
+  record_.requested({Wait::Kind::page, 1, 0}, at(0s));
   EXPECT_EQ(record_.probe("home.reachable_ratio", at(2s)), 0);
-  record_.asked_page(1, at(3s), 3s);
+  record_.answered({Wait::Kind::page, 1, 0}, at(3s), 3s);
   EXPECT_EQ(record_.probe("home.reachable_ratio", at(3s)), 1);
   EXPECT_EQ(record_.probe("browse.success_ratio", at(3s)), 0);
 }
@@ -85,7 +85,7 @@ TEST_F(LiveRecordTest, CountsTitlesThatDidNotBegin) {
 }
 
 TEST_F(LiveRecordTest, ForgetsHowTheClusterCameUp) {
-  record_.asked_page(1, at(0s), std::nullopt);
+  record_.answered({Wait::Kind::page, 1, 0}, at(0s), std::nullopt);
   record_.saw_error_lines(7);
   record_.begin();
   EXPECT_FALSE(record_.probe("browse.success_ratio", at(1s)));
