@@ -26,21 +26,17 @@ LinkShell::LinkShell(const Parts& parts, LinkOptions options)
 }
 
 caf::message_handler LinkShell::handlers() {
+  // CAF tries them in this order, so the frequent ones come first.
   return {
+      [this](const SweepLink& sweep) { on_sweep(sweep.alarm); },
+      [this](const Ask& ask) { take(ask); },
+      [this](const Tell& tell) { take(tell); },
+      [this](const Reply& reply) { take(reply); },
       [this](BindActor& bind) {
         machine_.bind(bind.name);
         actors_[std::move(bind.name)] = std::move(bind.actor);
       },
       [this](WatchPeers& watch) { on_watch(std::move(watch.actor)); },
-      [this](const Ask& ask) { on_ask(ask); },
-      [this](const Tell& tell) {
-        machine_.tell(tell, now());
-        settle();
-      },
-      [this](const Reply& reply) {
-        machine_.reply(reply, now());
-        settle();
-      },
       [this](const LinkOrder& order) {
         machine_.order(order, now());
         settle();
@@ -53,7 +49,6 @@ caf::message_handler LinkShell::handlers() {
       [this](const PreferRegion& near) {
         announce(NodesListed{machine_.nodes(), near.region});
       },
-      [this](const SweepLink& sweep) { on_sweep(sweep.alarm); },
   };
 }
 
@@ -78,7 +73,17 @@ void LinkShell::closed(std::uint64_t connection) {
   settle();
 }
 
-void LinkShell::on_ask(const Ask& ask) {
+void LinkShell::take(const Tell& tell) {
+  machine_.tell(tell, now());
+  settle();
+}
+
+void LinkShell::take(const Reply& reply) {
+  machine_.reply(reply, now());
+  settle();
+}
+
+void LinkShell::take(const Ask& ask) {
   const auto asker = ++asker_last_;
   askers_.emplace(asker, parts_.self->current_sender());
   machine_.ask(asker, ask, now());
@@ -111,7 +116,9 @@ void LinkShell::settle() {
   for (auto& output : machine_.take_outputs()) {
     carry_out(output);
   }
-  is_excused = machine_.needs_no_directory();
+  if (const bool needs_none = machine_.needs_no_directory(); is_excused != needs_none) {
+    is_excused = needs_none;
+  }
   arm();
 }
 
@@ -151,7 +158,7 @@ void LinkShell::carry_out(LinkOutput& output) {
 
 /// An alarm cannot be taken back: a later one that is under way is still good when its time comes.
 void LinkShell::arm() {
-  const auto at = now().now;
+  const auto at = parts_.self->clock().now();
   const auto wake = machine_.wake_at(at);
   if (!wake || (!alarms_.empty() && alarms_.back() <= *wake)) {
     return;

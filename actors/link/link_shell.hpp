@@ -39,13 +39,17 @@ class LinkShell final {
   /// BindActor, WatchPeers, Ask, Tell, Reply, LinkOrder, OfferNodeList and the shell's own timer.
   [[nodiscard]] caf::message_handler handlers();
 
+  // What the handlers do with these messages. Call them while the actor handles one.
+  void take(const Ask& ask);
+  void take(const Tell& tell);
+  void take(const Reply& reply);
+
   [[nodiscard]] std::uint64_t accepted(const std::string& source);
   void received(std::uint64_t connection, BytesView bytes);
   void written(std::uint64_t connection, std::size_t unsent);
   void closed(std::uint64_t connection);
 
  private:
-  void on_ask(const Ask& ask);
   void on_watch(caf::actor watcher);
   void on_sweep(Instant alarm);
   [[nodiscard]] LinkTime now() const;

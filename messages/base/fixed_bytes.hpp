@@ -24,7 +24,11 @@ struct FixedBytes {
   static constexpr std::size_t size = Size;
   std::array<std::uint8_t, Size> bytes{};
 
-  auto operator<=>(const FixedBytes&) const = default;
+  bool operator==(const FixedBytes&) const = default;
+  /// Ids are random, so in a map the first byte mostly decides, without a call of memcmp.
+  std::strong_ordering operator<=>(const FixedBytes& other) const {
+    return bytes[0] != other.bytes[0] ? bytes[0] <=> other.bytes[0] : bytes <=> other.bytes;
+  }
 
   [[nodiscard]] bool is_zero() const { return *this == FixedBytes{}; }
   [[nodiscard]] BytesView view() const { return bytes; }

@@ -2,6 +2,7 @@
 
 #include "sim/promises/checkers.hpp"
 
+#include <bitset>
 #include <set>
 #include <string_view>
 
@@ -9,10 +10,31 @@ namespace hearth::sim {
 
 namespace {
 
-/// Every byte of every stream comes by here: a search from one first letter to the next.
+constexpr std::size_t pair_stride = plaintext_marker.size() - 1;
+
+std::size_t pair_at(const std::uint8_t* bytes) {
+  return bytes[0] | (std::size_t{bytes[1]} << 8U);
+}
+
+/// Every byte of every stream comes by here twice. Wherever the marker lies, it covers one of the
+/// pairs of bytes at `pair_stride`, so only the surroundings of a pair that it has are searched.
 bool is_clear(BytesView bytes) {
+  static const auto is_of_marker = [] {
+    std::bitset<1U << 16U> pairs;
+    for (std::size_t at = 0; at < pair_stride; ++at) {
+      pairs.set(pair_at(reinterpret_cast<const std::uint8_t*>(&plaintext_marker[at])));
+    }
+    return pairs;
+  }();
   const std::string_view text(reinterpret_cast<const char*>(bytes.data()), bytes.size());
-  return text.find(plaintext_marker) != std::string_view::npos;
+  for (auto at = pair_stride - 1; at + 1 < bytes.size(); at += pair_stride) {
+    if (is_of_marker[pair_at(&bytes[at])] &&
+        text.substr(at + 1 - pair_stride, 2 * pair_stride).find(plaintext_marker) !=
+            std::string_view::npos) {
+      return true;
+    }
+  }
+  return false;
 }
 
 class Blindness final : public Checker {

@@ -73,10 +73,10 @@ Frame::Frame(Octets key, Octets nonce, Octets associated) {
 template <bool opens>
 void Frame::turn(unsigned char* to, Octets from) {
   const auto length = from.size();
-  const auto turned = [this](const Block& in) {
+  const auto turned = [pad = pad_](const Block& in) {
     Block out = in;
     for (std::size_t i = 0; i < lanes; ++i) {
-      out[i] ^= pad_[i];
+      out[i] ^= pad[i];
     }
     return out;
   };

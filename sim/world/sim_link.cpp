@@ -156,13 +156,9 @@ struct SimLinkState {
 /// would of one that was lost; who answers is heard as one whose answer did not come. What is lost
 /// takes no credit of the link.
 caf::message_handler sieve(caf::event_based_actor* self, const std::shared_ptr<SimLinkParts>& parts,
-                           caf::message_handler shell) {
+                           link::LinkShell& shell) {
   const auto is_lost = [parts](const NodeId& to, const Envelope& envelope) {
     return parts->filters->drops(parts->link.self.identity.id, to, envelope);
-  };
-  auto pass = [shell](auto& input) mutable {
-    auto message = caf::make_message(std::move(input));
-    shell(message);
   };
   const Error lost{ErrorCode::timed_out, "the message was lost"};
   const auto answer_late = [self, lost](const Ask& ask) {
@@ -173,26 +169,26 @@ caf::message_handler sieve(caf::event_based_actor* self, const std::shared_ptr<S
     }
   };
   return {
-      [is_lost, pass, answer_late](Ask& ask) mutable {
+      [is_lost, &shell, answer_late](const Ask& ask) {
         if (is_lost(ask.to, ask.envelope)) {
           answer_late(ask);
         } else {
-          pass(ask);
+          shell.take(ask);
         }
       },
-      [is_lost, pass](Tell& tell) mutable {
+      [is_lost, &shell](const Tell& tell) {
         if (!is_lost(tell.to, tell.envelope)) {
-          pass(tell);
+          shell.take(tell);
         }
       },
-      [is_lost, pass, lost, parts](Reply& reply) mutable {
+      [is_lost, &shell, lost, parts](Reply& reply) {
         if (reply.answer && is_lost(reply.to.node, reply.answer.value())) {
           reply.answer = lost;
         } else if (reply.answer) {
           reply.answer = parts->filters->answered(parts->link.self.identity.id, reply.to.node,
                                                   std::move(reply.answer.value()));
         }
-        pass(reply);
+        shell.take(reply);
       },
   };
 }
@@ -207,12 +203,11 @@ caf::behavior sim_link(caf::stateful_actor<SimLinkState>* self,
       link::LinkShell::Parts{self, state.wire.get(), parts->wall, parts->counters.get(), failed},
       parts->link);
   state.wire->start(*state.shell, sink_of(*parts->timers, self), parts->listen);
-  const auto shell = state.shell->handlers();
   // What comes most is first: handlers are tried in their order.
   return caf::message_handler{
       [wire = state.wire.get()](SocketEvent& event) { wire->on_event(event); }}
-      .or_else(sieve(self, parts, shell))
-      .or_else(shell);
+      .or_else(sieve(self, parts, *state.shell))
+      .or_else(state.shell->handlers());
 }
 
 }  // namespace

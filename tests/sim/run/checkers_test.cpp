@@ -61,6 +61,19 @@ TEST_F(CheckersTest, AHouseholdsOwnPageIsInOrderAndAnothersIsNot) {
   EXPECT_EQ(broken(), "P3 ");
 }
 
+TEST_F(CheckersTest, SeesTheMarkerOfPlaintextWhereverItLies) {
+  const auto server = world.nodes().front()->host();
+  for (std::size_t before = 0; before < 24; ++before) {
+    Bytes bytes(before, 'H');
+    bytes.insert(bytes.end(), plaintext_marker.begin(), plaintext_marker.end() - 1);
+    world.network().tap(server, server, bytes);
+    ASSERT_EQ(record.violations().size(), before);
+    bytes.push_back(static_cast<std::uint8_t>(plaintext_marker.back()));
+    world.network().tap(server, server, bytes);
+    ASSERT_EQ(record.violations().size(), before + 1);
+  }
+}
+
 /// The first household shares an album with the second.
 class SharingCheckerTest : public CheckersTest {
  protected:
