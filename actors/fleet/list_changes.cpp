@@ -50,7 +50,7 @@ Result<seal::NodeList> with_member(seal::NodeList list, const seal::NodeList& ro
   if (std::find(list.nodes.begin(), list.nodes.end(), member) != list.nodes.end()) {
     return list;
   }
-  std::erase_if(list.nodes, [&](const auto& node) {
+  std::erase_if(list.nodes.edit(), [&](const auto& node) {
     return node.keys.signing == member.keys.signing ||
            (share_an_address(node, member) && !has_key_of(root_list, node) &&
             !is_connected(node.id()));
@@ -77,7 +77,7 @@ Result<seal::NodeList> without_members(seal::NodeList list, const seal::NodeList
   if (std::any_of(root_list.nodes.begin(), root_list.nodes.end(), is_named)) {
     return listed_by_root();
   }
-  std::erase_if(list.nodes, is_named);
+  std::erase_if(list.nodes.edit(), is_named);
   return list;
 }
 

@@ -39,7 +39,8 @@ struct LinkOptions {
   std::vector<SigningKey> roots;  ///< Who may sign the next one.
   LinkLimits limits;
   std::uint64_t seed = 0;  ///< Of the jitter of dialling; need not be secret.
-  Bytes signed_list = {};  ///< The bytes of `nodes`. Without them the link exchanges no lists.
+  /// The bytes of `nodes`. Without them the link exchanges no lists.
+  seal::SignedListBytes signed_list = {};
   /// A server whose clock is refuted by the others does not tell the time again.
   std::function<bool()> is_clock_trusted = [] { return true; };
 };

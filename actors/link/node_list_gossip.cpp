@@ -20,7 +20,7 @@ OutFrame version_frame(const seal::NodeListVersion& version) {
 
 }  // namespace
 
-NodeListGossip::NodeListGossip(std::vector<SigningKey> roots, Bytes signed_list,
+NodeListGossip::NodeListGossip(std::vector<SigningKey> roots, seal::SignedListBytes signed_list,
                                seal::NodeListVersion version)
     : roots_(std::move(roots)), signed_list_(std::move(signed_list)), version_(version) {}
 
@@ -64,7 +64,7 @@ Result<seal::NodeList> NodeListGossip::adopt(BytesView signed_list) {
                                                " is not newer than " +
                                                std::to_string(version_.serial)};
   }
-  signed_list_.assign(signed_list.begin(), signed_list.end());
+  signed_list_ = Bytes(signed_list.begin(), signed_list.end());
   version_ = list.value().version();
   for (const auto& entry : sent_) {
     to_announce_.insert(entry.first);
@@ -87,13 +87,13 @@ std::vector<std::pair<std::uint64_t, OutFrame>> NodeListGossip::take_frames(Inst
     burst_sent_ += signed_list_.size();
     frames.emplace_back(
         session,
-        OutFrame{{.kind = FrameKind::node_list, .traffic = TrafficClass::bulk}, {}, signed_list_});
+        OutFrame{{.kind = FrameKind::node_list, .traffic = TrafficClass::bulk}, {}, signed_list()});
   }
   return frames;
 }
 
 Bytes NodeListGossip::download() const {
-  return encode_list_download({roots_, signed_list_});
+  return encode_list_download({roots_, signed_list()});
 }
 
 }  // namespace hearth::link

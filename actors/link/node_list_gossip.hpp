@@ -23,7 +23,8 @@ class NodeListGossip {
   static constexpr Millis burst_period{250};
 
   /// `signed_list` has been verified, and has `version`.
-  NodeListGossip(std::vector<SigningKey> roots, Bytes signed_list, seal::NodeListVersion version);
+  NodeListGossip(std::vector<SigningKey> roots, seal::SignedListBytes signed_list,
+                 seal::NodeListVersion version);
 
   void add(std::uint64_t session);
   void remove(std::uint64_t session);
@@ -45,7 +46,7 @@ class NodeListGossip {
 
  private:
   std::vector<SigningKey> roots_;
-  Bytes signed_list_;
+  seal::SignedListBytes signed_list_;
   seal::NodeListVersion version_;
   std::map<std::uint64_t, seal::NodeListVersion> sent_;  ///< The last list sent, by session.
   std::set<std::uint64_t> to_announce_;

@@ -81,7 +81,7 @@ Result<NodeList> verify_root_list(BytesView signed_list, const std::vector<Signi
 }
 
 std::vector<ListedNode> directories_in(const NodeList& list) {
-  auto nodes = list.nodes;
+  auto nodes = list.nodes.get();
   std::erase_if(nodes, [](const ListedNode& node) { return node.role != Role::directory; });
   std::sort(nodes.begin(), nodes.end(), [](const ListedNode& one, const ListedNode& other) {
     return one.keys.signing < other.keys.signing;

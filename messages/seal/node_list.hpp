@@ -3,6 +3,7 @@
 
 #include "messages/base/ids.hpp"
 #include "messages/base/result.hpp"
+#include "messages/base/shared_vector.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/identity.hpp"
 
@@ -41,10 +42,13 @@ struct NodeListVersion {
   friend auto operator<=>(const NodeListVersion&, const NodeListVersion&) = default;
 };
 
+/// A node list as it was signed.
+using SignedListBytes = SharedVector<std::uint8_t>;
+
 struct NodeList {
   std::uint64_t serial = 0;  ///< Only grows.
   WallTime not_after;
-  std::vector<ListedNode> nodes;  ///< 1 to `limits::nodes_max`, no key twice.
+  SharedVector<ListedNode> nodes;  ///< 1 to `limits::nodes_max`, no key twice.
   /// Above zero, the root lets the listed directories amend the list and renew it for this long.
   Millis lease{0};
   /// Counts the amendments of this serial that changed more than `not_after`.

@@ -28,9 +28,9 @@ seal::NodeList with_wrong_entries(seal::NodeList list, const std::vector<SimNode
                        [&entry](const SimNode* node) { return node->id() == entry.id(); });
   };
   if (how == drill::ListMistake::omit) {
-    std::erase_if(list.nodes, is_hit);
+    std::erase_if(list.nodes.edit(), is_hit);
   }
-  for (auto& entry : list.nodes) {
+  for (auto& entry : list.nodes.edit()) {
     if (is_hit(entry)) {
       entry.control.front().host += ".invalid";
       for (auto& endpoint : entry.data) {

@@ -17,11 +17,14 @@ hearth_layer(sim_world FOLDER sim
     world/route.hpp world/served_stream.hpp world/sim_client.hpp world/sim_home.hpp
     world/sim_link.hpp world/sim_relay_engine.hpp world/sim_socket.hpp world/trace.hpp
     world/world.hpp world/sim_edge.hpp world/sim_site.hpp world/sim_splicer.hpp
-    world/folder_tree.hpp
+    world/folder_tree.hpp world/list_keeper.hpp
     world/sim_store.hpp
     world/alarm.hpp world/sim_door.hpp world/sim_paths.hpp world/sim_pool.hpp
-  INTERNAL world/sim_passwords.hpp world/list_keeper.hpp world/paced_clock.hpp
+  INTERNAL world/sim_passwords.hpp world/paced_clock.hpp
   PUBLIC hearth::actors hearth::edge_machines hearth::sim_disk hearth::drill
     hearth::event_machines
   PRIVATE fmt::fmt PkgConfig::SODIUM ${CMAKE_DL_LIBS})
+# Every byte of every stream passes loops in these files that only -O3 unrolls.
+set_source_files_properties(light_arithmetic.cpp media.cpp PROPERTIES
+  COMPILE_OPTIONS $<$<CONFIG:Release>:-O3> SKIP_PRECOMPILE_HEADERS ON)
 target_precompile_headers(hearth_sim_world REUSE_FROM hearth_actors)

@@ -8,11 +8,21 @@
 
 namespace hearth::sim {
 
-ListKeeper::ListKeeper(std::vector<SigningKey> roots, Role role, const WallClock& clock,
-                       Download download)
-    : roots_(std::move(roots)), role_(role), clock_(clock), download_(std::move(download)) {}
+Result<ListVerifier::Signed> ListVerifier::verify(const seal::SignedListBytes& signed_list) {
+  if (!last_ || last_->bytes != signed_list) {
+    auto list = seal::verify_node_list(signed_list.get(), roots, WallTime{});
+    if (!list) {
+      return list.error();
+    }
+    last_ = Signed{signed_list, std::move(list.value())};
+  }
+  return *last_;
+}
 
-void ListKeeper::write_file(Bytes signed_list) {
+ListKeeper::ListKeeper(ListVerifier& verifier, Role role, const WallClock& clock, Download download)
+    : verifier_(verifier), role_(role), clock_(clock), download_(std::move(download)) {}
+
+void ListKeeper::write_file(seal::SignedListBytes signed_list) {
   file_ = std::move(signed_list);
   has_file_changed_ = true;
 }
@@ -20,11 +30,6 @@ void ListKeeper::write_file(Bytes signed_list) {
 void ListKeeper::wipe() {
   stored_.reset();
   serial_followed_ = 0;
-}
-
-Result<ListKeeper::Signed> ListKeeper::verify(const Bytes& signed_list) const {
-  auto list = seal::verify_node_list(signed_list, roots_, WallTime{});
-  return list ? Result<Signed>(Signed{signed_list, std::move(list.value())}) : list.error();
 }
 
 Result<void> ListKeeper::check_dates(const seal::NodeList& list) const {
@@ -48,7 +53,7 @@ Result<void> ListKeeper::load(const seal::Identity& self) {
   has_file_changed_ = false;
   struck_by_ = {};
   download_pause_ = Millis{0};
-  const auto configured = verify(file_);
+  const auto configured = verifier_.verify(file_);
   if (!configured) {
     return configured.error();
   }
@@ -68,7 +73,7 @@ Result<void> ListKeeper::load(const seal::Identity& self) {
 
 Result<void> ListKeeper::check_server() {
   if (!check_dates(current_.list)) {
-    const auto fetched = verify(download_(current_.list));
+    const auto fetched = verifier_.verify(download_(current_.list));
     if (fetched && seal::supersedes(fetched.value().list, current_.list.version())) {
       current_ = fetched.value();
     }
@@ -91,7 +96,8 @@ Result<bool> ListKeeper::poll(const link::LinkCounters& link, Instant now) {
   download_if_cut_off(link, now);
   // Asking whether the clock is trusted costs more than the rest of a poll.
   if (role_ == Role::directory && current_.list.is_delegated() && clock_.trusted()) {
-    if (const auto due = seal::renewal_if_due(current_.bytes, current_.list, self_, clock_.now())) {
+    if (const auto due =
+            seal::renewal_if_due(current_.bytes.get(), current_.list, self_, clock_.now())) {
       offer(*due);
     }
   }
@@ -104,7 +110,7 @@ Result<bool> ListKeeper::poll(const link::LinkCounters& link, Instant now) {
 
 /// A bad file changes nothing. One that strikes this node ends it.
 Result<void> ListKeeper::read_changed_file() {
-  const auto loaded = verify(file_);
+  const auto loaded = verifier_.verify(file_);
   if (!loaded || !check_dates(loaded.value().list) ||
       seal::is_rollback(loaded.value().list.serial, current_.list.serial)) {
     return {};
@@ -118,10 +124,10 @@ Result<void> ListKeeper::read_changed_file() {
 }
 
 void ListKeeper::offer(const Bytes& signed_list) {
-  if (signed_list == current_.bytes) {
+  if (signed_list == current_.bytes.get()) {
     return;
   }
-  auto offered = verify(signed_list);
+  auto offered = verifier_.verify(signed_list);
   const auto known = std::max(current_.list.version(), struck_by_);
   if (!offered || !seal::supersedes(offered.value().list, known)) {
     return;

@@ -12,24 +12,38 @@
 
 namespace hearth::sim {
 
+/// ListVerifier checks node lists against the roots of a world. It remembers the last good one,
+/// which thousands of nodes then share.
+class ListVerifier {
+ public:
+  struct Signed {
+    seal::SignedListBytes bytes;
+    seal::NodeList list;
+  };
+
+  [[nodiscard]] Result<Signed> verify(const seal::SignedListBytes& signed_list);
+
+  std::vector<SigningKey> roots;
+
+ private:
+  std::optional<Signed> last_;
+};
+
 /// ListKeeper keeps a simulated node on the newest node list. It stands in for the files and the
 /// downloads of a process's `NodeListKeeper`; both decide by messages/seal/node_list_rules.hpp.
 ///
 /// It outlives the node's processes. Call `load` at each start, then `poll` every second.
 class ListKeeper {
  public:
-  struct Signed {
-    Bytes bytes;
-    seal::NodeList list;
-  };
+  using Signed = ListVerifier::Signed;
   /// Returns the newest list that the servers of `known` hand out; empty if none answers.
   using Download = std::function<Bytes(const seal::NodeList& known)>;
 
-  /// `clock` outlives the keeper.
-  ListKeeper(std::vector<SigningKey> roots, Role role, const WallClock& clock, Download download);
+  /// `verifier` and `clock` outlive the keeper.
+  ListKeeper(ListVerifier& verifier, Role role, const WallClock& clock, Download download);
 
   /// Replaces the file that the operator maintains.
-  void write_file(Bytes signed_list);
+  void write_file(seal::SignedListBytes signed_list);
   /// Forgets what the node had stored in its data folder.
   void wipe();
 
@@ -41,7 +55,6 @@ class ListKeeper {
   [[nodiscard]] const Signed& current() const { return current_; }
 
  private:
-  [[nodiscard]] Result<Signed> verify(const Bytes& signed_list) const;
   [[nodiscard]] Result<void> check_dates(const seal::NodeList& list) const;
   [[nodiscard]] Result<void> check_listed(const seal::NodeList& list) const;
   [[nodiscard]] Result<void> check_server();
@@ -49,14 +62,14 @@ class ListKeeper {
   void offer(const Bytes& signed_list);
   void download_if_cut_off(const link::LinkCounters& link, Instant now);
 
-  std::vector<SigningKey> roots_;
+  ListVerifier& verifier_;
   Role role_;
   const WallClock& clock_;
   Download download_;
   seal::Identity self_;
 
   // What is on the node's disk.
-  Bytes file_;
+  seal::SignedListBytes file_;
   std::optional<Signed> stored_;
   std::uint64_t serial_followed_ = 0;
 

@@ -5,7 +5,6 @@
 #include "actors/replication/replicas.hpp"
 #include "actors/roles/roles.hpp"
 #include "actors/runtime/placement.hpp"
-#include "sim/world/list_keeper.hpp"
 #include "sim/world/post.hpp"
 #include "sim/world/sim_edge.hpp"
 #include "sim/world/sim_link.hpp"
@@ -67,7 +66,7 @@ SimNode::SimNode(NodeWorld& world, NodeParts parts)
       clock_(*world.engine),
       compared_(clock_, counters_->clocks, [&world] { return world.engine->now(); }),
       lists_(std::make_unique<ListKeeper>(
-          world.roots, link_role(parts_.spec.role), compared_,
+          world.lists, link_role(parts_.spec.role), compared_,
           [this](const seal::NodeList& known) { return world_.download(parts_.host, known); })) {
   lists_->write_file(parts_.signed_list);
 }
@@ -230,8 +229,8 @@ LinkMaker SimNode::link_maker() {
     link.link.self.started = world_.engine->now();
   }
   link.link.nodes = parts_.member.nodes;
-  link.link.signed_list = signed_list();
-  link.link.roots = world_.roots;
+  link.link.signed_list = lists_->current().bytes;
+  link.link.roots = world_.lists.roots;
   link.link.limits = world_.limits.link;
   link.link.seed = parts_.link_seed + lives_;
   link.wall = &clock_;

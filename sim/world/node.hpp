@@ -12,6 +12,7 @@
 #include "sim/drill/profile.hpp"
 #include "sim/world/clock.hpp"
 #include "sim/world/engine.hpp"
+#include "sim/world/list_keeper.hpp"
 #include "sim/world/media.hpp"
 #include "sim/world/message_filters.hpp"
 #include "sim/world/network.hpp"
@@ -32,7 +33,6 @@
 
 namespace hearth::sim {
 
-class ListKeeper;
 class SimEdge;
 class SimSite;
 class SimStore;
@@ -59,7 +59,7 @@ struct NodeWorld {
   Observer* observer = nullptr;
   NodeLimits limits;
   const drill::Profile* profile = nullptr;
-  std::vector<SigningKey> roots;  ///< Whose node lists count.
+  ListVerifier lists;
   /// A process could not start, or ended by itself.
   std::function<void(const std::string& node, const Error& why)> failed;
   /// The newest node list that the servers of `known` hand out to `host`; empty if none answers.
@@ -75,9 +75,9 @@ struct NodeParts {
   std::unique_ptr<Media> media;  ///< Of a home.
   bool manages = false;          ///< A client that is its household's manager.
   std::uint64_t link_seed = 0;
-  bool serves_browsers = false;  ///< A home whose owner has turned HTTPS on.
-  Bytes signed_list = {};        ///< The file of `member.nodes`.
-  Bytes edge_permit = {};        ///< With one, a client is an edge.
+  bool serves_browsers = false;            ///< A home whose owner has turned HTTPS on.
+  seal::SignedListBytes signed_list = {};  ///< The file of `member.nodes`.
+  Bytes edge_permit = {};                  ///< With one, a client is an edge.
 };
 
 /// Calls from outside of actors only: between two messages.

@@ -97,7 +97,7 @@ World::World(const WorldOptions& options, Observer& observer)
   if (!options.real_seal.value_or(random_.fork("seal").chance(real_seals))) {
     light_seal_.emplace();
   }
-  node_world_.roots = {seal::signing_key_of(root_)};
+  node_world_.lists.roots = {seal::signing_key_of(root_)};
   engine_.watch = [this](const Engine::Step& step, const auto& text) {
     trace_.step(engine_.now(), step.drawn, step.ready, text);
   };

@@ -164,7 +164,7 @@ class World final {
   Random keys_;
   seal::SecretKey root_;
   seal::NodeList list_;
-  Bytes signed_list_;  ///< The one that was rolled out last.
+  seal::SignedListBytes signed_list_;  ///< The one that was rolled out last.
   bool has_lost_history_ = false;
   Instant listed_at_{};  ///< When the list was signed last.
   std::map<const SimNode*, Instant> struck_;

@@ -93,7 +93,7 @@ void World::replace(SimNode& node) {
 
 void World::replace_directories(const SimNode* survivor) {
   has_lost_history_ = true;
-  std::erase_if(list_.nodes, [survivor](const seal::ListedNode& entry) {
+  std::erase_if(list_.nodes.edit(), [survivor](const seal::ListedNode& entry) {
     return entry.role == Role::directory && (survivor == nullptr || entry.id() != survivor->id());
   });
   for (const auto& node : nodes_) {
@@ -133,7 +133,7 @@ void World::strike(const SimNode& node) {
 }
 
 void World::strike(const NodeId& id) {
-  std::erase_if(list_.nodes, [&id](const auto& node) { return node.id() == id; });
+  std::erase_if(list_.nodes.edit(), [&id](const auto& node) { return node.id() == id; });
   publish_list();
 }
 

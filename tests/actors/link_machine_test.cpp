@@ -431,7 +431,7 @@ TEST_F(LinkMachineTest, ReplacesTheNodeListAndDropsWhoIsStruck) {
   EXPECT_EQ(a.list_told, 2U);
 
   list.serial = 3;
-  std::erase_if(list.nodes, [&](const auto& node) { return node.id() == b.id(); });
+  std::erase_if(list.nodes.edit(), [&](const auto& node) { return node.id() == b.id(); });
   ASSERT_TRUE(a.machine.replace_nodes(sign_node_list(list, root_seed), world.at()).ok());
   world.settle(a);
   EXPECT_FALSE(a.is_up(b));

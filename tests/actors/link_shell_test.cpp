@@ -201,7 +201,7 @@ TEST_F(LinkShellTest, TakesANewerNodeList) {
   connect();
   auto list = cluster_list();
   list.serial = 2;
-  list.nodes.erase(list.nodes.begin());
+  list.nodes.edit().erase(list.nodes.begin());
   caf::anon_send(device.heard.link, link::OfferNodeList{sign_node_list(list, root_seed)});
   run();
   EXPECT_EQ(device.heard.downs.size(), 1U);

@@ -89,7 +89,7 @@ TEST_F(ManagerDirectories, AreAskedAgainOnceTheNodeListHasOneAgain) {
   static_cast<void>(machine.step(PeerDown{nearest, 1}, {}));
   static_cast<void>(machine.step(lost(nobody.token), {}));
   NodesListed listed;
-  auto& node = listed.nodes.nodes.emplace_back();
+  auto& node = listed.nodes.nodes.edit().emplace_back();
   node.keys = hearth::testing::identity_of(3).keys;
   node.role = Role::directory;
   static_cast<void>(machine.step(listed, {}));

@@ -149,7 +149,8 @@ TEST_F(RelayBrowsers, CutsAnOpenConnectionWhenTheQuotaIsUsedUp) {
 
 TEST_F(RelayBrowsers, DropsAnEdgeWhoseIssuerIsStruck) {
   auto list = nodes();
-  std::erase_if(list.nodes, [this](const auto& node) { return node.id() == far_directory.id; });
+  std::erase_if(list.nodes.edit(),
+                [this](const auto& node) { return node.id() == far_directory.id; });
   EXPECT_EQ(only<DropPeer>(bench->step(NodesListed{list}).link).at(0).node, client.id);
   EXPECT_EQ(only<relay::DenyOpen>(open_from(client, "192.0.2.1").commands).size(), 1U);
 }

@@ -209,7 +209,7 @@ TEST_F(RelayMachineTest, TakesATicketOfTheHomeItself) {
 TEST_F(RelayMachineTest, RefusesATicketOfADirectoryThatMayIssueNone) {
   gather();
   auto newer = nodes();
-  newer.nodes.back().issues_tickets = false;
+  newer.nodes.edit().back().issues_tickets = false;
   (void)bench->step(NodesListed{newer});
   EXPECT_FALSE(offer(open_tunnel()));
   EXPECT_EQ(refused, ErrorCode::ticket_invalid);

@@ -61,7 +61,7 @@ TEST_F(NodeListAmendment, OnlyARootChangesDirectoriesSerialOrLease) {
       [](NodeList& each) { ++each.serial; }, [](NodeList& each) { each.lease *= 2; },
       [](NodeList& each) { each.nodes[0].control[0].host = "b.example"; },
       [](NodeList& each) { each.nodes[0].keys = identity_of(5).keys; },
-      [](NodeList& each) { each.nodes.erase(each.nodes.begin()); }};
+      [](NodeList& each) { each.nodes.edit().erase(each.nodes.begin()); }};
   for (const auto& change : changes) {
     auto amended = list;
     change(amended);

@@ -143,7 +143,7 @@ TEST(NodeList, IsRefusedWithValuesOutOfBoundsEvenWithAGoodSignature) {
 TEST(NodeList, IsCheckedBeforeItIsSigned) {
   using Change = std::function<void(NodeList&)>;
   const std::vector<std::pair<const char*, Change>> faults{
-      {"no node", [](NodeList& list) { list.nodes.clear(); }},
+      {"no node", [](NodeList& list) { list.nodes = {}; }},
       {"a home", [](NodeList& list) { list.nodes[0].role = Role::home; }},
       {"no region", [](NodeList& list) { list.nodes[0].region.clear(); }},
       {"a long region", [](NodeList& list) { list.nodes[0].region = std::string(17, 'a'); }},
@@ -181,7 +181,7 @@ TEST(NodeList, IsCheckedBeforeItIsSigned) {
 /// `count` directories with keys of their own and `endpoints`.
 NodeList list_of(std::uint32_t count, const std::vector<Endpoint>& endpoints) {
   auto list = good_list();
-  list.nodes.clear();
+  list.nodes = {};
   for (std::uint32_t i = 0; i < count; ++i) {
     ListedNode node{{}, Role::directory, "north", endpoints, {}, false};
     node.keys.signing.bytes[0] = node.keys.exchange.bytes[0] = static_cast<std::uint8_t>(i);

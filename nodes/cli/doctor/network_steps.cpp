@@ -146,7 +146,7 @@ std::vector<std::string> NetworkSteps::closed_ports() const {
 }
 
 std::vector<std::string> NetworkSteps::closed_super_peer_ports(seal::NodeList list) {
-  std::erase_if(list.nodes, [](const auto& node) { return node.role != Role::super_peer; });
+  std::erase_if(list.nodes.edit(), [](const auto& node) { return node.role != Role::super_peer; });
   static_cast<void>(dns(list));
   connect();
   return closed_ports();

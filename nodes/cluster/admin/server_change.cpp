@@ -91,7 +91,7 @@ Result<void> retire_server(ServerFolder& folder, const seal::Endpoint& address,
   const auto server = server_at(folder, address);
   for (const auto& lone : lone_super_peers(folder.list())) {
     if (lone.control.front() == address) {
-      auto nodes = folder.list().nodes;
+      auto nodes = folder.list().nodes.get();
       std::erase(nodes, lone);
       const auto root = folder.root_file(change.root);
       return root ? folder.sign(std::move(nodes), root.value(), change.now) : root.error();

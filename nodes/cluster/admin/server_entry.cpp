@@ -50,7 +50,7 @@ std::vector<ServerEntry> servers_of(const seal::NodeList& list) {
 }
 
 std::vector<seal::ListedNode> without_server(const seal::NodeList& list, const NodeId& id) {
-  auto nodes = list.nodes;
+  auto nodes = list.nodes.get();
   for (const auto& server : servers_of(list)) {
     if (server.id() == id) {
       std::erase_if(nodes, [&server](const seal::ListedNode& node) {

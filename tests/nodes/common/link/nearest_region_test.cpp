@@ -69,7 +69,8 @@ TEST(NearestRegion, IsNoneWhereNobodyAnswersInTime) {
 
 TEST(NearestRegion, IsTheOnlyOneWithoutAsking) {
   auto list = cluster_list();
-  list.nodes.erase(list.nodes.begin() + 1);  // the rest is in eu, under names that do not exist
+  list.nodes.edit().erase(list.nodes.begin() +
+                          1);  // the rest is in eu, under names that do not exist
   EXPECT_EQ(nearest_region(list, phone.identity.id, Millis{0}), "eu");
 }
 
