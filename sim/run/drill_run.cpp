@@ -3,6 +3,7 @@
 #include "messages/base/probe.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/drill/recovery.hpp"
+#include "sim/run/access_trial.hpp"
 #include "sim/run/aftermath.hpp"
 #include "sim/run/idle_workload.hpp"
 #include "sim/run/recovery_operator.hpp"
@@ -360,6 +361,9 @@ class Run final {
       }
       restart_everybody(town_);
       expect_bills_to_be_counted(town_);
+      if (drill_.workload.grant_changes_per_s > 0) {
+        try_access(town_);
+      }
     }
     record.finish();
     outcome_.staleness = record.staleness();

@@ -18,10 +18,14 @@ namespace {
 constexpr Millis screen_step{100};
 constexpr std::uint64_t steps_between_checks = 15;
 constexpr Millis streams_end_within{5000};
+constexpr std::chrono::minutes code_lasts{10};
+constexpr int wrong_codes_max = 10;
+constexpr int screens_max = 4;
 
 class SimScreens final : public std::enable_shared_from_this<SimScreens> {
  public:
-  SimScreens(People& people, SimNode& home) : people_(people), home_(home), life_(home.lives()) {}
+  SimScreens(People& people, SimNode& home)
+      : people_(people), home_(home), life_(home.lives()), began_(now()) {}
 
   void sign_in() {
     const bool in_lan = people_.random().chance(0.3);
@@ -63,7 +67,7 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
     home::ScreenKey id;
     std::string code;
     bool in_lan = false;
-    std::optional<Instant> ends_at = {};  ///< Once it is approved.
+    std::optional<Instant> ends_at = {};                        ///< Once it is approved.
     std::vector<std::pair<home::ScreenKey, ItemId>> urls = {};  ///< Only the last one is played.
   };
 
@@ -97,6 +101,10 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
       const auto& tv = tvs_.emplace_back(
           Tv{people_.draw_id<home::ScreenKey>(), std::to_string(tvs_.size()), random.chance(0.5)});
       HEARTH_CHECK(policy_.knock(tv.id, tv.code, tv.code, tv.in_lan, now()).ok());
+      if (policy_.knock({}, tv.code, "", false, now()) || policy_.admit(tv.id, true) != nullptr) {
+        people_.scene().violate("P13", home_.name(), "gives a code twice, or admits who waits");
+      }
+      policy_.end_with(tv.id);  // No login has this id.
     }
     auto& tv = tvs_[tvs_.size() - 1 - random.below(std::min<std::size_t>(tvs_.size(), 3))];
     const auto what = random.below(100);
@@ -122,15 +130,33 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
       return;  // The home refuses the phone's request.
     }
     const Millis length(people_.random().chance(0.5) ? 3000 : 3'600'000);
-    const home::Screen wanted{
-        .login = login_, .ends_at = wall() + length, .deadline = now() + length};
+    // The wall clock may be set in either direction, so the earlier of the two ends counts.
+    const auto wall_gains = people_.random().chance(0.5) ? length : Millis{0};
+    const home::Screen wanted{.login = login_,
+                              .ends_at = wall() + 2 * length - wall_gains,
+                              .deadline = now() + length + wall_gains};
+    const auto is_on = [this](const Tv& each) { return each.ends_at > now(); };
+    const bool is_young = now() < began_ + code_lasts;
+    const char* refusal = nullptr;
+    if (is_young && wrong_codes_ >= wrong_codes_max) {
+      refusal = "too many codes were wrong";
+    } else if (tv.ends_at) {
+      refusal = "its code was used";
+      ++wrong_codes_;
+    } else if (login_.is_lan_only && !tv.in_lan) {
+      refusal = "the login is for the LAN";
+    } else if (is_young && std::ranges::count_if(tvs_, is_on) >= screens_max) {
+      refusal = "the login has four";
+    }
     if (!policy_.approve(tv.code, wanted, now())) {
+      if (is_young && refusal == nullptr) {
+        people_.scene().violate("P13", home_.name(), "refuses a screen's right code");
+      }
       return;
     }
-    if (tv.ends_at || (login_.is_lan_only && !tv.in_lan)) {
+    if (refusal != nullptr) {
       people_.scene().violate("P13", home_.name(),
-                              tv.ends_at ? "takes a screen's code twice"
-                                         : "lets a login of its LAN approve a screen elsewhere");
+                              std::string("approves a screen, but ") + refusal);
     }
     tv.ends_at = now() + length;
   }
@@ -159,6 +185,8 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
   People& people_;
   SimNode& home_;
   std::uint64_t life_;
+  Instant began_;
+  int wrong_codes_ = 0;
   home::ScreenPolicy policy_;
   home::Grant login_;
   bool is_revoking_ = false;

@@ -236,6 +236,10 @@ void Town::stop() {
   }
 }
 
+People& Town::people() {
+  return access_->people;
+}
+
 /// Poisson: people do not take turns.
 void Town::every(double per_second, const std::function<void()>& act) {
   if (per_second <= 0) {

@@ -17,6 +17,7 @@
 namespace hearth::sim {
 
 class AccessWorkloads;
+class People;
 
 /// Calls from outside of actors only.
 class Town final {
@@ -48,6 +49,8 @@ class Town final {
   /// From now on; called once.
   void begin(const drill::Workload& workload);
   void stop();
+  /// Precondition: `begin` was called.
+  [[nodiscard]] People& people();
   /// `client` plays something of `home` at `rate_mbit`.
   void play(SimNode& client, SimNode& home, double rate_mbit);
   /// Every manager lists its devices and looks at its account; the record compares. False: not all

@@ -3,6 +3,7 @@
 #include "actors/visit/visit_policy.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <map>
 #include <memory>
 #include <optional>
@@ -14,6 +15,7 @@ namespace hearth::sim {
 namespace {
 
 constexpr Millis visit_step{250};
+constexpr Millis suspend{10'001};
 constexpr std::uint64_t steps_between_surveys = 8;
 /// The gateway asks for its homes anew, and takes two refusals for a revocation.
 constexpr Millis visit_hears_within{20'000};
@@ -29,12 +31,14 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
         life_(client.lives()),
         began_(people.scene().now()),
         length_(people.random().chance(0.5) ? people.random().between(2000, 15'000) : 3'600'000),
+        start_(moment()),
+        observed_at_(start_.since_boot),
         shares_(view.shares),
-        policy_(moment(), length_, network_, {view}) {
+        policy_(start_, length_, {network_.subnet, ""}, {view}) {
     for (auto left = people.random().between(1, 2); left > 0; --left) {
       chosen_.push_back(people.pick(people.shelf(home).folders()));
     }
-    std::erase_if(shares_, [this](const auto& share) { return has_expired(share); });
+    std::erase_if(shares_, [this](const auto& share) { return has_expired(share, start_.wall); });
   }
 
   void step() {
@@ -44,8 +48,10 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
     }
     observe();
     const std::string address = "192.168.1." + std::to_string(people_.random().between(2, 4));
-    if (people_.random().chance(0.1) && policy_.allow(address)) {
-      lan_[address].is_allowed = true;
+    if (people_.random().chance(0.1)) {
+      allow(address);
+    } else if (people_.random().chance(0.01) && is_connected_ && !policy_.ended()) {
+      let_a_crowd_knock();
     }
     knock(address);
     people_.later(visit_step, [self = shared_from_this()] { self->step(); });
@@ -55,32 +61,69 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
   struct LanDevice {
     std::string mac;  ///< The last that was seen at the address.
     bool is_allowed = false;
+    bool has_knocked = false;
   };
 
   [[nodiscard]] visit::Moment moment() const {
     const auto passed =
-        std::chrono::duration_cast<Millis>(people_.scene().now().time_since_epoch());
-    return {passed, SimClock::beginning + passed};
+        std::chrono::duration_cast<Millis>(people_.scene().now().time_since_epoch()) + slept_;
+    return {passed, SimClock::beginning + passed + wall_set_by_};
   }
-  [[nodiscard]] bool has_expired(const directory::Share& share) const {
+  [[nodiscard]] static bool has_expired(const directory::Share& share, WallTime time) {
     const auto expires_ms = share.granted.expires_ms;
-    return expires_ms != 0 && moment().wall.time_since_epoch().count() > expires_ms;
+    return expires_ms != 0 && time.time_since_epoch().count() >= expires_ms;
+  }
+  void forget_unbound() {
+    std::erase_if(lan_, [](const auto& each) { return each.second.mac.empty(); });
+  }
+
+  /// Now and then the computer sleeps, or its wall clock is set.
+  void observe_time() {
+    auto& random = people_.random();
+    slept_ += random.chance(0.01) ? suspend : Millis{0};
+    if (random.chance(0.02)) {
+      wall_set_by_ += random.chance(0.5) ? Millis{3000} : Millis{-3000};
+    }
+    const auto now = moment();
+    if (now.since_boot - std::exchange(observed_at_, now.since_boot) >= suspend) {
+      forget_unbound();
+    }
+    policy_.observe_time(now);
+    const auto passed = std::max(now.since_boot - start_.since_boot, now.wall - start_.wall);
+    const auto is_over = [&](const auto& share) {
+      return has_expired(share, start_.wall + passed);
+    };
+    if (passed >= length_ || std::ranges::any_of(shares_, is_over)) {
+      over_because_ = "its time is up, or that of a share";
+    }
+  }
+
+  /// Now and then the interface is down, or the router's address cannot be read.
+  void observe_network() {
+    auto& random = people_.random();
+    is_connected_ = !random.chance(0.05);
+    if (!is_connected_) {
+      forget_unbound();
+      return policy_.observe_network({});
+    }
+    const bool moves = length_ < std::chrono::minutes(1) && knows_router_ && random.chance(0.01);
+    if (moves) {
+      (random.chance(0.5) ? network_.subnet : network_.router_mac) += "0";
+      over_because_ = "the computer is in another network";
+    }
+    const bool sees_router = moves || random.chance(0.9);
+    knows_router_ = knows_router_ || sees_router;
+    policy_.observe_network({network_.subnet, sees_router ? network_.router_mac : ""});
   }
 
   void observe() {
     auto& scene = people_.scene();
-    policy_.observe_time(moment());
-    if (scene.now() > began_ + length_ + Millis{1}) {
-      over_because_ = "its time is up";
+    observe_time();
+    observe_network();
+    policy_.observe_homes(Error{ErrorCode::timed_out, ""});
+    if (policy_.ended() && over_because_.empty()) {
+      scene.violate("P13", client_.name(), "ends a visit without a reason");
     }
-    if (std::ranges::any_of(shares_, [this](const auto& share) { return has_expired(share); })) {
-      over_because_ = "a share has expired";
-    }
-    if (length_ < std::chrono::minutes(1) && people_.random().chance(0.01)) {
-      (people_.random().chance(0.5) ? network_.subnet : network_.router_mac) += "0";
-      over_because_ = "the computer is in another network";
-    }
-    policy_.observe_network(network_);
     const auto refusal = scene.entitlements().of(client_.id(), home_.id()).refusal;
     if (!refusal.empty() && scene.now() > began_ + visit_hears_within) {
       over_because_ = refusal;
@@ -97,6 +140,9 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
   void surveyed(const Result<client::HomesView>& view) {
     policy_.observe_homes(view);
     if (!view) {
+      if (view.error().code == ErrorCode::not_allowed) {
+        over_because_ = "the computer is revoked";
+      }
       return;
     }
     const auto& homes = view.value().homes;
@@ -109,6 +155,29 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
     }
   }
 
+  /// A device that has knocked is allowed by its name.
+  void allow(const std::string& address) {
+    const auto named = policy_.address_of("TV at " + address);
+    const auto known = lan_.find(address);
+    const bool has_knocked = known != lan_.end() && known->second.has_knocked;
+    const auto by_part = policy_.address_of("TV");
+    const auto knocked =
+        std::ranges::count(lan_, true, [](const auto& each) { return each.second.has_knocked; });
+    if ((named ? named.value() : "") != (has_knocked ? address : "") ||
+        by_part.ok() != (knocked == 1) || !policy_.allow(address)) {
+      people_.scene().violate("P13", client_.name(), "does not allow the device that is meant");
+    }
+    lan_[address].is_allowed = true;
+  }
+
+  /// It displaces the devices that wait, and none that is allowed.
+  void let_a_crowd_knock() {
+    for (std::size_t each = 0; each < visit::devices_max; ++each) {
+      static_cast<void>(policy_.admit({fmt::format("10.0.{}.{}", steps_, each), "02:02"}));
+    }
+    std::erase_if(lan_, [](const auto& each) { return !each.second.is_allowed; });
+  }
+
   /// Now and then another device has the address, or its MAC address cannot be read.
   void knock(const std::string& address) {
     auto& device = lan_[address];
@@ -117,16 +186,21 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
       mac = people_.random().chance(0.5) ? "" : mac + "1";
     }
     const bool is_same = device.mac.empty() || mac == device.mac;
-    if (!mac.empty()) {
-      device = {mac, device.is_allowed && is_same};
+    const bool is_heard = is_connected_ && !policy_.ended();
+    if (is_heard && (is_same || !mac.empty())) {
+      device = {mac, device.is_allowed && is_same, true};
     }
-    if (!policy_.admit({address, mac})) {
+    const bool is_due = is_heard && device.is_allowed && is_same;
+    if (!policy_.admit({address, mac, "TV at " + address})) {
+      if (is_due) {
+        people_.scene().violate("P13", client_.name(), "refuses a device that is allowed");
+      }
       return;
     }
     people_.record().count("requests in visits");
     if (!over_because_.empty()) {
       people_.scene().violate("P13", client_.name(), "goes on with a visit, but " + over_because_);
-    } else if (!device.is_allowed || !is_same) {
+    } else if (!is_due) {
       people_.scene().violate("P13", client_.name(), "serves a device that nobody has allowed");
     }
     ask();
@@ -161,6 +235,12 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
   std::uint64_t life_;
   Instant began_;
   Millis length_;
+  Millis slept_{0};
+  Millis wall_set_by_{0};
+  visit::Moment start_;
+  Millis observed_at_;
+  bool is_connected_ = true;
+  bool knows_router_ = false;
   std::vector<directory::Share> shares_;  ///< That were live at its start.
   visit::Network network_{"192.168.1.0/24", "02:01"};
   visit::VisitPolicy policy_;

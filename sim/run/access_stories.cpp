@@ -1,0 +1,355 @@
+// What people do with the grants of a home, step by step: docs/dev/formats/access.md.
+
+#include "actors/access/credentials.hpp"
+#include "messages/home/views.hpp"
+#include "messages/seal/md5.hpp"
+#include "sim/run/access_trial.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <functional>
+#include <utility>
+
+namespace hearth::sim {
+
+namespace {
+
+using namespace std::chrono_literals;
+using enum home::AccessAction;
+using home::Grant;
+using home::GrantKind;
+using home::ManageAccess;
+using Asker = AccessTrial::Asker;
+
+// The limits are repeated here, so that a change of them shows.
+constexpr int invitations_max = 16;
+constexpr int grants_of_a_kind_max = 100;
+constexpr int requests_of_a_source_max = 8;
+constexpr int wrong_codes_max = 10;
+
+constexpr Asker owner{};
+constexpr auto share_heard_within = 60s;
+constexpr auto dormant_within = 100s;
+
+Asker holder_of(const Grant& grant) {
+  return {nullptr, grant.id};
+}
+
+ManageAccess about(home::AccessAction action, const Grant& grant, const std::string& name = {}) {
+  return {.action = action,
+          .grant_kind = grant.kind,
+          .grant = grant.id,
+          .name = name,
+          .secret = grant.secret,
+          .in_lan = grant.is_lan_only};
+}
+
+ManageAccess new_grant(GrantKind kind, const ItemId& item = {}, const std::string& person = {}) {
+  return {.action = create, .grant_kind = kind, .name = "an app", .item = item, .person = person};
+}
+
+Grant sign_in(AccessTrial& trial, bool in_lan = false, const std::string& person = {}) {
+  auto wish = new_grant(GrantKind::invitation, {}, person);
+  wish.in_lan = in_lan;
+  const auto invitation = trial.works("an invitation", wish, owner);
+  return trial.works("to redeem an invitation", about(redeem, invitation, "a browser"), owner);
+}
+
+void try_logins(AccessTrial& trial, SimNode& device) {
+  const auto login = sign_in(trial);
+  const auto proof = home::question_for(GrantKind::login, home::token_of(login));
+  trial.expect(proof && !home::question_for(GrantKind::login, home::token_of(login) + "00"),
+               "a token has an id and a secret");
+  const auto used = trial.works("a login's token", proof.value_or(ManageAccess{}), owner);
+  trial.expect(used.used_at_ms != 0, "the use of a login is noted");
+  auto salted = about(verify, login);
+  salted.salt = "salt";
+  salted.secret = seal::md5_hex(login.secret + salted.salt);
+  trial.fails("a login's secret as a digest", ErrorCode::login_needed, salted, owner);
+  trial.fails("a login out of nothing", ErrorCode::not_allowed, new_grant(GrantKind::login), owner);
+
+  const auto invite = new_grant(GrantKind::invitation);
+  const auto own = trial.works("a login's invitation", invite, holder_of(login));
+  const auto other = trial.works("a login's invitation", invite, holder_of(sign_in(trial)));
+  trial.fails("an invitation from a gateway", ErrorCode::not_allowed, about(redeem, other, "a"),
+              {&device});
+  trial.fails("a login without a name", ErrorCode::value_invalid, about(redeem, other), owner);
+  trial.fails("to revoke a login as a link", ErrorCode::not_found,
+              ManageAccess{revoke, GrantKind::link, login.id}, owner);
+  const auto ended = trial.ask(about(revoke, login), {&device});
+  trial.expect(ended && ended.value().size() == 2 && ended.value().back().id == own.id,
+               "a login ends with its own invitations");
+  trial.works("an invitation of another login", about(redeem, other, "a browser"), owner);
+
+  const auto oldest = trial.works("an invitation", invite, owner);
+  trial.people().world().run_for(10ms);
+  for (int made = 1; made < invitations_max; ++made) {
+    trial.works("an invitation", invite, owner);
+  }
+  trial.works("the oldest of 16 invitations", about(check, oldest), owner);
+  trial.works("an invitation too many", invite, owner);
+  trial.fails("a displaced invitation", ErrorCode::login_needed, about(check, oldest), owner);
+}
+
+void try_codes(AccessTrial& trial, SimNode& device) {
+  const auto knock = [&trial](const std::string& code, const std::string& source, bool in_lan) {
+    return trial.works(
+        "a browser's request",
+        ManageAccess{
+            .action = request, .name = "a", .code = code, .source = source, .in_lan = in_lan},
+        owner);
+  };
+  const auto code = [](const std::string& digits, const std::string& person = {}) {
+    return ManageAccess{.action = approve, .code = digits, .person = person};
+  };
+  const auto far = knock("far", "a", false);
+  const auto near = knock("near", "b", true);
+  const auto approved = knock("approved", "crowd", true);
+  trial.fails("a code twice", ErrorCode::in_use,
+              ManageAccess{.action = request, .name = "a", .code = "far"}, owner);
+  trial.fails("a request without a name", ErrorCode::value_invalid, ManageAccess{request}, owner);
+  for (const auto action : {request, collect}) {
+    trial.fails("a gateway as a browser", ErrorCode::not_allowed, about(action, far, "a"),
+                {&device});
+  }
+  trial.expect(trial.works("to wait", about(collect, far), owner).id.is_zero(),
+               "a browser waits for approval");
+  trial.works("an approval", code("approved"), owner);
+  trial.fails("an approval twice", ErrorCode::pairing_unknown, code("approved"), owner);
+  const auto displaced = knock("first", "crowd", false);
+  for (int more = 0; more < requests_of_a_source_max; ++more) {
+    trial.works("the oldest of 8 requests", about(collect, displaced), owner);
+    knock(std::to_string(more), "crowd", false);
+  }
+  trial.fails("a displaced request", ErrorCode::login_needed, about(collect, displaced), owner);
+  const auto login = trial.works("an approved browser", about(collect, approved), owner);
+  trial.fails("to collect twice", ErrorCode::login_needed, about(collect, approved), owner);
+
+  trial.fails("a LAN's approval elsewhere", ErrorCode::not_allowed, code("far"), holder_of(login));
+  const auto revoked = trial.works("an approval in the LAN", code("near"), holder_of(login));
+  trial.works("to revoke a login", about(revoke, revoked), owner);
+  trial.fails("a revoked approval", ErrorCode::login_needed, about(collect, near), owner);
+  trial.fails("a person without a name", ErrorCode::value_invalid, code("far", " "), owner);
+  trial.works("an approval", code("far"), holder_of(sign_in(trial)));
+  trial.expect(!trial.works("a browser", about(collect, far), owner).secret.empty(),
+               "an approved browser gets its login");
+  for (int wrong = 1; wrong < wrong_codes_max; ++wrong) {
+    trial.fails("a wrong code", ErrorCode::pairing_unknown, code("wrong"), owner);
+  }
+  trial.fails("an eleventh guess", ErrorCode::too_many_attempts, code("0"), owner);
+}
+
+void try_apps(AccessTrial& trial, const ItemId& file) {
+  const auto app = trial.works("an app password", new_grant(GrantKind::app_password), owner);
+  ManageAccess proof{.action = verify, .grant_kind = app.kind, .secret = app.secret};
+  trial.expect(trial.works("an API key", proof, owner).id == app.id, "a key finds its app");
+  proof.name = "0000000000";
+  trial.fails("a password of another user", ErrorCode::login_needed, proof, owner);
+  proof.name = home::user_of(app.id);
+  trial.works("a user and password", proof, owner);
+  proof.salt = "salt";
+  proof.secret = seal::md5_hex(app.secret + proof.salt);
+  trial.works("a salted password", proof, owner);
+
+  const auto link = trial.works("an app's link", new_grant(GrantKind::link, file), holder_of(app));
+  trial.expect(trial.listed(link, holder_of(app)) == link, "an app lists links");
+  trial.works("an app to rename a link", about(amend, link, "new"), holder_of(app));
+  trial.fails("an app to check a link", ErrorCode::not_allowed, about(check, link), holder_of(app));
+  auto removal = about(revoke, link);
+  removal.with_created = true;
+  trial.fails("an app to revoke more", ErrorCode::not_allowed, removal, holder_of(app));
+  trial.works("an app to revoke a link", about(revoke, link), holder_of(app));
+}
+
+void try_links(AccessTrial& trial, const ItemId& folder, const ItemId& file) {
+  const auto to_folder = trial.works("a link", new_grant(GrantKind::link, folder), owner);
+  const auto link = trial.works("a link", new_grant(GrantKind::link, file), owner);
+  trial.expect(to_folder.extension.empty() && !link.extension.empty(), "files have extensions");
+  for (const auto& id : {to_folder.id, link.id}) {
+    trial.works("a link's file", home::ShowItem{file, {id}}, owner);
+    trial.expect(trial.can_stream(file, {id}), "a link plays its file");
+  }
+  trial.fails("a link to a view", ErrorCode::value_invalid,
+              new_grant(GrantKind::link, home::view_id(home::View::albums)), owner);
+  trial.fails("a link to nothing", ErrorCode::item_unknown, new_grant(GrantKind::link, link.id),
+              owner);
+  trial.fails("a person's link", ErrorCode::value_invalid, new_grant(GrantKind::link, file, "Ann"),
+              owner);
+
+  const auto local = holder_of(sign_in(trial, true));
+  const auto remote = sign_in(trial);
+  const auto in_lan = trial.works("a link in the LAN", new_grant(GrantKind::link, file), local);
+  trial.expect(trial.listed(in_lan, local) == in_lan && trial.listed(link, local) == Grant{} &&
+                   trial.listed(remote, local).id == remote.id,
+               "a login of the LAN lists all but the links that hold elsewhere");
+  trial.fails("to amend a login", ErrorCode::not_found, about(amend, remote), owner);
+  trial.fails("a blank name", ErrorCode::value_invalid, about(amend, link, " "), owner);
+  const auto renamed = trial.works("a new name", about(amend, link, "new"), owner);
+  trial.expect(renamed.name == "new" && renamed.expires_at_ms == 0 &&
+                   trial.listed(link, owner) == renamed && renamed.secret == link.secret,
+               "a link keeps its secret with its new name");
+  auto shortening = about(amend, link);
+  shortening.lifetime_s = 3;
+  trial.works("a new lifetime", shortening, owner);
+  trial.works("a link before its end", about(verify, link), owner);
+  trial.people().world().run_for(4s);
+  trial.fails("an expired link", ErrorCode::item_gone, about(verify, link), owner);
+  trial.fails("to amend an expired link", ErrorCode::not_found, about(amend, link), owner);
+}
+
+void try_full_disk(AccessTrial& trial, const ItemId& file) {
+  const auto link = trial.works("a link", new_grant(GrantKind::link, file), owner);
+  trial.home().home()->machine(home::SetDiskFull{true});
+  trial.expect(trial.works("a link on a full disk", about(verify, link), owner).used_at_ms == 0,
+               "nothing is written to a full disk");
+  for (const auto action : {create, revoke, redeem, approve, amend}) {
+    trial.fails("a change on a full disk", ErrorCode::disk_full, about(action, link), owner);
+  }
+  trial.home().home()->machine(home::SetDiskFull{false});
+}
+
+void try_persons(AccessTrial& trial, const ItemId& folder, const ItemId& file) {
+  const auto limited_to = [](const ItemId& item) {
+    auto wish = new_grant(GrantKind::person, {}, "Ann");
+    wish.folders = {item};
+    return wish;
+  };
+  const auto ann = trial.works("a person", limited_to(folder), owner);
+  for (const auto& no_folder : {file, ann.id, home::view_id(home::View::albums)}) {
+    trial.fails("a limit that is no folder", ErrorCode::folder_unknown, limited_to(no_folder),
+                owner);
+  }
+  trial.fails("a secret of a person", ErrorCode::login_needed, about(verify, ann), owner);
+  const auto login = sign_in(trial, false, "ann");
+  trial.expect(login.person == "Ann", "a login is that of its invitation's person");
+  trial.works("a person's file", home::ShowItem{file}, holder_of(login));
+  trial.fails("a person's question about grants", ErrorCode::not_allowed, about(check, login),
+              holder_of(login));
+  trial.works("a person to sign out", about(revoke, login), holder_of(login));
+
+  for (const auto kind : {GrantKind::person, GrantKind::app_password}) {
+    const auto held = trial.ask(ManageAccess{list, kind}, owner);
+    const auto wish = [kind](std::size_t number) {
+      return new_grant(kind, {}, kind == GrantKind::person ? fmt::format("Kin {}", number) : "");
+    };
+    for (auto count = held ? held.value().size() : 0; count < grants_of_a_kind_max; ++count) {
+      trial.works("a grant below the limit", wish(count), owner);
+    }
+    trial.fails("a grant too many", ErrorCode::limit_reached, wish(grants_of_a_kind_max), owner);
+  }
+  trial.expect(trial.works("to change a person at the limit", limited_to(folder), owner) == ann,
+               "a person stays the same");
+}
+
+/// Returns once the home has heard of the change, and `is_done`.
+void change_shares(AccessTrial& trial, client::Wish wish, const std::function<bool()>& is_done) {
+  auto& scene = trial.people().scene();
+  const auto length = [&trial] {
+    return trial.home().machine<home::HomeMachine>()->history().length();
+  };
+  const auto before = length();
+  trial.people().manage(scene.world().household_of(trial.home()), std::move(wish));
+  for (const auto end = scene.now() + share_heard_within;
+       scene.now() < end && !(scene.accounts.idle() && length() > before && is_done());) {
+    scene.world().run_for(1s);
+  }
+}
+
+void end_shares_like(AccessTrial& trial, const directory::ShareGranted& share) {
+  for (const auto& kept : std::vector(trial.people().scene().shares.all())) {
+    if (kept.granted.home == share.home && kept.granted.grantee == share.grantee &&
+        kept.number != 0 && !kept.revoked_at) {
+      change_shares(trial, client::RevokeShare{kept.number}, [] { return true; });
+    }
+  }
+}
+
+void try_guests(AccessTrial& trial, SimNode& device, const ItemId& folder, const ItemId& file) {
+  auto& scene = trial.people().scene();
+  const Asker guest{&device};
+  const directory::ShareGranted share{
+      scene.shares.account_of(scene.founder_of(device.id())).value(), trial.home().id(),
+      trial.shelf().share_id_of(folder), 0};
+  const auto is_shown = [&] { return trial.ask(home::ShowItem{file}, guest).ok(); };
+  end_shares_like(trial, share);
+  change_shares(trial, client::GrantShare{share}, is_shown);
+  const auto app = trial.works("a guest's app password", new_grant(GrantKind::app_password), guest);
+  trial.works("a guest's own grant", about(check, app), guest);
+  trial.expect(trial.listed(app, guest).id == app.id, "a guest lists their grants");
+  for (const auto& asker : {guest, holder_of(app)}) {
+    trial.works("a guest a file", home::ShowItem{file}, asker);
+    trial.works("a guest a page", home::BrowseItems{folder, {}, 1}, asker);
+    trial.works("a guest a search", home::SearchItems{"Opus", {}, 1}, asker);
+    trial.works("a guest a folder", home::FindFolder{{}, share.folder}, asker);
+    trial.works("a guest a favourite",
+                home::ChangePersonal{.item = file, .id = trial.people().draw_id<home::ChangeId>()},
+                asker);
+  }
+  trial.works("a guest a list of persons", ManageAccess{list, GrantKind::person}, guest);
+  trial.fails("a guest's person", ErrorCode::not_allowed, new_grant(GrantKind::person), guest);
+  const auto login = sign_in(trial);
+  const auto link =
+      trial.works("a login's link", new_grant(GrantKind::link, file), holder_of(login));
+  trial.fails("a link's id from a guest", ErrorCode::item_unknown, home::ShowItem{file, {link.id}},
+              guest);
+  auto removal = about(revoke, login);
+  trial.works("to revoke a login", removal, owner);
+  removal.with_created = true;
+  trial.fails("a guest to revoke the owner's links", ErrorCode::not_found, removal, guest);
+
+  end_shares_like(trial, share);
+  change_shares(trial, client::GrantShare{share}, is_shown);
+  trial.fails("a grant of an earlier share", ErrorCode::login_needed, about(check, app), owner);
+}
+
+/// All clients are switched off, so that the home leaves its directories.
+void try_dormant_home(AccessTrial& trial, SimNode& device, const ItemId& file) {
+  auto& world = trial.people().world();
+  const auto link = trial.works("a device's link", new_grant(GrantKind::link, file), {&device});
+  const auto invitation = trial.works("an invitation", new_grant(GrantKind::invitation), {&device});
+  const auto login = trial.works("a login", about(redeem, invitation, "a browser"), owner);
+  for (const auto& household : world.households()) {
+    std::ranges::for_each(household.clients, &SimNode::crash);
+  }
+  world.run_for(dormant_within);
+  switch (trial.people().random().below(5)) {
+    case 0: trial.works("a login when dormant", about(verify, login), owner); break;
+    case 1: trial.works("a page when dormant", home::ShowItem{file}, holder_of(login)); break;
+    case 2: trial.works("a link when dormant", home::ShowItem{file, {link.id}}, owner); break;
+    case 3: trial.expect(trial.can_stream(file, {}, login.id), "a dormant home plays"); break;
+    default: trial.expect(trial.can_stream(file, {link.id}), "a dormant home plays a link");
+  }
+}
+
+}  // namespace
+
+void try_access(Town& town) {
+  const auto households = town.open_households();
+  auto& home = *households.front()->homes.front();
+  AccessTrial trial(town.people(), home);
+  const auto& shelf = trial.shelf();
+  const auto in_folder = std::ranges::find_if(
+      shelf.media(), [&shelf](const ItemId& id) { return shelf.entries().at(id).line.size() > 1; });
+  const auto* machine = home.machine<home::HomeMachine>();
+  if (in_folder == shelf.media().end() || machine == nullptr || machine->has_raised_alarm()) {
+    return;
+  }
+  const auto file = *in_folder;
+  const auto folder = shelf.entries().at(file).line.rbegin()[1];
+  auto& device = town.manager_of(*households.front());
+  trial.works("its owner the state of a scan", home::ShowScan{}, {&device});
+  try_logins(trial, device);
+  try_codes(trial, device);
+  try_apps(trial, file);
+  try_links(trial, folder, file);
+  try_full_disk(trial, file);
+  try_persons(trial, folder, file);
+  if (households.size() > 1) {
+    try_guests(trial, town.manager_of(*households.back()), folder, file);
+  }
+  if (trial.people().random().chance(0.3)) {
+    try_dormant_home(trial, device, file);
+  }
+}
+
+}  // namespace hearth::sim
