@@ -135,19 +135,28 @@ struct StoredEntry {
 class EntryTable {
  public:
   void emplace_back() {
-    if (size_++ % page_size == 0) {
-      pages_.emplace_back().reserve(page_size);
+    if (page_of(size_) == pages_.size()) {
+      pages_.emplace_back().reserve(size_ == 0 ? first_page_size : page_size);
     }
     pages_.back().emplace_back();
+    ++size_;
   }
   [[nodiscard]] std::size_t size() const { return size_; }
-  StoredEntry& operator[](Slot slot) { return pages_[slot / page_size][slot % page_size]; }
-  const StoredEntry& operator[](Slot slot) const {
-    return pages_[slot / page_size][slot % page_size];
-  }
+  StoredEntry& operator[](Slot slot) { return pages_[page_of(slot)][place_of(slot)]; }
+  const StoredEntry& operator[](Slot slot) const { return pages_[page_of(slot)][place_of(slot)]; }
 
  private:
   static constexpr std::size_t page_size = (std::size_t{256} << 10U) / sizeof(StoredEntry);
+  /// A process may hold thousands of tiny libraries: the simulator does.
+  static constexpr std::size_t first_page_size = 16;
+
+  static std::size_t page_of(std::size_t slot) {
+    return (slot + page_size - first_page_size) / page_size;
+  }
+  static std::size_t place_of(std::size_t slot) {
+    return slot < first_page_size ? slot : (slot - first_page_size) % page_size;
+  }
+
   std::vector<std::vector<StoredEntry>> pages_;
   std::size_t size_ = 0;
 };

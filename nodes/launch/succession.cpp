@@ -29,7 +29,7 @@ Result<std::vector<std::string>> renew_node(const fs::path& data, ProcessPlan& p
     return identity.error();
   }
   const auto old = plan.id;
-  auto nodes = std::move(listed.value().list.nodes);
+  auto nodes = listed.value().list.nodes.get();
   for (auto& node : nodes) {
     if (node.id() == old) {
       node.keys = identity.value().keys;

@@ -61,6 +61,11 @@ std::string left_of(std::string_view tail, std::size_t offset, const PowerLossOp
 void DiskFile::write(std::size_t offset, std::string_view data) {
   const auto end = offset + data.size();
   remember(offset, end);
+  if (end > bytes_.capacity()) {  // `reserve` would double it, and logs are most of a big world.
+    std::string larger;
+    larger.reserve(end + end / 4);
+    bytes_ = std::move(larger.append(bytes_));
+  }
   if (bytes_.size() < offset) {
     bytes_.resize(offset);
   }
