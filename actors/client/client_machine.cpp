@@ -353,7 +353,7 @@ void ClientMachine::try_question(Waiting& waiting, Instant now, ClientEffects& e
   if (const auto* plan = std::get_if<PlanStream>(&waiting.question.question)) {
     if (auto planned = session->plan(*plan, super_peers_up_, config_.nodes, now)) {
       if (plan->blamed) {
-        session->blame(*plan->blamed, effects);
+        session->blame(*plan->blamed, super_peers_up_, effects);
       }
       answer(id, Answer{std::move(planned.value())}, effects);
     }

@@ -47,6 +47,12 @@ bool share_a_region(const seal::NodeList& nodes, const NodeId& one, const NodeId
   return first != nullptr && second != nullptr && first->region == second->region;
 }
 
+bool has_a_nearer(const PeerInfo& via, const std::vector<const PeerInfo*>& others) {
+  return std::ranges::any_of(others, [&via](const auto* each) {
+    return via.round_trip >= std::max(4 * each->round_trip, detour_least);
+  });
+}
+
 }  // namespace
 
 HomeSession::HomeSession(NodeId self, PublicKeys home_keys, NewNumber new_number)
@@ -83,6 +89,11 @@ void HomeSession::advance(const std::optional<NodeId>& directory, const SuperPee
   }
   if (phase_ != Phase::resting && now - phase_since_ > phase_patience) {
     denied_ = denied_ || phase_ == Phase::wants_ticket;
+    rest(now);
+  }
+  if ((phase_ == Phase::opening || phase_ == Phase::attaching) && silent_.contains(via_) &&
+      std::ranges::any_of(usable(super_peers),
+                          [this](const auto* each) { return !silent_.contains(each->node); })) {
     rest(now);
   }
   if (phase_ == Phase::resting && now >= rest_until_ && attached()) {
@@ -154,6 +165,10 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   });
   const auto& super_peer =
       target != candidates.end() ? **target : *candidates[failures_ % candidates.size()];
+  // A directory's ticket does not say which one the home prefers. The home's own does.
+  if (has_a_nearer(super_peer, candidates)) {
+    renewal_due_ = std::min<Instant>(renewal_due_, now + standby_renewal);
+  }
   via_ = super_peer.node;
   via_session_ = super_peer.session;
   tunnel_ = new_number_();
@@ -314,7 +329,13 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
   }
 }
 
-void HomeSession::blame(const NodeId& super_peer, ClientEffects& effects) {
+/// A distant one is not blamed: the long way there is as likely to be slow.
+void HomeSession::blame(const NodeId& super_peer, const SuperPeersUp& super_peers,
+                        ClientEffects& effects) {
+  const auto blamed = super_peers.find(super_peer);
+  if (blamed == super_peers.end() || has_a_nearer(blamed->second, usable(super_peers))) {
+    return;
+  }
   effects.asks.push_back(
       {new_number_(), super_peer, ask_budget, link::TrafficClass::command,
        pack(header_to(self_, super_peer, "relay"), relay::PresentTicket{home_, ticket_, true})});
@@ -339,7 +360,7 @@ bool HomeSession::has_returned(const PeerInfo& nearer, const SuperPeersUp& super
   const auto via = super_peers.find(via_);
   const bool was_away = nearer.session > peer_->session || nearer.node == left_for_silence_;
   return (was_away || now >= return_due_) && via != super_peers.end() &&
-         via->second.round_trip >= std::max(4 * nearer.round_trip, detour_least);
+         has_a_nearer(via->second, {&nearer});
 }
 
 void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instant now,

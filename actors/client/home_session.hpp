@@ -51,7 +51,7 @@ class HomeSession {
   /// That super-peer drains or is ejected: what begins now takes another one, where there is one.
   void leave(const NodeId& super_peer, Instant now) { leaving_[super_peer] = now; }
   /// Tells the super-peer that a stream which it slowed keeps up elsewhere.
-  void blame(const NodeId& super_peer, ClientEffects& effects);
+  void blame(const NodeId& super_peer, const SuperPeersUp& super_peers, ClientEffects& effects);
   /// A super-peer has joined, and the home may be moving there: asks for the next ticket early.
   void expect_new_super_peer(Instant now);
   /// A silent super-peer is avoided like one that drains.

@@ -16,8 +16,8 @@ void LinkMachine::start_probing(const LinkSession& session) {
   }
 }
 
-/// A client's user waits for directories, and for pages through tunnels. Tickets are renewed in the
-/// background, which is no reason to probe.
+/// A client's user waits for directories, for tunnels and for their pages. Tickets are renewed in
+/// the background, which is no reason to probe.
 void LinkMachine::note_use(LinkSession& session, TrafficClass traffic, Instant now) {
   if (session.peer->role == Role::directory) {
     session.used_at = now;

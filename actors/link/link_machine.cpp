@@ -9,6 +9,15 @@ namespace hearth::link {
 
 namespace {
 
+bool opens_a_tunnel(const Envelope& request) {
+  const auto header = header_of(request);
+  return header && header.value().kind == MessageKind::open_tunnel;
+}
+
+}  // namespace
+
+namespace {
+
 /// Deadlines of handshakes are kept this exactly.
 constexpr Millis sweep_period{100};
 
@@ -68,6 +77,9 @@ void LinkMachine::pump(const NodeId& peer, Instant now) {
   }
   while (auto departure = requests_.depart(peer, session->number, now)) {
     note_use(*session, departure->header.traffic, now);
+    if (self_.role == Role::client && opens_a_tunnel(departure->envelope)) {
+      session->used_at = now;
+    }
     push(*session, OutFrame{departure->header, std::move(departure->envelope), {}});
   }
   flush(*session);

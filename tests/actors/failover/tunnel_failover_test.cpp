@@ -59,6 +59,40 @@ TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
   EXPECT_FALSE(asked(MessageKind::renew_ticket));
 }
 
+TEST_F(TunnelFailover, DoesNotWaitForASuperPeerThatFallsSilentWhileTheTunnelOpens) {
+  take(bench.step(PeerDown{attic.id, 4}));
+  tick(100ms);
+  const auto first = asked(MessageKind::open_tunnel).value_or(Ask{}).to;
+  ASSERT_EQ(first, relay_b.id);
+  asks.clear();
+  report(relay_b, true);
+  tick(200ms);
+  answer(MessageKind::request_ticket, directory::TicketIssued{ticket()});
+  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_a.id);
+}
+
+TEST_F(TunnelFailover, SoonAsksTheHomeWhichItPrefersAfterOpeningADistantTunnel) {
+  take(bench.step(PeerDown{attic.id, 4}));
+  tick(100ms);
+  answer(MessageKind::open_tunnel, Accepted{});
+  peer_up(attic, Role::home, 5, true);
+  tick(2s);
+  EXPECT_TRUE(asked(MessageKind::renew_ticket));
+}
+
+TEST_F(TunnelFailover, BlamesOnlyANearSuperPeerForASlowStream) {
+  auto is_told = [this, question = std::uint64_t{0}](const seal::Identity& relay) mutable {
+    asks.clear();
+    ask_ui(++question, PlanStream{.home = attic.id, .request = {}, .blamed = relay.id});
+    return std::ranges::any_of(asks, [](const Ask& ask) {
+      const auto presented = unpack<relay::PresentTicket>(ask.envelope);
+      return presented && presented.value().was_slow;
+    });
+  };
+  EXPECT_FALSE(is_told(relay_b));
+  EXPECT_TRUE(is_told(relay_a));
+}
+
 TEST_F(TunnelFailover, StaysIfTheSilenceEndsFirst) {
   report(relay_a, true);
   report(relay_a, false);
