@@ -102,7 +102,7 @@ Result<void> VisitPolicy::allow(const std::string& address) {
     return Error{ErrorCode::limit_reached,
                  fmt::format("a visit allows at most {} devices: start a new one", devices_max)};
   }
-  device->is_allowed = true;
+  device->is_allowed = !HEARTH_MUTANT("forget-an-allowance");
   return {};
 }
 

@@ -300,6 +300,14 @@ void try_guests(AccessTrial& trial, SimNode& device, const ItemId& folder, const
   end_shares_like(trial, share);
   change_shares(trial, client::GrantShare{share}, is_shown);
   trial.fails("a grant of an earlier share", ErrorCode::login_needed, about(check, app), owner);
+  const auto is_behind = [&trial](const SimNode* each) {
+    const auto* machine = each->machine<home::HomeMachine>();
+    return machine != nullptr && !machine->is_dormant() &&
+           machine->follows() != trial.home().machine<home::HomeMachine>()->follows();
+  };
+  scene.world().run_until(scene.now() + share_heard_within, [&] {
+    return std::ranges::none_of(scene.world().household_of(trial.home()).homes, is_behind);
+  });
 }
 
 /// All clients are switched off, so that the home leaves its directories.

@@ -8,7 +8,7 @@ hearth_test(messages
     messages/seal_node_list_test.cpp messages/seal_noise_test.cpp
     messages/seal_noise_vectors_test.cpp messages/seal_recovery_key_test.cpp
     messages/seal_stream_test.cpp
-    messages/seal_password_test.cpp
+    messages/seal_password_test.cpp messages/shared_vector_test.cpp
     support/golden_file.cpp messages/export_header_test.cpp messages/names_test.cpp
   ALONE messages/seal_ticket_test.cpp messages/wire_codec_test.cpp messages/seal_amendment_test.cpp
   LINKS hearth::messages hearth_schema nlohmann_json::nlohmann_json)
