@@ -311,7 +311,8 @@ TEST_F(RelayMachineTest, BoundsTheHomesThatOneClientHoldsTicketsFor) {
 TEST_F(RelayMachineTest, BelievesTheDirectoriesOfTheNewestNodeList) {
   gather();
   auto newer = nodes();
-  newer.nodes.back() = listed(stranger, Role::directory, "north");  // in place of `directory`
+  newer.nodes.edit().back() =
+      listed(stranger, Role::directory, "north");  // in place of `directory`
   const auto effects = bench->step(NodesListed{newer});
   EXPECT_EQ(only<Dial>(effects.link).at(0).node, stranger.id);
   EXPECT_EQ(only<LetGo>(effects.link).at(0).node, directory.id);
