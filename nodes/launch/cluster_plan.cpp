@@ -105,6 +105,10 @@ Result<Planner::Started> Planner::begin(const std::string& role, const std::stri
   }
   if (!region.empty()) {
     started.plan.arguments.insert(started.plan.arguments.end(), {"--region", region});
+  } else if (options_.drills && (role == "home" || role == "gateway")) {
+    // All regions are equally near now, but a drill puts the household into the first.
+    started.plan.arguments.insert(started.plan.arguments.end(),
+                                  {"--region", nodes_.front().region});
   }
   return started;
 }

@@ -60,6 +60,15 @@ TEST_F(ClusterPlanTest, GivesEachProcessAnAddressOfTheEmulatedNetwork) {
   EXPECT_EQ(plan.value().http, (seal::Endpoint{"10.213.7.7", 24371}));
 }
 
+TEST_F(ClusterPlanTest, PutsTheHouseholdOfADrillIntoTheFirstRegion) {
+  options_.drills = true;
+  const auto plan = prepare();
+  ASSERT_TRUE(plan) << plan.error().detail;
+  for (const auto& process : plan.value().household) {
+    EXPECT_EQ(value_of(process, "--region"), plan.value().service.front().region);
+  }
+}
+
 TEST_F(ClusterPlanTest, HasADirectoryAndASuperPeerInEachRegionAndOneHousehold) {
   const auto plan = prepare();
   ASSERT_TRUE(plan) << plan.error().detail;
