@@ -77,6 +77,12 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
     std::erase_if(lan_, [](const auto& each) { return each.second.mac.empty(); });
   }
 
+  void disconnect() {
+    is_connected_ = false;
+    forget_unbound();
+    policy_.observe_network({});
+  }
+
   /// Now and then the computer sleeps, or its wall clock is set.
   void observe_time() {
     auto& random = people_.random();
@@ -101,11 +107,10 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
   /// Now and then the interface is down, or the router's address cannot be read.
   void observe_network() {
     auto& random = people_.random();
-    is_connected_ = !random.chance(0.05);
-    if (!is_connected_) {
-      forget_unbound();
-      return policy_.observe_network({});
+    if (random.chance(0.05)) {
+      return disconnect();
     }
+    is_connected_ = true;
     const bool moves = length_ < std::chrono::minutes(1) && knows_router_ && random.chance(0.01);
     if (moves) {
       (random.chance(0.5) ? network_.subnet : network_.router_mac) += "0";
@@ -170,12 +175,13 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
     lan_[address].is_allowed = true;
   }
 
-  /// It displaces the devices that wait, and none that is allowed.
+  /// It displaces the devices that wait, and none that is allowed. It leaves with the connection.
   void let_a_crowd_knock() {
     for (std::size_t each = 0; each < visit::devices_max; ++each) {
-      static_cast<void>(policy_.admit({fmt::format("10.0.{}.{}", steps_, each), "02:02"}));
+      static_cast<void>(policy_.admit({fmt::format("10.0.{}.{}", steps_, each)}));
     }
     std::erase_if(lan_, [](const auto& each) { return !each.second.is_allowed; });
+    disconnect();
   }
 
   /// Now and then another device has the address, or its MAC address cannot be read.
