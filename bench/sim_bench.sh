@@ -12,14 +12,15 @@ build="${HEARTH_BUILD:-$here/../build/release}"
 report="$(mktemp)"
 trap 'rm -f "$report"' EXIT
 
-# cpu_seconds PROGRAM DRILL SEEDS. A missed objective counts, and a broken promise or a crash does not.
+# cpu_seconds PROGRAM DRILL SEEDS. It fails on a broken promise or a crash, not on an objective.
 cpu_seconds() {
   local TIMEFORMAT='%U %S' times
-  times="$({ time "$1" run "$2" --seeds "$3" --jobs 1 --json >"$report" 2>/dev/null || true; } 2>&1)"
+  local run=("$1" run "$2" --seeds "$3" --jobs 1 --json)
+  times="$({ time "${run[@]}" >"$report" 2>/dev/null || true; } 2>&1)"
   python3 - "$report" "$times" <<'EOF'
 import json, sys
 runs = json.load(open(sys.argv[1]))["runs"]
-if broken := [run["violations"] or run["crashed"] for run in runs if run["violations"] or run["crashed"]]:
+if broken := [fault for run in runs if (fault := run["violations"] or run["crashed"])]:
     sys.exit(f"sim_bench: {broken[0]}")
 print(f"{sum(map(float, sys.argv[2].split())) / len(runs):.2f}")
 EOF
