@@ -71,8 +71,8 @@ class AccessMachine::Impl {
     if (step.context.is_disk_full && is_change(step.question)) {
       return no_room_for_changes();
     }
-    const bool may = may_ask(step) && !HEARTH_MUTANT("let-nobody-manage-grants");
-    auto grants = may ? decide(step) : Error{ErrorCode::not_allowed, ""};
+    const bool is_allowed = may_ask(step) && !HEARTH_MUTANT("let-nobody-manage-grants");
+    auto grants = is_allowed ? decide(step) : Error{ErrorCode::not_allowed, ""};
     if (!grants) {
       return grants.error();
     }

@@ -47,7 +47,7 @@ bool share_a_region(const seal::NodeList& nodes, const NodeId& one, const NodeId
   return first != nullptr && second != nullptr && first->region == second->region;
 }
 
-bool has_a_nearer(const PeerInfo& via, const std::vector<const PeerInfo*>& others) {
+bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others) {
   return std::ranges::any_of(others, [&via](const auto* each) {
     return via.round_trip >= std::max(4 * each->round_trip, detour_least);
   });
@@ -165,8 +165,8 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   });
   const auto& super_peer =
       target != candidates.end() ? **target : *candidates[failures_ % candidates.size()];
-  // A directory's ticket does not say which one the home prefers. The home's own does.
-  if (has_a_nearer(super_peer, candidates)) {
+  // Only a ticket from the home, not one from a directory, names its preferred super-peer first.
+  if (is_a_detour(super_peer, candidates)) {
     renewal_due_ = std::min<Instant>(renewal_due_, now + standby_renewal);
   }
   via_ = super_peer.node;
@@ -329,11 +329,11 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
   }
 }
 
-/// A distant one is not blamed: the long way there is as likely to be slow.
+/// A distant super-peer is not blamed, because the long way there is as likely to be slow.
 void HomeSession::blame(const NodeId& super_peer, const SuperPeersUp& super_peers,
                         ClientEffects& effects) {
   const auto blamed = super_peers.find(super_peer);
-  if (blamed == super_peers.end() || has_a_nearer(blamed->second, usable(super_peers))) {
+  if (blamed == super_peers.end() || is_a_detour(blamed->second, usable(super_peers))) {
     return;
   }
   effects.asks.push_back(
@@ -360,7 +360,7 @@ bool HomeSession::has_returned(const PeerInfo& nearer, const SuperPeersUp& super
   const auto via = super_peers.find(via_);
   const bool was_away = nearer.session > peer_->session || nearer.node == left_for_silence_;
   return (was_away || now >= return_due_) && via != super_peers.end() &&
-         has_a_nearer(via->second, {&nearer});
+         is_a_detour(via->second, {&nearer});
 }
 
 void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instant now,

@@ -14,10 +14,6 @@ bool opens_a_tunnel(const Envelope& request) {
   return header && header.value().kind == MessageKind::open_tunnel;
 }
 
-}  // namespace
-
-namespace {
-
 /// Deadlines of handshakes are kept this exactly.
 constexpr Millis sweep_period{100};
 
