@@ -15,7 +15,8 @@ namespace hearth::sim {
 namespace {
 
 constexpr Millis visit_step{250};
-constexpr Millis suspend{10'001};
+/// The policy takes a gap of more than 10 s for a suspend.
+constexpr Millis shortest_suspend{10'001};
 constexpr std::uint64_t steps_between_surveys = 8;
 /// The gateway asks for its homes anew, and takes two refusals for a revocation.
 constexpr Millis visit_hears_within{20'000};
@@ -73,26 +74,26 @@ class SimVisit final : public std::enable_shared_from_this<SimVisit> {
     const auto expires_ms = share.granted.expires_ms;
     return expires_ms != 0 && time.time_since_epoch().count() >= expires_ms;
   }
-  void forget_unbound() {
+  void forget_devices_without_mac() {
     std::erase_if(lan_, [](const auto& each) { return each.second.mac.empty(); });
   }
 
   void disconnect() {
     is_connected_ = false;
-    forget_unbound();
+    forget_devices_without_mac();
     policy_.observe_network({});
   }
 
   /// Now and then the computer sleeps, or its wall clock is set.
   void observe_time() {
     auto& random = people_.random();
-    slept_ += random.chance(0.01) ? suspend : Millis{0};
+    slept_ += random.chance(0.01) ? shortest_suspend : Millis{0};
     if (random.chance(0.02)) {
       wall_set_by_ += random.chance(0.5) ? Millis{3000} : Millis{-3000};
     }
     const auto now = moment();
-    if (now.since_boot - std::exchange(observed_at_, now.since_boot) >= suspend) {
-      forget_unbound();
+    if (now.since_boot - std::exchange(observed_at_, now.since_boot) >= shortest_suspend) {
+      forget_devices_without_mac();
     }
     policy_.observe_time(now);
     const auto passed = std::max(now.since_boot - start_.since_boot, now.wall - start_.wall);
