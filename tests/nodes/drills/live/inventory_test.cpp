@@ -58,6 +58,11 @@ class InventoryTest : public ::testing::Test {
   const std::string head_ = "cluster = \"prod\"\n[probe]\ngateway = \"http://127.0.0.1:1\"\n";
 };
 
+TEST_F(InventoryTest, RefusesACaFileWithoutACertificate) {
+  EXPECT_THAT(problem(head_ + "ca_file = \"" + file_.string() + "\"\n"),
+              HasSubstr("has no PEM certificate: name the CA's PEM file"));
+}
+
 TEST_F(InventoryTest, TheShippedOneKillsAUnitOverSshForWholeSeconds) {
   const auto inventory = shipped();
   ASSERT_EQ(inventory.servers.size(), 3U);
