@@ -213,6 +213,7 @@ RelayCounts RelayMachine::counts() const {
   counts.streams = pairs_.size();
   counts.bills = usage_.open_bills();
   counts.is_ejected = is_ejected_;
+  counts.suspended_accounts = suspended_.accounts();
   return counts;
 }
 

@@ -63,6 +63,7 @@ struct RelayCounts {
   std::size_t bills = 0;           ///< That accounts' groups have not counted.
   std::size_t restless_homes = 0;  ///< See `RelayLimits`.
   bool is_ejected = false;         ///< See `Ejection`.
+  std::size_t suspended_accounts = 0;
 };
 
 /// Answered with `DrainShown`.

@@ -32,7 +32,7 @@ void RelayMachine::on(const SuspensionsAsked& /*asked*/, const Answered& answer,
   for (const auto& account : suspended_.answered(page, now)) {
     usage_.forget_used_up(account, this_month());  // Its bills were refused for the suspension.
   }
-  if (page && !suspended_.empty()) {
+  if (page && suspended_.accounts() > 0) {
     cut_suspended(out);
     overdue_at_ = now;  // The next tick closes their parked connections.
   }

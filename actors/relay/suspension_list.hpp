@@ -27,7 +27,7 @@ class SuspensionList {
 
   [[nodiscard]] bool has(const AccountId& id) const { return current_.accounts.contains(id); }
   [[nodiscard]] bool has(const NodeId& id) const { return current_.devices.contains(id); }
-  [[nodiscard]] bool empty() const { return current_.accounts.empty(); }
+  [[nodiscard]] std::size_t accounts() const { return current_.accounts.size(); }
   /// Rises with each failure, so that the caller can turn to another directory.
   [[nodiscard]] std::size_t failures() const { return failures_; }
 

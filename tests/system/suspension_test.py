@@ -95,26 +95,31 @@ class SuspensionTest(unittest.TestCase):
             return url.removeprefix(self.cluster.edge["url"])
         return None
 
-    def streams(self):
-        return sum(self.cluster.metrics(each)["hearth_splice_active"]
-                   for each in self.cluster.ready["processes"] if each["role"] == "super-peer")
+    def gauges(self, name):
+        return [self.cluster.metrics(each)[name]
+                for each in self.cluster.ready["processes"] if each["role"] == "super-peer"]
+
+    def has_settled(self, suspended, streams):
+        """Each super-peer learns of a suspension by itself, and serves the account until then."""
+        return (set(self.gauges("hearth_relay_suspended_accounts")) == {suspended}
+                and sum(self.gauges("hearth_splice_active")) == streams)
 
     def test_streams_tunnels_and_edge_connections_end_within_a_minute(self):
         self.operator("suspend", "nobody", NOT_FOUND)
         own, guests = self.viewer_at(self.cluster), self.viewer_at(self.guest)
         browsers = Viewer(https_connection(**self.cluster.edge), self.edge_url(), self.browser)
-        wait_for("three streams", lambda: self.streams() == 3, 20, 0.2)
+        wait_for("three streams", lambda: self.has_settled(0, 3), 20, 0.2)
 
         # Bob's tickets come from the home of another account, which knows of no suspension.
         self.assertTrue(self.operator("suspend", "Bob"))
-        wait_for("the end of Bob's stream", lambda: self.streams() == 2, BOUND_S, 0.2)
+        wait_for("the end of Bob's stream", lambda: self.has_settled(1, 2), BOUND_S, 0.2)
         self.assertEqual(self.browses(self.guest), "account_suspended")
         self.assertEqual(self.browses(self.cluster), 200)
         self.assertTrue(own.thread.is_alive() and browsers.thread.is_alive())
 
         began = time.monotonic()
         self.assertTrue(self.operator("suspend", "demo"))
-        wait_for("the end of all streams", lambda: self.streams() == 0, BOUND_S, 0.2)
+        wait_for("the end of all streams", lambda: self.has_settled(2, 0), BOUND_S, 0.2)
         print(f"cut off after {time.monotonic() - began:.1f} s")
         self.assertIsNone(self.edge_url())
         refused = self.cluster.run("get", self.item["id"], "-o", self.work / "film")

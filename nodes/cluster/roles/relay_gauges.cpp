@@ -36,6 +36,9 @@ void RelayGauges::publish(Metrics& metrics) const {
   publish_gauge(metrics, "hearth_relay_ejected",
                 "1 while clients have found this super-peer slow, and are sent elsewhere.",
                 counts_.is_ejected ? 1 : 0);
+  publish_gauge(metrics, "hearth_relay_suspended_accounts",
+                "Suspended accounts that this super-peer knows of and refuses.",
+                counts_.suspended_accounts);
   publish_gauge(
       metrics, "hearth_relay_load_ratio",
       "The largest share in use of the limits on homes, streams and bandwidth.",
