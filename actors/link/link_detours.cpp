@@ -31,19 +31,23 @@ OutFrame detour_frame(std::uint64_t tunnel, BytesView body) {
 
 }  // namespace
 
-/// The first session with a super-peer whose number is above `after`, or null.
-LinkSession* LinkMachine::next_carrier(std::uint64_t after) {
+/// The first session with a super-peer after the one that `tried` went through, or null.
+const LinkSession* LinkMachine::next_carrier(const LinkSession& tried) const {
+  const auto after = tried.via ? tried.via->session : 0;
   const auto found = std::find_if(sessions_.upper_bound(after), sessions_.end(), [](auto& each) {
     return takes_detours(each.second, Role::super_peer);
   });
   return found == sessions_.end() ? nullptr : &found->second;
 }
 
-bool LinkMachine::is_detour_due(const LinkSession& session, Instant now) {
+/// A try that nobody answers ends early if a super-peer can carry the next one.
+Instant LinkMachine::handshake_deadline(const LinkSession& session) const {
   const bool is_unanswered = session.may_detour && session.heard == session.opened;
-  const auto* next = is_unanswered ? next_carrier(session.via ? session.via->session : 0) : nullptr;
-  return next != nullptr &&
-         now - session.opened > std::max(limits_.detour_after, 4 * next->peer->round_trip);
+  auto patience = session.dialled ? limits_.dial_deadline : limits_.accept_deadline;
+  if (const auto* next = is_unanswered ? next_carrier(session) : nullptr) {
+    patience = std::min(patience, std::max(limits_.detour_after, 4 * next->peer->round_trip));
+  }
+  return session.opened + patience;
 }
 
 /// Returns whether the try that has `failed` goes on through a super-peer.
@@ -53,7 +57,8 @@ bool LinkMachine::detour(const LinkSession& failed, Instant now) {
   if (node == nullptr || node->role != Role::directory) {
     return false;
   }
-  auto* around = failed.may_detour ? next_carrier(failed.via ? failed.via->session : 0) : nullptr;
+  const auto* carrier = failed.may_detour ? next_carrier(failed) : nullptr;
+  auto* around = carrier != nullptr ? find(carrier->number) : nullptr;
   const TunnelEnd end{around != nullptr ? around->number : 0, detour_bit | (session_last_ + 1)};
   if (around == nullptr || !tunnels_.attach(end, session_last_ + 1)) {
     needs_no_directory_ = false;

@@ -281,8 +281,15 @@ void LinkMachine::sweep(const LinkTime& at) {
 std::optional<Instant> LinkMachine::wake_at(Instant now) const {
   auto wake = std::min({plan_.next().value_or(Instant::max()), requests_.next_deadline(),
                         gossip_.wake_at(), probes_wake_at(), spares_.wake_at(), beat_due_});
-  if (!strangers_.empty() || !expected_.empty()) {
+  // A server has too many handshakes to look at each after every input.
+  if (!strangers_.empty() || (is_listed(self_.role) && !expected_.empty())) {
     wake = std::min(wake, now + sweep_period);
+  } else {
+    for (const auto number : expected_) {
+      const auto& session = sessions_.at(number);
+      wake = std::min(
+          wake, session.waiting ? now + sweep_period : handshake_deadline(session) + Millis{1});
+    }
   }
   if (!sessions_.empty()) {
     wake = std::min(wake, next_check_);

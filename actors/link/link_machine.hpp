@@ -211,8 +211,8 @@ class LinkMachine final {
   void send_wake(const NodeId& to, BytesView body);
 
   // link_detours.cpp: from a home to a directory through a super-peer
-  [[nodiscard]] LinkSession* next_carrier(std::uint64_t after);
-  [[nodiscard]] bool is_detour_due(const LinkSession& session, Instant now);
+  [[nodiscard]] const LinkSession* next_carrier(const LinkSession& tried) const;
+  [[nodiscard]] Instant handshake_deadline(const LinkSession& session) const;
   [[nodiscard]] bool detour(const LinkSession& failed, Instant now);
   void on_detour(LinkSession& session, const FrameReceived& frame, const LinkTime& at);
   [[nodiscard]] bool pass_detour_on(const TunnelEnd& end, BytesView directory_id);

@@ -363,9 +363,7 @@ void LinkMachine::sweep_strangers(const LinkTime& at) {
   std::vector<std::uint64_t> late;
   for (const auto* unproven : {&strangers_, &expected_}) {
     for (const auto number : *unproven) {
-      const auto& session = sessions_.at(number);
-      const auto patience = session.dialled ? limits_.dial_deadline : limits_.accept_deadline;
-      if (at.now - session.opened > patience || is_detour_due(session, at.now)) {
+      if (at.now > handshake_deadline(sessions_.at(number))) {
         late.push_back(number);
       }
     }

@@ -452,6 +452,22 @@ TEST_F(LinkMachineTest, WakesForTheDeadlineOfARequest) {
   EXPECT_GT(caller->machine.wake_at(world.now), deadline);
 }
 
+TEST_F(LinkMachineTest, SleepsUntilTheDeadlineOfAnUnansweredCall) {
+  auto& node = world.add(phone, "phone");
+  auto& silent = world.add(directory_a, "directory-a");
+  silent.reads = silent.runs = false;
+  const auto deadline = world.now + LinkLimits{}.dial_deadline;
+  world.order(node, Dial{silent.id()});
+  int wakes = 0;
+  for (; node.closed.empty() && wakes < 100; ++wakes) {
+    world.now = std::max(world.now, node.machine.wake_at(world.now).value());
+    node.machine.sweep(world.at());
+    world.settle(node);
+  }
+  EXPECT_EQ(world.now, deadline + Millis(1));
+  EXPECT_LE(wakes, 5);
+}
+
 TEST_F(LinkMachineTest, IsAtRestWhenNobodyWaits) {
   auto& node = world.add(directory_a, "directory-a");
   EXPECT_FALSE(node.machine.wake_at(world.now).has_value());
