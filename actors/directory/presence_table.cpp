@@ -11,11 +11,13 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
                                              Instant now) {
   auto& entry = *super_peers_.try_emplace(super_peer).first;
   auto& known = entry.second;
-  if (report.epoch < known.epoch || (HEARTH_MUTANT("prefer-the-first-epoch") && known.epoch != 0 &&
-                                     report.epoch != known.epoch)) {
+  // A super-peer whose log was lost or restored counts its epochs again from a lower number.
+  const bool is_outlived = report.epoch < known.epoch && now < known.lease_end;
+  if (is_outlived || (HEARTH_MUTANT("prefer-the-first-epoch") && known.epoch != 0 &&
+                      report.epoch != known.epoch)) {
     return Outcome::stale;
   }
-  if (report.epoch > known.epoch) {
+  if (report.epoch != known.epoch) {
     depart_all(entry);
     known = SuperPeer{};
     known.epoch = report.epoch;
@@ -100,7 +102,6 @@ void PresenceTable::keep_listed(const seal::NodeList& nodes) {
 void PresenceTable::expire(Instant now) {
   for (auto& known : super_peers_) {
     if (known.second.lease_end <= now) {
-      // The epoch stays: a late report of the same life renews the lease, an older one does not.
       depart_all(known);
     }
   }

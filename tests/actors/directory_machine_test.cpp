@@ -247,6 +247,16 @@ TEST_F(DirectoryMachineTest, AReportOfAnEarlierEpochIsRefused) {
   EXPECT_EQ(listed.value().homes.at(0).super_peers.size(), 1U);
 }
 
+TEST_F(DirectoryMachineTest, ASuperPeerThatLostItsLogIsHeardWhenItsLeaseIsOver) {
+  enrol_household();
+  attach_home(7);
+  bench->now += PresenceTable::lease;
+  attach_home(1);
+  const auto listed = ask<HomesListed>(gateway, Role::client, ListHomes{});
+  ASSERT_TRUE(listed.ok());
+  EXPECT_EQ(listed.value().homes.at(0).super_peers.size(), 1U);
+}
+
 TEST_F(DirectoryMachineTest, OnlyAnEnrolledHomeIsCertified) {
   enrol_household();
   const auto registered = ask<HomeRegistered>(home, Role::home, RegisterHome{});
