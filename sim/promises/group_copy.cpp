@@ -22,8 +22,8 @@ std::unique_ptr<replication::ReplicatedReader> copy_in(const storage::EventLog& 
 std::unique_ptr<replication::ReplicatedReader> newest_copy(World& world, GroupId group) {
   std::unique_ptr<replication::ReplicatedReader> newest;
   replication::Index index = 0;
-  for (const auto& node : world.nodes()) {
-    if (node->spec().role != drill::Role::directory || !node->up()) {
+  for (const auto* node : world.nodes(drill::Role::directory)) {
+    if (!node->up()) {
       continue;
     }
     const auto& log = *node->log();

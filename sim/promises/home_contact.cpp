@@ -32,10 +32,8 @@ void HomeContact::look() {
 std::set<NodeId> HomeContact::led_directories() const {
   auto& world = scene_.world();
   std::map<NodeId, std::pair<const SimNode*, const directory::DirectoryMachine*>> all;
-  for (const auto& node : world.nodes()) {
-    if (node->spec().role == drill::Role::directory) {
-      all[node->id()] = {node.get(), node->machine<directory::DirectoryMachine>()};
-    }
+  for (const auto* node : world.nodes(drill::Role::directory)) {
+    all[node->id()] = {node, node->machine<directory::DirectoryMachine>()};
   }
   std::set<NodeId> may_lead;
   for (const auto& entry : all) {
@@ -68,7 +66,8 @@ bool HomeContact::reaches(const SimNode& home, const SimNode& directory) const {
     return true;
   }
   const auto* machine = home.machine<home::HomeMachine>();
-  return machine != nullptr && std::ranges::any_of(scene_.world().nodes(), [&](const auto& node) {
+  const auto& super_peers = scene_.world().nodes(drill::Role::super_peer);
+  return machine != nullptr && std::ranges::any_of(super_peers, [&](const auto* node) {
            return machine->is_attached_to(node->id()) && reach_.is_clear(home, *node) &&
                   reach_.is_clear(*node, directory);
          });

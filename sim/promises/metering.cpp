@@ -44,10 +44,8 @@ Moved without(const Moved& lost, const Moved& all) {
 class Metering final : public Checker {
  public:
   explicit Metering(Scene& scene) : Checker(scene) {
-    for (const auto& node : scene.world().nodes()) {
-      if (node->spec().role == drill::Role::super_peer) {
-        books_.push_back({node.get(), node->id(), 0, {MovedByHome{}}, {}, {}});
-      }
+    for (auto* node : scene.world().nodes(drill::Role::super_peer)) {
+      books_.push_back({node, node->id(), 0, {MovedByHome{}}, {}, {}});
     }
   }
   [[nodiscard]] std::string_view promise() const override { return "P9"; }
@@ -83,8 +81,14 @@ class Metering final : public Checker {
 
   /// Beyond what is promised groups may have forgotten what they knew.
   void finished() override {
+    for (auto& book : books_) {
+      book.for_clients = moved_by(book);
+      book.for_browsers = moved_by(book, true);
+    }
+    const bool is_all = std::all_of(books_.begin(), books_.end(),
+                                    [this](const auto& book) { return has_told_all(book); });
     for_all_charged(
-        [this](const auto& household, const Moved& charged) { judge(household, charged); });
+        [&](const auto& household, const Moved& charged) { judge(household, charged, is_all); });
   }
 
  private:
@@ -95,6 +99,8 @@ class Metering final : public Checker {
     std::deque<MovedByHome> samples;  ///< One a second, the oldest first; at least one.
     MovedByHome lost;                 ///< At most, for good.
     MovedByHome due;                  ///< Of this life: told by the next look for late bills.
+    MovedByHome for_clients = {};     ///< At the end of the run, and so is the next.
+    MovedByHome for_browsers = {};
   };
 
   template <class Visit>
@@ -143,10 +149,8 @@ class Metering final : public Checker {
   /// For clients, or else for browsers through the edge.
   MovedByHome moved_by(const Book& book, bool for_browsers = false) {
     std::set<HostId> edges;
-    for (const auto& node : scene_.world().nodes()) {
-      if (node->spec().role == drill::Role::edge) {
-        edges.insert(node->host());
-      }
+    for (const auto* node : scene_.world().nodes(drill::Role::edge)) {
+      edges.insert(node->host());
     }
     MovedByHome all;
     for (const auto& [parties, moved] : book.node->moved()) {
@@ -193,22 +197,20 @@ class Metering final : public Checker {
     return charged;
   }
 
-  void judge(const Household& household, const Moved& charged) {
+  void judge(const Household& household, const Moved& charged, bool is_all) {
     Moved moved;
     Moved due;
     Moved lost;
     for (const auto* home : household.homes) {
       for (const auto& book : books_) {
-        add_moved(moved_at(moved_by(book), home->host()), moved);
+        add_moved(moved_at(book.for_clients, home->host()), moved);
         if (scene_.homes_with_logins.contains(home->id())) {  // A connection may end unvouched.
-          add_moved(moved_at(moved_by(book, true), home->host()), moved);
+          add_moved(moved_at(book.for_browsers, home->host()), moved);
         }
         add_moved(moved_at(book.samples.front(), home->host()), due);
         add_moved(moved_at(book.lost, home->host()), lost);
       }
     }
-    const bool is_all = std::all_of(books_.begin(), books_.end(),
-                                    [this](const auto& book) { return has_told_all(book); });
     const auto least = is_all ? without(lost, due) : Moved{};
     compare(household, "to clients", charged.to_client, least.to_client, moved.to_client);
     compare(household, "to homes", charged.to_home, least.to_home, moved.to_home);

@@ -18,7 +18,7 @@ void PresenceWatch::begin() {
 void PresenceWatch::look() {
   const auto truth = true_now();
   known_ = 0;
-  for (const auto& node : world_.nodes()) {
+  for (const auto* node : world_.nodes(drill::Role::directory)) {
     if (const auto* directory = node->machine<directory::DirectoryMachine>()) {
       Attachments shown;
       directory->presence().each_attached([&shown](const NodeId& super_peer, const NodeId& home) {
@@ -33,7 +33,7 @@ void PresenceWatch::look() {
 /// Both ends have to hold it: a super-peer may not have noticed yet that a home is gone.
 PresenceWatch::Attachments PresenceWatch::true_now() {
   Attachments held;
-  for (const auto& node : world_.nodes()) {
+  for (const auto* node : world_.nodes(drill::Role::super_peer)) {
     const auto* super_peer = node->machine<relay::RelayMachine>();
     if (super_peer == nullptr) {
       continue;

@@ -3,7 +3,6 @@
 #include "sim/promises/checkers.hpp"
 
 #include <range/v3/algorithm/any_of.hpp>
-#include <range/v3/algorithm/contains.hpp>
 
 #include <algorithm>
 #include <set>
@@ -44,10 +43,10 @@ class Standby final : public Checker {
   /// Where super-peers are that have `home`; without one, where any are.
   std::set<std::string> regions_of(const std::optional<NodeId>& home) {
     std::set<std::string> regions;
-    for (const auto& node : scene_.world().nodes()) {
+    for (const auto* node : scene_.world().nodes(drill::Role::super_peer)) {
       const auto* super_peer = node->machine<relay::RelayMachine>();
-      const bool is_listed = super_peer != nullptr && !scene_.world().struck().contains(node.get());
-      if (is_listed && (!home || ranges::contains(super_peer->homes(), *home))) {
+      const bool is_listed = super_peer != nullptr && !scene_.world().struck().contains(node);
+      if (is_listed && (!home || super_peer->homes().contains(*home))) {
         regions.insert(node->spec().region);
       }
     }

@@ -17,16 +17,6 @@ using namespace std::chrono_literals;
 constexpr Millis patience{30'000};
 constexpr std::uint32_t items_max = 500;
 
-std::vector<SimNode*> nodes_of(World& world, drill::Role role) {
-  std::vector<SimNode*> nodes;
-  for (const auto& node : world.nodes()) {
-    if (node->spec().role == role) {
-      nodes.push_back(node.get());
-    }
-  }
-  return nodes;
-}
-
 void expect_playing(Town& town, const std::string& when) {
   if (!town.everybody_browses(patience)) {
     town.record().violate("P7", "world", "somebody cannot browse " + when);
@@ -79,14 +69,14 @@ Inventory take_inventory(Town& town) {
 void live_without_directories(Town& town, Millis lasts) {
   auto& world = town.world();
   const auto end = world.engine().now() + lasts;
-  const auto directories = nodes_of(world, drill::Role::directory);
+  const auto directories = world.nodes(drill::Role::directory);
   town.record().disturbed();
   for (auto* directory : directories) {
     world.keep_down(*directory);
     directory->crash();
   }
   expect_playing(town, "without directories");
-  for (auto* super_peer : nodes_of(world, drill::Role::super_peer)) {
+  for (auto* super_peer : world.nodes(drill::Role::super_peer)) {
     super_peer->crash();
     world.run_for(2s);
     super_peer->boot();
@@ -103,7 +93,7 @@ void live_without_directories(Town& town, Millis lasts) {
 
 void expect_bills_to_be_counted(Town& town) {
   auto& world = town.world();
-  const auto super_peers = nodes_of(world, drill::Role::super_peer);
+  const auto super_peers = world.nodes(drill::Role::super_peer);
   const auto owes = [&] {
     return std::any_of(super_peers.begin(), super_peers.end(), [&world](const SimNode* node) {
       const auto* relay = node->machine<relay::RelayMachine>();
@@ -123,7 +113,7 @@ void lift_quotas(Town& town) {
   if (world.limits().quota_bytes == 0) {
     return;
   }
-  const auto directories = nodes_of(world, drill::Role::directory);
+  const auto directories = world.nodes(drill::Role::directory);
   const auto limited = std::make_shared<std::set<std::string>>();
   for (const auto* household : town.open_households()) {
     limited->insert(household->account);

@@ -170,6 +170,7 @@ void World::add_nodes() {
     }
     nodes_.push_back(std::make_unique<SimNode>(node_world_, std::move(parts)));
     by_name_.emplace(spec.name, nodes_.back().get());
+    by_role_[spec.role].push_back(nodes_.back().get());
     by_id_.emplace(nodes_.back()->id(), nodes_.back().get());
   }
 }

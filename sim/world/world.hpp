@@ -87,6 +87,7 @@ class World final {
   [[nodiscard]] Random fork(std::string_view label) const { return random_.fork(label); }
 
   [[nodiscard]] std::vector<std::unique_ptr<SimNode>>& nodes() { return nodes_; }
+  [[nodiscard]] const std::vector<SimNode*>& nodes(drill::Role role) { return by_role_[role]; }
   /// Null: no such node.
   [[nodiscard]] SimNode* find(std::string_view name);
   [[nodiscard]] SimNode* find(const NodeId& id);
@@ -173,6 +174,7 @@ class World final {
   std::vector<std::unique_ptr<SimNode>> nodes_;
   std::map<std::string, SimNode*, std::less<>> by_name_;
   std::map<NodeId, SimNode*> by_id_;
+  std::map<drill::Role, std::vector<SimNode*>> by_role_;
   std::vector<Household> households_;
   std::map<const SimNode*, std::size_t> household_by_node_;
   std::set<const SimNode*> stay_down_;
