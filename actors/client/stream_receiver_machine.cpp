@@ -153,7 +153,6 @@ Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
   if (!request.version.is_zero() && header.version != request.version &&
       !HEARTH_MUTANT("resume-another-version")) {
     refused_ = true;
-    HEARTH_PROBE(true, "client: the home has another version");
     return Error{ErrorCode::item_changed, "the home sends another version of the file"};
   }
   has_size_ = header.size != home::size_unknown ||

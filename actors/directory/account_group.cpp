@@ -1,7 +1,6 @@
 #include "actors/directory/account_group.hpp"
 
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/probe.hpp"
 
 #include <utility>
 
@@ -163,7 +162,6 @@ Result<Envelope> AccountGroup::answer(const Delivered& input, Instant now, Appen
                            ? config_.group == map_group
                            : map->group_of(order.bucket) == config_.group;
   if (!is_ours) {
-    HEARTH_PROBE(true, "directory: a request is for another group");
     return order.map < map->version
                ? Result<Envelope>(pack(answer_header(header), WrongGroup{*map}))
                : Error{ErrorCode::not_leader, "this directory has an old map: ask again"};

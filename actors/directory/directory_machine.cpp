@@ -397,7 +397,6 @@ void DirectoryMachine::on_answer(const Answered& input, Effects<Command>& effect
     if (moved) {
       config_.map->offer(std::move(moved.value().map));
     }
-    HEARTH_PROBE(true, "directory: a newer map is followed");
     if (moved && ++errand.redirected <= redirects_max) {
       result = send(std::move(errand), effects);
     } else {

@@ -274,7 +274,6 @@ Result<void> AccountGroup::check_next(const chain::AccountChain& account, const 
     }
     was_enrolled = owner.value() == id;
     if (owner.value() && !was_enrolled) {
-      HEARTH_PROBE(true, "directory: a device has an account");
       return Error{ErrorCode::device_exists, "device belongs to an account already"};
     }
   }

@@ -388,7 +388,6 @@ Result<void> RelayMachine::offer_tunnel(const Delivered& message, const Header& 
     return standing.error();
   }
   if (open.tunnel <= client.tunnel_last) {
-    HEARTH_PROBE(true, "relay: a tunnel number is used");
     return Error{ErrorCode::value_invalid, "the tunnel's number is not new in this session"};
   }
   client.tunnel_last = open.tunnel;

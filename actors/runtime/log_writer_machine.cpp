@@ -39,7 +39,6 @@ LogWriterMachine::Step LogWriterMachine::append(storage::Append append, Instant 
   if (promised != promised_.end() && promised->second != append.expected) {
     auto why = "the writer stands at " + std::to_string(append.expected) +
                ", its stream is on the way to " + std::to_string(promised->second);
-    HEARTH_PROBE(true, "log: an append does not follow its stream");
     return {Error{ErrorCode::sequence_moved, std::move(why)}, {}, {}, {}};
   }
   promised_[append.stream] = last;
