@@ -190,7 +190,7 @@ void Prober::play(std::size_t player, double bytes_per_s) {
 
 /// Plays a title to its end, over as many transfers as it takes.
 bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s) {
-  const auto begin = steady_now();
+  auto begin = steady_now();
   std::uint64_t offset = 0;
   bool changed = false;
   std::string etag;
@@ -217,8 +217,9 @@ bool Prober::play_on(std::size_t player, const Title& title, double bytes_per_s)
       const auto due =
           begin + std::chrono::duration_cast<Instant::duration>(
                       std::chrono::duration<double>(static_cast<double>(offset) / bytes_per_s));
-      if (steady_now() - due > ProbeMeter::deadline) {
+      if (const auto stall = steady_now() - due - ProbeMeter::deadline; stall > 0s) {
         record_.fell_behind(player, steady_now());
+        begin += stall;  // A player goes on where it stopped, and does not make up the time.
       }
       const bool goes_on = wait_until(due);
       record_.wants_bytes(player, steady_now());
