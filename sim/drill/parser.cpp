@@ -246,6 +246,8 @@ class Parser final {
     reader.integer("accounts_held", drill_.sim.accounts_held, {0, 1e6});
     reader.integer("snapshot_after", drill_.sim.snapshot_after, {0, 1e6});
     reader.integer("bills", drill_.sim.bills, {0, 1e6});
+    reader.integer("relay_homes", drill_.sim.relay_homes, {0, 1e6});
+    reader.flag("mishap", drill_.sim.mishap);
     reader.duration("offline_grace", drill_.sim.offline_grace, {1ms, 7 * day});
     reader.integer("quota_bytes", drill_.sim.quota_bytes, {0, 4e9});
     reader.integer("folders", drill_.sim.folders, {0, 100});

@@ -135,12 +135,14 @@ struct SimSettings {
   std::uint32_t accounts_held = 0;   ///< In the memory of a directory.
   std::uint32_t snapshot_after = 0;  ///< Records, of super-peers and homes.
   std::uint32_t bills = 0;           ///< That a super-peer keeps for accounts' groups.
+  std::uint32_t relay_homes = 0;     ///< That a super-peer takes.
   Millis offline_grace{0};           ///< Of every home.
   std::uint32_t quota_bytes = 0;     ///< Of every account. The operator lifts it after the run.
   std::uint32_t folders = 0;         ///< Of each home's drawn tree. 0: two flat albums.
   std::uint32_t households = 0;      ///< With drawn members. 0: as many as possible, all alike.
   std::uint32_t lans = 0;            ///< That homes and clients are drawn into. 0: no direct paths.
   std::vector<std::string> without;  ///< Of `mechanism`: off once the steady state is reached.
+  bool mishap = false;               ///< A drawn story of mistakes or misuse follows the run.
 
   friend bool operator==(const SimSettings&, const SimSettings&) = default;
 };

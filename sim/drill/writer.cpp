@@ -279,6 +279,9 @@ Pairs sim_of(const SimSettings& sim) {
   if (sim.export_every != SimSettings{}.export_every) {
     pairs.emplace_back("export_every", quote(sim.export_every));
   }
+  if (sim.mishap) {
+    pairs.emplace_back("mishap", "true");
+  }
   const std::pair<const char*, std::uint32_t> limits[] = {{"link_credit", sim.link_credit},
                                                           {"link_queue", sim.link_queue},
                                                           {"link_backlog", sim.link_backlog},
@@ -286,6 +289,7 @@ Pairs sim_of(const SimSettings& sim) {
                                                           {"accounts_held", sim.accounts_held},
                                                           {"snapshot_after", sim.snapshot_after},
                                                           {"bills", sim.bills},
+                                                          {"relay_homes", sim.relay_homes},
                                                           {"quota_bytes", sim.quota_bytes},
                                                           {"folders", sim.folders},
                                                           {"households", sim.households},

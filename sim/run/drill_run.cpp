@@ -6,6 +6,7 @@
 #include "sim/run/access_trial.hpp"
 #include "sim/run/aftermath.hpp"
 #include "sim/run/idle_workload.hpp"
+#include "sim/run/mishaps.hpp"
 #include "sim/run/recovery_operator.hpp"
 #include "sim/run/sim_driver.hpp"
 #include "sim/run/town.hpp"
@@ -75,6 +76,9 @@ void set_limits(const drill::SimSettings& sim, NodeLimits& limits) {
   }
   if (sim.bills > 0) {
     limits.relay.bills = sim.bills;
+  }
+  if (sim.relay_homes > 0) {
+    limits.relay.homes = sim.relay_homes;
   }
   if (sim.offline_grace.count() > 0) {
     limits.offline_grace = sim.offline_grace;
@@ -367,6 +371,9 @@ class Run final {
     }
     record.finish();
     outcome_.staleness = record.staleness();
+    if (drill_.sim.mishap && outcome_.waiting_for.empty() && record.violations().empty()) {
+      try_a_mishap(town_);
+    }
     sampled_.end = drill::duration_of(drill_);
     drill::judge_recovery(drill_, std::move(sampled_), outcome_);
   }

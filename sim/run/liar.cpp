@@ -15,7 +15,7 @@ Envelope Liar::answer(const NodeId& to, const Envelope& truth) {
                   ? unpack<directory::ChainPage>(truth)
                   : Result<directory::ChainPage>(Error{});
   const auto own = page ? accounts_.account_of(world_.household_of(*asker).founder) : std::nullopt;
-  if (!own || page.value().account != *own) {
+  if (!own || (page.value().account != *own && how_ != drill::Lie::forge)) {
     return truth;
   }
   switch (how_) {

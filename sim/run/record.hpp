@@ -40,6 +40,8 @@ class Record final : public Observer {
   void look_at_presence();
   /// All nodes are up, and nobody asks for anything any more.
   void finish();
+  /// From now on the checkers are told nothing. Call it once.
+  void dismiss_checkers() { dismissed_.swap(checkers_); }
 
   /// Starts the wait that `asked_page` ends.
   void page_requested(const NodeId& client, const NodeId& home);
@@ -111,6 +113,7 @@ class Record final : public Observer {
   World* world_ = nullptr;
   std::unique_ptr<Scene> scene_;
   std::vector<std::unique_ptr<Checker>> checkers_;
+  std::vector<std::unique_ptr<Checker>> dismissed_;  ///< The world may still call into them.
   std::unique_ptr<PresenceWatch> presence_;
   std::map<Pair, ErrorCode> pages_by_pair_;  ///< Of a client and a home: the last asked.
   std::map<NodeId, std::uint64_t> numbers_;  ///< By which the meter knows nodes.

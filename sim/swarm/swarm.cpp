@@ -246,6 +246,7 @@ drill::Drill draw_swarm(std::uint64_t seed) {
   drill.objectives.hold = 1s;
   drill.verify.converge_within = 5s;
   drill.sim.seeds = 1;
+  drill.sim.mishap = true;
   draw_ending(all.fork("swarm ending"), theme, options.horizon, drill);
   return drill;
 }

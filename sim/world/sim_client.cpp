@@ -40,7 +40,11 @@ void SimClient::on_answer(client::UiAnswer answer) {
 }
 
 void SimClient::on_answer(const client::AccountAnswer& answer) {
-  observer_.command_answered(self_, answer);
+  if (const auto asker = unobserved_.extract(answer.id)) {
+    asker.mapped()(answer);
+  } else {
+    observer_.command_answered(self_, answer);
+  }
 }
 
 void SimClient::ask(client::Question question, OnAnswer on_answer) {
@@ -88,8 +92,12 @@ void SimClient::tell_page(const NodeId& home, const Result<client::Answer>& answ
   }
 }
 
-void SimClient::send(const client::AccountCommand& command) {
-  observer_.command_sent(self_, command);
+void SimClient::send(const client::AccountCommand& command, OnAccountAnswer on_answer) {
+  if (on_answer) {
+    unobserved_.emplace(command.id, std::move(on_answer));
+  } else {
+    observer_.command_sent(self_, command);
+  }
   manager(command);
 }
 

@@ -37,7 +37,9 @@ class SimClient final {
   void browse(const NodeId& home);
   /// Any other question after items, the answer told likewise; no page is expected.
   void look(const client::AskHome& question);
-  void send(const client::AccountCommand& command);
+  using OnAccountAnswer = std::function<void(const client::AccountAnswer&)>;
+  /// With `on_answer`, the observer hears nothing of the command.
+  void send(const client::AccountCommand& command, OnAccountAnswer on_answer = {});
 
   /// Plays `item` from `offset`, at `rate` bytes a second.
   void play(PlaybackId playback, const NodeId& home, const ItemId& item, std::uint64_t offset,
@@ -61,6 +63,7 @@ class SimClient final {
   std::map<NodeId, std::unique_ptr<SimPaths>> paths_;
   std::map<NodeId, Instant> asked_at_;
   std::map<std::uint64_t, OnAnswer> waiting_;
+  std::map<std::uint64_t, OnAccountAnswer> unobserved_;
   std::uint64_t question_last_ = 0;
   std::map<PlaybackId, std::unique_ptr<Player>> players_;
   std::shared_ptr<int> alive_ = std::make_shared<int>();

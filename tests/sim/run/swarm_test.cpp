@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <fmt/format.h>
+#include <fstream>
 #include <set>
 
 namespace hearth::sim {
@@ -46,7 +47,8 @@ constexpr Found found_something[] = {{"ticket-in-hand", 28},
 const std::filesystem::path found_folder =
     std::filesystem::path(HEARTH_SOURCE_DIR) / "tests/sim/run/found";
 
-void expect_held(const drill::Drill& drill, std::uint64_t seed) {
+/// Returns the rare branches that the run reached.
+std::vector<std::string> expect_held(const drill::Drill& drill, std::uint64_t seed) {
   const auto run = run_drill(drill, seed);
   for (const auto& failure : drill::failures_of(drill, run.outcome)) {
     ADD_FAILURE() << failure << "\n  hearth drill replay " << drill.name << " --seed " << seed;
@@ -55,6 +57,7 @@ void expect_held(const drill::Drill& drill, std::uint64_t seed) {
     ADD_FAILURE() << one.promise << " at " << one.at.count() << " ms, " << one.node << ": "
                   << one.message;
   }
+  return run.outcome.covered;
 }
 
 TEST(Swarm, EverySeedKeepsThePromises) {
@@ -69,6 +72,28 @@ TEST(Swarm, WhatFoundSomethingStillHolds) {
     const auto drill = drill::load_drill(name, folders);
     ASSERT_TRUE(drill) << drill.error().detail;
     expect_held(drill.value(), seed);
+  }
+}
+
+TEST(Swarm, DrillsReachTheRareBranchesThatItDoesNot) {
+  for (const auto& file : std::filesystem::directory_iterator(found_folder / "../rare")) {
+    SCOPED_TRACE(file.path().filename());
+    const std::string mark = "# Reaches \"";
+    std::set<std::string> wanted;
+    std::ifstream text(file.path());
+    for (std::string line; std::getline(text, line);) {
+      if (line.starts_with(mark)) {
+        wanted.insert(line.substr(mark.size(), line.rfind('"') - mark.size()));
+      }
+    }
+    const auto drill = drill::load_drill(file.path().string(), {});
+    ASSERT_TRUE(drill && !wanted.empty());
+    for (std::uint64_t seed = 1; seed <= seeds && !wanted.empty(); ++seed) {
+      for (const auto& reached : expect_held(drill.value(), seed)) {
+        wanted.erase(reached);
+      }
+    }
+    EXPECT_EQ(wanted, std::set<std::string>{});
   }
 }
 
