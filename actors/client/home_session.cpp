@@ -371,7 +371,9 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
   const bool flees = silent_.contains(via_);
   const auto candidates = usable(super_peers);
   const auto* best = candidates.empty() ? nullptr : candidates.front();
-  if (best != nullptr && leaving_.contains(via_) && !leaving_.contains(best->node) &&
+  const bool must_leave =
+      leaving_.contains(via_) || std::ranges::count(ticket_super_peers_, via_) == 0;
+  if (best != nullptr && must_leave && !leaving_.contains(best->node) &&
       !silent_.contains(best->node) && now - ticket_since_ < limits::ticket_life) {
     // The old session serves until the new one is proven, which then displaces it at both ends.
     HEARTH_PROBE(true, "client: a tunnel leaves a draining super-peer");

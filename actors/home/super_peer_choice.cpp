@@ -42,8 +42,10 @@ bool SuperPeerChoice::is_chosen(const NodeId& id) const {
   return contains(chosen(), id);
 }
 
+/// That includes a stand-in that is no longer needed, so that its clients move before it goes.
 bool SuperPeerChoice::is_being_left(const NodeId& id) const {
-  return contains(leaving_, id);
+  const auto rank = static_cast<std::size_t>(ranges::find(candidates_, id) - candidates_.begin());
+  return contains(leaving_, id) || (state_ == State::too_many && rank >= enough_ && rank < chosen_);
 }
 
 std::vector<NodeId> SuperPeerChoice::connected() const {

@@ -50,6 +50,13 @@ TEST_F(TunnelFailover, LeavesASilentSuperPeerOnceAnotherHasAnswered) {
   EXPECT_EQ(complete_move(4, 5), relay_b.id);
 }
 
+TEST_F(TunnelFailover, MovesWithoutABreakFromASuperPeerThatTheHomeNoLongerNames) {
+  tick(25s);
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_b.id})});
+  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_b.id);
+  EXPECT_FALSE(last_order<DropPeer>());
+}
+
 TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
   tick(25s);
   answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_a.id})});
