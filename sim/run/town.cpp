@@ -18,6 +18,9 @@ constexpr double bytes_per_mbit = 125'000;
 constexpr Millis look_after_streams{1000};
 constexpr Millis strokes_within{5000};        ///< Of fate: what befalls accounts.
 constexpr Millis films_begin_within{12'000};  ///< Also those of guests.
+/// More join one after the other: thousands of sign-ups in one instant are a disaster of their own.
+constexpr std::size_t households_at_once_max = 500;
+constexpr Millis household_turn{3};
 constexpr double quiet_rate_mbit = 0.1;
 /// One page in so many is asked of a home of another household.
 constexpr std::uint64_t pages_to_a_prying_one = 16;
@@ -45,10 +48,23 @@ directory::Device Town::device_of(const SimNode& node) const {
 
 bool Town::found(Millis patience, std::size_t managers) {
   managers_ = managers;
-  world_.boot_all();
-  const auto end = world_.engine().now() + patience;
+  const bool takes_turns = world_.households().size() > households_at_once_max;
+  for (const auto& node : world_.nodes()) {
+    if (!takes_turns || is_server(node->spec().role)) {
+      node->boot();
+    }
+  }
   const auto idle = [this] { return record_.accounts().idle(); };
+  const auto start = [this, takes_turns](const std::vector<SimNode*>& nodes) {
+    if (takes_turns) {
+      world_.run_for(household_turn);
+      std::ranges::for_each(nodes, &SimNode::boot);
+    }
+  };
+  const auto turns = takes_turns ? 2 * std::ssize(world_.households()) : 0;
+  const auto end = world_.engine().now() + patience + turns * household_turn;
   for (const auto& household : world_.households()) {
+    start(household.clients);
     auto& manager = *household.clients.front();
     command(manager, client::CreateAccount{household.account, household.recovery.keys.signing,
                                            device_of(manager)});
@@ -57,6 +73,7 @@ bool Town::found(Millis patience, std::size_t managers) {
     return false;
   }
   for (const auto& household : world_.households()) {
+    start(household.homes);
     auto& manager = *household.clients.front();
     for (auto* client : household.clients) {
       if (client->spec().role == drill::Role::gateway) {  // sends no account commands of its own
