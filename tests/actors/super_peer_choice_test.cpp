@@ -92,6 +92,8 @@ TEST_F(SuperPeerChoiceTest, LetsStandInsGoOnceNearerOnesAreEnoughForAWhile) {
   up = {node(1), node(3), node(4)};
   pass(SuperPeerChoice::calm);
   EXPECT_TRUE(let_go.empty());
+  EXPECT_TRUE(choice.is_being_left(node(4)));
+  EXPECT_FALSE(choice.is_being_left(node(3)));
   pass(Millis(500));
   EXPECT_EQ(let_go, (std::vector{node(4)}));
   up = {node(1), node(2), node(3)};
