@@ -255,10 +255,15 @@ void change_shares(AccessTrial& trial, client::Wish wish, const std::function<bo
   }
 }
 
+/// It goes by the account's list, because a share whose answer was lost may exist all the same.
 void end_shares_like(AccessTrial& trial, const directory::ShareGranted& share) {
-  for (const auto& kept : std::vector(trial.people().scene().shares.all())) {
-    if (kept.granted.home == share.home && kept.granted.grantee == share.grantee &&
-        kept.number != 0 && !kept.revoked_at) {
+  auto& scene = trial.people().scene();
+  const auto& owners = scene.world().household_of(trial.home());
+  trial.people().manage(owners, client::ListDevices{});
+  scene.world().run_until(scene.now() + share_heard_within, [&] { return scene.accounts.idle(); });
+  const auto listed = scene.accounts.last_list(owners.founder).value_or(client::DevicesListed{});
+  for (const auto& kept : listed.shares) {
+    if (kept.granted.home == share.home && kept.granted.grantee == share.grantee) {
       change_shares(trial, client::RevokeShare{kept.number}, [] { return true; });
     }
   }
