@@ -338,6 +338,17 @@ class Run final {
     }
   }
 
+  /// A stream that changes its super-peer in this very moment has the deadline of any other gap.
+  void await_streams_that_just_broke() {
+    auto& scene = town_.record().scene();
+    const auto is_in_time = [&scene](const auto& each) {
+      const auto& since = each.second.broken_since;
+      return since && scene.now() < *since + drill::ProbeMeter::deadline;
+    };
+    town_.world().run_until(scene.now() + drill::ProbeMeter::deadline,
+                            [&] { return std::ranges::none_of(scene.playing, is_in_time); });
+  }
+
   void finish() {
     town_.stop();
     lift_quotas(town_);
@@ -357,6 +368,7 @@ class Run final {
     if (!town_.world().operator_finishes(60s)) {
       record.violate("P1", "world", "a lost directory cannot be replaced after the faults' end");
     }
+    await_streams_that_just_broke();
     outcome_.sessions_resumed_ratio = record.resumed_ratio();  // what comes now is no fault of it
     outcome_.waiting_for = record.waiting();
     if (outcome_.waiting_for.empty()) {
