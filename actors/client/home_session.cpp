@@ -200,6 +200,9 @@ void HomeSession::add_wanted(std::set<NodeId>& super_peers) const {
   if (phase_ == Phase::opening || phase_ == Phase::attaching || phase_ == Phase::up) {
     super_peers.insert(via_);
   }
+  if (peer_ && peer_->tunnelled) {
+    super_peers.insert(peer_via_);
+  }
 }
 
 void HomeSession::take_ticket(Bytes ticket, Instant now) {
@@ -278,6 +281,7 @@ void HomeSession::peer_up(const PeerInfo& peer) {
   }
   move_.reset();
   phase_ = Phase::up;
+  peer_via_ = via_;
   HEARTH_PROBE(pending_ != 0, "client: a session is up before its answer");
   pending_ = 0;  // what was asked for on the way here is no longer needed
   attach_due_ = false;

@@ -168,6 +168,7 @@ class HomeSession {
   bool is_over_quota_ = false;
 
   NodeId via_;
+  NodeId peer_via_;  ///< Carries `peer_`, also while the next tunnel opens through `via_`.
   std::uint64_t via_session_ = 0;
   std::uint64_t tunnel_ = 0;
   bool attach_due_ = false;

@@ -54,7 +54,9 @@ TEST_F(TunnelFailover, MovesWithoutABreakFromASuperPeerThatTheHomeNoLongerNames)
   tick(25s);
   answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_b.id})});
   EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_b.id);
+  tick(100ms);
   EXPECT_FALSE(last_order<DropPeer>());
+  EXPECT_NE(last_order<LetGo>().value_or(LetGo{}).node, relay_a.id) << "it carries the old tunnel";
 }
 
 TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
