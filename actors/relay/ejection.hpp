@@ -12,8 +12,9 @@ namespace hearth::relay {
 /// Ejection decides when a super-peer sends its users elsewhere because it is slow.
 ///
 /// A client reports it when a stream that was too slow here keeps up at another super-peer. Each
-/// client and each account counts once, so neither one bad line nor one liar ejects it. Call
-/// `report`, and `judge` if that returns true. Pure.
+/// client and each account counts once, so neither one bad line nor one liar ejects it. A failed
+/// test of its own line counts as one more account. Call `report`, and `judge` if that returns
+/// true. Pure.
 class Ejection {
  public:
   static constexpr Millis report_life{60'000};

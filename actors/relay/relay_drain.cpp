@@ -23,6 +23,11 @@ constexpr std::size_t ticks_to_tell_all = 64;
 constexpr Millis told_again_after{60'000};
 /// With fewer others, a home that left an ejected super-peer would have no standby.
 constexpr std::ptrdiff_t others_for_homes = 2;
+/// A line fails its test below 4 Mbit/s. TCP gets some round trips more to open its window.
+constexpr std::uint32_t line_test_bytes = 128U << 10U;
+constexpr Millis line_test_within{250};
+constexpr int line_test_round_trips = 5;
+constexpr Millis line_test_period{5000};
 
 }  // namespace
 
@@ -56,6 +61,12 @@ void RelayMachine::on_slow(const NodeId& client, const AccountId& account, Insta
     streaming.insert(each.account);
   }
   if (!ejection_.judge(std::move(streaming), now)) {
+    const auto directories = directories_with_suspensions();
+    if (!directories.empty() && now >= line_test_due_) {
+      line_test_due_ = now + line_test_period;
+      const auto distance = [this](const NodeId& id) { return peers_.at(id).info.round_trip; };
+      test_line({std::ranges::min(directories, {}, distance), now}, line_test_within, out);
+    }
     return;
   }
   is_ejected_ = true;
@@ -64,6 +75,24 @@ void RelayMachine::on_slow(const NodeId& client, const AccountId& account, Insta
     if (peer != peers_.end() && peer->second.leave_due <= now) {
       tell_to_leave(peer->first, peer->second, now, out);
     }
+  }
+}
+
+void RelayMachine::test_line(const LineTest& test, Millis budget, Effects& out) {
+  const directory::ListSuspended request{{}, test.is_padded ? line_test_bytes : 0};
+  ask(test,
+      {.to = test.to, .budget = budget, .envelope = pack(header_to(test.to, "accounts"), request)},
+      out);
+}
+
+/// The short request shows that the directory is not what is slow.
+void RelayMachine::on(const LineTest& test, const Answered& answer, Instant now, Effects& out) {
+  if (!test.is_padded && answer.answer) {
+    const auto round_trip = std::chrono::ceil<Millis>(now - test.since);
+    test_line({test.to, now, true}, line_test_within + line_test_round_trips * round_trip, out);
+  } else if (test.is_padded && !answer.answer &&
+             answer.answer.error().code == ErrorCode::timed_out) {
+    on_slow(self_, AccountId{}, now, out);
   }
 }
 

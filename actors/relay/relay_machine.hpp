@@ -120,7 +120,14 @@ class RelayMachine {
     NodeId to;
   };
   struct SuspensionsAsked {};
-  using Pending = std::variant<TunnelOffer, DialOrder, PresenceReport, BillTold, SuspensionsAsked>;
+  /// A short request to a directory, and then the same one padded.
+  struct LineTest {
+    NodeId to;
+    Instant since;
+    bool is_padded = false;
+  };
+  using Pending =
+      std::variant<TunnelOffer, DialOrder, PresenceReport, BillTold, SuspensionsAsked, LineTest>;
   struct Stream {
     ClientAndHome parties;
     AccountId account;  ///< That pays.
@@ -164,6 +171,8 @@ class RelayMachine {
   void note_verdict(const ClientAndHome& parties, const Answered& answer, Instant now,
                     Effects& out);
   void on_slow(const NodeId& client, const AccountId& account, Instant now, Effects& out);
+  void test_line(const LineTest& test, Millis budget, Effects& out);
+  void on(const LineTest& test, const Answered& answer, Instant now, Effects& out);
   void send_away(Instant now, Effects& out);
   void tell_to_leave(const NodeId& id, Peer& peer, Instant now, Effects& out);
   /// How much of what it takes it has: of `link::load_full`.
@@ -188,6 +197,7 @@ class RelayMachine {
 
   // ---- suspension ----
 
+  [[nodiscard]] std::vector<NodeId> directories_with_suspensions() const;
   void ask_for_suspensions(Instant now, Effects& out);
   void on(const SuspensionsAsked& asked, const Answered& answer, Instant now, Effects& out);
   [[nodiscard]] Result<void> check_suspension(const PeerInfo& client, const NodeId& home) const;
@@ -204,6 +214,7 @@ class RelayMachine {
   PresenceReporter presence_;
   std::uint64_t epoch_ = 0;
   Ejection ejection_;
+  Instant line_test_due_{};
   bool is_ejected_ = false;  ///< As of the last tick or report.
   bool draining_ = false;
   Instant drain_ends_{};  ///< Then what has not moved is cut. After a restart nothing is left.

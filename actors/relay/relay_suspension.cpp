@@ -9,7 +9,7 @@
 
 namespace hearth::relay {
 
-void RelayMachine::ask_for_suspensions(Instant now, Effects& out) {
+std::vector<NodeId> RelayMachine::directories_with_suspensions() const {
   std::vector<NodeId> directories;
   for (const auto& id : presence_.directories()) {
     const auto peer = peers_.find(id);
@@ -17,6 +17,11 @@ void RelayMachine::ask_for_suspensions(Instant now, Effects& out) {
       directories.push_back(id);
     }
   }
+  return directories;
+}
+
+void RelayMachine::ask_for_suspensions(Instant now, Effects& out) {
+  const auto directories = directories_with_suspensions();
   if (const auto request = directories.empty() ? std::nullopt : suspended_.due(now)) {
     const auto& to = directories[suspended_.failures() % directories.size()];
     ask(SuspensionsAsked{},

@@ -13,9 +13,13 @@ struct Codec<ListSuspended> {
     if (!from.after.is_zero()) {
       to.setAfter(data_of(from.after));
     }
+    if (from.padding_bytes > 0) {
+      to.initPadding(from.padding_bytes);
+    }
   }
   static ListSuspended read(Wire::Reader from, FieldReader& in) {
-    return {in.id_or_zero<AccountId>(from.getAfter(), "after")};
+    return {in.id_or_zero<AccountId>(from.getAfter(), "after"),
+            static_cast<std::uint32_t>(from.getPadding().size())};
   }
 };
 

@@ -15,7 +15,8 @@ inline constexpr std::size_t suspended_page_ids_max = 4096;
 /// Answer: `SuspendedListed`, at most 10 s old. Refused: `no_quorum`.
 struct ListSuspended {
   static constexpr MessageKind kind = MessageKind::list_suspended;
-  AccountId after;  ///< `next` of the page before; zero for the first page.
+  AccountId after;                  ///< `next` of the page before; zero for the first page.
+  std::uint32_t padding_bytes = 0;  ///< A super-peer times these to test its own line.
   friend bool operator==(const ListSuspended&, const ListSuspended&) = default;
 };
 

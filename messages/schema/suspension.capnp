@@ -6,6 +6,7 @@ $Cxx.namespace("hearth::wire");
 
 struct ListSuspended {
   after @0 :Data;  # `next` of the page before. Absent: the first page.
+  padding @1 :Data;  # Ignored. A super-peer times it to test its own line.
 }
 
 struct SuspendedListed {

@@ -83,15 +83,38 @@ class EjectedRelay : public test::RelayTest {
     granted.home = its_home.id;
     const PresentTicket report{its_home.id, seal::sign_ticket(granted, directory.signing_seed),
                                true};
-    return bench->step(Delivered{{}, its_client.id, Role::client, 1, envelope(its_client, report)})
-        .tells.size();
+    last = bench->step(Delivered{{}, its_client.id, Role::client, 1, envelope(its_client, report)});
+    return last.tells.size();
+  }
+
+  /// One household reports, and the directory answers so many requests of the line test in time.
+  std::size_t told_after_line_test(int answered) {
+    boot();
+    auto near = peer(directory, Role::directory);
+    near.features = link::feature_service;
+    last = bench->step(PeerUp{near});
+    EXPECT_EQ(household_reports(1), 0U);
+    while (!last.asks.empty()) {
+      const Result<Envelope> page = pack({}, directory::SuspendedListed{});
+      const Result<Envelope> late = Error{ErrorCode::timed_out, {}};
+      last = bench->step(Answered{last.asks.back().token, answered-- > 0 ? page : late});
+    }
+    return last.tells.size();
   }
 
   std::size_t told_after(Millis time) {
     pass(time);
     return bench->step(TimerFired{1}).tells.size();
   }
+
+  Effects last;
 };
+
+TEST_F(EjectedRelay, BelievesOneAccountIfItsOwnLineIsSlow) {
+  EXPECT_EQ(told_after_line_test(1), 1U);
+  EXPECT_EQ(told_after_line_test(2), 0U) << "the line is well";
+  EXPECT_EQ(told_after_line_test(0), 0U) << "the directory is slow";
+}
 
 TEST_F(EjectedRelay, SendsClientsAwayAtOnceAndRefusesNobody) {
   boot();
