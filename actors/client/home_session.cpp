@@ -142,8 +142,7 @@ bool HomeSession::needs_ticket(bool has_directory, const SuperPeersUp& super_pee
 }
 
 bool HomeSession::is_stranded(const SuperPeersUp& super_peers) const {
-  return std::none_of(ticket_super_peers_.begin(), ticket_super_peers_.end(),
-                      [&](const auto& id) { return super_peers.contains(id); });
+  return usable(super_peers).empty();
 }
 
 void HomeSession::ask_ticket(const NodeId& to, Instant /*now*/, ClientEffects& effects) {
@@ -467,10 +466,8 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
     HEARTH_PROBE(true, "client: a stream finds no super-peer");
     return Error{ErrorCode::unreachable, "no super-peer of the home is connected"};
   }
-  std::vector<NodeId> ids;
-  for (const auto* candidate : candidates) {
-    ids.push_back(candidate->node);
-  }
+  std::vector<NodeId> ids(candidates.size());
+  std::ranges::transform(candidates, ids.begin(), &PeerInfo::node);
   const auto route = relays_.choose(std::move(ids), question, now);
   const auto& super_peer = super_peers.at(route.super_peer);
   if (question.attempt >= candidates.size()) {
