@@ -92,7 +92,7 @@ void RelayMachine::on(const LineTest& test, const Answered& answer, Instant now,
     test_line({test.to, now, true}, line_test_within + line_test_round_trips * round_trip, out);
   } else if (test.is_padded && !answer.answer &&
              answer.answer.error().code == ErrorCode::timed_out) {
-    on_slow(self_, AccountId{}, now, out);
+    on_slow(self_, AccountId{}, now, out);  // It reports itself, under an id that no account has.
   }
 }
 

@@ -94,7 +94,9 @@ class EjectedRelay : public test::RelayTest {
     near.features = link::feature_service;
     last = bench->step(PeerUp{near});
     EXPECT_EQ(household_reports(1), 0U);
-    while (!last.asks.empty()) {
+    for (std::uint32_t padding = 0; !last.asks.empty(); padding = 128U << 10U) {
+      const auto request = unpack<directory::ListSuspended>(last.asks.back().envelope);
+      EXPECT_EQ(request.value().padding_bytes, padding);
       const Result<Envelope> page = pack({}, directory::SuspendedListed{});
       const Result<Envelope> late = Error{ErrorCode::timed_out, {}};
       last = bench->step(Answered{last.asks.back().token, answered-- > 0 ? page : late});
