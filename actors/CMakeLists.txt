@@ -81,7 +81,7 @@ hearth_layer(machines FOLDER actors
     relay/suspension_list.cpp
     directory/directory_failover.cpp link/link_health.cpp link/peer_probe.cpp
     replication/directory_health.cpp
-    client/relay_choice.cpp
+    client/relay_choice.cpp client/relay_health.cpp
     client/manager_trials.cpp
     home/direct_access.cpp
     client/credit_window.cpp
@@ -173,7 +173,7 @@ hearth_layer(machines FOLDER actors
     directory/avatar_machine.hpp directory/avatar_port.hpp directory/recent_view.hpp
     directory/suspension_book.hpp relay/suspension_list.hpp
     home/direct_access.hpp
-    client/credit_window.hpp
+    client/credit_window.hpp client/relay_health.hpp
     link/data_pool_machine.hpp link/parking_policy.hpp link/parking_wish.hpp
     relay/parked_table.hpp home/home_parking.hpp home/closing_page.hpp
     client/path_choice.hpp home/door_machine.hpp

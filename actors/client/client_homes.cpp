@@ -103,10 +103,10 @@ void ClientMachine::rest(bool is_at_rest, ClientEffects& effects) {
 
 ClientEffects ClientMachine::step(const PeerHealth& input, Instant now) {
   ClientEffects effects;
+  for (auto& [id, home] : homes_) {
+    home.session->report(input);
+  }
   if (input.is_silent ? silent_.insert(input.node).second : silent_.erase(input.node) > 0) {
-    for (auto& [id, home] : homes_) {
-      home.session->set_silent(input.node, input.is_silent);
-    }
     advance(now, effects);
   }
   return effects;

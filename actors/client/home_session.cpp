@@ -23,14 +23,12 @@ constexpr Millis rest_most{2000};
 constexpr Millis ask_budget{3000};
 constexpr Millis renewal_period{1000};
 constexpr Millis standby_renewal{2000};
-/// A tunnel over a super-peer with a shorter round trip is not worth moving.
-constexpr Millis detour_least{40};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};
+/// A busy gateway always has a question under way, so a return waits no longer for a pause.
+constexpr Millis pause_patience = return_patience + Millis{2000};
 /// A tunnel swings this often at most between a near super-peer that refuses it and the next.
 constexpr Millis return_period{60'000};
-/// A super-peer repeats its request to be left every minute, and takes up to half of one to do so.
-constexpr Millis leave_life{100'000};
 /// Longer than films. One that is longer yet goes on with another ticket after a short break.
 constexpr std::chrono::hours stream_longest{6};
 
@@ -45,12 +43,6 @@ bool share_a_region(const seal::NodeList& nodes, const NodeId& one, const NodeId
   const auto* first = nodes.find(one);
   const auto* second = nodes.find(other);
   return first != nullptr && second != nullptr && first->region == second->region;
-}
-
-bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others) {
-  return std::ranges::any_of(others, [&via](const auto* each) {
-    return via.round_trip >= std::max(4 * each->round_trip, detour_least);
-  });
 }
 
 }  // namespace
@@ -82,7 +74,7 @@ void HomeSession::rest(Instant now) {
 void HomeSession::advance(const std::optional<NodeId>& directory, const SuperPeersUp& super_peers,
                           bool is_at_rest, Instant now, ClientEffects& effects) {
   keeps_ticket_ = !is_at_rest || now < streams_until_;
-  std::erase_if(leaving_, [now](const auto& each) { return now - each.second >= leave_life; });
+  health_.expire(now);
   if (phase_ == Phase::up) {
     renew(super_peers, now, effects);
     return;
@@ -91,9 +83,9 @@ void HomeSession::advance(const std::optional<NodeId>& directory, const SuperPee
     denied_ = denied_ || phase_ == Phase::wants_ticket;
     rest(now);
   }
-  if ((phase_ == Phase::opening || phase_ == Phase::attaching) && silent_.contains(via_) &&
+  if ((phase_ == Phase::opening || phase_ == Phase::attaching) && health_.is_silent(via_) &&
       std::ranges::any_of(usable(super_peers),
-                          [this](const auto* each) { return !silent_.contains(each->node); })) {
+                          [this](const auto* each) { return !health_.is_silent(each->node); })) {
     rest(now);
   }
   if (phase_ == Phase::resting && now >= rest_until_ && attached()) {
@@ -171,25 +163,12 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   via_ = super_peer.node;
   via_session_ = super_peer.session;
   tunnel_ = new_number_();
+  renewing_ = false;
   pending_ = new_number_();
   effects.asks.push_back(
       {pending_, via_, ask_budget, link::TrafficClass::command,
        pack(header_to(self_, via_, "relay"), relay::OpenTunnel{home_, tunnel_, ticket_})});
   enter(Phase::opening, now);
-}
-
-/// Those of the ticket that are in contact, in its order; one that drains or is silent only without
-/// another.
-std::vector<const PeerInfo*> HomeSession::usable(const SuperPeersUp& super_peers) const {
-  std::vector<const PeerInfo*> staying;
-  std::vector<const PeerInfo*> draining;
-  for (const auto& id : ticket_super_peers_) {
-    if (const auto found = super_peers.find(id); found != super_peers.end()) {
-      (leaving_.contains(id) || silent_.contains(id) ? draining : staying)
-          .push_back(&found->second);
-    }
-  }
-  return staying.empty() ? draining : staying;
 }
 
 void HomeSession::add_wanted(std::set<NodeId>& super_peers) const {
@@ -289,8 +268,7 @@ void HomeSession::peer_up(const PeerInfo& peer) {
 }
 
 void HomeSession::peer_down(const PeerDown& down, Instant now) {
-  leaving_.erase(down.node);
-  silent_.erase(down.node);
+  health_.forget(down.node);
   if (peer_ && peer_->session == down.session) {
     peer_.reset();
     if (phase_ == Phase::up) {  // Otherwise the tunnel that replaces it is on its way.
@@ -350,20 +328,12 @@ void HomeSession::expect_new_super_peer(Instant now) {
   }
 }
 
-void HomeSession::set_silent(const NodeId& super_peer, bool is_silent) {
-  if (is_silent) {
-    silent_.insert(super_peer);
-  } else {
-    silent_.erase(super_peer);
-  }
-}
-
 bool HomeSession::has_returned(const PeerInfo& nearer, const SuperPeersUp& super_peers,
                                Instant now) const {
   const auto via = super_peers.find(via_);
   const bool was_away = nearer.session > peer_->session || nearer.node == left_for_silence_;
   return (was_away || now >= return_due_) && via != super_peers.end() &&
-         is_a_detour(via->second, {&nearer});
+         health_.is_worth_moving(via->second, nearer);
 }
 
 void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instant now,
@@ -371,20 +341,19 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
   if (phase_ != Phase::up || (move_ && move_->has_begun)) {
     return;
   }
-  const bool flees = silent_.contains(via_);
+  const bool flees = health_.is_silent(via_);
   const auto candidates = usable(super_peers);
   const auto* best = candidates.empty() ? nullptr : candidates.front();
   const bool must_leave =
-      leaving_.contains(via_) || std::ranges::count(ticket_super_peers_, via_) == 0;
-  if (best != nullptr && must_leave && !leaving_.contains(best->node) &&
-      !silent_.contains(best->node) && now - ticket_since_ < limits::ticket_life) {
+      health_.is_leaving(via_) || std::ranges::count(ticket_super_peers_, via_) == 0;
+  if (best != nullptr && must_leave && !health_.is_avoided(best->node) &&
+      now - ticket_since_ < limits::ticket_life) {
     // The old session serves until the new one is proven, which then displaces it at both ends.
     HEARTH_PROBE(true, "client: a tunnel leaves a draining super-peer");
-    renewing_ = false;
     open_tunnel(super_peers, now, effects);
     return;
   }
-  if (best == nullptr || best->node == via_ || silent_.contains(best->node) ||
+  if (best == nullptr || best->node == via_ || health_.is_silent(best->node) ||
       now - ticket_since_ >= limits::ticket_life ||
       (!flees && !has_returned(*best, super_peers, now))) {
     move_.reset();
@@ -401,12 +370,19 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
     }
   }
   // A newer ticket shows that the home is attached there again.
-  if (move_->has_answered && (flees || (is_quiet && ticket_since_ > move_->since))) {
-    HEARTH_PROBE(flees, "client: a tunnel leaves a silent super-peer");
-    move_->has_begun = true;
-    left_for_silence_ = flees ? via_ : NodeId{};
-    return_due_ = now + return_period;
+  const bool may_return =
+      ticket_since_ > move_->since && (is_quiet || now - move_->since >= pause_patience);
+  if (!move_->has_answered || !(flees || may_return)) {
+    return;
+  }
+  HEARTH_PROBE(flees, "client: a tunnel leaves a silent super-peer");
+  move_->has_begun = true;
+  left_for_silence_ = flees ? via_ : NodeId{};
+  return_due_ = now + return_period;
+  if (flees || is_quiet) {
     effects.link.emplace_back(DropPeer{home_, peer_->session});
+  } else {
+    open_tunnel(super_peers, now, effects);
   }
 }
 
@@ -434,7 +410,7 @@ std::vector<link::DataPlace> HomeSession::parking_places(const SuperPeersUp& sup
   for (const auto* super_peer : for_streams(super_peers, nodes)) {
     const auto* listed = nodes.find(super_peer->node);
     if (listed != nullptr && (super_peer->features & link::feature_parking) != 0 &&
-        !leaving_.contains(super_peer->node) && !silent_.contains(super_peer->node)) {
+        !health_.is_avoided(super_peer->node)) {
       places.push_back({listed->data, seal::data_key(super_peer->exported)});
     }
   }
@@ -447,8 +423,7 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
     return Error{ErrorCode::home_offline, "no session with the home"};
   }
   const auto& watched = question.once_lost;
-  if (watched && super_peers.contains(*watched) && !silent_.contains(*watched) &&
-      !leaving_.contains(*watched)) {
+  if (watched && super_peers.contains(*watched) && !health_.is_avoided(*watched)) {
     return Error{ErrorCode::unreachable, "the watched super-peer still answers"};
   }
   streams_until_ = now + stream_longest;

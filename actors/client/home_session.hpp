@@ -6,6 +6,7 @@
 
 #include "actors/client/client_ports.hpp"
 #include "actors/client/relay_choice.hpp"
+#include "actors/client/relay_health.hpp"
 #include "actors/runtime/step.hpp"
 #include "messages/directory/directory_messages.hpp"
 
@@ -18,9 +19,6 @@
 namespace hearth::client {
 
 using ClientEffects = Effects<UiAnswer>;
-
-/// Super-peers whose control session is up now.
-using SuperPeersUp = std::map<NodeId, PeerInfo>;
 
 class HomeSession {
  public:
@@ -49,13 +47,13 @@ class HomeSession {
   void peer_up(const PeerInfo& peer);
   void peer_down(const PeerDown& down, Instant now);
   /// That super-peer drains or is ejected: what begins now takes another one, where there is one.
-  void leave(const NodeId& super_peer, Instant now) { leaving_[super_peer] = now; }
+  void leave(const NodeId& super_peer, Instant now) { health_.leave(super_peer, now); }
   /// Tells the super-peer that a stream which it slowed keeps up elsewhere.
   void blame(const NodeId& super_peer, const SuperPeersUp& super_peers, ClientEffects& effects);
   /// A super-peer has joined, and the home may be moving there: asks for the next ticket early.
   void expect_new_super_peer(Instant now);
   /// A silent super-peer is avoided like one that drains.
-  void set_silent(const NodeId& super_peer, bool is_silent);
+  void report(const PeerHealth& health) { health_.report(health); }
   /// Moves the tunnel from a silent super-peer to one that answers, and back to a much nearer one
   /// that has returned. A draining one is left without a gap. Call after `advance`. `is_quiet`: no
   /// question to a home is under way.
@@ -109,7 +107,9 @@ class HomeSession {
 
   void enter(Phase phase, Instant now);
   [[nodiscard]] bool is_stranded(const SuperPeersUp& super_peers) const;
-  [[nodiscard]] std::vector<const PeerInfo*> usable(const SuperPeersUp& super_peers) const;
+  [[nodiscard]] std::vector<const PeerInfo*> usable(const SuperPeersUp& super_peers) const {
+    return health_.usable(ticket_super_peers_, super_peers);
+  }
   [[nodiscard]] std::vector<const PeerInfo*> for_streams(const SuperPeersUp& super_peers,
                                                          const seal::NodeList& nodes) const;
   void rest(Instant now);
@@ -148,7 +148,6 @@ class HomeSession {
   bool denied_ = false;   ///< A directory was asked for another, and gave none.
   Instant renew_at_{};    ///< A link that is full refuses at once: no sooner than that.
   std::vector<NodeId> ticket_super_peers_;
-  std::map<NodeId, Instant> leaving_;    ///< When each super-peer last asked to be left.
   std::map<NodeId, Instant> presented_;  ///< Since when each super-peer has the present ticket.
 
   /// A move of the tunnel to another super-peer.
@@ -160,7 +159,7 @@ class HomeSession {
     bool has_begun = false;  ///< The old tunnel is being closed.
   };
   std::optional<Move> move_;
-  std::set<NodeId> silent_;
+  RelayHealth health_;
   NodeId left_for_silence_;  ///< The super-peer that the tunnel last moved away from.
   Instant return_due_{};     ///< Before then, the tunnel moves only to one that was away.
 

@@ -121,6 +121,36 @@ TEST_F(TunnelFailover, ReturnsToTheNearSuperPeerWhenTheHomeNamesItAgain) {
   EXPECT_EQ(complete_move(5, 6), relay_a.id);
 }
 
+TEST_F(TunnelFailover, ReturnsWithoutABreakWhenAQuestionIsAlwaysUnderWay) {
+  report(relay_a, true);
+  answer(MessageKind::present_ticket, Accepted{});
+  ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  report(relay_a, false);
+  answer(MessageKind::present_ticket, Accepted{});
+  tick(6s);
+  ask_ui(1, AskHome{attic.id, home::BrowseItems{{}, {}, 10}});
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  EXPECT_FALSE(asked(MessageKind::open_tunnel));
+  tick(2s);
+  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_a.id);
+  EXPECT_FALSE(last_order<DropPeer>());
+}
+
+TEST_F(TunnelFailover, ReturnsToASuperPeerThatWasSlowOnlyInItsHandshake) {
+  report(relay_a, true);
+  answer(MessageKind::present_ticket, Accepted{});
+  ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  take(bench.step(PeerDown{relay_a.id, 2}));
+  connect(relay_a, 6, 300ms);
+  asks.clear();
+  take(bench.step(PeerHealth{relay_a.id, 6, 35ms, false}));
+  tick(1s);
+  answer(MessageKind::present_ticket, Accepted{});
+  tick(6s);
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  EXPECT_EQ(complete_move(5, 7), relay_a.id);
+}
+
 TEST_F(TunnelFailover, MovesWithoutADirectoryWhileItsTicketIsBeingRenewed) {
   tick(limits::ticket_renewal);
   asks.clear();

@@ -1,0 +1,48 @@
+#pragma once
+
+#include "actors/runtime/step.hpp"
+
+#include <map>
+#include <vector>
+
+namespace hearth::client {
+
+/// Super-peers whose control session is up now.
+using SuperPeersUp = std::map<NodeId, PeerInfo>;
+
+/// RelayHealth is what a client has learned about super-peers since their handshakes: which are
+/// silent, which ask to be left, and how far away they are now. It is pure.
+class RelayHealth {
+ public:
+  void report(const PeerHealth& health) { reports_[health.node] = health; }
+  void leave(const NodeId& super_peer, Instant now) { leaving_[super_peer] = now; }
+  /// Call when the connection to the super-peer has ended.
+  void forget(const NodeId& super_peer);
+  /// Forgets requests to leave that were not repeated.
+  void expire(Instant now);
+
+  [[nodiscard]] bool is_silent(const NodeId& super_peer) const;
+  [[nodiscard]] bool is_leaving(const NodeId& super_peer) const {
+    return leaving_.contains(super_peer);
+  }
+  [[nodiscard]] bool is_avoided(const NodeId& super_peer) const {
+    return is_leaving(super_peer) || is_silent(super_peer);
+  }
+  /// Returns those of `named` that are up, in their order. Avoided ones are the last resort.
+  [[nodiscard]] std::vector<const PeerInfo*> usable(const std::vector<NodeId>& named,
+                                                    const SuperPeersUp& up) const;
+  /// Whether moving a tunnel would at least halve its round trip, by the latest measurements.
+  [[nodiscard]] bool is_worth_moving(const PeerInfo& from, const PeerInfo& to) const;
+
+ private:
+  [[nodiscard]] Millis round_trip(const PeerInfo& super_peer) const;
+
+  std::map<NodeId, PeerHealth> reports_;
+  std::map<NodeId, Instant> leaving_;  ///< When each super-peer last asked to be left.
+};
+
+/// Whether `via` is far more distant than one of `others`. It compares their handshakes, so that a
+/// super-peer that has become congested does not pass for a distant one.
+[[nodiscard]] bool is_a_detour(const PeerInfo& via, const std::vector<const PeerInfo*>& others);
+
+}  // namespace hearth::client
