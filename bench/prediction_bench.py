@@ -25,7 +25,7 @@ def write_tracks(folder: Path) -> None:
     folder.mkdir()
     for seconds in range(40, 51, 2):
         with wave.open(str(folder / f"{seconds}.wav"), "wb") as track:
-            track.setparams((2, 2, 44100, 0, "NONE", ""))
+            track.setparams((2, 2, 125_000, 0, "NONE", ""))
             track.writeframes(bytes(seconds * 500_000))
 
 

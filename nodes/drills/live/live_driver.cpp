@@ -55,13 +55,21 @@ void LiveDriver::end(const Fault& /*fault*/, const Moment& moment) {
   }
 }
 
+/// Distances must not lapse even for a moment. BBR would take the round trip that it measures then
+/// for the path's own, and throttle its connections for the next 10 s.
 void LiveDriver::heal_all() {
-  lasting_.clear();
+  const auto ended = std::exchange(lasting_, {});
   static_cast<void>(cluster_.processes(R"({"order":"heal"})"));
-  if (plan_.network) {
+  if (plan_.network && distances_.empty()) {
     static_cast<void>(cluster_.network(R"({"order":"heal"})"));
-    // Where that fails, the next renewal says so.
-    static_cast<void>(give_again(distances_));
+    return;
+  }
+  for (const auto& [key, lasting] : ended) {
+    for (const auto& one : lasting) {
+      if (one.is_network) {
+        end_disturbance(one.target);
+      }
+    }
   }
 }
 

@@ -171,8 +171,10 @@ TEST_F(LiveDriverTest, LaysTheDistancesOfTheSimulatorOnANetwork) {
   const auto laid = std::exchange(network_told_, {});
   ASSERT_TRUE(driver_->renew());
   EXPECT_EQ(std::exchange(network_told_, {}), laid);
+  ASSERT_TRUE(begin(PartitionLinks{}));
+  network_told_.clear();
   driver_->heal_all();
-  EXPECT_THAT(network_told_, ElementsAre(R"({"order":"heal"})", laid[0], laid[1], laid[2]))
+  EXPECT_THAT(network_told_, ElementsAre(R"({"order":"end","name":"0.0"})"))
       << "machines stay where they are while the cluster recovers";
   network_told_.clear();
   driver_->leave();
