@@ -136,7 +136,7 @@ class EntryTable {
  public:
   void emplace_back() {
     if (page_of(size_) == pages_.size()) {
-      pages_.emplace_back().reserve(size_ == 0 ? first_page_size : page_size);
+      pages_.emplace_back().reserve(size_ < small_slots ? small_page_size : page_size);
     }
     pages_.back().emplace_back();
     ++size_;
@@ -148,13 +148,16 @@ class EntryTable {
  private:
   static constexpr std::size_t page_size = (std::size_t{256} << 10U) / sizeof(StoredEntry);
   /// A process may hold thousands of tiny libraries: the simulator does.
-  static constexpr std::size_t first_page_size = 16;
+  static constexpr std::size_t small_page_size = 16;
+  static constexpr std::size_t small_pages = 16;
+  static constexpr std::size_t small_slots = small_pages * small_page_size;
 
   static std::size_t page_of(std::size_t slot) {
-    return (slot + page_size - first_page_size) / page_size;
+    return slot < small_slots ? slot / small_page_size
+                              : small_pages + ((slot - small_slots) / page_size);
   }
   static std::size_t place_of(std::size_t slot) {
-    return slot < first_page_size ? slot : (slot - first_page_size) % page_size;
+    return slot < small_slots ? slot % small_page_size : (slot - small_slots) % page_size;
   }
 
   std::vector<std::vector<StoredEntry>> pages_;
