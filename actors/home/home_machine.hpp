@@ -64,6 +64,8 @@ class HomeMachine {
   [[nodiscard]] bool is_attached_to(const NodeId& super_peer) const {
     return attached_.contains(super_peer);
   }
+  /// The session of each attachment, by super-peer.
+  [[nodiscard]] const std::map<NodeId, std::uint64_t>& attachments() const { return attached_; }
   /// How far it knows the chain of its account. Nothing: it has heard of none.
   [[nodiscard]] std::optional<chain::ChainPin> follows() const {
     const auto& known = trust_.chain();

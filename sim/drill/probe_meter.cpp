@@ -116,6 +116,7 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
     pages_by_home_[wait.subject] = pages_by_client_[wait.client] = {at, took ? 1.0 : 0.0};
   } else if (wait.kind == Kind::opening && took) {
     open_streams_[wait.subject] = {wait.client, at, std::nullopt};
+    streams_by_client_[wait.client].insert(wait.subject);
   } else if (wait.kind == Kind::gap && !took) {
     open_streams_.erase(wait.subject);
     add(stream_ends_, at, 0);
@@ -128,7 +129,9 @@ void ProbeMeter::dropped(const Wait& wait) {
 
 void ProbeMeter::drop_client(std::uint64_t client) {
   std::erase_if(waiting_, [client](const auto& each) { return each.first.client == client; });
-  std::erase_if(open_streams_, [client](const auto& each) { return each.second.client == client; });
+  for (const auto stream : std::exchange(streams_by_client_[client], {})) {
+    open_streams_.erase(stream);
+  }
   pages_by_client_.erase(client);
 }
 

@@ -9,6 +9,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <utility>
 #include <vector>
@@ -98,6 +99,7 @@ class ProbeMeter final {
   std::multimap<Wait, Instant> waiting_;
   std::map<Wait::Kind, Series> durations_;
   std::map<std::uint64_t, OpenStream> open_streams_;
+  std::map<std::uint64_t, std::set<std::uint64_t>> streams_by_client_;  ///< Ended ones too.
   LastPages pages_by_home_;
   LastPages pages_by_client_;
   Series stream_ends_;

@@ -2,6 +2,7 @@
 
 #include <range/v3/algorithm/set_algorithm.hpp>
 #include <range/v3/algorithm/sort.hpp>
+#include <range/v3/view/set_algorithm.hpp>
 
 #include <algorithm>
 #include <chrono>
@@ -9,6 +10,10 @@
 #include <utility>
 
 namespace hearth::sim {
+
+PresenceWatch::PresenceWatch(World& world) : world_(world), homes_(world.nodes(drill::Role::home)) {
+  ranges::sort(homes_, {}, &SimNode::id);
+}
 
 void PresenceWatch::begin() {
   wrong_since_.clear();
@@ -32,20 +37,22 @@ void PresenceWatch::look() {
 
 /// Both ends have to hold it: a super-peer may not have noticed yet that a home is gone.
 PresenceWatch::Attachments PresenceWatch::true_now() {
-  Attachments held;
-  for (const auto* node : world_.nodes(drill::Role::super_peer)) {
-    const auto* super_peer = node->machine<relay::RelayMachine>();
-    if (super_peer == nullptr) {
-      continue;
-    }
-    for (const auto& id : super_peer->homes()) {
-      const auto* home = world_.find(id)->machine<home::HomeMachine>();
-      if (home != nullptr && home->is_attached_to(node->id())) {
-        held.push_back({node->id(), id});
+  std::map<NodeId, std::vector<NodeId>> homes_by_super_peer;
+  for (const auto* node : homes_) {
+    if (const auto* home = node->machine<home::HomeMachine>()) {
+      for (const auto& [super_peer, session] : home->attachments()) {
+        homes_by_super_peer[super_peer].push_back(node->id());
       }
     }
   }
-  ranges::sort(held);
+  Attachments held;
+  for (const auto& [id, homes] : homes_by_super_peer) {
+    if (const auto* super_peer = world_.find(id)->machine<relay::RelayMachine>()) {
+      for (const auto& home : ranges::views::set_intersection(homes, super_peer->homes())) {
+        held.push_back({id, home});
+      }
+    }
+  }
   return held;
 }
 

@@ -23,7 +23,7 @@ namespace hearth::sim {
 class PresenceWatch final {
  public:
   /// `world` outlives the watch.
-  explicit PresenceWatch(World& world) : world_(world) {}
+  explicit PresenceWatch(World& world);
 
   /// What is wrong already is wrong from now on.
   void begin();
@@ -66,6 +66,7 @@ class PresenceWatch final {
   [[nodiscard]] bool can_be_told(const SimNode& directory, const Attachment& about);
 
   World& world_;
+  std::vector<SimNode*> homes_;  ///< Sorted by id, like the homes of a super-peer.
   std::map<Mistake, Instant> wrong_since_;
   std::map<Mistake, Instant> still_wrong_;  ///< While a look goes on: what it has found.
   std::size_t known_ = 0;  ///< Attachments that are true or shown, at each directory.

@@ -146,6 +146,7 @@ void Record::page_shown(const NodeId& client, const NodeId& home, const home::It
 void Record::playback_asked(const PlaybackStart& start) {
   tell(&Checker::playback_asked, start);
   scene_->playing[start.playback] = {start, start.offset, false, {}, now()};
+  playbacks_by_client_[start.client].push_back(start.playback);
   note(start.client, "play", start.offset);
   if (is_entitled(start.client, start.home)) {
     meter_.began(wait_of(scene_->playing.at(start.playback)), now());
@@ -254,8 +255,9 @@ void Record::command_answered(const NodeId& client, const client::AccountAnswer&
 
 void Record::node_died(const NodeId& node) {
   tell(&Checker::node_died, node);
-  std::erase_if(scene_->playing,
-                [&node](const auto& each) { return each.second.start.client == node; });
+  for (const auto playback : std::exchange(playbacks_by_client_[node], {})) {
+    scene_->playing.erase(playback);
+  }
   scene_->accounts.forget_waiting(node);
   meter_.drop_client(number_of(node));
 }

@@ -119,6 +119,7 @@ class Record final : public Observer {
   std::map<NodeId, std::uint64_t> numbers_;  ///< By which the meter knows nodes.
   std::map<std::string, std::uint64_t> counters_;
   std::set<PlaybackId> begun_;
+  std::map<NodeId, std::vector<PlaybackId>> playbacks_by_client_;  ///< Ended ones too.
   std::uint64_t breaks_ = 0;
   std::uint64_t resumes_ = 0;
   std::size_t failures_ = 0;
