@@ -88,16 +88,7 @@ Instant Engine::now() const {
 }
 
 void Engine::after(std::chrono::nanoseconds delay, Task task) {
-  auto index = static_cast<std::uint32_t>(tasks_.size());
-  if (free_tasks_.empty()) {
-    tasks_.push_back(std::move(task));
-  } else {
-    index = free_tasks_.back();
-    free_tasks_.pop_back();
-    tasks_[index] = std::move(task);
-  }
-  timers_.push_back({now() + delay, ++timer_last_, index});
-  std::push_heap(timers_.begin(), timers_.end());
+  timers_.push(now() + delay, std::move(task));
 }
 
 void Engine::befall(std::chrono::nanoseconds delay, Task task) {
@@ -174,24 +165,17 @@ void Engine::run_message(const Step& step) {
 }
 
 Instant Engine::next_event() const {
-  auto next = Instant::max();
+  auto next = timers_.next();
   if (clock_.has_pending_timeout()) {
-    next = clock_.schedule().begin()->first;
-  }
-  if (!timers_.empty()) {
-    next = std::min(next, timers_.front().at);
+    next = std::min(next, clock_.schedule().begin()->first);
   }
   return misfortunes_.empty() ? next : std::min(next, misfortunes_.begin()->first);
 }
 
 void Engine::advance_to(Instant at) {
   clock_.advance_time(std::max(at - now(), caf::actor_clock::duration_type{0}));
-  while (!timers_.empty() && timers_.front().at <= now()) {
-    const auto index = timers_.front().task;
-    std::pop_heap(timers_.begin(), timers_.end());
-    timers_.pop_back();
-    due_.push_back(std::exchange(tasks_[index], nullptr));
-    free_tasks_.push_back(index);
+  while (timers_.next() <= now()) {
+    due_.push_back(timers_.pop());
   }
 }
 

@@ -7,6 +7,7 @@
 #include "messages/envelope/message_kind.hpp"
 #include "sim/random.hpp"
 #include "sim/timers.hpp"
+#include "sim/world/timer_queue.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
@@ -93,15 +94,6 @@ class Engine final : public Timers {
   std::function<void(MessageKind kind, const Task& step)> clock_in;
 
  private:
-  /// A task that is not due yet. Small, as they move about in the heap.
-  struct Timer {
-    Instant at;
-    std::uint64_t number = 0;
-    std::uint32_t task = 0;  ///< Index in `tasks_`.
-    bool operator<(const Timer& other) const {
-      return at != other.at ? at > other.at : number > other.number;  // the top is the next one
-    }
-  };
   bool run_misfortune();
   [[nodiscard]] bool is_idle() const;
   void run_one();
@@ -122,10 +114,7 @@ class Engine final : public Timers {
   caf::scheduler::test_coordinator& scheduler_;
   PacedClock& clock_;
   std::vector<caf::resumable*> suspended_;  ///< Jobs of processes that are.
-  std::vector<Timer> timers_;               ///< A heap.
-  std::uint64_t timer_last_ = 0;
-  std::vector<Task> tasks_;
-  std::vector<std::uint32_t> free_tasks_;
+  TimerQueue timers_;
   std::deque<Task> due_;
   std::multimap<Instant, Task> misfortunes_;
   std::uint64_t steps_to_wait_ = 0;

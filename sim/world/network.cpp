@@ -37,7 +37,7 @@ Network::~Network() = default;
 
 HostId Network::add_host(const std::string& name, const std::string& region, bool behind_nat) {
   const auto host = static_cast<HostId>(hosts_.size());
-  hosts_.push_back({name, true, {}, {}, {}, {}});
+  hosts_.push_back({name, true, {}, {}});
   host_by_name_.emplace(name, host);
   routes_.add_host(host, region, behind_nat);
   return host;
@@ -209,7 +209,7 @@ void Network::transmit(SocketId from, SocketEvent event) {
   const auto now = timers_.now();
   const auto size = event.bytes.size();
   const auto doubled = way.duplicates > 0 && random_.chance(way.duplicates) ? 2.0 : 1.0;
-  const auto handled = std::max(now, hosts_[index_of(end.host)].busy_until);
+  const auto handled = std::max(now, hosts_[index_of(end.host)].processor.busy_until);
   const auto pause = std::max(end.line_free, handled) - end.line_free;
   end.line_free = std::max(end.line_free, handled) +
                   std::chrono::nanoseconds(static_cast<std::int64_t>(
@@ -287,22 +287,11 @@ std::size_t Network::under_way(SocketId socket) const {
 // ---- arrivals ----
 
 void Network::set_service(HostId host, const ServiceTimes& times) {
-  hosts_[index_of(host)].service = times;
+  hosts_[index_of(host)].processor.service = times;
 }
 
-/// What is handled now is answered when the processor is through with it and with all before.
 void Network::charge(HostId id, std::chrono::nanoseconds work) {
-  auto& host = hosts_[index_of(id)];
-  const auto cost = host.service.factor * static_cast<double>(work.count());
-  host.busy_until = std::max(host.busy_until, timers_.now()) +
-                    std::chrono::nanoseconds(static_cast<std::int64_t>(cost));
-}
-
-void Network::charge_for(HostId host, const SocketEvent& event) {
-  const auto& service = hosts_[index_of(host)].service;
-  const auto fixed = event.kind == SocketEvent::Kind::accepted ? service.connection : service.chunk;
-  const auto bytes = service.nanoseconds_per_byte * static_cast<double>(event.bytes.size());
-  charge(host, fixed + std::chrono::nanoseconds(static_cast<std::int64_t>(bytes)));
+  hosts_[index_of(id)].processor.charge(work, timers_.now());
 }
 
 bool Network::is_blocked(Pipe& pipe, SocketId to) {
@@ -316,6 +305,11 @@ bool Network::is_blocked(Pipe& pipe, SocketId to) {
 bool Network::admit_syn(SocketId to, Pipe& pipe) {
   auto& receiver = pipe.ends[index_of(to)];
   auto& dialler = pipe.ends[1 - index_of(to)];
+  auto& host = hosts_[index_of(receiver.host)];
+  if (receiver.connected) {  // It comes from the backlog.
+    resume(to);
+    return receiver.open;
+  }
   if (!dialler.open) {
     forget_if_over(to);
     return false;
@@ -334,16 +328,33 @@ bool Network::admit_syn(SocketId to, Pipe& pipe) {
     }
     return false;
   }
-  if (hosts_[index_of(receiver.host)].listeners.count(pipe.port) == 0 || !receiver.sink) {
+  if (host.listeners.count(pipe.port) == 0 || !receiver.sink || host.backlog->is_full()) {
     fail(peer_of(to), way_from(to).latency);
     return false;
   }
   receiver.open = true;
   receiver.connected = true;
   dialler.connected = true;
-  charge_for(receiver.host, {SocketEvent::Kind::accepted, to});
+  const auto busy_for = host.processor.busy_until - timers_.now();
+  receiver.paused = host.backlog->holds_back(busy_for);
+  if (receiver.paused) {
+    host.backlog->push(timers_, busy_for, [this, to] { return accept_from_backlog(to); });
+  } else {
+    host.processor.charge_connection(timers_.now());
+  }
   transmit(to, {SocketEvent::Kind::connected, peer_of(to)});
-  return true;
+  return !receiver.paused;
+}
+
+std::chrono::nanoseconds Network::accept_from_backlog(SocketId socket) {
+  auto* end = end_of(socket);
+  if (end == nullptr || !end->open) {
+    return 0ns;
+  }
+  auto& processor = hosts_[index_of(end->host)].processor;
+  processor.charge_connection(timers_.now());
+  end->sink(0ns, {SocketEvent::Kind::accepted, socket});
+  return processor.busy_until - timers_.now();
 }
 
 bool Network::admit(SocketEvent& event) {
@@ -386,7 +397,7 @@ bool Network::admit(SocketEvent& event) {
     end.held.push_back(std::move(event));
     return false;
   }
-  charge_for(end.host, event);
+  hosts_[index_of(end.host)].processor.charge_chunk(event.bytes.size(), timers_.now());
   take(event.socket, event);
   if (event.kind == Kind::bytes && tamper) {
     tamper(pipe->ends[1 - index_of(event.socket)].host, end.host, event.bytes);

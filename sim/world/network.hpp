@@ -11,6 +11,8 @@
 #include "messages/seal/node_list.hpp"
 #include "sim/random.hpp"
 #include "sim/timers.hpp"
+#include "sim/world/accept_queue.hpp"
+#include "sim/world/processor.hpp"
 #include "sim/world/route.hpp"
 
 #include <chrono>
@@ -47,14 +49,6 @@ struct SocketEvent {
 
 /// Has `event` come to its owner `delay` from now, who then calls `Network::admit`.
 using SocketSink = std::function<void(std::chrono::nanoseconds delay, SocketEvent event)>;
-
-/// What one processor needs for what arrives.
-struct ServiceTimes {
-  std::chrono::nanoseconds chunk{};       ///< Each piece of a connection's bytes.
-  std::chrono::nanoseconds connection{};  ///< A new one, with its handshake.
-  double nanoseconds_per_byte = 0;
-  double factor = 1;  ///< Of a machine that is slow.
-};
 
 /// A connection that a listener has accepted, and that carries no stream yet.
 struct IdleConnection {
@@ -125,6 +119,13 @@ class Network final {
   void resume(SocketId socket);
   /// Bytes sent that the peer's application has not taken.
   [[nodiscard]] std::size_t under_way(SocketId socket) const;
+  /// Keeps a number of the owner's with the socket, as epoll does.
+  void set_label(SocketId socket, std::uint64_t label) { end_of(socket)->label = label; }
+  /// Returns 0 if the socket has no label, or was closed long ago.
+  [[nodiscard]] std::uint64_t label_of(SocketId socket) {
+    const auto* end = end_of(socket);
+    return end == nullptr ? 0 : end->label;
+  }
 
   /// Whether `event`, which has come to its owner now, is to be heard. What is not will come again,
   /// or is void. May change the bytes.
@@ -146,15 +147,16 @@ class Network final {
     bool powered = true;
     std::map<std::uint16_t, SocketSink> listeners;
     std::set<SocketId> sockets;  ///< Ends of pipes that are kept, in the order of dialling.
-    ServiceTimes service{};
-    Instant busy_until{};
+    Processor processor{};
     int dns_faults = 0;
     link::NameHistory<HostId> names{};  ///< Of the process that runs.
     std::string address = {};
+    std::unique_ptr<AcceptQueue> backlog = std::make_unique<AcceptQueue>();
   };
   struct End {
     HostId host{};
     SocketSink sink;
+    std::uint64_t label = 0;
     bool open = true;  ///< The application has it.
     bool connected = false;
     bool paused = false;
@@ -184,7 +186,7 @@ class Network final {
   void transmit(SocketId from, SocketEvent event);
   [[nodiscard]] bool is_blocked(Pipe& pipe, SocketId to);
   [[nodiscard]] bool admit_syn(SocketId to, Pipe& pipe);
-  void charge_for(HostId host, const SocketEvent& event);
+  std::chrono::nanoseconds accept_from_backlog(SocketId socket);
   void take(SocketId to, const SocketEvent& event);
   void hold(Pipe& pipe, SocketEvent event);
   void release(SocketId socket, std::chrono::nanoseconds delay);

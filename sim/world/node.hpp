@@ -42,7 +42,8 @@ inline constexpr std::uint16_t data_port = 24373;
 
 /// What nodes put up with. The defaults are those of deployed ones.
 struct NodeLimits {
-  link::LinkLimits link;
+  /// A deployed server has this room with 4 GB: see docs/operating/capacity.md.
+  link::LinkLimits link{.strangers = 1250, .sessions = 160'000};
   DirectorySettings directory;
   relay::RelayLimits relay;
   home::LibraryLimits library = {};

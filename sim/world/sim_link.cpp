@@ -12,8 +12,8 @@
 
 #include <algorithm>
 #include <functional>
-#include <unordered_map>
 #include <utility>
+#include <vector>
 
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(hearth::sim::SocketEvent)
 
@@ -47,7 +47,7 @@ class SimWire final : public link::Wire {
       return;
     }
     network_.send(*socket, {bytes.begin(), bytes.end()});
-    auto& line = lines_.at(*socket);
+    auto& line = lines_[connection];
     line.untold += bytes.size();
     if (line.untold >= told_every_ && network_.under_way(*socket) < socket_buffer) {
       line.untold = 0;  // the kernel has taken them: a real socket is writable again at once
@@ -56,7 +56,7 @@ class SimWire final : public link::Wire {
   }
   void close(std::uint64_t connection) override {
     if (const auto socket = socket_of(connection)) {
-      forget(*socket);
+      lines_[connection] = {};
       network_.close(*socket, true);
     }
   }
@@ -84,12 +84,11 @@ class SimWire final : public link::Wire {
       adopt(event.socket, shell_->accepted(std::to_string(static_cast<std::uint32_t>(peer))));
       return;
     }
-    const auto found = lines_.find(event.socket);
-    if (found == lines_.end()) {
+    const auto connection = network_.label_of(event.socket);
+    if (socket_of(connection) != event.socket) {
       return;
     }
-    auto& line = found->second;
-    const auto connection = line.connection;
+    auto& line = lines_[connection];
     switch (event.kind) {
       case Kind::bytes:
         tell_written(event.socket, line);
@@ -97,7 +96,7 @@ class SimWire final : public link::Wire {
         break;
       case Kind::room: tell_written(event.socket, line); break;
       case Kind::finished:
-        forget(event.socket);
+        line = {};
         network_.close(event.socket, false);
         shell_->closed(connection);
         break;
@@ -108,33 +107,29 @@ class SimWire final : public link::Wire {
 
  private:
   struct Line {
-    std::uint64_t connection = 0;
+    SocketId socket = 0;     ///< 0: the connection is closed, or is a tunnel.
     std::size_t untold = 0;  ///< Bytes sent since `written`.
   };
 
   void end(SocketId socket) {
-    if (const auto found = lines_.find(socket); found != lines_.end()) {
-      const auto connection = found->second.connection;
-      forget(socket);
+    if (const auto connection = network_.label_of(socket); socket_of(connection) == socket) {
+      lines_[connection] = {};
       shell_->closed(connection);
     }
   }
   void tell_written(SocketId socket, Line& line) {
     const auto under_way = network_.under_way(socket);
     line.untold = 0;
-    shell_->written(line.connection, under_way - std::min(under_way, socket_buffer));
+    shell_->written(network_.label_of(socket), under_way - std::min(under_way, socket_buffer));
   }
   void adopt(SocketId socket, std::uint64_t connection) {
-    lines_[socket] = {connection, 0};
-    sockets_[connection] = socket;
-  }
-  void forget(SocketId socket) {
-    sockets_.erase(lines_.at(socket).connection);
-    lines_.erase(socket);
+    lines_.resize(std::max<std::size_t>(lines_.size(), connection + 1));
+    lines_[connection] = {socket, 0};
+    network_.set_label(socket, connection);
   }
   [[nodiscard]] std::optional<SocketId> socket_of(std::uint64_t connection) const {
-    const auto found = sockets_.find(connection);
-    return found == sockets_.end() ? std::nullopt : std::optional(found->second);
+    const bool is_open = connection < lines_.size() && lines_[connection].socket != 0;
+    return is_open ? std::optional(lines_[connection].socket) : std::nullopt;
   }
 
   Network& network_;
@@ -142,8 +137,7 @@ class SimWire final : public link::Wire {
   std::size_t told_every_;
   SocketSink sink_;
   link::LinkShell* shell_ = nullptr;
-  std::unordered_map<SocketId, Line> lines_;             // never iterated
-  std::unordered_map<std::uint64_t, SocketId> sockets_;  // never iterated
+  std::vector<Line> lines_;  ///< By connection, which the link numbers from 1.
 };
 
 struct SimLinkState {

@@ -2,6 +2,8 @@
 
 #include "sim/world/world.hpp"
 
+#include <range/v3/view/concat.hpp>
+
 #include <algorithm>
 #include <utility>
 
@@ -52,8 +54,9 @@ void World::publish_list() {
 
 Bytes World::download_list(HostId from, const seal::NodeList& known) {
   const SimNode* newest = nullptr;
-  for (const auto& node : nodes_) {
-    if (!is_server(*node) || !node->up() || !network_.is_way_open(from, node->host())) {
+  for (const auto* node :
+       ranges::views::concat(nodes(drill::Role::directory), nodes(drill::Role::super_peer))) {
+    if (!node->up() || !network_.is_way_open(from, node->host())) {
       continue;
     }
     const auto leads_there = [&](const seal::ListedNode& entry) {
@@ -63,7 +66,7 @@ Bytes World::download_list(HostId from, const seal::NodeList& known) {
     const bool is_newer =
         newest == nullptr || node->member().nodes.version() > newest->member().nodes.version();
     if (is_newer && std::any_of(known.nodes.begin(), known.nodes.end(), leads_there)) {
-      newest = node.get();
+      newest = node;
     }
   }
   return newest == nullptr ? Bytes{} : newest->signed_list();

@@ -2,6 +2,7 @@ hearth_test(sim_world
   SOURCES
     sim/world/light_seal_test.cpp sim/world/route_test.cpp
     sim/world/world_test.cpp
+    sim/world/timer_queue_test.cpp sim/world/accept_queue_test.cpp
   ALONE sim/world/edge_test.cpp
   LINKS hearth::sim_run)
 target_include_directories(sim_world_tests PRIVATE
