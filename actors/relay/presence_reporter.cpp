@@ -4,9 +4,20 @@
 #include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace hearth::relay {
+namespace {
+
+/// Whether homes have arrived, and the changes are so large a share of all homes that they should
+/// not wait for their batch. 100,000 homes that return cause fewer than 100 such reports.
+bool is_filling(const std::map<NodeId, bool>& changes, std::size_t homes) {
+  return 8 * changes.size() >= homes &&
+         std::ranges::any_of(changes, [](const auto& change) { return change.second; });
+}
+
+}  // namespace
 
 void PresenceReporter::replace_nodes(const seal::NodeList& nodes) {
   std::map<NodeId, Listener> listed;
@@ -86,7 +97,10 @@ bool PresenceReporter::is_due(const Listener& listener, Instant now) {
 std::vector<PresenceReporter::Report> PresenceReporter::due(std::uint64_t epoch, Instant now) {
   std::vector<Report> reports;
   for (auto& [id, listener] : listeners_) {
-    if (is_due(listener, now)) {
+    // After a restart, directories call homes offline until they hear of their return.
+    const bool is_urgent = epoch > 1 && is_filling(listener.changes, homes_.size());
+    if (is_due(listener, now) ||
+        (is_urgent && !listener.owes_answer && now >= listener.not_before)) {
       reports.push_back(
           {id, {.epoch = epoch, .complete = false, .arrivals = {}, .departures = {}}});
       fill(listener, reports.back().message);

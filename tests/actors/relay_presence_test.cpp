@@ -217,6 +217,20 @@ TEST_F(ManyHomes, AreToldAnewWhenTheirLeaseWasOver) {
   EXPECT_EQ(known(), count);
 }
 
+TEST_F(ManyHomes, AreToldAtOnceButInFewReportsAfterARestart) {
+  ++epoch;
+  reporter = PresenceReporter(nodes());
+  reporter.directory_up(directory);
+  ASSERT_TRUE(tell_once());
+  int reports = 0;
+  for (const auto& home : homes) {
+    reporter.arrived(home);
+    reports += tell_once() ? 1 : 0;
+    ASSERT_GT(reports, 0) << "the first home does not wait";
+  }
+  EXPECT_LT(reports, 100);
+}
+
 TEST_F(ManyHomes, OfANewerEpochReplaceThoseBefore) {
   tell();
   const ReportPresence late{epoch, false, {NodeId{{9}}}, {}};

@@ -41,6 +41,11 @@ class TunnelFailover : public ClientBench {
   void report(const seal::Identity& relay, bool is_silent) {
     take(bench.step(PeerHealth{relay.id, 0, {}, is_silent}));
   }
+  void flee() {
+    report(relay_a, true);
+    answer(MessageKind::present_ticket, Accepted{});
+    ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  }
 };
 
 TEST_F(TunnelFailover, LeavesASilentSuperPeerOnceAnotherHasAnswered) {
@@ -110,9 +115,7 @@ TEST_F(TunnelFailover, StaysIfTheSilenceEndsFirst) {
 }
 
 TEST_F(TunnelFailover, ReturnsToTheNearSuperPeerWhenTheHomeNamesItAgain) {
-  report(relay_a, true);
-  answer(MessageKind::present_ticket, Accepted{});
-  ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  flee();
   report(relay_a, false);
   answer(MessageKind::present_ticket, Accepted{});
   tick(6s);
@@ -122,9 +125,7 @@ TEST_F(TunnelFailover, ReturnsToTheNearSuperPeerWhenTheHomeNamesItAgain) {
 }
 
 TEST_F(TunnelFailover, ReturnsWithoutABreakWhenAQuestionIsAlwaysUnderWay) {
-  report(relay_a, true);
-  answer(MessageKind::present_ticket, Accepted{});
-  ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  flee();
   report(relay_a, false);
   answer(MessageKind::present_ticket, Accepted{});
   tick(6s);
@@ -137,9 +138,7 @@ TEST_F(TunnelFailover, ReturnsWithoutABreakWhenAQuestionIsAlwaysUnderWay) {
 }
 
 TEST_F(TunnelFailover, ReturnsToASuperPeerThatWasSlowOnlyInItsHandshake) {
-  report(relay_a, true);
-  answer(MessageKind::present_ticket, Accepted{});
-  ASSERT_EQ(complete_move(4, 5), relay_b.id);
+  flee();
   take(bench.step(PeerDown{relay_a.id, 2}));
   connect(relay_a, 6, 300ms);
   asks.clear();
