@@ -166,7 +166,13 @@ class AccessMachine::Impl {
                      creators.end() - std::min(std::ssize(creators), generations_max - 1));
       creators.push_back(creator->id);
     }
-    return {.id = key_.id_for(kind, from.account, step.question.nonce),
+    auto id = key_.id_for(kind, from.account, step.question.nonce);
+    // A user name is only the start of an id, so another app password may have it.
+    while (kind == GrantKind::app_password && log_.find(id) == nullptr &&
+           log_.find_user(user_of(id)) != nullptr) {
+      id = key_.id_for(kind, from.account, ChangeId{id.bytes});
+    }
+    return {.id = id,
             .kind = kind,
             .account = from.account,
             .device = from.device,
@@ -251,9 +257,6 @@ class AccessMachine::Impl {
     }
     if (const auto* known = log_.find(grant.id)) {
       return *known;
-    }
-    if (grant.kind == GrantKind::app_password && log_.find_user(user_of(grant.id)) != nullptr) {
-      return Error{ErrorCode::in_use, "the random user name is taken: try again"};
     }
     if (auto held = log_.of(grant.account, grant.kind); held.size() >= grants_max(grant.kind)) {
       std::erase_if(held, [&](const Grant& each) {

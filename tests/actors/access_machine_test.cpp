@@ -109,6 +109,23 @@ TEST_F(Access, AnInvitationAdmitsOneBrowserWithinTenMinutes) {
   EXPECT_EQ(code_of(ask(showing(second, AccessAction::redeem))), ErrorCode::login_needed);
 }
 
+TEST_F(Access, AnAppPasswordWhoseUserNameIsTakenGetsAnother) {
+  auto first = creation(GrantKind::app_password);
+  auto second = first;
+  const CredentialKey key(self);
+  std::map<std::string, ChangeId> tried;
+  for (unsigned i = 0; first.nonce == second.nonce; ++i) {
+    second.nonce = {{2, static_cast<std::uint8_t>(i), static_cast<std::uint8_t>(i >> 8U)}};
+    const auto user = user_of(key.id_for(GrantKind::app_password, {}, second.nonce));
+    first.nonce = tried.emplace(user, second.nonce).first->second;
+  }
+  const auto older = ask(first).value().grants.at(0);
+  const auto newer = ask(second).value().grants.at(0);
+  EXPECT_NE(user_of(newer.id), user_of(older.id));
+  EXPECT_EQ(ask(second).value().grants.at(0).id, newer.id) << "a retry finds it";
+  EXPECT_TRUE(ask(showing(older)) && ask(showing(newer)));
+}
+
 TEST_F(Access, ASecretOpensOnlyItsOwnGrantAndKindAndIsNeverWritten) {
   const std::vector grants{sign_in(), create(GrantKind::link), create(GrantKind::app_password)};
   for (const auto& grant : grants) {
