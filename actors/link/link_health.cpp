@@ -41,7 +41,11 @@ Instant LinkMachine::probe_due(const LinkSession& session, const PeerProbe& prob
     return waits ? std::max(quiet_since, *session.used_at) + limits_.probe_period : Instant::max();
   }
   const bool is_in_use = quiet_since < *session.used_at + limits_.probe_after_use;
-  return is_in_use ? quiet_since + limits_.probe_period : Instant::max();
+  // A session that is never quiet is still measured now and then, because its route may change.
+  constexpr int busy_periods = 12;
+  const auto busy_due =
+      std::max(probe.last_sent(), session.up_since) + busy_periods * limits_.probe_period;
+  return is_in_use ? std::min(quiet_since + limits_.probe_period, busy_due) : Instant::max();
 }
 
 /// Only a pong shows a directory that both directions work. To a client any byte shows it, because

@@ -151,6 +151,18 @@ TEST_F(LinkHealth, AClientStopsProbingHalfAMinuteAfterItsLastRequest) {
   EXPECT_LE(pieces_sent_in(20s), unused + 1);
 }
 
+TEST_F(LinkHealth, AClientThatAlwaysHearsAnswersStillMeasuresItsRoundTrip) {
+  for (int i = 0; i < 60; ++i) {  // Each answer and each pong takes 200 ms.
+    ask();
+    world.reply(first, first.delivered.back().second, Error{ErrorCode::device_unknown, {}});
+    world.run();
+    device.machine.sweep(world.at());
+    world.settle(device);
+    world.now += 200ms;
+  }
+  EXPECT_EQ(device.health[first.id()].round_trip, 200ms);
+}
+
 TEST_F(LinkHealth, AClientAtRestSendsNoProbes) {
   world.order(device, Rest{true});
   ask();
