@@ -48,15 +48,19 @@ class AccountTrial final {
   }
 
   /// Each directory that the device asks counts to `limit` by itself, and a slow request may be
-  /// sent to each of them.
+  /// sent to each of them. With new keys it chooses anew, and so may come to ask them all.
   void is_stopped(std::string_view what, std::size_t limit, ErrorCode refusal,
                   const std::function<client::AccountRequest(std::size_t)>& request) {
     constexpr auto counters = client::ManagerMachine::directories_asked;
+    const auto most = [this, limit, keys = device_.id()] {
+      const auto all = town_.world().nodes(drill::Role::directory).size();
+      return limit * (device_.id() == keys || all < counters ? counters : all);
+    };
     std::size_t tries = 0;
-    while (tries <= limit * counters && await(send(request(tries))) != refusal) {
+    while (tries <= most() && await(send(request(tries))) != refusal) {
       ++tries;
     }
-    if (tries < limit / counters || tries > limit * counters) {
+    if (tries < limit / counters || tries > most()) {
       town_.record().violate(tries > limit ? "P3" : "P6", device_.name(),
                              fmt::format("can {} {} times, not {}", what, tries, limit));
     }
