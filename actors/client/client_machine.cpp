@@ -251,7 +251,8 @@ void ClientMachine::advance(Instant now, ClientEffects& effects) {
   const bool is_at_rest = lists_come_ && directory() && is_idle(now);
   for (auto& [id, home] : homes_) {
     home.session->advance(directory(), super_peers_up_, is_at_rest, now, effects);
-    home.session->reroute(super_peers_up_, question_by_token_.empty(), now, effects);
+    home.session->reroute(super_peers_up_, question_by_token_.empty() && surveys_.empty(), now,
+                          effects);
   }
   rest(is_at_rest, effects);
   connect_super_peers(effects);
@@ -415,10 +416,9 @@ Error ClientMachine::why_unanswered(const Waiting& waiting) {
 void ClientMachine::expire_questions(Instant now, ClientEffects& effects) {
   std::vector<std::pair<std::uint64_t, Error>> late;
   for (const auto& [id, waiting] : waiting_) {
-    if (waiting.deadline > now) {
-      continue;
+    if (waiting.deadline <= now) {
+      late.emplace_back(id, why_unanswered(waiting));
     }
-    late.emplace_back(id, why_unanswered(waiting));
   }
   for (auto& [id, error] : late) {
     HEARTH_PROBE(true, "client: a question ends unanswered");

@@ -137,6 +137,16 @@ TEST_F(TunnelFailover, ReturnsWithoutABreakWhenAQuestionIsAlwaysUnderWay) {
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
+TEST_F(TunnelFailover, DoesNotReturnWhileItAsksWhetherTheHomeIsOnline) {
+  flee();
+  report(relay_a, false);
+  answer(MessageKind::present_ticket, Accepted{});
+  tick(6s);
+  ask_ui(1, ShowHomes{});
+  answer(MessageKind::renew_ticket, directory::TicketIssued{ticket()});
+  EXPECT_FALSE(last_order<DropPeer>());
+}
+
 TEST_F(TunnelFailover, ReturnsToASuperPeerThatWasSlowOnlyInItsHandshake) {
   flee();
   take(bench.step(PeerDown{relay_a.id, 2}));
