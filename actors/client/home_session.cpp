@@ -25,7 +25,7 @@ constexpr Millis renewal_period{1000};
 constexpr Millis standby_renewal{2000};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};
-/// A busy gateway always has a question under way, so a return waits no longer for a pause.
+/// How long a returning tunnel waits for a moment without questions. A busy gateway has none.
 constexpr Millis pause_patience = return_patience + Millis{2000};
 /// A tunnel swings this often at most between a near super-peer that refuses it and the next.
 constexpr Millis return_period{60'000};

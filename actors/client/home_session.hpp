@@ -52,7 +52,7 @@ class HomeSession {
   void blame(const NodeId& super_peer, const SuperPeersUp& super_peers, ClientEffects& effects);
   /// A super-peer has joined, and the home may be moving there: asks for the next ticket early.
   void expect_new_super_peer(Instant now);
-  /// A silent super-peer is avoided like one that drains.
+  /// Takes a super-peer's latest round trip. A silent one is avoided like one that drains.
   void report(const PeerHealth& health) { health_.report(health); }
   /// Moves the tunnel from a silent super-peer to one that answers, and back to a much nearer one
   /// that has returned. A draining one is left without a gap. Call after `advance`. `is_quiet`: no

@@ -3,7 +3,8 @@
 // every 5 s that all is as it was, which renews our lease. A digest of all homes goes with it: a
 // directory that has others says so, and is told all of them, in parts. So nothing has to be known
 // about what was lost on the way, or forgotten there. Decides what to say and to whom; its machine
-// sends it.
+// sends it. From the super-peer's second start on, arrivals do not wait for that second if the
+// changes amount to an eighth of its homes.
 
 #include "messages/base/ids.hpp"
 #include "messages/base/types.hpp"
