@@ -4,6 +4,7 @@
 #include "messages/directory/pairing_code.hpp"
 #include "sim/run/people.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <functional>
 #include <memory>
@@ -48,19 +49,17 @@ class AccountTrial final {
   }
 
   /// Each directory that the device asks counts to `limit` by itself, and a slow request may be
-  /// sent to each of them. With new keys it chooses anew, and so may come to ask them all.
+  /// sent to each of them. A device that changes its keys may come to ask `reachable` directories.
   void is_stopped(std::string_view what, std::size_t limit, ErrorCode refusal,
-                  const std::function<client::AccountRequest(std::size_t)>& request) {
+                  const std::function<client::AccountRequest(std::size_t)>& request,
+                  std::size_t reachable = 0) {
     constexpr auto counters = client::ManagerMachine::directories_asked;
-    const auto most = [this, limit, keys = device_.id()] {
-      const auto all = town_.world().nodes(drill::Role::directory).size();
-      return limit * (device_.id() == keys || all < counters ? counters : all);
-    };
+    const auto most = limit * std::max<std::size_t>(counters, reachable);
     std::size_t tries = 0;
-    while (tries <= most() && await(send(request(tries))) != refusal) {
+    while (tries <= most && await(send(request(tries))) != refusal) {
       ++tries;
     }
-    if (tries < limit / counters || tries > most()) {
+    if (tries < limit / counters || tries > most) {
       town_.record().violate(tries > limit ? "P3" : "P6", device_.name(),
                              fmt::format("can {} {} times, not {}", what, tries, limit));
     }
@@ -132,8 +131,10 @@ void try_flooding(Town& town) {
   AccountTrial trial(town, first_manager(town));
   trial.is_stopped("offer to be paired", 32, ErrorCode::limit_reached,
                    [&trial](auto) { return directory::OfferPairing{trial.reinstall()}; });
-  trial.is_stopped("sign up", 100, ErrorCode::too_many_attempts,
-                   [&trial](auto number) { return trial.new_account(number); });
+  trial.is_stopped(
+      "sign up", 100, ErrorCode::too_many_attempts,
+      [&trial](auto number) { return trial.new_account(number); },
+      town.world().nodes(drill::Role::directory).size());
 }
 
 void try_interrupted_sign_ups(Town& town) {
