@@ -433,15 +433,14 @@ void ClientMachine::on_described(const Answered& input, ClientEffects& effects) 
   if (described) {
     hand_events(home, described.value(), effects);
   }
-  for (auto& survey : surveys_) {
-    if (survey.id != survey_id) {
-      continue;
-    }
+  if (const auto one = std::ranges::find(surveys_, survey_id, &Survey::id); one != surveys_.end()) {
     if (described) {
-      survey.views[home] = HomeView{
+      one->views[home] = HomeView{
           home, {}, true, described.value().scan, events_shared_with(home, described.value())};
+    } else if (described.error().code == ErrorCode::outcome_unknown) {
+      one->asked.erase(home);  // The session ended under the question, so the next one is asked.
     } else {
-      survey.failed.insert(home);
+      one->failed.insert(home);
     }
   }
 }

@@ -147,6 +147,16 @@ TEST_F(TunnelFailover, DoesNotReturnWhileItAsksWhetherTheHomeIsOnline) {
   EXPECT_FALSE(last_order<DropPeer>());
 }
 
+TEST_F(TunnelFailover, AsksAgainWhetherTheHomeIsOnlineIfAMoveLosesTheQuestion) {
+  ask_ui(1, ShowHomes{});
+  const auto lost = asked(MessageKind::describe_home).value_or(Ask{});
+  peer_up(attic, Role::home, 5, true);
+  take(bench.step(Answered{lost.token, Error{ErrorCode::outcome_unknown, ""}}));
+  ASSERT_TRUE(answers.empty());
+  answer(MessageKind::describe_home, home::HomeDescribed{});
+  EXPECT_TRUE(std::get<HomesView>(answers.at(0).answer.value()).homes.at(0).online);
+}
+
 TEST_F(TunnelFailover, ReturnsToASuperPeerThatWasSlowOnlyInItsHandshake) {
   flee();
   take(bench.step(PeerDown{relay_a.id, 2}));
