@@ -85,22 +85,21 @@ void PresenceReporter::be(State state, Listener& listener) {
   listener.changes.clear();
 }
 
-bool PresenceReporter::is_due(const Listener& listener, Instant now) {
+bool PresenceReporter::is_due(const Listener& listener, std::uint64_t epoch, Instant now) const {
   if (!listener.is_up || listener.owes_answer || now < listener.not_before) {
     return false;
   }
   const auto silent = now - listener.last_report;
-  return listener.state != State::told || silent >= renewal_interval ||
+  // After a restart, directories call homes offline until they hear of their return.
+  const bool is_urgent = epoch > 1 && is_filling(listener.changes, homes_.size());
+  return is_urgent || listener.state != State::told || silent >= renewal_interval ||
          (!listener.changes.empty() && silent >= batch_interval);
 }
 
 std::vector<PresenceReporter::Report> PresenceReporter::due(std::uint64_t epoch, Instant now) {
   std::vector<Report> reports;
   for (auto& [id, listener] : listeners_) {
-    // After a restart, directories call homes offline until they hear of their return.
-    const bool is_urgent = epoch > 1 && is_filling(listener.changes, homes_.size());
-    if (is_due(listener, now) ||
-        (is_urgent && !listener.owes_answer && now >= listener.not_before)) {
+    if (is_due(listener, epoch, now)) {
       reports.push_back(
           {id, {.epoch = epoch, .complete = false, .arrivals = {}, .departures = {}}});
       fill(listener, reports.back().message);

@@ -68,7 +68,7 @@ class PresenceReporter {
 
   void changed(const NodeId& home, bool arrived);
   static void be(State state, Listener& listener);
-  [[nodiscard]] static bool is_due(const Listener& listener, Instant now);
+  [[nodiscard]] bool is_due(const Listener& listener, std::uint64_t epoch, Instant now) const;
   void fill(Listener& listener, directory::ReportPresence& report) const;
 
   std::map<NodeId, Listener> listeners_;
