@@ -38,8 +38,16 @@ void HomeMachine::ask_directory(Instant now, HomeEffects& effects) {
   }
   if (now >= devices_due_ && !is_pending(Purpose::devices, *up)) {
     devices_due_ = now + (is_idle(now) ? devices_period_idle : devices_period);
-    ask(Purpose::devices, *up, pack(header, directory::FetchChain{trust_.chain().length(), {}, {}}),
-        effects);
+    const directory::FetchChain fetch{trust_.chain().length(), {}, {}};
+    ask(Purpose::devices, *up, pack(header, fetch), effects);
+    // The nearest is tried alongside, so that no revocation waits for it while it is cut off. It
+    // may reach only this account's group, so every guest's chain is first fetched elsewhere.
+    const auto& nearest = directories_.front();
+    const auto was_there = [&](const auto& guest) { return guest.second.directory == nearest; };
+    if (nearest != *up && directories_up_.contains(nearest) && !dormancy_.is_waking() &&
+        !is_pending(Purpose::nearest, nearest) && std::ranges::none_of(followed_, was_there)) {
+      ask(Purpose::nearest, nearest, pack(header_to(nearest, "accounts"), fetch), effects);
+    }
   }
   ask_grantees(*up, now, effects);
 }
@@ -85,6 +93,10 @@ void HomeMachine::take(const Answered& input, Instant now, HomeEffects& effects)
     return;
   }
   const auto& [purpose, to] = taken.mapped();
+  if (purpose == Purpose::nearest) {
+    directory_turn_ = 0;
+    return;
+  }
   unheard_ = purpose == Purpose::attachment ? unheard_ : 0;
   if (purpose == Purpose::attachment) {
     on_attached(to, effects);

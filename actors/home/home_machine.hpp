@@ -93,7 +93,7 @@ class HomeMachine {
   static constexpr Millis devices_period{5000};
   /// Likewise where nobody has asked for anything for a while.
   static constexpr Millis devices_period_idle{30'000};
-  enum class Purpose : std::uint8_t { certificate, devices, attachment, handing };
+  enum class Purpose : std::uint8_t { certificate, devices, attachment, handing, nearest };
   struct Pending {
     Purpose purpose;
     NodeId to;
