@@ -20,6 +20,12 @@ std::vector<PairId> BrowserPairs::add(PairId pair, Opened opened) {
   return displaced;
 }
 
+void BrowserPairs::dialled(PairId pair, Instant now) {
+  if (const auto found = pairs_.find(pair); found != pairs_.end()) {
+    found->second.new_until = now + first_request_time;
+  }
+}
+
 BrowserPairs::Vouched BrowserPairs::vouch(PairId pair, const NodeId& home) {
   const auto found = pairs_.find(pair);
   if (found == pairs_.end() || found->second.opened.home != home || found->second.is_vouched) {
@@ -75,14 +81,20 @@ bool BrowserPairs::has_listeners(const NodeId& home) const {
   return found != homes_.end() && found->second.vouched.size() > 0;
 }
 
-std::vector<PairId> BrowserPairs::pairs_of(const NodeId& node) const {
-  std::vector<PairId> found;
+void BrowserPairs::abandon(const NodeId& node, bool spares_new) {
   for (const auto& [id, pair] : pairs_) {
     if (!pair.is_over && (pair.opened.home == node || pair.opened.edge == node)) {
-      found.push_back(id);
+      abandoned_.emplace(spares_new ? pair.new_until : Instant{}, id);
     }
   }
-  return found;
+}
+
+std::vector<PairId> BrowserPairs::take_overdue(Instant now) {
+  std::vector<PairId> overdue;
+  while (!abandoned_.empty() && abandoned_.begin()->first <= now) {
+    overdue.push_back(abandoned_.extract(abandoned_.begin()).mapped());
+  }
+  return overdue;
 }
 
 PairId BrowserPairs::unlist(PairId pair) {

@@ -31,6 +31,9 @@ class BrowserPairs {
   static constexpr std::uint64_t stranger_bytes_free = 2U << 20U;
   /// A short connection can end before the home's word for it arrives.
   static constexpr Millis vouch_patience{10'000};
+  /// Browsers repeat a request that meets the end of a used connection, but not that of a new one.
+  /// A new pair therefore lasts this long even if its home moves to another super-peer.
+  static constexpr Millis first_request_time{5000};
 
   struct Opened {
     NodeId edge;
@@ -49,6 +52,8 @@ class BrowserPairs {
 
   /// Returns the pairs that must make room.
   [[nodiscard]] std::vector<PairId> add(PairId pair, Opened opened);
+  /// Records that the home has accepted the order to dial.
+  void dialled(PairId pair, Instant now);
   /// Only the pair's own home is heard.
   [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
   /// The part of `metered` that the account pays now. For a pair of no browser, that is all.
@@ -57,8 +62,10 @@ class BrowserPairs {
 
   [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
-  /// The open pairs of a home or an edge.
-  [[nodiscard]] std::vector<PairId> pairs_of(const NodeId& node) const;
+  /// Makes the open pairs of a home or an edge overdue: at once, or new ones after their time.
+  void abandon(const NodeId& node, bool spares_new);
+  /// Returns each overdue pair once.
+  [[nodiscard]] std::vector<PairId> take_overdue(Instant now);
 
  private:
   struct Pair {
@@ -66,6 +73,7 @@ class BrowserPairs {
     directory::UsageBytes unpaid = {};
     bool is_vouched = false;
     bool is_over = false;
+    Instant new_until{};
   };
   struct Home {
     SourceTable strangers;
@@ -79,6 +87,7 @@ class BrowserPairs {
   std::map<PairId, Pair> pairs_;
   std::map<NodeId, Home> homes_;
   SourceTable strangers_;
+  std::multimap<Instant, PairId> abandoned_;      ///< By the time at which they are overdue.
   std::deque<std::pair<Instant, PairId>> ended_;  ///< Strangers' pairs, the oldest first.
 };
 

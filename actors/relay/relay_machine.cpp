@@ -96,6 +96,7 @@ RelayMachine::Effects RelayMachine::step(const TimerFired&, Instant now) {
   out.timers.push_back({tick_timer, tick_interval});
   is_ejected_ = ejection_.holds(now);
   end_overdue(now, out);
+  cut(browsers_.take_overdue(now), ErrorCode::unreachable, out);
   send_away(now, out);
   relieve(now, out);
   tell_load(out);
@@ -129,7 +130,7 @@ RelayMachine::Effects RelayMachine::step(const PeerUp& up, Instant now) {
   if (peer.tunnelled) {
     return out;
   }
-  forget_session(peer.node, out);
+  forget_session(peer.node, now, out);
   peers_[peer.node] = {.info = peer, .certified_until = {}, .account = {}, .tunnel_last = 0};
   if (peer.role == Role::directory) {
     presence_.directory_up(peer.node);
@@ -140,16 +141,16 @@ RelayMachine::Effects RelayMachine::step(const PeerUp& up, Instant now) {
   return out;
 }
 
-RelayMachine::Effects RelayMachine::step(const PeerDown& down, Instant) {
+RelayMachine::Effects RelayMachine::step(const PeerDown& down, Instant now) {
   Effects out;
   const auto peer = peers_.find(down.node);
   if (peer != peers_.end() && peer->second.info.session == down.session) {
-    forget_session(down.node, out);
+    forget_session(down.node, now, out);
   }
   return out;
 }
 
-void RelayMachine::forget_session(const NodeId& node, Effects& out) {
+void RelayMachine::forget_session(const NodeId& node, Instant now, Effects& out) {
   const auto at = peers_.find(node);
   if (at == peers_.end()) {
     return;
@@ -162,7 +163,8 @@ void RelayMachine::forget_session(const NodeId& node, Effects& out) {
   }
   note_departure(node, peer);
   // No ticket ends a browser's pair. The browser connects again, perhaps by another super-peer.
-  cut(browsers_.pairs_of(node), ErrorCode::unreachable, out);
+  browsers_.abandon(node, peer.certified_until.has_value());
+  cut(browsers_.take_overdue(now), ErrorCode::unreachable, out);
   edges_.forget(node, peer.info.session);
   // The link ends tunnels together with their session: only our own list is left to clear.
   for (auto own = standings_.lower_bound({node, NodeId{}});

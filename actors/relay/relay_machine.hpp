@@ -111,6 +111,7 @@ class RelayMachine {
   struct DialOrder {
     ConnectionId connection = 0;
     ClientAndHome parties = {};
+    PairId browser = 0;  ///< Zero for the stream of a client.
   };
   struct PresenceReport {
     NodeId to;
@@ -162,7 +163,7 @@ class RelayMachine {
   [[nodiscard]] const Peer* attached(const NodeId& home) const;
   [[nodiscard]] std::size_t streams_of(const NodeId& node) const;
 
-  void forget_session(const NodeId& node, Effects& out);
+  void forget_session(const NodeId& node, Instant now, Effects& out);
   void end_tunnels(const ClientAndHome& parties, Standing& standing, std::size_t keep,
                    Effects& out);
   void end_overdue(Instant now, Effects& out);

@@ -100,7 +100,7 @@ Result<void> RelayMachine::admit_browser(const OpenWanted& wanted, Effects& out)
       ErrorCode::limit_reached, out);
   out.commands.emplace_back(ExpectLeg{wanted.connection, pair, open.home, {account}});
   const edge::OrderBrowserDial order{pair, open.browser, open.is_acme};
-  ask(DialOrder{wanted.connection},
+  ask(DialOrder{wanted.connection, {}, pair},
       {.to = open.home, .envelope = pack(header_to(open.home, "browsers"), order)}, out);
   return {};
 }
@@ -132,6 +132,8 @@ void RelayMachine::on(const DialOrder& order, const Answered& answer, Instant no
   if (!answer.answer) {
     HEARTH_PROBE(true, "relay: a home does not take a dial order");
     out.commands.emplace_back(DenyOpen{order.connection, answer.answer.error().code});
+  } else {
+    browsers_.dialled(order.browser, now);
   }
 }
 

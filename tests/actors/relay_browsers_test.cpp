@@ -130,6 +130,23 @@ TEST_F(RelayBrowsers, CutsBrowsersWhenTheirHomeGoes) {
   EXPECT_EQ(cut, std::vector{pair});
 }
 
+TEST_F(RelayBrowsers, LetsANewConnectionFinishItsFirstRequestWhenTheHomeGoes) {
+  const auto connect = [this] {
+    const auto out = open_from(client, "192.0.2.1");
+    bench->step(Answered{out.asks.at(0).token, pack({}, Accepted{})});
+    return only<relay::ExpectLeg>(out.commands).at(0).pair;
+  };
+  const auto older = connect();
+  bench->now += relay::BrowserPairs::first_request_time;
+  const auto newer = connect();
+  note_cuts(bench->step(PeerDown{home.id, 1}));
+  note_cuts(bench->step(TimerFired{1}));
+  EXPECT_EQ(cut, std::vector{older});
+  bench->now += relay::BrowserPairs::first_request_time;
+  note_cuts(bench->step(TimerFired{1}));
+  EXPECT_EQ(cut, (std::vector{older, newer}));
+}
+
 TEST_F(RelayBrowsers, CutsAnOpenConnectionWhenTheQuotaIsUsedUp) {
   up(directory, Role::directory);
   const auto pair = browse();
