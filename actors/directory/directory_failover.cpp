@@ -92,13 +92,18 @@ void DirectoryMachine::end_errands(const IsLost& is_lost, Effects<Command>& effe
   }
 }
 
-/// While all directories answer, a group has no leader only for the few round trips of a handover.
-/// A refusal would send the client to a distant directory for the next ten seconds.
+/// While most directories answer, and its last leader does, a group has no leader only for the few
+/// round trips of a handover. A refusal would send the client to a distant directory for the next
+/// ten seconds.
 bool DirectoryMachine::may_wait_for_handover(UnderWay& errand) const {
   const auto is_missed = [this](const auto& session) {
     return is_gone(session.first) && config_.nodes.find(session.first) != nullptr;
   };
-  return !sessions_.empty() && std::ranges::none_of(sessions_, is_missed) &&
+  const auto missed = std::ranges::count_if(sessions_, is_missed);
+  const auto last = last_leaders_.find(errand.last.order.group);
+  const bool is_with_leader =
+      2 * missed <= std::ssize(sessions_) && last != last_leaders_.end() && !is_gone(last->second);
+  return !sessions_.empty() && (missed == 0 || is_with_leader) &&
          !is_gone(leader_of(errand.last.order.group)) && ++errand.looks_parked <= handover_looks;
 }
 

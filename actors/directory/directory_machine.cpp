@@ -88,6 +88,11 @@ Effects<ToGroup> DirectoryMachine::step(const TimerFired& input, Instant now) {
   passwords_by_source_.expire(now);
   accounts_by_source_.expire(now);
   accounts_by_device_.expire(now);
+  for (const auto& [group, port] : config_.groups) {
+    if (const auto leader = port.leader(); !leader.is_zero()) {
+      last_leaders_[group] = leader;
+    }
+  }
   refresh_map();
   Effects<Command> effects;
   effects.timers.push_back({expiry_timer, expiry_period});

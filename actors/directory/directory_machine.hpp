@@ -185,7 +185,8 @@ class DirectoryMachine {
   std::map<NodeId, Source> sources_;  ///< Of peers that have dialled us.
   /// Of directories that were linked to us; zero: no longer.
   std::map<NodeId, std::uint64_t> sessions_;
-  std::set<NodeId> silent_;  ///< Directories that are connected and answer no pings.
+  std::set<NodeId> silent_;                 ///< Directories that are connected and answer no pings.
+  std::map<GroupId, NodeId> last_leaders_;  ///< Noted every second.
   /// Directories that fell silent so recently that their groups may still be electing.
   unsigned elections_awaited_ = 0;
   std::vector<UnderWay> parked_;  ///< Unsent errands that wait for those elections, oldest first.

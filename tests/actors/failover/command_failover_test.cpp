@@ -175,6 +175,29 @@ TEST_F(FrontFailover, HoldsARequestDuringAHandoverButNotForLong) {
   EXPECT_EQ(refusal(), ErrorCode::no_quorum);
 }
 
+TEST_F(FrontFailover, HoldsARequestDuringAHandoverWhileAThirdDirectoryIsLost) {
+  const auto lost = hearth::testing::identity_of(90);
+  NodesListed listed;
+  listed.nodes = node_list();
+  listed.nodes.nodes.push_back({lost.keys, Role::directory, "us", {}, {}, true});
+  place.step(listed);
+  for (const auto& node : {old_leader, lost.id}) {
+    PeerUp up;
+    up.peer.node = node;
+    up.peer.role = Role::directory;
+    up.peer.session = 1;
+    place.step(up);
+  }
+  place.step(PeerDown{lost.id, 1});
+  for (const auto& last : {lost.id, old_leader}) {
+    place.leader = last;
+    place.step(TimerFired{1});
+    place.leader = NodeId{};
+    ask();
+    EXPECT_EQ(place.effects.replies.empty(), last == old_leader);
+  }
+}
+
 TEST_F(FrontFailover, RefusesAtOnceWhenNoElectionHasReplacedASilentLeader) {
   place.step(PeerHealth{old_leader, 1, {}, true});
   ask();
