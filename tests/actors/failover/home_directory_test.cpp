@@ -14,9 +14,9 @@ class HomeDirectory : public HomeMachineTest {
     NodesListed listed;
     listed.nodes = nodes();
     listed.nodes.nodes.push_back(
-        {distant.keys, Role::directory, "us", {{"127.0.0.1", 4}}, {}, true});
+        {distant_.keys, Role::directory, "us", {{"127.0.0.1", 4}}, {}, true});
     effects = bench.step(listed);
-    peer_up(distant, Role::directory, 7, false);
+    peer_up(distant_, Role::directory, 7, false);
     tell(book.page());
   }
   /// Answers the next round of questions, and returns who was asked.
@@ -32,12 +32,12 @@ class HomeDirectory : public HomeMachineTest {
     return directories;
   }
 
-  seal::Identity distant = identity_of(7);
+  seal::Identity distant_ = identity_of(7);
 };
 
 TEST_F(HomeDirectory, ReturnsToTheNearestOnlyOnceThatAnswersAgain) {
   const std::vector near{directory_node.id};
-  const std::vector both{distant.id, directory_node.id};
+  const std::vector both{distant_.id, directory_node.id};
   EXPECT_EQ(poll(true), near);
   EXPECT_EQ(poll(true), both);
   EXPECT_EQ(poll(false), both);
