@@ -109,7 +109,7 @@ Result<Envelope> HomeMachine::new_ticket(const Asker& asker, const Header& heade
   ticket.client = asker.node;
   ticket.client_exchange = keys->exchange;
   ticket.home = config_.self.id;
-  for (const auto& id : choice_.chosen()) {
+  for (const auto& id : choice_.nearest_first()) {
     if (attached_.contains(id) && (!choice_.is_being_left(id) || ticket.super_peers.empty()) &&
         ticket.super_peers.size() < limits::super_peers_per_ticket_max) {
       ticket.super_peers.push_back(id);

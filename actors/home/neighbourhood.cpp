@@ -56,6 +56,11 @@ bool Neighbourhood::has(const NodeId& id) const {
   return ranges::any_of(places_, [&](const auto& each) { return each.id == id; });
 }
 
+bool Neighbourhood::share_a_region(const NodeId& one, const NodeId& other) const {
+  return std::ranges::find(places_, one, &PlacedNode::id)->region ==
+         std::ranges::find(places_, other, &PlacedNode::id)->region;
+}
+
 int Neighbourhood::distance(const std::string& region) const {
   const bool is_first = region == places_.front().region;
   const auto known = round_trip_by_region_.find(region);

@@ -31,6 +31,8 @@ class Neighbourhood {
   /// How much `id` has will be another matter when it is met again.
   void forget_load(const NodeId& id) { load_by_node_.erase(id); }
   [[nodiscard]] bool has(const NodeId& id) const;
+  /// Both must be known.
+  [[nodiscard]] bool share_a_region(const NodeId& one, const NodeId& other) const;
 
   using Predicate = std::function<bool(const NodeId&)>;
   /// All that are open, the one where the home would rather be first. `is_own`: where it is now.

@@ -38,6 +38,23 @@ std::vector<NodeId> SuperPeerChoice::chosen() const {
   return chosen;
 }
 
+std::vector<NodeId> SuperPeerChoice::nearest_first() const {
+  auto ids = chosen();
+  std::stable_partition(ids.begin(), ids.end(), [this](const auto& id) {
+    return !is_being_left(id) && around_.share_a_region(id, candidates_.front());
+  });
+  return ids;
+}
+
+std::size_t SuperPeerChoice::neighbour_rank() const {
+  for (std::size_t rank = 1; rank < candidates_.size(); ++rank) {
+    if (around_.share_a_region(candidates_[rank], candidates_.front())) {
+      return rank;
+    }
+  }
+  return 0;
+}
+
 bool SuperPeerChoice::is_chosen(const NodeId& id) const {
   return contains(chosen(), id);
 }
@@ -161,8 +178,9 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
   while (enough < chosen_ && up < wanted) {
     up += is_up(candidates_[enough++]) ? 1 : 0;
   }
-  enough = std::max(enough, std::min(wanted, chosen_));
-  if (up < std::min(wanted, candidates_.size())) {
+  const auto near = candidates_.empty() || is_up(candidates_.front()) ? 0 : neighbour_rank();
+  enough = std::max(enough, std::min(std::max(wanted, near + 1), chosen_));
+  if (up < std::min(wanted, candidates_.size()) || (near > 0 && near >= chosen_)) {
     enter(State::too_few, enough, now);
   } else {
     enter(enough < chosen_ ? State::too_many : State::enough, enough, now);
@@ -171,7 +189,12 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
   if (state_ == State::too_few && now - since_ >= bearable && chosen_ < candidates_.size()) {
     HEARTH_PROBE(true, "home: a further super-peer stands in");
     since_ = now;
-    ++chosen_;
+    chosen_ += up < wanted ? 1 : 0;
+    if (near >= chosen_) {
+      const auto neighbour = candidates_.begin() + static_cast<std::ptrdiff_t>(near);
+      std::rotate(candidates_.begin() + static_cast<std::ptrdiff_t>(chosen_++), neighbour,
+                  std::next(neighbour));
+    }
   } else if (up == 0 && now - since_ >= patience && !closed_since_.empty()) {
     HEARTH_PROBE(true, "home: it tries a super-peer that had sent it away");
     closed_since_.clear();

@@ -16,7 +16,7 @@ namespace hearth::home {
 /// standby. While fewer than two of the chosen ones are connected, further ones stand in, one more
 /// every 3 s, or every half second while none is; once better ones have been enough for a minute,
 /// they may go. Those that might be better are met for a moment, but the home is not attached
-/// there.
+/// there. While the primary is down, one other super-peer of its region is chosen as well.
 ///
 /// One that drains or is full is closed: the next one takes its place at once, and it is left when
 /// the home is attached to others, after 2 s for its clients to move. It is not chosen again for
@@ -36,6 +36,8 @@ class SuperPeerChoice {
   /// Where the home is to be attached, those that are being left last. Changes with every call
   /// below.
   [[nodiscard]] std::vector<NodeId> chosen() const;
+  /// The same in the order for clients, which puts the primary's region first.
+  [[nodiscard]] std::vector<NodeId> nearest_first() const;
   [[nodiscard]] bool is_chosen(const NodeId& id) const;
   [[nodiscard]] bool is_being_left(const NodeId& id) const;
   /// To be connected: the chosen ones, and those that it gets to know.
@@ -61,6 +63,8 @@ class SuperPeerChoice {
   enum class State : std::uint8_t { enough, too_few, too_many };
   /// Where fewer are enough than before, their time begins anew.
   void enter(State state, std::size_t enough, Instant now);
+  /// The rank of the next candidate in the primary's region, or 0 if it has none.
+  [[nodiscard]] std::size_t neighbour_rank() const;
   void choose_again();
   void reopen(Instant now);
   void look_around(Instant now);
