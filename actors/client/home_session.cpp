@@ -23,6 +23,8 @@ constexpr Millis rest_most{2000};
 constexpr Millis ask_budget{3000};
 constexpr Millis renewal_period{1000};
 constexpr Millis standby_renewal{2000};
+/// How long a ticket's new primary gets to connect before the tunnel settles for the standby.
+constexpr Millis primary_patience{500};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};
 /// How long a returning tunnel waits for a moment without questions. A busy gateway has none.
@@ -344,8 +346,10 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
   const bool flees = health_.is_silent(via_);
   const auto candidates = usable(super_peers);
   const auto* best = candidates.empty() ? nullptr : candidates.front();
-  const bool must_leave =
-      health_.is_leaving(via_) || std::ranges::count(ticket_super_peers_, via_) == 0;
+  const bool awaits_primary = best != nullptr && now - ticket_since_ < primary_patience &&
+                              !super_peers.contains(ticket_super_peers_.front());
+  const bool must_leave = health_.is_leaving(via_) ||
+                          (std::ranges::count(ticket_super_peers_, via_) == 0 && !awaits_primary);
   if (best != nullptr && must_leave && !health_.is_avoided(best->node) &&
       now - ticket_since_ < limits::ticket_life) {
     // The old session serves until the new one is proven, which then displaces it at both ends.

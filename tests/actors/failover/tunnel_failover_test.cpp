@@ -64,6 +64,15 @@ TEST_F(TunnelFailover, MovesWithoutABreakFromASuperPeerThatTheHomeNoLongerNames)
   EXPECT_NE(last_order<LetGo>().value_or(LetGo{}).node, relay_a.id) << "it carries the old tunnel";
 }
 
+TEST_F(TunnelFailover, WaitsForANewPrimaryToConnectInsteadOfMovingToTheStandby) {
+  tick(25s);
+  answer(MessageKind::renew_ticket,
+         directory::TicketIssued{ticket(attic.id, {relay_c.id, relay_b.id})});
+  EXPECT_FALSE(asked(MessageKind::open_tunnel));
+  connect(relay_c, 5, 17ms);
+  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_c.id);
+}
+
 TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
   tick(25s);
   answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_a.id})});
