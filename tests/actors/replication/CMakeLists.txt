@@ -29,6 +29,7 @@ hearth_test(replication
 hearth_test(failover
   SOURCES
     actors/failover/link_health_test.cpp actors/failover/raft_health_test.cpp
+    actors/failover/stand_in_test.cpp
     actors/failover/tunnel_failover_test.cpp actors/failover/link_spares_test.cpp
     actors/failover/ejection_test.cpp actors/failover/home_directory_test.cpp
   ALONE actors/failover/command_failover_test.cpp
