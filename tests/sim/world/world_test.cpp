@@ -194,14 +194,14 @@ Waits waits_where_a_scan_costs(std::uint64_t show_scan_ns, double factor) {
   slow.factor = factor;
   town.world.network().set_service(home.host(), slow);
   town.world.run_for(3s);  // until there is nothing else to handle
-  const auto least_wait = [&town](int questions) {
-    auto least = wait_for_answers(town, questions);
-    for (int i = 0; i < 19; ++i) {  // something else may have been in the way
-      least = std::min(least, wait_for_answers(town, questions));
-    }
-    return least;
+  // Each of the four hops has up to 2 ms of jitter, which moves a minimum more than a median.
+  const auto median_wait = [&town](int questions) {
+    std::vector<std::chrono::nanoseconds> waits(61);
+    std::ranges::generate(waits, [&] { return wait_for_answers(town, questions); });
+    std::ranges::sort(waits);
+    return waits[waits.size() / 2];
   };
-  return {least_wait(1), least_wait(2)};
+  return {median_wait(1), median_wait(2)};
 }
 
 TEST(World, AKindThatCosts10MillisecondsSlowsItsAnswersByThatOneAfterTheOther) {
