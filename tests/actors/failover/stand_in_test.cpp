@@ -30,6 +30,8 @@ TEST(StandIn, KeepsAHomeInItsRegionUntilThePrimaryReturns) {
     return numbers;
   };
   EXPECT_EQ(chosen_without({0}), (std::set{0, 1, 2, 4}));
+  EXPECT_EQ(choice.nearest_first(),
+            (std::vector{places[0].id, places[4].id, places[1].id, places[2].id}));
   EXPECT_EQ(chosen_without({1}), (std::set{0, 1, 2})) << "the standby stays in another region";
   EXPECT_EQ(chosen_without({}), (std::set{0, 1}));
   EXPECT_EQ(chosen_without({0, 4, 5}), (std::set{0, 1, 2, 4})) << "a lost region is not searched";

@@ -73,6 +73,14 @@ TEST_F(TunnelFailover, WaitsForANewPrimaryToConnectInsteadOfMovingToTheStandby) 
   EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_c.id);
 }
 
+TEST_F(TunnelFailover, MovesToTheStandbyIfANewPrimaryDoesNotConnect) {
+  tick(25s);
+  answer(MessageKind::renew_ticket,
+         directory::TicketIssued{ticket(attic.id, {relay_c.id, relay_b.id})});
+  tick(500ms);
+  EXPECT_EQ(asked(MessageKind::open_tunnel).value_or(Ask{}).to, relay_b.id);
+}
+
 TEST_F(TunnelFailover, SoonRenewsATicketThatLacksTheStandby) {
   tick(25s);
   answer(MessageKind::renew_ticket, directory::TicketIssued{ticket(attic.id, {relay_a.id})});
