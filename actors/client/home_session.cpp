@@ -23,7 +23,7 @@ constexpr Millis rest_most{2000};
 constexpr Millis ask_budget{3000};
 constexpr Millis renewal_period{1000};
 constexpr Millis standby_renewal{2000};
-/// How long a ticket's new primary gets to connect before the tunnel settles for the standby.
+/// A ticket's new primary gets at least this long to connect before the tunnel takes the standby.
 constexpr Millis primary_patience{500};
 /// By then a home no longer names a super-peer whose old connection has died.
 constexpr Millis return_patience{6000};

@@ -178,6 +178,7 @@ void SuperPeerChoice::review(const Predicate& is_up, const Predicate& is_attache
   while (enough < chosen_ && up < wanted) {
     up += is_up(candidates_[enough++]) ? 1 : 0;
   }
+  // While the primary is down, the candidate of this rank is needed too. Zero means that none is.
   const auto near = candidates_.empty() || is_up(candidates_.front()) ? 0 : neighbour_rank();
   enough = std::max(enough, std::min(std::max(wanted, near + 1), chosen_));
   if (up < std::min(wanted, candidates_.size()) || (near > 0 && near >= chosen_)) {
