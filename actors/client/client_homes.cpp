@@ -143,7 +143,17 @@ void ClientMachine::note_membership(const Result<Envelope>& listing, ClientEffec
   }
 }
 
+/// The list of shares lags behind the owners' chains. If it omits the owner of a home that still
+/// serves this client, that owner stays listed, with length 0, and the owner's chain decides.
 void ClientMachine::on_homes(directory::HomesListed listed, Instant now, ClientEffects& effects) {
+  for (const auto& [id, home] : homes_) {
+    if (!home.owner.is_zero() && home.session->up() &&
+        ranges::find(listed.granters, home.owner, &directory::Granter::account) ==
+            listed.granters.end()) {
+      listed.granters.push_back({home.owner, home.owner_name, 0});
+      fetch_granter(home.owner, effects);
+    }
+  }
   listed_ = std::move(listed);
   take_listed(now, effects);
 }
@@ -277,6 +287,13 @@ void ClientMachine::on_chain(const Answered& input, const AccountId& account, In
                              ClientEffects& effects) {
   const auto page = input.answer ? unpack<directory::ChainPage>(input.answer.value())
                                  : Result<directory::ChainPage>(input.answer.error());
+  const auto is_unlisted = [&account](const directory::Granter& each) {
+    return each.account == account && each.length == 0;
+  };
+  if (!page && page.error().code == ErrorCode::account_unknown &&
+      std::erase_if(listed_.granters, is_unlisted) > 0) {
+    take_listed(now, effects);
+  }
   auto fresh = !page               ? Result<chain::ChainFollower::Events>(page.error())
                : account.is_zero() ? known_.fresh(page.value())
                                    : granter(account).fresh(page.value());

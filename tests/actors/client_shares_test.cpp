@@ -147,6 +147,35 @@ TEST_F(ClientShares, WhatIsRevokedIsForgottenWithItsChain) {
   EXPECT_EQ(look(2), ErrorCode::none);
 }
 
+TEST_F(ClientShares, AHomeThatServesItOutlastsAListThatLags) {
+  const auto share = lend();
+  list_with_barn();
+  peer_up(barn, Role::home, 4, true);
+  lent.add(directory::ShareRevoked{share}, lender);
+  lend();
+  const directory::HomesListed lagging{{}, book.events().size()};
+  tick(3s);
+  answer(MessageKind::list_homes, lagging);
+  tell_chains();
+  EXPECT_EQ(look(1), ErrorCode::none);
+  tick(3s);
+  answer(MessageKind::list_homes, lagging);
+  refuse(MessageKind::fetch_chain, ErrorCode::no_quorum);
+  EXPECT_EQ(look(2), ErrorCode::none);
+  tick(3s);
+  answer(MessageKind::list_homes, lagging);
+  refuse(MessageKind::fetch_chain, ErrorCode::account_unknown);
+  EXPECT_EQ(look(3), ErrorCode::home_unknown);
+}
+
+TEST_F(ClientShares, AnUnlistedHomeWithoutASessionIsForgottenAtOnce) {
+  lend();
+  list_with_barn();
+  tick(3s);
+  answer(MessageKind::list_homes, directory::HomesListed{{}, book.events().size()});
+  EXPECT_EQ(look(1), ErrorCode::home_unknown);
+}
+
 TEST_F(ClientShares, WhatIsOverIsNoHome) {
   lend((test::noon + 1min).time_since_epoch().count());
   list_with_barn();
