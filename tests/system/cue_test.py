@@ -208,11 +208,17 @@ class ChangesTest(CueSite):
     def ids(self, path):
         return [each["id"] for each in self.items(path)]
 
+    def wait_for_tracks(self, titles):
+        """Polls with one request, because a sheet can replace the album between two."""
+        wait_for(titles, lambda: sorted(each["title"] for each in self.items("views/tracks"))
+                 == sorted(titles))
+        self.assertEqual(self.titles("Disc"), titles)
+
     def test_ids_and_marks_last_through_a_sheets_life(self):
         (image,) = self.ids("views/tracks")
         self.site.run("library", "favourite", image)
         self.put("Disc/Image.cue", sheet("Disc").encode())
-        wait_for("the tracks", lambda: self.titles("Disc") == TITLES)
+        self.wait_for_tracks(TITLES)
         tracks = [track["id"] for track in self.tracks("Disc")]
         (folder,) = self.items("items")
         self.assertEqual((folder["childCount"], self.ids(f"items?parent={folder['id']}")),
@@ -227,7 +233,7 @@ class ChangesTest(CueSite):
         self.site.run("library", "favourite", tracks[1])
         corrected = ["One", "Too", "Three"]
         self.put("Disc/Image.cue", sheet("Disc", titles=corrected).encode())
-        wait_for("the new title", lambda: self.titles("Disc") == corrected)
+        self.wait_for_tracks(corrected)
         shutil.move(self.folder / "Disc", self.folder / "Moved")
         wait_for("the move", lambda: [each["title"] for each in self.items("items")] == ["Moved"])
         self.site.process.kill()
@@ -240,7 +246,7 @@ class ChangesTest(CueSite):
         (self.folder / "Moved/Image.cue").unlink()
         wait_for("the image", lambda: self.ids("views/tracks") == [image])
         self.put("Moved/Image.cue", sheet("Disc").encode())
-        wait_for("the tracks", lambda: self.titles("Disc") == TITLES)
+        self.wait_for_tracks(TITLES)
         self.assertEqual(self.ids("views/favourites"), [tracks[1], image])
         (self.folder / "Moved/Image.flac").unlink()
         wait_for("no track", lambda: not self.ids("views/tracks"))
