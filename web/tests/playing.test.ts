@@ -107,6 +107,12 @@ test("the quality limit makes the home convert", async () => {
 const link = (name: string | RegExp) => page.getByRole("link", { name, exact: true });
 const seekInFilm = (seconds: number) =>
   page.locator(".watch").getByRole("slider", { name: "Position" }).fill(`${seconds}`);
+const cue = () =>
+  page
+    .locator("video")
+    .evaluate(
+      (film: HTMLVideoElement) => (film.textTracks[0]?.activeCues?.[0] as VTTCue | undefined)?.text,
+    );
 
 test("a film silences the music, seeks, and resumes where it was left", async () => {
   await find(page, "Colours in Motion");
@@ -153,13 +159,6 @@ test("a film in an old codec plays by HLS, with subtitles, and says why", async 
   await button(page, "Close").click();
   await seekInFilm(45);
   await plays(page, 45.2, "video");
-  const cue = () =>
-    page
-      .locator("video")
-      .evaluate(
-        (film: HTMLVideoElement) =>
-          (film.textTracks[0]?.activeCues?.[0] as VTTCue | undefined)?.text,
-      );
   await until("the subtitle shows", async () => (await cue()) === "Hello");
   await inspect(page, "film");
   await button(page, "Playback").click();
@@ -175,6 +174,40 @@ test("a film keeps its place through a change of quality and a lost connection",
   await page.unroute("**/media/**");
   await limited;
   assert.ok((await plays(page, 0.1, "video")).time > 45);
+});
+
+async function chooseSubtitlesAgain() {
+  await button(page, "Sound and subtitles").click();
+  await page.getByRole("radio", { name: "Off" }).check();
+  await page.locator("track").waitFor({ state: "detached" });
+  await page.getByRole("radio", { name: "English" }).check();
+  await button(page, "Close").click();
+}
+
+for (const losses of [1, 3]) {
+  test(`subtitles come after ${losses} of their requests were lost`, async () => {
+    let requests = 0;
+    await page.route(/subtitle\.vtt/, (route) =>
+      ++requests <= losses ? route.abort() : route.continue(),
+    );
+    await chooseSubtitlesAgain();
+    await until("the subtitle shows", async () => (await cue()) === "Hello");
+    await page.unroute(/subtitle\.vtt/);
+    assert.ok(requests > losses);
+    assert.equal(await page.locator(".notice.failed").count(), 0);
+  });
+}
+
+test("damaged subtitles get a notice, which covers no button of the photo viewer", async () => {
+  await page.route(/subtitle\.vtt/, (route) => route.fulfill({ body: "no subtitles" }));
+  await chooseSubtitlesAgain();
+  await says(page, "These subtitles could not be read");
+  await page.unroute(/subtitle\.vtt/);
+  await go(page, "#/photos");
+  await button(page, "IMG_0002").click();
+  await inspect(page, "viewer-notice");
+  await button(page, "Dismiss").click();
+  await button(page, "Close").click();
 });
 
 test("photos turn by key and by swipe, and HEIC is shown upright", async () => {

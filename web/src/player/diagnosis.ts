@@ -11,7 +11,7 @@ export type Diagnosis =
   | { verdict: "wait" | "failed"; error: ApiError };
 
 /** Fetches the head of `url`, and gives the problem that it is answered with. */
-async function probe(url: string): Promise<ApiError | undefined> {
+export async function probe(url: string): Promise<ApiError | undefined> {
   const abort = new AbortController();
   const timer = setTimeout(() => abort.abort(), 15_000);
   try {

@@ -2,6 +2,7 @@
 // started or loaded it, and a film's address is known only some requests after the tap.
 
 import { complain } from "../state/notices";
+import { probe, retryDelay } from "./diagnosis";
 
 export const video = document.createElement("video");
 video.playsInline = true;
@@ -21,15 +22,25 @@ let shown: HTMLTrackElement | undefined;
 
 /** Shows the WebVTT file at `url`, or no subtitles. */
 export function showSubtitles(url: string | undefined): void {
-  if (url === shown?.src) return;
+  if (url !== shown?.src) loadSubtitles(url);
+}
+
+/** The element names no cause, so a file counts as damaged if it fails after it `wasServed`. */
+function loadSubtitles(url: string | undefined, tries = 0, wasServed = false): void {
   // Safari leaves the last cue of a track on the screen if that is removed while it shows.
   if (shown) shown.track.mode = "disabled";
   shown?.remove();
   shown = undefined;
   if (!url) return;
   const track = Object.assign(document.createElement("track"), { src: url, label: "Subtitles" });
-  track.onerror = () =>
-    track === shown && complain("These subtitles could not be read. Choose others.");
+  track.onerror = async () => {
+    const error = await probe(url);
+    if (error ? error.isPassing : !wasServed) {
+      setTimeout(() => track === shown && loadSubtitles(url, tries + 1, !error), retryDelay(tries));
+    } else if (track === shown) {
+      complain("These subtitles could not be read. Choose others.");
+    }
+  };
   shown = video.appendChild(track);
   track.track.mode = "showing";
 }
