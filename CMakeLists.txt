@@ -42,11 +42,6 @@ if(HEARTH_LLD)  # A fifth of the time of the default linker.
   add_link_options(-fuse-ld=lld)
 endif()
 
-option(HEARTH_MUTANTS "Let programs make mistakes on purpose (tests/mutants)" OFF)
-if(HEARTH_MUTANTS)
-  add_compile_definitions(HEARTH_MUTANTS)
-endif()
-
 include(HearthCache)
 include(HearthLayer)
 add_subdirectory(messages)

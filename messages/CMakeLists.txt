@@ -54,7 +54,7 @@ hearth_layer(messages FOLDER messages
     seal/aes_gcm.cpp seal/media_frames.cpp
   HEADERS
     base/check.hpp base/error.hpp base/fixed_bytes.hpp base/ids.hpp base/limits.hpp
-    base/little_endian.hpp base/mutant.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
+    base/little_endian.hpp base/nearest_key.hpp base/probe.hpp base/result.hpp
     base/shared_vector.hpp base/split.hpp base/text.hpp
     base/types.hpp
     client/client_messages.hpp directory/chain_event.hpp directory/claim_messages.hpp

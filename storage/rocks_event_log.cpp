@@ -1,7 +1,6 @@
 #include "storage/rocks_event_log.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "storage/key_codec.hpp"
 #include "storage/record_run.hpp"
 #include "storage/rocks_batch.hpp"
@@ -97,9 +96,7 @@ class RocksEventLog::Core final {
   }
 
   Result<void> sync() {
-    const auto synced = HEARTH_MUTANT("skip-the-sync")
-                            ? Result<void>()
-                            : to_result(db_->SyncWAL(), "cannot sync the log");
+    const auto synced = to_result(db_->SyncWAL(), "cannot sync the log");
     return synced ? settle() : stop_if_fatal(synced.error());
   }
 
@@ -181,7 +178,7 @@ CommitSteps RocksEventLog::Core::steps(const std::shared_ptr<Core>& core, Batch 
   }
   return {[core, shared] { return core->write(*shared, true); },
           [core, shared] { return core->write(*shared, false); }, [core] { return core->sync(); },
-          [core, number] { return core->mark(number + (HEARTH_MUTANT("mark-ahead") ? 1 : 0)); }};
+          [core, number] { return core->mark(number); }};
 }
 
 void RocksEventLog::commit(Batch batch, Done done) {

@@ -5,7 +5,6 @@
 #include "actors/access/grant_rules.hpp"
 #include "actors/access/login_requests.hpp"
 #include "actors/directory/guess_limit.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/home/library_question.hpp"
 
@@ -71,8 +70,7 @@ class AccessMachine::Impl {
     if (step.context.is_disk_full && is_change(step.question)) {
       return no_room_for_changes();
     }
-    const bool is_allowed = may_ask(step) && !HEARTH_MUTANT("let-nobody-manage-grants");
-    auto grants = is_allowed ? decide(step) : Error{ErrorCode::not_allowed, ""};
+    auto grants = may_ask(step) ? decide(step) : Error{ErrorCode::not_allowed, ""};
     if (!grants) {
       return grants.error();
     }
@@ -87,7 +85,7 @@ class AccessMachine::Impl {
       return step.caller.is_home();
     }
     const auto& question = step.question;
-    if (!step.caller.person.empty() && !HEARTH_MUTANT("let-persons-manage-grants") &&
+    if (!step.caller.person.empty() &&
         (action != AccessAction::revoke || question.grant != step.caller.grant)) {
       return false;
     }
@@ -97,8 +95,7 @@ class AccessMachine::Impl {
     }
     const auto* asking = log_.find(step.caller.grant);
     return step.caller.grant.is_zero() ||
-           (asking != nullptr && (asking->kind == GrantKind::login || manages_links(question) ||
-                                  HEARTH_MUTANT("let-apps-manage-grants")));
+           (asking != nullptr && (asking->kind == GrantKind::login || manages_links(question)));
   }
 
   /// What crosses the home's network is not encrypted. So whatever is made there, or by a login
@@ -131,9 +128,7 @@ class AccessMachine::Impl {
   static const Grant* visible(const Grant* grant, const AccessStep& step) {
     const bool may_see =
         grant != nullptr &&
-        (step.caller.is_home() ||
-         (grant->account == step.caller.account &&
-          (grant->person.empty() || HEARTH_MUTANT("verify-a-person-at-a-gateway"))));
+        (step.caller.is_home() || (grant->account == step.caller.account && grant->person.empty()));
     return may_see ? grant : nullptr;
   }
 
@@ -149,9 +144,7 @@ class AccessMachine::Impl {
              (in_lan && each.kind == GrantKind::link && !each.is_lan_only);
     });
     for (auto& grant : grants) {
-      grant.secret = grant.kind == GrantKind::link || HEARTH_MUTANT("list-every-secret")
-                         ? key_.secret_of(grant)
-                         : "";
+      grant.secret = grant.kind == GrantKind::link ? key_.secret_of(grant) : "";
     }
     return grants;
   }
@@ -238,8 +231,7 @@ class AccessMachine::Impl {
       grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
       return {};
     }
-    if (grant.kind != GrantKind::link ||
-        (!grant.account.is_zero() && !HEARTH_MUTANT("let-guests-make-links"))) {
+    if (grant.kind != GrantKind::link || !grant.account.is_zero()) {
       return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
     }
     if (question.lifetime_s != 0) {
@@ -296,7 +288,7 @@ class AccessMachine::Impl {
   /// Returns the revoked grant, and then those that ended with it.
   Result<Grants> revoke(const AccessStep& step) {
     const auto is_callers = [&step](const Grant& grant) {
-      return grant.account == step.caller.account || HEARTH_MUTANT("revoke-anothers-grant");
+      return grant.account == step.caller.account;
     };
     const auto* found = log_.find(step.question.grant);
     if (found != nullptr && (!is_callers(*found) || found->kind != step.question.grant_kind)) {
@@ -311,11 +303,9 @@ class AccessMachine::Impl {
     if (ended.empty()) {
       return Error{ErrorCode::not_found, ""};
     }
-    if (!HEARTH_MUTANT("keep-a-revoked-grant")) {
-      std::vector<GrantId> ids(ended.size());
-      std::ranges::transform(ended, ids.begin(), &Grant::id);
-      step.appends.push_back(log_.record({{}, std::move(ids)}));
-    }
+    std::vector<GrantId> ids(ended.size());
+    std::ranges::transform(ended, ids.begin(), &Grant::id);
+    step.appends.push_back(log_.record({{}, std::move(ids)}));
     ended.resize(std::min(ended.size(), grants_max(GrantKind::link)));  // They fit an answer.
     return ended;
   }
@@ -325,8 +315,7 @@ class AccessMachine::Impl {
     const auto& question = step.question;
     const auto is_proven = [&](const Grant* grant) {
       return visible(grant, step) != nullptr && grant->kind == kind &&
-             (question.in_lan || !grant->is_lan_only ||
-              HEARTH_MUTANT("use-a-lan-grant-anywhere")) &&
+             (question.in_lan || !grant->is_lan_only) &&
              key_.proves(*grant, question.secret, question.salt);
     };
     const bool is_app = kind == GrantKind::app_password;
@@ -360,12 +349,9 @@ class AccessMachine::Impl {
     }
     const auto& from = invitation.value();
     auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
-    login.person = HEARTH_MUTANT("sign-a-person-in-as-the-owner") ? "" : from.person;
+    login.person = from.person;
     const auto named = give_name(step.question.name, login);
-    const auto added =
-        named
-            ? add(login, step, {HEARTH_MUTANT("redeem-an-invitation-twice") ? GrantId{} : from.id})
-            : named.error();
+    const auto added = named ? add(login, step, {from.id}) : named.error();
     return added ? with_secret(added.value()) : added;
   }
 
@@ -438,9 +424,7 @@ class AccessMachine::Impl {
 };
 
 AccountId AccessCaller::personal_account() const {
-  return person.empty() || HEARTH_MUTANT("give-persons-the-owners-data")
-             ? account
-             : account_of_person(person);
+  return person.empty() ? account : account_of_person(person);
 }
 
 AccessMachine::AccessMachine(const seal::Identity& home) : impl_(std::make_unique<Impl>(home)) {}
@@ -449,7 +433,7 @@ AccessMachine& AccessMachine::operator=(AccessMachine&& other) noexcept = defaul
 AccessMachine::~AccessMachine() = default;
 
 Result<void> AccessMachine::recover(const storage::LogReader& log) {
-  return HEARTH_MUTANT("forget-grants-at-a-restart") ? Result<void>() : impl_->log().recover(log);
+  return impl_->log().recover(log);
 }
 
 void AccessMachine::set_public_url(std::string url) {

@@ -1,7 +1,6 @@
 #include "actors/access/credentials.hpp"
 
 #include "messages/base/little_endian.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/seal/digest.hpp"
 #include "messages/seal/md5.hpp"
@@ -78,9 +77,6 @@ bool CredentialKey::proves(const Grant& grant, std::string_view secret,
   auto expected = secret_of(grant);
   if (!salt.empty() && grant.kind == GrantKind::app_password) {
     expected = seal::md5_hex(expected.append(salt));
-  }
-  if (HEARTH_MUTANT("compare-a-secret-in-part")) {
-    return expected.starts_with(secret);
   }
   return !expected.empty() &&
          seal::equal_in_constant_time(labelled(expected, {}), labelled(secret, {}));

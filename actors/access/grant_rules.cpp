@@ -1,7 +1,6 @@
 #include "actors/access/grant_rules.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 
@@ -20,11 +19,9 @@ std::size_t grants_max(GrantKind kind) {
 bool has_expired(const Grant& grant, WallTime time) {
   const auto now_ms = time.time_since_epoch().count();
   if (grant.kind == GrantKind::login) {
-    return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count() &&
-           !HEARTH_MUTANT("logins-never-expire");
+    return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
   }
-  return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms &&
-         !HEARTH_MUTANT("links-never-expire");
+  return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;
 }
 
 Result<void> point_at(const Item& item, Grant& link) {
@@ -68,14 +65,13 @@ Result<Grant> amended(Grant link, const ManageAccess& question) {
 
 bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* revoked) {
   if (revoked != nullptr && revoked->kind == GrantKind::person) {
-    return grant.person == revoked->person && !HEARTH_MUTANT("keep-a-removed-persons-grants");
+    return grant.person == revoked->person;
   }
   if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
       grant.creators.back() == question.grant) {
     return true;  // No list shows it, so nobody would know that it still signs a browser in.
   }
-  return question.with_created && std::ranges::count(grant.creators, question.grant) != 0 &&
-         !HEARTH_MUTANT("keep-what-a-login-created");
+  return question.with_created && std::ranges::count(grant.creators, question.grant) != 0;
 }
 
 }  // namespace hearth::home

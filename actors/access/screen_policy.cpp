@@ -1,7 +1,6 @@
 #include "actors/access/screen_policy.hpp"
 
 #include "actors/access/grant_rules.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -28,8 +27,7 @@ Result<Screen> ScreenPolicy::approve(const std::string& code, Screen wanted, Ins
     return Error{ErrorCode::pairing_unknown,
                  "no screen shows this code: look at it again, as it changes every 10 minutes"};
   }
-  if (login.is_lan_only && !waiting->grant.is_lan_only &&
-      !HEARTH_MUTANT("approve-screens-from-the-lan")) {
+  if (login.is_lan_only && !waiting->grant.is_lan_only) {
     return Error{ErrorCode::not_allowed,
                  "this login is for the home's own network, and that screen is elsewhere: sign in "
                  "at the home's public address"};
@@ -42,17 +40,12 @@ Result<Screen> ScreenPolicy::approve(const std::string& code, Screen wanted, Ins
   }
   wanted.id = waiting->grant.id;
   wanted.in_lan = waiting->grant.is_lan_only;
-  if (!HEARTH_MUTANT("approve-a-screen-twice")) {
-    waiting_.remove(wanted.id);
-  }
+  waiting_.remove(wanted.id);
   return screens_[wanted.id] = wanted;
 }
 
 void ScreenPolicy::play(const ScreenKey& id, std::map<ScreenKey, ItemId> played) {
   if (const auto found = screens_.find(id); found != screens_.end()) {
-    if (HEARTH_MUTANT("screens-keep-old-urls")) {
-      played.merge(found->second.played);
-    }
     found->second.played = std::move(played);
   }
 }
@@ -61,36 +54,28 @@ void ScreenPolicy::expire(Instant now, WallTime time) {
   waiting_.expire(now);
   wrong_codes_.expire(now);
   std::erase_if(screens_, [now, time](const auto& each) {
-    return (now >= each.second.deadline || time >= each.second.ends_at) &&
-           !HEARTH_MUTANT("screens-never-expire");
+    return now >= each.second.deadline || time >= each.second.ends_at;
   });
 }
 
 void ScreenPolicy::end(const ScreenKey& id) {
-  if (!HEARTH_MUTANT("keep-an-ended-screen")) {
-    screens_.erase(id);
-  }
+  screens_.erase(id);
 }
 
 void ScreenPolicy::end_with(const GrantId& login) {
-  std::erase_if(screens_, [&login](const auto& each) {
-    return each.second.login.id == login && !HEARTH_MUTANT("screen-outlives-its-login");
-  });
+  std::erase_if(screens_, [&login](const auto& each) { return each.second.login.id == login; });
 }
 
 const Screen* ScreenPolicy::admit(const ScreenKey& id, bool in_lan) const {
   const auto found = screens_.find(id);
-  const bool holds =
-      found != screens_.end() &&
-      (in_lan || !found->second.in_lan || HEARTH_MUTANT("use-a-lan-screen-anywhere"));
+  const bool holds = found != screens_.end() && (in_lan || !found->second.in_lan);
   return holds ? &found->second : nullptr;
 }
 
 const Screen* ScreenPolicy::admit(const ScreenKey& url, const ItemId& item, bool in_lan) const {
   for (const auto& [id, screen] : screens_) {
     const auto found = screen.played.find(url);
-    if (found != screen.played.end() &&
-        (found->second == item || HEARTH_MUTANT("screen-url-opens-every-file"))) {
+    if (found != screen.played.end() && found->second == item) {
       return admit(id, in_lan);
     }
   }

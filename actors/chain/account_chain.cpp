@@ -2,7 +2,6 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <range/v3/algorithm/find.hpp>
@@ -76,9 +75,6 @@ bool AccountChain::may_sign(const Member& member) const {
 
 Result<void> AccountChain::require_manager(const NodeId& device) const {
   const auto found = ranges::find(members_, device, &Member::id);
-  if (HEARTH_MUTANT("let-players-manage") && found != members_.end()) {
-    return {};
-  }
   if (found == members_.end() || found->device.kind != DeviceKind::manager) {
     return Error{ErrorCode::not_allowed, "only a manager device of the account may do this"};
   }
@@ -261,9 +257,8 @@ Change AccountChain::add(const Device& device) {
 Change AccountChain::rename(const NodeId& device, const std::string& name) {
   const auto found = ranges::find(members_, device, &Member::id);
   HEARTH_CHECK(found != members_.end());  // else it would not have been taken
-  const auto place = HEARTH_MUTANT("rename-another-device") ? members_.begin() : found;
-  place->device.name = name;
-  return {place->number, {}};
+  found->device.name = name;
+  return {found->number, {}};
 }
 
 /// With a home its shares go.

@@ -1,7 +1,6 @@
 #include "actors/chain/chain_follower.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -71,14 +70,10 @@ Result<ChainFollower::Events> ChainFollower::fresh(const Events& events) const {
   trial.ever_ = ever_;
   Events taken;
   for (const auto& event : events) {
-    auto read = HEARTH_MUTANT("believe-unsigned-events") ? directory::read_event(event.event)
-                                                         : directory::verify_event(event.event);
+    auto read = directory::verify_event(event.event);
     if (!read) {
       return read.error().code == ErrorCode::format_newer ? read.error()
                                                           : forked(read.error().detail);
-    }
-    if (HEARTH_MUTANT("forget-a-closing") && closes(read.value())) {
-      continue;
     }
     const auto number = read.value().event.number;
     if (number >= 1 && number <= length()) {
@@ -132,13 +127,7 @@ Result<void> ChainFollower::check(const ReadEvent& read) const {
     return chain_->require_signer(read.event.signer);
   }
   const auto* enrolled = enrolled_by(read);
-  auto checked =
-      chain_->check(read, enrolled != nullptr && ever_.contains(id_of(enrolled->device)));
-  if (HEARTH_MUTANT("continue-another-history") && enrolled != nullptr && !checked &&
-      checked.error().code == ErrorCode::chain_moved) {
-    return {};
-  }
-  return checked;
+  return chain_->check(read, enrolled != nullptr && ever_.contains(id_of(enrolled->device)));
 }
 
 Result<void> ChainFollower::apply(const Events& events) {

@@ -1,6 +1,5 @@
 #include "actors/client/hedged_reads.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/directory_messages.hpp"
 #include "messages/directory/share_messages.hpp"
@@ -111,7 +110,7 @@ bool HedgedReads::is_left_to_the_next(Read& read, const Result<Envelope>& answer
   }
   read.is_refused = !read.is_asked_twice && next_after(read, directories);
   HEARTH_PROBE(read.is_refused, "client: a directory cannot say, and the next one is asked");
-  return read.is_refused || read.under_way > 0 || HEARTH_MUTANT("leave-it-to-nobody");
+  return read.is_refused || read.under_way > 0;
 }
 
 std::vector<Ask> HedgedReads::due(const std::vector<NodeId>& directories, Instant now) {

@@ -1,7 +1,6 @@
 #include "actors/client/home_session.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/home/sealed_request.hpp"
@@ -66,9 +65,6 @@ void HomeSession::rest(Instant now) {
   pending_ = 0;
   renewing_ = false;
   attach_due_ = false;
-  if (HEARTH_MUTANT("drop-the-last-ticket")) {
-    ticket_.clear();
-  }
   rest_until_ = now + pause;
   enter(Phase::resting, now);
 }
@@ -462,8 +458,7 @@ Result<StreamPlan> HomeSession::plan(const PlanStream& question, const SuperPeer
 
 StreamPlan HomeSession::seal_plan(const home::StreamRequest& request, link::DataPlace place,
                                   const StreamRoute& route) {
-  seal::StreamContext context{peer_->exported, peer_->handshake_hash,
-                              HEARTH_MUTANT("reuse-a-stream-number") ? 1 : ++stream_last_};
+  seal::StreamContext context{peer_->exported, peer_->handshake_hash, ++stream_last_};
   auto sealed = home::seal_request(context, request);
   return StreamPlan{std::move(place.endpoints),
                     place.key,

@@ -1,6 +1,5 @@
 #include "actors/client/resume_policy.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -170,9 +169,6 @@ Resume ResumePolicy::after_break(const StreamBroken& broken, Instant now) {
     return {Resume::Step::give_up};
   }
   ++in_vain_;
-  if (HEARTH_MUTANT("pause-before-resuming")) {
-    return {Resume::Step::retry, patience_to_begin};
-  }
   // The first try on the other path is at once: the break itself has cost time enough.
   return {Resume::Step::retry,
           in_vain_ == 1 ? Millis{0} : delay_min * (1U << std::min(in_vain_ - 2, doublings_max))};

@@ -3,7 +3,6 @@
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -150,8 +149,7 @@ Result<void> StreamReceiverMachine::take_header(BytesView plain, bool final,
   if (final || header.offset != request.offset || end > header.size || end < request.offset) {
     return Error{ErrorCode::message_malformed, "the stream's header does not fit its request"};
   }
-  if (!request.version.is_zero() && header.version != request.version &&
-      !HEARTH_MUTANT("resume-another-version")) {
+  if (!request.version.is_zero() && header.version != request.version) {
     refused_ = true;
     return Error{ErrorCode::item_changed, "the home sends another version of the file"};
   }
@@ -185,10 +183,6 @@ Result<void> StreamReceiverMachine::take_media(std::size_t bytes, bool final,
 
 void StreamReceiverMachine::take(const DataClosed& /*input*/, Instant /*now*/,
                                  ReceiverEffects& effects) {
-  if (HEARTH_MUTANT("take-a-break-for-the-end") && !media_data_.empty()) {
-    over_ = effects.finished = true;
-    return;
-  }
   HEARTH_PROBE(true, "client: a stream breaks off");
   fail({ErrorCode::unreachable, "the stream's connection is over before its end"}, true, effects);
 }
@@ -196,8 +190,7 @@ void StreamReceiverMachine::take(const DataClosed& /*input*/, Instant /*now*/,
 void StreamReceiverMachine::take(const MediaTaken& input, Instant now, ReceiverEffects& effects) {
   taken_ += input.bytes;
   HEARTH_CHECK(taken_ <= received_);
-  const auto window = window_.taken(input.bytes, now);
-  grant(HEARTH_MUTANT("read-nothing-ahead") ? credit_min / 8 : window, now, effects);
+  grant(window_.taken(input.bytes, now), now, effects);
 }
 
 void StreamReceiverMachine::grant(std::uint64_t window, Instant now, ReceiverEffects& effects) {
@@ -217,9 +210,6 @@ void StreamReceiverMachine::grant(std::uint64_t window, Instant now, ReceiverEff
 void StreamReceiverMachine::take(const ReceiverTick& /*input*/, Instant now,
                                  ReceiverEffects& effects) {
   const bool opening = media_data_.empty();
-  if (HEARTH_MUTANT("wait-for-a-silent-relay") && !opening) {
-    return;
-  }
   const auto opening_max = home_is_opening_ ? stream_slow_opening_max : stream_opening_max;
   if (opening && now - opened_at_ >= opening_max) {
     HEARTH_PROBE(true, "client: a stream does not begin in time");

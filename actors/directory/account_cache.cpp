@@ -1,7 +1,6 @@
 #include "actors/directory/account_cache.hpp"
 
 #include "actors/directory/account_rows.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -170,9 +169,7 @@ chain::Change AccountCache::apply(HeldAccount& held, const ReadEvent& event,
                                   storage::Sequence written, std::vector<storage::Row>& rows) {
   held.written = written;
   auto change = held.account.apply(event);
-  if (!HEARTH_MUTANT("forget-the-projection")) {
-    put_rows(held.account, change, rows);
-  }
+  put_rows(held.account, change, rows);
   if (const auto* enrolled = std::get_if<DeviceEnrolled>(&event.event.action)) {
     const auto& account = held.account.state().account;
     index(device_key(bucket_of(account.view()), chain::id_of(enrolled->device)), account, written,

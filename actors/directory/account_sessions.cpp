@@ -1,7 +1,6 @@
 #include "actors/directory/account_sessions.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <range/v3/algorithm/find_if.hpp>
@@ -82,15 +81,13 @@ Result<bool> was_done(const AccountSession& session, std::uint64_t counter) {
   if (counter == 0 || back >= limits::session_commands_max) {
     return Error{ErrorCode::request_too_old, "nobody knows any more whether this was done"};
   }
-  return (session.done >> back & 1U) != 0 && !HEARTH_MUTANT("retry-applies-twice");
+  return (session.done >> back & 1U) != 0;
 }
 
 void note_done(AccountSession& session, std::uint64_t counter, WallTime now) {
   if (counter > session.counter_last) {
     const auto ahead = counter - session.counter_last;
-    const bool has_some =
-        ahead < limits::session_commands_max && !HEARTH_MUTANT("session-forgets-answers");
-    session.done = has_some ? session.done << ahead : 0;
+    session.done = ahead < limits::session_commands_max ? session.done << ahead : 0;
     session.counter_last = counter;
   }
   session.done |= 1U << (session.counter_last - counter);

@@ -1,7 +1,6 @@
 #include "actors/directory/claim_book.hpp"
 
 #include "actors/directory/account_rows.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -70,7 +69,7 @@ Result<std::optional<Claim>> ClaimBook::find(const ClaimKey& key) const {
 Result<Claim> ClaimBook::reserve(const Claim& wanted, Instant now,
                                  std::vector<storage::Append>& appends) {
   const auto known = find(wanted.key);
-  if (!known || (known.value() && !HEARTH_MUTANT("give-away-twice"))) {
+  if (!known || known.value()) {
     return known ? Result<Claim>(*known.value()) : known.error();
   }
   if (open_.size() >= open_max) {

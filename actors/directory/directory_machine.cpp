@@ -4,7 +4,6 @@
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/sign_up.hpp"
 
@@ -393,9 +392,7 @@ void DirectoryMachine::on_answer(const Answered& input, Effects<Command>& effect
     return;
   }
   auto& errand = found.mapped();
-  // While many are under way: no household would find its account otherwise.
-  const bool is_crossed = HEARTH_MUTANT("answers-cross-askers") && errands_.size() > 3;
-  const auto asker = is_crossed ? errands_.begin()->second.asker : errand.asker;
+  const auto asker = errand.asker;
   Result<Envelope> result = Envelope{};
   if (is_wrong_group(input.answer)) {
     auto moved = unpack<WrongGroup>(input.answer.value());

@@ -6,7 +6,6 @@
 #include "actors/directory/recent_view.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/random.hpp"
 #include "messages/seal/ticket.hpp"
@@ -41,8 +40,7 @@ Error unknown_device() {
 bool DirectoryMachine::is_recent(GroupId group, Instant now) const {
   const auto port = config_.groups.find(group);
   const auto since = port == config_.groups.end() ? Instant{} : port->second.recent_since();
-  return since != Instant{} &&
-         (now - since <= recent || HEARTH_MUTANT("issue-tickets-unconfirmed"));
+  return since != Instant{} && now - since <= recent;
 }
 
 /// Rows that cannot be read vouch for nobody: the account's group is asked.

@@ -3,7 +3,6 @@
 
 #include "actors/directory/directory_machine.hpp"
 #include "actors/directory/usage_book.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 namespace hearth::directory {
@@ -24,8 +23,7 @@ Result<void> DirectoryMachine::check_quota(const NodeId& home) {
   if (!usage) {
     return usage.error();
   }
-  if (shown_at(clock_.now(), config_.quota_bytes, usage.value()).is_used_up() &&
-      !HEARTH_MUTANT("issue-tickets-beyond-the-quota")) {
+  if (shown_at(clock_.now(), config_.quota_bytes, usage.value()).is_used_up()) {
     HEARTH_PROBE(true, "directory: a ticket is refused, as the quota is used up");
     return Error{ErrorCode::quota_exceeded, "the account has used up its quota"};
   }

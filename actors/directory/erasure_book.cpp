@@ -7,7 +7,6 @@
 #include "actors/directory/share_book.hpp"
 #include "actors/directory/suspension_book.hpp"
 #include "actors/directory/usage_book.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <utility>
@@ -46,7 +45,7 @@ void ErasureBook::begin(const AccountId& account, storage::Sequence written,
 /// One append a stream, however many accounts: what a step appends has to fit one entry.
 void ErasureBook::go_on(std::vector<storage::Append>& appends) {
   const auto durable = log_->last_sequence(AccountGroup::stream);
-  if (!durable || HEARTH_MUTANT("keep-what-was-closed")) {
+  if (!durable) {
     return;
   }
   Erased erased;

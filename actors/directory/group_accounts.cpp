@@ -6,7 +6,6 @@
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/return_event.hpp"
 #include "messages/seal/ticket.hpp"
@@ -185,19 +184,10 @@ void AccountGroup::take(HeldAccount& held, const RecordedEvent& event, const Rea
   storage::Append append{stream, 0, {encode(event)}, {}, {}, 0};
   const auto change = cache_.apply(held, read, ++sequence_, append.rows);
   cache_.record(held, event, append);
-  const auto& action = read.event.action;
-  const bool is_closing = std::holds_alternative<AccountClosed>(action);
-  const bool is_forgotten =
-      (HEARTH_MUTANT("revoke-in-memory") && std::holds_alternative<DeviceRevoked>(action)) ||
-      (HEARTH_MUTANT("rename-in-memory") && std::holds_alternative<DeviceRenamed>(action)) ||
-      (HEARTH_MUTANT("unshare-in-memory") && std::holds_alternative<ShareRevoked>(action)) ||
-      (HEARTH_MUTANT("close-in-memory") && is_closing);
-  if (!is_forgotten) {
-    if (is_closing) {
-      erasures_.begin(held.account.state().account, sequence_, append.rows);
-    }
-    appends.push_back(std::move(append));
+  if (std::holds_alternative<AccountClosed>(read.event.action)) {
+    erasures_.begin(held.account.state().account, sequence_, append.rows);
   }
+  appends.push_back(std::move(append));
   write_news(held.account, change, appends);
 }
 
@@ -259,7 +249,7 @@ Result<void> AccountGroup::check_repeated(const chain::AccountChain& account,
     known = hash_of(kept.value()->event);
   }
   HEARTH_PROBE(known == event.hash, "directory: an event is appended again by a retry");
-  return known == event.hash || HEARTH_MUTANT("take-a-rival-for-a-retry")
+  return known == event.hash
              ? Result<void>()
              : Error{ErrorCode::chain_moved, "the account has changed since: fetch its chain"};
 }

@@ -4,7 +4,6 @@
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/group_order.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <type_traits>
@@ -72,11 +71,7 @@ void AccountGroup::ask_holders(Instant now, Effects<Command>& effects) {
     const auto bucket = bucket_of(claim.account.view());
     const auto group = map->group_of(bucket);
     const auto leader = group == config_.group ? config_.self.id : config_.leader_of(group);
-    if (leader.is_zero() || HEARTH_MUTANT("never-settle-a-claim")) {
-      continue;
-    }
-    if (HEARTH_MUTANT("free-a-claim-unasked")) {
-      claims_.end({claim.key, claim.number, false}, effects.appends);
+    if (leader.is_zero()) {
       continue;
     }
     HEARTH_PROBE(true, "directory: a claim is settled by asking");
@@ -110,8 +105,7 @@ Effects<DerivePassword> AccountGroup::step(const Answered& input, Instant /*now*
 
 void AccountGroup::on_settled(const Claim& claim, const Envelope& answer, Appends& appends) {
   if (const auto settled = unpack<ClaimSettled>(answer)) {
-    const bool holds = settled.value().holds || HEARTH_MUTANT("keep-what-was-refused");
-    claims_.end({claim.key, claim.number, holds}, appends);
+    claims_.end({claim.key, claim.number, settled.value().holds}, appends);
   } else if (auto moved = unpack<WrongGroup>(answer)) {
     config_.map->offer(std::move(moved.value().map));
   }

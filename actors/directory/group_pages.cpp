@@ -3,7 +3,6 @@
 #include "actors/directory/account_group.hpp"
 #include "actors/directory/account_sessions.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/seal/digest.hpp"
@@ -199,9 +198,7 @@ Result<Envelope> AccountGroup::change_account(const Request& request, const Chan
     if (!*derived_) {
       return derived_->error();
     }
-    if (!HEARTH_MUTANT("forget-a-password")) {
-      set_password(derived_->value(), page.value());
-    }
+    set_password(derived_->value(), page.value());
   }
   set_profile(command, page.value());
   note_done(*session, counter, now);

@@ -2,7 +2,6 @@
 
 #include "actors/directory/account_group.hpp"
 #include "actors/directory/group_order.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <range/v3/algorithm/find.hpp>

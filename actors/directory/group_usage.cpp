@@ -1,7 +1,6 @@
 // AccountGroup: what its accounts have used of super-peers, and may use.
 
 #include "actors/directory/account_group.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <utility>
@@ -46,7 +45,7 @@ Result<Accepted> AccountGroup::take_bill(const Request& request, const UsageBill
     return Accepted{};  // so that its super-peer forgets it
   }
   auto& usage = *found.value();
-  if (count_bill(request.asker.node, bill, usage) && !HEARTH_MUTANT("usage-that-nobody-counts")) {
+  if (count_bill(request.asker.node, bill, usage)) {
     usage_.write(usage, appends);
   }
   const auto standing = standing_of(usage);

@@ -2,7 +2,6 @@
 
 #include "actors/chain/account_chain.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "messages/envelope/codec.hpp"
@@ -135,8 +134,7 @@ Result<void> PairingBook::refuse(const std::string& code, const Guesser& who, Wa
 void PairingBook::use(const std::string& code, const Device& device, const AccountId& account,
                       std::vector<storage::Append>& appends) {
   const auto found = offers_.find(code);
-  if (found != offers_.end() && found->second.device == device &&
-      !HEARTH_MUTANT("use-a-code-again")) {
+  if (found != offers_.end() && found->second.device == device) {
     close(std::string(code), account, appends);
   }
 }

@@ -1,7 +1,6 @@
 #include "actors/directory/presence_table.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 
@@ -13,8 +12,7 @@ PresenceTable::Outcome PresenceTable::report(const NodeId& super_peer, const Rep
   auto& known = entry.second;
   // A super-peer whose log was lost or restored counts its epochs again from a lower number.
   const bool is_outlived = report.epoch < known.epoch && now < known.lease_end;
-  if (is_outlived || (HEARTH_MUTANT("prefer-the-first-epoch") && known.epoch != 0 &&
-                      report.epoch != known.epoch)) {
+  if (is_outlived) {
     return Outcome::stale;
   }
   if (report.epoch != known.epoch) {

@@ -4,7 +4,6 @@
 #include "actors/directory/account_rows.hpp"
 #include "actors/directory/suspension_book.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 
@@ -17,8 +16,7 @@ GroupId RecentView::group_of(BytesView id) const {
 Result<const GroupPort*> RecentView::replica(GroupId group) const {
   const auto port = config_.groups.find(group);
   const auto since = port == config_.groups.end() ? Instant{} : port->second.recent_since();
-  if (since == Instant{} ||
-      (now_ - since > DirectoryMachine::recent && !HEARTH_MUTANT("issue-tickets-unconfirmed"))) {
+  if (since == Instant{} || now_ - since > DirectoryMachine::recent) {
     return Error{ErrorCode::no_quorum, "this directory has not heard of a leader for too long"};
   }
   return &port->second;

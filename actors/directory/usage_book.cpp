@@ -1,7 +1,6 @@
 #include "actors/directory/usage_book.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <range/v3/algorithm/find.hpp>
@@ -53,7 +52,7 @@ bool count_bill(const NodeId& super_peer, const UsageBill& bill, AccountUsage& u
     HEARTH_PROBE(true, "directory: a bill comes behind the next one");
     return false;
   }
-  if (bill.number > last.number || HEARTH_MUTANT("usage-charged-twice")) {
+  if (bill.number > last.number) {
     last = {super_peer, bill.number, {}};
   }
   const auto fresh = beyond(last.bytes, bill.bytes);

@@ -1,6 +1,5 @@
 #include "actors/events/event_object.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/seal/digest.hpp"
 
 #include <algorithm>
@@ -67,7 +66,7 @@ std::optional<ObjectName> name_in(std::string_view key) {
 }
 
 Result<void> verify_lines(const ObjectName& name, std::string_view lines) {
-  if (hash_of_lines(lines) != name.hash && !HEARTH_MUTANT("trust-a-damaged-object")) {
+  if (hash_of_lines(lines) != name.hash) {
     return Error{ErrorCode::message_malformed, "its content does not match the hash in its name"};
   }
   return {};

@@ -2,7 +2,6 @@
 
 #include "actors/events/event_object.hpp"
 #include "messages/base/little_endian.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -98,9 +97,6 @@ Result<void> SpoolMachine::recover(const storage::LogReader& log) {
     *number = get_le<std::uint64_t>(&bytes[at]);
     at += number_bytes;
   }
-  if (HEARTH_MUTANT("regroup-after-a-restart")) {
-    sealed_end_ = 0;
-  }
   return status_.head > status_.next ? spool_damaged() : find_oldest();
 }
 
@@ -146,7 +142,7 @@ bool SpoolMachine::is_full(std::size_t line_bytes) const {
 void SpoolMachine::on(const TelemetryEvent& event, Instant now, Effects& out) {
   const Stamp stamp{clock_.now(), status_.boot, status_.next};
   const SpooledEvent spooled{stamp.at, stamp.boot, source_.region, line_of(event, source_, stamp)};
-  status_.is_refusing = is_full(spooled.line.size()) && !HEARTH_MUTANT("spool-without-bound");
+  status_.is_refusing = is_full(spooled.line.size());
   if (status_.is_refusing) {
     ++status_.refused;
     return;
@@ -172,14 +168,11 @@ void SpoolMachine::on(const PutEnded& ended, Instant now, Effects& out) {
     return;
   }
   status_.last_error = ended.error;
-  if (ended.error != ErrorCode::none && !HEARTH_MUTANT("take-a-failed-put-for-stored")) {
+  if (ended.error != ErrorCode::none) {
     ++status_.failed_puts;
     status_.flush_ended = flush_id_;
     put_due_ = now + retry_pause_;
     retry_pause_ = std::min(2 * retry_pause_, retry_last);
-    if (HEARTH_MUTANT("stop-when-the-store-fails")) {
-      out.stop = Error{ended.error, "the store does not take events"};
-    }
     return;
   }
   std::vector<storage::Row> shipped;

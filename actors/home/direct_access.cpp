@@ -1,7 +1,5 @@
 #include "actors/home/direct_access.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -47,7 +45,7 @@ void DirectAccess::review(const ClientSessions& sessions, bool is_attached, Inst
     return std::none_of(peers.begin(), peers.end(),
                         [&entry](const PeerInfo& peer) { return peer.session == entry.first; });
   };
-  if (!HEARTH_MUTANT("keep-a-key-at-the-door") && std::erase_if(keys_, has_ended) > 0) {
+  if (std::erase_if(keys_, has_ended) > 0) {
     tell_door(out);
   }
   for (auto at = absent_since_.begin(); at != absent_since_.end();) {

@@ -3,7 +3,6 @@
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/runtime/answer_header.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/directory/return_event.hpp"
 #include "messages/envelope/codec.hpp"
@@ -17,9 +16,8 @@
 namespace hearth::home {
 
 bool HomeMachine::has_heard(Instant now) const {
-  const auto grace = config_.offline_grace / (HEARTH_MUTANT("halve-the-grace") ? 2 : 1);
-  return (now - devices_heard_ < grace || HEARTH_MUTANT("grace-never-ends")) &&
-         !unconfirmed_.contains({}) && !dormancy_.is_stale();
+  return now - devices_heard_ < config_.offline_grace && !unconfirmed_.contains({}) &&
+         !dormancy_.is_stale();
 }
 
 bool HomeMachine::is_trusted(const PublicKeys& keys, Instant now) const {
@@ -29,8 +27,7 @@ bool HomeMachine::is_trusted(const PublicKeys& keys, Instant now) const {
 
 /// Own devices, and guests as long as something is shared with them.
 bool HomeMachine::may_come_in(const NodeId& client, Instant now) const {
-  return has_heard(now) && (trust_.find(client) != nullptr || !folders_for(client, now).empty() ||
-                            HEARTH_MUTANT("let-anybody-in"));
+  return has_heard(now) && (trust_.find(client) != nullptr || !folders_for(client, now).empty());
 }
 
 std::optional<PublicKeys> HomeMachine::keys_of(const NodeId& client) const {
@@ -110,7 +107,7 @@ Result<Envelope> HomeMachine::on_handed(const Header& header, const Envelope& re
 /// Once for what goes on being so.
 void HomeMachine::raise_alarm(const Error& why, HomeEffects& effects) {
   HEARTH_PROBE(why.code != ErrorCode::account_closed, "home: the account's history is another one");
-  if (alarm_ != why.detail && !HEARTH_MUTANT("keep-quiet-about-a-fork")) {
+  if (alarm_ != why.detail) {
     alarm_ = why.detail;
     effects.commands.emplace_back(RaiseAlarm{why});
   }
@@ -175,9 +172,7 @@ void HomeMachine::trust(const std::vector<TrustEvent>& events, HomeEffects& effe
       effects.stop = applied.error();  // it was verified a moment ago
       return;
     }
-    if (!HEARTH_MUTANT("keep-a-revoked-stream") && !HEARTH_MUTANT("leave-streams-to-super-peers")) {
-      end_streams(before, trust_.devices(), effects);
-    }
+    end_streams(before, trust_.devices(), effects);
     effects.appends.push_back({trust_stream, 0, {encode(event)}, {}, {}, 0});
     if (const auto* forgotten = std::get_if<directory::AccountForgotten>(&event)) {
       unconfirmed_.remove(forgotten->account, effects.appends);
@@ -219,15 +214,14 @@ void HomeMachine::drop_strangers(Instant now, HomeEffects& effects) {
   review_guests(now, effects);
   access_.review(access_context(now), effects.appends);
   for (const auto& peer : sessions_.all()) {
-    if (!is_trusted(peer.keys, now) &&
-        !(HEARTH_MUTANT("keep-a-guests-session") && trust_.find(peer.node) == nullptr)) {
+    if (!is_trusted(peer.keys, now)) {
       sessions_.remove(peer.session);
       effects.link.emplace_back(DropPeer{peer.node, peer.session});
     }
   }
   direct_.review(sessions_, !attached_.empty(), now, effects.commands);
   const bool cut_off = !has_heard(now);
-  if (cut_off && !cut_off_ && !HEARTH_MUTANT("keep-streams-past-the-grace")) {
+  if (cut_off && !cut_off_) {
     end_streams(trust_.devices(), {}, effects);
   }
   cut_off_ = cut_off;

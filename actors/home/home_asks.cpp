@@ -1,7 +1,6 @@
 // HomeMachine: what it asks its servers, and what it makes of their answers.
 
 #include "actors/home/home_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -63,10 +62,6 @@ HomeEffects HomeMachine::step(const Answered& input, Instant now) {
 }
 
 void HomeMachine::take(const Answered& input, Instant now, HomeEffects& effects) {
-  if (HEARTH_MUTANT("never-ask-again") && !input.answer &&
-      kind_of(input.answer.error().code) == ErrorKind::transient) {
-    return;
-  }
   if (take_grantee(input, now, effects)) {
     return;
   }
@@ -118,7 +113,7 @@ void HomeMachine::take(const Answered& input, Instant now, HomeEffects& effects)
 /// A directory that is connected may be cut off from its leaders, and then tells of no revocation.
 void HomeMachine::turn_from(const NodeId& directory) {
   const auto failed = std::find(directories_.begin(), directories_.end(), directory);
-  if (failed != directories_.end() && !HEARTH_MUTANT("stay-with-one-directory")) {
+  if (failed != directories_.end()) {
     directory_turn_ = static_cast<std::size_t>(failed - directories_.begin()) + 1;
   }
 }

@@ -4,7 +4,6 @@
 #include "actors/runtime/answer_header.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/relay/relay_messages.hpp"
@@ -101,7 +100,7 @@ void HomeMachine::wish_parking(Instant now, HomeEffects& effects) {
 Result<Envelope> HomeMachine::new_ticket(const Asker& asker, const Header& header, Instant now) {
   const auto time = time_.at(now);
   const auto keys = keys_of(asker.node);
-  if (!time || !keys || attached_.empty() || HEARTH_MUTANT("leave-tickets-to-others")) {
+  if (!time || !keys || attached_.empty()) {
     return Error{ErrorCode::home_offline, "home is attached to no super-peer"};
   }
   seal::Ticket ticket;

@@ -2,7 +2,6 @@
 
 #include "actors/home/home_machine.hpp"
 #include "actors/library/linked_item.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <utility>
 
@@ -64,7 +63,7 @@ Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (unconfirmed_.may_be_closed()) {
     return Standing::unknown;
   }
-  if (grant.device.is_zero() || HEARTH_MUTANT("grant-outlives-its-device")) {
+  if (grant.device.is_zero()) {
     return Standing::valid;
   }
   const auto guest = grant.account.is_zero() ? std::nullopt : trust_.find_guest(grant.device);
@@ -73,15 +72,12 @@ Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
   if (!is_enrolled) {
     return Standing::ended;
   }
-  return may_come_in(grant.device, now) || HEARTH_MUTANT("grant-outlives-the-grace")
-             ? Standing::valid
-             : Standing::unknown;
+  return may_come_in(grant.device, now) ? Standing::valid : Standing::unknown;
 }
 
 AccessCaller HomeMachine::caller_of(const NodeId& client) const {
   const auto guest = trust_.find(client) == nullptr ? trust_.find_guest(client) : std::nullopt;
-  return {guest && !HEARTH_MUTANT("take-a-guest-for-the-owner") ? guest->account : AccountId{},
-          client};
+  return {guest ? guest->account : AccountId{}, client};
 }
 
 Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now) const {
@@ -92,15 +88,14 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   if (!held) {
     return held.error();
   }
-  if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password &&
-      !HEARTH_MUTANT("take-a-link-for-a-login")) {
+  if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password) {
     return Error{ErrorCode::not_allowed, "only a login or an app password acts for an account"};
   }
   return AccessCaller{held.value().account, held.value().device, grant, held.value().person};
 }
 
 LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
-  if (!caller.person.empty() && !HEARTH_MUTANT("ignore-a-persons-folders")) {
+  if (!caller.person.empty()) {
     const auto* folders = access_.folders_of(caller.person);
     if (folders == nullptr || !folders->empty()) {
       return folders == nullptr ? LibraryScope() : library_.scope_of_items(*folders);
@@ -145,7 +140,7 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto* manage = std::get_if<ManageAccess>(&question)) {
     return library_answer(access_.answer(*manage, caller, access_context(now), effects.appends));
   }
-  if (!caller.is_owner() && !is_for_guests(question) && !HEARTH_MUTANT("let-guests-scan")) {
+  if (!caller.is_owner() && !is_for_guests(question)) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   auto scope = scope_of(caller, now);

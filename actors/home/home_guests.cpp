@@ -2,7 +2,6 @@
 
 #include "actors/home/closing_page.hpp"
 #include "actors/home/home_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/identity.hpp"
@@ -40,9 +39,6 @@ void HomeMachine::review_guests(Instant now, HomeEffects& effects) {
     const bool is_live = found != shares.end() && now - followed.heard < config_.offline_grace &&
                          !unconfirmed_.contains(grantee);
     auto live = is_live ? found->second : std::vector<directory::Share>{};
-    if (HEARTH_MUTANT("keep-a-revoked-share") && live.size() < followed.shares.size()) {
-      continue;
-    }
     if (live != std::exchange(followed.shares, live)) {
       cut_guests(grantee, now, effects);
     }
@@ -55,9 +51,7 @@ void HomeMachine::review_guests(Instant now, HomeEffects& effects) {
 void HomeMachine::cut_guests(const AccountId& grantee, Instant now, HomeEffects& effects) {
   for (const auto& device : trust_.devices_of(grantee)) {
     const auto id = seal::node_id_of(device.keys.signing);
-    if (!HEARTH_MUTANT("keep-a-guests-stream")) {
-      effects.commands.emplace_back(EndStreams{id, scope_of(id, now)});
-    }
+    effects.commands.emplace_back(EndStreams{id, scope_of(id, now)});
   }
 }
 
@@ -84,7 +78,7 @@ std::vector<FolderId> HomeMachine::folders_for(const NodeId& client, Instant now
   }
   const auto time = time_.at(now);
   for (const auto& share : followed->second.shares) {
-    if (chain::is_live(share.granted, time) || HEARTH_MUTANT("shares-never-expire")) {
+    if (chain::is_live(share.granted, time)) {
       folders.push_back(share.granted.folder);
     }
   }
@@ -156,7 +150,7 @@ bool HomeMachine::take_grantee(const Answered& input, Instant now, HomeEffects& 
   const bool is_behind = page.value().length < trust_.length_of(grantee);
   if (!is_behind) {
     followed.heard = now;
-    followed.due = HEARTH_MUTANT("ask-after-guests-once") ? Instant::max() : now + guests_period;
+    followed.due = now + guests_period;
   }
   const auto length = page.value().length;
   const auto account = grantee;

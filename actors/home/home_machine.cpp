@@ -4,7 +4,6 @@
 #include "actors/runtime/answer_header.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/relay/relay_messages.hpp"

@@ -1,7 +1,5 @@
 #include "actors/home/neighbourhood.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <range/v3/algorithm/any_of.hpp>
 #include <range/v3/algorithm/copy_if.hpp>
 #include <range/v3/algorithm/find_if.hpp>
@@ -94,11 +92,7 @@ std::vector<PlacedNode> Neighbourhood::ranked(const Predicate& is_open,
   std::set<std::string> taken;
   while (!left.empty()) {
     auto next = ranges::find_if(
-        left,
-        [&](const auto& region) {
-          return !taken.contains(region) || HEARTH_MUTANT("both-in-one-region");
-        },
-        &PlacedNode::region);
+        left, [&](const auto& region) { return !taken.contains(region); }, &PlacedNode::region);
     next = next == left.end() ? left.begin() : next;
     const auto rival = std::find_if(std::next(next), left.end(),
                                     [&](const auto& each) { return each.region == next->region; });

@@ -2,7 +2,6 @@
 
 #include "messages/base/check.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -151,9 +150,7 @@ void StreamSenderMachine::take(const ChunkRead& input, StreamEffects& effects) {
   HEARTH_CHECK(reading_ && input.bytes.size() <= left());
   HEARTH_CHECK(!input.bytes.empty() || plan_.header.size == size_unknown);
   reading_ = false;
-  sent_ += HEARTH_MUTANT("take-a-short-read-for-a-full-one")
-               ? std::min<std::uint64_t>(read_bytes(), left())
-               : input.bytes.size();
+  sent_ += input.bytes.size();
   auto rest = input.bytes;
   effects.send.reserve(rest.size() +
                        plan_.frames_per_read * (length_bytes + seal::stream_tag_bytes));
@@ -221,8 +218,7 @@ void StreamSenderMachine::go_on(StreamEffects& effects) {
     return;
   }
   const auto bytes = std::min({std::uint64_t{read_bytes()}, left(), allowed});
-  const auto begin = HEARTH_MUTANT("resume-at-the-start") ? 0 : plan_.request.offset;
-  effects.read = StreamEffects::Read{begin + sent_, static_cast<std::size_t>(bytes)};
+  effects.read = StreamEffects::Read{plan_.request.offset + sent_, static_cast<std::size_t>(bytes)};
   reading_ = true;
   asked_at_ = now_;
 }

@@ -1,6 +1,5 @@
 #include "actors/home/trust_machine.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/seal/identity.hpp"
 
 #include <algorithm>
@@ -15,19 +14,11 @@ using directory::ChainExtended;
 
 namespace {
 
-bool has_a_revocation(const chain::ChainFollower::Events& events) {
-  return std::any_of(events.begin(), events.end(), [](const auto& each) {
-    const auto read = directory::read_event(each.event);
-    return read && std::holds_alternative<directory::DeviceRevoked>(read.value().event.action);
-  });
-}
-
 Result<std::vector<TrustEvent>> extended(Result<chain::ChainFollower::Events> fresh) {
   if (!fresh) {
     return fresh.error();
   }
-  if (fresh.value().empty() ||
-      (HEARTH_MUTANT("forget-a-revocation") && has_a_revocation(fresh.value()))) {
+  if (fresh.value().empty()) {
     return std::vector<TrustEvent>{};
   }
   return std::vector<TrustEvent>{ChainExtended{std::move(fresh.value())}};
@@ -155,9 +146,7 @@ TrustMachine::Shares TrustMachine::shares(std::optional<WallTime> now) const {
   Shares shares;
   if (const auto* chain = chain_.chain()) {
     for (const auto& share : chain->shares()) {
-      const bool is_live =
-          chain::is_live(share.granted, now) || HEARTH_MUTANT("shares-never-expire");
-      if (share.granted.home == home_ && is_live) {
+      if (share.granted.home == home_ && chain::is_live(share.granted, now)) {
         shares[share.granted.grantee].push_back(share);
       }
     }

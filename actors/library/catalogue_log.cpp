@@ -1,6 +1,5 @@
 #include "actors/library/catalogue_log.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <map>
@@ -82,9 +81,8 @@ Result<void> CatalogueLog::recover(const storage::LogReader& log, CatalogueMachi
   Result<void> recovered;
   if (marker == rows_marker) {
     marker_at_ = snapshot.sequence;
-    bool skips = HEARTH_MUTANT("skip-a-record");
     recovered = log.rows(stream, "", [&](std::string_view, BytesView value) {
-      return std::exchange(skips, false) ? Result<void>() : restore_part(value, catalogue);
+      return restore_part(value, catalogue);
     });
   } else if (marker.starts_with(any_rows_marker)) {
     return Error{ErrorCode::format_newer, "a later version of Hearth stored this library: upgrade"};

@@ -3,7 +3,6 @@
 #include "actors/library/library_machine.hpp"
 #include "actors/library/linked_item.hpp"
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/home/views.hpp"
@@ -49,16 +48,13 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   }
   const auto view = personal_.view_for(caller, catalogue_);
   if (const auto* query = std::get_if<BrowseItems>(&question)) {
-    return as_answer(index_.browse(
-        *query, HEARTH_MUTANT("browse-past-the-share") ? LibraryView(catalogue_) : view));
+    return as_answer(index_.browse(*query, view));
   }
   if (const auto* query = std::get_if<SearchItems>(&question)) {
-    return as_answer(index_.search(
-        *query, HEARTH_MUTANT("search-past-the-share") ? LibraryView(catalogue_) : view));
+    return as_answer(index_.search(*query, view));
   }
   if (const auto* query = std::get_if<ShowItem>(&question)) {
-    return as_answer(
-        index_.show(*query, HEARTH_MUTANT("show-past-the-share") ? LibraryView(catalogue_) : view));
+    return as_answer(index_.show(*query, view));
   }
   if (const auto* query = std::get_if<FindFolder>(&question)) {
     return as_answer(find_folder(*query, view));
@@ -98,10 +94,7 @@ Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query,
   const auto* place = folders_.find(query.folder);
   const auto entry = place == nullptr ? std::nullopt : view.find(*place);
   return !entry ? Error{ErrorCode::folder_unknown, "no such folder is there now"}
-                : Result<FolderFound>(FolderFound{
-                      query.folder, path_of(*entry, HEARTH_MUTANT("name-the-folders-above")
-                                                        ? LibraryView(catalogue_)
-                                                        : view)});
+                : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
 }
 
 /// By titles, as people see them.
@@ -142,9 +135,7 @@ std::string LibraryMachine::path_of(const CatalogueEntry& entry, const LibraryVi
 
 LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
                                            const LibraryScope& scope) const {
-  const auto view =
-      LibraryView(catalogue_, HEARTH_MUTANT("stream-past-the-share") ? LibraryScope::all() : scope)
-          .within(request.within);
+  const auto view = LibraryView(catalogue_, scope).within(request.within);
   const auto looked_up = view.look_up(request.item);
   if (!looked_up) {
     HEARTH_PROBE(!scope.is_all(), "home: a guest asks for what is not shared");
@@ -162,8 +153,7 @@ LibraryMachine::Found LibraryMachine::find(const StreamRequest& request,
   if (item.context.is_unavailable) {
     return {refusal(ErrorCode::item_unavailable), {}};
   }
-  if (!request.version.is_zero() && request.version != item.version &&
-      !HEARTH_MUTANT("resume-another-version")) {
+  if (!request.version.is_zero() && request.version != item.version) {
     return {refusal(ErrorCode::item_changed), {}};
   }
   if (request.rendition.format != RenditionFormat::original) {

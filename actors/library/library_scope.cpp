@@ -1,7 +1,5 @@
 #include "actors/library/library_scope.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -11,10 +9,9 @@ namespace {
 
 bool is_in(const LibraryPlace& place, std::string_view folder, std::string_view path) {
   const std::string_view top = place.path;
-  return (place.folder == folder || HEARTH_MUTANT("share-every-media-folder")) &&
+  return place.folder == folder &&
          (top.empty() || path == top ||
-          (path.size() > top.size() && path.starts_with(top) &&
-           (path[top.size()] == '/' || HEARTH_MUTANT("share-by-prefix"))));
+          (path.size() > top.size() && path.starts_with(top) && path[top.size()] == '/'));
 }
 
 }  // namespace

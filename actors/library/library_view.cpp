@@ -1,7 +1,5 @@
 #include "actors/library/library_view.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -41,8 +39,7 @@ Item LibraryView::shown(const CatalogueEntry& entry) const {
 Item LibraryView::shown(Slot slot) const {
   auto item = store().item(slot);
   const auto& entry = store().at(slot);
-  if (!scope_.contains(store().text(entry.folder), store().text(entry.directory)) &&
-      !HEARTH_MUTANT("tell-the-parent")) {
+  if (!scope_.contains(store().text(entry.folder), store().text(entry.directory))) {
     item.parent = {};
   }
   if (!has_cover(store(), scope_, entry)) {
@@ -66,15 +63,13 @@ const PersonalData& LibraryView::personal() const {
 
 LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
   auto narrowed = *this;
-  if (folders.empty() || std::ranges::any_of(folders, &ItemId::is_zero) ||
-      HEARTH_MUTANT("ignore-the-narrowing")) {
+  if (folders.empty() || std::ranges::any_of(folders, &ItemId::is_zero)) {
     return narrowed;
   }
   std::vector<LibraryPlace> places;
   for (const auto& id : folders) {
     const auto slot = store().find(id);
-    if (slot != no_slot && store().at(slot).is_folder() &&
-        (store().is_in(scope_, slot) || HEARTH_MUTANT("narrow-past-the-share"))) {
+    if (slot != no_slot && store().at(slot).is_folder() && store().is_in(scope_, slot)) {
       places.push_back({store().text(store().at(slot).folder), store().path(slot)});
     }
   }
@@ -85,7 +80,7 @@ LibraryView LibraryView::within(const std::vector<ItemId>& folders) const {
 
 bool has_cover(const CatalogueStore& store, const LibraryScope& scope, const StoredEntry& entry) {
   return entry.art_extension != TextId::empty &&
-         (entry.art_path == TextId::empty || HEARTH_MUTANT("cover-past-the-share") ||
+         (entry.art_path == TextId::empty ||
           scope.contains(store.text(entry.folder), store.text(entry.art_path)));
 }
 

@@ -2,7 +2,6 @@
 
 #include "actors/library/film_context.hpp"
 #include "actors/library/film_files.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <utility>
 
@@ -31,7 +30,7 @@ bool LinkedItem::contains(const ItemId& item) const {
   if (is_folder_) {
     return view_.find(item).has_value();
   }
-  if (item == root_ || HEARTH_MUTANT("link-opens-every-file") || index_.lists(root_, item, view_)) {
+  if (item == root_ || index_.lists(root_, item, view_)) {
     return true;
   }
   // The video of a Live Photo goes with its photo, and a series has all that it shows.

@@ -3,7 +3,6 @@
 // what the directory says.
 
 #include "actors/link/link_machine.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -18,8 +17,7 @@ constexpr std::uint64_t detour_bit = std::uint64_t{1} << 63U;
 constexpr std::ptrdiff_t detours_per_home_max = 4;
 
 bool takes_detours(const LinkSession& session, Role role) {
-  return session.peer && session.peer->role == role &&
-         (session.peer->features & feature_idle) != 0 && !HEARTH_MUTANT("take-no-detour");
+  return session.peer && session.peer->role == role && (session.peer->features & feature_idle) != 0;
 }
 
 /// It has the class of the tunnel's bytes, which therefore cannot overtake it.

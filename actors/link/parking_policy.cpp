@@ -1,7 +1,5 @@
 #include "actors/link/parking_policy.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -82,7 +80,7 @@ void ParkingPolicy::worked(const PlaceId& place) {
 
 std::size_t ParkingPolicy::count_for(const Peer& peer, const PlaceId& id, bool is_first,
                                      Instant now) const {
-  if (peer.streams == 0 && now >= peer.used_until && !HEARTH_MUTANT("park-while-idle")) {
+  if (peer.streams == 0 && now >= peer.used_until) {
     return 0;
   }
   if (is_first || id == peer.last_place) {

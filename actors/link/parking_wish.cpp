@@ -1,7 +1,5 @@
 #include "actors/link/parking_wish.hpp"
 
-#include "messages/base/mutant.hpp"
-
 namespace hearth::link {
 
 std::vector<ParkingWish> ParkingWishes::changes(const Places& current, Instant now) {
@@ -13,9 +11,7 @@ std::vector<ParkingWish> ParkingWishes::changes(const Places& current, Instant n
       ++at;
       continue;
     }
-    if (!HEARTH_MUTANT("park-for-a-revoked-device")) {
-      wishes.push_back({at->first, {}});
-    }
+    wishes.push_back({at->first, {}});
     at = told_.erase(at);
   }
   for (const auto& [peer, places] : current) {

@@ -1,7 +1,6 @@
 #include "actors/link/request_table.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -171,10 +170,8 @@ Settled RequestTable::finish(PendingMap::iterator found, Result<Envelope> answer
   auto& loads = pending.session != 0 ? peer->second.in_flight : peer->second.queued;
   auto& load = loads[index_of(pending.question.traffic)];
   HEARTH_CHECK(load.count > 0 && load.bytes >= pending.bytes);
-  if (!HEARTH_MUTANT("leak-a-credit")) {
-    --load.count;
-    load.bytes -= pending.bytes;
-  }
+  --load.count;
+  load.bytes -= pending.bytes;
   HEARTH_CHECK(load.count > 0 || load.bytes == 0);
   const bool waited = pending.session == 0;
   const auto traffic = pending.question.traffic;

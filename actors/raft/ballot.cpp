@@ -1,7 +1,6 @@
 #include "actors/raft/ballot.hpp"
 
 #include "actors/raft/quorum.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 
@@ -10,7 +9,7 @@ namespace hearth::replication {
 void Ballot::cast(const NodeId& voter, bool granted) {
   const bool known = std::any_of(votes_.begin(), votes_.end(),
                                  [&voter](const auto& vote) { return vote.first == voter; });
-  if (!known || HEARTH_MUTANT("count-a-vote-twice")) {
+  if (!known) {
     votes_.emplace_back(voter, granted);
   }
 }

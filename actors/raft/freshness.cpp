@@ -1,7 +1,5 @@
 #include "actors/raft/freshness.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 
 namespace hearth::replication {
@@ -10,9 +8,6 @@ void StampLedger::begin(Instant stamp, std::uint64_t round, Index commit) {
   if (round_ == 0 && stamp > confirmed_.stamp) {
     waiting_ = {stamp, commit};
     round_ = round;
-  }
-  if (HEARTH_MUTANT("confirm-without-a-quorum")) {
-    confirm(round_);
   }
 }
 

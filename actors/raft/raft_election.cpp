@@ -1,7 +1,6 @@
 // Elections: who asks, who votes, who wins.
 
 #include "actors/raft/raft_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -105,9 +104,7 @@ void RaftMachine::on(const Message& message, const VoteRequest& request, Instant
     return;
   }
   const bool free =
-      leader_.is_zero() && (hard_state_.vote.is_zero() || hard_state_.vote == message.from ||
-                            HEARTH_MUTANT("vote-twice-in-a-term") ||
-                            (request.transfer && HEARTH_MUTANT("vote-again-for-a-transferee")));
+      leader_.is_zero() && (hard_state_.vote.is_zero() || hard_state_.vote == message.from);
   if (!free || !covered) {
     return send(message.from, VoteReply{false, false});
   }

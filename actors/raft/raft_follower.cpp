@@ -2,7 +2,6 @@
 // compared and is on its disk.
 
 #include "actors/raft/raft_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -94,10 +93,7 @@ void RaftMachine::acknowledge() {
   if (!owes_acknowledgement_ || !may || role_ != RaftRole::follower || leader_.is_zero()) {
     return;
   }
-  auto index = std::min(checked_, writes_.stable());
-  if (HEARTH_MUTANT("acknowledge-what-is-not-stable")) {
-    index = checked_;
-  }
+  const auto index = std::min(checked_, writes_.stable());
   if (index < checked_ && index <= acknowledged_) {
     return;
   }

@@ -1,7 +1,6 @@
 // What a leader does: it brings its log to the others, and counts who has it.
 
 #include "actors/raft/raft_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -35,8 +34,7 @@ Refusal RaftMachine::propose(std::span<const Payload> payloads) {
 void RaftMachine::advance_commit() {
   const auto index =
       reached(writes_.stable(), [](const Peer& peer) { return peer.progress.match(); });
-  if (index > commit_ &&
-      (log_.matches(index, term()) || HEARTH_MUTANT("commit-an-earlier-term-by-counting"))) {
+  if (index > commit_ && log_.matches(index, term())) {
     commit_up_to(index);
   }
 }
@@ -107,10 +105,7 @@ void RaftMachine::begin_round(Instant now) {
 }
 
 void RaftMachine::settle_round() {
-  auto round = reached(reign_.round, [](const Peer& peer) { return peer.round; });
-  if (HEARTH_MUTANT("read-without-a-quorum")) {
-    round = reign_.round;
-  }
+  const auto round = reached(reign_.round, [](const Peer& peer) { return peer.round; });
   reign_.reads.confirm(round, reads_);
   reign_.ledger.confirm(round);
   freshness_.confirm(reign_.ledger.confirmed());

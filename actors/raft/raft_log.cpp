@@ -1,7 +1,6 @@
 #include "actors/raft/raft_log.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -23,9 +22,6 @@ std::optional<Term> RaftLog::term_at(Index index) const {
 }
 
 bool RaftLog::is_covered_by(Index last_index, Term last_term) const {
-  if (HEARTH_MUTANT("vote-for-an-old-log")) {
-    return true;
-  }
   return last_term > this->last_term() ||
          (last_term == this->last_term() && last_index >= this->last_index());
 }
@@ -56,7 +52,7 @@ void RaftLog::truncate(Index first) {
     bytes_ -= entries_.back().bytes();
     entries_.pop_back();
   }
-  while (configurations_.back().index >= first && !HEARTH_MUTANT("keep-a-truncated-change")) {
+  while (configurations_.back().index >= first) {
     configurations_.pop_back();
   }
 }

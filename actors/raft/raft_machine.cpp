@@ -1,7 +1,6 @@
 #include "actors/raft/raft_machine.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -117,9 +116,6 @@ void RaftMachine::write(Effects& effects, Instant now) {
     written_hard_state_ = hard_state_;
   }
   write.snapshot = std::exchange(unwritten_snapshot_, std::nullopt);
-  if (HEARTH_MUTANT("keep-the-log-before-a-snapshot")) {
-    write.snapshot.reset();
-  }
   for (; unwritten_ <= log_.last_index(); ++unwritten_) {
     write.entries.push_back(log_.at(unwritten_));
   }
@@ -135,7 +131,7 @@ void RaftMachine::send(const NodeId& to, Term term, Body body) {
 /// For votes, which promise what has to be on the disk first.
 void RaftMachine::send_when_durable(const NodeId& to, Body body) {
   const bool durable = !must_write() && writes_.idle();
-  if ((durable || HEARTH_MUTANT("vote-before-the-sync")) && to != self_) {
+  if (durable && to != self_) {
     return send(to, std::move(body));
   }
   held_.push_back({writes_.last() + (must_write() ? 1 : 0), {self_, to, term(), std::move(body)}});
@@ -256,14 +252,11 @@ void RaftMachine::take(Effects& effects, Instant now) {
 }
 
 bool RaftMachine::decides() const {
-  if (HEARTH_MUTANT("decide-before-the-no-op")) {
-    return role_ == RaftRole::leader;
-  }
   return role_ == RaftRole::leader && applied_ >= reign_.no_op && !is_leaving();
 }
 
 Index RaftMachine::trim(Index index) {
-  index = std::min(index, HEARTH_MUTANT("trim-before-the-sync") ? delivered_ : applied_);
+  index = std::min(index, applied_);
   for (const auto& peer : peers_) {
     if (role_ == RaftRole::leader && peer.progress.state() == Progress::State::snapshot) {
       index = std::min(index, peer.progress.transfer().id().index);

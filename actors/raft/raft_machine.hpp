@@ -17,7 +17,6 @@
 #include "actors/raft/raft_options.hpp"
 #include "actors/raft/read_index.hpp"
 #include "actors/raft/write_queue.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/result.hpp"
 
 #include <array>
@@ -287,7 +286,7 @@ Value RaftMachine::reached(Value self, const Of& of) const {
     values[count++] = self;
   }
   for (const auto& peer : peers_) {
-    if (peer.member.votes || HEARTH_MUTANT("count-learners")) {
+    if (peer.member.votes) {
       values[count++] = of(peer);
     }
   }

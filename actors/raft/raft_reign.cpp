@@ -2,7 +2,6 @@
 // it is a voter.
 
 #include "actors/raft/raft_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -62,7 +61,7 @@ bool RaftMachine::is_leaving() const {
 /// Source: thesis 6.2. A leader that others may have replaced must not go on.
 void RaftMachine::keep_watch(Instant now) {
   const auto contact = reached(now, [](const Peer& peer) { return peer.heard_at; });
-  if (now - contact > options_.election_timeout && !HEARTH_MUTANT("lead-without-a-quorum")) {
+  if (now - contact > options_.election_timeout) {
     HEARTH_PROBE(true, "raft: a leader has no majority");
     follow(term(), {}, now);
   }
@@ -165,7 +164,7 @@ Refusal RaftMachine::change(const Configuration& next, Instant now) {
   // Before our no-op, a change of a leader before us may be under way elsewhere.
   // Source: Ongaro, "bug in single-server membership changes", raft-dev, 2015.
   const bool early = log_.configuration_index() > commit_ || commit_ < reign_.no_op;
-  if (early && !HEARTH_MUTANT("change-before-the-commit")) {
+  if (early) {
     return Refusal::change_under_way;
   }
   if (!objection_to(log_.configuration(), next).empty()) {

@@ -1,7 +1,5 @@
 #include "actors/raft/write_queue.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 
 namespace hearth::replication {
@@ -13,9 +11,6 @@ WriteNumber WriteQueue::push(Index last, Term term, Instant now) {
 
 void WriteQueue::replaced(Index first) {
   stable_ = std::min(stable_, first - 1);
-  if (HEARTH_MUTANT("believe-an-overtaken-write")) {
-    return;
-  }
   for (auto& write : under_way_) {
     write.last = std::min(write.last, first - 1);
   }

@@ -1,7 +1,5 @@
 #include "actors/relay/admission.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -23,8 +21,7 @@ std::optional<SigningKey> Admission::issuer_key(const NodeId& issuer, const Node
     return home_keys->signing;
   }
   const auto* node = nodes_.find(issuer);
-  if (node == nullptr || ((node->role != Role::directory || !node->issues_tickets) &&
-                          !HEARTH_MUTANT("trust-any-ticket-issuer"))) {
+  if (node == nullptr || node->role != Role::directory || !node->issues_tickets) {
     return std::nullopt;
   }
   return node->keys.signing;
@@ -44,23 +41,19 @@ Result<WallTime> Admission::check_ticket(BytesView ticket, const PeerInfo& clien
   if (!key) {
     return refused("issuer may not issue tickets");
   }
-  const auto verified = HEARTH_MUTANT("take-a-ticket-unverified")
-                            ? claimed
-                            : seal::verify_ticket(ticket, *key, clock_.now());
+  const auto verified = seal::verify_ticket(ticket, *key, clock_.now());
   if (!verified) {
     return verified.error();
   }
   const auto& leave = verified.value();
-  if ((leave.client != client.node || leave.client_exchange != client.keys.exchange) &&
-      !HEARTH_MUTANT("take-anothers-ticket")) {
+  if (leave.client != client.node || leave.client_exchange != client.keys.exchange) {
     return refused("for another client");
   }
-  if (leave.home != home && !HEARTH_MUTANT("take-a-ticket-for-any-home")) {
+  if (leave.home != home) {
     return refused("for another home");
   }
   const auto& relays = leave.super_peers;
-  if (std::find(relays.begin(), relays.end(), self_) == relays.end() &&
-      !HEARTH_MUTANT("take-a-ticket-for-any-relay")) {
+  if (std::find(relays.begin(), relays.end(), self_) == relays.end()) {
     return refused("for another super-peer");
   }
   return leave.not_after;

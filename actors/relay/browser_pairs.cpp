@@ -1,7 +1,5 @@
 #include "actors/relay/browser_pairs.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 
 namespace hearth::relay {
@@ -47,7 +45,7 @@ BrowserPairs::Vouched BrowserPairs::vouch(PairId pair, const NodeId& home) {
 
 directory::UsageBytes BrowserPairs::charge(const PairMetered& metered) {
   const auto found = pairs_.find(metered.pair);
-  if (found == pairs_.end() || found->second.is_vouched || HEARTH_MUTANT("charge-for-strangers")) {
+  if (found == pairs_.end() || found->second.is_vouched) {
     return {metered.to_client, metered.to_home};
   }
   auto& unpaid = found->second.unpaid;

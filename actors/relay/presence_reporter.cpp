@@ -1,7 +1,6 @@
 #include "actors/relay/presence_reporter.hpp"
 
 #include "messages/base/limits.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -141,7 +140,7 @@ void PresenceReporter::answered(const NodeId& directory, Answer answer, Instant 
     return;
   }
   auto& listener = found->second;
-  if (answer == Answer::differs && !HEARTH_MUTANT("never-repair-presence")) {
+  if (answer == Answer::differs) {
     HEARTH_PROBE(!homes_.empty(), "relay: a directory has to be told all homes");
     be(State::telling, listener);
   } else if (answer == Answer::failed) {

@@ -1,7 +1,6 @@
 #include "actors/relay/relay_engine_machine.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -410,7 +409,7 @@ void RelayEngineMachine::expire(ConnectionId id, EngineEffects& out) {
 }
 
 void RelayEngineMachine::meter(Instant now, EngineEffects& out) {
-  next_metering_ = now + limits_.metering_interval * (HEARTH_MUTANT("meter-seldom") ? 5 : 1);
+  next_metering_ = now + limits_.metering_interval;
   PairsMetered metered;
   for (auto& [id, pair] : pairs_) {
     if (pair.to_client + pair.to_home > 0) {

@@ -1,7 +1,6 @@
 // The part of the relay machine that is about streams: admission and ends; and presence.
 
 #include "actors/relay/relay_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/edge/edge_messages.hpp"
 #include "messages/envelope/codec.hpp"
@@ -78,8 +77,7 @@ Result<void> RelayMachine::admit(const OpenWanted& wanted, Instant now, Effects&
 /// An edge brings no ticket: the home's HTTPS server decides what a browser gets.
 Result<void> RelayMachine::admit_browser(const OpenWanted& wanted, Effects& out) {
   const auto client = peers_.find(wanted.client);
-  if (HEARTH_MUTANT("turn-the-edge-away") || client == peers_.end() ||
-      !edges_.has(wanted.client, client->second.info.session)) {
+  if (client == peers_.end() || !edges_.has(wanted.client, client->second.info.session)) {
     return Error{ErrorCode::not_allowed, "only an edge passes browsers on"};
   }
   const auto& open = wanted.open;
@@ -228,7 +226,7 @@ bool RelayMachine::may_park(const NodeId& id, const Peer& peer, Instant now) con
       return true;
     }
   }
-  return edges_.has(id, peer.info.session) || HEARTH_MUTANT("park-without-a-ticket");
+  return edges_.has(id, peer.info.session);
 }
 
 void RelayMachine::review_parking(const NodeId& id, Instant now, Effects& out) {

@@ -2,7 +2,6 @@
 // group hears of it.
 
 #include "actors/relay/relay_machine.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 
@@ -12,7 +11,7 @@ namespace hearth::relay {
 
 /// Who pays is what the home's certificate says.
 Result<void> RelayMachine::check_quota(const Peer& home) const {
-  if (usage_.has_used_up(home.account, this_month()) && !HEARTH_MUTANT("stream-beyond-the-quota")) {
+  if (usage_.has_used_up(home.account, this_month())) {
     HEARTH_PROBE(true, "relay: an account has used up its quota");
     return Error{ErrorCode::quota_exceeded, "the home's account has used up its quota"};
   }
@@ -34,9 +33,7 @@ directory::UsageMonth RelayMachine::this_month() const {
 
 void RelayMachine::charge(const PairMetered& metered) {
   if (const auto pair = pairs_.find(metered.pair); pair != pairs_.end()) {
-    const std::uint64_t times = HEARTH_MUTANT("charge-twice") ? 2 : 1;
-    const auto due = browsers_.charge(metered);
-    usage_.meter(pair->second.account, {due.to_clients * times, due.to_homes});
+    usage_.meter(pair->second.account, browsers_.charge(metered));
   }
 }
 

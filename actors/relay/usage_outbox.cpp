@@ -1,6 +1,5 @@
 #include "actors/relay/usage_outbox.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/relay/relay_messages.hpp"
@@ -37,17 +36,14 @@ Result<void> UsageOutbox::recover(const storage::LogReader& log, storage::Stream
       return Error{ErrorCode::log_corrupt, "row of a bill cannot be read"};
     }
     HEARTH_PROBE(true, "relay: a bill outlives its process");
-    if (!HEARTH_MUTANT("begin-a-new-bill")) {
-      bills_[{bill->account, bill->month}].bill = *bill;
-    }
+    bills_[{bill->account, bill->month}].bill = *bill;
     return {};
   };
   return log.rows(stream, bills_prefix, take);
 }
 
 void UsageOutbox::meter(const AccountId& account, const UsageBytes& bytes) {
-  if (bytes == UsageBytes{} ||
-      (HEARTH_MUTANT("usage-dropped-when-full") && bills_.size() >= bills_max_)) {
+  if (bytes == UsageBytes{}) {
     return;
   }
   metered_[account] += bytes;
@@ -60,10 +56,8 @@ void UsageOutbox::write(UsageMonth month, storage::Sequence next, storage::Appen
       bill = {account, month, next + append.records.size(), {}};
     }
     bill.bytes += bytes;
-    if (!HEARTH_MUTANT("usage-told-before-durable")) {
-      append.records.push_back(encode(RelayEvent(bill)));
-      append.rows.push_back({key_of(bill), append.records.back()});
-    }
+    append.records.push_back(encode(RelayEvent(bill)));
+    append.rows.push_back({key_of(bill), append.records.back()});
   }
   std::erase_if(bills_, [&](const auto& each) {
     const auto& [bill, counted, is_used_up] = each.second;
@@ -102,7 +96,7 @@ std::vector<UsageBill> UsageOutbox::due(Instant now, bool in_haste) {
 
 bool UsageOutbox::answered(const UsageBill& told, ErrorCode answer) {
   const bool is_taken = answer == ErrorCode::none || answer == ErrorCode::quota_exceeded;
-  under_way_ -= is_taken || !HEARTH_MUTANT("usage-told-once") ? 1 : 0;
+  --under_way_;
   if (!is_taken) {
     HEARTH_PROBE(true, "relay: a bill is not taken");
     was_refused_ = true;
@@ -111,8 +105,7 @@ bool UsageOutbox::answered(const UsageBill& told, ErrorCode answer) {
   const auto found = bills_.find({told.account, told.month});
   if (found != bills_.end() && found->second.bill.number == told.number) {
     found->second.counted = told.bytes;
-    found->second.is_used_up =
-        answer == ErrorCode::quota_exceeded || HEARTH_MUTANT("use-up-every-quota");
+    found->second.is_used_up = answer == ErrorCode::quota_exceeded;
   }
   return true;
 }

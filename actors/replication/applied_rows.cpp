@@ -1,7 +1,6 @@
 #include "actors/replication/applied_rows.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <utility>
@@ -91,9 +90,7 @@ Result<void> AppliedRows::put(std::string key, std::optional<Bytes> value) {
     return before.error();
   }
   const auto after = value ? hash_of_row(key, *value) : RowHash();
-  if (!HEARTH_MUTANT("hash-without-what-was-there")) {
-    applied_.hash -= before.value();
-  }
+  applied_.hash -= before.value();
   applied_.hash += after;
   pending_.put(key, after, number_);
   append_.rows.push_back({std::move(key), std::move(value)});

@@ -2,7 +2,6 @@
 
 #include "actors/runtime/step.hpp"
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <cstdint>
 #include <deque>
@@ -36,8 +35,7 @@ class EffectQueue {
       return std::nullopt;
     }
     const auto& front = held_.front();
-    if ((front.appends > appends_.settled && !HEARTH_MUTANT("answer-before-durable")) ||
-        front.confirmations > confirmations_.settled) {
+    if (front.appends > appends_.settled || front.confirmations > confirmations_.settled) {
       return std::nullopt;
     }
     return take_front();

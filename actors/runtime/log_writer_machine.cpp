@@ -1,7 +1,6 @@
 #include "actors/runtime/log_writer_machine.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/base/probe.hpp"
 
 #include <string>
@@ -56,16 +55,13 @@ LogWriterMachine::Step LogWriterMachine::go_alone() {
 
 LogWriterMachine::Step LogWriterMachine::committed(const Result<void>& outcome) {
   HEARTH_CHECK(at_disk_ > 0);
-  if (!outcome && !HEARTH_MUTANT("acknowledge-a-failed-batch")) {
+  if (!outcome) {
     HEARTH_PROBE(true, "log: a commit fails");
     stopped_ = true;
     return {{}, {}, {}, outcome.error()};
   }
   Step step;
   ++last_batch_;
-  if (HEARTH_MUTANT("acknowledge-the-next-batch")) {
-    at_disk_ = waiting_.size();
-  }
   step.durable.reserve(at_disk_);
   for (; at_disk_ > 0; --at_disk_) {
     step.durable.push_back(settle_oldest());

@@ -16,7 +16,6 @@
 #include "actors/runtime/caf_protocol.hpp"
 #include "actors/runtime/effect_queue.hpp"
 #include "actors/runtime/log_door.hpp"
-#include "messages/base/mutant.hpp"
 
 #include <caf/behavior.hpp>
 #include <caf/event_based_actor.hpp>
@@ -193,9 +192,7 @@ void step_if_wanted(MachineActor<M>* self, const Input& input) {
 template <GroupMachine M>
 void follow_lead(MachineActor<M>* self, const LeadershipChanged& change) {
   auto& state = self->state;
-  if (!HEARTH_MUTANT("keep-what-is-in-flight")) {
-    drop_held(self);
-  }
+  drop_held(self);
   state.sequences.clear();
   if (change.decides) {
     self->send(state.ports.writer, ReignBegun{change.reign});

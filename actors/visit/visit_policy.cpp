@@ -1,6 +1,5 @@
 #include "actors/visit/visit_policy.hpp"
 
-#include "messages/base/mutant.hpp"
 #include "messages/base/name_match.hpp"
 #include "messages/base/outside_text.hpp"
 
@@ -35,8 +34,7 @@ VisitPolicy::VisitPolicy(Moment now, Millis length, Network network,
 }
 
 void VisitPolicy::observe_time(Moment now) {
-  if ((now.since_boot >= deadline_.since_boot || now.wall >= deadline_.wall) &&
-      !HEARTH_MUTANT("visits-never-expire")) {
+  if (now.since_boot >= deadline_.since_boot || now.wall >= deadline_.wall) {
     end(EndReason::expired);
   }
   if (now.since_boot - std::exchange(observed_at_, now.since_boot) > suspend_gap) {
@@ -55,9 +53,7 @@ void VisitPolicy::observe_network(const Network& network) {
   }
   if (network.subnet != network_.subnet ||
       (!network.router_mac.empty() && network.router_mac != network_.router_mac)) {
-    if (!HEARTH_MUTANT("visit-the-next-network")) {
-      end(EndReason::network_changed);
-    }
+    end(EndReason::network_changed);
   }
 }
 
@@ -74,8 +70,7 @@ void VisitPolicy::observe_homes(const Result<client::HomesView>& view) {
     const auto still_holds = [&found](const directory::Share& share) {
       return std::ranges::count(found->shares, share) != 0;
     };
-    if ((found == listed.end() || !std::ranges::all_of(shares, still_holds)) &&
-        !HEARTH_MUTANT("visit-outlives-its-share")) {
+    if (found == listed.end() || !std::ranges::all_of(shares, still_holds)) {
       end(EndReason::revoked);
     }
   }
@@ -86,14 +81,14 @@ bool VisitPolicy::admit(const Device& seen) {
   if (device == nullptr || (seen.mac.empty() && !device->mac.empty())) {
     return false;
   }
-  if (!device->mac.empty() && device->mac != seen.mac && !HEARTH_MUTANT("allow-by-address-alone")) {
+  if (!device->mac.empty() && device->mac != seen.mac) {
     *device = Device{seen.address};
   }
   device->mac = seen.mac;
   if (device->name.empty()) {
     rename(seen.address, seen.name);
   }
-  return device->is_allowed || HEARTH_MUTANT("admit-every-device");
+  return device->is_allowed;
 }
 
 Result<void> VisitPolicy::allow(const std::string& address) {
@@ -102,7 +97,7 @@ Result<void> VisitPolicy::allow(const std::string& address) {
     return Error{ErrorCode::limit_reached,
                  fmt::format("a visit allows at most {} devices: start a new one", devices_max)};
   }
-  device->is_allowed = !HEARTH_MUTANT("forget-an-allowance");
+  device->is_allowed = true;
   return {};
 }
 

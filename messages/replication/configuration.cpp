@@ -1,7 +1,5 @@
 #include "messages/replication/configuration.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 
 namespace hearth::replication {
@@ -55,8 +53,7 @@ std::string objection_to(const Configuration& current, const Configuration& next
   if (next.voters() == 0) {
     return "a group needs a voter";
   }
-  if (missing_voters(next, current) + missing_voters(current, next) > 1 &&
-      !HEARTH_MUTANT("change-two-voters")) {
+  if (missing_voters(next, current) + missing_voters(current, next) > 1) {
     return "more than one voter changes: change them one after the other";
   }
   for (const auto& member : next.members) {

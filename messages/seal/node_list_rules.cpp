@@ -1,7 +1,5 @@
 #include "messages/seal/node_list_rules.hpp"
 
-#include "messages/base/mutant.hpp"
-
 #include <algorithm>
 #include <utility>
 
@@ -41,8 +39,7 @@ Millis next_download_pause(Millis pause) {
 
 std::optional<Bytes> renewal_if_due(BytesView signed_list, const NodeList& list,
                                     const Identity& directory, WallTime now) {
-  if (!list.is_delegated() || list.not_after - now > list.lease * 2 / 3 ||
-      HEARTH_MUTANT("never-renew-the-list")) {
+  if (!list.is_delegated() || list.not_after - now > list.lease * 2 / 3) {
     return std::nullopt;
   }
   auto renewed = list;

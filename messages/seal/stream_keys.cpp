@@ -1,7 +1,6 @@
 #include "messages/seal/stream_keys.hpp"
 
 #include "messages/base/check.hpp"
-#include "messages/base/mutant.hpp"
 #include "messages/seal/init.hpp"
 #include "messages/seal/wire_bytes.hpp"
 
@@ -145,8 +144,7 @@ Result<StreamOpener::Opened> StreamOpener::open(BytesView frame, BytesView assoc
   unsigned char tag = 0;
   if (crypto_secretstream_xchacha20poly1305_pull(&state_, opened.plain.data(), nullptr, &tag,
                                                  frame.data(), frame.size(), associated_data.data(),
-                                                 associated_data.size()) != 0 &&
-      !HEARTH_MUTANT("play-a-false-frame")) {
+                                                 associated_data.size()) != 0) {
     broken_ = true;
     return Error{ErrorCode::decryption_failed, "a stream frame was changed, lost or repeated"};
   }

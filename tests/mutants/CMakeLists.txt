@@ -1,17 +1,32 @@
-if(HEARTH_MUTANTS)
-  # Plays the drills with one mistake made on purpose. `./dev mutants` builds and runs it.
-  add_executable(hearth-mutants main.cpp mutants.cpp mutants.hpp)
-  target_include_directories(hearth-mutants PRIVATE "${CMAKE_SOURCE_DIR}")
-  target_compile_definitions(hearth-mutants PRIVATE
-    "HEARTH_MUTANT_DRILLS=\"${CMAKE_CURRENT_SOURCE_DIR}/drills\"")
-  target_link_libraries(hearth-mutants PRIVATE
-    hearth::sim_run hearth_raft_group hearth_warnings fmt::fmt)
-  set_target_properties(hearth-mutants PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")
-else()
-  hearth_test(mutants SOURCES mutants/mutants.cpp mutants/mutants_test.cpp LINKS hearth::drill)
-  target_include_directories(mutants_tests PRIVATE "${CMAKE_SOURCE_DIR}")
-  target_compile_definitions(mutants_tests PRIVATE
-    "HEARTH_PROGRAM=\"$<TARGET_FILE:hearth>\""
-    "HEARTH_DRILL_PROGRAM=\"$<TARGET_FILE:hearth-drill>\"")
-  add_dependencies(mutants_tests hearth hearth-drill)
-endif()
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+set(apply "${CMAKE_CURRENT_SOURCE_DIR}/apply.py")
+
+hearth_test(mutants SOURCES mutants/mutants.cpp mutants/mutants_test.cpp
+  LINKS hearth::drill hearth::input fmt::fmt)
+target_include_directories(mutants_tests PRIVATE "${CMAKE_SOURCE_DIR}")
+target_compile_definitions(mutants_tests PRIVATE
+  "HEARTH_PROGRAM=\"$<TARGET_FILE:hearth>\""
+  "HEARTH_DRILL_PROGRAM=\"$<TARGET_FILE:hearth-drill>\"")
+add_dependencies(mutants_tests hearth hearth-drill)
+add_test(NAME Mutants.ApplyToTheProduct COMMAND Python3::Interpreter "${apply}")
+set_tests_properties(Mutants.ApplyToTheProduct PROPERTIES LABELS mutants)
+
+# Runs at every build of hearth-mutants, and touches only the units whose text has changed.
+set(copies "${CMAKE_CURRENT_BINARY_DIR}/copies")
+set(units 1.cpp 2.cpp 3.cpp 4.cpp)
+list(TRANSFORM units PREPEND "${CMAKE_CURRENT_BINARY_DIR}/mutated_")
+add_custom_target(hearth_mutated_copies
+  COMMAND Python3::Interpreter "${apply}" "${copies}" ${units} BYPRODUCTS ${units} VERBATIM)
+set_source_files_properties(${units} PROPERTIES COMPILE_OPTIONS "-O1;-w")
+
+# The copies define functions that the libraries define too, and the linker takes the first
+# definition. The libraries' own calls reach it because g++ does not inline exported functions into
+# position-independent code. With -fno-semantic-interposition or LTO, mutants would go uncaught.
+add_executable(hearth-mutants EXCLUDE_FROM_ALL ${units} main.cpp mutants.cpp mutants.hpp)
+add_dependencies(hearth-mutants hearth_mutated_copies)
+target_include_directories(hearth-mutants BEFORE PRIVATE "${copies}" "${CMAKE_SOURCE_DIR}")
+target_link_options(hearth-mutants PRIVATE LINKER:--allow-multiple-definition)
+target_link_libraries(hearth-mutants PRIVATE
+  hearth::sim_program hearth::actors hearth::storage_rocks hearth::input hearth_raft_group
+  hearth_warnings fmt::fmt)
+set_target_properties(hearth-mutants PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}")

@@ -1,11 +1,14 @@
 // hearth-mutants: makes one mistake on purpose, and plays a drill until its checker notices.
+// With a seed after the mutant's name, it prints the events of that one run instead.
 
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/outcome.hpp"
+#include "sim/program/drill_commands.hpp"
 #include "sim/run/drill_run.hpp"
 #include "tests/actors/replication/raft_swarm.hpp"
 #include "tests/mutants/mutants.hpp"
 
+#include "checkout_paths.hpp"
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -24,8 +27,10 @@ using mutants::Mutant;
 /// Behind it, what is to hold without a mistake.
 constexpr std::string_view no_mutant = "none/";
 
+constexpr std::string_view drills_folder = HEARTH_SOURCE_DIR "/tests/mutants/drills";
+
 drill::Drill load(std::string_view name) {
-  static const std::vector<std::filesystem::path> folders{HEARTH_MUTANT_DRILLS};
+  const std::vector<std::filesystem::path> folders{drills_folder};
   auto drill = drill::load_drill(std::string(name), folders);
   if (!drill) {
     fmt::print(stderr, "hearth-mutants: {}\n", drill.error().detail);
@@ -52,7 +57,6 @@ bool hunt_in_raft_swarm(const Mutant& mutant) {
 
 /// Other checkers may speak as well: only that of the mutant's promise counts.
 bool hunt(const Mutant& mutant) {
-  ::setenv("HEARTH_MUTANT", std::string(mutant.name).c_str(), 1);
   if (mutant.drill == mutants::raft_swarm) {
     return hunt_in_raft_swarm(mutant);
   }
@@ -119,6 +123,17 @@ bool hunt_nothing(std::string_view ground) {
   return true;
 }
 
+int replay(const Mutant& mutant, std::uint64_t seed) {
+  if (mutant.drill == mutants::raft_swarm) {
+    fmt::print(stderr, "hearth-mutants: only drills can be replayed, not the Raft swarm\n");
+    return 2;
+  }
+  sim::ReplaySettings settings;
+  settings.drill = fmt::format("{}/{}.toml", drills_folder, mutant.drill);
+  settings.seed = seed;
+  return static_cast<int>(sim::replay_drill(settings));
+}
+
 int list() {
   // First, as they take longest.
   for (const auto ground : hunting_grounds()) {
@@ -133,7 +148,7 @@ int list() {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const std::string name = argc == 2 ? argv[1] : "";
+  const std::string name = argc == 2 || argc == 3 ? argv[1] : "";
   if (name == "--list") {
     return list();
   }
@@ -147,6 +162,10 @@ int main(int argc, char** argv) {
   if (found == all.end()) {
     fmt::print(stderr, "hearth-mutants: no mutant '{}': --list tells all\n", name);
     return 2;
+  }
+  mutants::chosen = found->name;
+  if (argc == 3) {
+    return replay(*found, std::strtoull(argv[2], nullptr, 10));
   }
   return hunt(*found) ? 0 : 1;
 }

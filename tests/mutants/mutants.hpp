@@ -1,19 +1,24 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
 namespace hearth::mutants {
 
-/// A mistake that the preset `mutants` can make on purpose.
+/// A mistake that hearth-mutants can make on purpose: an entry of table/*.toml, less its edits.
 struct Mutant {
-  std::string_view name;  ///< At its sites: HEARTH_MUTANT("name").
+  std::string name;
   /// Whose checker must notice: "P1", "no error lines", "steady state"; any of the swarm's: "Raft".
-  std::string_view promise;
-  std::string_view drill;  ///< That makes it matter: a file of drills/, or `raft_swarm`.
-  std::string_view says;   ///< What was done wrong.
+  std::string promise;
+  std::string drill;  ///< That makes it matter: a file of drills/, or `raft_swarm`.
+  std::string says;   ///< What was done wrong.
 };
+
+/// The name of the one mistake that this process makes, set before any drill starts. The mutated
+/// copies of the product's sources read it.
+inline std::string_view chosen;
 
 /// In place of a promise: the drill misses its objectives. For bounds that probes measure.
 inline constexpr std::string_view objectives = "objectives";
@@ -22,7 +27,7 @@ inline constexpr std::string_view objectives = "objectives";
 inline constexpr std::string_view raft_swarm = "raft-swarm";
 inline constexpr std::uint64_t raft_swarm_seeds = 50'000;
 
-/// Every mutant there is, by promise.
+/// Every mutant there is, by file and name. Exits if the table cannot be read.
 [[nodiscard]] const std::vector<Mutant>& all();
 
 }  // namespace hearth::mutants
