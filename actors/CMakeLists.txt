@@ -15,8 +15,8 @@ hearth_layer(machines FOLDER actors
     directory/group_accounts.cpp directory/group_claims.cpp directory/group_pairing.cpp
     directory/group_shares.cpp directory/pairing_book.cpp
     directory/presence_table.cpp directory/recent_accounts.cpp directory/share_book.cpp
-    home/client_sessions.cpp home/home_admission.cpp home/home_guests.cpp
-    home/home_attachment.cpp home/home_machine.cpp
+    home/client_sessions.cpp home/attachments.cpp home/directory_schedule.cpp
+    home/guest_accounts.cpp home/home_accounts.cpp home/home_machine.cpp home/home_requests.cpp
     home/neighbourhood.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_preface.cpp link/dial_plan.cpp
@@ -70,7 +70,7 @@ hearth_layer(machines FOLDER actors
     library/move_tracker.cpp library/scan_scope.cpp library/folder_copies.cpp
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
     access/screen_policy.cpp
-    access/login_requests.cpp client/home_questions.cpp home/home_grants.cpp
+    access/login_requests.cpp client/home_questions.cpp
     library/name_pattern.cpp library/film_names.cpp library/video_roles.cpp
     library/capture_dates.cpp library/film_files.cpp library/film_groups.cpp
     library/film_lists.cpp library/film_context.cpp library/series_progress.cpp
@@ -92,7 +92,7 @@ hearth_layer(machines FOLDER actors
     relay/parked_table.cpp home/home_parking.cpp
     link/spare_table.cpp
     client/lan_search.cpp home/lan_admission.cpp home/unconfirmed_accounts.cpp
-    home/home_asks.cpp home/home_dormancy.cpp link/link_detours.cpp link/link_idle.cpp
+    link/link_detours.cpp link/link_idle.cpp
   HEADERS
     client/object_window.hpp home/object_requests.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
@@ -110,7 +110,7 @@ hearth_layer(machines FOLDER actors
     library/catalogue_index.hpp library/catalogue_machine.hpp library/catalogue_order.hpp
     home/client_sessions.hpp library/folder_ids.hpp home/home_machine.hpp home/home_ports.hpp
     library/library_machine.hpp library/library_scope.hpp library/library_view.hpp
-    home/neighbourhood.hpp
+    home/attachments.hpp home/directory_schedule.hpp home/guest_accounts.hpp home/neighbourhood.hpp
     home/stream_sender_machine.hpp home/super_peer_choice.hpp home/trust_machine.hpp
     link/authorization.hpp link/channel_machine.hpp link/data_preface.hpp link/dial_plan.hpp
     link/inbound_table.hpp link/link_limits.hpp link/link_machine.hpp link/link_output.hpp

@@ -1,7 +1,8 @@
+// HomeMachine: its start, its timer, its connections to servers, and when it rests.
+
 #include "actors/home/home_machine.hpp"
 
 #include "actors/home/closing_page.hpp"
-#include "actors/runtime/answer_header.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
@@ -12,6 +13,7 @@
 #include "messages/seal/ticket.hpp"
 
 #include <algorithm>
+#include <chrono>
 #include <utility>
 
 namespace hearth::home {
@@ -24,19 +26,26 @@ constexpr std::uint32_t tick_timer = 1;
 constexpr Millis tick_calm{5000};
 constexpr Millis idle_after{30'000};
 
+/// The offline grace counts from the last refresh, so a refresh comes after a small part of it.
+constexpr int refreshes_per_grace = 24;
+constexpr Millis refresh_period_max = std::chrono::hours(1);
+/// A home with a shorter period stays awake.
+constexpr Millis refresh_period_min = std::chrono::minutes(5);
+
 }  // namespace
 
 HomeMachine::HomeMachine(Config config, const WallClock& clock)
     : config_(std::move(config)),
       clock_(clock),
-      directories_(nearest_directories()),
       trust_(config_.self.id),
       library_(config_.home_name, config_.media_folders,
                seal::folder_key(config_.self.signing_seed), config_.library),
       access_(config_.self),
       direct_(config_.self.keys.exchange),
       lan_(config_.offline_grace),
-      choice_(Neighbourhood(super_peers_around())) {}
+      directories_(nearest_directories()),
+      attachments_(super_peers_around()),
+      guests_(config_.offline_grace) {}
 
 std::vector<NodeId> HomeMachine::nearest_directories() const {
   return choose_nodes(config_.nodes, Role::directory, config_.region, config_.self.id,
@@ -82,7 +91,7 @@ HomeEffects HomeMachine::start(Instant now) {
   if (unconfirmed_.may_be_closed()) {
     raise_alarm({ErrorCode::chain_forked, unverified_closing}, effects);
   }
-  move_connections({}, directories_, effects.link);
+  move_connections({}, directories_.wanted(), effects.link);
   connect_super_peers(effects);
   wake_within(tick_busy, now, effects);
   library_.start_scan(effects);
@@ -95,24 +104,6 @@ void HomeMachine::wake_within(Millis wait, Instant now, HomeEffects& effects) {
   }
   timer_at_ = now + wait;
   effects.timers.push_back({tick_timer, wait});
-}
-
-HomeEffects HomeMachine::step(const NodesListed& input, Instant now) {
-  HomeEffects effects;
-  config_.nodes = input.nodes;
-  config_.region = input.region.empty() ? config_.region : input.region;
-  const auto directories = std::exchange(directories_, nearest_directories());
-  move_connections(directories, directories_, effects.link);
-  choice_.replace(super_peers_around());
-  connect_super_peers(effects);
-  const auto certificate = seal::peek_certificate(trust_.certificate());
-  if (certificate && config_.nodes.find(certificate.value().issuer) == nullptr) {
-    HEARTH_PROBE(true, "home: who signed its certificate is struck");
-    certificate_due_ = now;
-    ask_directory(now, effects);
-  }
-  wake_within(tick_busy, now, effects);
-  return effects;
 }
 
 HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
@@ -145,43 +136,34 @@ HomeEffects HomeMachine::step(const TimerFired& /*input*/, Instant now) {
   review_super_peers(now, effects);
   review_dormancy(now, effects);
   rest(now, effects);
-  const auto until_due = std::chrono::duration_cast<Millis>(devices_due_ - now);
-  const auto pause =
-      is_idle(now) ? std::clamp(until_due, tick_busy, devices_period_idle) : tick_calm;
+  const auto until_due =
+      std::chrono::duration_cast<Millis>(directories_.due(Question::chain) - now);
+  const auto pause = is_idle(now)
+                         ? std::clamp(until_due, tick_busy, DirectorySchedule::chain_period_idle)
+                         : tick_calm;
   wake_within(is_settled() ? pause : tick_busy, now, effects);
   return effects;
 }
 
-/// Guests keep it awake: what is shared with them may end at any time.
-bool HomeMachine::is_idle(Instant now) const {
-  return dormancy_.is_dormant() || (now - used_at_ > idle_after && followed_.empty() &&
-                                    !direct_.is_waiting() && !lan_.is_waiting());
-}
+// ---- connections ----
 
-void HomeMachine::on_use(Instant now, HomeEffects& effects) {
-  stay_awake(now, effects);
-  if (is_idle(now)) {
-    devices_due_ = std::min(devices_due_, now + tick_calm);
-    wake_within(tick_calm, now, effects);
+HomeEffects HomeMachine::step(const NodesListed& input, Instant now) {
+  HomeEffects effects;
+  config_.nodes = input.nodes;
+  config_.region = input.region.empty() ? config_.region : input.region;
+  auto nearest = nearest_directories();
+  move_connections(directories_.wanted(), nearest, effects.link);
+  directories_.replace(std::move(nearest));
+  attachments_.replace(super_peers_around());
+  connect_super_peers(effects);
+  const auto certificate = seal::peek_certificate(trust_.certificate());
+  if (certificate && config_.nodes.find(certificate.value().issuer) == nullptr) {
+    HEARTH_PROBE(true, "home: who signed its certificate is struck");
+    directories_.ask_at(Question::certificate, now);
+    ask_directory(now, effects);
   }
-  used_at_ = now;
-  rest(now, effects);
-}
-
-/// A directory that does not answer may be gone without a word.
-void HomeMachine::rest(Instant now, HomeEffects& effects) {
-  const bool is_at_rest = is_idle(now) && is_settled() && unheard_ == 0;
-  if (std::exchange(is_at_rest_, is_at_rest) != is_at_rest) {
-    effects.link.emplace_back(Rest{is_at_rest});
-  }
-}
-
-/// Nothing is missing that a later tick could bring.
-bool HomeMachine::is_settled() const {
-  const bool has_account = dormancy_.is_stale() ? dormancy_.is_dormant() : !directories_up_.empty();
-  return config_.nodes.nodes.empty() || trust_.chain().is_closed() ||
-         (has_account && !trust_.certificate().empty() && choice_.is_settled() &&
-          attached_.size() == super_peers_up_.size());
+  wake_within(tick_busy, now, effects);
+  return effects;
 }
 
 HomeEffects HomeMachine::step(const PeerUp& input, Instant now) {
@@ -194,17 +176,19 @@ HomeEffects HomeMachine::step(const PeerUp& input, Instant now) {
   time_.heard(peer.session, peer.wall, now);
   wake_within(tick_busy, now, effects);
   if (peer.role == Role::directory) {
-    directories_up_.insert_or_assign(peer.node, peer);
-    devices_due_ = dormancy_.is_dormant() ? devices_due_ : now;
-    if (dormancy_.is_waking()) {  // Both are asked, because somebody may be waiting.
-      directory_turn_ = static_cast<std::size_t>(std::ranges::find(directories_, peer.node) -
-                                                 directories_.begin());
+    directories_.up(peer);
+    if (!dormancy_.is_dormant()) {
+      directories_.ask_at(Question::chain, now);
     }
-    certificate_due_ = trust_.certificate().empty() ? now : certificate_due_;
+    if (dormancy_.is_waking()) {  // Both are asked, because somebody may be waiting.
+      directories_.turn_to(peer.node);
+    }
+    if (trust_.certificate().empty()) {
+      directories_.ask_at(Question::certificate, now);
+    }
     ask_directory(now, effects);
   } else if (peer.role == Role::super_peer) {
-    super_peers_up_.insert_or_assign(peer.node, peer);
-    choice_.met(peer.node, peer.round_trip, peer.load, now);
+    attachments_.up(peer, now);
     connect_super_peers(effects);
     attach(peer.node, effects);
   }
@@ -218,156 +202,224 @@ HomeEffects HomeMachine::step(const PeerTime& input, Instant now) {
 
 HomeEffects HomeMachine::step(const PeerDown& input, Instant now) {
   HomeEffects effects;
-  const auto forget = [&](std::map<NodeId, PeerInfo>& peers) {
-    const auto found = peers.find(input.node);
-    if (found != peers.end() && found->second.session == input.session) {
-      peers.erase(found);
-    }
-  };
-  forget(directories_up_);
-  forget(super_peers_up_);
+  directories_.down(input);
+  attachments_.down(input);
   time_.lost(input.session);
-  std::erase_if(attached_, [&](const auto& entry) { return entry.second == input.session; });
   if (sessions_.remove(input.session)) {
     dormancy_.use(now);
   }
   wish_parking(now, effects);
-  direct_.review(sessions_, !attached_.empty(), now, effects.commands);
+  direct_.review(sessions_, !attachments_.empty(), now, effects.commands);
   wake_within(tick_busy, now, effects);
   return effects;
 }
 
-HomeEffects HomeMachine::step(const Delivered& input, Instant now) {
+void HomeMachine::attach(const NodeId& super_peer, HomeEffects& effects) {
+  if (!attachments_.is_wanted_at(super_peer) || trust_.certificate().empty() ||
+      is_pending(Purpose::attachment, super_peer)) {
+    return;
+  }
+  ask(Purpose::attachment, super_peer,
+      pack(header_to(super_peer, "relay"), relay::AttachHome{trust_.certificate()}), effects);
+}
+
+void HomeMachine::close_super_peer(const NodeId& super_peer, Instant now, HomeEffects& effects) {
+  HEARTH_PROBE(true, "home: a super-peer sends it elsewhere");
+  attachments_.close(super_peer, now);
+  connect_super_peers(effects);
+  wake_within(tick_busy, now, effects);
+}
+
+void HomeMachine::review_super_peers(Instant now, HomeEffects& effects) {
+  const auto ready = attachments_.review(now);
+  connect_super_peers(effects);
+  for (const auto& id : ready) {
+    attach(id, effects);
+  }
+}
+
+void HomeMachine::connect_super_peers(HomeEffects& effects) {
+  attachments_.connect(trust_.chain().is_closed(), effects.link);
+}
+
+void HomeMachine::wish_parking(Instant now, HomeEffects& effects) {
+  const auto clients = sessions_.all();
+  const auto super_peers =
+      clients.empty() ? HomeParking::SuperPeers{} : attachments_.for_parking(config_.nodes);
+  for (auto& wish : parking_.changes(clients, super_peers, now)) {
+    effects.commands.emplace_back(std::move(wish));
+  }
+}
+
+// ---- questions to servers ----
+
+void HomeMachine::ask(Purpose purpose, const NodeId& to, Envelope envelope, HomeEffects& effects) {
+  const auto token = ++token_last_;
+  pending_.emplace(token, Pending{purpose, to});
+  effects.asks.push_back({token, to, ask_budget, link::TrafficClass::command, std::move(envelope)});
+}
+
+bool HomeMachine::is_pending(Purpose purpose, const NodeId& to) const {
+  return std::any_of(pending_.begin(), pending_.end(), [&](const auto& entry) {
+    return entry.second.purpose == purpose && entry.second.to == to;
+  });
+}
+
+HomeEffects HomeMachine::step(const Answered& input, Instant now) {
   HomeEffects effects;
   take(input, now, effects);
+  if (dormancy_.is_waking()) {
+    ask_directory(now, effects);  // The answer may have named new guests.
+  }
+  review_dormancy(now, effects);
   return effects;
 }
 
-void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects) {
-  const auto header = header_of(input.envelope);
-  if (header && header.value().kind != MessageKind::leave_relay) {
-    on_use(now, effects);
-    if (dormancy_.hold(input)) {
-      return;
-    }
-  }
-  if (header && header.value().kind == MessageKind::fetch_object && input.reply_to &&
-      sessions_.has(input.from)) {
-    objects_.take(input, header.value(), object_locator(now), effects);
+void HomeMachine::take(const Answered& input, Instant now, HomeEffects& effects) {
+  if (take_grantee(input, now, effects)) {
     return;
   }
-  auto result = answer({input.from, input.role, input.session}, input.envelope, now, effects);
-  wish_parking(now, effects);
-  if (input.reply_to) {
-    effects.replies.push_back({*input.reply_to, std::move(result)});
+  const auto taken = pending_.extract(input.token);
+  if (!taken || !input.answer) {
+    if (taken) {
+      on_failed(taken.mapped(), input.answer.error().code, now, effects);
+    }
+    wake_within(tick_busy, now, effects);  // the tick asks again
+    return;
+  }
+  const auto& [purpose, to] = taken.mapped();
+  if (purpose == Purpose::nearest) {
+    directories_.turn_to_nearest();
+    return;
+  }
+  if (purpose == Purpose::attachment) {
+    if (attachments_.accepted(to)) {
+      connect_super_peers(effects);
+    }
+    return;
+  }
+  directories_.answered();
+  if (purpose == Purpose::devices) {
+    if (const auto page = unpack<directory::ChainPage>(input.answer.value())) {
+      on_page(page.value(), to, now, effects);
+    }
+  } else if (purpose == Purpose::handing) {
+    directories_.ask_at(Question::chain, now);  // whether there is more to hand
+  } else if (const auto registered = unpack<directory::HomeRegistered>(input.answer.value())) {
+    directories_.certified(now);
+    trust(trust_.decide(registered.value()), effects);
+    for (const auto& [id, peer] : attachments_.connected()) {
+      attach(id, effects);
+    }
   }
 }
 
-Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request, Instant now,
-                                     HomeEffects& effects) {
-  const auto header = header_of(request);
-  if (!header) {
-    return header.error();
+void HomeMachine::on_failed(const Pending& asked, ErrorCode why, Instant now,
+                            HomeEffects& effects) {
+  HEARTH_PROBE(true, "home: a directory or super-peer does not answer");
+  if (asked.purpose == Purpose::certificate) {
+    directories_.failed(Question::certificate, asked.to, why, now);
+  } else if (asked.purpose == Purpose::devices) {
+    directories_.failed(Question::chain, asked.to, why, now);
+  } else if (asked.purpose == Purpose::attachment && attachments_.refused(asked.to, why, now)) {
+    close_super_peer(asked.to, now, effects);
   }
-  if (asker.role == Role::super_peer) {
-    return answer_super_peer(asker, header.value(), request, now, effects);
-  }
-  if (!sessions_.has(asker.node)) {
-    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
-  }
-  parking_.asked(asker.node, header.value().kind);
-  return answer_client(asker, header.value(), request, now, effects);
-}
-
-Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header& header,
-                                                const Envelope& request, Instant now,
-                                                HomeEffects& effects) {
-  switch (header.kind) {
-    case MessageKind::offer_tunnel: return on_tunnel(asker, header, request, now, effects);
-    case MessageKind::leave_relay:
-      close_super_peer(asker.node, now, effects);
-      return pack(answer_header(header), Accepted{});
-    default: return on_dial(asker, header, request, now, effects);
+  if (why == ErrorCode::certificate_invalid) {
+    HEARTH_PROBE(true, "home: its certificate is worth nothing any more");
+    directories_.certificate_refused(now);
   }
 }
 
-Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& header,
-                                            const Envelope& request, Instant now,
-                                            HomeEffects& effects) {
-  const bool is_guest = trust_.find(asker.node) == nullptr;
-  if (is_guest && header.kind == MessageKind::hand_events) {
-    return Error{ErrorCode::not_allowed, "not for guests"};
-  }
-  switch (header.kind) {
-    case MessageKind::renew_ticket: return new_ticket(asker, header, now);
-    case MessageKind::describe_home: return describe(header, is_guest);
-    case MessageKind::show_addresses:
-      return pack(answer_header(header), direct_.show(sessions_, asker.session, effects.commands));
-    case MessageKind::hand_events: return on_handed(header, request, now, effects);
-    default: break;
-  }
-  if (is_guest && !trust_.find_guest(asker.node)) {
-    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
-  }
-  const auto question = unpack_question(header.kind, request);
-  const auto answered = question
-                            ? answer_caller(caller_of(asker.node), question.value(), now, effects)
-                            : question.error();
-  if (!answered) {
-    return answered.error();
-  }
-  return std::visit([&](const auto& body) { return pack(answer_header(header), body); },
-                    answered.value());
+// ---- rest and dormancy ----
+
+/// Guests keep it awake: what is shared with them may end at any time.
+bool HomeMachine::is_idle(Instant now) const {
+  return dormancy_.is_dormant() || (now - used_at_ > idle_after && guests_.empty() &&
+                                    !direct_.is_waiting() && !lan_.is_waiting());
 }
 
-/// How large the library is, a guest must not see in its scan.
-Result<Envelope> HomeMachine::describe(const Header& header, bool is_guest) const {
-  auto described = library_.describe();
-  described.account_sequence = trust_.chain().length();
-  described.account_head = trust_.chain().head();
-  described.scan = is_guest ? ScanProgress{} : described.scan;
-  return pack(answer_header(header), described);
+void HomeMachine::on_use(Instant now, HomeEffects& effects) {
+  stay_awake(now, effects);
+  if (is_idle(now)) {
+    directories_.ask_by(Question::chain, now + tick_calm);
+    wake_within(tick_calm, now, effects);
+  }
+  used_at_ = now;
+  rest(now, effects);
 }
 
-Result<Envelope> HomeMachine::on_tunnel(const Asker& asker, const Header& header,
-                                        const Envelope& request, Instant now,
-                                        HomeEffects& effects) {
-  const auto offer = unpack<relay::OfferTunnel>(request);
-  if (!offer) {
-    return offer.error();
+/// A directory that does not answer may be gone without a word.
+void HomeMachine::rest(Instant now, HomeEffects& effects) {
+  const bool is_at_rest = is_idle(now) && is_settled() && directories_.is_answering();
+  if (std::exchange(is_at_rest_, is_at_rest) != is_at_rest) {
+    effects.link.emplace_back(Rest{is_at_rest});
   }
-  if (!may_come_in(offer.value().client, now)) {
-    devices_due_ = {};  // it may have been enrolled a moment ago: ask at the next tick
-    hasten_grantees();
+}
+
+/// Nothing is missing that a later tick could bring.
+bool HomeMachine::is_settled() const {
+  const bool has_account =
+      dormancy_.is_stale() ? dormancy_.is_dormant() : directories_.is_connected();
+  return config_.nodes.nodes.empty() || trust_.chain().is_closed() ||
+         (has_account && !trust_.certificate().empty() && attachments_.is_settled());
+}
+
+HomeEffects HomeMachine::step(const AccountChanging& /*input*/, Instant now) {
+  HomeEffects effects;
+  dormancy_.expect_news(now);
+  wake(now, effects);
+  return effects;
+}
+
+void HomeMachine::stay_awake(Instant now, HomeEffects& effects) {
+  dormancy_.use(now);
+  wake(now, effects);
+}
+
+void HomeMachine::wake(Instant now, HomeEffects& effects) {
+  if (dormancy_.is_dormant()) {
+    dormancy_.wake(now);
+    directories_.ask_at(Question::chain, now);
+    guests_.ask_all_at(now);
+    ask_directory(now, effects);
     wake_within(tick_busy, now, effects);
-    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
   }
-  parking_.offered(offer.value().client, asker.node);
-  effects.link.emplace_back(AttachTunnel{
-      asker.node, asker.session, offer.value().tunnel, offer.value().client, {}, false});
-  return pack(answer_header(header), Accepted{});
+  const Idle idle{dormancy_.is_unused(now) && !config_.nodes.nodes.empty(), false};
+  if (std::exchange(idle_told_, idle) != idle) {
+    effects.link.emplace_back(idle);
+  }
 }
 
-Result<Envelope> HomeMachine::on_dial(const Asker& asker, const Header& header,
-                                      const Envelope& request, Instant now, HomeEffects& effects) {
-  const auto order = unpack<relay::OrderDial>(request);
-  if (!order) {
-    return order.error();
+void HomeMachine::review_dormancy(Instant now, HomeEffects& effects) {
+  if (!sessions_.all().empty() || direct_.is_waiting()) {
+    dormancy_.use(now);
   }
-  const auto* listed = config_.nodes.find(asker.node);
-  const auto super_peer = super_peers_up_.find(asker.node);
-  if (listed == nullptr || super_peer == super_peers_up_.end()) {
-    return Error{ErrorCode::not_allowed, "dial order of a super-peer that is not ours"};
+  if (!attachments_.can_wake_home()) {
+    dormancy_.expect_news(now);
+  } else if (dormancy_.is_dormant() && now < directories_.due(Question::chain) &&
+             now < directories_.due(Question::certificate)) {
+    return;
   }
-  auto stream = admit(order.value().client, order.value().sealed_request, now);
-  if (!stream) {
-    return stream.error();
+  wake(now, effects);
+  const bool are_known = guests_.are_known(now);
+  if (const auto held = dormancy_.release(are_known, now)) {
+    drop_strangers(now, effects);
+    for (const auto& request : *held) {
+      std::visit([&](const auto& input) { take(input, now, effects); }, request);
+    }
   }
-  stream.value().data = listed->data;
-  stream.value().data_key = seal::data_key(super_peer->second.exported);
-  stream.value().pair = order.value().pair;
-  effects.commands.emplace_back(std::move(stream.value()));
-  return pack(answer_header(header), Accepted{});
+  const auto period = std::min(config_.offline_grace / refreshes_per_grace, refresh_period_max);
+  if (dormancy_.may_doze(now) && period >= refresh_period_min && are_known &&
+      directories_.is_answering() && pending_.empty() &&
+      now < directories_.due(Question::certificate) && !lan_.is_waiting() && has_heard(now)) {
+    // Homes that came back together must not refresh together ever after.
+    const auto spread = period * config_.self.id.bytes[0] / 1024;
+    directories_.ask_at(Question::chain, devices_heard_ + period - spread);
+    dormancy_.doze();
+    drop_strangers(now, effects);
+    idle_told_ = {true, true};
+    effects.link.emplace_back(idle_told_);
+  }
 }
 
 }  // namespace hearth::home

@@ -4,13 +4,15 @@
 // served.
 
 #include "actors/access/access_machine.hpp"
+#include "actors/home/attachments.hpp"
 #include "actors/home/client_sessions.hpp"
 #include "actors/home/direct_access.hpp"
+#include "actors/home/directory_schedule.hpp"
 #include "actors/home/dormancy.hpp"
+#include "actors/home/guest_accounts.hpp"
 #include "actors/home/home_parking.hpp"
 #include "actors/home/lan_admission.hpp"
 #include "actors/home/object_requests.hpp"
-#include "actors/home/super_peer_choice.hpp"
 #include "actors/home/trust_machine.hpp"
 #include "actors/home/unconfirmed_accounts.hpp"
 #include "actors/library/library_machine.hpp"
@@ -62,10 +64,12 @@ class HomeMachine {
 
   /// Whether that super-peer has told the home that it is attached there.
   [[nodiscard]] bool is_attached_to(const NodeId& super_peer) const {
-    return attached_.contains(super_peer);
+    return attachments_.sessions().contains(super_peer);
   }
   /// The session of each attachment, by super-peer.
-  [[nodiscard]] const std::map<NodeId, std::uint64_t>& attachments() const { return attached_; }
+  [[nodiscard]] const std::map<NodeId, std::uint64_t>& attachments() const {
+    return attachments_.sessions();
+  }
   /// How far it knows the chain of its account. Nothing: it has heard of none.
   [[nodiscard]] std::optional<chain::ChainPin> follows() const {
     const auto& known = trust_.chain();
@@ -89,23 +93,12 @@ class HomeMachine {
  private:
   /// Of the next look, while something is to be mended.
   static constexpr Millis tick_busy{500};
-  /// A revocation is heard within this time while a directory is in contact (P3 allows 60 s).
-  static constexpr Millis devices_period{5000};
-  /// Likewise where nobody has asked for anything for a while.
-  static constexpr Millis devices_period_idle{30'000};
+  static constexpr Millis ask_budget{3000};
+  using Question = DirectorySchedule::Question;
   enum class Purpose : std::uint8_t { certificate, devices, attachment, handing, nearest };
   struct Pending {
     Purpose purpose;
     NodeId to;
-  };
-  /// An account that the home is shared with.
-  struct Followed {
-    Instant due{};
-    Instant heard{};  ///< When a directory last told of its devices.
-    Instant asked{};
-    std::vector<directory::Share> shares;  ///< That its devices see.
-    std::uint64_t token = 0;               ///< Of the question under way; 0: none.
-    NodeId directory = {};                 ///< That was asked last.
   };
   /// Who asks, as the link has proven it.
   struct Asker {
@@ -114,10 +107,58 @@ class HomeMachine {
     std::uint64_t session = 0;
   };
 
-  void take(const Delivered& input, Instant now, HomeEffects& effects);
-  void take(const LocalQuestion& input, Instant now, HomeEffects& effects);
-  void take(const LocateStream& input, Instant now, HomeEffects& effects);
+  // ---- home_machine.cpp: the timer, connections to servers, rest and dormancy ----
+
+  [[nodiscard]] std::vector<NodeId> nearest_directories() const;
+  [[nodiscard]] std::vector<PlacedNode> super_peers_around() const;
+  [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
+  void wake_within(Millis wait, Instant now, HomeEffects& effects);
+  void attach(const NodeId& super_peer, HomeEffects& effects);
+  void close_super_peer(const NodeId& super_peer, Instant now, HomeEffects& effects);
+  void review_super_peers(Instant now, HomeEffects& effects);
+  void connect_super_peers(HomeEffects& effects);
+  void wish_parking(Instant now, HomeEffects& effects);
+  void ask(Purpose purpose, const NodeId& to, Envelope envelope, HomeEffects& effects);
+  [[nodiscard]] bool is_pending(Purpose purpose, const NodeId& to) const;
   void take(const Answered& input, Instant now, HomeEffects& effects);
+  void on_failed(const Pending& asked, ErrorCode why, Instant now, HomeEffects& effects);
+  [[nodiscard]] bool is_idle(Instant now) const;
+  void on_use(Instant now, HomeEffects& effects);
+  void rest(Instant now, HomeEffects& effects);
+  [[nodiscard]] bool is_settled() const;
+  void stay_awake(Instant now, HomeEffects& effects);
+  void wake(Instant now, HomeEffects& effects);
+  void review_dormancy(Instant now, HomeEffects& effects);
+
+  // ---- home_accounts.cpp: whom it trusts ----
+
+  /// Of a directory, within the grace, and the account is neither unconfirmed nor stale.
+  [[nodiscard]] bool has_heard(Instant now) const;
+  [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
+  [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
+  [[nodiscard]] std::vector<FolderId> folders_for(const NodeId& client, Instant now) const;
+  void ask_directory(Instant now, HomeEffects& effects);
+  void on_page(const directory::ChainPage& page, const NodeId& from, Instant now,
+               HomeEffects& effects);
+  Result<Envelope> on_handed(const Header& header, const Envelope& request, Instant now,
+                             HomeEffects& effects);
+  void raise_alarm(const Error& why, HomeEffects& effects);
+  void confirm_account(HomeEffects& effects);
+  void trust(const std::vector<TrustEvent>& events, HomeEffects& effects);
+  void ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects);
+  bool take_grantee(const Answered& input, Instant now, HomeEffects& effects);
+  void drop_strangers(Instant now, HomeEffects& effects);
+  void review_lan(Instant now, HomeEffects& effects);
+  void review_guests(Instant now, HomeEffects& effects);
+  void cut_guests(const AccountId& grantee, Instant now, HomeEffects& effects);
+  void cut_moved(const std::vector<ItemId>& moved, Instant now, HomeEffects& effects) const;
+  static void end_streams(const std::vector<directory::Device>& trusted,
+                          const std::vector<directory::Device>& still, HomeEffects& effects);
+
+  // ---- home_requests.cpp: what it answers ----
+
+  void on_client(const PeerInfo& peer, Instant now, HomeEffects& effects);
+  void take(const Delivered& input, Instant now, HomeEffects& effects);
   Result<Envelope> answer(const Asker& asker, const Envelope& request, Instant now,
                           HomeEffects& effects);
   Result<Envelope> answer_super_peer(const Asker& asker, const Header& header,
@@ -125,6 +166,7 @@ class HomeMachine {
   Result<Envelope> answer_client(const Asker& asker, const Header& header, const Envelope& request,
                                  Instant now, HomeEffects& effects);
   [[nodiscard]] Result<Envelope> describe(const Header& header, bool is_guest) const;
+  Result<Envelope> new_ticket(const Asker& asker, const Header& header, Instant now);
   Result<Envelope> on_tunnel(const Asker& asker, const Header& header, const Envelope& request,
                              Instant now, HomeEffects& effects);
   Result<Envelope> on_dial(const Asker& asker, const Header& header, const Envelope& request,
@@ -132,81 +174,21 @@ class HomeMachine {
   /// The one check of a stream, whether it is relayed or direct. The caller adds the way.
   Result<ServeStream> admit(const NodeId& client, BytesView sealed_request, Instant now);
   void on_direct(const OpenDirect& input, Instant now, HomeEffects& effects);
-  Result<Envelope> on_handed(const Header& header, const Envelope& request, Instant now,
-                             HomeEffects& effects);
-  void on_page(const directory::ChainPage& page, const NodeId& from, Instant now,
-               HomeEffects& effects);
-  void raise_alarm(const Error& why, HomeEffects& effects);
-  Result<Envelope> new_ticket(const Asker& asker, const Header& header, Instant now);
-  void on_client(const PeerInfo& peer, Instant now, HomeEffects& effects);
-
-  [[nodiscard]] Header header_to(const NodeId& node, const char* actor) const;
-  void wake_within(Millis wait, Instant now, HomeEffects& effects);
-  [[nodiscard]] bool is_settled() const;
-  [[nodiscard]] bool is_idle(Instant now) const;
-  void on_use(Instant now, HomeEffects& effects);
-  void rest(Instant now, HomeEffects& effects);
-  void ask_directory(Instant now, HomeEffects& effects);
-  void turn_from(const NodeId& directory);
-  void ask_later(Purpose purpose, Instant now);
-  void attach(const NodeId& super_peer, HomeEffects& effects);
-  void on_attached(const NodeId& super_peer, HomeEffects& effects);
-  void on_refused(const NodeId& super_peer, ErrorCode why, Instant now, HomeEffects& effects);
-  void close_super_peer(const NodeId& super_peer, Instant now, HomeEffects& effects);
-  void review_super_peers(Instant now, HomeEffects& effects);
-  void connect_super_peers(HomeEffects& effects);
-  void wish_parking(Instant now, HomeEffects& effects);
-  void trust(const std::vector<TrustEvent>& events, HomeEffects& effects);
-  void confirm_account(HomeEffects& effects);
-  void review_lan(Instant now, HomeEffects& effects);
-  void drop_strangers(Instant now, HomeEffects& effects);
-  static void end_streams(const std::vector<directory::Device>& trusted,
-                          const std::vector<directory::Device>& still, HomeEffects& effects);
-  /// Of a directory, within the grace, and the account is neither unconfirmed nor stale.
-  [[nodiscard]] bool has_heard(Instant now) const;
-  [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
-  [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
-
-  // ---- dormancy ----
-
-  void stay_awake(Instant now, HomeEffects& effects);
-  void wake(Instant now, HomeEffects& effects);
-  [[nodiscard]] bool can_be_woken() const;
-  void review_dormancy(Instant now, HomeEffects& effects);
-
-  // ---- guests ----
-
-  void review_guests(Instant now, HomeEffects& effects);
-  void cut_guests(const AccountId& grantee, Instant now, HomeEffects& effects);
-  void cut_moved(const std::vector<ItemId>& moved, Instant now, HomeEffects& effects) const;
-  [[nodiscard]] std::vector<FolderId> folders_for(const NodeId& client, Instant now) const;
-  void ask_grantees(const NodeId& directory, Instant now, HomeEffects& effects);
-  bool take_grantee(const Answered& input, Instant now, HomeEffects& effects);
-  void hasten_grantees();
-  [[nodiscard]] bool are_guests_known(Instant now) const;
-
-  // ---- logins, links and app passwords ----
-
   [[nodiscard]] AccessContext access_context(Instant now) const;
   [[nodiscard]] Standing standing_of(const Grant& grant, Instant now) const;
+  [[nodiscard]] AccessCaller caller_of(const NodeId& client) const;
   [[nodiscard]] Result<AccessCaller> caller_with(const GrantId& grant, Instant now) const;
   [[nodiscard]] LibraryScope scope_of(const AccessCaller& caller, Instant now) const;
+  void take(const LocalQuestion& input, Instant now, HomeEffects& effects);
+  void take(const LocateStream& input, Instant now, HomeEffects& effects);
   Result<LibraryAnswer> answer_caller(const AccessCaller& caller, const LibraryQuestion& question,
                                       Instant now, HomeEffects& effects);
   [[nodiscard]] LibraryMachine::Found locate(const Result<AccessCaller>& caller,
                                              const StreamRequest& request, Instant now) const;
-  [[nodiscard]] AccessCaller caller_of(const NodeId& client) const;
   [[nodiscard]] ObjectRequests::Locate object_locator(Instant now) const;
-
-  std::uint64_t ask(Purpose purpose, const NodeId& to, Envelope envelope, HomeEffects& effects);
-  [[nodiscard]] bool is_pending(Purpose purpose, const NodeId& to) const;
-
-  [[nodiscard]] std::vector<NodeId> nearest_directories() const;
-  [[nodiscard]] std::vector<PlacedNode> super_peers_around() const;
 
   Config config_;
   const WallClock& clock_;
-  std::vector<NodeId> directories_;  ///< Nearest first.
   ServerTime time_;
   TrustMachine trust_;
   UnconfirmedAccounts unconfirmed_;
@@ -217,26 +199,18 @@ class HomeMachine {
   DirectAccess direct_;
   LanAdmission lan_;
   HomeParking parking_;
-  SuperPeerChoice choice_;
+  DirectorySchedule directories_;
+  Attachments attachments_;
+  GuestAccounts guests_;
   Dormancy dormancy_;
   Idle idle_told_;
-  std::vector<NodeId> super_peers_kept_;  ///< Connected, as the link was told.
-  std::map<NodeId, PeerInfo> directories_up_;
-  std::map<NodeId, PeerInfo> super_peers_up_;
-  std::map<NodeId, std::uint64_t> attached_;  ///< By super-peer: the session it holds for.
-  std::map<NodeId, Instant> attach_again_;    ///< By super-peer that had no room: not before.
   std::map<std::uint64_t, Pending> pending_;
-  std::map<AccountId, Followed> followed_;
   Instant devices_heard_{};          ///< When a directory last told who may come in.
   bool cut_off_ = false;             ///< The grace is over: nobody is served.
   bool is_at_rest_ = false;          ///< As the link was told.
   std::optional<Instant> timer_at_;  ///< The next one that fires.
-  Instant devices_due_{};
-  Instant used_at_{};  ///< When somebody last asked for something.
-  Instant certificate_due_{};
-  std::string alarm_;               ///< The last that was raised.
-  unsigned unheard_ = 0;            ///< Questions to directories that failed, one after the other.
-  std::size_t directory_turn_ = 0;  ///< In `directories_`: the one to ask if it is connected.
+  Instant used_at_{};                ///< When somebody last asked for something.
+  std::string alarm_;                ///< The last that was raised.
   std::uint64_t token_last_ = 0;
 };
 

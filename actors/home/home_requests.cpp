@@ -1,0 +1,401 @@
+// HomeMachine: what it answers to super-peers, devices, logins, app passwords and links.
+
+#include "actors/home/home_machine.hpp"
+#include "actors/library/linked_item.hpp"
+#include "actors/runtime/answer_header.hpp"
+#include "messages/base/limits.hpp"
+#include "messages/base/probe.hpp"
+#include "messages/envelope/codec.hpp"
+#include "messages/relay/relay_messages.hpp"
+#include "messages/seal/random.hpp"
+#include "messages/seal/ticket.hpp"
+
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// Returns the only id in `within`, which may be that of a link, or zero.
+GrantId sole_id(const std::vector<ItemId>& within) {
+  return within.size() == 1 ? within.front() : GrantId{};
+}
+
+GrantId sole_id(const LibraryQuestion& question) {
+  return std::visit(
+      [](const auto& each) {
+        if constexpr (requires { each.within; }) {
+          return sole_id(each.within);
+        } else {
+          return GrantId{};
+        }
+      },
+      question);
+}
+
+/// What they may see of it is for the library to say. Even a share of everything shows no scan.
+bool is_for_guests(const LibraryQuestion& question) {
+  if (const auto* find = std::get_if<FindFolder>(&question)) {
+    return !find->folder.is_zero();
+  }
+  return std::holds_alternative<BrowseItems>(question) ||
+         std::holds_alternative<SearchItems>(question) ||
+         std::holds_alternative<ShowItem>(question) ||
+         std::holds_alternative<ChangePersonal>(question);
+}
+
+template <class Value>
+Result<LibraryAnswer> library_answer(Result<Value> value) {
+  return value ? Result<LibraryAnswer>(std::move(value.value())) : value.error();
+}
+
+}  // namespace
+
+void HomeMachine::on_client(const PeerInfo& peer, Instant now, HomeEffects& effects) {
+  stay_awake(now, effects);
+  // The home judges last, whatever tickets said: only keys that it trusts, only end to end.
+  if ((!peer.tunnelled && !lan_.is_open()) || !is_trusted(peer.keys, now)) {
+    HEARTH_PROBE(true, "home: a stranger is turned away");
+    effects.link.emplace_back(DropPeer{peer.node, peer.session});
+    return;
+  }
+  sessions_.add(peer);
+  if (!peer.tunnelled) {  // Its streams have no other way than the door.
+    static_cast<void>(direct_.show(sessions_, peer.session, effects.commands));
+  }
+}
+
+HomeEffects HomeMachine::step(const Delivered& input, Instant now) {
+  HomeEffects effects;
+  take(input, now, effects);
+  return effects;
+}
+
+void HomeMachine::take(const Delivered& input, Instant now, HomeEffects& effects) {
+  const auto header = header_of(input.envelope);
+  if (header && header.value().kind != MessageKind::leave_relay) {
+    on_use(now, effects);
+    if (dormancy_.hold(input)) {
+      return;
+    }
+  }
+  if (header && header.value().kind == MessageKind::fetch_object && input.reply_to &&
+      sessions_.has(input.from)) {
+    objects_.take(input, header.value(), object_locator(now), effects);
+    return;
+  }
+  auto result = answer({input.from, input.role, input.session}, input.envelope, now, effects);
+  wish_parking(now, effects);
+  if (input.reply_to) {
+    effects.replies.push_back({*input.reply_to, std::move(result)});
+  }
+}
+
+Result<Envelope> HomeMachine::answer(const Asker& asker, const Envelope& request, Instant now,
+                                     HomeEffects& effects) {
+  const auto header = header_of(request);
+  if (!header) {
+    return header.error();
+  }
+  if (asker.role == Role::super_peer) {
+    return answer_super_peer(asker, header.value(), request, now, effects);
+  }
+  if (!sessions_.has(asker.node)) {
+    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
+  }
+  parking_.asked(asker.node, header.value().kind);
+  return answer_client(asker, header.value(), request, now, effects);
+}
+
+Result<Envelope> HomeMachine::answer_super_peer(const Asker& asker, const Header& header,
+                                                const Envelope& request, Instant now,
+                                                HomeEffects& effects) {
+  switch (header.kind) {
+    case MessageKind::offer_tunnel: return on_tunnel(asker, header, request, now, effects);
+    case MessageKind::leave_relay:
+      close_super_peer(asker.node, now, effects);
+      return pack(answer_header(header), Accepted{});
+    default: return on_dial(asker, header, request, now, effects);
+  }
+}
+
+Result<Envelope> HomeMachine::answer_client(const Asker& asker, const Header& header,
+                                            const Envelope& request, Instant now,
+                                            HomeEffects& effects) {
+  const bool is_guest = trust_.find(asker.node) == nullptr;
+  if (is_guest && header.kind == MessageKind::hand_events) {
+    return Error{ErrorCode::not_allowed, "not for guests"};
+  }
+  switch (header.kind) {
+    case MessageKind::renew_ticket: return new_ticket(asker, header, now);
+    case MessageKind::describe_home: return describe(header, is_guest);
+    case MessageKind::show_addresses:
+      return pack(answer_header(header), direct_.show(sessions_, asker.session, effects.commands));
+    case MessageKind::hand_events: return on_handed(header, request, now, effects);
+    default: break;
+  }
+  if (is_guest && !trust_.find_guest(asker.node)) {
+    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
+  }
+  const auto question = unpack_question(header.kind, request);
+  const auto answered = question
+                            ? answer_caller(caller_of(asker.node), question.value(), now, effects)
+                            : question.error();
+  if (!answered) {
+    return answered.error();
+  }
+  return std::visit([&](const auto& body) { return pack(answer_header(header), body); },
+                    answered.value());
+}
+
+/// How large the library is, a guest must not see in its scan.
+Result<Envelope> HomeMachine::describe(const Header& header, bool is_guest) const {
+  auto described = library_.describe();
+  described.account_sequence = trust_.chain().length();
+  described.account_head = trust_.chain().head();
+  described.scan = is_guest ? ScanProgress{} : described.scan;
+  return pack(answer_header(header), described);
+}
+
+Result<Envelope> HomeMachine::new_ticket(const Asker& asker, const Header& header, Instant now) {
+  const auto time = time_.at(now);
+  const auto keys = keys_of(asker.node);
+  if (!time || !keys || attachments_.empty()) {
+    return Error{ErrorCode::home_offline, "home is attached to no super-peer"};
+  }
+  seal::Ticket ticket;
+  ticket.issuer = config_.self.id;
+  ticket.client = asker.node;
+  ticket.client_exchange = keys->exchange;
+  ticket.home = config_.self.id;
+  ticket.super_peers = attachments_.for_ticket();
+  ticket.not_before = *time;
+  ticket.not_after = *time + limits::ticket_life;
+  ticket.serial = seal::random_u64();
+  return pack(answer_header(header),
+              directory::TicketIssued{seal::sign_ticket(ticket, config_.self.signing_seed)});
+}
+
+Result<Envelope> HomeMachine::on_tunnel(const Asker& asker, const Header& header,
+                                        const Envelope& request, Instant now,
+                                        HomeEffects& effects) {
+  const auto offer = unpack<relay::OfferTunnel>(request);
+  if (!offer) {
+    return offer.error();
+  }
+  if (!may_come_in(offer.value().client, now)) {
+    // It may have been enrolled a moment ago: ask at the next tick.
+    directories_.ask_at(Question::chain, {});
+    guests_.hasten();
+    wake_within(tick_busy, now, effects);
+    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
+  }
+  parking_.offered(offer.value().client, asker.node);
+  effects.link.emplace_back(AttachTunnel{
+      asker.node, asker.session, offer.value().tunnel, offer.value().client, {}, false});
+  return pack(answer_header(header), Accepted{});
+}
+
+Result<Envelope> HomeMachine::on_dial(const Asker& asker, const Header& header,
+                                      const Envelope& request, Instant now, HomeEffects& effects) {
+  const auto order = unpack<relay::OrderDial>(request);
+  if (!order) {
+    return order.error();
+  }
+  const auto* listed = config_.nodes.find(asker.node);
+  const auto super_peer = attachments_.connected().find(asker.node);
+  if (listed == nullptr || super_peer == attachments_.connected().end()) {
+    return Error{ErrorCode::not_allowed, "dial order of a super-peer that is not ours"};
+  }
+  auto stream = admit(order.value().client, order.value().sealed_request, now);
+  if (!stream) {
+    return stream.error();
+  }
+  stream.value().data = listed->data;
+  stream.value().data_key = seal::data_key(super_peer->second.exported);
+  stream.value().pair = order.value().pair;
+  effects.commands.emplace_back(std::move(stream.value()));
+  return pack(answer_header(header), Accepted{});
+}
+
+Result<ServeStream> HomeMachine::admit(const NodeId& client, BytesView sealed_request,
+                                       Instant now) {
+  if (!may_come_in(client, now)) {
+    return Error{ErrorCode::not_allowed, "device is not trusted by this home"};
+  }
+  auto opened = sessions_.open(client, sealed_request);
+  if (!opened) {
+    return opened.error();
+  }
+  auto& stream = opened.value();
+  auto found = locate(caller_of(client), stream.request, now);
+  return ServeStream{{},
+                     {},
+                     0,
+                     std::move(stream.context),
+                     std::move(stream.grants),
+                     stream.request,
+                     std::move(found.header),
+                     std::move(found.source),
+                     client};
+}
+
+void HomeMachine::on_direct(const OpenDirect& input, Instant now, HomeEffects& effects) {
+  on_use(now, effects);
+  auto stream = admit(input.client, input.sealed_request, now);
+  if (!stream) {
+    effects.commands.emplace_back(RefuseDirect{input.connection, stream.error().code});
+    return;
+  }
+  stream.value().direct = input.connection;
+  direct_.served(input.client);
+  effects.commands.emplace_back(std::move(stream.value()));
+}
+
+// ---- who asks the library ----
+
+/// A home that has not heard the service's time, such as a standalone one, goes by its own clock.
+AccessContext HomeMachine::access_context(Instant now) const {
+  const auto find_item = [this](const ItemId& id) -> Result<Item> {
+    const auto page = library_.linked(id).answer(ShowItem{id});
+    return page ? Result<Item>(page.value().items.front()) : page.error();
+  };
+  return {now, time_.at(now).value_or(clock_.now()),
+          [this, now](const Grant& grant) { return standing_of(grant, now); }, find_item,
+          library_.is_disk_full()};
+}
+
+/// A grant made at the home itself depends on no directory, so the offline grace does not apply.
+Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
+  if (trust_.chain().is_closed()) {
+    return Standing::ended;
+  }
+  if (unconfirmed_.may_be_closed()) {
+    return Standing::unknown;
+  }
+  if (grant.device.is_zero()) {
+    return Standing::valid;
+  }
+  const auto guest = grant.account.is_zero() ? std::nullopt : trust_.find_guest(grant.device);
+  const bool is_enrolled = grant.account.is_zero() ? trust_.find(grant.device) != nullptr
+                                                   : guest && guest->account == grant.account;
+  if (!is_enrolled) {
+    return Standing::ended;
+  }
+  return may_come_in(grant.device, now) ? Standing::valid : Standing::unknown;
+}
+
+AccessCaller HomeMachine::caller_of(const NodeId& client) const {
+  const auto guest = trust_.find(client) == nullptr ? trust_.find_guest(client) : std::nullopt;
+  return {guest ? guest->account : AccountId{}, client};
+}
+
+Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now) const {
+  if (grant.is_zero()) {
+    return AccessCaller{};
+  }
+  const auto held = access_.holding(grant, access_context(now));
+  if (!held) {
+    return held.error();
+  }
+  if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password) {
+    return Error{ErrorCode::not_allowed, "only a login or an app password acts for an account"};
+  }
+  return AccessCaller{held.value().account, held.value().device, grant, held.value().person};
+}
+
+LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
+  if (!caller.person.empty()) {
+    const auto* folders = access_.folders_of(caller.person);
+    if (folders == nullptr || !folders->empty()) {
+      return folders == nullptr ? LibraryScope() : library_.scope_of_items(*folders);
+    }
+  }
+  return caller.device.is_zero() ? LibraryScope::all() : scope_of(caller.device, now);
+}
+
+/// What the owner asks at the home depends on no directory, unless it is about a grant.
+void HomeMachine::take(const LocalQuestion& input, Instant now, HomeEffects& effects) {
+  const bool manages = std::holds_alternative<ManageAccess>(input.question);
+  if (manages || !input.grant.is_zero() || access_.is_link(sole_id(input.question))) {
+    stay_awake(now, effects);
+    if (dormancy_.hold(input)) {
+      return;
+    }
+  }
+  const auto caller = caller_with(input.grant, now);
+  auto answered =
+      caller ? answer_caller(caller.value(), input.question, now, effects) : caller.error();
+  if (answered && manages) {
+    on_use(now, effects);  // A home in use hears sooner that a grant's device was revoked.
+  }
+  effects.commands.emplace_back(LocalAnswer{input.id, std::move(answered)});
+}
+
+void HomeMachine::take(const LocateStream& input, Instant now, HomeEffects& effects) {
+  if (!input.grant.is_zero() || access_.is_link(sole_id(input.request.within))) {
+    stay_awake(now, effects);
+    if (dormancy_.hold(input)) {
+      return;
+    }
+  }
+  auto found = locate(caller_with(input.grant, now), input.request, now);
+  effects.commands.emplace_back(
+      StreamLocated{input.id, std::move(found.header), std::move(found.source)});
+}
+
+Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
+                                                 const LibraryQuestion& question, Instant now,
+                                                 HomeEffects& effects) {
+  if (const auto* manage = std::get_if<ManageAccess>(&question)) {
+    return library_answer(access_.answer(*manage, caller, access_context(now), effects.appends));
+  }
+  if (!caller.is_owner() && !is_for_guests(question)) {
+    return Error{ErrorCode::not_allowed, "not for guests"};
+  }
+  auto scope = scope_of(caller, now);
+  if (const auto id = sole_id(question);
+      caller.is_owner() && scope.is_all() && access_.is_link(id)) {
+    const auto link = access_.holding(id, access_context(now));
+    return link ? library_answer(library_.linked(link.value().item).answer(question))
+                : link.error();
+  }
+  return library_.answer(question, {std::move(scope), caller.personal_account(), clock_.now()},
+                         effects);
+}
+
+LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
+                                          const StreamRequest& request, Instant now) const {
+  const auto refusal = [](const Error& why) {
+    LibraryMachine::Found found;
+    found.header.error = static_cast<std::uint16_t>(why.code);
+    return found;
+  };
+  if (!caller) {
+    return refusal(caller.error());
+  }
+  const auto scope = scope_of(caller.value(), now);
+  const auto id = sole_id(request.within);
+  if (!caller.value().is_owner() || !scope.is_all() || !access_.is_link(id)) {
+    return library_.find(request, scope);
+  }
+  const auto link = access_.holding(id, access_context(now));
+  if (!link) {
+    return refusal(link.error());
+  }
+  auto unnarrowed = request;
+  unnarrowed.within.clear();
+  return library_.find(unnarrowed, library_.linked(link.value().item).scope_for(request.item));
+}
+
+ObjectRequests::Locate HomeMachine::object_locator(Instant now) const {
+  return [this, now](const NodeId& client, const StreamRequest& request) {
+    const auto caller = may_come_in(client, now)
+                            ? Result<AccessCaller>(caller_of(client))
+                            : Error{ErrorCode::not_allowed, "device is not trusted by this home"};
+    auto found = locate(caller, request, now);
+    return StreamLocated{0, std::move(found.header), std::move(found.source)};
+  };
+}
+
+}  // namespace hearth::home
