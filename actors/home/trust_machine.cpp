@@ -2,7 +2,6 @@
 
 #include "messages/seal/identity.hpp"
 
-#include <algorithm>
 #include <iterator>
 #include <utility>
 

@@ -1,5 +1,5 @@
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
-set(apply "${CMAKE_CURRENT_SOURCE_DIR}/apply.py")
+file(REAL_PATH apply.py apply)
 
 hearth_test(mutants SOURCES mutants/mutants.cpp mutants/mutants_test.cpp
   LINKS hearth::drill hearth::input fmt::fmt)
