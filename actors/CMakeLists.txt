@@ -20,8 +20,8 @@ hearth_layer(machines FOLDER actors
     home/neighbourhood.cpp
     home/stream_sender_machine.cpp home/super_peer_choice.cpp home/trust_machine.cpp
     link/authorization.cpp link/channel_machine.cpp link/data_preface.cpp link/dial_plan.cpp
-    link/inbound_table.cpp link/link_flow.cpp link/link_frames.cpp link/link_machine.cpp
-    link/link_sessions.cpp link/link_tunnels.cpp link/link_twins.cpp link/outbox.cpp
+    link/inbound_table.cpp link/frame_sender.cpp link/link_frames.cpp link/link_machine.cpp
+    link/link_sessions.cpp link/session_table.cpp link/twin_arbiter.cpp link/outbox.cpp
     link/prelude.cpp link/reassembly.cpp link/request_table.cpp link/tunnel_table.cpp
     relay/admission.cpp relay/ejection.cpp relay/presence_reporter.cpp relay/relay_drain.cpp
     relay/relay_engine_machine.cpp relay/relay_machine.cpp relay/relay_streams.cpp
@@ -79,7 +79,7 @@ hearth_layer(machines FOLDER actors
     runtime/source_table.cpp
     directory/avatar_machine.cpp directory/recent_view.cpp relay/relay_suspension.cpp
     relay/suspension_list.cpp
-    directory/directory_failover.cpp link/link_health.cpp link/peer_probe.cpp
+    directory/directory_failover.cpp link/failure_detector.cpp link/peer_probe.cpp
     replication/directory_health.cpp
     client/relay_choice.cpp client/relay_health.cpp
     client/manager_trials.cpp
@@ -92,7 +92,7 @@ hearth_layer(machines FOLDER actors
     relay/parked_table.cpp home/home_parking.cpp
     link/spare_table.cpp
     client/lan_search.cpp home/lan_admission.cpp home/unconfirmed_accounts.cpp
-    link/link_detours.cpp link/link_idle.cpp
+    link/detour_policy.cpp link/keep_alive.cpp
   HEADERS
     client/object_window.hpp home/object_requests.hpp
     chain/account_chain.hpp chain/chain_follower.hpp
@@ -167,7 +167,9 @@ hearth_layer(machines FOLDER actors
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
     client/manager_replies.hpp link/peer_probe.hpp replication/directory_health.hpp
-    link/spare_table.hpp link/stream_merge.hpp
+    link/spare_table.hpp link/stream_merge.hpp link/session_table.hpp link/frame_sender.hpp
+    link/keep_alive.hpp link/failure_detector.hpp link/twin_arbiter.hpp link/idle_policy.hpp
+    link/detour_policy.hpp
     runtime/source_table.hpp relay/splice_rules.hpp relay/share_limits.hpp
     relay/fair_shares.hpp relay/send_budget.hpp
     directory/avatar_machine.hpp directory/avatar_port.hpp directory/recent_view.hpp

@@ -10,15 +10,15 @@
 namespace hearth::link {
 
 void LinkMachine::received(std::uint64_t connection, BytesView bytes, const LinkTime& at) {
-  if (auto* session = find(connection)) {
-    const bool is_hello = session->sent == 0 && strangers_.contains(connection);
+  if (auto* session = sessions_.find(connection)) {
+    const bool is_hello = session->sent == 0 && sessions_.strangers().contains(connection);
     if (is_hello && !pace_.admits(bytes, session->source, at.now)) {
       return reject(connection, Rejection::crowded, at);
     }
     return take(*session, session->merge.from_own(bytes), at);
   }
   for (const auto& copy : spares_.received(connection, bytes, at)) {
-    auto* session = find(copy.session);
+    auto* session = sessions_.find(copy.session);
     if (session == nullptr || session->paused) {
       continue;
     }
@@ -27,6 +27,14 @@ void LinkMachine::received(std::uint64_t connection, BytesView bytes, const Link
       take(*session, fresh, at);
     }
   }
+}
+
+void LinkMachine::written(std::uint64_t connection, std::size_t unsent, const LinkTime& at) {
+  auto* session = sessions_.find(connection);
+  if (session == nullptr) {
+    return spares_.written(connection, unsent);
+  }
+  sender_.on_written(*session, unsent, at.now);
 }
 
 void LinkMachine::take(LinkSession& session, BytesView bytes, const LinkTime& at) {
@@ -38,13 +46,13 @@ void LinkMachine::take(LinkSession& session, BytesView bytes, const LinkTime& at
 
 void LinkMachine::drain(std::uint64_t number, const LinkTime& at) {
   // Any event may end the session: look it up anew for each.
-  for (auto* session = find(number); session != nullptr && !session->waiting;
-       session = find(number)) {
+  for (auto* session = sessions_.find(number); session != nullptr && !session->waiting;
+       session = sessions_.find(number)) {
     Bytes out;
     const auto event = session->channel.next(at, out);
     if (!out.empty()) {  // of the handshake: frames leave another way
       session->spoke = at.now;
-      transmit(*session, std::move(out));
+      sender_.transmit(*session, std::move(out));
     }
     if (!event) {
       return;
@@ -54,7 +62,8 @@ void LinkMachine::drain(std::uint64_t number, const LinkTime& at) {
     } else if (const auto* proven = std::get_if<PeerProven>(&*event)) {
       on_proven(number, *proven, at);
     } else if (std::holds_alternative<ListRequested>(*event)) {
-      transmit(*session, gossip_.download());  // It stays a stranger, with a stranger's deadline.
+      // It stays a stranger, with a stranger's deadline.
+      sender_.transmit(*session, gossip_.download());
     } else {
       on_frame(*session, std::get<FrameReceived>(*event), at);
       reject_if_flooded(number, at);
@@ -64,7 +73,7 @@ void LinkMachine::drain(std::uint64_t number, const LinkTime& at) {
 
 /// A wire stops reading for us, a tunnel cannot: whoever goes on asking there must go.
 void LinkMachine::reject_if_flooded(std::uint64_t number, const LinkTime& at) {
-  const auto* session = find(number);
+  const auto* session = sessions_.find(number);
   if (session != nullptr && session->backlog() > limits_.backlog_max) {
     reject(number, Rejection::backlog, at);
   }
@@ -224,8 +233,7 @@ void LinkMachine::refuse(LinkSession& session, const FrameHeader& header, ErrorC
   failure.traffic = header.traffic;
   failure.error = why;
   failure.correlation = header.correlation;
-  push(session, OutFrame{failure, {}, {}});
-  flush(session);
+  sender_.send(session, OutFrame{failure, {}, {}});
 }
 
 void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, const LinkTime& at) {
@@ -236,33 +244,134 @@ void LinkMachine::on_time(LinkSession& session, const FrameReceived& frame, cons
       outputs_.emplace_back(PeerTime{session.number, *wall});
     }
   } else if (is_listed(self_.role) && is_clock_trusted_()) {
-    push(session, TimeSync::answer(round, at.wall));
-    flush(session);
+    sender_.send(session, TimeSync::answer(round, at.wall));
   }
 }
 
 void LinkMachine::on_ping(LinkSession& session, std::uint64_t correlation) {
   session.beats = session.beats && session.dialled;  // A home that pings is in use again.
-  if (session.via && session.paused) {
-    HEARTH_PROBE(true, "link: a tunnel owes a pong");
-    session.pong_owed = correlation;
-    return;
-  }
-  pong(session, correlation);
+  sender_.on_ping(session, correlation);
 }
 
 void LinkMachine::on_pong(LinkSession& session, std::uint64_t correlation, const LinkTime& at) {
-  if (const auto probe = probes_.find(session.number); probe != probes_.end()) {
-    probe->second.answered(correlation, at.now);
-    report_health(session, probe->second, at.now);
+  if (const auto health = detector_.on_pong(session, correlation, at.now)) {
+    outputs_.emplace_back(*health);
   }
   if (session.asked == correlation) {
     return judge_twins(session, at);
   }
-  if (session.via && correlation <= session.sent && session.sent - correlation < session.unsent) {
-    session.unsent = session.sent - correlation;
-    flush(session);
+  sender_.on_pong(session, correlation);
+}
+
+void LinkMachine::on_duplicate(const LinkSession& session, const FrameReceived& frame,
+                               const LinkTime& at) {
+  if (auto outcome = twins_.on_duplicate(*session.peer, frame, at.now)) {
+    outputs_.push_back(std::move(*outcome));
   }
+  drop(session.number, at);
+}
+
+void LinkMachine::on_beat(LinkSession& session, const LinkTime& at) {
+  if (self_.role == Role::super_peer && session.peer->role == Role::home) {
+    session.beats = true;
+    sender_.send_control(session, FrameKind::beat, 0);
+  } else if (self_.role != Role::home || session.peer->role != Role::super_peer) {
+    reject(session.number, Rejection::not_allowed, at);
+  }
+}
+
+void LinkMachine::on_wake(const LinkSession& session, BytesView body, const LinkTime& at) {
+  const auto home = NodeId::from(body);
+  if (self_.role == Role::home && session.peer->role == Role::super_peer) {
+    outputs_.emplace_back(AccountChanging{});
+  } else if (self_.role == Role::super_peer && session.peer->role == Role::directory && home) {
+    if (const auto* to = sessions_.of_peer(*home); to != nullptr && to->peer->role == Role::home) {
+      send_wake(*home, {});
+    }
+  } else {
+    reject(session.number, Rejection::not_allowed, at);
+  }
+}
+
+void LinkMachine::on_tunnel(LinkSession& session, std::uint64_t tunnel, BytesView bytes,
+                            const LinkTime& at) {
+  const TunnelEnd end{session.number, tunnel};
+  const auto* route = tunnels_.find(end);
+  if (route == nullptr) {
+    sender_.say_closed(end);
+    return;
+  }
+  if (!route->opposite) {
+    received(route->inner, bytes, at);
+    return;
+  }
+  const auto out = *route->opposite;
+  auto* next = sessions_.find(out.session);
+  // However many tunnels there are: together they must not cost the session that carries them.
+  const bool is_detour = next != nullptr && next->peer->role == Role::directory;
+  const auto backlog_max = is_detour ? limits_.backlog_low : limits_.backlog_max / 2;
+  if (next == nullptr || next->backlog() > backlog_max || !tunnels_.queue(out, bytes.size())) {
+    count(LinkCount::tunnels_overflowed);
+    close_tunnel(end);
+    return;
+  }
+  sender_.send(*next, tunnel_frame(FrameKind::tunnel, out.tunnel, bytes));
+}
+
+void LinkMachine::on_tunnel_closed(const TunnelEnd& end, const LinkTime& at) {
+  const auto route = tunnels_.remove(end);
+  if (!route) {
+    return;
+  }
+  if (route->opposite) {
+    sender_.say_closed(*route->opposite);
+  } else {
+    forget(route->inner, false, at);
+  }
+}
+
+void LinkMachine::close_tunnel(const TunnelEnd& end) {
+  if (const auto route = tunnels_.remove(end)) {
+    sender_.say_closed(end);
+    sender_.say_closed(*route->opposite);
+  }
+}
+
+void LinkMachine::on_detour(LinkSession& session, const FrameReceived& frame, const LinkTime& at) {
+  const TunnelEnd end{session.number, frame.header.correlation};
+  const auto from = session.peer->role;
+  const bool is_on_the_way = self_.role == Role::super_peer && from == Role::home;
+  if (!is_on_the_way && (self_.role != Role::directory || from != Role::super_peer)) {
+    return reject(session.number, Rejection::not_allowed, at);
+  }
+  if (is_on_the_way ? !pass_detour_on(end, frame.body)
+                    : !accept_detour(end, session.peer->node, at)) {
+    sender_.say_closed(end);
+  }
+}
+
+bool LinkMachine::pass_detour_on(const TunnelEnd& end, BytesView directory_id) {
+  const auto id = NodeId::from(directory_id);
+  if (!id || !DetourPolicy::admits(end, tunnels_)) {
+    return false;
+  }
+  auto* directory = sessions_.of_peer(*id);
+  const auto tunnel = sessions_.take_number();
+  if (directory == nullptr || !detours_.may_forward_to(*directory) ||
+      !tunnels_.bridge(end, {directory->number, tunnel})) {
+    return false;
+  }
+  sender_.send(*directory, tunnel_frame(FrameKind::detour, tunnel, {}));
+  return true;
+}
+
+/// All who come through one super-peer count as one source.
+bool LinkMachine::accept_detour(const TunnelEnd& end, const NodeId& via, const LinkTime& at) {
+  if (!tunnels_.attach(end, sessions_.next_number())) {
+    return false;
+  }
+  sessions_.find(accepted("via-" + to_text(via).substr(0, 16), at))->via = end;
+  return true;
 }
 
 }  // namespace hearth::link

@@ -1,3 +1,5 @@
+// LinkMachine: what this node asks of it, through its actors and its timer.
+
 #include "actors/link/link_machine.hpp"
 
 #include "messages/envelope/header.hpp"
@@ -8,11 +10,6 @@
 namespace hearth::link {
 
 namespace {
-
-bool opens_a_tunnel(const Envelope& request) {
-  const auto header = header_of(request);
-  return header && header.value().kind == MessageKind::open_tunnel;
-}
 
 /// Deadlines of handshakes are kept this exactly.
 constexpr Millis sweep_period{100};
@@ -25,8 +22,6 @@ LinkMachine::LinkMachine(LinkOptions options)
       gossip_(std::move(options.roots), std::move(options.signed_list), nodes_.version()),
       is_clock_trusted_(std::move(options.is_clock_trusted)),
       limits_(options.limits),
-      requests_(limits_),
-      tunnels_(limits_),
       plan_(options.seed) {
   self_.features = feature_time | feature_views | feature_edge | feature_access | feature_fleet |
                    feature_service | feature_parking | feature_direct | feature_spares |
@@ -47,7 +42,7 @@ void LinkMachine::ask(std::uint64_t asker, const Ask& ask, const LinkTime& at) {
     answer({asker, ask.token, Error{ErrorCode::message_malformed, "a request without envelope"}});
     return;
   }
-  if (ask.to != self_.identity.id && session_of(ask.to) == nullptr && !is_coming(ask.to)) {
+  if (ask.to != self_.identity.id && sessions_.of_peer(ask.to) == nullptr && !is_coming(ask.to)) {
     answer({asker, ask.token,
             Error{ErrorCode::unreachable, "no connection to node " + to_text(ask.to)}});
     return;
@@ -56,9 +51,8 @@ void LinkMachine::ask(std::uint64_t asker, const Ask& ask, const LinkTime& at) {
     answer(std::move(*refused));
     return;
   }
-  if (auto* session = session_of(ask.to); session != nullptr && is_at_rest_) {
-    expect_word(*session, at.now);
-    next_check_ = std::min<Instant>(next_check_, at.now + limits_.ping_after);
+  if (auto* session = sessions_.of_peer(ask.to); session != nullptr) {
+    keep_alive_.on_request(*session, at.now);
   }
   pump(ask.to, at.now);
 }
@@ -67,18 +61,15 @@ void LinkMachine::pump(const NodeId& peer, Instant now) {
   if (peer == self_.identity.id) {
     return pump_own(now);
   }
-  auto* session = session_of(peer);
+  auto* session = sessions_.of_peer(peer);
   if (session == nullptr) {
     return;
   }
   while (auto departure = requests_.depart(peer, session->number, now)) {
-    note_use(*session, departure->header.traffic, now);
-    if (self_.role == Role::client && opens_a_tunnel(departure->envelope)) {
-      session->used_at = now;
-    }
-    push(*session, OutFrame{departure->header, std::move(departure->envelope), {}});
+    detector_.on_request(*session, *departure, now);
+    session->outbox.push({departure->header, std::move(departure->envelope)});
   }
-  flush(*session);
+  sender_.flush(*session);
 }
 
 /// What actors of this node ask each other: with the same credit, and no wire between them.
@@ -102,13 +93,11 @@ void LinkMachine::pump_own(Instant now) {
 }
 
 bool LinkMachine::is_coming(const NodeId& peer) const {
-  return plan_.wants(peer) ||
-         std::any_of(expected_.begin(), expected_.end(),
-                     [&](std::uint64_t number) { return sessions_.at(number).expected == peer; });
+  return plan_.wants(peer) || sessions_.expects(peer);
 }
 
 void LinkMachine::tell(const Tell& tell, const LinkTime&) {
-  auto* session = session_of(tell.to);
+  auto* session = sessions_.of_peer(tell.to);
   const bool vital = tell.traffic == TrafficClass::consensus;
   const std::size_t share = tell.traffic == TrafficClass::bulk ? 2 : 1;
   if (session == nullptr || !tell.envelope ||
@@ -119,8 +108,7 @@ void LinkMachine::tell(const Tell& tell, const LinkTime&) {
   FrameHeader header;
   header.kind = FrameKind::tell;
   header.traffic = tell.traffic;
-  push(*session, OutFrame{header, tell.envelope, {}});
-  flush(*session);
+  sender_.send(*session, OutFrame{header, tell.envelope, {}});
 }
 
 void LinkMachine::reply(const Reply& reply, const LinkTime& at) {
@@ -131,7 +119,7 @@ void LinkMachine::reply(const Reply& reply, const LinkTime& at) {
     }
     return;
   }
-  auto* session = find(reply.to.session);
+  auto* session = sessions_.find(reply.to.session);
   if (session == nullptr || !session->peer || session->peer->node != reply.to.node) {
     return;
   }
@@ -153,17 +141,27 @@ void LinkMachine::reply(const Reply& reply, const LinkTime& at) {
     header.kind = FrameKind::answer;
     envelope = reply.answer.value();
   }
-  push(*session, OutFrame{header, std::move(envelope), {}});
-  flush(*session);
+  sender_.send(*session, OutFrame{header, std::move(envelope), {}});
+}
+
+void LinkMachine::answer(Settled settled) {
+  outputs_.emplace_back(
+      AnswerAsker{settled.asker, Answered{settled.token, std::move(settled.answer)}});
+}
+
+void LinkMachine::answer_all(std::vector<Settled> settled) {
+  for (auto& one : settled) {
+    answer(std::move(one));
+  }
 }
 
 void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
   if (const auto* dial = std::get_if<Dial>(&order)) {
-    if (nodes_.find(dial->node) == nullptr || is_parked(dial->node)) {
-      awaited_.insert(dial->node);
+    if (nodes_.find(dial->node) == nullptr || idle_.is_parked(dial->node)) {
+      idle_.defer(dial->node);
     } else if (dial->node != self_.identity.id) {
       plan_.want(dial->node);
-      if (session_of(dial->node) != nullptr) {
+      if (sessions_.of_peer(dial->node) != nullptr) {
         plan_.came(dial->node, at.now);
       }
       dial_due(at);
@@ -179,7 +177,7 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
   } else if (const auto* end = std::get_if<EndBridge>(&order)) {
     end_bridge(*end);
   } else if (const auto* peer = std::get_if<DropPeer>(&order)) {
-    const auto* session = find(peer->session);
+    const auto* session = sessions_.find(peer->session);
     if (session != nullptr && session->peer && session->peer->node == peer->node) {
       drop(peer->session, at);
     }
@@ -190,37 +188,112 @@ void LinkMachine::order(const LinkOrder& order, const LinkTime& at) {
   } else if (const auto* idle = std::get_if<Idle>(&order)) {
     set_idle(*idle, at);
   } else if (const auto* kept = std::get_if<KeepDirectories>(&order)) {
-    keeps_directories_ = kept->are_kept;
-    set_idle(idle_, at);
+    idle_.keep_directories(kept->are_kept);
+    dial_deferred(at);
+    sweep_idle(at);
   } else if (const auto* wake = std::get_if<WakeHome>(&order)) {
     send_wake(wake->super_peer, wake->home.view());
   }
 }
 
 void LinkMachine::let_go(const NodeId& node, const LinkTime& at) {
-  awaited_.erase(node);
+  idle_.forget(node);
   plan_.forget(node);
   answer_all(requests_.give_up(node));
-  std::vector<std::uint64_t> numbers;
-  for (const auto& [number, session] : sessions_) {
-    const bool is_dial = session.dialled && session.expected == node;
-    if (session_of(node) == &session || (!session.peer && is_dial)) {
-      numbers.push_back(number);
-    }
-  }
-  for (const auto number : numbers) {
+  const auto* current = sessions_.of_peer(node);
+  const auto is_with_node = [&](const LinkSession& session) {
+    return &session == current || (!session.peer && session.dialled && session.expected == node);
+  };
+  for (const auto number : sessions_.select(is_with_node)) {
     drop(number, at);
   }
 }
 
-void LinkMachine::answer(Settled settled) {
-  outputs_.emplace_back(
-      AnswerAsker{settled.asker, Answered{settled.token, std::move(settled.answer)}});
+/// Who is used again asks everybody at once.
+void LinkMachine::rest(bool is_at_rest, const LinkTime& at) {
+  keep_alive_.set_at_rest(is_at_rest, at.now);
+  if (!is_at_rest) {
+    sweep_sessions(at);
+    ask_time(at);
+  }
 }
 
-void LinkMachine::answer_all(std::vector<Settled> settled) {
-  for (auto& one : settled) {
-    answer(std::move(one));
+void LinkMachine::set_idle(const Idle& order, const LinkTime& at) {
+  if (idle_.set(order, at.now)) {
+    for (auto& [number, session] : sessions_) {
+      if (std::exchange(session.beats, false)) {
+        keep_alive_.on_beats_ended(session, at.now);
+        ping(session, at.now);
+      }
+    }
+  }
+  dial_deferred(at);
+  sweep_idle(at);
+}
+
+void LinkMachine::dial_deferred(const LinkTime& at) {
+  for (const auto& node : idle_.take_deferred()) {
+    order(Dial{node}, at);
+  }
+}
+
+void LinkMachine::send_wake(const NodeId& to, BytesView body) {
+  auto* session = sessions_.of_peer(to);
+  if (session != nullptr && (session->peer->features & feature_idle) != 0 &&
+      session->backlog() < limits_.backlog_low) {
+    sender_.send(*session, {{.kind = FrameKind::wake}, {}, Bytes(body.begin(), body.end())});
+  }
+}
+
+/// The session that is to carry a tunnel, if it is what the order says. Tunnels do not nest.
+LinkSession* LinkMachine::carrier(const NodeId& node, std::uint64_t number) {
+  auto* session = sessions_.find(number);
+  return session != nullptr && !session->via && session->peer && session->peer->node == node
+             ? session
+             : nullptr;
+}
+
+void LinkMachine::attach(const AttachTunnel& order, const LinkTime& at) {
+  const TunnelEnd end{order.via_session, order.tunnel};
+  const bool complete = !order.initiator || order.peer_keys.has_value();
+  if (carrier(order.via, order.via_session) == nullptr || !complete ||
+      !tunnels_.attach(end, sessions_.next_number())) {
+    outputs_.emplace_back(PeerDown{order.peer, 0});
+    return;
+  }
+  auto channel = order.initiator ? ChannelMachine(self_, Purpose::tunnel,
+                                                  Contact{*order.peer_keys, Role::home, {}})
+                                 : ChannelMachine(self_, Purpose::tunnel, nodes_, order.peer);
+  auto& session = add_session(std::move(channel), at.now);
+  session.via = end;
+  session.dialled = order.initiator;
+  sessions_.mark_expected(session, order.peer);
+  if (order.initiator) {
+    sender_.hello(session);
+  }
+}
+
+void LinkMachine::bridge(const BridgeTunnel& order) {
+  const TunnelEnd a{order.a_session, order.a_tunnel};
+  const TunnelEnd b{order.b_session, order.b_tunnel};
+  const bool both =
+      carrier(order.a, order.a_session) != nullptr && carrier(order.b, order.b_session) != nullptr;
+  if (both && tunnels_.bridge(a, b)) {
+    return;
+  }
+  // The ends that are there must not wait for the other. An end in use is another tunnel's.
+  for (const auto& end : {a, b}) {
+    if (tunnels_.find(end) == nullptr) {
+      sender_.say_closed(end);
+    }
+  }
+}
+
+void LinkMachine::end_bridge(const EndBridge& order) {
+  const TunnelEnd end{order.a_session, order.a_tunnel};
+  const auto* route = tunnels_.find(end);
+  if (carrier(order.a, order.a_session) != nullptr && route != nullptr && route->opposite) {
+    close_tunnel(end);
   }
 }
 
@@ -232,29 +305,28 @@ Result<void> LinkMachine::replace_nodes(BytesView signed_list, const LinkTime& a
   nodes_ = std::move(list.value());
   for (const auto& node : plan_.wanted()) {
     if (nodes_.find(node) == nullptr) {
-      awaited_.insert(node);
+      idle_.defer(node);
       plan_.forget(node);
       answer_all(requests_.give_up(node));
     }
   }
-  std::vector<std::uint64_t> struck;
-  for (const auto& [number, session] : sessions_) {
+  const auto is_struck = [&](const LinkSession& session) {
     if (session.waiting) {
-      struck.push_back(number);  // it comes again, if it may
-    } else if (session.peer && is_listed(session.peer->role)) {
-      const auto* listed = nodes_.find(session.peer->node);
-      if (listed == nullptr || listed->keys != session.peer->keys ||
-          listed->role != session.peer->role) {
-        struck.push_back(number);
-      }
+      return true;  // it comes again, if it may
     }
-  }
-  for (const auto number : struck) {
+    if (!session.peer || !is_listed(session.peer->role)) {
+      return false;
+    }
+    const auto* listed = nodes_.find(session.peer->node);
+    return listed == nullptr || listed->keys != session.peer->keys ||
+           listed->role != session.peer->role;
+  };
+  for (const auto number : sessions_.select(is_struck)) {
     reject(number, Rejection::identity, at);
   }
   outputs_.emplace_back(NodesListed{nodes_});
   send_gossip(at.now);
-  dial_awaited(at);
+  dial_deferred(at);
   return {};
 }
 
@@ -266,10 +338,14 @@ void LinkMachine::sweep(const LinkTime& at) {
     }
   }
   watch_clock(at);
-  sweep_twins(at);
+  for (const auto number : twins_.overdue(at.now)) {
+    drop(number, at);
+  }
   sweep_strangers(at);
   sweep_idle(at);
-  sweep_detours(at);
+  if (const auto number = detours_.expired(at.now)) {
+    drop(*number, at);
+  }
   sweep_sessions(at);
   sweep_probes(at.now);
   send_gossip(at.now);
@@ -278,37 +354,88 @@ void LinkMachine::sweep(const LinkTime& at) {
   dial_due(at);
 }
 
-std::optional<Instant> LinkMachine::wake_at(Instant now) const {
-  auto wake = std::min({plan_.next().value_or(Instant::max()), requests_.next_deadline(),
-                        gossip_.wake_at(), probes_wake_at(), spares_.wake_at(), beat_due_});
-  // A server has too many handshakes to look at each after every input.
-  if (!strangers_.empty() || (is_listed(self_.role) && !expected_.empty())) {
-    wake = std::min(wake, now + sweep_period);
-  } else {
-    for (const auto number : expected_) {
-      const auto& session = sessions_.at(number);
-      wake = std::min(
-          wake, session.waiting ? now + sweep_period : handshake_deadline(session) + Millis{1});
+void LinkMachine::sweep_idle(const LinkTime& at) {
+  if (idle_.state().is_dormant) {
+    for (const auto& node : plan_.wanted()) {
+      // A directory that owes an answer is left at a later sweep.
+      if (idle_.is_parked(node) && requests_.usage_of(node).in_flight == 0) {
+        let_go(node, at);
+        idle_.on_parked(node);
+      }
     }
   }
-  if (!sessions_.empty()) {
-    wake = std::min(wake, next_check_);
+  if (!idle_.take_beat(at.now)) {
+    return;
+  }
+  for (auto& [number, session] : sessions_) {
+    if (session.peer && session.peer->role == Role::super_peer &&
+        (session.peer->features & feature_idle) != 0) {
+      session.beats = true;
+      sender_.send_control(session, FrameKind::beat, 0);
+    }
+  }
+}
+
+void LinkMachine::sweep_probes(Instant now) {
+  for (const auto& [number, probe] : detector_.probes()) {
+    auto& session = *sessions_.find(number);
+    const auto finding = detector_.check(session, keep_alive_.is_at_rest(), now);
+    if (finding.health) {
+      outputs_.emplace_back(*finding.health);
+    }
+    if (finding.needs_ping) {
+      ping(session, now);
+    }
+    sender_.pace(session, finding.needs_batches, now);
+    if (finding.needs_spares) {
+      dial_spares(session, now);
+    }
+  }
+}
+
+void LinkMachine::ping(LinkSession& session, Instant now) {
+  detector_.on_ping(session, now);
+  sender_.send_control(session, FrameKind::ping, session.sent);
+}
+
+void LinkMachine::send_gossip(Instant now) {
+  for (auto& [number, frame] : gossip_.take_frames(now)) {
+    sender_.send(*sessions_.find(number), std::move(frame));
+  }
+}
+
+void LinkMachine::ask_time(const LinkTime& at) {
+  const bool is_quiet = keep_alive_.is_at_rest() || idle_.state().is_unused;
+  const auto request = is_listed(self_.role) ? std::nullopt : time_sync_.start_round(at, is_quiet);
+  if (!request) {
+    return;
+  }
+  for (auto& [number, session] : sessions_) {
+    if (session.tells_time) {
+      sender_.send(session, *request);
+    }
+  }
+}
+
+std::optional<Instant> LinkMachine::wake_at(Instant now) const {
+  auto wake = std::min({plan_.next().value_or(Instant::max()), requests_.next_deadline(),
+                        gossip_.wake_at(), detector_.wake_at(keep_alive_.is_at_rest()),
+                        spares_.wake_at(), idle_.wake_at(), keep_alive_.wake_at()});
+  // A server has too many handshakes to look at each after every input.
+  if (!sessions_.strangers().empty() || (is_listed(self_.role) && !sessions_.expected().empty())) {
+    wake = std::min(wake, now + sweep_period);
+  } else {
+    for (const auto number : sessions_.expected()) {
+      const auto& session = sessions_.at(number);
+      wake = std::min(wake, session.waiting ? now + sweep_period
+                                            : detours_.handshake_deadline(session) + Millis{1});
+    }
   }
   return wake == Instant::max() ? std::nullopt : std::optional(wake);
 }
 
 std::vector<LinkOutput> LinkMachine::take_outputs() {
   return std::exchange(outputs_, {});
-}
-
-LinkSession* LinkMachine::session_of(const NodeId& peer) {
-  const auto found = session_by_peer_.find(peer);
-  return found == session_by_peer_.end() ? nullptr : find(found->second);
-}
-
-LinkSession* LinkMachine::find(std::uint64_t number) {
-  const auto found = session_by_number_.find(number);
-  return found == session_by_number_.end() ? nullptr : found->second;
 }
 
 }  // namespace hearth::link

@@ -15,7 +15,7 @@
 namespace hearth::link {
 
 /// One pipe of bytes with its channel: a connection of the wire, or a tunnel inside another
-/// session. Belongs to the link machine.
+/// session. Belongs to the `SessionTable`.
 struct LinkSession {
   LinkSession(std::uint64_t its_number, ChannelMachine its_channel, const LinkLimits& limits,
               Instant now)
@@ -49,7 +49,6 @@ struct LinkSession {
   bool tells_time = false;         ///< The peer is a server that answers a `time_request`.
   bool awaits_keep_alive = false;  ///< It was pinged after a long rest, and has not answered.
   bool beats = false;              ///< Between an unused home and its super-peer.
-  bool may_detour = false;  ///< A home's call to a directory, which super-peers may carry instead.
 
   /// Bytes that the wire, or the peer at a tunnel's far end, has not yet taken.
   std::size_t unsent = 0;
@@ -61,7 +60,7 @@ struct LinkSession {
   std::uint64_t marked = 0;  ///< `sent` at the last ping.
   std::optional<std::uint64_t> pong_owed;
 
-  // Another process may have the peer's keys, see link_twins.cpp.
+  // Another process may have the peer's keys, see `TwinArbiter`.
   std::uint64_t run = 0;  ///< Of the peer's process; 0: it does not tell.
   Instant started{};      ///< Likewise.
   /// Another process has the peer's session: nothing of this one is read until that is over.

@@ -6,6 +6,7 @@ hearth_test(actors
     actors/link_authorization_test.cpp actors/link_channel_test.cpp actors/link_credit_test.cpp
     actors/link_dial_test.cpp actors/link_hostile_test.cpp actors/link_machine_test.cpp
     actors/link_shell_test.cpp actors/link_tunnel_test.cpp actors/link_twins_test.cpp
+    actors/link_parts_test.cpp
     actors/peer_clocks_test.cpp support/memory_network.cpp
     actors/data_preface_test.cpp actors/relay_engine_machine_test.cpp
     actors/relay_drain_test.cpp actors/relay_machine_test.cpp actors/relay_presence_test.cpp

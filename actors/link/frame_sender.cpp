@@ -1,6 +1,5 @@
-// LinkMachine: bytes go out.
+#include "actors/link/frame_sender.hpp"
 
-#include "actors/link/link_machine.hpp"
 #include "messages/base/probe.hpp"
 
 #include <algorithm>
@@ -17,29 +16,61 @@ constexpr std::size_t batch_bytes_max = std::size_t{16} << 10U;
 
 }  // namespace
 
-void LinkMachine::push(LinkSession& session, OutFrame frame) {
-  session.outbox.push(std::move(frame));
+OutFrame tunnel_frame(FrameKind kind, std::uint64_t tunnel, BytesView body) {
+  return {{.kind = kind, .traffic = TrafficClass::bulk, .correlation = tunnel},
+          {},
+          Bytes(body.begin(), body.end())};
 }
 
-void LinkMachine::push_frame(LinkSession& session, FrameKind kind, std::uint64_t correlation,
-                             TrafficClass traffic) {
-  FrameHeader header;
-  header.kind = kind;
-  header.traffic = traffic;
-  header.correlation = correlation;
-  push(session, OutFrame{header, {}, {}});
+void FrameSender::hello(LinkSession& session, const std::optional<SessionTag>& spare_of) {
+  Bytes out;
+  session.channel.open(out, spare_of);
+  transmit(session, std::move(out));
+}
+
+void FrameSender::welcome(LinkSession& session, const LinkTime& at) {
+  if (!session.dialled) {
+    Bytes out;
+    session.channel.welcome(at, out);
+    transmit(session, std::move(out));
+  }
+}
+
+void FrameSender::send(LinkSession& session, OutFrame frame) {
+  session.outbox.push(std::move(frame));
+  flush(session);
+}
+
+void FrameSender::send_control(LinkSession& session, FrameKind kind, std::uint64_t correlation,
+                               TrafficClass traffic) {
   spares_.hurry(session.number);  // A late ping or pong would make a peer seem silent.
+  send(session, {{.kind = kind, .traffic = traffic, .correlation = correlation}});
+}
+
+void FrameSender::say_closed(const TunnelEnd& end) {
+  auto* session = sessions_.find(end.session);
+  if (session != nullptr && session->peer) {
+    send_control(*session, FrameKind::tunnel_closed, end.tunnel, TrafficClass::bulk);
+  }
 }
 
 /// A lost packet holds up everything behind it for a round trip, so on a slow line fewer and fuller
 /// packets arrive sooner than many small ones.
-void LinkMachine::flush(LinkSession& session) {
+void FrameSender::flush(LinkSession& session) {
   if (!session.batch_at || session.outbox.bytes() >= batch_bytes_max) {
     send_waiting(session);
   }
 }
 
-void LinkMachine::send_waiting(LinkSession& session) {
+void FrameSender::pace(LinkSession& session, bool is_slow, Instant now) {
+  if (session.batch_at ? *session.batch_at <= now : is_slow) {
+    session.batch_at = is_slow ? std::optional(now + limits_.batch_period) : std::nullopt;
+    send_waiting(session);
+    spares_.hurry(session.number);
+  }
+}
+
+void FrameSender::send_waiting(LinkSession& session) {
   const auto most = session.via ? limits_.tunnel_window : limits_.unsent_max;
   Bytes out;
   while (session.channel.proven() && session.unsent + out.size() < most) {
@@ -60,19 +91,16 @@ void LinkMachine::send_waiting(LinkSession& session) {
   balance(session);
 }
 
-void LinkMachine::mark_window(LinkSession& session, Bytes& out) const {
+void FrameSender::mark_window(LinkSession& session, Bytes& out) const {
   const auto sent = session.sent + out.size();
   if (!session.via || sent - session.marked < limits_.tunnel_window / marks_per_window) {
     return;
   }
-  FrameHeader ping;
-  ping.kind = FrameKind::ping;
-  ping.correlation = sent;
-  session.channel.send(ping, {}, out);
+  session.channel.send({.kind = FrameKind::ping, .correlation = sent}, {}, out);
   session.marked = sent;
 }
 
-void LinkMachine::transmit(LinkSession& session, Bytes bytes) {
+void FrameSender::transmit(LinkSession& session, Bytes bytes) {
   spares_.sent(session.number, session.sent, bytes);
   session.unsent += bytes.size();
   session.sent += bytes.size();
@@ -85,7 +113,7 @@ void LinkMachine::transmit(LinkSession& session, Bytes bytes) {
     }
     return;
   }
-  auto* around = find(session.via->session);
+  auto* around = sessions_.find(session.via->session);
   if (around == nullptr) {
     HEARTH_PROBE(true, "link: a tunnel sends into a session that closes");
     return;  // it is closing, and this session with it
@@ -94,39 +122,56 @@ void LinkMachine::transmit(LinkSession& session, Bytes bytes) {
   while (!rest.empty()) {
     const auto part = rest.first(std::min(rest.size(), ChannelMachine::body_bytes_max));
     rest = rest.subspan(part.size());
-    FrameHeader header;
-    header.kind = FrameKind::tunnel;
-    header.traffic = TrafficClass::bulk;
-    header.correlation = session.via->tunnel;
-    push(*around, OutFrame{header, {}, Bytes(part.begin(), part.end())});
+    around->outbox.push(tunnel_frame(FrameKind::tunnel, session.via->tunnel, part));
   }
   flush(*around);
 }
 
+void FrameSender::on_written(LinkSession& session, std::size_t unsent, Instant now) {
+  // The kernel takes a ping even if the peer hangs, so only progress on a backlog counts.
+  const bool has_backlog = unsent > 0 || session.outbox.bytes() > 0;
+  if (unsent < session.unsent && has_backlog) {
+    session.heard = now;  // it takes what we send
+  }
+  session.unsent = unsent;
+  flush(session);
+}
+
+void FrameSender::on_ping(LinkSession& session, std::uint64_t correlation) {
+  if (session.via && session.paused) {
+    HEARTH_PROBE(true, "link: a tunnel owes a pong");
+    session.pong_owed = correlation;
+    return;
+  }
+  pong(session, correlation);
+}
+
+void FrameSender::on_pong(LinkSession& session, std::uint64_t correlation) {
+  if (session.via && correlation <= session.sent && session.sent - correlation < session.unsent) {
+    session.unsent = session.sent - correlation;
+    flush(session);
+  }
+}
+
 /// In a tunnel it goes past the window: what opens the other side's must not wait for our own,
 /// whose pong the other side may owe until it has sent what it has.
-void LinkMachine::pong(LinkSession& session, std::uint64_t correlation) {
+void FrameSender::pong(LinkSession& session, std::uint64_t correlation) {
   if (!session.via) {
-    push_frame(session, FrameKind::pong, correlation, TrafficClass::command);
-    return flush(session);
+    return send_control(session, FrameKind::pong, correlation);
   }
-  FrameHeader header;
-  header.kind = FrameKind::pong;
-  header.traffic = TrafficClass::command;
-  header.correlation = correlation;
   Bytes out;
-  session.channel.send(header, {}, out);
+  session.channel.send({.kind = FrameKind::pong, .correlation = correlation}, {}, out);
   transmit(session, std::move(out));
   balance(session);
 }
 
 /// Stops taking requests from a peer that does not take answers.
-void LinkMachine::balance(LinkSession& session) {
+void FrameSender::balance(LinkSession& session) {
   const auto backlog = session.backlog();
   if (!session.paused && backlog > limits_.backlog_high) {
     session.paused = true;
     HEARTH_PROBE(true, "link: reading pauses for back-pressure");
-    count(LinkCount::paused);
+    outputs_.emplace_back(Counted{LinkCount::paused});
     if (!session.via) {
       outputs_.emplace_back(PauseReading{session.number});
     }
@@ -138,43 +183,6 @@ void LinkMachine::balance(LinkSession& session) {
       pong(session, *std::exchange(session.pong_owed, std::nullopt));
     }
   }
-}
-
-void LinkMachine::send_gossip(Instant now) {
-  for (auto& [number, frame] : gossip_.take_frames(now)) {
-    auto& session = sessions_.at(number);
-    push(session, std::move(frame));
-    flush(session);
-  }
-}
-
-void LinkMachine::ask_time(const LinkTime& at) {
-  const auto request = is_listed(self_.role)
-                           ? std::nullopt
-                           : time_sync_.start_round(at, is_at_rest_ || idle_.is_unused);
-  if (!request) {
-    return;
-  }
-  for (auto& [number, session] : sessions_) {
-    if (session.tells_time) {
-      push(session, *request);
-      flush(session);
-    }
-  }
-}
-
-void LinkMachine::written(std::uint64_t connection, std::size_t unsent, const LinkTime& at) {
-  auto* session = find(connection);
-  if (session == nullptr) {
-    return spares_.written(connection, unsent);
-  }
-  // The kernel takes a ping even if the peer hangs, so only progress on a backlog counts.
-  const bool has_backlog = unsent > 0 || session->outbox.bytes() > 0;
-  if (unsent < session->unsent && has_backlog) {
-    session->heard = at.now;  // it takes what we send
-  }
-  session->unsent = unsent;
-  flush(*session);
 }
 
 }  // namespace hearth::link

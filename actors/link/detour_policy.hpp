@@ -1,0 +1,49 @@
+#pragma once
+
+#include "actors/link/session_table.hpp"
+#include "actors/link/tunnel_table.hpp"
+
+#include <cstdint>
+#include <optional>
+#include <set>
+
+namespace hearth::link {
+
+/// DetourPolicy decides when a home that cannot reach a directory calls it through each of its
+/// super-peers in turn, and which such calls a super-peer carries. The channel is that of a
+/// connection of its own, so a super-peer can neither read nor change what the directory says.
+///
+/// A home calls `on_dial` for each direct try. When one fails it opens `next_tunnel`, calls
+/// `on_detour` for the new session, and then `remove` for the failed one. It is pure.
+class DetourPolicy {
+ public:
+  DetourPolicy(Role role, const LinkLimits& limits, SessionTable& sessions)
+      : role_(role), limits_(limits), sessions_(sessions) {}
+
+  /// `attempt` counts the tries to reach a node of role `callee`, from 0.
+  void on_dial(std::uint64_t session, Role callee, std::uint32_t attempt);
+  void on_detour(std::uint64_t session) { calls_.insert(session); }
+  void remove(std::uint64_t session) { calls_.erase(session); }
+
+  /// For any unproven session. A try that nobody answers ends early if a super-peer can carry the
+  /// next one.
+  [[nodiscard]] Instant handshake_deadline(const LinkSession& session) const;
+  /// The tunnel for the table's next session, if the try that has `failed` is to go on.
+  [[nodiscard]] std::optional<TunnelEnd> next_tunnel(const LinkSession& failed) const;
+  /// A detour that is to end, so that the direct way is tried again.
+  [[nodiscard]] std::optional<std::uint64_t> expired(Instant now) const;
+
+  /// Whether a super-peer lets a home open one more detour, at `end`.
+  [[nodiscard]] static bool admits(const TunnelEnd& end, const TunnelTable& tunnels);
+  [[nodiscard]] bool may_forward_to(const LinkSession& directory) const;
+
+ private:
+  [[nodiscard]] const LinkSession* next_carrier(const LinkSession& tried) const;
+
+  Role role_;
+  const LinkLimits& limits_;
+  SessionTable& sessions_;
+  std::set<std::uint64_t> calls_;  ///< The sessions that a super-peer carries, or may carry next.
+};
+
+}  // namespace hearth::link

@@ -1,0 +1,128 @@
+#include "actors/link/failure_detector.hpp"
+
+#include "messages/base/probe.hpp"
+#include "messages/envelope/header.hpp"
+
+#include <algorithm>
+
+namespace hearth::link {
+
+namespace {
+
+bool opens_a_tunnel(const Envelope& request) {
+  const auto header = header_of(request);
+  return header && header.value().kind == MessageKind::open_tunnel;
+}
+
+}  // namespace
+
+void FailureDetector::add(const LinkSession& session) {
+  const bool between_directories =
+      role_ == Role::directory && session.peer->role == Role::directory;
+  const bool to_a_server = role_ == Role::client && is_listed(session.peer->role);
+  if (between_directories || to_a_server) {
+    probes_.emplace(session.number, PeerProbe(session.peer->round_trip));
+  }
+}
+
+/// A client's user waits for directories, for tunnels and for their pages. Tickets are renewed in
+/// the background, which is no reason to probe.
+void FailureDetector::on_request(LinkSession& session, const RequestTable::Departure& request,
+                                 Instant now) {
+  if (session.peer->role == Role::directory) {
+    session.used_at = now;
+  } else if (session.via && request.header.traffic == TrafficClass::bulk) {
+    if (auto* outer = sessions_.find(session.via->session)) {
+      outer->used_at = now;
+    }
+  }
+  if (role_ == Role::client && opens_a_tunnel(request.envelope)) {
+    session.used_at = now;
+  }
+}
+
+void FailureDetector::on_ping(const LinkSession& session, Instant now) {
+  if (const auto probe = probes_.find(session.number); probe != probes_.end()) {
+    probe->second.sent(session.sent, now);
+  }
+}
+
+std::optional<PeerHealth> FailureDetector::on_pong(const LinkSession& session,
+                                                   std::uint64_t correlation, Instant now) {
+  const auto probe = probes_.find(session.number);
+  if (probe == probes_.end()) {
+    return std::nullopt;
+  }
+  probe->second.answered(correlation, now);
+  return report(session, probe->second, now);
+}
+
+FailureDetector::Finding FailureDetector::check(const LinkSession& session, bool is_at_rest,
+                                                Instant now) {
+  auto& probe = probes_.at(session.number);
+  return {
+      .health = report(session, probe, now),
+      // Pings that are nearly due go now, so that one wake-up serves all sessions.
+      .needs_ping = probe_due(session, probe, is_at_rest) <= now + limits_.probe_period / 4,
+      .needs_batches = role_ == Role::directory && probe.round_trip() >= limits_.slow_round_trip,
+      // Spares are opened on a healthy line, because during a fault their handshakes take too long.
+      .needs_spares = session.dialled && probe.round_trip() >= limits_.spare_round_trip,
+  };
+}
+
+Instant FailureDetector::wake_at(bool is_at_rest) const {
+  auto wake = Instant::max();
+  for (const auto& [number, probe] : probes_) {
+    const auto& session = sessions_.at(number);
+    const auto due = probe_due(session, probe, is_at_rest);
+    wake = std::min({wake, due, session.batch_at.value_or(Instant::max())});
+    // A client at rest does not wake up to judge its keep-alives.
+    const bool is_judged = !is_at_rest || due != Instant::max();
+    if (is_judged && !probe.is_silent()) {
+      wake = std::min(wake, silent_at(session, probe));
+    }
+  }
+  return wake;
+}
+
+Instant FailureDetector::probe_due(const LinkSession& session, const PeerProbe& probe,
+                                   bool is_at_rest) const {
+  if (role_ == Role::directory) {
+    return std::max(probe.last_sent(), session.up_since) + limits_.probe_period;
+  }
+  if (!session.used_at) {
+    return Instant::max();
+  }
+  const auto quiet_since = std::max(probe.last_sent(), session.heard);
+  if (is_at_rest) {
+    const bool waits = requests_.usage_of(session.peer->node).in_flight > 0;
+    return waits ? std::max(quiet_since, *session.used_at) + limits_.probe_period : Instant::max();
+  }
+  const bool is_in_use = quiet_since < *session.used_at + limits_.probe_after_use;
+  // A session that is never quiet is still measured now and then, because its route may change.
+  constexpr int busy_periods = 12;
+  const auto busy_due =
+      std::max(probe.last_sent(), session.up_since) + busy_periods * limits_.probe_period;
+  return is_in_use ? std::min(quiet_since + limits_.probe_period, busy_due) : Instant::max();
+}
+
+/// Only a pong shows a directory that both directions work. To a client any byte shows it, because
+/// servers send it little but answers, and a pong may queue behind a large page.
+Instant FailureDetector::silent_at(const LinkSession& session, const PeerProbe& probe) const {
+  if (role_ != Role::directory) {
+    return probe.overdue_at(limits_.client_patience, session.heard);
+  }
+  return probe.overdue_at(std::max(limits_.directory_patience, 4 * probe.round_trip()), {});
+}
+
+std::optional<PeerHealth> FailureDetector::report(const LinkSession& session, PeerProbe& probe,
+                                                  Instant now) const {
+  const bool is_silent = now >= silent_at(session, probe);
+  if (!probe.update(is_silent)) {
+    return std::nullopt;
+  }
+  HEARTH_PROBE(is_silent, "link: a pong is overdue");
+  return PeerHealth{session.peer->node, session.number, probe.round_trip(), is_silent};
+}
+
+}  // namespace hearth::link

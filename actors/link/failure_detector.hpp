@@ -1,0 +1,61 @@
+#pragma once
+
+#include "actors/link/peer_probe.hpp"
+#include "actors/link/request_table.hpp"
+#include "actors/link/session_table.hpp"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+
+namespace hearth::link {
+
+/// FailureDetector probes the sessions that a failover depends on: those between directories, and
+/// those of a client with the servers that it is using. It reports an overdue pong long before
+/// `KeepAlive` closes the session. The link calls `add` and `remove` as proven sessions come and
+/// go, the `on_` methods for their traffic, and `check` for each of `probes` at `wake_at`. It is
+/// pure.
+class FailureDetector {
+ public:
+  FailureDetector(Role role, const LinkLimits& limits, SessionTable& sessions,
+                  const RequestTable& requests)
+      : role_(role), limits_(limits), sessions_(sessions), requests_(requests) {}
+
+  /// Ignores a session that no failover depends on.
+  void add(const LinkSession& session);
+  void remove(std::uint64_t session) { probes_.erase(session); }
+
+  void on_request(LinkSession& session, const RequestTable::Departure& request, Instant now);
+  /// Call it before the ping is sent.
+  void on_ping(const LinkSession& session, Instant now);
+  /// Returns the peer's health if that has changed.
+  [[nodiscard]] std::optional<PeerHealth> on_pong(const LinkSession& session,
+                                                  std::uint64_t correlation, Instant now);
+
+  struct Finding {
+    std::optional<PeerHealth> health;  ///< Set if it has changed.
+    bool needs_ping = false;
+    bool needs_batches = false;
+    bool needs_spares = false;
+  };
+  [[nodiscard]] Finding check(const LinkSession& session, bool is_at_rest, Instant now);
+  /// By session.
+  [[nodiscard]] const std::map<std::uint64_t, PeerProbe>& probes() const { return probes_; }
+  /// When a ping, a verdict or the batch of a probed session is due.
+  [[nodiscard]] Instant wake_at(bool is_at_rest) const;
+
+ private:
+  [[nodiscard]] Instant probe_due(const LinkSession& session, const PeerProbe& probe,
+                                  bool is_at_rest) const;
+  [[nodiscard]] Instant silent_at(const LinkSession& session, const PeerProbe& probe) const;
+  [[nodiscard]] std::optional<PeerHealth> report(const LinkSession& session, PeerProbe& probe,
+                                                 Instant now) const;
+
+  Role role_;
+  const LinkLimits& limits_;
+  SessionTable& sessions_;
+  const RequestTable& requests_;
+  std::map<std::uint64_t, PeerProbe> probes_;
+};
+
+}  // namespace hearth::link

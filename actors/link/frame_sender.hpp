@@ -1,0 +1,69 @@
+#pragma once
+
+#include "actors/link/link_output.hpp"
+#include "actors/link/session_table.hpp"
+#include "actors/link/spare_table.hpp"
+#include "actors/link/tunnel_table.hpp"
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+namespace hearth::link {
+
+/// FrameSender is the flow control of a link. It seals what waits in a session's outbox as far as
+/// the window allows, hands it to the wire or to the session that carries the tunnel, and pauses
+/// reading from a peer that takes too little. A session begins with `hello` or `welcome`, and
+/// `send` may follow once it is proven. `on_written` opens the window of a connection, and
+/// `on_pong` that of a tunnel. The windows are kept in the sessions, to save each frame a look-up.
+/// It never ends a session, and it is pure.
+class FrameSender {
+ public:
+  /// All of these outlive the sender. What it wants done is appended to `outputs`.
+  FrameSender(const LinkLimits& limits, SessionTable& sessions, TunnelTable& tunnels,
+              SpareTable& spares, std::vector<LinkOutput>& outputs)
+      : limits_(limits),
+        sessions_(sessions),
+        tunnels_(tunnels),
+        spares_(spares),
+        outputs_(outputs) {}
+
+  void hello(LinkSession& session, const std::optional<SessionTag>& spare_of = std::nullopt);
+  /// Does nothing for a session that we dialled.
+  void welcome(LinkSession& session, const LinkTime& at);
+  /// Sends bytes as they are, past the outbox and the window.
+  void transmit(LinkSession& session, Bytes bytes);
+
+  void send(LinkSession& session, OutFrame frame);
+  /// Sends a frame that has no body.
+  void send_control(LinkSession& session, FrameKind kind, std::uint64_t correlation,
+                    TrafficClass traffic = TrafficClass::command);
+  /// Tells the neighbour at `end`, if it is still there, that the tunnel is over.
+  void say_closed(const TunnelEnd& end);
+  /// Sends what waits in the outbox, unless it is to wait for the next batch.
+  void flush(LinkSession& session);
+  /// Begins or ends batching, and sends a batch that is due. Call it again at `session.batch_at`.
+  void pace(LinkSession& session, bool is_slow, Instant now);
+
+  void on_written(LinkSession& session, std::size_t unsent, Instant now);
+  void on_ping(LinkSession& session, std::uint64_t correlation);
+  void on_pong(LinkSession& session, std::uint64_t correlation);
+
+ private:
+  void send_waiting(LinkSession& session);
+  void mark_window(LinkSession& session, Bytes& out) const;
+  void pong(LinkSession& session, std::uint64_t correlation);
+  void balance(LinkSession& session);
+
+  const LinkLimits& limits_;
+  SessionTable& sessions_;
+  TunnelTable& tunnels_;
+  SpareTable& spares_;
+  std::vector<LinkOutput>& outputs_;
+};
+
+/// A frame of kind `tunnel` or `detour`. Both have one class, so neither overtakes the other.
+[[nodiscard]] OutFrame tunnel_frame(FrameKind kind, std::uint64_t tunnel, BytesView body);
+
+}  // namespace hearth::link
