@@ -2,12 +2,24 @@
 set(CAPNPC_SRC_PREFIX "${CMAKE_SOURCE_DIR}")
 set(CAPNPC_OUTPUT_DIR "${CMAKE_BINARY_DIR}/generated")
 file(MAKE_DIRECTORY "${CAPNPC_OUTPUT_DIR}")
-capnp_generate_cpp(schema_sources schema_headers
+set(schemas
   schema/client.capnp schema/directory.capnp schema/envelope.capnp schema/home.capnp
   schema/account_page.capnp schema/relay.capnp schema/replication.capnp schema/usage.capnp
   schema/library.capnp schema/personal.capnp schema/edge.capnp schema/access.capnp
   schema/fleet.capnp schema/path.capnp
   schema/avatar.capnp schema/suspension.capnp)
+capnp_generate_cpp(schema_sources schema_headers ${schemas})
+
+# The codecs are generated from the schemas' annotations.
+list(TRANSFORM schemas PREPEND messages/ OUTPUT_VARIABLE schema_paths)
+list(TRANSFORM schema_headers REPLACE "capnp\\.h$" codec.h OUTPUT_VARIABLE codec_headers)
+set(codec_source "${CAPNPC_OUTPUT_DIR}/messages/schema/codecs.cpp")
+add_custom_command(OUTPUT "${codec_source}" ${codec_headers}
+  COMMAND python3 -B messages/schema/generate_codecs.py "${CAPNP_EXECUTABLE}"
+    "${CAPNP_INCLUDE_DIRECTORY}" "${CAPNPC_OUTPUT_DIR}" ${schema_paths}
+  DEPENDS schema/generate_codecs.py schema/codec.capnp ${schemas}
+  WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}" COMMENT "Generating the codecs" VERBATIM)
+add_custom_target(generated_headers DEPENDS ${schema_headers} ${codec_headers})  # For ./dev lint.
 
 # Generated code, apart: as a system header it does not meet our warnings.
 add_library(hearth_schema STATIC ${schema_sources} ${schema_headers})
@@ -20,12 +32,12 @@ hearth_layer(messages FOLDER messages
   SOURCES
     base/check.cpp base/error.cpp base/fixed_bytes.cpp base/nearest_key.cpp base/probe.cpp
     base/text.cpp
-    client/client_codec.cpp directory/chain_event.cpp directory/claim_codec.cpp
+    directory/chain_event.cpp
     directory/directory_codec.cpp directory/group_map.cpp directory/pairing_code.cpp
-    directory/pairing_codec.cpp directory/pairing_link.cpp directory/presence_codec.cpp
+    directory/pairing_link.cpp directory/presence_codec.cpp
     directory/share_codec.cpp directory/usage_codec.cpp
     home/home_codec.cpp home/film_codec.cpp
-    home/home_event_codec.cpp home/sealed_request.cpp relay/relay_codec.cpp
+    home/home_event_codec.cpp home/sealed_request.cpp
     envelope/envelope.cpp envelope/field_reader.cpp envelope/header_codec.cpp
     envelope/message_kind.cpp envelope/wire_codec.cpp
     link/frame.cpp
@@ -38,17 +50,17 @@ hearth_layer(messages FOLDER messages
     seal/noise_symmetric.cpp seal/random.cpp seal/recovery_key.cpp seal/short_hash.cpp
     seal/signed_body.cpp seal/stream_keys.cpp seal/ticket.cpp seal/wire_bytes.cpp
     seal/folder_id.cpp
-    directory/account_page_codec.cpp seal/password.cpp
+    seal/password.cpp
     replication/export_header.cpp seal/sealed_secret.cpp
     link/list_download.cpp seal/sign_up.cpp
     base/outside_text.cpp base/user_folders.cpp
     base/names.cpp
-    home/library_codec.cpp home/library_question.cpp home/personal_codec.cpp
+    home/library_codec.cpp home/library_question.cpp
     base/legacy_text.cpp base/language.cpp home/film_streams_codec.cpp
     edge/edge_codec.cpp edge/home_name.cpp seal/edge_permit.cpp edge/renewal_schedule.cpp
     home/access_codec.cpp seal/md5.cpp
-    directory/avatar_codec.cpp directory/avatar_image.cpp directory/suspension_codec.cpp
-    fleet/fleet_codec.cpp seal/join_token.cpp
+    directory/avatar_image.cpp directory/suspension_codec.cpp
+    seal/join_token.cpp
     seal/node_list_rules.cpp
     base/address_range.cpp home/path_codec.cpp home/path_beacon.cpp
     seal/aes_gcm.cpp seal/media_frames.cpp
@@ -87,14 +99,12 @@ hearth_layer(messages FOLDER messages
     base/address_range.hpp home/path_messages.hpp home/path_beacon.hpp
     seal/aes_gcm.hpp seal/media_frames.hpp
   INTERNAL
-    directory/directory_codec.hpp directory/usage_codec.hpp home/home_codec.hpp
     home/film_streams_codec.hpp
-    home/film_codec.hpp
-    replication/member_codec.hpp
     envelope/envelope_access.hpp envelope/field_reader.hpp envelope/field_writer.hpp
     envelope/wire_codec.hpp
     seal/node_list_codec.hpp seal/noise_nonce.hpp seal/noise_pattern.hpp seal/noise_symmetric.hpp
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
   PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC PkgConfig::CRYPTO)
+target_sources(hearth_messages PRIVATE "${codec_source}")
 hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp seal/md5.cpp
   seal/certificate.cpp seal/ticket.cpp)

@@ -1,7 +1,5 @@
 #include "messages/base/little_endian.hpp"
-#include "messages/directory/presence_messages.hpp"
-#include "messages/envelope/wire_codec.hpp"
-#include "messages/schema/directory.capnp.h"
+#include "messages/schema/directory.codec.h"
 
 namespace hearth {
 
@@ -22,29 +20,24 @@ void PresenceDigest::remove(const NodeId& home) {
 using directory::PresenceDigest;
 using directory::ReportPresence;
 
-template <>
-struct Codec<ReportPresence> {
-  using Wire = wire::ReportPresence;
-  static void write(Wire::Builder to, const ReportPresence& from) {
-    to.setEpoch(from.epoch);
-    to.setComplete(from.complete);
-    write_ids(to.initArrivals(count_of(from.arrivals)), from.arrivals);
-    write_ids(to.initDepartures(count_of(from.departures)), from.departures);
-    if (from.all) {
-      to.setHasAll(true);
-      to.setAllCount(from.all->count);
-      to.setAllSum(from.all->sum);
-    }
+void Codec<ReportPresence>::write(Wire::Builder to, const ReportPresence& from) {
+  to.setEpoch(from.epoch);
+  to.setComplete(from.complete);
+  write_ids(to.initArrivals(count_of(from.arrivals)), from.arrivals);
+  write_ids(to.initDepartures(count_of(from.departures)), from.departures);
+  if (from.all) {
+    to.setHasAll(true);
+    to.setAllCount(from.all->count);
+    to.setAllSum(from.all->sum);
   }
-  static ReportPresence read(Wire::Reader from, FieldReader& in) {
-    return {from.getEpoch(), from.getComplete(),
-            in.ids<NodeId>(from.getArrivals(), limits::presence_homes_max, "arrivals"),
-            in.ids<NodeId>(from.getDepartures(), limits::presence_homes_max, "departures"),
-            from.getHasAll() ? std::optional(PresenceDigest{from.getAllCount(), from.getAllSum()})
-                             : std::nullopt};
-  }
-};
+}
 
-HEARTH_MESSAGE_CODEC(ReportPresence);
+ReportPresence Codec<ReportPresence>::read(Wire::Reader from, FieldReader& in) {
+  return {from.getEpoch(), from.getComplete(),
+          in.ids<NodeId>(from.getArrivals(), limits::presence_homes_max, "arrivals"),
+          in.ids<NodeId>(from.getDepartures(), limits::presence_homes_max, "departures"),
+          from.getHasAll() ? std::optional(PresenceDigest{from.getAllCount(), from.getAllSum()})
+                           : std::nullopt};
+}
 
 }  // namespace hearth

@@ -1,6 +1,6 @@
 #pragma once
 // The border between plain structs and Cap'n Proto. Every message struct has a
-// `static constexpr MessageKind kind` and a codec in its folder; readers and builders stop there.
+// `static constexpr MessageKind kind` and a codec from its schema; readers and builders stop there.
 
 #include "messages/envelope/header.hpp"
 

@@ -85,13 +85,4 @@ Result<Header> header_of(const Envelope& envelope) {
   }
 }
 
-template <>
-struct Codec<Accepted> {
-  using Wire = wire::Accepted;
-  static void write(Wire::Builder, const Accepted&) {}
-  static Accepted read(Wire::Reader, FieldReader&) { return {}; }
-};
-
-HEARTH_MESSAGE_CODEC(Accepted);
-
 }  // namespace hearth

@@ -1,7 +1,6 @@
 #pragma once
-// The bodies of envelope/codec.hpp's templates. A domain's codec file specialises `Codec` for its
-// structs and then instantiates: HEARTH_MESSAGE_CODEC for what travels in envelopes (and alone),
-// HEARTH_RECORD_CODEC for what is only ever encoded alone.
+// The bodies of envelope/codec.hpp's templates. The generated codecs.cpp instantiates them for the
+// structs that the schemas mark as messages or records.
 
 #include "messages/base/limits.hpp"
 #include "messages/envelope/codec.hpp"
@@ -125,13 +124,3 @@ Result<Message> decode(BytesView bytes) {
 }
 
 }  // namespace hearth
-
-// At namespace hearth.
-#define HEARTH_RECORD_CODEC(Record)     \
-  template Bytes encode(const Record&); \
-  template Result<Record> decode(BytesView)
-
-#define HEARTH_MESSAGE_CODEC(Message)                    \
-  template Envelope pack(const Header&, const Message&); \
-  template Result<Message> unpack(const Envelope&);      \
-  HEARTH_RECORD_CODEC(Message)

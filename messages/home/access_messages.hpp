@@ -26,6 +26,7 @@ enum class GrantKind : std::uint8_t {
 };
 
 inline constexpr std::size_t person_folders_max = 64;
+inline constexpr std::size_t shown_grants_max = 2000;
 
 /// Grant is the permission of somebody without a device key to use a home. Times are Unix time.
 struct Grant {

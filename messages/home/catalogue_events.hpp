@@ -103,4 +103,8 @@ struct CatalogueSnapshot {
   friend bool operator==(const CatalogueSnapshot&, const CatalogueSnapshot&) = default;
 };
 
+/// Of a list in a snapshot. The smallest element takes 32 bytes: a snapshot that is not too large
+/// has no list that is too long, and memory stays in proportion to what was read.
+inline constexpr std::size_t snapshot_list_max = CatalogueSnapshot::encoded_bytes_max / 32;
+
 }  // namespace hearth::home

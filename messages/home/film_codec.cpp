@@ -1,7 +1,4 @@
-#include "messages/home/film_codec.hpp"
-
-#include "messages/base/limits.hpp"
-#include "messages/envelope/field_writer.hpp"
+#include "messages/schema/library.codec.h"
 
 namespace hearth {
 
@@ -48,31 +45,6 @@ home::SeriesFolder Codec<home::SeriesFolder>::read(Wire::Reader from, FieldReade
       .year = from.getYear(),
       .plot = in.text(from.getPlot(), home::plot_bytes_max, "plot"),
       .genre = in.text(from.getGenre(), limits::title_bytes_max, "genre"),
-  };
-}
-
-void Codec<home::FilmContext>::write(Wire::Builder to, const home::FilmContext& from) {
-  to.setSeries(data_or_none(from.series));
-  to.setSeason(data_or_none(from.season));
-  to.setNext(data_or_none(from.next));
-  to.setMotion(data_or_none(from.motion));
-  to.setPoster(data_or_none(from.poster));
-  to.setBackdrop(data_or_none(from.backdrop));
-  to.setEpisodeCount(from.episode_count);
-  to.setWatchedCount(from.progress.watched_count);
-  to.setUpNext(data_or_none(from.progress.up_next));
-}
-
-home::FilmContext Codec<home::FilmContext>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .series = in.id_or_zero<ItemId>(from.getSeries(), "series"),
-      .season = in.id_or_zero<ItemId>(from.getSeason(), "season"),
-      .next = in.id_or_zero<ItemId>(from.getNext(), "next"),
-      .motion = in.id_or_zero<ItemId>(from.getMotion(), "motion"),
-      .poster = in.id_or_zero<ItemId>(from.getPoster(), "poster"),
-      .backdrop = in.id_or_zero<ItemId>(from.getBackdrop(), "backdrop"),
-      .episode_count = from.getEpisodeCount(),
-      .progress = {from.getWatchedCount(), in.id_or_zero<ItemId>(from.getUpNext(), "up_next")},
   };
 }
 

@@ -1,38 +1,6 @@
 #include "messages/home/film_streams_codec.hpp"
 
-#include "messages/base/limits.hpp"
-#include "messages/envelope/field_writer.hpp"
-
-namespace hearth {
-
-template <>
-struct Codec<home::SoundTrack> {
-  using Wire = wire::SoundTrack;
-  static void write(Wire::Builder to, const home::SoundTrack& from) {
-    to.setLanguage(text_of(from.language));
-    to.setTitle(text_of(from.title));
-    to.setCodec(text_of(from.codec));
-    to.setStream(from.stream);
-    to.setChannels(from.channels);
-    to.setSampleRateHz(from.sample_rate_hz);
-    to.setIsDefault(from.is_default);
-    to.setIsCommentary(from.is_commentary);
-  }
-  static home::SoundTrack read(Wire::Reader from, FieldReader& in) {
-    return {
-        .language = in.text(from.getLanguage(), limits::name_bytes_max, "language"),
-        .title = in.text(from.getTitle(), limits::name_bytes_max, "title"),
-        .codec = in.text(from.getCodec(), limits::name_bytes_max, "codec"),
-        .stream = from.getStream(),
-        .channels = from.getChannels(),
-        .sample_rate_hz = from.getSampleRateHz(),
-        .is_default = from.getIsDefault(),
-        .is_commentary = from.getIsCommentary(),
-    };
-  }
-};
-
-namespace home {
+namespace hearth::home {
 
 namespace {
 
@@ -103,6 +71,4 @@ std::size_t film_streams_bytes_max(const ItemDetails& details) {
   return bytes;
 }
 
-}  // namespace home
-
-}  // namespace hearth
+}  // namespace hearth::home

@@ -2,7 +2,7 @@
 // The sound tracks, picture subtitles and picture traits of `ItemDetails`, which share one pointer
 // on the wire so that they cost other items almost nothing.
 
-#include "messages/home/home_codec.hpp"
+#include "messages/schema/library.codec.h"
 
 #include <cstddef>
 

@@ -1,8 +1,5 @@
-#include "messages/base/limits.hpp"
-#include "messages/envelope/field_writer.hpp"
-#include "messages/home/film_codec.hpp"
 #include "messages/home/film_streams_codec.hpp"
-#include "messages/home/home_codec.hpp"
+#include "messages/schema/library.codec.h"
 
 #include <algorithm>
 
@@ -56,52 +53,6 @@ TextTags read_tags(wire::ItemDetails::Reader from, FieldReader& in) {
 }
 
 }  // namespace
-
-void Codec<Subtitle>::write(Wire::Builder to, const Subtitle& from) {
-  to.setLanguage(text_of(from.language));
-  to.setTitle(text_of(from.title));
-  to.setIsExternal(from.is_external);
-  to.setStream(from.stream);
-  to.setIsForced(from.is_forced);
-  to.setIsDefault(from.is_default);
-  to.setIsForDeaf(from.is_for_deaf);
-}
-
-Subtitle Codec<Subtitle>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .language = in.text(from.getLanguage(), limits::name_bytes_max, "language"),
-      .title = in.text(from.getTitle(), limits::name_bytes_max, "title"),
-      .is_external = from.getIsExternal(),
-      .stream = from.getStream(),
-      .is_forced = from.getIsForced(),
-      .is_default = from.getIsDefault(),
-      .is_for_deaf = from.getIsForDeaf(),
-  };
-}
-
-template <>
-struct Codec<Chapter> {
-  using Wire = wire::Chapter;
-  static void write(Wire::Builder to, const Chapter& from) {
-    to.setStartMs(from.start_ms);
-    to.setTitle(text_of(from.title));
-  }
-  static Chapter read(Wire::Reader from, FieldReader& in) {
-    return {from.getStartMs(), in.text(from.getTitle(), limits::name_bytes_max, "title")};
-  }
-};
-
-template <>
-struct Codec<AlbumDisc> {
-  using Wire = wire::AlbumDisc;
-  static void write(Wire::Builder to, const AlbumDisc& from) {
-    to.setNumber(from.number);
-    to.setTitle(text_of(from.title));
-  }
-  static AlbumDisc read(Wire::Reader from, FieldReader& in) {
-    return {from.getNumber(), in.text(from.getTitle(), limits::title_bytes_max, "title")};
-  }
-};
 
 void Codec<ItemDetails>::write(Wire::Builder to, const ItemDetails& from) {
   to.setAlbumArtist(text_of(from.album_artist));
@@ -158,18 +109,6 @@ ItemDetails Codec<ItemDetails>::read(Wire::Reader from, FieldReader& in) {
   };
   read_film_streams(from, in, details);
   return details;
-}
-
-void Codec<Languages>::write(Wire::Builder to, const Languages& from) {
-  to.setSound(text_of(from.sound));
-  to.setSubtitles(text_of(from.subtitles));
-}
-
-Languages Codec<Languages>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .sound = in.text(from.getSound(), language_bytes_max, "sound"),
-      .subtitles = in.text(from.getSubtitles(), language_bytes_max, "subtitles"),
-  };
 }
 
 void Codec<PersonalMarks>::write(Wire::Builder to, const PersonalMarks& from) {
@@ -284,73 +223,6 @@ Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
       .surround = in.enumeration(from.getSurround(), Surround::ac3, "surround"),
       .starts_at_key_frame = from.getStartsAtKeyFrame(),
       .has_other_languages = from.getHasOtherLanguages(),
-  };
-}
-
-template <>
-struct Codec<SortKey> {
-  using Wire = wire::SortKey;
-  static void write(Wire::Builder to, const SortKey& from) {
-    to.setField(static_cast<wire::SortField>(from.field));
-    to.setIsDescending(from.is_descending);
-  }
-  static SortKey read(Wire::Reader from, FieldReader& in) {
-    return {
-        .field = in.enumeration(from.getField(), SortField::kind, "field"),
-        .is_descending = from.getIsDescending(),
-    };
-  }
-};
-
-void Codec<ListOptions>::write(Wire::Builder to, const ListOptions& from) {
-  to.setOffset(from.offset);
-  write_list(to.initSort(count_of(from.sort)), from.sort);
-  to.setCounts(from.counts);
-  to.setWithMissing(from.with_missing);
-  to.setForExport(from.for_export);
-  to.setRanks(from.ranks);
-  to.setLike(data_or_none(from.like));
-  to.setSeed(from.seed);
-  to.setOnlyFilters(from.only_filters);
-}
-
-ListOptions Codec<ListOptions>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .offset = from.getOffset(),
-      .sort = in.list<SortKey>(from.getSort(), sort_keys_max, "sort"),
-      .counts = from.getCounts(),
-      .with_missing = from.getWithMissing(),
-      .for_export = from.getForExport(),
-      .ranks = from.getRanks(),
-      .like = in.id_or_zero<ItemId>(from.getLike(), "like"),
-      .seed = from.getSeed(),
-      .only_filters = from.getOnlyFilters(),
-  };
-}
-
-void Codec<SkipCount>::write(Wire::Builder to, const SkipCount& from) {
-  to.setReason(text_of(from.reason));
-  to.setCount(from.count);
-}
-
-SkipCount Codec<SkipCount>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .reason = in.text(from.getReason(), limits::name_bytes_max, "reason"),
-      .count = from.getCount(),
-  };
-}
-
-void Codec<MissingFolder>::write(Wire::Builder to, const MissingFolder& from) {
-  to.setPath(text_of(from.path));
-  to.setReason(text_of(from.reason));
-  to.setItems(from.items);
-}
-
-MissingFolder Codec<MissingFolder>::read(Wire::Reader from, FieldReader& in) {
-  return {
-      .path = in.text(from.getPath(), limits::path_bytes_max, "path"),
-      .reason = in.text(from.getReason(), limits::name_bytes_max, "reason"),
-      .items = from.getItems(),
   };
 }
 

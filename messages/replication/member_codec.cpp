@@ -1,6 +1,4 @@
-#include "messages/replication/member_codec.hpp"
-
-#include "messages/envelope/wire_codec.hpp"
+#include "messages/schema/replication.codec.h"
 
 #include <algorithm>
 #include <limits>
@@ -21,30 +19,6 @@ Configuration read_members(capnp::Data::Reader from, FieldReader& in) {
 }
 
 }  // namespace
-
-template <>
-struct Codec<DescribeReplica> {
-  using Wire = wire::DescribeReplica;
-  static void write(Wire::Builder to, const DescribeReplica& from) {
-    to.setGroup(static_cast<std::uint32_t>(from.group));
-  }
-  static DescribeReplica read(Wire::Reader from, FieldReader&) {
-    return {GroupId{from.getGroup()}};
-  }
-};
-
-template <>
-struct Codec<FollowerState> {
-  using Wire = wire::FollowerState;
-  static void write(Wire::Builder to, const FollowerState& from) {
-    to.setNode(data_of(from.node));
-    to.setMatch(from.match);
-    to.setSilentMs(from.silent_ms);
-  }
-  static FollowerState read(Wire::Reader from, FieldReader& in) {
-    return {in.id<NodeId>(from.getNode(), "node"), from.getMatch(), from.getSilentMs()};
-  }
-};
 
 void Codec<ReplicaDescribed>::write(Wire::Builder to, const ReplicaDescribed& from) {
   to.setGroup(static_cast<std::uint32_t>(from.group));
@@ -99,10 +73,5 @@ void Codec<ChangeMembers>::write(Wire::Builder to, const ChangeMembers& from) {
 ChangeMembers Codec<ChangeMembers>::read(Wire::Reader from, FieldReader& in) {
   return {GroupId{from.getGroup()}, from.getMembersIndex(), read_members(from.getMembers(), in)};
 }
-
-HEARTH_MESSAGE_CODEC(DescribeReplica);
-HEARTH_MESSAGE_CODEC(ReplicaDescribed);
-HEARTH_MESSAGE_CODEC(ChangeMembers);
-HEARTH_MESSAGE_CODEC(MembersProposed);
 
 }  // namespace hearth

@@ -1,7 +1,4 @@
-#include "messages/directory/usage_codec.hpp"
-#include "messages/envelope/wire_codec.hpp"
-#include "messages/replication/member_codec.hpp"
-#include "messages/replication/operator_messages.hpp"
+#include "messages/schema/replication.codec.h"
 
 #include <utility>
 
@@ -9,70 +6,48 @@ namespace hearth {
 
 using namespace replication;  // NOLINT(google-build-using-namespace): specialisations live here.
 
-template <>
-struct Codec<DirectoryReport> {
-  using Wire = wire::DirectoryReport;
-  static void write(Wire::Builder to, const DirectoryReport& from) {
-    to.setNode(data_of(from.node));
-    if (!from.region.empty()) {
-      to.setRegion(text_of(from.region));
-    }
-    if (from.replica) {
-      Codec<ReplicaDescribed>::write(to.initReplica(), *from.replica);
-    }
+void Codec<DirectoryReport>::write(Wire::Builder to, const DirectoryReport& from) {
+  to.setNode(data_of(from.node));
+  if (!from.region.empty()) {
+    to.setRegion(text_of(from.region));
   }
-  static DirectoryReport read(Wire::Reader from, FieldReader& in) {
-    DirectoryReport report{in.id<NodeId>(from.getNode(), "node"),
-                           in.text(from.getRegion(), limits::region_bytes_max, "region"),
-                           std::nullopt};
-    if (from.isReplica()) {
-      report.replica = Codec<ReplicaDescribed>::read(from.getReplica(), in);
-    }
-    return report;
+  if (from.replica) {
+    Codec<ReplicaDescribed>::write(to.initReplica(), *from.replica);
   }
-};
+}
 
-template <>
-struct Codec<ClusterSurvey> {
-  using Wire = wire::ClusterSurvey;
-  static void write(Wire::Builder to, const ClusterSurvey& from) {
-    to.setSelf(data_of(from.self));
-    write_list(to.initDirectories(count_of(from.directories)), from.directories);
-    to.setGroups(from.groups);
+DirectoryReport Codec<DirectoryReport>::read(Wire::Reader from, FieldReader& in) {
+  DirectoryReport report{in.id<NodeId>(from.getNode(), "node"),
+                         in.text(from.getRegion(), limits::region_bytes_max, "region"),
+                         std::nullopt};
+  if (from.isReplica()) {
+    report.replica = Codec<ReplicaDescribed>::read(from.getReplica(), in);
   }
-  static ClusterSurvey read(Wire::Reader from, FieldReader& in) {
-    return {in.id<NodeId>(from.getSelf(), "self"),
-            in.list<DirectoryReport>(from.getDirectories(), ClusterSurvey::directories_max,
-                                     "directories"),
-            from.getGroups()};
-  }
-};
+  return report;
+}
 
-template <>
-struct Codec<OperatorOrder> {
-  using Wire = wire::OperatorOrder;
-  static void write(Wire::Builder to, const OperatorOrder& from) {
-    if (const auto* change = std::get_if<ChangeMembers>(&from.what)) {
-      Codec<ChangeMembers>::write(to.initChange(), *change);
-    } else if (const auto* quota = std::get_if<directory::AccountQuota>(&from.what)) {
-      Codec<directory::AccountQuota>::write(to.initQuota(), *quota);
-    } else if (std::holds_alternative<CopyLog>(from.what)) {
-      to.setCopyLog();
-    } else {
-      to.setSurvey(static_cast<std::uint32_t>(std::get<SurveyGroup>(from.what).group));
-    }
+void Codec<OperatorOrder>::write(Wire::Builder to, const OperatorOrder& from) {
+  if (const auto* change = std::get_if<ChangeMembers>(&from.what)) {
+    Codec<ChangeMembers>::write(to.initChange(), *change);
+  } else if (const auto* quota = std::get_if<directory::AccountQuota>(&from.what)) {
+    Codec<directory::AccountQuota>::write(to.initQuota(), *quota);
+  } else if (std::holds_alternative<CopyLog>(from.what)) {
+    to.setCopyLog();
+  } else {
+    to.setSurvey(static_cast<std::uint32_t>(std::get<SurveyGroup>(from.what).group));
   }
-  static OperatorOrder read(Wire::Reader from, FieldReader& in) {
-    switch (from.which()) {
-      case Wire::SURVEY: return {SurveyGroup{GroupId{from.getSurvey()}}};
-      case Wire::CHANGE: return {Codec<ChangeMembers>::read(from.getChange(), in)};
-      case Wire::QUOTA: return {Codec<directory::AccountQuota>::read(from.getQuota(), in)};
-      case Wire::COPY_LOG: return {CopyLog{}};
-    }
-    in.refuse("order", "is of a later version");
-    return {};
+}
+
+OperatorOrder Codec<OperatorOrder>::read(Wire::Reader from, FieldReader& in) {
+  switch (from.which()) {
+    case Wire::SURVEY: return {SurveyGroup{GroupId{from.getSurvey()}}};
+    case Wire::CHANGE: return {Codec<ChangeMembers>::read(from.getChange(), in)};
+    case Wire::QUOTA: return {Codec<directory::AccountQuota>::read(from.getQuota(), in)};
+    case Wire::COPY_LOG: return {CopyLog{}};
   }
-};
+  in.refuse("order", "is of a later version");
+  return {};
+}
 
 namespace {
 
@@ -98,30 +73,24 @@ struct AnswerWriter {
 
 }  // namespace
 
-template <>
-struct Codec<OperatorAnswer> {
-  using Wire = wire::OperatorAnswer;
-  static void write(Wire::Builder to, const OperatorAnswer& from) {
-    std::visit(AnswerWriter{to}, from.what);
-  }
-  static OperatorAnswer read(Wire::Reader from, FieldReader& in) {
-    switch (from.which()) {
-      case Wire::SURVEY: return {Codec<ClusterSurvey>::read(from.getSurvey(), in)};
-      case Wire::PROPOSED: return {Codec<MembersProposed>::read(from.getProposed(), in)};
-      case Wire::USAGE: return {Codec<directory::UsageShown>::read(from.getUsage(), in)};
-      case Wire::LOG_COPIED: return {LogCopied{}};
-      case Wire::FAILURE: {
-        const auto failure = from.getFailure();
-        return {Error{error_code_from(failure.getCode()),
-                      in.text(failure.getDetail(), OperatorAnswer::detail_bytes_max, "detail")}};
-      }
-    }
-    in.refuse("answer", "is of a later version");
-    return {};
-  }
-};
+void Codec<OperatorAnswer>::write(Wire::Builder to, const OperatorAnswer& from) {
+  std::visit(AnswerWriter{to}, from.what);
+}
 
-HEARTH_RECORD_CODEC(OperatorOrder);
-HEARTH_RECORD_CODEC(OperatorAnswer);
+OperatorAnswer Codec<OperatorAnswer>::read(Wire::Reader from, FieldReader& in) {
+  switch (from.which()) {
+    case Wire::SURVEY: return {Codec<ClusterSurvey>::read(from.getSurvey(), in)};
+    case Wire::PROPOSED: return {Codec<MembersProposed>::read(from.getProposed(), in)};
+    case Wire::USAGE: return {Codec<directory::UsageShown>::read(from.getUsage(), in)};
+    case Wire::LOG_COPIED: return {LogCopied{}};
+    case Wire::FAILURE: {
+      const auto failure = from.getFailure();
+      return {Error{error_code_from(failure.getCode()),
+                    in.text(failure.getDetail(), OperatorAnswer::detail_bytes_max, "detail")}};
+    }
+  }
+  in.refuse("answer", "is of a later version");
+  return {};
+}
 
 }  // namespace hearth

@@ -1,6 +1,4 @@
-#include "messages/envelope/wire_codec.hpp"
-#include "messages/replication/replication_messages.hpp"
-#include "messages/schema/replication.capnp.h"
+#include "messages/schema/replication.codec.h"
 
 #include <limits>
 #include <memory>
@@ -51,183 +49,85 @@ std::size_t replication::encoded_bytes_max(const GroupMessage& message) {
 
 // ---- bodies ----
 
-template <>
-struct Codec<SnapshotId> {
-  using Wire = wire::SnapshotId;
-  static void write(Wire::Builder to, const SnapshotId& from) {
-    to.setIndex(from.index);
-    to.setTerm(from.term);
+void Codec<Entry>::write(Wire::Builder to, const Entry& from) {
+  to.setTerm(from.term);
+  to.setKind(static_cast<wire::EntryKind>(from.kind));
+  if (from.payload) {
+    to.setPayload(data_of(*from.payload));
   }
-  static SnapshotId read(Wire::Reader from, FieldReader&) {
-    return {from.getIndex(), from.getTerm()};
-  }
-};
+}
 
-template <>
-struct Codec<Entry> {
-  using Wire = wire::Entry;
-  static void write(Wire::Builder to, const Entry& from) {
-    to.setTerm(from.term);
-    to.setKind(static_cast<wire::EntryKind>(from.kind));
-    if (from.payload) {
-      to.setPayload(data_of(*from.payload));
-    }
+Entry Codec<Entry>::read(Wire::Reader from, FieldReader& in) {
+  Entry entry;
+  entry.term = from.getTerm();
+  entry.kind = in.enumeration(from.getKind(), EntryKind::configuration, "kind");
+  auto payload = in.bytes(from.getPayload(), limits::raft_entry_bytes_max, "payload");
+  if (entry.kind != EntryKind::no_op) {
+    entry.payload = std::make_shared<const Bytes>(std::move(payload));
+  } else if (!payload.empty()) {
+    in.refuse("payload", "is that of a no-op");
   }
-  static Entry read(Wire::Reader from, FieldReader& in) {
-    Entry entry;
-    entry.term = from.getTerm();
-    entry.kind = in.enumeration(from.getKind(), EntryKind::configuration, "kind");
-    auto payload = in.bytes(from.getPayload(), limits::raft_entry_bytes_max, "payload");
-    if (entry.kind != EntryKind::no_op) {
-      entry.payload = std::make_shared<const Bytes>(std::move(payload));
-    } else if (!payload.empty()) {
-      in.refuse("payload", "is that of a no-op");
-    }
-    return entry;
-  }
-};
+  return entry;
+}
 
-template <>
-struct Codec<VoteRequest> {
-  using Wire = wire::VoteRequest;
-  static void write(Wire::Builder to, const VoteRequest& from) {
-    to.setLastIndex(from.last_index);
-    to.setLastTerm(from.last_term);
-    to.setPre(from.pre);
-    to.setTransfer(from.transfer);
-  }
-  static VoteRequest read(Wire::Reader from, FieldReader&) {
-    return {from.getLastIndex(), from.getLastTerm(), from.getPre(), from.getTransfer()};
-  }
-};
+void Codec<Append>::write(Wire::Builder to, const Append& from) {
+  to.setPrevIndex(from.prev_index);
+  to.setPrevTerm(from.prev_term);
+  to.setCommit(from.commit);
+  write_list(to.initEntries(count_of(from.entries)), from.entries);
+}
 
-template <>
-struct Codec<VoteReply> {
-  using Wire = wire::VoteReply;
-  static void write(Wire::Builder to, const VoteReply& from) {
-    to.setPre(from.pre);
-    to.setGranted(from.granted);
+Append Codec<Append>::read(Wire::Reader from, FieldReader& in) {
+  Append append{from.getPrevIndex(), from.getPrevTerm(), from.getCommit(),
+                in.list<Entry>(from.getEntries(), limits::raft_entries_max, "entries")};
+  auto index = append.prev_index;
+  if (append.entries.size() > std::numeric_limits<Index>::max() - index) {
+    in.refuse("prevIndex", "is too high");
   }
-  static VoteReply read(Wire::Reader from, FieldReader&) {
-    return {from.getPre(), from.getGranted()};
+  for (auto& entry : append.entries) {
+    entry.index = ++index;
   }
-};
+  return append;
+}
 
-template <>
-struct Codec<Append> {
-  using Wire = wire::Append;
-  static void write(Wire::Builder to, const Append& from) {
-    to.setPrevIndex(from.prev_index);
-    to.setPrevTerm(from.prev_term);
-    to.setCommit(from.commit);
-    write_list(to.initEntries(count_of(from.entries)), from.entries);
-  }
-  static Append read(Wire::Reader from, FieldReader& in) {
-    Append append{from.getPrevIndex(), from.getPrevTerm(), from.getCommit(),
-                  in.list<Entry>(from.getEntries(), limits::raft_entries_max, "entries")};
-    auto index = append.prev_index;
-    if (append.entries.size() > std::numeric_limits<Index>::max() - index) {
-      in.refuse("prevIndex", "is too high");
-    }
-    for (auto& entry : append.entries) {
-      entry.index = ++index;
-    }
-    return append;
-  }
-};
+void Codec<Heartbeat>::write(Wire::Builder to, const Heartbeat& from) {
+  to.setCommit(from.commit);
+  to.setRound(from.round);
+  to.setStamp(nanoseconds(from.confirmation.stamp));
+  to.setConfirmedIndex(from.confirmation.index);
+}
 
-template <>
-struct Codec<AppendAccepted> {
-  using Wire = wire::AppendAccepted;
-  static void write(Wire::Builder to, const AppendAccepted& from) { to.setIndex(from.index); }
-  static AppendAccepted read(Wire::Reader from, FieldReader&) { return {from.getIndex()}; }
-};
+Heartbeat Codec<Heartbeat>::read(Wire::Reader from, FieldReader&) {
+  return {from.getCommit(), from.getRound(), {instant(from.getStamp()), from.getConfirmedIndex()}};
+}
 
-template <>
-struct Codec<AppendRejected> {
-  using Wire = wire::AppendRejected;
-  static void write(Wire::Builder to, const AppendRejected& from) {
-    to.setPrevIndex(from.prev_index);
-    to.setHintIndex(from.hint_index);
-    to.setHintTerm(from.hint_term);
-  }
-  static AppendRejected read(Wire::Reader from, FieldReader&) {
-    return {from.getPrevIndex(), from.getHintIndex(), from.getHintTerm()};
-  }
-};
+void Codec<HeartbeatReply>::write(Wire::Builder to, const HeartbeatReply& from) {
+  to.setRound(from.round);
+  to.setStamp(nanoseconds(from.stamp));
+}
 
-template <>
-struct Codec<Heartbeat> {
-  using Wire = wire::Heartbeat;
-  static void write(Wire::Builder to, const Heartbeat& from) {
-    to.setCommit(from.commit);
-    to.setRound(from.round);
-    to.setStamp(nanoseconds(from.confirmation.stamp));
-    to.setConfirmedIndex(from.confirmation.index);
-  }
-  static Heartbeat read(Wire::Reader from, FieldReader&) {
-    return {
-        from.getCommit(), from.getRound(), {instant(from.getStamp()), from.getConfirmedIndex()}};
-  }
-};
+HeartbeatReply Codec<HeartbeatReply>::read(Wire::Reader from, FieldReader&) {
+  return {from.getRound(), instant(from.getStamp())};
+}
 
-template <>
-struct Codec<HeartbeatReply> {
-  using Wire = wire::HeartbeatReply;
-  static void write(Wire::Builder to, const HeartbeatReply& from) {
-    to.setRound(from.round);
-    to.setStamp(nanoseconds(from.stamp));
-  }
-  static HeartbeatReply read(Wire::Reader from, FieldReader&) {
-    return {from.getRound(), instant(from.getStamp())};
-  }
-};
+void Codec<SnapshotChunk>::write(Wire::Builder to, const SnapshotChunk& from) {
+  Codec<SnapshotId>::write(to.initId(), from.snapshot.id);
+  to.setConfiguration(data_of(encode(from.snapshot.configuration)));
+  to.setPosition(from.position);
+  to.setChunks(from.chunks);
+}
 
-template <>
-struct Codec<SnapshotReply> {
-  using Wire = wire::SnapshotReply;
-  static void write(Wire::Builder to, const SnapshotReply& from) {
-    Codec<SnapshotId>::write(to.initId(), from.id);
-    to.setNext(from.next);
+SnapshotChunk Codec<SnapshotChunk>::read(Wire::Reader from, FieldReader& in) {
+  const auto data = from.getConfiguration();
+  auto configuration = decode_configuration({data.begin(), data.size()});
+  if (!configuration) {
+    in.refuse("configuration", "is not one");
   }
-  static SnapshotReply read(Wire::Reader from, FieldReader& in) {
-    return {Codec<SnapshotId>::read(from.getId(), in), from.getNext()};
-  }
-};
-
-template <>
-struct Codec<RecallReply> {
-  using Wire = wire::RecallReply;
-  static void write(Wire::Builder to, const RecallReply& from) {
-    to.setTerm(from.term);
-    to.setIndex(from.index);
-  }
-  static RecallReply read(Wire::Reader from, FieldReader&) {
-    return {from.getTerm(), from.getIndex()};
-  }
-};
-
-template <>
-struct Codec<SnapshotChunk> {
-  using Wire = wire::SnapshotChunk;
-  static void write(Wire::Builder to, const SnapshotChunk& from) {
-    Codec<SnapshotId>::write(to.initId(), from.snapshot.id);
-    to.setConfiguration(data_of(encode(from.snapshot.configuration)));
-    to.setPosition(from.position);
-    to.setChunks(from.chunks);
-  }
-  static SnapshotChunk read(Wire::Reader from, FieldReader& in) {
-    const auto data = from.getConfiguration();
-    auto configuration = decode_configuration({data.begin(), data.size()});
-    if (!configuration) {
-      in.refuse("configuration", "is not one");
-    }
-    return {{Codec<SnapshotId>::read(from.getId(), in),
-             std::move(configuration).value_or(Configuration())},
-            from.getPosition(),
-            from.getChunks()};
-  }
-};
+  return {{Codec<SnapshotId>::read(from.getId(), in),
+           std::move(configuration).value_or(Configuration())},
+          from.getPosition(),
+          from.getChunks()};
+}
 
 // ---- messages of groups ----
 
@@ -284,37 +184,20 @@ Body read_body(wire::GroupMessage::Reader from, FieldReader& in) {
 
 }  // namespace
 
-template <>
-struct Codec<GroupMessage> {
-  using Wire = wire::GroupMessage;
-  static void write(Wire::Builder to, const GroupMessage& from) {
-    to.setGroup(static_cast<std::uint32_t>(from.group));
-    to.setTerm(from.term);
-    std::visit(BodyWriter{to, from.chunk}, from.body);
-  }
-  static GroupMessage read(Wire::Reader from, FieldReader& in) {
-    const GroupId group{from.getGroup()};
-    if (!from.isSnapshotChunk()) {
-      return {group, from.getTerm(), read_body(from, in), {}};
-    }
-    const auto chunk = from.getSnapshotChunk();
-    return {group, from.getTerm(), Codec<SnapshotChunk>::read(chunk, in),
-            in.bytes(chunk.getRows(), limits::snapshot_chunk_bytes_max, "rows")};
-  }
-};
+void Codec<GroupMessage>::write(Wire::Builder to, const GroupMessage& from) {
+  to.setGroup(static_cast<std::uint32_t>(from.group));
+  to.setTerm(from.term);
+  std::visit(BodyWriter{to, from.chunk}, from.body);
+}
 
-template <>
-struct Codec<ReplicationFrame> {
-  using Wire = wire::ReplicationFrame;
-  static void write(Wire::Builder to, const ReplicationFrame& from) {
-    write_list(to.initMessages(count_of(from.messages)), from.messages);
+GroupMessage Codec<GroupMessage>::read(Wire::Reader from, FieldReader& in) {
+  const GroupId group{from.getGroup()};
+  if (!from.isSnapshotChunk()) {
+    return {group, from.getTerm(), read_body(from, in), {}};
   }
-  static ReplicationFrame read(Wire::Reader from, FieldReader& in) {
-    return {
-        in.list<GroupMessage>(from.getMessages(), limits::replication_messages_max, "messages")};
-  }
-};
-
-HEARTH_MESSAGE_CODEC(ReplicationFrame);
+  const auto chunk = from.getSnapshotChunk();
+  return {group, from.getTerm(), Codec<SnapshotChunk>::read(chunk, in),
+          in.bytes(chunk.getRows(), limits::snapshot_chunk_bytes_max, "rows")};
+}
 
 }  // namespace hearth

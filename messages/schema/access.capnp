@@ -1,8 +1,11 @@
 @0xd3a1f6c47b82e905;
 # Logins, share links and app passwords. messages/home/access_messages.hpp describes each field.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("home");
+$Codec.include("home/access_messages.hpp");
 
 enum GrantKind {
   login @0;
@@ -14,21 +17,21 @@ enum GrantKind {
 }
 
 struct Grant {
-  id @0 :Data;
+  id @0 :Data $Codec.idOrEmpty("home::GrantId");
   kind @1 :GrantKind;
-  account @2 :Data;
-  device @3 :Data;
-  name @4 :Text;
-  item @5 :Data;
-  extension @6 :Text;
+  account @2 :Data $Codec.idOrEmpty("AccountId");
+  device @3 :Data $Codec.idOrEmpty("NodeId");
+  name @4 :Text $Codec.max("limits::name_bytes_max");
+  item @5 :Data $Codec.idOrEmpty("ItemId");
+  extension @6 :Text $Codec.max("limits::name_bytes_max");
   createdAtMs @7 :Int64;
   expiresAtMs @8 :Int64;
   usedAtMs @9 :Int64;
-  secret @10 :Text;
+  secret @10 :Text $Codec.max("limits::password_bytes_max");
   isLanOnly @11 :Bool;
-  person @12 :Text;
-  folders @13 :List(Data);
-  creators @14 :List(Data);
+  person @12 :Text $Codec.max("limits::name_bytes_max");
+  folders @13 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max");
+  creators @14 :List(Data) $Codec.id("home::GrantId") $Codec.max("home::shown_grants_max");
 }
 
 enum AccessAction {
@@ -44,29 +47,29 @@ enum AccessAction {
   amend @9;
 }
 
-struct ManageAccess {
+struct ManageAccess $Codec.message {
   action @0 :AccessAction;
   grantKind @1 :GrantKind;
-  grant @2 :Data;
-  name @3 :Text;
-  item @4 :Data;
+  grant @2 :Data $Codec.idOrEmpty("home::GrantId");
+  name @3 :Text $Codec.max("limits::name_bytes_max");
+  item @4 :Data $Codec.idOrEmpty("ItemId");
   lifetimeS @5 :UInt32;
-  secret @6 :Text;
-  salt @7 :Text;
-  code @8 :Text;
-  source @9 :Text;
-  nonce @10 :Data;
-  person @11 :Text;
-  folders @12 :List(Data);
+  secret @6 :Text $Codec.max("limits::password_bytes_max");
+  salt @7 :Text $Codec.max("limits::password_bytes_max");
+  code @8 :Text $Codec.max("limits::pairing_code_size");
+  source @9 :Text $Codec.max("limits::source_bytes_max");
+  nonce @10 :Data $Codec.idOrEmpty("home::ChangeId");
+  person @11 :Text $Codec.max("limits::name_bytes_max");
+  folders @12 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max");
   withCreated @13 :Bool;
 }
 
-struct AccessShown {
-  grants @0 :List(Grant);
-  publicUrl @1 :Text;
+struct AccessShown $Codec.message {
+  grants @0 :List(Grant) $Codec.max("home::shown_grants_max");
+  publicUrl @1 :Text $Codec.max("limits::path_bytes_max");
 }
 
-struct AccessChanged {
+struct AccessChanged $Codec.record $Codec.handWritten {
   put @0 :List(Grant);
   removed @1 :List(Data);
   # Persons and their grants. A reader that knows no persons would take them for the owner.

@@ -1,8 +1,16 @@
 @0xfdb53f426cc6942b;
 # What is said to the directory, and the events of one account.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("directory");
+$Codec.include("directory/claim_messages.hpp");
+$Codec.include("directory/directory_messages.hpp");
+$Codec.include("directory/pairing_messages.hpp");
+$Codec.include("directory/presence_messages.hpp");
+$Codec.include("directory/return_event.hpp");
+$Codec.include("directory/share_messages.hpp");
 
 enum DeviceKind {
   manager @0;
@@ -19,25 +27,25 @@ enum Role {
   client @4;
 }
 
-struct PublicKeys {
-  signing @0 :Data;   # Ed25519 public key, 32 bytes.
-  exchange @1 :Data;  # X25519 public key, 32 bytes.
+struct PublicKeys $Codec.type("PublicKeys") {
+  signing @0 :Data $Codec.id("SigningKey");    # Ed25519 public key, 32 bytes.
+  exchange @1 :Data $Codec.id("ExchangeKey");  # X25519 public key, 32 bytes.
 }
 
-struct Device {
+struct Device $Codec.record {
   keys @0 :PublicKeys;
   kind @1 :DeviceKind;
-  name @2 :Text;  # UTF-8, at most `name_bytes_max` bytes.
+  name @2 :Text $Codec.max("limits::name_bytes_max");
 }
 
 # ---- the chain of an account: docs/dev/formats/account_chain.md ----
 
 struct SignedEvent {
-  body @0 :Data;       # At most `chain_event_bytes_max` bytes. Opaque here.
-  signature @1 :Data;  # Ed25519, 64 bytes.
+  body @0 :Data $Codec.max("limits::chain_event_bytes_max");  # Opaque here.
+  signature @1 :Data $Codec.id("Signature");  # Ed25519, 64 bytes.
 }
 
-struct RecordedEvent {
+struct RecordedEvent $Codec.record {
   # One log record of the accounts' stream; also a row, kept for ever.
   event @0 :SignedEvent;
   atMs @1 :Int64;  # Unix time, UTC, milliseconds, by the directory that led. Not signed.
@@ -45,104 +53,110 @@ struct RecordedEvent {
 
 struct AccountFollowed {
   # Likewise, of another account than its own.
-  account @0 :Data;                # AccountId, 32 bytes.
-  events @1 :List(RecordedEvent);  # At most `chain_page`.
+  account @0 :Data $Codec.id("AccountId");
+  events @1 :List(RecordedEvent) $Codec.max("limits::chain_page");
 }
 
 struct AccountForgotten {
-  account @0 :Data;  # AccountId, 32 bytes.
+  account @0 :Data $Codec.id("AccountId");
 }
 
-struct AppendEvent {
+struct AppendEvent $Codec.message $Codec.handWritten {
   event @0 :SignedEvent;
   code @1 :Text;  # Of the pairing that the event ends. Absent: none.
                   # For the event that opens an account: the sign-up proof, 128 hex digits.
 }
 
 # AppendEvent with one more field. It is a struct of its own so that AppendEvent keeps its bytes.
-struct ReturnEvent {
+struct ReturnEvent $Codec.message $Codec.handWritten {
   event @0 :SignedEvent;
   code @1 :Text;   # Absent.
   atMs @2 :Int64;  # When the event was first recorded. Zero: not known.
 }
 
-struct EventAppended {
-  account @0 :Data;   # AccountId, 32 bytes.
+struct EventAppended $Codec.message {
+  account @0 :Data $Codec.id("AccountId");
   number @1 :UInt64;  # Of the event.
 }
 
-struct FetchChain {
-  after @0 :UInt64;   # Number of an event.
-  recovery @1 :Data;  # Ed25519 public key, 32 bytes. Absent: of the sender's account.
-  proof @2 :Data;     # 64 bytes, with `recovery` alone.
-  account @3 :Data;   # AccountId, 32 bytes, of another account that shares with the sender's, or
-                      # is shared with. Absent: of the sender's.
+struct FetchChain $Codec.message {
+  after @0 :UInt64;  # Number of an event.
+  recovery @1 :Data $Codec.id("SigningKey") $Codec.omitEmpty;
+      # Ed25519 public key, 32 bytes. Absent: of the sender's account.
+  proof @2 :Data $Codec.id("Signature") $Codec.omitEmpty;  # 64 bytes, with `recovery` alone.
+  account @3 :Data $Codec.id("AccountId") $Codec.omitEmpty;
+      # Another account that shares with the sender's, or is shared with. Absent: the sender's.
 }
 
-struct ChainPage {
-  account @0 :Data;   # AccountId, 32 bytes.
+struct ChainPage $Codec.message {
+  account @0 :Data $Codec.id("AccountId");
   length @1 :UInt64;  # Of the whole chain.
-  head @2 :Data;      # Hash of its last event, 32 bytes.
-  events @3 :List(RecordedEvent);  # At most `chain_page`.
+  head @2 :Data $Codec.id("directory::ChainHash");  # Hash of its last event, 32 bytes.
+  events @3 :List(RecordedEvent) $Codec.max("limits::chain_page");
 }
 
 struct ChainExtended {
   # In a log of a home or client: events that it has verified, behind those it had.
-  events @0 :List(RecordedEvent);  # At most `chain_page`.
+  events @0 :List(RecordedEvent) $Codec.max("limits::chain_page");
 }
 
 # ---- commands and answers ----
 
-struct RegisterHome {
+struct RegisterHome $Codec.message {
   # The sender is the home.
 }
 
-struct HomeRegistered {
-  account @0 :Data;      # AccountId, 32 bytes.
-  certificate @1 :Data;  # Signed by the directory: docs/dev/formats/ticket.md. Opaque here.
+struct HomeRegistered $Codec.message {
+  account @0 :Data $Codec.id("AccountId");
+  certificate @1 :Data $Codec.max("limits::ticket_bytes_max");
+      # Signed by the directory: docs/dev/formats/ticket.md. Opaque here.
 }
 
-struct ListHomes {
+struct ListHomes $Codec.message {
   # Of the sender's account.
 }
 
 struct HomeRecord {
   keys @0 :PublicKeys;
-  superPeers @1 :List(Data);  # NodeIds, newest attachment first. Empty or absent: offline.
-  owner @2 :Data;             # AccountId, 32 bytes. Absent: the sender's account.
+  superPeers @1 :List(Data) $Codec.id("NodeId") $Codec.max("limits::super_peers_per_home_max");
+      # NodeIds, newest attachment first. Empty or absent: offline.
+  owner @2 :Data $Codec.id("AccountId") $Codec.omitEmpty;  # Absent: the sender's account.
 }
 
 struct Granter {
-  account @0 :Data;   # AccountId, 32 bytes.
-  name @1 :Text;
+  account @0 :Data $Codec.id("AccountId");
+  name @1 :Text $Codec.max("limits::name_bytes_max");
   length @2 :UInt64;  # Of its chain, which tells of the shares.
 }
 
-struct HomesListed {
-  homes @0 :List(HomeRecord);  # At most `devices_per_account_max`; own ones first.
-  length @1 :UInt64;           # Of the account's chain.
-  granters @2 :List(Granter);  # Owners of the others; at most `granters_per_account_max`.
+struct HomesListed $Codec.message {
+  homes @0 :List(HomeRecord) $Codec.max("limits::homes_per_account_max");  # Own ones first.
+  length @1 :UInt64;  # Of the account's chain.
+  granters @2 :List(Granter) $Codec.max("limits::granters_per_account_max");
+      # Owners of the others.
 }
 
 # ---- shares ----
 
-struct FindAccount {
-  name @0 :Text;     # UTF-8, at most `name_bytes_max` bytes. Absent: by `account`.
-  account @1 :Data;  # AccountId, 32 bytes. Absent: by `name`.
+struct FindAccount $Codec.message {
+  name @0 :Text $Codec.max("limits::name_bytes_max");        # Absent: by `account`.
+  account @1 :Data $Codec.id("AccountId") $Codec.omitEmpty;  # Absent: by `name`.
 }
 
-struct AccountFound {
-  account @0 :Data;  # AccountId, 32 bytes.
-  name @1 :Text;
+struct AccountFound $Codec.message {
+  account @0 :Data $Codec.id("AccountId");
+  name @1 :Text $Codec.max("limits::name_bytes_max");
 }
 
-struct Share {
+struct Share $Codec.record {
   # A row of the account's that grants it.
-  number @0 :UInt64;   # Of the event that did.
-  grantee @1 :Data;    # AccountId, 32 bytes.
-  home @2 :Data;       # NodeId, 32 bytes.
-  folder @3 :Data;     # FolderId, 16 bytes. Absent: the whole library.
-  expiresMs @4 :Int64; # Unix time, UTC, milliseconds; 0: never.
+  number @0 :UInt64;  # Of the event that did.
+  grantee @1 :Data $Codec.id("AccountId") $Codec.member("granted.grantee");
+  home @2 :Data $Codec.id("NodeId") $Codec.member("granted.home");
+  folder @3 :Data $Codec.id("FolderId") $Codec.omitEmpty $Codec.member("granted.folder");
+      # Absent: the whole library.
+  expiresMs @4 :Int64 $Codec.member("granted.expires_ms");
+      # Unix time, UTC, milliseconds; 0: never.
 }
 
 struct SharedHome {
@@ -150,23 +164,23 @@ struct SharedHome {
   expiresMs @1 :Int64;  # Of its share that ends last; 0: never.
 }
 
-struct ShareNews {
+struct ShareNews $Codec.message {
   # From the group of one account to that of another: all that the one shares with the other. Also
   # a row of both, and a log record.
-  granter @0 :Data;   # AccountId, 32 bytes.
-  name @1 :Text;      # Of the granter.
-  grantee @2 :Data;   # AccountId, 32 bytes.
+  granter @0 :Data $Codec.id("AccountId");
+  name @1 :Text $Codec.max("limits::name_bytes_max");  # Of the granter.
+  grantee @2 :Data $Codec.id("AccountId");
   length @3 :UInt64;  # Of the granter's chain: newer news have more.
-  homes @4 :List(SharedHome);  # At most `shares_per_account_max`.
+  homes @4 :List(SharedHome) $Codec.max("limits::shares_per_account_max");
 }
 
 struct NewsTaken {
-  granter @0 :Data;   # AccountId, 32 bytes.
-  grantee @1 :Data;   # AccountId, 32 bytes.
+  granter @0 :Data $Codec.id("AccountId");
+  grantee @1 :Data $Codec.id("AccountId");
   length @2 :UInt64;  # Of the news that were taken.
 }
 
-struct ShareEvent {
+struct ShareEvent $Codec.record $Codec.handWritten {
   # One log record; they have a stream of their own.
   union {
     newsWritten @0 :ShareNews;  # To be told.
@@ -175,15 +189,16 @@ struct ShareEvent {
   }
 }
 
-struct RequestTicket {
-  home @0 :Data;  # NodeId, 32 bytes.
+struct RequestTicket $Codec.message {
+  home @0 :Data $Codec.id("NodeId");
 }
 
-struct TicketIssued {
-  ticket @0 :Data;  # Signed: docs/dev/formats/ticket.md. Opaque here.
+struct TicketIssued $Codec.message {
+  ticket @0 :Data $Codec.max("limits::ticket_bytes_max");
+      # Signed: docs/dev/formats/ticket.md. Opaque here.
 }
 
-struct ReportPresence {
+struct ReportPresence $Codec.message $Codec.handWritten {
   epoch @0 :UInt64;           # Of the super-peer's process; rises with every start.
   complete @1 :Bool;          # Begins to tell all homes that are attached here.
   arrivals @2 :List(Data);    # NodeIds; with departures at most `presence_homes_max`.
@@ -195,44 +210,44 @@ struct ReportPresence {
 
 # ---- pairing ----
 
-struct OfferPairing {
+struct OfferPairing $Codec.message {
   device @0 :Device;  # The sender.
 }
 
-struct PairingOffered {
-  code @0 :Text;     # docs/dev/formats/identity.md.
+struct PairingOffered $Codec.message {
+  code @0 :Text $Codec.max("limits::pairing_code_size");  # docs/dev/formats/identity.md.
   lifeMs @1 :Int64;  # What is left of it.
 }
 
-struct ShowPairing {
-  code @0 :Text;
+struct ShowPairing $Codec.message {
+  code @0 :Text $Codec.max("limits::pairing_code_size");
 }
 
-struct RefusePairing {
-  code @0 :Text;
+struct RefusePairing $Codec.message {
+  code @0 :Text $Codec.max("limits::pairing_code_size");
 }
 
-struct PairingShown {
+struct PairingShown $Codec.message {
   device @0 :Device;
-  source @1 :Text;   # Address that the device came from, at most `source_bytes_max` bytes.
+  source @1 :Text $Codec.max("limits::source_bytes_max");  # Address that the device came from.
   lifeMs @2 :Int64;  # What is left of the code's.
 }
 
-struct PairingOffer {
+struct PairingOffer $Codec.record {
   # A row of the pairings' projection.
-  code @0 :Text;
+  code @0 :Text $Codec.max("limits::pairing_code_size");
   device @1 :Device;
-  source @2 :Text;
+  source @2 :Text $Codec.max("limits::source_bytes_max");
   untilMs @3 :Int64;  # Unix time, UTC, milliseconds.
   refused @4 :Bool;   # A manager said no: opens nothing, and is kept for the device to hear it.
 }
 
 struct PairingClosed {
-  code @0 :Text;
-  account @1 :Data;  # AccountId, 32 bytes, that took the device in. Absent: none did.
+  code @0 :Text $Codec.max("limits::pairing_code_size");
+  account @1 :Data $Codec.id("AccountId");  # The one that took the device in. Absent: none did.
 }
 
-struct PairingEvent {
+struct PairingEvent $Codec.record {
   # One log record; they have a stream of their own.
   union {
     pairingOpened @0 :PairingOffer;
@@ -240,7 +255,7 @@ struct PairingEvent {
   }
 }
 
-struct Forwarded {
+struct Forwarded $Codec.message $Codec.handWritten {
   origin @0 :Data;    # NodeId, 32 bytes, of the peer that sent `envelope` to the first directory.
   role @1 :Role;      # Of `origin`, as the first directory's link has proven it.
   envelope @2 :Data;  # A flat envelope, at most `forwarded_bytes_max` bytes. Opaque here.
@@ -265,18 +280,18 @@ enum ForwardStep {
 
 # ---- groups, their map, and what several of them have a part in ----
 
-struct BucketRun {
+struct BucketRun $Codec.handWritten {
   first @0 :UInt16;  # Buckets from here on.
   group @1 :UInt32;
 }
 
-struct GroupMap {
+struct GroupMap $Codec.record $Codec.handWritten {
   # A row and a log record of group 0, and in WrongGroup.
   version @0 :UInt64;
   runs @1 :List(BucketRun);  # Ascending; the first begins with bucket 0.
 }
 
-struct WrongGroup {
+struct WrongGroup $Codec.message {
   map @0 :GroupMap;
 }
 
@@ -288,58 +303,58 @@ enum ClaimKind {
 
 struct ClaimKey {
   kind @0 :ClaimKind;
-  id @1 :Data;  # 32 bytes.
+  id @1 :Data $Codec.id("decltype(directory::ClaimKey::id)");  # 32 bytes.
 }
 
-struct Claim {
+struct Claim $Codec.record {
   # Also a row and a log record.
   key @0 :ClaimKey;
-  account @1 :Data;   # AccountId, 32 bytes.
-  by @2 :Data;        # NodeId, 32 bytes, of the device that asked for it.
-  number @3 :UInt64;  # Grows with every claim of a group.
+  account @1 :Data $Codec.id("AccountId");
+  by @2 :Data $Codec.id("NodeId");  # Of the device that asked for it.
+  number @3 :UInt64;                # Grows with every claim of a group.
   holds @4 :Bool;
 }
 
-struct ReserveClaim {
+struct ReserveClaim $Codec.message {
   claim @0 :Claim;
 }
 
-struct FindClaim {
+struct FindClaim $Codec.message {
   key @0 :ClaimKey;
 }
 
-struct ClaimShown {
-  claim @0 :Claim;  # Absent: there is none.
+struct ClaimShown $Codec.message {
+  claim @0 :Claim $Codec.optional;  # Absent: there is none.
 }
 
-struct EndClaim {
+struct EndClaim $Codec.message {
   # Also a log record.
   key @0 :ClaimKey;
   number @1 :UInt64;
   holds @2 :Bool;
 }
 
-struct SettleClaim {
+struct SettleClaim $Codec.message {
   key @0 :ClaimKey;
-  account @1 :Data;  # AccountId, 32 bytes.
+  account @1 :Data $Codec.id("AccountId");
   number @2 :UInt64;
 }
 
-struct ClaimSettled {
+struct ClaimSettled $Codec.message {
   holds @0 :Bool;
 }
 
-struct MayGoOn {
-  account @0 :Data;  # AccountId, 32 bytes, of who asks.
+struct MayGoOn $Codec.message {
+  account @0 :Data $Codec.id("AccountId");  # Of who asks.
 }
 
-struct ClaimRefused {
+struct ClaimRefused $Codec.record {
   key @0 :ClaimKey;
-  account @1 :Data;  # AccountId, 32 bytes.
+  account @1 :Data $Codec.id("AccountId");
   number @2 :UInt64;
 }
 
-struct ClaimEvent {
+struct ClaimEvent $Codec.record {
   # One log record; they have a stream of their own.
   union {
     claimReserved @0 :Claim;
@@ -348,14 +363,14 @@ struct ClaimEvent {
   }
 }
 
-struct AccountState {
+struct AccountState $Codec.record {
   # A row of the accounts' projection: what the events of one account add up to, but for its
   # devices, each of which has a row of its own.
-  account @0 :Data;   # AccountId, 32 bytes.
-  name @1 :Text;      # Absent: the account was closed.
+  account @0 :Data $Codec.id("AccountId");
+  name @1 :Text $Codec.max("limits::name_bytes_max");  # Absent: the account was closed.
   length @2 :UInt64;  # Number of its events.
-  head @3 :Data;      # Hash of the last one, 32 bytes.
-  recovery @4 :Data;  # Ed25519 public key, 32 bytes.
-  enrolled @5 :UInt32;      # Number of devices that it ever had, the revoked ones too.
+  head @3 :Data $Codec.id("directory::ChainHash");  # Hash of the last one, 32 bytes.
+  recovery @4 :Data $Codec.id("SigningKey");  # Ed25519 public key, 32 bytes.
+  enrolled @5 :UInt32;  # Number of devices that it ever had, the revoked ones too.
   managersFrom @6 :UInt32;  # Number of the first device that may sign, being a manager.
 }

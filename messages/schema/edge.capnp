@@ -1,36 +1,43 @@
 @0xf0b977d708691c39;
 # How a browser's TLS connection finds its home: docs/dev/formats/edge.md.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("edge");
+$Codec.include("edge/edge_messages.hpp");
 
-struct IntroduceEdge {
-  permit @0 :Data;  # Signed by a listed node. Opaque here.
+struct IntroduceEdge $Codec.message {
+  permit @0 :Data $Codec.max("limits::ticket_bytes_max");  # Signed by a listed node. Opaque here.
 }
 
-struct LocateHome {
-  label @0 :Data;  # The first 16 bytes of a NodeId.
-  name @1 :Text;   # Of an account. If it is set, the label is zero.
+struct LocateHome $Codec.message {
+  label @0 :Data $Codec.id("edge::HomeLabel");  # The first 16 bytes of a NodeId.
+  name @1 :Text $Codec.max("limits::name_bytes_max") $Codec.omitEmpty;
+      # Of an account. If it is set, the label is zero.
 }
 
-struct HomeLocated {
-  home @0 :Data;              # NodeId, 32 bytes.
-  superPeers @1 :List(Data);  # NodeIds.
+struct HomeLocated $Codec.message {
+  home @0 :Data $Codec.id("NodeId");
+  superPeers @1 :List(Data) $Codec.id("NodeId") $Codec.max("limits::super_peers_per_home_max");
 }
 
-struct DescribeEdge {
+struct DescribeEdge $Codec.message {
   takesName @0 :Bool;
-  orderOutcome @1 :UInt8;    # Of a certificate: 0 none, 1 first, 2 renewed, 3 rate-limited.
-  orderAuthority @2 :UInt8;  # Its place in the policy, from 1, or 0.
+  orderOutcome @1 :UInt8 $Codec.type("edge::CertificateOrder::Outcome")
+      $Codec.member("order.outcome");
+      # Of a certificate: 0 none, 1 first, 2 renewed, 3 rate-limited.
+  orderAuthority @2 :UInt8 $Codec.member("order.authority");
+      # Its place in the policy, from 1, or 0.
 }
 
-struct Authority {
+struct Authority $Codec.handWritten {
   directory @0 :Text;  # The https URL of an ACME directory.
   eabKid @1 :Text;
   eabKey @2 :Text;
 }
 
-struct EdgeDescribed {
+struct EdgeDescribed $Codec.message $Codec.handWritten {
   domain @0 :Text;  # Empty: the service has no edge.
   port @1 :UInt16;
   authorities @2 :List(Authority);  # In order of preference.
@@ -38,12 +45,12 @@ struct EdgeDescribed {
   renewWithinMinutes @4 :UInt16;
 }
 
-struct OrderBrowserDial {
+struct OrderBrowserDial $Codec.message $Codec.handWritten {
   pair @0 :UInt64;   # Names the waiting data connection.
   browser @1 :Text;  # An IP address.
   isAcme @2 :Bool;   # The browser offers the ALPN protocol acme-tls/1.
 }
 
-struct VouchForPair {
+struct VouchForPair $Codec.message {
   pair @0 :UInt64;
 }

@@ -4,12 +4,14 @@
 # Compatibility, for every schema of this folder: field numbers are for ever. Add fields at the
 # end; to drop one, rename it to `obsoleteN` and keep its number. A field says what its absence
 # means. Log events stay readable for ever, because the event log is never rewritten.
-# The bound of a text, data or list stands in messages/base/limits.hpp and is checked by the codec.
+# The codec checks the bound of each text, data or list. codec.capnp explains the annotations.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.include("envelope/codec.hpp");
 
-struct Envelope {
+struct Envelope $Codec.noCodec {
   version @0 :UInt16;        # `limits::protocol_version` of the writer. Another one is refused.
   kind @1 :UInt16;           # A `MessageKind`: what `body` is. 0 is refused.
   fromNode @2 :Data;         # NodeId, 32 bytes, never absent.
@@ -22,6 +24,6 @@ struct Envelope {
   body @9 :AnyPointer;       # The struct named like `kind`. Never absent.
 }
 
-struct Accepted {
+struct Accepted $Codec.message {
   # The empty answer to a command that has nothing to tell.
 }

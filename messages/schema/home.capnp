@@ -1,10 +1,14 @@
 @0xe54c1f6d413fe91f;
 # What a client says to a home inside their session, and what a home remembers.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 using Directory = import "directory.capnp";
 using Library = import "library.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("home");
+$Codec.include("home/catalogue_events.hpp");
+$Codec.include("home/object_messages.hpp");
 
 enum ItemKind {
   container @0;
@@ -13,7 +17,7 @@ enum ItemKind {
   image @3;
 }
 
-struct Item {
+struct Item $Codec.handWritten {
   # Numbers are 0 and texts empty where they do not apply or are not known.
   id @0 :Data;           # ItemId, 16 bytes.
   parent @1 :Data;       # ItemId, 16 bytes. Absent: stands at the root.
@@ -54,85 +58,86 @@ struct ScanProgress {
 
 # ---- questions and answers ----
 
-struct DescribeHome {
+struct DescribeHome $Codec.message {
 }
 
-struct HomeDescribed {
-  name @0 :Text;  # UTF-8, at most `name_bytes_max` bytes.
+struct HomeDescribed $Codec.message {
+  name @0 :Text $Codec.max("limits::name_bytes_max");
   scan @1 :ScanProgress;
   accountSequence @2 :UInt64;  # Of the account's events, up to which this home knows the devices.
-  accountHead @3 :Data;        # Hash of the last of them, 32 bytes.
+  accountHead @3 :Data $Codec.id("directory::ChainHash");  # Hash of the last of them, 32 bytes.
 }
 
-struct HandEvents {
-  events @0 :List(Directory.RecordedEvent);  # At most `chain_page`.
+struct HandEvents $Codec.message {
+  events @0 :List(Directory.RecordedEvent) $Codec.max("limits::chain_page");
 }
 
-struct FindFolder {
+struct FindFolder $Codec.message {
   # By a device of the home's account.
-  path @0 :Text;    # Titles from the root on, with '/' between them. Absent: by `folder`.
-  folder @1 :Data;  # FolderId, 16 bytes. Absent: by `path`.
+  path @0 :Text $Codec.max("limits::path_bytes_max");
+      # Titles from the root on, with '/' between them. Absent: by `folder`.
+  folder @1 :Data $Codec.id("FolderId") $Codec.omitEmpty;  # Absent: by `path`.
 }
 
-struct FolderFound {
-  folder @0 :Data;  # FolderId, 16 bytes.
-  path @1 :Text;    # At most `path_bytes_max` bytes.
+struct FolderFound $Codec.message {
+  folder @0 :Data $Codec.id("FolderId");
+  path @1 :Text $Codec.max("limits::path_bytes_max");
 }
 
-struct BrowseItems {
-  parent @0 :Data;   # ItemId, 16 bytes. Absent: the root.
-  cursor @1 :Text;   # Empty: from the start.
+struct BrowseItems $Codec.message {
+  parent @0 :Data $Codec.id("ItemId") $Codec.omitEmpty;  # Absent: the root.
+  cursor @1 :Text $Codec.max("limits::cursor_bytes_max");  # Empty: from the start.
   limit @2 :UInt32;  # Items of a page. Out of 1 to `page_items_max`: refused by the home.
   options @3 :Library.ListOptions;
-  within @4 :List(Data);
+  within @4 :List(Data) $Codec.id("ItemId") $Codec.max("home::within_max");
 }
 
-struct SearchItems {
-  query @0 :Text;    # UTF-8, at most `query_bytes_max` bytes.
-  cursor @1 :Text;   # Empty: from the start.
+struct SearchItems $Codec.message {
+  query @0 :Text $Codec.max("limits::query_bytes_max");
+  cursor @1 :Text $Codec.max("limits::cursor_bytes_max");  # Empty: from the start.
   limit @2 :UInt32;  # As in BrowseItems.
-  parent @3 :Data;
+  parent @3 :Data $Codec.idOrEmpty("ItemId");
   options @4 :Library.ListOptions;
-  within @5 :List(Data);
+  within @5 :List(Data) $Codec.id("ItemId") $Codec.max("home::within_max");
 }
 
-struct ShowItem {
-  item @0 :Data;  # ItemId, 16 bytes.
-  within @1 :List(Data);
+struct ShowItem $Codec.message {
+  item @0 :Data $Codec.id("ItemId");
+  within @1 :List(Data) $Codec.id("ItemId") $Codec.max("home::within_max");
 }
 
-struct ItemsPage {
-  items @0 :List(Item);  # At most `page_items_max`.
-  next @1 :Text;         # Cursor. Empty: this is the last page.
+struct ItemsPage $Codec.message {
+  items @0 :List(Item) $Codec.max("limits::page_items_max");
+  next @1 :Text $Codec.max("limits::cursor_bytes_max");  # Cursor. Empty: this is the last page.
   total @2 :UInt32;
   revision @3 :UInt64;
 }
 
-struct StartRescan {
+struct StartRescan $Codec.message {
 }
 
-struct ShowScan {
+struct ShowScan $Codec.message {
 }
 
 struct ScanProblem {
-  path @0 :Data;    # As the file system gives it, at most `path_bytes_max` bytes.
-  reason @1 :Text;  # A stable word, at most `name_bytes_max` bytes.
+  path @0 :Data $Codec.max("limits::path_bytes_max");    # As the file system gives it.
+  reason @1 :Text $Codec.max("limits::name_bytes_max");  # A stable word.
 }
 
-struct ScanShown {
+struct ScanShown $Codec.message {
   progress @0 :ScanProgress;
-  run @1 :UInt64;              # The run that goes on, or the last one. 0: none yet.
-  finished @2 :UInt64;         # The last run that ended; what follows is about it. 0: none yet.
-  added @3 :UInt64;            # Items.
-  changed @4 :UInt64;          # Items.
-  removed @5 :UInt64;          # Items.
-  problems @6 :List(ScanProblem);  # In order of path, at most `scan_problems_max`.
+  run @1 :UInt64;  # The run that goes on, or the last one. 0: none yet.
+  finished @2 :UInt64;  # The last run that ended; what follows is about it. 0: none yet.
+  added @3 :UInt64;  # Items.
+  changed @4 :UInt64;  # Items.
+  removed @5 :UInt64;  # Items.
+  problems @6 :List(ScanProblem) $Codec.max("home::scan_problems_max");  # In order of path.
   problemsLeftOut @7 :UInt64;
-  skipped @8 :List(Library.SkipCount);
-  missing @9 :List(Library.MissingFolder);
+  skipped @8 :List(Library.SkipCount) $Codec.max("home::skip_reasons_max");
+  missing @9 :List(Library.MissingFolder) $Codec.max("home::missing_folders_max");
 }
 
-struct RenewTicket {
+struct RenewTicket $Codec.message {
 }
 
 # ---- streams ----
@@ -142,19 +147,19 @@ enum StreamPart {
   art @1;
 }
 
-struct StreamRequest {
-  item @0 :Data;      # ItemId, 16 bytes.
+struct StreamRequest $Codec.message {
+  item @0 :Data $Codec.id("ItemId");
   part @1 :StreamPart;
-  version @2 :Data;   # ItemVersion, 16 bytes. Absent: whichever there is.
+  version @2 :Data $Codec.id("ItemVersion") $Codec.omitEmpty;  # Absent: whichever there is.
   offset @3 :UInt64;  # First byte wanted.
-  end @4 :UInt64;     # First byte not wanted. 0: to the end of the file.
+  end @4 :UInt64;  # First byte not wanted. 0: to the end of the file.
   credit @5 :UInt64;  # Plain bytes that the home may send before the next grant.
   rendition @6 :Library.Rendition;
-  within @7 :List(Data);
+  within @7 :List(Data) $Codec.id("ItemId") $Codec.max("home::within_max");
   offersGcm @8 :Bool;  # The home may answer in AES-256-GCM. Earlier homes skip this.
 }
 
-struct StreamHeader {
+struct StreamHeader $Codec.message $Codec.handWritten {
   error @0 :UInt16;   # An `ErrorCode`. 0: bytes follow.
   version @1 :Data;   # ItemVersion, 16 bytes. Absent: all zero.
   size @2 :UInt64;    # Bytes of the whole file.
@@ -165,19 +170,20 @@ struct StreamHeader {
 
 # ---- small objects on the session: docs/dev/formats/small_objects.md ----
 
-struct FetchObject {
+struct FetchObject $Codec.message {
   request @0 :StreamRequest;  # `credit` is the largest size that the answer may carry.
 }
 
-struct ObjectFetched {
+struct ObjectFetched $Codec.message {
   header @0 :StreamHeader;
-  bytes @1 :Data;       # The whole object, at most 256 KiB. Empty if it exceeds the credit.
+  bytes @1 :Data $Codec.max("home::object_bytes_max");
+      # The whole object, at most 256 KiB. Empty if it exceeds the credit.
   makingMs @2 :UInt32;  # How long the home took to read or make it.
 }
 
 # ---- events of the streams "catalogue" and "trust" ----
 
-struct CatalogueEntry {
+struct CatalogueEntry $Codec.handWritten {
   item @0 :Item;
   folder @1 :Data;   # Absolute path of the media folder; each path at most `path_bytes_max` bytes.
   path @2 :Data;     # In `folder`, no leading slash.
@@ -208,22 +214,22 @@ struct ItemChanged {
 }
 
 struct ItemRemoved {
-  item @0 :Data;  # ItemId, 16 bytes.
+  item @0 :Data $Codec.id("ItemId");
 }
 
 struct FileRejected {
   # A file that no prober can open; not tried again before it changes.
-  item @0 :Data;  # ItemId, 16 bytes.
+  item @0 :Data $Codec.id("ItemId");
   size @1 :UInt64;
   mtimeNs @2 :Int64;
   inode @3 :UInt64;
-  folder @4 :Data;
-  path @5 :Data;
+  folder @4 :Data $Codec.path;
+  path @5 :Data $Codec.path;
   ctimeNs @6 :Int64;
   probeVersion @7 :UInt32;
 }
 
-struct CatalogueEvent {
+struct CatalogueEvent $Codec.record {
   # One log record of the stream "catalogue".
   union {
     itemAdded @0 :ItemAdded;
@@ -234,27 +240,28 @@ struct CatalogueEvent {
 }
 
 struct GoneItem {
-  item @0 :Data;  # ItemId, 16 bytes, once given and now without a file.
+  item @0 :Data $Codec.id("ItemId");  # Once given and now without a file.
   addedAtMs @1 :Int64;
-  placeHash @2 :UInt64;
-  nameHash @3 :UInt64;
-  diskKey @4 :UInt64;
-  contentHash @5 :UInt64;
+  placeHash @2 :UInt64 $Codec.member("trace.place");
+  nameHash @3 :UInt64 $Codec.member("trace.name");
+  diskKey @4 :UInt64 $Codec.member("trace.key");
+  contentHash @5 :UInt64 $Codec.member("trace.content");
 }
 
-struct CatalogueSnapshot {
+struct CatalogueSnapshot $Codec.record {
   # The catalogue as it stands at one sequence of its stream. May be larger than an envelope.
-  entries @0 :List(CatalogueEntry);
-  gone @1 :List(GoneItem);
-  rejected @2 :List(FileRejected);
+  entries @0 :List(CatalogueEntry) $Codec.max("home::snapshot_list_max");
+  gone @1 :List(GoneItem) $Codec.max("home::snapshot_list_max");
+  rejected @2 :List(FileRejected) $Codec.max("home::snapshot_list_max");
 }
 
 struct CertificateReceived {
-  account @0 :Data;      # AccountId, 32 bytes.
-  certificate @1 :Data;  # Signed by a directory: docs/dev/formats/ticket.md. Opaque here.
+  account @0 :Data $Codec.id("AccountId");
+  certificate @1 :Data $Codec.max("limits::ticket_bytes_max");
+      # Signed by a directory: docs/dev/formats/ticket.md. Opaque here.
 }
 
-struct TrustEvent {
+struct TrustEvent $Codec.record {
   # One log record of the stream "trust".
   union {
     chainExtended @0 :Directory.ChainExtended;

@@ -1,8 +1,12 @@
 @0xb7d3a1c95e2f4d68;
 # Parts of the messages in home.capnp. The headers in messages/home describe each field.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("home");
+$Codec.include("home/cue_sheet.hpp");
+$Codec.include("home/home_messages.hpp");
 
 enum Collection {
   folder @0;
@@ -16,8 +20,8 @@ enum Collection {
 }
 
 struct Subtitle {
-  language @0 :Text;
-  title @1 :Text;
+  language @0 :Text $Codec.max("limits::name_bytes_max");
+  title @1 :Text $Codec.max("limits::name_bytes_max");
   isExternal @2 :Bool;
   stream @3 :UInt32;
   isForced @4 :Bool;
@@ -26,9 +30,9 @@ struct Subtitle {
 }
 
 struct SoundTrack {
-  language @0 :Text;
-  title @1 :Text;
-  codec @2 :Text;
+  language @0 :Text $Codec.max("limits::name_bytes_max");
+  title @1 :Text $Codec.max("limits::name_bytes_max");
+  codec @2 :Text $Codec.max("limits::name_bytes_max");
   stream @3 :UInt32;
   channels @4 :UInt32;
   sampleRateHz @5 :UInt32;
@@ -36,7 +40,7 @@ struct SoundTrack {
   isCommentary @7 :Bool;
 }
 
-struct FilmStreams {
+struct FilmStreams $Codec.noCodec {
   sounds @0 :List(SoundTrack);
   pictureSubtitles @1 :List(Subtitle);
   profile @2 :Text;
@@ -51,12 +55,12 @@ struct FilmStreams {
   isInterlaced @11 :Bool;
 }
 
-struct TextTag {
+struct TextTag $Codec.noCodec {
   name @0 :Text;
   value @1 :Text;
 }
 
-struct FilmFacts {
+struct FilmFacts $Codec.handWritten {
   role @0 :UInt8;
   plot @1 :Text;
   edition @2 :Text;
@@ -68,7 +72,7 @@ struct FilmFacts {
   part @8 :UInt32;
 }
 
-struct SeriesFolder {
+struct SeriesFolder $Codec.handWritten {
   path @0 :Data;
   title @1 :Text;
   year @2 :UInt32;
@@ -77,18 +81,18 @@ struct SeriesFolder {
 }
 
 struct FilmContext {
-  series @0 :Data;
-  season @1 :Data;
-  next @2 :Data;
-  motion @3 :Data;
-  poster @4 :Data;
-  backdrop @5 :Data;
+  series @0 :Data $Codec.idOrEmpty("ItemId");
+  season @1 :Data $Codec.idOrEmpty("ItemId");
+  next @2 :Data $Codec.idOrEmpty("ItemId");
+  motion @3 :Data $Codec.idOrEmpty("ItemId");
+  poster @4 :Data $Codec.idOrEmpty("ItemId");
+  backdrop @5 :Data $Codec.idOrEmpty("ItemId");
   episodeCount @6 :UInt32;
-  watchedCount @7 :UInt32;
-  upNext @8 :Data;
+  watchedCount @7 :UInt32 $Codec.member("progress.watched_count");
+  upNext @8 :Data $Codec.idOrEmpty("ItemId") $Codec.member("progress.up_next");
 }
 
-struct CueTrack {
+struct CueTrack $Codec.handWritten {
   number @0 :UInt32;
   firstFrame @1 :UInt32;
   title @2 :Text;
@@ -96,7 +100,7 @@ struct CueTrack {
   tags @4 :List(TextTag);
 }
 
-struct CueSheet {
+struct CueSheet $Codec.handWritten {
   album @0 :Text;
   artist @1 :Text;
   genre @2 :Text;
@@ -108,15 +112,15 @@ struct CueSheet {
 
 struct Chapter {
   startMs @0 :UInt64;
-  title @1 :Text;
+  title @1 :Text $Codec.max("limits::name_bytes_max");
 }
 
 struct AlbumDisc {
   number @0 :UInt32;
-  title @1 :Text;
+  title @1 :Text $Codec.max("limits::title_bytes_max");
 }
 
-struct ItemDetails {
+struct ItemDetails $Codec.handWritten {
   albumArtist @0 :Text;
   genre @1 :Text;
   composer @2 :Text;
@@ -143,7 +147,7 @@ struct ItemDetails {
   streams @23 :FilmStreams;
 }
 
-struct PersonalMarks {
+struct PersonalMarks $Codec.handWritten {
   favouriteAtMs @0 :Int64;
   playCount @1 :UInt32;
   playedAtMs @2 :Int64;
@@ -153,11 +157,11 @@ struct PersonalMarks {
 }
 
 struct Languages {
-  sound @0 :Text;
-  subtitles @1 :Text;
+  sound @0 :Text $Codec.max("home::language_bytes_max");
+  subtitles @1 :Text $Codec.max("home::language_bytes_max");
 }
 
-struct ItemContext {
+struct ItemContext $Codec.handWritten {
   isUnavailable @0 :Bool;
   fileName @1 :Text;
   album @2 :Data;
@@ -194,7 +198,7 @@ enum RenditionFormat {
   hlsHeader @14;
 }
 
-struct Rendition {
+struct Rendition $Codec.handWritten {
   format @0 :RenditionFormat;
   widthMax @1 :UInt32;
   heightMax @2 :UInt32;
@@ -235,23 +239,23 @@ struct SortKey {
 
 struct ListOptions {
   offset @0 :UInt32;
-  sort @1 :List(SortKey);
+  sort @1 :List(SortKey) $Codec.max("home::sort_keys_max");
   counts @2 :Bool;
   withMissing @3 :Bool;
   forExport @4 :Bool;
   ranks @5 :Bool;
-  like @6 :Data;
+  like @6 :Data $Codec.idOrEmpty("ItemId");
   seed @7 :UInt32;
   onlyFilters @8 :Bool;
 }
 
 struct SkipCount {
-  reason @0 :Text;
+  reason @0 :Text $Codec.max("limits::name_bytes_max");
   count @1 :UInt64;
 }
 
 struct MissingFolder {
-  path @0 :Text;
-  reason @1 :Text;
+  path @0 :Text $Codec.max("limits::path_bytes_max");
+  reason @1 :Text $Codec.max("limits::name_bytes_max");
   items @2 :UInt64;
 }

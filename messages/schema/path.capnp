@@ -1,21 +1,24 @@
 @0xd3a95c1e7b60f482;
 # Where a home accepts direct connections: docs/dev/formats/direct_path.md.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("home");
+$Codec.include("home/path_messages.hpp");
 
-struct DirectAddress {
+struct DirectAddress $Codec.handWritten {
   kind @0 :UInt8;  # PathKind.
   host @1 :Text;   # An IP address.
   port @2 :UInt16;
 }
 
-struct ShowAddresses {
+struct ShowAddresses $Codec.message {
 }
 
-struct AddressesShown {
-  addresses @0 :List(DirectAddress);
-  lan @1 :UInt8;  # PathObstacle, as are the next two.
-  ipv6 @2 :UInt8;
-  mapped @3 :UInt8;
+struct AddressesShown $Codec.message {
+  addresses @0 :List(DirectAddress) $Codec.max("home::direct_addresses_max");
+  lan @1 :UInt8 $Codec.type("home::PathObstacle");
+  ipv6 @2 :UInt8 $Codec.type("home::PathObstacle");
+  mapped @3 :UInt8 $Codec.type("home::PathObstacle");
 }

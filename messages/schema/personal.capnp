@@ -1,10 +1,13 @@
 @0xc48e6b2f91a7d353;
 # What a home keeps for each account. The headers in messages/home describe each field.
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 using Home = import "home.capnp";
 using Library = import "library.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("home");
+$Codec.include("home/personal_events.hpp");
 
 enum PersonalAction {
   favourite @0;
@@ -26,66 +29,66 @@ enum PersonalAction {
   setLanguages @16;
 }
 
-struct ChangePersonal {
+struct ChangePersonal $Codec.message {
   action @0 :PersonalAction;
-  item @1 :Data;
-  name @2 :Text;
-  items @3 :List(Data);
+  item @1 :Data $Codec.idOrEmpty("ItemId");
+  name @2 :Text $Codec.max("limits::name_bytes_max");
+  items @3 :List(Data) $Codec.id("ItemId") $Codec.max("home::playlist_items_max");
   index @4 :UInt32;
   positionMs @5 :UInt64;
-  id @6 :Data;
+  id @6 :Data $Codec.idOrEmpty("home::ChangeId");
   keepsPosition @7 :Bool;
   withMissing @8 :Bool;
-  imported @9 :List(Home.Item);
+  imported @9 :List(Home.Item) $Codec.max("home::imported_items_max");
   offset @10 :UInt32;
   atMs @11 :Int64;
-  languages @12 :Library.Languages;
+  languages @12 :Library.Languages $Codec.omitEmpty;
 }
 
 struct Relink {
-  from @0 :Data;
-  to @1 :Data;
+  from @0 :Data $Codec.id("ItemId");
+  to @1 :Data $Codec.id("ItemId");
 }
 
-struct PersonalChanged {
-  account @0 :Data;
+struct PersonalChanged $Codec.record {
+  account @0 :Data $Codec.idOrEmpty("AccountId");
   atMs @1 :Int64;
   change @2 :ChangePersonal;
-  imported @3 :List(MarkedItem);
-  relinks @4 :List(Relink);
-  replaced @5 :List(MarkedItem);
+  imported @3 :List(MarkedItem) $Codec.max("home::imported_items_max");
+  relinks @4 :List(Relink) $Codec.max("home::relinks_max");
+  replaced @5 :List(MarkedItem) $Codec.max("home::playlist_items_max");
   setsLanguages @6 :Bool;
 }
 
 struct Playlist {
-  id @0 :Data;
-  name @1 :Text;
-  items @2 :List(Data);
+  id @0 :Data $Codec.idOrEmpty("ItemId");
+  name @1 :Text $Codec.max("limits::name_bytes_max");
+  items @2 :List(Data) $Codec.id("ItemId") $Codec.max("home::playlist_items_max");
   createdAtMs @3 :Int64;
 }
 
 struct PlayQueue {
-  items @0 :List(Data);
+  items @0 :List(Data) $Codec.id("ItemId") $Codec.max("home::playlist_items_max");
   index @1 :UInt32;
   positionMs @2 :UInt64;
   changedAtMs @3 :Int64;
 }
 
 struct MarkedItem {
-  item @0 :Data;
+  item @0 :Data $Codec.idOrEmpty("ItemId");
   marks @1 :Library.PersonalMarks;
 }
 
 struct PersonalAccount {
-  account @0 :Data;
-  marks @1 :List(MarkedItem);
-  playlists @2 :List(Playlist);
+  account @0 :Data $Codec.idOrEmpty("AccountId");
+  marks @1 :List(MarkedItem) $Codec.max("home::personal_items_max");
+  playlists @2 :List(Playlist) $Codec.max("home::playlists_max");
   queue @3 :PlayQueue;
-  recentChanges @4 :List(Data);
+  recentChanges @4 :List(Data) $Codec.id("home::ChangeId") $Codec.max("home::recent_changes_max");
   revision @5 :UInt64;
   languages @6 :Library.Languages;
 }
 
-struct PersonalSnapshot {
-  accounts @0 :List(PersonalAccount);
+struct PersonalSnapshot $Codec.record {
+  accounts @0 :List(PersonalAccount) $Codec.max("limits::free_events_until");
 }

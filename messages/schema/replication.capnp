@@ -2,9 +2,13 @@
 # What directories say to each other for the groups that they replicate, and what an entry holds
 # that a group's machines decided. docs/dev/formats/replication.md
 
+using Codec = import "codec.capnp";
 using Cxx = import "/capnp/c++.capnp";
 using Usage = import "usage.capnp";
 $Cxx.namespace("hearth::wire");
+$Codec.namespace("replication");
+$Codec.include("replication/operator_messages.hpp");
+$Codec.include("replication/replication_messages.hpp");
 
 enum EntryKind {
   events @0;         # Payload: GroupEvents.
@@ -12,7 +16,7 @@ enum EntryKind {
   configuration @2;  # Payload: members, docs/dev/formats/replication.md.
 }
 
-struct Entry {
+struct Entry $Codec.handWritten {
   # Its index follows from its place in the append.
   term @0 :UInt64;
   kind @1 :EntryKind;
@@ -36,7 +40,7 @@ struct VoteReply {
   granted @1 :Bool;
 }
 
-struct Append {
+struct Append $Codec.handWritten {
   prevIndex @0 :UInt64;
   prevTerm @1 :UInt64;
   commit @2 :UInt64;
@@ -53,19 +57,19 @@ struct AppendRejected {
   hintTerm @2 :UInt64;
 }
 
-struct Heartbeat {
+struct Heartbeat $Codec.handWritten {
   commit @0 :UInt64;
   round @1 :UInt64;
   stamp @2 :Int64;           # Of the receiver's own clock, as it once told: nanoseconds.
   confirmedIndex @3 :UInt64; # All that was committed at `stamp` is at or below it.
 }
 
-struct HeartbeatReply {
+struct HeartbeatReply $Codec.handWritten {
   round @0 :UInt64;
   stamp @1 :Int64;  # The sender's clock, nanoseconds. Means nothing to anybody else.
 }
 
-struct SnapshotChunk {
+struct SnapshotChunk $Codec.handWritten {
   id @0 :SnapshotId;
   configuration @1 :Data;  # Members, docs/dev/formats/replication.md.
   position @2 :UInt32;
@@ -83,7 +87,7 @@ struct RecallReply {
   index @1 :UInt64;
 }
 
-struct GroupMessage {
+struct GroupMessage $Codec.handWritten {
   group @0 :UInt32;
   term @1 :UInt64;
   union {
@@ -102,15 +106,15 @@ struct GroupMessage {
   }
 }
 
-struct ReplicationFrame {
+struct ReplicationFrame $Codec.message {
   # To the actor "replicas" of a directory, from another one. Who sends it is what the link has
   # proven.
-  messages @0 :List(GroupMessage);  # At most `replication_messages_max`.
+  messages @0 :List(GroupMessage) $Codec.max("limits::replication_messages_max");
 }
 
 # ---- payloads of entries ----
 
-struct RowChange {
+struct RowChange $Codec.handWritten {
   key @0 :Data;  # 1 to `replicated_row_key_bytes_max` bytes.
   union {
     removed @1 :Void;
@@ -118,15 +122,15 @@ struct RowChange {
   }
 }
 
-struct StreamEvents {
+struct StreamEvents $Codec.handWritten {
   stream @0 :UInt64;
   records @1 :List(Data);
   rows @2 :List(RowChange);
 }
 
-struct GroupEvents {
-  sequence @0 :UInt64;               # Of the group's last event before these.
-  streams @1 :List(StreamEvents);
+struct GroupEvents $Codec.record {
+  sequence @0 :UInt64;  # Of the group's last event before these.
+  streams @1 :List(StreamEvents) $Codec.max("replication::GroupEvents::streams_max");
 }
 
 # ---- members of a group, and what operators ask ----
@@ -138,18 +142,18 @@ enum ReplicaRole {
   leader @3;
 }
 
-struct DescribeReplica {
+struct DescribeReplica $Codec.message {
   # To the actor "replicas" of a directory, from another one. Answered with ReplicaDescribed.
-  group @0 :UInt32;
+  group @0 :UInt32 $Codec.type("GroupId");
 }
 
 struct FollowerState {
-  node @0 :Data;       # NodeId, 32 bytes.
-  match @1 :UInt64;    # All up to here is on its disk.
-  silentMs @2 :UInt32; # Since the leader heard of it.
+  node @0 :Data $Codec.id("NodeId");
+  match @1 :UInt64;     # All up to here is on its disk.
+  silentMs @2 :UInt32;  # Since the leader heard of it.
 }
 
-struct ReplicaDescribed {
+struct ReplicaDescribed $Codec.message $Codec.handWritten {
   group @0 :UInt32;
   role @1 :ReplicaRole;
   term @2 :UInt64;
@@ -168,20 +172,20 @@ struct ReplicaDescribed {
   snapshotChunks @15 :UInt32;        # Of so many; 0: none comes in.
 }
 
-struct ChangeMembers {
+struct ChangeMembers $Codec.message $Codec.handWritten {
   # To the leader. Answered with MembersProposed.
   group @0 :UInt32;
   membersIndex @1 :UInt64;  # The change is of the members of this index, else it is refused.
   members @2 :Data;         # docs/dev/formats/replication.md
 }
 
-struct MembersProposed {
+struct MembersProposed $Codec.message {
   index @0 :UInt64;  # Of the entry; it counts for good when it is committed.
 }
 
 # On the unix socket between an operator's command and a directory.
 
-struct DirectoryReport {
+struct DirectoryReport $Codec.handWritten {
   node @0 :Data;    # NodeId, 32 bytes.
   region @1 :Text;  # Absent: the node list does not have it.
   union {
@@ -191,12 +195,12 @@ struct DirectoryReport {
 }
 
 struct ClusterSurvey {
-  self @0 :Data;                         # NodeId of the directory that asked the others.
-  directories @1 :List(DirectoryReport); # At most 32.
-  groups @2 :UInt32;                     # Of which that directory has a replica, or could.
+  self @0 :Data $Codec.id("NodeId");  # The directory that asked the others.
+  directories @1 :List(DirectoryReport) $Codec.max("replication::ClusterSurvey::directories_max");
+  groups @2 :UInt32;  # Of which that directory has a replica, or could.
 }
 
-struct OperatorOrder {
+struct OperatorOrder $Codec.record $Codec.handWritten {
   union {
     survey @0 :UInt32;         # Of this group.
     change @1 :ChangeMembers;
@@ -205,12 +209,12 @@ struct OperatorOrder {
   }
 }
 
-struct OperatorFailure {
+struct OperatorFailure $Codec.noCodec {
   code @0 :UInt16;  # An ErrorCode.
   detail @1 :Text;  # At most 1024 bytes.
 }
 
-struct OperatorAnswer {
+struct OperatorAnswer $Codec.record $Codec.handWritten {
   union {
     survey @0 :ClusterSurvey;
     proposed @1 :MembersProposed;

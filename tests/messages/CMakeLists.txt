@@ -15,3 +15,6 @@ hearth_test(messages
 # wire_codec_test looks behind the layer's border.
 target_include_directories(messages_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/messages_internal")
+add_test(NAME generate_codecs_test WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+  COMMAND python3 -B generate_codecs_test.py "${CAPNP_EXECUTABLE}" "${CAPNP_INCLUDE_DIRECTORY}")
+set_tests_properties(generate_codecs_test PROPERTIES LABELS messages)
