@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <regex>
 #include <set>
 #include <string>
@@ -18,6 +19,19 @@ namespace {
 constexpr std::size_t file_lines_max = 500;
 constexpr std::size_t function_lines_max = 70;
 constexpr std::size_t line_columns_max = 100;
+/// The header of a class and the sources that define its methods.
+constexpr std::size_t class_files_max = 4;
+
+/// Classes that are spread further. A count may only fall, and no class may be added.
+const std::map<std::string, std::size_t> files_of_large_classes{
+    {"hearth::client::ManagerMachine", 5},
+    {"hearth::directory::AccountGroup", 8},
+    {"hearth::directory::DirectoryMachine", 7},
+    {"hearth::relay::RelayMachine", 7},
+    {"hearth::replication::RaftMachine", 8},
+    {"hearth::sim::SimDriver", 5},
+    {"hearth::sim::Town", 5},
+};
 
 /// `pattern` may stand only in files whose path matches `allowed_in`.
 struct Confinement {
@@ -85,6 +99,47 @@ const SourceFile& source(const std::string& path) {
 TEST(Tidy, FilesAreShortEnoughToReadInOneSitting) {
   for (const auto& file : sources()) {
     EXPECT_LE(file.lines.size(), file_lines_max) << file.path;
+  }
+}
+
+/// The classes whose methods `file` defines at the start of a line, with the file's namespace.
+std::set<std::string> classes_with_methods_in(const SourceFile& file) {
+  static const std::regex space(R"(^namespace ([\w:]+) \{)");
+  static const std::regex method(R"(^(?:\S[^(=]* )?([A-Z][\w:]*)::~?\w+\()");
+  std::set<std::string> classes;
+  std::string prefix;
+  for (const auto& line : file.code) {
+    std::smatch match;
+    if (line.starts_with(' ')) {
+      continue;
+    }
+    if (prefix.empty() && std::regex_search(line, match, space)) {
+      prefix = match.str(1) + "::";
+    } else if (std::regex_search(line, match, method)) {
+      classes.insert(prefix + match.str(1));
+    }
+  }
+  return classes;
+}
+
+/// The limit for a file means nothing if a class can grow by one more file of its methods.
+TEST(Tidy, ClassesDoNotGrowByAddingFiles) {
+  std::map<std::string, std::size_t> files_by_class;
+  for (const auto& file : sources()) {
+    if (file.path.ends_with(".cpp")) {
+      for (const auto& name : classes_with_methods_in(file)) {
+        ++files_by_class.try_emplace(name, 1).first->second;  // The header is the first.
+      }
+    }
+  }
+  std::erase_if(files_by_class, [](const auto& each) { return each.second <= class_files_max; });
+  for (const auto& [name, files] : files_by_class) {
+    EXPECT_TRUE(files_of_large_classes.contains(name))
+        << name << " has " << files << " files: take a type with its own state out of it";
+  }
+  for (const auto& [name, files] : files_of_large_classes) {
+    EXPECT_EQ(files_by_class[name], files)
+        << name << ": take a type out if it grew; lower or remove its entry if it shrank";
   }
 }
 
