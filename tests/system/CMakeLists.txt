@@ -2,6 +2,7 @@
 # do. Each other file is one test of the label `system`, except compat_site.py, which the
 # compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
 # compat_served.py extends compat_site.py with a server, an edge, personal data and grants.
+# compat_family.py extends that with persons, ratings and watched marks.
 # friends_lan.py lays out the network for the tests of visits and renderers.
 # busy_tv.py puts a TV that refuses actions in front of a real renderer.
 # paired_household.py runs a home and a gateway.

@@ -222,6 +222,10 @@ class ServedSite(Site):
         return [{"title": item["title"], "sha256": sha256(self.https(item["mediaUrl"], headers)[2])}
                 for item in items if "mediaUrl" in item]
 
+    def refusals(self):
+        return {label: answer for label in self.credentials
+                if isinstance(answer := self.use(label), int)}
+
     def catalogue(self, name):
         """Returns every view with its containers, some searches, and the details of each file."""
         def listing(path):
