@@ -18,7 +18,7 @@ SETTINGS = 'HEARTH_SERVE_OPTIONS="--public hearth.test"\n'
 
 
 def old_packages(work):
-    """Packs the last release with its own script, once. Its build has no hearth-drill, so
+    """Packs the old release with its own script, once. Its build has no hearth-drill, so
     today's stands in at that path, in an overlay."""
     source = Path(os.environ["HEARTH_OLD_SOURCE"])
     build, packages = source / "build/release", source / "build/packages"
@@ -96,7 +96,7 @@ def run_packages(work):
     network.create()
     media = make_library(work / "media")
     twelve, thirteen = (install_afresh(work, suite, media) for suite in ("bookworm", "trixie"))
-    with step("The last release's packages run a home on Debian 12"):
+    with step("The old release's packages run a home on Debian 12"):
         old = old_packages(work)
         twelve.root.install_files(*old)
         for each in (twelve, thirteen):

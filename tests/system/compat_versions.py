@@ -12,6 +12,7 @@ import urllib.request
 
 import upnp
 from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
+from compat_family import FamilySite
 from compat_served import ServedSite
 from compat_site import GOLDEN, HOUSEHOLDS, ROLES, SERVERS, Site, corrected, known_part
 from friends_lan import ip
@@ -21,8 +22,13 @@ from machine import eventually, run
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
 OLD_SOURCE = os.environ.get("HEARTH_OLD_SOURCE")
-# A prebuilt program does not tell its commit. Only 87576f2 lacks `hearth serve`.
-IS_FIRST_RELEASE = not re.search(r"(?m)^ +serve ", run(OLD_PROGRAM, "--help"))
+# A prebuilt program does not tell its commit, but its commands do: 9c91c23 added `hearth serve`,
+# and e1f06621 added `hearth person`.
+OLD_COMMANDS = re.findall(r"(?m)^ +(\S+) ", run(OLD_PROGRAM, "--help"))
+IS_FIRST_RELEASE = "serve" not in OLD_COMMANDS
+# The newest folders whose scenario the old program can play.
+PINNED, PinnedSite = ("e1f06621", FamilySite) if "person" in OLD_COMMANDS else (
+    "9c91c23", ServedSite)
 
 
 def title_of(node):
@@ -179,11 +185,11 @@ class ServedVersionsTest(unittest.TestCase):
     maxDiff = None
 
     def play(self, old):
-        """Repeats the scenario of the folders of 9c91c23, and expects what that commit reported."""
+        """Repeats the scenario of the pinned folders, and expects what that commit reported."""
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        site = self.enterContext(ServedSite(work, PROGRAM))
+        site = self.enterContext(PinnedSite(work, PROGRAM))
         site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
-        site.add_media = lambda: run("tar", "-xf", GOLDEN / "9c91c23.tar.xz", "-C", work,
+        site.add_media = lambda: run("tar", "-xf", GOLDEN / f"{PINNED}.tar.xz", "-C", work,
                                      "site/media")
         site.found()
         site.populate()
@@ -191,9 +197,9 @@ class ServedVersionsTest(unittest.TestCase):
         report = comparable(site.report())
         site.stop(*HOUSEHOLDS, "serve", "ca")  # Their children free the fixed ports.
         recorded = comparable(json.loads(
-            (GOLDEN / "9c91c23.json").read_bytes(),
+            (GOLDEN / f"{PINNED}.json").read_bytes(),
             object_hook=None if "home" in old else corrected)["report"])
-        for part in ("catalogue", "grants", "edge"):
+        for part in sorted(recorded.keys() - {"households", "https"}):
             self.assertEqual(known_part(report[part], recorded[part]), recorded[part], part)
 
     def test_new_gateways_and_a_new_edge_use_an_old_home(self):
