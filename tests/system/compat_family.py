@@ -139,8 +139,8 @@ class FamilySite(ServedSite):
         song = self.folder / "media/Music/Песня.ogg"
         aside = song.rename(self.work / song.name)
         rescan()
-        marks = [{"title": "Песня", "artist": "Хор", "album": "Разное", "durationMs": 2000,
-                  "rating": 3},
+        marks = [{"title": "Песня", "artist": "Хор", "album": "Разное",
+                  "durationMs": 2000, "rating": 3},
                  {"title": "Lost", "artist": "Nobody", "durationMs": 60_000, "rating": 2,
                   "favouriteAt": "2020-01-02T03:04:05Z"}]
         answer = self.as_login("Cleo", "personal", "POST",

@@ -117,7 +117,8 @@ class OwnersData:
     def test_playlists_keep_their_order(self):
         self.assertEqual({each["title"]: titles(self.ask(f"items?parent={each['id']}")["items"])
                           for each in self.view("playlists")},
-                         {"Montag früh": ["Été <live>", "Песня", "Frühling", "Été <live>"],
+                         {"Montag früh": ["Été <live>", "Песня",
+                                          "Frühling", "Été <live>"],
                           "Road": ["Песня", "Frühling"]})
 
     def test_favourites(self):
@@ -173,7 +174,8 @@ class WholeHome(OwnersData):
     def test_each_person_and_the_guest_have_their_own_ratings(self):
         self.assertEqual({login: values(self.seen_by(login, "rated"), "rating")
                           for login in ("Ben", "Cleo", "guest")},
-                         {"Ben": {"Frühling": 1}, "Cleo": {"Песня": 3}, "guest": {"Holiday": 2}})
+                         {"Ben": {"Frühling": 1}, "Cleo": {"Песня": 3},
+                          "guest": {"Holiday": 2}})
 
     def test_the_app_password_of_a_person_shows_his_playlists(self):
         self.assertEqual([each["name"] for each in self.site.use("app Ben")["playlists"]],
