@@ -21,13 +21,13 @@ constexpr std::array<std::uint8_t, 8> magic{'H', 'M', 'A', 'R', 'K', 0, 0, 1};
 constexpr std::size_t number_at = 8;
 constexpr std::size_t checksum_at = AckedMark::slot_bytes - 4;
 
-const rocksdb::IOOptions io;
+const rocksdb::IOOptions mark_io;
 
-Slice slice(const Slot& slot) {
+Slice slot_slice(const Slot& slot) {
   return {reinterpret_cast<const char*>(slot.data()), slot.size()};
 }
 
-std::string path_in(const std::string& folder) {
+std::string mark_path_in(const std::string& folder) {
   return folder + "/" + AckedMark::file_name;
 }
 
@@ -45,18 +45,18 @@ IOStatus write_new(rocksdb::FileSystem& files, const std::string& path) {
   std::unique_ptr<rocksdb::FSWritableFile> file;
   auto status = files.NewWritableFile(path, {}, &file, nullptr);
   for (int slot = 0; status.ok() && slot < 2; ++slot) {
-    status = file->Append(slice(AckedMark::encode(0)), io, nullptr);
+    status = file->Append(slot_slice(AckedMark::encode(0)), mark_io, nullptr);
   }
   if (status.ok()) {
-    status = file->Fsync(io, nullptr);
+    status = file->Fsync(mark_io, nullptr);
   }
-  return status.ok() ? file->Close(io, nullptr) : status;
+  return status.ok() ? file->Close(mark_io, nullptr) : status;
 }
 
 IOStatus sync_folder(rocksdb::FileSystem& files, const std::string& folder) {
   std::unique_ptr<rocksdb::FSDirectory> directory;
-  const auto status = files.NewDirectory(folder, io, &directory, nullptr);
-  return status.ok() ? directory->Fsync(io, nullptr) : status;
+  const auto status = files.NewDirectory(folder, mark_io, &directory, nullptr);
+  return status.ok() ? directory->Fsync(mark_io, nullptr) : status;
 }
 
 std::string parent_of(const std::string& folder) {
@@ -77,21 +77,21 @@ Result<Slots> read_slots(rocksdb::FileSystem& files, const std::string& folder) 
   std::unique_ptr<rocksdb::FSRandomAccessFile> file;
   std::array<char, file_bytes> buffer{};
   Slice found;
-  auto status = files.NewRandomAccessFile(path_in(folder), {}, &file, nullptr);
+  auto status = files.NewRandomAccessFile(mark_path_in(folder), {}, &file, nullptr);
   if (status.ok()) {
-    status = file->Read(0, file_bytes, io, &found, buffer.data(), nullptr);
+    status = file->Read(0, file_bytes, mark_io, &found, buffer.data(), nullptr);
   }
   if (!status.ok()) {
-    return to_error(status, "cannot read " + path_in(folder));
+    return to_error(status, "cannot read " + mark_path_in(folder));
   }
   const BytesView bytes(reinterpret_cast<const std::uint8_t*>(found.data()), found.size());
   if (bytes.size() != file_bytes) {
-    return Error{ErrorCode::log_corrupt, path_in(folder) + " has the wrong size"};
+    return Error{ErrorCode::log_corrupt, mark_path_in(folder) + " has the wrong size"};
   }
   const Slots slots{
       {decode(bytes.first(AckedMark::slot_bytes)), decode(bytes.subspan(AckedMark::slot_bytes))}};
   if (!slots.numbers[slots.newest()]) {
-    return Error{ErrorCode::log_corrupt, "both slots of " + path_in(folder) + " are damaged"};
+    return Error{ErrorCode::log_corrupt, "both slots of " + mark_path_in(folder) + " are damaged"};
   }
   return slots;
 }
@@ -107,10 +107,10 @@ AckedMark::Slot AckedMark::encode(BatchNumber number) {
 }
 
 Result<void> AckedMark::create(rocksdb::FileSystem& files, const std::string& folder) {
-  const auto path = path_in(folder);
+  const auto path = mark_path_in(folder);
   auto status = write_new(files, path + ".new");
   if (status.ok()) {
-    status = files.RenameFile(path + ".new", path, io, nullptr);
+    status = files.RenameFile(path + ".new", path, mark_io, nullptr);
   }
   if (status.ok()) {
     status = sync_folder(files, folder);
@@ -137,9 +137,9 @@ Result<std::unique_ptr<AckedMark>> AckedMark::open(rocksdb::FileSystem& files,
     return slots.error();
   }
   std::unique_ptr<rocksdb::FSRandomRWFile> file;
-  const auto status = files.NewRandomRWFile(path_in(folder), {}, &file, nullptr);
+  const auto status = files.NewRandomRWFile(mark_path_in(folder), {}, &file, nullptr);
   if (!status.ok()) {
-    return to_error(status, "cannot open " + path_in(folder));
+    return to_error(status, "cannot open " + mark_path_in(folder));
   }
   const auto newest = slots.value().newest();
   return std::unique_ptr<AckedMark>(
@@ -147,9 +147,9 @@ Result<std::unique_ptr<AckedMark>> AckedMark::open(rocksdb::FileSystem& files,
 }
 
 Result<void> AckedMark::set(BatchNumber number) {
-  auto status = file_->Write(next_slot_ * slot_bytes, slice(encode(number)), io, nullptr);
+  auto status = file_->Write(next_slot_ * slot_bytes, slot_slice(encode(number)), mark_io, nullptr);
   if (status.ok()) {
-    status = file_->Sync(io, nullptr);
+    status = file_->Sync(mark_io, nullptr);
   }
   if (!status.ok()) {
     return to_error(status, "cannot write the mark of acknowledged batches");

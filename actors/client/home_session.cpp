@@ -19,7 +19,7 @@ namespace {
 constexpr Millis phase_patience{3000};
 constexpr Millis rest_first{100};
 constexpr Millis rest_most{2000};
-constexpr Millis ask_budget{3000};
+constexpr Millis session_ask_budget{3000};
 constexpr Millis renewal_period{1000};
 constexpr Millis standby_renewal{2000};
 /// A ticket's new primary gets at least this long to connect before the tunnel takes the standby.
@@ -137,7 +137,7 @@ bool HomeSession::is_stranded(const SuperPeersUp& super_peers) const {
 
 void HomeSession::ask_ticket(const NodeId& to, Instant /*now*/, ClientEffects& effects) {
   pending_ = new_number_();
-  effects.asks.push_back({pending_, to, ask_budget, link::TrafficClass::command,
+  effects.asks.push_back({pending_, to, session_ask_budget, link::TrafficClass::command,
                           pack(header_to(self_, to, "accounts"), directory::RequestTicket{home_})});
 }
 
@@ -164,7 +164,7 @@ void HomeSession::open_tunnel(const SuperPeersUp& super_peers, Instant now,
   renewing_ = false;
   pending_ = new_number_();
   effects.asks.push_back(
-      {pending_, via_, ask_budget, link::TrafficClass::command,
+      {pending_, via_, session_ask_budget, link::TrafficClass::command,
        pack(header_to(self_, via_, "relay"), relay::OpenTunnel{home_, tunnel_, ticket_})});
   enter(Phase::opening, now);
 }
@@ -291,7 +291,7 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
     renewing_ = true;
     renew_at_ = now + renewal_period;
     pending_ = new_number_();
-    effects.asks.push_back({pending_, home_, ask_budget, link::TrafficClass::command,
+    effects.asks.push_back({pending_, home_, session_ask_budget, link::TrafficClass::command,
                             pack(header_to(self_, home_, "home"), home::RenewTicket{})});
   }
   if (now - ticket_since_ >= limits::ticket_life) {
@@ -301,7 +301,7 @@ void HomeSession::renew(const SuperPeersUp& super_peers, Instant now, ClientEffe
     const auto found = super_peers.find(id);
     if (found != super_peers.end() && presented_.emplace(id, now).second) {
       effects.asks.push_back(
-          {new_number_(), id, ask_budget, link::TrafficClass::command,
+          {new_number_(), id, session_ask_budget, link::TrafficClass::command,
            pack(header_to(self_, id, "relay"), relay::PresentTicket{home_, ticket_})});
       quota_token_ = id == via_ ? effects.asks.back().token : quota_token_;
     }
@@ -316,7 +316,7 @@ void HomeSession::blame(const NodeId& super_peer, const SuperPeersUp& super_peer
     return;
   }
   effects.asks.push_back(
-      {new_number_(), super_peer, ask_budget, link::TrafficClass::command,
+      {new_number_(), super_peer, session_ask_budget, link::TrafficClass::command,
        pack(header_to(self_, super_peer, "relay"), relay::PresentTicket{home_, ticket_, true})});
 }
 
@@ -363,7 +363,7 @@ void HomeSession::reroute(const SuperPeersUp& super_peers, bool is_quiet, Instan
     // If the device's own line is down this gets no answer either, and the tunnel stays.
     move_ = Move{best->node, now, new_number_(), false, false};
     effects.asks.push_back(
-        {move_->token, best->node, ask_budget, link::TrafficClass::command,
+        {move_->token, best->node, session_ask_budget, link::TrafficClass::command,
          pack(header_to(self_, best->node, "relay"), relay::PresentTicket{home_, ticket_})});
     if (!flees) {
       renewal_due_ = std::min<Instant>(renewal_due_, now + return_patience);

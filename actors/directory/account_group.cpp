@@ -8,8 +8,8 @@ namespace hearth::directory {
 
 namespace {
 
-constexpr std::uint32_t expiry_timer = 1;
-constexpr Millis expiry_period{1000};
+constexpr std::uint32_t group_expiry_timer = 1;
+constexpr Millis group_expiry_period{1000};
 
 /// Of what the map's group has for all: no account's bucket matters.
 bool is_about_an_offer(MessageKind kind, ForwardStep step) {
@@ -96,7 +96,7 @@ void AccountGroup::look_after(Effects<Command>& effects) {
                     !erasures_.is_idle() || !usage_.is_idle() || !suspensions_.is_idle() ||
                     !pages_.is_idle() || !wrong_passwords_.is_idle()));
   if (is_busy && !std::exchange(is_timed_, true)) {
-    effects.timers.push_back({expiry_timer, expiry_period});
+    effects.timers.push_back({group_expiry_timer, group_expiry_period});
   }
 }
 

@@ -13,14 +13,14 @@
 namespace hearth::link {
 namespace {
 
-constexpr std::array<std::uint8_t, 4> magic{'H', 'D', 'A', 'T'};
-constexpr std::size_t length_bytes = 4;
+constexpr std::array<std::uint8_t, 4> preface_magic{'H', 'D', 'A', 'T'};
+constexpr std::size_t length_field_bytes = 4;
 constexpr std::size_t decline_bytes = 8;  ///< Shorter than any record.
-constexpr std::size_t status_frame_bytes = length_bytes + 2 + seal::CipherState::tag_bytes;
+constexpr std::size_t status_frame_bytes = length_field_bytes + 2 + seal::CipherState::tag_bytes;
 
 Bytes make_prelude(Role role, const DataKeyName& name) {
   Bytes prelude(data_prelude_bytes);
-  std::copy(magic.begin(), magic.end(), prelude.begin());
+  std::copy(preface_magic.begin(), preface_magic.end(), prelude.begin());
   put_le<std::uint16_t>(&prelude[4], limits::protocol_version);
   prelude[6] = static_cast<std::uint8_t>(role);
   std::copy(name.bytes.begin(), name.bytes.end(), prelude.begin() + 8);
@@ -37,8 +37,8 @@ Result<seal::NoiseHandshake> start_handshake(bool initiator, const seal::DataKey
 /// Length, then ciphertext.
 Result<Bytes> seal_frame(seal::CipherState& cipher, BytesView plain) {
   const auto length = plain.size() + seal::CipherState::tag_bytes;
-  Bytes out(length_bytes);
-  out.reserve(length_bytes + length);
+  Bytes out(length_field_bytes);
+  out.reserve(length_field_bytes + length);
   put_le(out.data(), static_cast<std::uint32_t>(length));
   if (auto sealed = cipher.seal(out, plain, {}); !sealed) {
     return sealed.error();
@@ -67,7 +67,8 @@ Bytes encode_order(const DataOrder& order) {
     return plain;
   }
   const auto* open = std::get_if<relay::OpenStream>(&order);
-  return open != nullptr ? encode(*open) : encode(std::get<relay::AcceptStream>(order));
+  return open != nullptr ? hearth::encode(*open)
+                         : hearth::encode(std::get<relay::AcceptStream>(order));
 }
 
 Result<DataOrder> decode_order_of(Role role, BytesView plain) {
@@ -85,10 +86,10 @@ Result<DataOrder> decode_order_of(Role role, BytesView plain) {
 DataInitiator::DataInitiator(const seal::DataKey& key, Role role) : DataInitiator(key, role, {}) {}
 
 DataInitiator::DataInitiator(const seal::DataKey& key, const relay::OpenStream& open)
-    : DataInitiator(key, Role::client, encode(open)) {}
+    : DataInitiator(key, Role::client, hearth::encode(open)) {}
 
 DataInitiator::DataInitiator(const seal::DataKey& key, const relay::AcceptStream& accept)
-    : DataInitiator(key, Role::home, encode(accept)) {}
+    : DataInitiator(key, Role::home, hearth::encode(accept)) {}
 
 DataInitiator::DataInitiator(const seal::DataKey& key, Role role, Bytes frame)
     : role_(role), frame_(std::move(frame)), first_flight_(make_prelude(role, key.name)) {
@@ -144,10 +145,10 @@ Bytes DataInitiator::seal_order(BytesView plain) {
 }
 
 Result<Bytes> DataInitiator::take_status() {
-  if (get_le<std::uint32_t>(gathered_.data()) != status_frame_bytes - length_bytes) {
+  if (get_le<std::uint32_t>(gathered_.data()) != status_frame_bytes - length_field_bytes) {
     return Error{ErrorCode::message_malformed, "status frame of another length"};
   }
-  const auto plain = receive_.open(std::span(gathered_).subspan(length_bytes));
+  const auto plain = receive_.open(std::span(gathered_).subspan(length_field_bytes));
   if (!plain) {
     return plain.error();
   }
@@ -183,7 +184,7 @@ Result<Bytes> DataResponder::feed(BytesView bytes, const FindKey& find) {
 
 Result<Bytes> DataResponder::take_prelude(const FindKey& find) {
   const BytesView prelude(gathered_);
-  if (!std::equal(magic.begin(), magic.end(), prelude.begin())) {
+  if (!std::equal(preface_magic.begin(), preface_magic.end(), prelude.begin())) {
     return Error{ErrorCode::message_malformed, "not a data connection"};
   }
   if (get_le<std::uint16_t>(&prelude[4]) != limits::protocol_version) {
@@ -219,7 +220,7 @@ Result<Bytes> DataResponder::take_handshake() {
   handshake_.reset();
   receive_ = std::move(session.receive);
   send_ = std::move(session.send);
-  expect(Stage::length, length_bytes);
+  expect(Stage::length, length_field_bytes);
   return answer;
 }
 
@@ -242,7 +243,7 @@ Result<Bytes> DataResponder::take_frame() {
   }
   if (plain.value().empty()) {
     parked_ = true;
-    expect(Stage::length, length_bytes);
+    expect(Stage::length, length_field_bytes);
     return Bytes{};
   }
   auto order = decode_order_of(role_, plain.value());

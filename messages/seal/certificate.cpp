@@ -10,18 +10,19 @@ namespace hearth::seal {
 
 namespace {
 
-constexpr std::string_view domain = "hearth home certificate 1";
-constexpr std::string_view magic = "HCRT";
-constexpr std::uint16_t version = 1;
+constexpr std::string_view certificate_domain = "hearth home certificate 1";
+constexpr std::string_view certificate_magic = "HCRT";
+constexpr std::uint16_t certificate_version = 1;
 
-Error refusal(const char* detail) {
+Error bad_certificate(const char* detail) {
   return Error{ErrorCode::certificate_invalid, detail};
 }
 
-Result<HomeCertificate> decode(BytesView body) {
+Result<HomeCertificate> decode_certificate(BytesView body) {
   ByteReader reader(body);
-  if (!reader.expect(magic) || reader.u16() != version || !reader.expect_zeros(2)) {
-    return refusal("not a home certificate, or of another version");
+  if (!reader.expect(certificate_magic) || reader.u16() != certificate_version ||
+      !reader.expect_zeros(2)) {
+    return bad_certificate("not a home certificate, or of another version");
   }
   HomeCertificate certificate;
   certificate.issuer = reader.fixed<NodeId>();
@@ -31,10 +32,10 @@ Result<HomeCertificate> decode(BytesView body) {
   certificate.not_before = reader.time();
   certificate.not_after = reader.time();
   if (!reader.done()) {
-    return refusal("the length or a time is wrong");
+    return bad_certificate("the length or a time is wrong");
   }
   if (!lasts_at_most(certificate.not_before, certificate.not_after, limits::certificate_life)) {
-    return refusal("the certificate would be good for too long, or never");
+    return bad_certificate("the certificate would be good for too long, or never");
   }
   return certificate;
 }
@@ -43,8 +44,8 @@ Result<HomeCertificate> decode(BytesView body) {
 
 Bytes sign_certificate(const HomeCertificate& certificate, const SecretKey& issuer_seed) {
   ByteWriter writer(limits::ticket_bytes_max);
-  writer.text(magic);
-  writer.u16(version);
+  writer.text(certificate_magic);
+  writer.u16(certificate_version);
   writer.zeros(2);
   writer.bytes(certificate.issuer.view());
   writer.bytes(certificate.home.signing.view());
@@ -52,13 +53,13 @@ Bytes sign_certificate(const HomeCertificate& certificate, const SecretKey& issu
   writer.bytes(certificate.account.view());
   writer.time(certificate.not_before);
   writer.time(certificate.not_after);
-  return with_signature(domain, writer.finish(), issuer_seed);
+  return with_signature(certificate_domain, writer.finish(), issuer_seed);
 }
 
 Result<HomeCertificate> peek_certificate(BytesView signed_certificate) {
   const auto parts = split_signature(signed_certificate);
-  return parts ? decode(parts->body)
-               : Result<HomeCertificate>(refusal("the certificate is too short"));
+  return parts ? decode_certificate(parts->body)
+               : Result<HomeCertificate>(bad_certificate("the certificate is too short"));
 }
 
 Result<HomeCertificate> verify_certificate(BytesView signed_certificate, const SigningKey& issuer,
@@ -69,12 +70,12 @@ Result<HomeCertificate> verify_certificate(BytesView signed_certificate, const S
   }
   const auto parts = split_signature(signed_certificate);
   if (certificate.value().issuer != node_id_of(issuer) ||
-      !verify_in_domain(domain, parts->body, issuer, parts->signature)) {
-    return refusal("the certificate is not signed by that issuer");
+      !verify_in_domain(certificate_domain, parts->body, issuer, parts->signature)) {
+    return bad_certificate("the certificate is not signed by that issuer");
   }
   if (const auto* const wrong =
           why_not_now(certificate.value().not_before, certificate.value().not_after, now)) {
-    return refusal(wrong);
+    return bad_certificate(wrong);
   }
   return certificate;
 }

@@ -13,11 +13,11 @@ namespace hearth::seal {
 
 namespace {
 
-constexpr std::string_view domain = "hearth ticket 1";
-constexpr std::string_view magic = "HTKT";
-constexpr std::uint16_t version = 1;
+constexpr std::string_view ticket_domain = "hearth ticket 1";
+constexpr std::string_view ticket_magic = "HTKT";
+constexpr std::uint16_t ticket_version = 1;
 
-Error refusal(const char* detail) {
+Error bad_ticket(const char* detail) {
   return Error{ErrorCode::ticket_invalid, detail};
 }
 
@@ -46,27 +46,27 @@ Ticket read_fields(ByteReader& reader, std::size_t super_peers) {
   return ticket;
 }
 
-Result<Ticket> decode(BytesView body) {
+Result<Ticket> decode_ticket(BytesView body) {
   ByteReader reader(body);
-  if (!reader.expect(magic) || reader.u16() != version) {
-    return refusal("not a ticket, or of another version");
+  if (!reader.expect(ticket_magic) || reader.u16() != ticket_version) {
+    return bad_ticket("not a ticket, or of another version");
   }
   const auto super_peers = reader.u8();
   if (super_peers == 0 || super_peers > limits::super_peers_per_ticket_max) {
-    return refusal("a ticket names 1 to 4 super-peers");
+    return bad_ticket("a ticket names 1 to 4 super-peers");
   }
   if (!reader.expect_zeros(1)) {
-    return refusal("a reserved byte is not zero");
+    return bad_ticket("a reserved byte is not zero");
   }
   auto ticket = read_fields(reader, super_peers);
   if (!reader.done()) {
-    return refusal("the length or a time is wrong");
+    return bad_ticket("the length or a time is wrong");
   }
   if (has_duplicates(ticket.super_peers)) {
-    return refusal("a super-peer is named twice");
+    return bad_ticket("a super-peer is named twice");
   }
   if (!lasts_at_most(ticket.not_before, ticket.not_after, limits::ticket_life)) {
-    return refusal("the ticket would be good for too long, or never");
+    return bad_ticket("the ticket would be good for too long, or never");
   }
   return ticket;
 }
@@ -76,8 +76,8 @@ Result<Ticket> decode(BytesView body) {
 Bytes sign_ticket(const Ticket& ticket, const SecretKey& issuer_seed) {
   HEARTH_CHECK(ticket.super_peers.size() <= limits::super_peers_per_ticket_max);
   ByteWriter writer(limits::ticket_bytes_max);
-  writer.text(magic);
-  writer.u16(version);
+  writer.text(ticket_magic);
+  writer.u16(ticket_version);
   writer.u8(static_cast<std::uint8_t>(ticket.super_peers.size()));
   writer.zeros(1);
   writer.bytes(ticket.issuer.view());
@@ -91,12 +91,12 @@ Bytes sign_ticket(const Ticket& ticket, const SecretKey& issuer_seed) {
   for (const auto& super_peer : ticket.super_peers) {
     writer.bytes(super_peer.view());
   }
-  return with_signature(domain, writer.finish(), issuer_seed);
+  return with_signature(ticket_domain, writer.finish(), issuer_seed);
 }
 
 Result<Ticket> peek_ticket(BytesView signed_ticket) {
   const auto parts = split_signature(signed_ticket);
-  return parts ? decode(parts->body) : Result<Ticket>(refusal("the ticket is too short"));
+  return parts ? decode_ticket(parts->body) : Result<Ticket>(bad_ticket("the ticket is too short"));
 }
 
 Result<Ticket> verify_ticket(BytesView signed_ticket, const SigningKey& issuer, WallTime now) {
@@ -106,12 +106,12 @@ Result<Ticket> verify_ticket(BytesView signed_ticket, const SigningKey& issuer, 
   }
   const auto parts = split_signature(signed_ticket);
   if (ticket.value().issuer != node_id_of(issuer) ||
-      !verify_in_domain(domain, parts->body, issuer, parts->signature)) {
-    return refusal("the ticket is not signed by that issuer");
+      !verify_in_domain(ticket_domain, parts->body, issuer, parts->signature)) {
+    return bad_ticket("the ticket is not signed by that issuer");
   }
   if (const auto* const wrong =
           why_not_now(ticket.value().not_before, ticket.value().not_after, now)) {
-    return refusal(wrong);
+    return bad_ticket(wrong);
   }
   return ticket;
 }

@@ -11,7 +11,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr Millis day = 24h;
+constexpr Millis fault_time_max = 24h;
 constexpr double groups_max = 1024;  ///< Of accounts.
 constexpr std::string_view role_words[] = {"directory", "super-peer", "home",
                                            "client",    "gateway",    "edge"};
@@ -248,9 +248,9 @@ std::optional<FaultAction> action_named(TableReader& reader) {
 }
 
 void read_times(TableReader& reader, Fault& fault) {
-  reader.duration("at", fault.at, {0ms, day, true});
-  reader.duration("for", fault.lasts, {1ms, day});
-  const bool flaps = reader.duration("every", fault.every, {1ms, day});
+  reader.duration("at", fault.at, {0ms, fault_time_max, true});
+  reader.duration("for", fault.lasts, {1ms, fault_time_max});
+  const bool flaps = reader.duration("every", fault.every, {1ms, fault_time_max});
   reader.integer("times", fault.times, {1, 10'000});
   if (flaps != (fault.times > 1)) {
     reader.problem(reader.place(),

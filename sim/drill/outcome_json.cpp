@@ -43,7 +43,7 @@ Json json_of(const Outage& outage) {
 }
 
 template <class Items>
-Json list_of(const Items& items) {
+Json json_list_of(const Items& items) {
   auto list = Json::array();
   for (const auto& item : items) {
     list.push_back(json_of(item));
@@ -182,7 +182,7 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["traceHash"] = fmt::format("{:016x}", run.trace_hash);
   json["rtoMs"] = json_of(run.rto);
   json["rtoFromDetectionMs"] = json_of(run.rto_from_detection);
-  json["lostEvents"] = list_of(run.lost_events);
+  json["lostEvents"] = json_list_of(run.lost_events);
   json["stalenessMs"] = json_of(run.staleness);
   json["sessionsResumedRatio"] = json_of(run.sessions_resumed_ratio);
   json["commandsDelayMs"] = json_of(run.commands_delay);
@@ -191,12 +191,12 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["diverged"] = run.diverged ? Json(*run.diverged) : Json(nullptr);
   json["aborted"] = run.aborted ? Json(*run.aborted) : Json(nullptr);
   json["notMeasured"] = run.not_measured;
-  json["outages"] = list_of(run.outages);
+  json["outages"] = json_list_of(run.outages);
   json["idleWorkload"] = run.idle_workload;
-  json["violations"] = list_of(run.violations);
+  json["violations"] = json_list_of(run.violations);
   json["waitingFor"] = run.waiting_for;
   json["probes"] = json_of(run.probes, samples);
-  json["timeline"] = {{"faults", list_of(run.faults)}, {"phases", list_of(run.phases)}};
+  json["timeline"] = {{"faults", json_list_of(run.faults)}, {"phases", json_list_of(run.phases)}};
   json["counters"] = Json(run.counters);
   if (samples == Samples::with) {
     json["covered"] = run.covered;

@@ -16,7 +16,7 @@ constexpr double minute_us = 60e6;
 constexpr std::string_view other_kinds = "default";
 
 /// A TOML string is a JSON string.
-std::string quoted(const std::string& text) {
+std::string in_quotes(const std::string& text) {
   return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
@@ -122,7 +122,7 @@ sync_most_us     = {}
 slow_sync_ratio  = {}
 slow_sync_factor = {}
 )",
-                     quoted(profile.name), profile.piece_ns, number_text(profile.byte_ns),
+                     in_quotes(profile.name), profile.piece_ns, number_text(profile.byte_ns),
                      profile.connection_ns, costs_text(profile), profile.sync_least_us,
                      profile.sync_most_us, number_text(profile.slow_sync_ratio),
                      profile.slow_sync_factor);

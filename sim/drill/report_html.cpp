@@ -26,7 +26,7 @@ std::string fact(std::string_view name, std::string_view value) {
                        : fmt::format("<div><dt>{}</dt><dd>{}</dd></div>", name, escaped(value));
 }
 
-std::string speed_of(const ReportInput& input) {
+std::string speed_text(const ReportInput& input) {
   if (!input.wall_time || input.wall_time->count() == 0) {
     return {};
   }
@@ -55,7 +55,7 @@ std::string facts(const Report& report) {
                               ? "within what is promised"
                               : "beyond what is promised: must fail safe";
   return fmt::format("<dl class=\"facts\">{}{}{}{}{}</dl>\n", fact("Tolerance", tolerance),
-                     fact("Simulated", speed_of(input)), fact("Service times", input.profile),
+                     fact("Simulated", speed_text(input)), fact("Service times", input.profile),
                      fact("Build", input.build), fact("Drill", report.drill_hash));
 }
 
@@ -274,7 +274,7 @@ std::string lost_events(const Report& report) {
                  table({"seed", "acknowledged at", "stream", "kind", "id", "what it was"}, rows));
 }
 
-std::string promises(const Report& report) {
+std::string promise_table(const Report& report) {
   std::vector<std::vector<std::string>> rows;
   for (const auto& result : report.promises) {
     const bool held = result.broken_by.empty();
@@ -321,7 +321,7 @@ std::string to_html(const Report& report) {
       escaped(report.input.drill.name), name_of(report.verdict), report_style());
   out += head(report) + failures(report) + opening_timeline(report) + steady_state(report);
   out += objectives(report) + worst_seed(report) + violations(report) + lost_events(report);
-  out += promises(report) + live_part(report) + coverage(report) + facts(report);
+  out += promise_table(report) + live_part(report) + coverage(report) + facts(report);
   return out +
          "<footer>How to read this page: docs/drills/report.md. The same numbers for programs "
          "are in report.json beside it.</footer>\n</main></body></html>\n";

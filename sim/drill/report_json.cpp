@@ -17,14 +17,14 @@ std::string_view name_of(Side side) {
   return side == Side::at_least ? "at_least" : "at_most";
 }
 
-// Below; `list_of` needs to know them.
+// Below; `array_of` needs to know them.
 Json json_of(const ObjectiveResult& result);
 Json json_of(const SteadyStateResult& result);
 Json json_of(const PromiseResult& result);
 Json json_of(const FailureGroup& group);
 
 template <class Items>
-Json list_of(const Items& items) {
+Json array_of(const Items& items) {
   auto list = Json::array();
   for (const auto& item : items) {
     list.push_back(json_of(item));
@@ -149,10 +149,10 @@ std::string to_json(const Report& report) {
                    {"last", input.runs.back().seed},
                    {"count", input.runs.size()},
                    {"failed", report.failed_runs()}};
-  json["objectives"] = list_of(report.objectives);
-  json["steadyState"] = list_of(report.steady_state);
-  json["promises"] = list_of(report.promises);
-  json["failures"] = list_of(report.failures);
+  json["objectives"] = array_of(report.objectives);
+  json["steadyState"] = array_of(report.steady_state);
+  json["promises"] = array_of(report.promises);
+  json["failures"] = array_of(report.failures);
   json["worst"] = worst_of(report);
   json["simulatedOnly"] = report.simulated_only;
   json["coverage"] = {{"met", report.covered}, {"notMet", report.not_covered}};

@@ -33,7 +33,7 @@ std::string quote(Millis duration) {
   return quote(duration_text(duration));
 }
 
-std::string list_of(const std::vector<std::string>& texts) {
+std::string toml_array_of(const std::vector<std::string>& texts) {
   std::vector<std::string> elements;
   for (const auto& text : texts) {
     elements.push_back(quote(text));
@@ -55,7 +55,7 @@ Pairs pairs_of(const NodeChoice& choice) {
   }
   Pairs pairs;
   if (!choice.names.empty()) {
-    pairs.emplace_back("nodes", list_of(choice.names));
+    pairs.emplace_back("nodes", toml_array_of(choice.names));
   }
   if (choice.role) {
     pairs.emplace_back("role", quote(name_of(*choice.role)));
@@ -125,7 +125,7 @@ class FieldWriter final : public FieldVisitor {
     pairs_.emplace_back(key, quote(words[index]));
   }
   void kinds(std::string_view key, std::vector<std::string>& kinds) override {
-    pairs_.emplace_back(key, list_of(kinds));
+    pairs_.emplace_back(key, toml_array_of(kinds));
   }
 
   Pairs take() { return std::move(pairs_); }
@@ -158,13 +158,13 @@ Pairs head_of(const Drill& drill) {
                  {"says", quote(drill.says)},
                  {"tolerance", drill.tolerance == Tolerance::within ? "\"within\"" : "\"beyond\""}};
   if (!drill.waits_for.empty()) {
-    pairs.emplace_back("waits_for", list_of(drill.waits_for));
+    pairs.emplace_back("waits_for", toml_array_of(drill.waits_for));
   }
   return pairs;
 }
 
 Pairs topology_of(const Topology& topology) {
-  Pairs pairs = {{"regions", list_of(topology.regions)},
+  Pairs pairs = {{"regions", toml_array_of(topology.regions)},
                  {"directories_per_region", std::to_string(topology.directories_per_region)},
                  {"super_peers_per_region", std::to_string(topology.super_peers_per_region)}};
   if (topology.edges_per_region > 0) {
@@ -254,7 +254,7 @@ Pairs objectives_of(const Objectives& objectives) {
 }
 
 Pairs verify_of(const Verification& verify) {
-  Pairs pairs = {{"promises", verify.promises.empty() ? "\"all\"" : list_of(verify.promises)},
+  Pairs pairs = {{"promises", verify.promises.empty() ? "\"all\"" : toml_array_of(verify.promises)},
                  {"converge_within", quote(verify.converge_within)}};
   if (verify.without_directories.count() > 0) {
     pairs.emplace_back("without_directories", quote(verify.without_directories));
@@ -265,7 +265,7 @@ Pairs verify_of(const Verification& verify) {
 Pairs sim_of(const SimSettings& sim) {
   Pairs pairs = {{"seeds", std::to_string(sim.seeds)}, {"profile", quote(sim.profile)}};
   if (!sim.without.empty()) {
-    pairs.emplace_back("without", list_of(sim.without));
+    pairs.emplace_back("without", toml_array_of(sim.without));
   }
   if (sim.duration.count() > 0) {
     pairs.emplace_back("duration", quote(sim.duration));
@@ -340,7 +340,7 @@ Pairs fault_of(const Fault& fault, bool timed) {
 std::string control_sections(const Control& control) {
   Pairs head = {{"says", quote(control.says)}, {"fails", quote(control.fails)}};
   if (!control.without.empty()) {
-    head.emplace_back("without", list_of(control.without));
+    head.emplace_back("without", toml_array_of(control.without));
   }
   auto out = section("[control]", head);
   if (control.topology) {

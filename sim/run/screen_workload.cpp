@@ -19,7 +19,7 @@ constexpr Millis screen_step{100};
 constexpr std::uint64_t steps_between_checks = 15;
 constexpr Millis streams_end_within{5000};
 constexpr std::chrono::minutes code_lasts{10};
-constexpr int wrong_codes_max = 10;
+constexpr int screen_wrong_codes_max = 10;
 constexpr int screens_max = 4;
 
 class SimScreens final : public std::enable_shared_from_this<SimScreens> {
@@ -138,7 +138,7 @@ class SimScreens final : public std::enable_shared_from_this<SimScreens> {
     const auto is_on = [this](const Tv& each) { return each.ends_at > now(); };
     const bool is_young = now() < began_ + code_lasts;
     const char* refusal = nullptr;
-    if (is_young && wrong_codes_ >= wrong_codes_max) {
+    if (is_young && wrong_codes_ >= screen_wrong_codes_max) {
       refusal = "too many codes were wrong";
     } else if (tv.ends_at) {
       refusal = "its code was used";

@@ -20,7 +20,7 @@ namespace hearth::sim {
 
 namespace {
 
-bool is_service(drill::Role role) {
+bool is_service_role(drill::Role role) {
   return role == drill::Role::directory || role == drill::Role::super_peer;
 }
 
@@ -142,7 +142,7 @@ void SimNode::start(storage::EventLog* log) {
   if (parts_.serves_browsers) {
     built.push_back(site_actor(life));
   }
-  if (world_.store && is_service(parts_.spec.role)) {
+  if (world_.store && is_service_role(parts_.spec.role)) {
     const events::Source source{to_text(id()).substr(0, 16), "server", parts_.spec.region};
     life->spool =
         std::make_shared<SimSpool>(*world_.store, SpoolHistory{name(), source, &compared_});
@@ -218,7 +218,7 @@ LinkMaker SimNode::link_maker() {
   link.timers = world_.engine;
   link.filters = world_.filters;
   link.host = parts_.host;
-  if (is_service(parts_.spec.role)) {
+  if (is_service_role(parts_.spec.role)) {
     link.listen = {control_port};
   }
   const auto role = link_role(parts_.spec.role);
@@ -352,7 +352,7 @@ const Bytes& SimNode::signed_list() const {
 
 void SimNode::set_drift(double ppm) {
   clock_.set_drift(ppm);
-  steady_rate_ = is_service(parts_.spec.role) ? 1 : 1 + ppm / 1e6;
+  steady_rate_ = is_service_role(parts_.spec.role) ? 1 : 1 + ppm / 1e6;
   apply_pace();
 }
 

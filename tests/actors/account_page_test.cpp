@@ -14,7 +14,7 @@
 #include <utility>
 
 namespace hearth::directory {
-namespace {
+namespace account_page_test {
 
 using namespace std::chrono_literals;
 using namespace hearth::directory::testing;
@@ -324,5 +324,5 @@ TEST_F(AccountPageTest, WhoWaitsForAPasswordHearsThatTheLeadHasChanged) {
   EXPECT_TRUE(shown().has_password);
 }
 
-}  // namespace
+}  // namespace account_page_test
 }  // namespace hearth::directory

@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 namespace hearth::chain {
-namespace {
+namespace chain_follower_test {
 
 using namespace directory;
 using hearth::testing::ChainBook;
@@ -216,5 +216,5 @@ TEST_F(ChainFollowerTest, TellsWhatItHasPageByPage) {
   EXPECT_TRUE(follower.after(~std::uint64_t{0}).empty());
 }
 
-}  // namespace
+}  // namespace chain_follower_test
 }  // namespace hearth::chain

@@ -9,7 +9,7 @@
 #include <algorithm>
 
 namespace hearth::link {
-namespace {
+namespace data_preface_test {
 
 const auto key = seal::data_key(hearth::testing::secret_of(1));
 const auto other_key = seal::data_key(hearth::testing::secret_of(2));
@@ -181,5 +181,5 @@ TEST(DataInitiator, RefusesAStatusThatWasChanged) {
   EXPECT_FALSE(feed_all(initiator, status, 100).ok());
 }
 
-}  // namespace
+}  // namespace data_preface_test
 }  // namespace hearth::link

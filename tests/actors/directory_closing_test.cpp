@@ -16,7 +16,7 @@
 #include <vector>
 
 namespace hearth::directory {
-namespace {
+namespace directory_closing_test {
 
 using namespace std::chrono_literals;
 using namespace hearth::directory::testing;
@@ -274,5 +274,5 @@ TEST_F(ErasureBookTest, WaitsUntilTheClosingIsThere) {
   EXPECT_FALSE(book.is_idle());
 }
 
-}  // namespace
+}  // namespace directory_closing_test
 }  // namespace hearth::directory

@@ -18,7 +18,7 @@
 #include <vector>
 
 namespace hearth {
-namespace {
+namespace log_writer_test {
 
 using namespace std::chrono_literals;
 using test::append;
@@ -185,5 +185,5 @@ TEST_F(LogWriterTest, EndsWithItsNodeWhenTheDiskFails) {
   EXPECT_TRUE(engine_.idle());
 }
 
-}  // namespace
+}  // namespace log_writer_test
 }  // namespace hearth

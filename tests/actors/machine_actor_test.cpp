@@ -16,7 +16,7 @@
 #include <vector>
 
 namespace hearth {
-namespace {
+namespace machine_actor_test {
 
 /// Remembers every number that it is told, and tells it on.
 class EchoMachine {
@@ -273,5 +273,5 @@ TEST_F(GroupActorTest, AnotherReignAnswersThatNobodyKnowsAndBeginsFromTheLog) {
   EXPECT_EQ(told_, std::vector<int>{5});
 }
 
-}  // namespace
+}  // namespace machine_actor_test
 }  // namespace hearth

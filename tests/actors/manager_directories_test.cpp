@@ -9,7 +9,7 @@
 #include <vector>
 
 namespace hearth::client {
-namespace {
+namespace manager_directories_test {
 
 const NodeId nearest{{1}};
 const NodeId second{{2}};
@@ -96,5 +96,5 @@ TEST_F(ManagerDirectories, AreAskedAgainOnceTheNodeListHasOneAgain) {
   EXPECT_EQ(ask().to, node.id());
 }
 
-}  // namespace
+}  // namespace manager_directories_test
 }  // namespace hearth::client

@@ -13,7 +13,7 @@
 #include <vector>
 
 namespace hearth::directory {
-namespace {
+namespace group_map_test {
 
 BytesView bytes_of(std::string_view text) {
   return {reinterpret_cast<const std::uint8_t*>(text.data()), text.size()};
@@ -72,5 +72,5 @@ TEST(GroupMap, IsRefusedWhereItIsNoMapOfAllBuckets) {
   }
 }
 
-}  // namespace
+}  // namespace group_map_test
 }  // namespace hearth::directory

@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 namespace hearth::seal {
-namespace {
+namespace seal_ticket_test {
 
 using namespace std::chrono_literals;
 using testing::identity_of;
@@ -200,5 +200,5 @@ TEST(HomeCertificate, IsNoTicketNorTheOtherWayRound) {
   EXPECT_EQ(certificate_verdict(signed_ticket()), ErrorCode::certificate_invalid);
 }
 
-}  // namespace
+}  // namespace seal_ticket_test
 }  // namespace hearth::seal

@@ -66,7 +66,7 @@ Result<std::string> choose_password(const std::string& file) {
 }
 
 /// What changed, under the names that `account show` has.
-std::string to_json(const directory::ChangeAccount& done) {
+std::string change_json(const directory::ChangeAccount& done) {
   std::vector<std::pair<std::string_view, std::string>> fields;
   if (done.display_name) {
     fields.emplace_back("displayName", json_text_or_null(*done.display_name));
@@ -93,7 +93,7 @@ Result<void> change(const AccountFlags& flags, const directory::ChangeAccount& w
     return explained_to_member(done.error(), "the account's page");
   }
   if (flags.json) {
-    fmt::print("{}\n", to_json(wanted));
+    fmt::print("{}\n", change_json(wanted));
   }
   return {};
 }

@@ -37,7 +37,7 @@ struct RecoverFlags {
 };
 
 /// What a recovery works on.
-struct Scene {
+struct Survivors {
   Cluster cluster;
   seal::NodeList nodes;
   std::unique_ptr<StoppedDirectory> directory;
@@ -67,7 +67,7 @@ Result<std::vector<Survivor>> beside(const std::vector<std::string>& folders,
   return all;
 }
 
-Result<Scene> look(const RecoverFlags& flags) {
+Result<Survivors> look(const RecoverFlags& flags) {
   const auto options = options_of(flags.folder);
   auto cluster = options ? load_cluster(options.value().cluster) : options.error();
   auto nodes = cluster
@@ -98,11 +98,11 @@ Result<Scene> look(const RecoverFlags& flags) {
   if (!plan) {
     return plan.error();
   }
-  return Scene{std::move(cluster.value()), std::move(nodes.value().list),
-               std::move(directory.value()), std::move(plan.value())};
+  return Survivors{std::move(cluster.value()), std::move(nodes.value().list),
+                   std::move(directory.value()), std::move(plan.value())};
 }
 
-Result<void> keep_evidence(const Scene& scene) {
+Result<void> keep_evidence(const Survivors& scene) {
   const auto path = scene.directory->data() / "recovered";
   auto bytes = read_file(path, evidence_bytes_max);
   if (!bytes && bytes.error().code != ErrorCode::not_found) {
@@ -113,7 +113,7 @@ Result<void> keep_evidence(const Scene& scene) {
 }
 
 /// Interrupted anywhere, it leaves the groups as they were, or all of them recovered.
-Result<void> carry_out(const RecoverFlags& flags, Scene& scene) {
+Result<void> carry_out(const RecoverFlags& flags, Survivors& scene) {
   auto done = recovery::check_plan(scene.plan, flags.even_if_behind);
   done = done ? confirm_loss(flags.yes_lose, scene.cluster.name) : done;
   // From then on it starts with no list that lets the others in.

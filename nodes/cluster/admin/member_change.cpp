@@ -20,7 +20,7 @@ using replication::WaitFor;
 using Clock = std::chrono::steady_clock;
 
 constexpr Millis pause{100};
-constexpr auto patience = std::chrono::minutes(1);
+constexpr auto progress_timeout = std::chrono::minutes(1);
 
 /// While one gets its rows the next one is being read, or waits for a vote. More would only share
 /// the same disks.
@@ -70,7 +70,7 @@ class Change {
 
   /// Looks, and does what is next. Whether the goal is reached.
   Result<bool> step() {
-    if (Clock::now() - moved_at_ >= patience) {
+    if (Clock::now() - moved_at_ >= progress_timeout) {
       return Error{ErrorCode::outcome_unknown,
                    "nothing has moved for a minute, waiting for " + waits_for_ +
                        ": see `hearth cluster check`, then give the same command again"};

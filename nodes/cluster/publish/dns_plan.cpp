@@ -150,7 +150,9 @@ Result<void> check_geoip(const std::string& path) {
 
 Result<void> add_servers(DnsPlan& plan, const DnsFlags& flags) {
   for (auto name : flags.nameservers) {
-    name.resize(name.size() - (name.ends_with('.') ? 1 : 0));
+    if (name.ends_with('.')) {
+      name.pop_back();
+    }
     const auto parsed = http::PublicUrl::parse(name);
     if (!parsed || numeric_address({parsed.value().host, 1}) || name.find(':') != name.npos ||
         ("." + parsed.value().host).ends_with("." + plan.domain)) {

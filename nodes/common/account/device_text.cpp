@@ -29,7 +29,7 @@ NodeId id_of(const Device& device) {
   return seal::node_id_of(device.keys.signing);
 }
 
-Told told_of(const directory::ChainEvent& event) {
+Told told_of_one(const directory::ChainEvent& event) {
   Told told;
   const Device* device = nullptr;
   if (const auto* opened = std::get_if<directory::AccountOpened>(&event.action)) {
@@ -136,7 +136,7 @@ std::vector<Told> told_of(const std::vector<directory::RecordedEvent>& events) {
     if (const auto* opened = std::get_if<directory::AccountOpened>(&event.action)) {
       recovery = opened->recovery;
     }
-    auto told = told_of(event);
+    auto told = told_of_one(event);
     told.by = event.signer == recovery ? NodeId{} : told.by;
     told.at = WallTime(Millis(each.at_ms));
     all.push_back(std::move(told));

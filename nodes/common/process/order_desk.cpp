@@ -12,7 +12,7 @@ namespace hearth::cli {
 namespace {
 
 /// Longer than a directory gives the others, which no role takes longer than.
-constexpr Millis patience = replication::OperatorDesk::patience + Millis(1000);
+constexpr Millis order_timeout = replication::OperatorDesk::patience + Millis(1000);
 
 }  // namespace
 
@@ -76,7 +76,7 @@ std::string OrderDesk::obey(std::string_view order) {
     return posted ? std::move(*posted.value()) : role_.refuse(posted.error());
   }
   lock.lock();
-  changed_.wait_for(lock, patience, [this] { return answer_ || stopping_; });
+  changed_.wait_for(lock, order_timeout, [this] { return answer_ || stopping_; });
   ++id_;  // what comes now is too late
   return answer_ ? std::move(*answer_)
                  : role_.refuse({ErrorCode::timed_out, "the node's actors do not answer"});

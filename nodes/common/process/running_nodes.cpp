@@ -10,7 +10,7 @@ namespace hearth::cli {
 
 namespace {
 
-std::string text_at(const nlohmann::json& json, const char* name) {
+std::string field_text(const nlohmann::json& json, const char* name) {
   const auto found = json.is_object() ? json.find(name) : json.end();
   return found != json.end() && found->is_string() ? found->get<std::string>() : std::string{};
 }
@@ -40,11 +40,11 @@ Result<std::vector<RunningNode>> running_nodes(std::string_view role) {
   std::vector<RunningNode> nodes;
   for (const auto& text : told.value()) {
     const auto json = nlohmann::json::parse(text, nullptr, false);
-    const std::filesystem::path socket = text_at(json, "operator");
-    const auto data = socket.empty() ? text_at(json, "data") : socket.parent_path().string();
-    if (text_at(json, "role") == role && !data.empty()) {
-      nodes.push_back({text_at(json, "cluster"), data, text_at(json, "clusterFile"),
-                       text_at(json, "nodeList"), text_at(json, "url")});
+    const std::filesystem::path socket = field_text(json, "operator");
+    const auto data = socket.empty() ? field_text(json, "data") : socket.parent_path().string();
+    if (field_text(json, "role") == role && !data.empty()) {
+      nodes.push_back({field_text(json, "cluster"), data, field_text(json, "clusterFile"),
+                       field_text(json, "nodeList"), field_text(json, "url")});
     }
   }
   const auto of_unit = std::filesystem::path(system_server_folder) / role;

@@ -25,7 +25,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr int backlog = 16;
+constexpr int runtime_backlog = 16;
 constexpr int full_pause_ms = 100;  // when descriptors are used up
 constexpr timeval answer_patience{2, 0};
 
@@ -47,7 +47,7 @@ Result<UniqueFd> open_own_folder(const fs::path& path) {
 
 /// Through the folder's descriptor: it is the folder that was checked, and the paths of runtime
 /// folders may be longer than an address can be.
-sockaddr_un address_of(const UniqueFd& folder, const std::string& file) {
+sockaddr_un runtime_address_of(const UniqueFd& folder, const std::string& file) {
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   const auto path = fmt::format("/proc/self/fd/{}/{}", folder.get(), file);
@@ -63,14 +63,14 @@ UniqueFd unix_socket() {
 /// Under a name of its own until it listens: a socket that refuses is one of the dead.
 UniqueFd listen_in(const UniqueFd& folder, const std::string& file) {
   const auto fresh = file + ".new";
-  const auto address = address_of(folder, fresh);
+  const auto address = runtime_address_of(folder, fresh);
   ::unlinkat(folder.get(), fresh.c_str(), 0);
   auto listener = unix_socket();
   const bool listens =
       listener &&
       ::bind(listener.get(), reinterpret_cast<const sockaddr*>(&address), sizeof(address)) == 0 &&
       ::fchmodat(folder.get(), fresh.c_str(), 0600, 0) == 0 &&
-      ::listen(listener.get(), backlog) == 0 &&
+      ::listen(listener.get(), runtime_backlog) == 0 &&
       ::renameat(folder.get(), fresh.c_str(), folder.get(), file.c_str()) == 0;
   return listens ? std::move(listener) : UniqueFd{};
 }
@@ -96,7 +96,7 @@ std::optional<std::string> read_to_end(const UniqueFd& peer) {
 }
 
 std::optional<std::string> ask(const UniqueFd& folder, const std::string& file) {
-  const auto address = address_of(folder, file);
+  const auto address = runtime_address_of(folder, file);
   const auto peer = unix_socket();
   if (!peer ||
       ::connect(peer.get(), reinterpret_cast<const sockaddr*>(&address), sizeof(address)) != 0) {

@@ -9,7 +9,7 @@
 namespace hearth::drill {
 namespace {
 
-Millis ms(Instant::duration time) {
+Millis whole_ms(Instant::duration time) {
   return std::chrono::duration_cast<Millis>(time);
 }
 
@@ -70,7 +70,7 @@ void AccountHistory::answered(const AccountLine& line) {
   }
   auto& command = found->second;
   command.answer = line;
-  meter_.ended({Wait::Kind::command, 0, line.command}, line.at, ms(line.at - command.asked));
+  meter_.ended({Wait::Kind::command, 0, line.command}, line.at, whole_ms(line.at - command.asked));
   auto& acknowledged = accounts_[command.account].acknowledged;
   if (!command.reads) {
     acknowledged.emplace(line.length, line);
@@ -135,10 +135,10 @@ void AccountHistory::judge(Instant zero, Tolerance tolerance, RunOutcome& outcom
   for (const auto& [account, length] : lost()) {
     const auto& line = accounts_.at(account).acknowledged.at(length);
     outcome.lost_events.push_back({fmt::format("account {}", account), "device_renamed",
-                                   fmt::format("event {}", length), ms(line.at - zero),
+                                   fmt::format("event {}", length), whole_ms(line.at - zero),
                                    fmt::format("name {}", line.name)});
     if (tolerance == Tolerance::within) {
-      outcome.violations.push_back({"P1", ms(line.at - zero), "accounts",
+      outcome.violations.push_back({"P1", whole_ms(line.at - zero), "accounts",
                                     fmt::format("event {} of account {} was acknowledged and has "
                                                 "no effect",
                                                 length, account)});

@@ -23,7 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Longer than the process takes to wait for its answers and to read all accounts.
-constexpr auto patience = std::chrono::seconds(50);
+constexpr auto watch_timeout = std::chrono::seconds(50);
 constexpr int look_every_ms = 50;
 constexpr double commands_per_s_max = 1000;
 
@@ -110,7 +110,7 @@ void AccountWatch::finish() {
     return;
   }
   input_.reset();
-  const auto deadline = std::chrono::steady_clock::now() + patience;
+  const auto deadline = std::chrono::steady_clock::now() + watch_timeout;
   while (!has_ended_ && std::chrono::steady_clock::now() < deadline) {
     ::poll(nullptr, 0, look_every_ms);
   }

@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 
 namespace hearth::replication::testing {
-namespace {
+namespace member_plan_test {
 
 const std::vector three{voter(1), voter(2), voter(3)};
 
@@ -190,5 +190,5 @@ TEST(MemberPlan, TellsTheMemberOfARegionFromTheOneThatReplacesIt) {
   EXPECT_EQ(several.error().code, ErrorCode::value_invalid);
 }
 
-}  // namespace
+}  // namespace member_plan_test
 }  // namespace hearth::replication::testing

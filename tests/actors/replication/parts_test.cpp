@@ -18,7 +18,7 @@ TEST(Configuration, ComesBackFromItsBytes) {
   auto configuration = voters(3);
   configuration.members[1] = {node(2), false, 7};
   EXPECT_EQ(decode_configuration(encode(configuration)), configuration);
-  EXPECT_EQ(decode_configuration(encode({})), Configuration{});
+  EXPECT_EQ(decode_configuration(encode(Configuration{})), Configuration{});
 }
 
 TEST(Configuration, IsNotReadFromOtherBytes) {

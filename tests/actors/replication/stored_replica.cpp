@@ -11,7 +11,7 @@ namespace hearth::replication::testing {
 
 namespace {
 
-constexpr GroupId group{7};
+constexpr GroupId replica_group{7};
 constexpr storage::StreamId table{1};
 constexpr std::size_t large_rows = 30;
 constexpr std::size_t large_bytes = 40'000;
@@ -36,8 +36,8 @@ storage::Append decide(std::uint64_t number) {
 }  // namespace
 
 void StoredReplica::start(const std::optional<Configuration>& first, Instant now) {
-  reader_ = std::make_unique<ReplicatedReader>(group, place_.log());
-  store_ = std::make_unique<GroupStore>(group, place_.log(), *reader_);
+  reader_ = std::make_unique<ReplicatedReader>(replica_group, place_.log());
+  store_ = std::make_unique<GroupStore>(replica_group, place_.log(), *reader_);
   auto recovered = expect(store_->recover());
   if (!recovered && first) {
     enqueue({store_->bootstrap(*first)});
@@ -81,7 +81,7 @@ void StoredReplica::turn(Instant now, std::map<NodeId, std::vector<ReplicationFr
       bytes = expect(source_->chunk(chunk->position));
     }
     messages[message.to].push_back(
-        {group, message.term, std::move(message.body), std::move(bytes)});
+        {replica_group, message.term, std::move(message.body), std::move(bytes)});
   }
   for (auto& [to, all] : messages) {
     for (auto& frame : frames_of(std::move(all))) {
@@ -109,7 +109,7 @@ void StoredReplica::tend_snapshot(const Effects& effects) {
 
 void StoredReplica::receive(const NodeId& from, ReplicationFrame frame, Instant now) {
   for (auto& message : frame.messages) {
-    ASSERT_EQ(message.group, group);
+    ASSERT_EQ(message.group, replica_group);
     if (const auto* chunk = std::get_if<SnapshotChunk>(&message.body)) {
       ASSERT_TRUE(store_->hold_chunk(from, *chunk, message.chunk).ok());
     }

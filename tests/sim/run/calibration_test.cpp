@@ -15,7 +15,7 @@
 #include <vector>
 
 namespace hearth::sim {
-namespace {
+namespace calibration_test {
 
 using testing::Contains;
 using testing::ElementsAre;
@@ -183,5 +183,5 @@ TEST(Storm, FailsTheDrillIfNobodyPlays) {
   EXPECT_THAT(run_drill(plan, 1).outcome.idle_workload, ElementsAre("load.hot_item"));
 }
 
-}  // namespace
+}  // namespace calibration_test
 }  // namespace hearth::sim

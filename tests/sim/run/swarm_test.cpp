@@ -19,7 +19,7 @@
 #include <set>
 
 namespace hearth::sim {
-namespace {
+namespace swarm_test {
 
 constexpr std::uint64_t seeds = 30;
 
@@ -218,5 +218,5 @@ TEST(Probe, TextsAreUnique) {
   EXPECT_EQ(same, probes.end()) << same->text;
 }
 
-}  // namespace
+}  // namespace swarm_test
 }  // namespace hearth::sim

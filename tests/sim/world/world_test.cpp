@@ -32,9 +32,9 @@ WorldOptions small_cluster(std::uint64_t seed) {
 }
 
 /// A cluster whose households are enrolled.
-class Town {
+class BareTown {
  public:
-  explicit Town(const WorldOptions& options) : world(options, record) {
+  explicit BareTown(const WorldOptions& options) : world(options, record) {
     record.attach(world);
     world.boot_all();
   }
@@ -107,7 +107,7 @@ class Town {
 };
 
 TEST(World, PlaysFromHomeToClient) {
-  Town town(small_cluster(1));
+  BareTown town(small_cluster(1));
   town.enrol();
   ASSERT_TRUE(town.everybody_browses(60s));
   town.play(0, 0);
@@ -120,7 +120,7 @@ TEST(World, PlaysFromHomeToClient) {
 
 TEST(World, IsTheSameForTheSameSeedAndAnotherForAnother) {
   const auto hash = [](std::uint64_t seed) {
-    Town town(small_cluster(seed));
+    BareTown town(small_cluster(seed));
     town.enrol();
     town.everybody_browses(60s);
     town.play(0, 0);
@@ -134,7 +134,7 @@ TEST(World, IsTheSameForTheSameSeedAndAnotherForAnother) {
 
 /// A page does not come while a filter drops `kind` between clients and homes, and does after.
 void expect_no_page_without(const std::string& kind) {
-  Town town(small_cluster(5));
+  BareTown town(small_cluster(5));
   town.enrol();
   ASSERT_TRUE(town.everybody_browses(60s));
   SimDriver driver(town.world, town.record, town.world.fork("faults"));
@@ -165,7 +165,7 @@ struct Waits {
   std::chrono::nanoseconds two{};
 };
 
-std::chrono::nanoseconds wait_for_answers(Town& town, int questions) {
+std::chrono::nanoseconds wait_for_answers(BareTown& town, int questions) {
   auto& household = town.world.households().front();
   const auto begin = town.world.engine().now();
   auto end = begin;
@@ -186,7 +186,7 @@ std::chrono::nanoseconds wait_for_answers(Town& town, int questions) {
 Waits waits_where_a_scan_costs(std::uint64_t show_scan_ns, double factor) {
   auto options = small_cluster(6);
   options.profile.message_ns[MessageKind::show_scan] = show_scan_ns;
-  Town town(options);
+  BareTown town(options);
   town.enrol();
   EXPECT_TRUE(town.everybody_browses(60s));
   const auto& home = *town.world.households().front().homes.front();
@@ -219,7 +219,7 @@ TEST(World, AKindThatCosts10MillisecondsSlowsItsAnswersByThatOneAfterTheOther) {
 std::chrono::nanoseconds wait_where_unsent_is(std::size_t unsent_max) {
   auto options = small_cluster(6);
   options.limits.link.unsent_max = unsent_max;
-  Town town(options);
+  BareTown town(options);
   town.enrol();
   EXPECT_TRUE(town.everybody_browses(60s));
   town.world.run_for(3s);
@@ -233,7 +233,7 @@ TEST(World, ALinkOfSmallLimitsIsToldThatItsBytesWereTaken) {
 }
 
 TEST(World, AStreamGoesOnWhenItsSuperPeerDies) {
-  Town town(small_cluster(3));
+  BareTown town(small_cluster(3));
   town.enrol();
   ASSERT_TRUE(town.everybody_browses(60s));
   town.world.run_for(5s);
@@ -253,7 +253,7 @@ TEST(World, AStreamGoesOnWhenItsSuperPeerDies) {
 }
 
 TEST(World, AcknowledgedDevicesSurvivePowerLoss) {
-  Town town(small_cluster(5));
+  BareTown town(small_cluster(5));
   town.enrol();
   auto* directory = town.world.find("eu/directory/1");
   directory->lose_power();
@@ -269,7 +269,7 @@ TEST(World, AcknowledgedDevicesSurvivePowerLoss) {
 
 /// With its disk gone it would never vote again.
 TEST(World, ANewDirectoryTakesThePlaceOfALostOne) {
-  Town town(small_cluster(9));
+  BareTown town(small_cluster(9));
   town.enrol();
   auto& world = town.world;
   auto* lost = world.find("us/directory/1");

@@ -12,7 +12,7 @@
 #include <string>
 
 namespace hearth::cli::account {
-namespace {
+namespace leaving_text_test {
 
 using directory::DeviceKind;
 using hearth::testing::identity_of;
@@ -73,5 +73,5 @@ TEST(AccountExportText, HasWhatDirectoriesKeepAndItsProof) {
   }
 }
 
-}  // namespace
+}  // namespace leaving_text_test
 }  // namespace hearth::cli::account

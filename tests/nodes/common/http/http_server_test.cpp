@@ -66,7 +66,7 @@ class HttpServer : public ::testing::Test {
   std::map<std::string, int> refused_;
 };
 
-void expect_problem(const Answer& answer, unsigned status, const std::string& code) {
+void expect_refusal(const Answer& answer, unsigned status, const std::string& code) {
   EXPECT_EQ(answer.status, status);
   EXPECT_EQ(answer.field("content-type"), "application/problem+json");
   EXPECT_NE(answer.body.find("\"code\":\"" + code + "\""), std::string::npos) << answer.body;
@@ -114,22 +114,22 @@ TEST_F(HttpServer, ServesItsOwnHostsOnly) {
   EXPECT_EQ(status_for("127.0.0.1:" + port + "/x"), 400U);
   auto client = connect();
   client.send("GET http://evil.example/ HTTP/1.1\r\nHost: evil.example\r\n\r\n");
-  expect_problem(client.answer(), 421, "host_not_served");
+  expect_refusal(client.answer(), 421, "host_not_served");
 }
 
 TEST_F(HttpServer, ForeignPagesAreTurnedAway) {
   start(greet);
   auto client = connect();
-  expect_problem(client.ask("POST", "/", "Origin: http://evil.example\r\n"), 403,
+  expect_refusal(client.ask("POST", "/", "Origin: http://evil.example\r\n"), 403,
                  "origin_not_allowed");
-  expect_problem(client.ask("DELETE", "/", "Origin: null\r\n"), 403, "origin_not_allowed");
-  expect_problem(client.ask("POST", "/", "Origin: https://" + host() + "\r\n"), 403,
+  expect_refusal(client.ask("DELETE", "/", "Origin: null\r\n"), 403, "origin_not_allowed");
+  expect_refusal(client.ask("POST", "/", "Origin: https://" + host() + "\r\n"), 403,
                  "origin_not_allowed");
   EXPECT_EQ(client.ask("POST", "/", "Origin: http://" + host() + "\r\n").status, 200U);
   EXPECT_EQ(client.ask("POST", "/").status, 200U);
-  expect_problem(client.ask("GET", "/", "Origin: http://evil.example\r\n"), 403,
+  expect_refusal(client.ask("GET", "/", "Origin: http://evil.example\r\n"), 403,
                  "origin_not_allowed");
-  expect_problem(client.ask("GET", "/", "Origin: null\r\n"), 403, "origin_not_allowed");
+  expect_refusal(client.ask("GET", "/", "Origin: null\r\n"), 403, "origin_not_allowed");
   EXPECT_EQ(client.ask("HEAD", "/", "Origin: null\r\n").status, 403U);
   EXPECT_EQ(client.ask("GET", "/", "Origin: http://" + host() + "\r\n").status, 200U);
 }
@@ -139,7 +139,7 @@ TEST_F(HttpServer, RefusesWhatCouldBeSmuggledAndCloses) {
   auto client = connect();
   const auto answer = client.ask("POST", "/", "Content-Length: 4\r\nTransfer-Encoding: chunked\r\n",
                                  "0\r\n\r\nGET /smuggled HTTP/1.1\r\nHost: " + host() + "\r\n\r\n");
-  expect_problem(answer, 400, "request_malformed");
+  expect_refusal(answer, 400, "request_malformed");
   EXPECT_EQ(answer.field("connection"), "close");
   EXPECT_TRUE(client.closed());
   EXPECT_EQ(refused("request_malformed"), 1);
@@ -149,14 +149,14 @@ TEST_F(HttpServer, RefusesAHeadThatIsTooLarge) {
   start(greet);
   auto client = connect();
   const auto answer = client.ask("GET", "/", "X: " + std::string(64U << 10U, 'x') + "\r\n");
-  expect_problem(answer, 431, "head_too_large");
+  expect_refusal(answer, 431, "head_too_large");
   EXPECT_TRUE(client.closed());
 }
 
 TEST_F(HttpServer, RefusesABodyThatIsTooLarge) {
   start(greet);
   auto client = connect();
-  expect_problem(client.ask("POST", "/", "Content-Length: 100000\r\n"), 413, "body_too_large");
+  expect_refusal(client.ask("POST", "/", "Content-Length: 100000\r\n"), 413, "body_too_large");
   EXPECT_TRUE(client.closed());
 }
 
@@ -175,7 +175,7 @@ TEST_F(HttpServer, ClosesASlowHead) {
   auto silent = connect();
   auto slow = connect();
   slow.send("GET / HTTP/1.1\r\nHost");
-  expect_problem(slow.answer(), 408, "request_too_slow");
+  expect_refusal(slow.answer(), 408, "request_too_slow");
   EXPECT_TRUE(slow.closed());
   EXPECT_TRUE(silent.closed());
 }
@@ -186,7 +186,7 @@ TEST_F(HttpServer, ClosesASlowBodyAndAnIdleConnection) {
   limits.idle_deadline = Millis{200};
   start(greet, limits);
   auto slow = connect();
-  expect_problem(slow.ask("POST", "/", "Content-Length: 2\r\n", "x"), 408, "request_too_slow");
+  expect_refusal(slow.ask("POST", "/", "Content-Length: 2\r\n", "x"), 408, "request_too_slow");
   auto idle = connect();
   EXPECT_EQ(idle.ask("GET", "/").status, 200U);
   EXPECT_TRUE(idle.closed());
@@ -209,7 +209,7 @@ TEST_F(HttpServer, HalfOpenConnectionsMakeRoomForOthers) {
 TEST_F(HttpServer, AnswersWhereTheHandlerDoesNot) {
   start([](const ExchangePtr&) {});
   auto client = connect();
-  expect_problem(client.ask("GET", "/"), 500, "not_answered");
+  expect_refusal(client.ask("GET", "/"), 500, "not_answered");
   EXPECT_EQ(client.ask("GET", "/").status, 500U);
 }
 
