@@ -1,5 +1,5 @@
 # actors: who decides. Pure machines are one layer, their CAF shells another.
-pkg_check_modules(ICU_I18N REQUIRED IMPORTED_TARGET icu-i18n icu-uc)
+pkg_check_modules(ICU_I18N REQUIRED IMPORTED_TARGET GLOBAL icu-i18n icu-uc)
 hearth_layer(machines FOLDER actors
   SOURCES
     chain/account_chain.cpp chain/chain_follower.cpp
@@ -183,9 +183,6 @@ hearth_layer(machines FOLDER actors
     home/dormancy.hpp link/handshake_pace.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
-target_precompile_headers(hearth_machines PRIVATE
-  <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <set> <string> <variant>
-  <vector>)
 
 hearth_layer(actors FOLDER actors
   SOURCES
@@ -198,11 +195,6 @@ hearth_layer(actors FOLDER actors
   PUBLIC hearth::machines CAF::core
     # Sanitizers bring their own allocator, and a shared library must leave its host's alone.
     $<$<AND:$<CONFIG:Release>,$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>>:PkgConfig::JEMALLOC>)
-# What shells include of CAF, parsed once. Not CAF's io module: nothing here may need it.
-target_precompile_headers(hearth_actors PRIVATE
-  <caf/actor.hpp> <caf/actor_cast.hpp> <caf/actor_system.hpp> <caf/actor_system_config.hpp>
-  <caf/event_based_actor.hpp> <caf/send.hpp> <caf/stateful_actor.hpp>)
-hearth_alone(client/home_session.cpp link/data_preface.cpp replication/quorum_recovery.cpp)
 
 add_subdirectory(edge)
 add_subdirectory(fleet)

@@ -22,12 +22,13 @@ add_custom_command(OUTPUT "${codec_source}" ${codec_headers}
 add_custom_target(generated_headers DEPENDS ${schema_headers} ${codec_headers})  # For ./dev lint.
 
 # Generated code, apart: as a system header it does not meet our warnings.
-add_library(hearth_schema STATIC ${schema_sources} ${schema_headers})
+add_library(hearth_schema STATIC ${schema_sources} ${schema_headers} ${codec_headers})
 target_include_directories(hearth_schema SYSTEM PUBLIC "${CAPNPC_OUTPUT_DIR}")
 target_link_libraries(hearth_schema PUBLIC CapnProto::capnp)
+set_target_properties(hearth_schema PROPERTIES UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_BATCH_SIZE 0)
 
-pkg_check_modules(ICU_UC REQUIRED IMPORTED_TARGET icu-uc)
-pkg_check_modules(CRYPTO REQUIRED IMPORTED_TARGET libcrypto)
+pkg_check_modules(ICU_UC REQUIRED IMPORTED_TARGET GLOBAL icu-uc)
+pkg_check_modules(CRYPTO REQUIRED IMPORTED_TARGET GLOBAL libcrypto)
 hearth_layer(messages FOLDER messages
   SOURCES
     base/check.cpp base/error.cpp base/fixed_bytes.cpp base/nearest_key.cpp base/probe.cpp
@@ -106,5 +107,6 @@ hearth_layer(messages FOLDER messages
     seal/signed_body.hpp seal/validity.hpp seal/wire_bytes.hpp
   PRIVATE hearth_schema PkgConfig::SODIUM PkgConfig::UTF8PROC PkgConfig::ICU_UC PkgConfig::CRYPTO)
 target_sources(hearth_messages PRIVATE "${codec_source}")
-hearth_alone(base/legacy_text.cpp home/sealed_request.cpp home/library_question.cpp seal/md5.cpp
-  seal/certificate.cpp seal/ticket.cpp)
+hearth_alone(base/legacy_text.cpp)  # Only its users need ICU, and hearth-sandbox is none.
+# These two only call the codecs, and must not instantiate the templates that define them.
+hearth_alone("${codec_source}" home/library_question.cpp home/sealed_request.cpp)

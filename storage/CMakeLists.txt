@@ -20,7 +20,6 @@ hearth_layer(storage_rocks FOLDER storage
     rocks_status.hpp rocks_store.hpp rocks_threads.hpp
   PUBLIC hearth::storage
   PRIVATE RocksDB::rocksdb-shared)
-hearth_alone(rocks_acked_mark.cpp)
 
 # input: bounded reading of the files that people give to commands, for nodes and the simulator.
 hearth_layer(input FOLDER storage/input

@@ -14,8 +14,7 @@ target_compile_options(hearth_tests_precompiled PRIVATE ${HEARTH_TEST_OPTIONS})
 target_link_libraries(hearth_tests_precompiled PRIVATE
   hearth_warnings GTest::gtest_main GTest::gmock)
 target_precompile_headers(hearth_tests_precompiled PRIVATE <gtest/gtest.h> <gmock/gmock.h>
-  <algorithm> <chrono> <cstdint> <functional> <map> <memory> <optional> <set> <string> <variant>
-  <vector>)
+  ${hearth_standard_headers})
 
 # Compiled together, a test's local may be called as another test's helper.
 add_library(hearth_tests_warnings INTERFACE)
@@ -25,20 +24,23 @@ target_compile_options(hearth_tests_warnings INTERFACE
 # A test is a process, unless it costs more to start one than to test, as it does with sanitizers.
 option(HEARTH_WHOLE_PROGRAMS "Run the tests of a layer in one process" OFF)
 
-# hearth_test(<layer> SOURCES ... [ALONE ...] LINKS ... [COST <number>]): one test binary per layer,
-# which links that layer and no higher one. ALONE are those sources whose local names clash with
-# others'. Tests that cost most begin first, so that none runs on when all others are over.
+# hearth_test(<layer> SOURCES ... LINKS ... [COST <number>]): one test binary per layer, which links
+# that layer and no higher one. Its sources are compiled together, so one whose local names clash
+# with others' keeps them in a namespace of its own. Tests that cost most begin first, so that none
+# runs on when all others are over.
 function(hearth_test layer)
-  cmake_parse_arguments(ARG "" "COST" "SOURCES;ALONE;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "COST" "SOURCES;LINKS" ${ARGN})
   list(TRANSFORM ARG_SOURCES PREPEND "${CMAKE_SOURCE_DIR}/tests/")
-  list(TRANSFORM ARG_ALONE PREPEND "${CMAKE_SOURCE_DIR}/tests/")
-  add_executable(${layer}_tests ${ARG_SOURCES} ${ARG_ALONE})
-  hearth_alone(${ARG_ALONE})
+  add_executable(${layer}_tests)
+  hearth_add_units(${layer}_tests ${ARG_SOURCES})
   target_include_directories(${layer}_tests PRIVATE "${CMAKE_BINARY_DIR}/test_root")
   target_link_libraries(${layer}_tests PRIVATE
     ${ARG_LINKS} hearth_warnings GTest::gtest_main GTest::gmock hearth_tests_warnings)
-  set_target_properties(${layer}_tests PROPERTIES
-    UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_BATCH_SIZE 6)
+  if(ARG_LINKS MATCHES "hearth::sim_run")
+    hearth_link_first(${layer}_tests messages storage rocks machines shells sim)
+  elseif(ARG_LINKS MATCHES "hearth_raft_group")
+    hearth_link_first(${layer}_tests messages storage machines)
+  endif()
   if(NOT layer STREQUAL "tidy")  # All regular expressions.
     target_compile_options(${layer}_tests PRIVATE ${HEARTH_TEST_OPTIONS})
     target_precompile_headers(${layer}_tests REUSE_FROM hearth_tests_precompiled)

@@ -33,7 +33,6 @@ hearth_layer(cli FOLDER nodes/cli
     hearth::account_prober hearth::node_publish hearth::node_query hearth::node_stress fmt::fmt
     nlohmann_json::nlohmann_json hearth::node_store hearth::node_http hearth::edge_machines
     PkgConfig::TOMLPLUSPLUS)
-hearth_alone(account/page_commands.cpp recovery/recover_command.cpp)
 
 add_executable(hearth main.cpp)
 target_link_libraries(hearth PRIVATE hearth::cli)

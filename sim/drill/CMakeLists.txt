@@ -22,7 +22,3 @@ hearth_layer(drill FOLDER sim
     drill/table_reader.hpp drill/toml_value.hpp
   PUBLIC hearth::messages
   PRIVATE hearth::input fmt::fmt nlohmann_json::nlohmann_json)
-target_precompile_headers(hearth_drill PRIVATE
-  <algorithm> <fmt/format.h> <fmt/ranges.h> <map> <optional> <string> <variant> <vector>)
-hearth_alone(control.cpp fault_rules.cpp html_style.cpp probe_meter.cpp report_html.cpp
-  report_json.cpp summary.cpp warnings.cpp writer.cpp)

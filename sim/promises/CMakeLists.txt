@@ -25,4 +25,3 @@ hearth_layer(sim_promises FOLDER sim
   INTERNAL promises/checkers.hpp
   PUBLIC hearth::sim_world hearth::sim_check
   PRIVATE fmt::fmt)
-target_precompile_headers(hearth_sim_promises REUSE_FROM hearth_actors)

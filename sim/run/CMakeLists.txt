@@ -19,4 +19,3 @@ hearth_layer(sim_run FOLDER sim
     run/account_trial.hpp run/mishaps.hpp
   PUBLIC hearth::sim_promises
   PRIVATE hearth::visit_policy fmt::fmt)
-target_precompile_headers(hearth_sim_run REUSE_FROM hearth_actors)

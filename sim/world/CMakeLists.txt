@@ -27,5 +27,4 @@ hearth_layer(sim_world FOLDER sim
   PRIVATE fmt::fmt PkgConfig::SODIUM ${CMAKE_DL_LIBS})
 # Every byte of every stream passes loops in these files that only -O3 unrolls.
 set_source_files_properties(light_arithmetic.cpp media.cpp PROPERTIES
-  COMPILE_OPTIONS $<$<CONFIG:Release>:-O3> SKIP_PRECOMPILE_HEADERS ON)
-target_precompile_headers(hearth_sim_world REUSE_FROM hearth_actors)
+  COMPILE_OPTIONS $<$<CONFIG:Release>:-O3> SKIP_UNITY_BUILD_INCLUSION ON)

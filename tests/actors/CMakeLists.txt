@@ -23,7 +23,6 @@ hearth_test(actors
     actors/log_writer_machine_test.cpp actors/log_writer_test.cpp
     actors/manager_machine_test.cpp actors/pairing_book_test.cpp
     actors/recent_accounts_test.cpp actors/runtime_test.cpp
-  ALONE
     actors/authorization_matrix_test.cpp actors/chain_follower_test.cpp
     actors/directory_closing_test.cpp actors/home_guests_test.cpp actors/machine_actor_test.cpp
     actors/account_page_test.cpp actors/account_sessions_test.cpp actors/manager_changes_test.cpp

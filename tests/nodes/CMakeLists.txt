@@ -1,6 +1,6 @@
 hearth_test(nodes
   SOURCES nodes/cluster/relay/splice_engine_test.cpp
-  ALONE nodes/cluster/relay/flow_window_test.cpp
+    nodes/cluster/relay/flow_window_test.cpp
   LINKS hearth::node_relay)
 
 hearth_test(nodes_web
@@ -10,7 +10,7 @@ hearth_test(nodes_web
     nodes/home/gateway/gateway_media_test.cpp nodes/common/http/http_session_test.cpp
     nodes/cli/output_file_test.cpp nodes/common/http/request_reader_test.cpp
     nodes/home/gateway/fake_home.cpp
-  ALONE nodes/common/http/http_server_test.cpp nodes/home/api/api_server_test.cpp
+    nodes/common/http/http_server_test.cpp nodes/home/api/api_server_test.cpp
   LINKS hearth::cli_library hearth::node_gateway hearth::node_support
     hearth::node_renderer hearth::node_visit)
 target_include_directories(nodes_web_tests PRIVATE
@@ -52,7 +52,7 @@ target_compile_definitions(nodes_transcode_tests PRIVATE
 
 hearth_test(nodes_link
   SOURCES nodes/common/link/link_tcp_test.cpp nodes/common/link/nearest_region_test.cpp
-  ALONE nodes/common/link/connector_test.cpp
+    nodes/common/link/connector_test.cpp
   LINKS hearth::node_link)
 
 # What every process is made of, and the program's own commands.
@@ -76,7 +76,6 @@ hearth_test(nodes_cli
     nodes/common/account/usage_text_test.cpp nodes/cluster/admin/catching_up_test.cpp
     nodes/common/account/pairing_wait_test.cpp nodes/cluster/admin/edge_domain_test.cpp
     nodes/launch/tls_tools_test.cpp nodes/home/roles/home_join_test.cpp
-  ALONE
     nodes/cli/cluster_commands_test.cpp nodes/cluster/admin/export_store_test.cpp
     nodes/common/account/leaving_text_test.cpp nodes/cluster/admin/recovery_plan_test.cpp
   LINKS hearth::cli hearth::node_http nlohmann_json::nlohmann_json)

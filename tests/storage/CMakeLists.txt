@@ -18,4 +18,5 @@ target_link_libraries(event_log_appender PRIVATE
   hearth::storage_rocks hearth_warnings GTest::gtest)
 set_property(SOURCE rocks_kill_test.cpp PROPERTY COMPILE_DEFINITIONS
   "HEARTH_APPENDER=\"$<TARGET_FILE:event_log_appender>\"")
+hearth_alone(rocks_kill_test.cpp)
 add_dependencies(storage_tests event_log_appender)

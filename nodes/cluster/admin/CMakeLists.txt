@@ -16,4 +16,3 @@ hearth_layer(node_cluster FOLDER nodes/cluster/admin
   PRIVATE
     hearth::node_storage hearth::storage_rocks fmt::fmt nlohmann_json::nlohmann_json
     PkgConfig::TOMLPLUSPLUS)
-hearth_alone(member_change.cpp)

@@ -5,4 +5,3 @@ hearth_layer(node_events FOLDER nodes/cluster/events
   HEADERS event_dump.hpp event_uploader.hpp gzip.hpp stream_events.hpp
   PUBLIC hearth::event_machines hearth::node_process hearth::node_store
   PRIVATE fmt::fmt ZLIB::ZLIB)
-target_precompile_headers(hearth_node_events REUSE_FROM hearth_actors)

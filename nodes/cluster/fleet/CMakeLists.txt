@@ -4,4 +4,3 @@ hearth_layer(node_fleet FOLDER nodes/cluster/fleet
   HEADERS admission.hpp fleet_options.hpp join_client.hpp join_tokens.hpp member.hpp
   PUBLIC hearth::fleet_machines hearth::node_process
   PRIVATE fmt::fmt)
-target_precompile_headers(hearth_node_fleet REUSE_FROM hearth_actors)

@@ -11,4 +11,3 @@ hearth_layer(cluster_roles FOLDER nodes/cluster/roles
   PRIVATE
     hearth::node_cluster hearth::node_storage hearth::storage_rocks hearth::node_edge
     hearth::node_relay fmt::fmt nlohmann_json::nlohmann_json PkgConfig::TOMLPLUSPLUS)
-target_precompile_headers(hearth_cluster_roles REUSE_FROM hearth_actors)

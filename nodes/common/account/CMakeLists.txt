@@ -1,5 +1,5 @@
 # account: operations on accounts, devices and shares, for the commands and the API.
-pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET libqrencode)
+pkg_check_modules(QRENCODE REQUIRED IMPORTED_TARGET GLOBAL libqrencode)
 hearth_layer(node_account FOLDER nodes/common/account
   SOURCES
     qr_text.cpp
@@ -17,7 +17,6 @@ hearth_layer(node_account FOLDER nodes/common/account
     account_entry.hpp
   PUBLIC hearth::account_text hearth::node_support
   PRIVATE PkgConfig::QRENCODE hearth::node_process fmt::fmt nlohmann_json::nlohmann_json)
-target_precompile_headers(hearth_node_account REUSE_FROM hearth_actors)
 
 # The part that needs no actor system, so that the API links none.
 hearth_layer(account_text FOLDER nodes/common/account
@@ -28,4 +27,3 @@ hearth_layer(account_text FOLDER nodes/common/account
     folder_names.hpp pairing_wait.hpp
   PUBLIC hearth::machines
   PRIVATE hearth::node_support fmt::fmt nlohmann_json::nlohmann_json)
-hearth_alone(export_text.cpp)

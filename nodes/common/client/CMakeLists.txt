@@ -1,5 +1,5 @@
 # client: the HTTP client for the API of a running gateway.
-pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)
+pkg_check_modules(CURL REQUIRED IMPORTED_TARGET GLOBAL libcurl)
 hearth_layer(node_client FOLDER nodes/common/client
   SOURCES api_client.cpp connection.cpp http_transfer.cpp
   HEADERS api_client.hpp connection.hpp http_transfer.hpp

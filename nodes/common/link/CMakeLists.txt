@@ -18,4 +18,3 @@ hearth_layer(node_link FOLDER nodes/common/link
     list_fetch.hpp
   INTERNAL tcp_wire.hpp
   PUBLIC hearth::actors hearth::node_socket CAF::io)
-target_precompile_headers(hearth_node_link REUSE_FROM hearth_actors)

@@ -16,5 +16,3 @@ hearth_layer(node_process FOLDER nodes/common/process
   PRIVATE
     hearth::edge_machines hearth::node_admin hearth::node_storage hearth::storage_rocks fmt::fmt
     nlohmann_json::nlohmann_json)
-target_precompile_headers(hearth_node_process REUSE_FROM hearth_actors)
-hearth_alone(order_desk.cpp running_nodes.cpp)

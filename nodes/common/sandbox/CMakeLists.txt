@@ -1,5 +1,5 @@
 # sandbox: starting and confining the processes that decode untrusted media.
-pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET libseccomp)
+pkg_check_modules(SECCOMP REQUIRED IMPORTED_TARGET GLOBAL libseccomp)
 hearth_layer(node_sandbox FOLDER nodes/common/sandbox
   SOURCES child_process.cpp sandbox.cpp syscall_filter.cpp find_program.cpp program_run.cpp
     kernel_check.cpp

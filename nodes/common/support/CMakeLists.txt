@@ -40,4 +40,3 @@ hearth_layer(node_storage FOLDER nodes/common/support
   HEADERS burst_watch.hpp commit_thread.hpp daily_purge.hpp
   PUBLIC hearth::storage
   PRIVATE Threads::Threads)
-hearth_alone(runtime_socket.cpp)

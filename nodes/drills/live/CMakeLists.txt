@@ -14,7 +14,6 @@ hearth_layer(node_drill FOLDER nodes/drills/live
   PUBLIC hearth::drill hearth::node_support hearth::sim_base
   PRIVATE hearth::machines hearth::node_client hearth::sim_check fmt::fmt
     nlohmann_json::nlohmann_json Threads::Threads hearth::node_sandbox PkgConfig::TOMLPLUSPLUS)
-hearth_alone(account_history.cpp account_watch.cpp prober.cpp inventory.cpp)
 
 # Apart, because it needs CAF's io module, which hearth-drill must not load.
 hearth_layer(account_prober FOLDER nodes/drills/live
@@ -22,4 +21,3 @@ hearth_layer(account_prober FOLDER nodes/drills/live
   HEADERS account_prober.hpp
   PUBLIC hearth::node_process
   PRIVATE hearth::node_storage fmt::fmt nlohmann_json::nlohmann_json)
-target_precompile_headers(hearth_account_prober REUSE_FROM hearth_actors)

@@ -15,4 +15,3 @@ hearth_layer(node_stress FOLDER nodes/drills/stress
     node_host.hpp track_set.hpp
   PUBLIC hearth::node_stress_report hearth::node_link
   PRIVATE hearth::node_gateway hearth::node_home hearth::node_process fmt::fmt)
-hearth_alone(node_host.cpp)

@@ -36,3 +36,4 @@ hearth_layer(node_api FOLDER nodes/home/api
   PRIVATE hearth::account_text hearth::node_page hearth::node_scan hearth::node_subsonic
     fmt::fmt nlohmann_json::nlohmann_json)
 target_sources(hearth_node_api PRIVATE "${embedded_source}")
+hearth_alone("${embedded_source}")

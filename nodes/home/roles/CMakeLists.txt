@@ -14,4 +14,3 @@ hearth_layer(home_roles FOLDER nodes/home/roles
   PRIVATE
     hearth::node_storage hearth::storage_rocks hearth::node_dialler hearth::node_reach
     hearth::node_gateway hearth::node_home fmt::fmt nlohmann_json::nlohmann_json)
-target_precompile_headers(hearth_home_roles REUSE_FROM hearth_actors)

@@ -1,10 +1,10 @@
 # scan: finding media files and reading their tags.
-pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET libxxhash)
+pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET GLOBAL libxxhash)
 find_package(Threads REQUIRED)
-pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET taglib)
-pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET libavformat libavcodec libavutil libswscale)
-pkg_check_modules(VIPS REQUIRED IMPORTED_TARGET vips gmodule-no-export-2.0)
-pkg_check_modules(LIBXML2 REQUIRED IMPORTED_TARGET libxml-2.0)
+pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET GLOBAL taglib)
+pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET GLOBAL libavformat libavcodec libavutil libswscale)
+pkg_check_modules(VIPS REQUIRED IMPORTED_TARGET GLOBAL vips gmodule-no-export-2.0)
+pkg_check_modules(LIBXML2 REQUIRED IMPORTED_TARGET GLOBAL libxml-2.0)
 pkg_check_modules(LIBRAW REQUIRED libraw)
 
 hearth_layer(node_scan FOLDER nodes/home/scan

@@ -15,3 +15,4 @@ hearth_layer(node_setup FOLDER nodes/home/setup
   PUBLIC hearth::node_http hearth::node_support
   PRIVATE hearth::node_api hearth::node_sandbox fmt::fmt nlohmann_json::nlohmann_json)
 target_sources(hearth_node_setup PRIVATE "${embedded_source}")
+hearth_alone("${embedded_source}")

@@ -1,5 +1,6 @@
 # A simulated group of replicas. Optimised, unlike tests: the swarm runs it for a million seeds.
 add_library(hearth_raft_group STATIC describe.cpp raft_checker.cpp raft_swarm.cpp replica.cpp)
+set_target_properties(hearth_raft_group PROPERTIES UNITY_BUILD ${HEARTH_UNITY})
 target_include_directories(hearth_raft_group PUBLIC "${CMAKE_BINARY_DIR}/test_root")
 target_link_libraries(hearth_raft_group PUBLIC hearth::machines hearth::sim_base PRIVATE fmt::fmt)
 
@@ -21,7 +22,7 @@ hearth_test(replication
     actors/replication/stage.cpp actors/replication/stored_replica.cpp
     actors/replication/transcript.cpp
     actors/replication/transcript_test.cpp support/golden_file.cpp
-  ALONE actors/replication/group_export_test.cpp actors/replication/member_plan_test.cpp
+    actors/replication/group_export_test.cpp actors/replication/member_plan_test.cpp
     actors/replication/parts_test.cpp
     actors/replication/quorum_recovery_test.cpp
   LINKS hearth_raft_group hearth::storage_rocks fmt::fmt)
@@ -32,5 +33,5 @@ hearth_test(failover
     actors/failover/stand_in_test.cpp
     actors/failover/tunnel_failover_test.cpp actors/failover/link_spares_test.cpp
     actors/failover/ejection_test.cpp actors/failover/home_directory_test.cpp
-  ALONE actors/failover/command_failover_test.cpp
+    actors/failover/command_failover_test.cpp
   LINKS hearth_raft_group)

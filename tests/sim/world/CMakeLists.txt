@@ -3,7 +3,7 @@ hearth_test(sim_world
     sim/world/light_seal_test.cpp sim/world/route_test.cpp
     sim/world/world_test.cpp
     sim/world/timer_queue_test.cpp sim/world/accept_queue_test.cpp
-  ALONE sim/world/edge_test.cpp
+    sim/world/edge_test.cpp
   LINKS hearth::sim_run)
 target_include_directories(sim_world_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/sim_promises_internal")

@@ -1,0 +1,123 @@
+# Unity builds. A source costs less to compile than the headers and templates that it shares with
+# its neighbours, so they are compiled together as one unit. The clang preset turns this off, and
+# thereby checks that each source stands alone and keeps to its layer's borders.
+option(HEARTH_UNITY "Compile groups of sources as one" ON)
+set(HEARTH_EDITED "" CACHE STRING "Sources that are compiled outside their unit; ./dev sets it")
+set(hearth_unit_sources_max 44)
+
+if(HEARTH_UNITY)
+  # A source's own types are not of the unit's main file then, which is harmless.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  # Neighbours' local names are not hidden by mistake.
+  target_compile_options(hearth_warnings INTERFACE
+    -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
+endif()
+
+set(hearth_standard_headers <algorithm> <array> <chrono> <filesystem> <functional> <map> <memory>
+  <optional> <set> <string> <variant> <vector>)
+
+# hearth_alone(<source>...): those that cannot share a unit with their neighbours.
+function(hearth_alone)
+  set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endfunction()
+
+# hearth_add_units(<target> <absolute source>...) compiles the sources in units. A unit takes whole
+# folders while they fit, and a larger folder is cut evenly, so a new file moves few others.
+function(hearth_add_units target)
+  target_sources(${target} PRIVATE ${ARGN})
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${HEARTH_UNITY} UNITY_BUILD_MODE GROUP)
+  list(TRANSFORM ARGN REPLACE "/[^/]+$" "" OUTPUT_VARIABLE folders)
+  list(REMOVE_DUPLICATES folders)
+  list(SORT folders)
+  list(TRANSFORM HEARTH_EDITED PREPEND "${CMAKE_SOURCE_DIR}/")
+  set(unit 0)
+  set(filled 0)
+  foreach(folder IN LISTS folders)
+    set(sources "")
+    foreach(source IN LISTS ARGN)
+      cmake_path(GET source PARENT_PATH parent)
+      if(parent STREQUAL folder)
+        list(APPEND sources "${source}")
+      endif()
+    endforeach()
+    list(SORT sources)
+    list(LENGTH sources count)
+    math(EXPR parts "(${count} - 1) / ${hearth_unit_sources_max} + 1")
+    math(EXPR size "(${count} - 1) / ${parts} + 1")
+    foreach(first RANGE 0 ${count} ${size})
+      if(first EQUAL count)
+        break()
+      endif()
+      list(SUBLIST sources ${first} ${size} part)
+      math(EXPR filled "${filled} + ${size}")
+      if(filled GREATER hearth_unit_sources_max)
+        math(EXPR unit "${unit} + 1")
+        set(filled ${size})
+      endif()
+      list(REMOVE_ITEM part "" ${HEARTH_EDITED})
+      set_source_files_properties(${part} PROPERTIES UNITY_GROUP ${unit})
+    endforeach()
+  endforeach()
+endfunction()
+
+# hearth_unity(<name> [COLD] [CAF] LAYERS <layer>...) moves the layers' sources into one library of
+# units. Whoever links one of the layers then links what all of them need.
+# COLD code runs once for a command or a start, and is optimised less. CAF precompiles its headers.
+function(hearth_unity name)
+  cmake_parse_arguments(ARG "COLD;CAF" "" "LAYERS" ${ARGN})
+  set(target hearth_units_${name})
+  add_library(${target} STATIC)
+  set(moved "")
+  foreach(layer IN LISTS ARG_LAYERS)
+    set(layer hearth_${layer})
+    get_target_property(sources ${layer} SOURCES)
+    foreach(source IN LISTS sources)
+      get_source_file_property(alone "${source}" TARGET_DIRECTORY ${layer}
+        SKIP_UNITY_BUILD_INCLUSION)
+      if(NOT alone)
+        list(APPEND moved "${source}")
+      endif()
+    endforeach()
+    list(REMOVE_ITEM sources ${moved})
+    set_target_properties(${layer} PROPERTIES SOURCES "${sources}" LINKER_LANGUAGE CXX)
+    get_target_property(libraries ${layer} LINK_LIBRARIES)
+    target_link_libraries(${target} PRIVATE ${layer} ${libraries})
+    target_include_directories(${target} PRIVATE
+      "$<TARGET_PROPERTY:${layer},HEARTH_INTERNAL_ROOT>")
+    target_link_libraries(${layer} PRIVATE ${target})
+  endforeach()
+  hearth_add_units(${target} ${moved})
+
+  # A precompiled header serves only the options with which it was made.
+  set(header hearth_header)
+  set(headers ${hearth_standard_headers})
+  set(options "")
+  if(ARG_COLD)
+    string(APPEND header _cold)
+    set(options $<$<CONFIG:Release>:-O1>)
+  endif()
+  if(ARG_CAF)  # Not its io module, which the simulator must not need.
+    string(APPEND header _caf)
+    list(APPEND headers <caf/actor.hpp> <caf/actor_cast.hpp> <caf/actor_system.hpp>
+      <caf/actor_system_config.hpp> <caf/event_based_actor.hpp> <caf/send.hpp>
+      <caf/stateful_actor.hpp>)
+  endif()
+  if(NOT TARGET ${header})
+    file(CONFIGURE OUTPUT "${header}.cpp" CONTENT "")
+    add_library(${header} OBJECT EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/${header}.cpp")
+    target_link_libraries(${header} PRIVATE hearth_warnings)
+    target_compile_options(${header} PRIVATE ${options})
+    target_precompile_headers(${header} PRIVATE ${headers})
+  endif()
+  target_compile_options(${target} PRIVATE ${options})
+  target_precompile_headers(${target} REUSE_FROM ${header})
+endfunction()
+
+# hearth_link_first(<target> <name of hearth_unity>...). The linker keeps the first copy of each
+# template that it meets, and this makes it the optimised one of these libraries.
+function(hearth_link_first target)
+  if(HEARTH_UNITY)
+    list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_FILE:hearth_units_\\0>")
+    target_link_options(${target} PRIVATE LINKER:--whole-archive ${ARGN} LINKER:--no-whole-archive)
+  endif()
+endfunction()

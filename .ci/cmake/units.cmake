@@ -1,0 +1,42 @@
+# Which layers are compiled together (HearthUnity.cmake). Layers that include the same libraries
+# gain most. A layer that no row names is compiled source by source.
+#
+# A row must not make a program load what it has no use for: hearth-drill no CAF io,
+# hearth-sandbox and hearth-prober no CAF or RocksDB, and libhearth-home no libcurl.
+hearth_unity(messages LAYERS messages)
+hearth_unity(storage LAYERS storage input)
+hearth_unity(rocks LAYERS storage_rocks node_storage)
+hearth_unity(machines LAYERS machines edge_machines event_machines fleet_machines visit_policy)
+hearth_unity(shells CAF LAYERS actors)
+
+hearth_unity(sandbox LAYERS node_sandbox)
+hearth_unity(support LAYERS node_support)
+hearth_unity(clients LAYERS node_client node_store)
+hearth_unity(http LAYERS node_http node_admin)
+hearth_unity(sockets LAYERS node_socket node_relay node_reach node_home)
+hearth_unity(process CAF LAYERS node_link node_process node_dialler node_edge node_events)
+
+hearth_unity(scan LAYERS node_scan)
+hearth_unity(prober LAYERS node_prober)
+hearth_unity(media LAYERS node_media node_transcode)
+hearth_unity(api LAYERS node_api account_text)
+hearth_unity(fronts LAYERS node_subsonic node_gateway node_https node_page)
+hearth_unity(players LAYERS node_dlna node_renderer node_visit node_screen node_lan)
+
+hearth_unity(home COLD CAF LAYERS home_roles node_account node_settings node_backup node_setup)
+hearth_unity(embed COLD CAF LAYERS node_embed)
+hearth_unity(commands COLD CAF LAYERS
+  node_cluster cluster_roles node_fleet node_publish node_query node_site
+  node_launch node_network node_stress node_stress_report account_prober cli cli_library)
+
+hearth_unity(sim CAF LAYERS sim_world sim_promises sim_run sim_disk sim_check)
+hearth_unity(drill COLD LAYERS drill sim_swarm)
+hearth_unity(drill_commands COLD CAF LAYERS sim_program cli_drill node_drill)
+
+set(core messages storage rocks machines shells)
+set(home sandbox support http sockets process scan media api fronts players)
+hearth_link_first(hearth ${core} ${home} clients)
+hearth_link_first(hearth-home ${core} ${home})
+hearth_link_first(hearth-drill ${core} sim)
+target_compile_options(hearth_units_prober PRIVATE -U_REENTRANT)
+target_compile_options(hearth_units_players PRIVATE -U_REENTRANT)
