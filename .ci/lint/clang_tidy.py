@@ -5,6 +5,7 @@ import json
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import tempfile
 from collections import defaultdict
@@ -12,16 +13,18 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 INCLUDE = re.compile(r'^\s*#\s*include\s*["<]([^">]+)[">]', re.MULTILINE)
+# Version 22 skips the libraries' headers, in which earlier ones spend most of their time.
+PROGRAM = "clang-tidy-22" if shutil.which("clang-tidy-22") else "clang-tidy"
 # Compiler warnings are left to the build. The analyzer's deep mode takes several times as long.
 EXTRA_FLAGS = ["-w", "-Xclang", "-analyzer-config", "-Xclang", "mode=shallow"]
-# Most of the time goes into the libraries' headers, so this many sources are linted as one.
-BATCH_MAX = 16
+KJ_SHIM = ["-include", str(Path(__file__).with_name("kj_compare.hpp"))]
 
 
 def compiler_flags(command: str) -> list[str]:
-    """Returns the options of a command that CMake wrote, which ends in `-o OBJECT -c SOURCE`."""
+    """Returns the options of a command that say how to read the source, whatever its compiler."""
     words = shlex.split(command)
-    return [word for word in words[1:words.index("-o")] if not word.startswith("-ffile-prefix-map")]
+    return [word for before, word in zip(words, words[1:], strict=False)
+            if word.startswith(("-I", "-D", "-std=", "-isystem")) or before == "-isystem"]
 
 
 def joined(sources: list[Path]) -> str:
@@ -35,13 +38,24 @@ def joined(sources: list[Path]) -> str:
 
 
 class ClangTidy:
-    """Lints files of the checkout `root` with the compilation database in `build`."""
+    """Lints files of the checkout `root` with the compilation database in `build`.
 
-    def __init__(self, root: Path, build: Path, cache: Path) -> None:
+    The static analyzer costs more than all other checks together, so only the files that `analyzed`
+    names get it.
+    """
+
+    def __init__(self, root: Path, build: Path, cache: Path, analyzed: list[str]) -> None:
         self.root, self.build, self.cache = root, build, cache
-        database = json.loads((build / "compile_commands.json").read_text())
-        self.commands = {Path(entry["file"]): entry["command"] for entry in database}
-        self.version = subprocess.check_output(["clang-tidy", "--version"], text=True)
+        self.analyzed = {root / name for name in analyzed}
+        self.commands: dict[Path, str] = {}
+        self.unity_files: dict[Path, Path] = {}
+        for entry in json.loads((build / "compile_commands.json").read_text()):
+            file = Path(entry["file"])
+            self.commands[file] = entry["command"]
+            if file.parent.name == "Unity":
+                for source in map(Path, INCLUDE.findall(file.read_text())):
+                    self.commands[source], self.unity_files[source] = entry["command"], file
+        self.version = subprocess.check_output([PROGRAM, "--version"], text=True)
         self.includes: dict[Path, set[Path]] = {}
 
     def run(self, names: list[str]) -> bool:
@@ -52,12 +66,14 @@ class ClangTidy:
         covered = {file for source in sources for file in self.inputs(source)}
         units = sorted(sources | (files - covered))
         self.cache.mkdir(parents=True, exist_ok=True)
+        # Sources that the build compiles together are linted as one text, in the build's order.
+        order = {file: place for place, file in enumerate(self.commands)}
         alike = defaultdict(list)
-        for unit in units:
+        for unit in sorted(units, key=lambda unit: order.get(unit, 0)):
             if not self.stamp(unit, files).exists():
-                alike[tuple(self.flags(unit)) if unit.suffix == ".cpp" else unit].append(unit)
-        batches = [group[at:at + BATCH_MAX] for group in alike.values()
-                   for at in range(0, len(group), BATCH_MAX)]
+                kind = (unit in self.analyzed, self.unity_files.get(unit), *self.flags(unit))
+                alike[kind if unit.suffix == ".cpp" else (unit,)].append(unit)
+        batches = sorted(alike.values(), key=len, reverse=True)
         with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
             results = list(pool.map(lambda batch: self.check(batch, files), batches))
         return all(results)
@@ -84,15 +100,18 @@ class ClangTidy:
     def command(self, units: list[Path], main: Path | str, reported: set[Path]) -> list[str]:
         inputs = {file for unit in units for file in self.inputs(unit)}
         names = sorted(re.escape(str(file.relative_to(self.root))) for file in inputs & reported)
-        return ["clang-tidy", "--quiet", f"--header-filter=/({'|'.join(names)})$", str(main), "--",
-                *self.flags(units[0]), *EXTRA_FLAGS]
+        without = [] if units[0] in self.analyzed else ["--checks=-clang-analyzer-*"]
+        shim = KJ_SHIM if units[0].suffix != ".c" else []
+        return [PROGRAM, "--quiet", *without, f"--header-filter=/({'|'.join(names)})$", str(main),
+                "--", *self.flags(units[0]), *EXTRA_FLAGS, *shim]
 
     def stamp(self, unit: Path, reported: set[Path]) -> Path:
         return self.cache / self.key(self.command([unit], unit, reported), self.inputs(unit))
 
     def key(self, command: list[str], inputs: set[Path]) -> str:
         # The headers themselves are hashed, so a new include directory invalidates nothing.
-        words = [word.replace(str(self.root), "") for word in command if not word.startswith("-I")]
+        words = [word.replace(str(self.root), "") for word in command
+                 if not word.startswith("-I") and word not in KJ_SHIM]
         configs = {folder / ".clang-tidy" for file in inputs for folder in file.parents
                    if folder.is_relative_to(self.root)}
         digest = hashlib.sha256(json.dumps([self.version, words]).encode())

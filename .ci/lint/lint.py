@@ -84,6 +84,7 @@ def lint_npm_package(package: Path, names: list[str]) -> bool:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--baseline", required=True, help="commit whose files are exempt")
+    parser.add_argument("--release", help="commit whose unchanged files skip the static analyzer")
     parser.add_argument("--build", required=True, type=Path, help="has compile_commands.json")
     parser.add_argument("--cache", required=True, type=Path, help="shared between checkouts")
     parser.add_argument("base", nargs="?", help="lint only what has changed since this commit")
@@ -93,8 +94,9 @@ def main() -> int:
         "shell": lambda names: passes("shellcheck", "--external-sources", *names),
         "python": lambda names: lint_python(names, options.cache),
         "typescript": lint_typescript,
-        "c++": lambda names: ClangTidy(root, root / options.build,
-                                       options.cache / "clang-tidy").run(names),
+        "c++": lambda names: ClangTidy(root, root / options.build, options.cache / "clang-tidy",
+                                       new_files(root, options.baseline, options.release)
+                                       ).run(names),
     }
     files = new_files(root, options.baseline, options.base)
     failed = False

@@ -12,6 +12,7 @@ import unittest
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / ".ci/lint"))
 
+from clang_tidy import PROGRAM  # noqa: E402
 from selection import LintError, language_of, new_files  # noqa: E402
 
 
@@ -40,10 +41,10 @@ class RepositoryTest(unittest.TestCase):
         self.git("add", "-A")
         self.git("commit", "-m", "change")
 
-    def lint(self, code):
+    def lint(self, code, *options):
         done = subprocess.run([sys.executable, ROOT / ".ci/lint/lint.py", "--baseline=baseline",
-                               "--build=build", "--cache", self.work / "cache"], cwd=self.root,
-                              capture_output=True, text=True, check=False)
+                               "--build=build", "--cache", self.work / "cache", *options],
+                              cwd=self.root, capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return done.stdout + done.stderr
 
@@ -92,7 +93,7 @@ class SelectionTest(RepositoryTest):
         self.assertIn("web/page.ts needs a tsconfig.json", self.lint(2))
 
 
-@unittest.skipUnless(shutil.which("clang-tidy"), "needs `./dev setup lint`")
+@unittest.skipUnless(shutil.which(PROGRAM), "needs `./dev setup lint`")
 class ClangTidyTest(RepositoryTest):
     def setUp(self):
         super().setUp()
@@ -123,6 +124,23 @@ class ClangTidyTest(RepositoryTest):
         self.assertIn("nodes/wrong.cpp:3:10: error: Dereference of null pointer", output)
         self.assertEqual(output.count("error:"), 1, output)
         self.assertNotIn("nodes/one.cpp", self.lint(1))
+
+    def test_the_analyzer_reads_only_what_changed_since_the_release(self):
+        wrong = "int fetch() {\n  int* none = nullptr;\n  return *none;\n}\n"
+        self.write("nodes/wrong.cpp", wrong)
+        self.configure()
+        self.commit()
+        self.lint(0, "--release=HEAD")
+        self.write("nodes/wrong.cpp", wrong + "// Changed.\n")
+        self.assertIn("Dereference of null pointer", self.lint(1, "--release=HEAD"))
+
+    def test_a_source_of_a_unity_build_is_read_with_the_options_of_its_unit(self):
+        self.write("nodes/new.cpp", "int answer() { return ANSWER; }\n")
+        self.write("build/Unity/unit.cxx", f'#include "{self.root}/nodes/new.cpp"\n')
+        self.write("build/compile_commands.json", json.dumps(
+            [{"file": f"{self.root}/build/Unity/unit.cxx",
+              "command": f"c++ -I{self.root} -DANSWER=1 -include cmake_pch.hxx -c unit.cxx"}]))
+        self.assertIn("nodes/new.cpp", self.lint(0))
 
     def test_a_clean_result_serves_another_checkout_until_an_input_changes(self):
         self.assertIn("nodes/new.cpp", self.lint(0))

@@ -1,0 +1,10 @@
+#pragma once
+// Cap'n Proto 0.9 relies on a reversed `operator==`, which clang 16 and later no longer consider
+// there (P2468). The linter reads this declaration first, and nothing is compiled with it.
+
+namespace kj {
+
+class StringPtr;
+bool operator==(const char* left, const StringPtr& right);
+
+}  // namespace kj
