@@ -3,6 +3,7 @@
 // so it does not deadlock with jemalloc, and it shifts each clock separately, as a suspend does.
 #define _GNU_SOURCE  // NOLINT(bugprone-reserved-identifier,readability-identifier-naming)
 #include <dlfcn.h>
+#include <errno.h>
 #include <fcntl.h>
 #include <pthread.h>
 #include <stdint.h>
@@ -79,11 +80,19 @@ time_t time(time_t* out) {
   return now.tv_sec;
 }
 
-// The kernel needs absolute deadlines in its own time.
+// The kernel needs absolute deadlines in its own time. A later shift may bring the deadline nearer,
+// so a long wait ends with a spurious wake-up, after which the caller waits again.
 int pthread_cond_clockwait(pthread_cond_t* condition, pthread_mutex_t* mutex, clockid_t clock,
                            const struct timespec* deadline) {
   const struct timespec real = shifted(*deadline, -offset_ms(clock));
-  return real_clockwait(condition, mutex, clock, &real);
+  struct timespec soon = {0, 0};
+  syscall(SYS_clock_gettime, clock, &soon);
+  soon = shifted(soon, 25);
+  if (real.tv_sec < soon.tv_sec || (real.tv_sec == soon.tv_sec && real.tv_nsec <= soon.tv_nsec)) {
+    return real_clockwait(condition, mutex, clock, &real);
+  }
+  const int result = real_clockwait(condition, mutex, clock, &soon);
+  return result == ETIMEDOUT ? 0 : result;
 }
 
 // A condition variable does not tell its clock, but no machine has been up for 30 years.

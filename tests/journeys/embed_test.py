@@ -8,14 +8,15 @@ import resource
 import shutil
 import signal
 import socket
+import subprocess
 import tempfile
-import time
 import unittest
 import wave
 from pathlib import Path
 
 import host_program as c
 import upnp
+from cluster import timed
 from home_api import OPENER, download
 from household import MEDIA, TRACK, digest, fetch
 from machine import Machine, eventually, run
@@ -71,10 +72,9 @@ class EmbedTest(unittest.TestCase):
             *self.pc.as_user, "LANG=C.UTF-8", "prlimit", "--nofile=1000:", "env",
             "--default-signal", *wrapper, self.host))
 
-    def assert_stops_within_a_second(self, home):
-        began = time.monotonic()
-        home.call("stop")
-        self.assertLess(time.monotonic() - began, 1)
+    def stop(self, home):
+        with timed("embed.stop_s", 1):
+            home.call("stop")
 
     def test_it_exports_the_functions_of_the_header_and_brings_no_allocator(self):
         library = self.prefix / "lib/libhearth-home.so"
@@ -149,12 +149,13 @@ class EmbedTest(unittest.TestCase):
         self.other.call("stop")
         eventually(lambda: self.assertEqual(resources(self.home), held))
 
+    @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
     def test_dlna_changes_no_signal_and_leaves_no_thread(self):
         def serve_once():
             self.home.start()
             self.assertIn(b"MediaServer", download(upnp.discover()))
             self.assertEqual(process_state(self.home), before)
-            self.assert_stops_within_a_second(self.home)
+            self.stop(self.home)
 
         def is_released():
             left = resources(self.home)
@@ -207,7 +208,7 @@ class EmbedTest(unittest.TestCase):
         self.assertGreater(events[0].lost, 0)
         self.assertEqual((events[-1].type, events[-1].lost), ("stopped", 0))
 
-    def test_stop_is_quick_under_load_and_leaves_nothing(self):
+    def test_stop_waits_for_no_reader_and_leaves_nothing(self):
         with wave.open(str(self.music / "silence.wav"), "wb") as sound:
             sound.setparams((2, 2, 44100, 0, "NONE", ""))
             sound.writeframes(bytes(32 << 20))
@@ -222,7 +223,7 @@ class EmbedTest(unittest.TestCase):
             self.enterContext(OPENER.open(url)).read(1000)
         self.home.call("add", many)
         eventually(lambda: self.assertGreater(self.home.status().files, 2))
-        self.assert_stops_within_a_second(self.home)
+        self.stop(self.home)
         eventually(lambda: self.assertEqual(resources(self.home), held))
 
     def assert_survives_disk(self, home, spoil, mend):
@@ -246,7 +247,10 @@ class EmbedTest(unittest.TestCase):
                                   lambda: limit(resource.RLIM_INFINITY))
 
     def test_a_full_disk_is_a_warning_and_passes(self):
-        home, _ = self.run_host("unshare", "--mount", "--map-root-user", "sh", "-ec",
+        unshare = ("unshare", "--mount", "--map-root-user")
+        if subprocess.call([*unshare, "true"]) != 0:
+            self.skipTest("a small disk needs a mount namespace of its own")
+        home, _ = self.run_host(*unshare, "sh", "-ec",
                                 'mount --mkdir -t tmpfs -o size=2m tmpfs small; exec "$0"')
         home.create("small/data", self.music)
         filler = Path(f"/proc/{home.pid}/cwd/small/filler")
@@ -292,7 +296,7 @@ class EmbedTest(unittest.TestCase):
             elsewhere = re.sub(r"127\.0\.0\.1(:\d+)?", address, invitation)
             self.other.call("start")
             self.other.call("join", elsewhere)
-            self.assert_stops_within_a_second(self.other)
+            self.stop(self.other)
             self.assertEqual(self.other.wait_for("join_failed").error, c.CANCELLED)
         self.home.call("join", elsewhere)
         self.assertEqual(self.home.wait_for("join_failed").error, c.NETWORK)
@@ -321,8 +325,8 @@ class EmbedTest(unittest.TestCase):
         self.other.call("start")
         self.other.wait_for("online")
         self.assertEqual(len(network_ports(self.other)), 1)
-        self.assert_stops_within_a_second(self.home)
-        self.assert_stops_within_a_second(self.other)
+        self.stop(self.home)
+        self.stop(self.other)
         self.assertEqual(process_state(self.home), before)
         eventually(lambda: self.assertEqual(resources(self.home), held))
 

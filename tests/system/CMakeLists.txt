@@ -6,6 +6,7 @@
 # friends_lan.py lays out the network for the tests of visits and renderers.
 # busy_tv.py puts a TV that refuses actions in front of a real renderer.
 # paired_household.py runs a home and a gateway.
+# clocks.py puts the clocks of a test's processes forward.
 # prober_client.py talks to hearth-prober directly, and upnp.py is a UPnP control point.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(media "${CMAKE_BINARY_DIR}/demo-media")
@@ -27,7 +28,9 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     drill_network_test.py drill_test.py events_test.py export_test.py input_test.py tour_test.py
     health_test.py disk_test.py avatar_test.py suspension_test.py
     dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
-    founding_test.py hostile_test.py library_test.py load_test.py membership_test.py page_test.py
+    founding_test.py hostile_test.py library_test.py load_test.py membership_test.py
+    page_test.py page_account_test.py page_lan_test.py
+    page_music_test.py  # With page_music_library.py as its music.
     renderer_test.py visit_test.py
     dlna_films_test.py renderer_habits_test.py  # With tv_site.py as their fixture.
     drill_inventory_test.py drill_outage_test.py
@@ -54,12 +57,16 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
   set_tests_properties(system_${stem} PROPERTIES
     LABELS system FIXTURES_REQUIRED demo_library TIMEOUT 300 ENVIRONMENT "${environment}")
 endforeach()
-# They mostly wait: begun first, they are done beside tests that compute.
-set_tests_properties(system_accounts_test system_start_test system_hostile_test
-  system_library_test system_membership_test system_quorum_loss_test system_shares_test
-  system_founding_test system_secrets_test system_crash_test system_export_test system_compat_test
-  system_serve_test system_edge_test system_acme_test system_offline_lan_test
-  system_dormancy_test PROPERTIES COST 90)
+# The longest begin first. They mostly wait, so they are done beside tests that compute.
+foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network drill_outage edge acme
+    renderer fleet offline_lan health stream_leak)
+  set_tests_properties(system_${stem}_test PROPERTIES COST 95 TIMEOUT 600)
+endforeach()
+foreach(stem IN ITEMS accounts start hostile library membership quorum_loss shares founding crash
+    export compat serve dormancy access content dlna fair_shares parking screen site stress
+    suspension visit)
+  set_tests_properties(system_${stem}_test PROPERTIES COST 90)
+endforeach()
 # subsonic_clients/ has the drivers of two third-party clients: sublime.py and library.mjs. The
 # tests have no network, so a fixture installs the one from npm. listener.mjs belongs to the music
 # journey, and http2_get.mjs sends a long URL.
@@ -67,16 +74,10 @@ add_test(NAME system_subsonic_npm COMMAND npm ci --ignore-scripts --no-audit --n
   WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/subsonic_clients")
 set_tests_properties(system_subsonic_npm PROPERTIES LABELS system FIXTURES_SETUP subsonic_npm)
 set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED subsonic_npm)
-# They measure what a fault does to clients, which two at a time bear, but no crowd.
-set_tests_properties(system_drill_directories_test system_drill_network_test system_drill_test
-  system_drill_inventory_test system_drill_outage_test
-  PROPERTIES PROCESSORS 2 COST 95)
-# They ask much of the machine.
-# page_test.py has page_music_library.py as its music.
-set_tests_properties(system_load_test system_page_test PROPERTIES RUN_SERIAL ON)
 # The tools of the browser tests, likewise installed by a fixture.
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
-set_property(TEST system_page_test APPEND PROPERTY FIXTURES_REQUIRED web_tools)
-# One waits for several rounds of bills, and the other visits every screen.
-set_tests_properties(system_edge_test system_fleet_test system_page_test PROPERTIES TIMEOUT 600)
+set(pages system_page_test system_page_account_test system_page_lan_test system_page_music_test)
+set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
+# Chromium keeps a core busy, so one runs at a time, beside tests that wait.
+set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium COST 96 TIMEOUT 600)

@@ -34,13 +34,14 @@ def rest(method, password, salt="c19b2d", **more):
 
 class StreamTest(unittest.TestCase):
     def assert_cut(self, stream, end):
-        """A player reads at 2 MB/s, and loses `stream` within 5 s after `end()` has returned."""
+        """A player reads at 2 MB/s, and gets less than 5 s more of `stream` after `end()`."""
         self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
         end()
-        deadline = time.monotonic() + 5
+        received = 0
         try:
-            while stream.read(200_000):
-                self.assertLess(time.monotonic(), deadline, "the stream goes on")
+            while piece := stream.read(200_000):
+                received += len(piece)
+                self.assertLessEqual(received, 10_000_000, "the stream goes on")
                 time.sleep(0.1)
         except (http.client.IncompleteRead, ConnectionError, ssl.SSLError):
             return

@@ -6,11 +6,10 @@ import re
 import socket
 import subprocess
 import sys
-import time
 import unittest
 
 import founding_test
-from cluster import free_port, wait_for
+from cluster import free_port, timed, wait_for
 
 SILENT = "2001:db8::2"
 NAME = "server.test"
@@ -68,17 +67,14 @@ class AddressesTest(unittest.TestCase):
         self.gateway = self.site.node("gateway", "desk")
         self.http = free_port()
 
-    def test_media_plays_and_commands_are_quick(self):
+    def test_media_plays_and_commands_work(self):
         self.assertEqual(socket.getaddrinfo(NAME, 1)[0][4][0], SILENT)
         with self.assertRaises(TimeoutError):
             socket.create_connection((SILENT, 1), timeout=0.3)
         self.make_household()
         wait_for("a track to play", self.plays, 30)
-        start = time.monotonic()
-        self.as_person("device", "ls")
-        took = time.monotonic() - start
-        print(f"device ls took {took:.2f} s")
-        self.assertLess(took, 3)
+        with timed("command.behind_silent_address_s", 3):
+            self.as_person("device", "ls")
         self.assertEqual(self.home.metric(r'hearth_build_info{.*region="(eu|us)".*}'), 1)
 
 

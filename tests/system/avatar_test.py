@@ -5,7 +5,8 @@ import socket
 import subprocess
 import unittest
 
-from cluster import MEDIA, Cluster, wait_for
+from clocks import Clocks
+from cluster import MEDIA, Cluster
 
 AVATAR = "/api/v1/account/avatar"
 PRIVATE = b"taken at 12 Private Lane"
@@ -28,7 +29,8 @@ class AvatarTest(unittest.TestCase):
     def start(self, *options, **environment):
         self.cluster = Cluster([MEDIA / "Films"], regions="eu,us", options=options)
         self.addCleanup(self.cluster.close)
-        self.cluster.environment.update(environment)
+        self.clocks = Clocks(self.cluster.work)
+        self.cluster.environment.update(self.clocks.environment, **environment)
         self.cluster.start()
 
     def ask(self, method="GET", body=None, path=AVATAR):
@@ -67,7 +69,7 @@ class AvatarTest(unittest.TestCase):
         account = self.cluster.api("account")
         self.assertEqual(self.ask("POST", json.dumps({"name": account["name"]}),
                                   "/api/v1/account/delete"), 200)
-        wait_for("the erasure", lambda: not list(store.glob("avatars/*")), 90, 0.5)
+        self.clocks.hurry_until("the erasure", lambda: not list(store.glob("avatars/*")), 90)
 
     def test_a_store_that_hangs_stalls_no_account_command(self):
         silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))

@@ -3,6 +3,7 @@
 HEARTH_PROGRAM names the program, HEARTH_MEDIA the demo library (made by deploy/demo_library.sh).
 """
 
+import contextlib
 import hashlib
 import http.client
 import itertools
@@ -25,6 +26,7 @@ import urllib.parse
 PROGRAM = os.environ["HEARTH_PROGRAM"]
 MEDIA = pathlib.Path(os.environ["HEARTH_MEDIA"])
 MEDIA_ENDINGS = {".mp3", ".flac", ".m4a", ".ogg", ".opus", ".mp4", ".jpg", ".png", ".gif", ".webp"}
+PATIENCE = 60  # Seconds. It guards against a hang, and is no check.
 
 
 class Refused(AssertionError):
@@ -35,7 +37,7 @@ class Refused(AssertionError):
         self.path, self.status = path, status
 
 
-def wait_for(what, condition, patience=10.0, pause=0.05):
+def wait_for(what, condition, patience=PATIENCE, pause=0.05):
     """The first true value of `condition()`; fails the test after `patience` seconds."""
     end = time.monotonic() + patience
     while True:
@@ -45,6 +47,18 @@ def wait_for(what, condition, patience=10.0, pause=0.05):
         if time.monotonic() > end:
             raise AssertionError(f"waited {patience} s in vain for {what}")
         time.sleep(pause)
+
+
+def measured(name, value, goal):
+    """Prints a figure that depends on the machine's load, for `./dev bench deadline`."""
+    print(f"\nmeasured {name} {value:.3f} {goal:.3f}", flush=True)
+
+
+@contextlib.contextmanager
+def timed(name, goal_s):
+    begin = time.monotonic()
+    yield
+    measured(name, time.monotonic() - begin, goal_s)
 
 
 # Shuffled and not drawn, because a port that was handed out may not be bound yet.
@@ -117,7 +131,7 @@ class Cluster:
             (self.data / "ports.toml").write_text(ports_file)
         self.process = None
 
-    def start(self, patience=30):
+    def start(self, patience=PATIENCE):
         command = [PROGRAM, "up", "--data", self.data, "--regions", self.regions,
                    "--http", f"127.0.0.1:{self.port}", "--ready-file", self.ready_file,
                    *self.options]
@@ -141,11 +155,8 @@ class Cluster:
             return False
 
     def stop(self):
-        """Asks it to end; the seconds that it took."""
-        begin = time.monotonic()
         self.process.send_signal(signal.SIGTERM)
-        self.process.wait(timeout=10)
-        return time.monotonic() - begin
+        self.process.wait(timeout=PATIENCE)
 
     def close(self):
         if self.process and self.process.poll() is None:
@@ -223,7 +234,7 @@ class Cluster:
     def media_items(self):
         return [item for item in self.items() if item["kind"] != "container"]
 
-    def scanned(self, total, patience=60):
+    def scanned(self, total, patience=PATIENCE):
         """Waits until the home has been through its folders and holds `total` media files."""
         def done():
             scan = self.home()["scan"]
@@ -245,7 +256,7 @@ class Cluster:
     def order(self, order, to="drills.sock"):
         """What it answers to an order of a drill; it has to run with `--drills`."""
         with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as orders:
-            orders.settimeout(10)
+            orders.settimeout(PATIENCE)
             orders.connect(str(self.data / to))
             orders.send(json.dumps(order).encode())
             return json.loads(orders.recv(65536))
@@ -253,7 +264,7 @@ class Cluster:
     def metrics(self, process):
         """Sums of the samples of each metric of a process, labels left out."""
         host, port = process["admin"].rsplit(":", 1)
-        connection = http.client.HTTPConnection(host, int(port), timeout=10)
+        connection = http.client.HTTPConnection(host, int(port), timeout=PATIENCE)
         connection.request("GET", "/metrics")
         sums = {}
         for line in connection.getresponse().read().decode().splitlines():

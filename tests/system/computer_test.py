@@ -12,7 +12,8 @@ import tempfile
 import time
 import unittest
 
-from cluster import MEDIA, PROGRAM, wait_for
+from clocks import Clocks
+from cluster import MEDIA, PROGRAM, timed, wait_for
 from serve_test import Machine
 from setup_test import LINK, Browser
 
@@ -84,6 +85,8 @@ class ComputerTest(unittest.TestCase):
         self.mount("bindfs", self.music, share)
         page = self.start("--standalone", "--media", share)
         wait_for("the scan", lambda: page.items("view=tracks"), 30)
+        clocks = Clocks(self.work)
+        self.pc.environment.update(clocks.environment)
         page = self.start()
         home = page.get("homes")["homes"][0]["id"]
         wait_for("the walk", lambda: page.get(f"homes/{home}/scan")["state"] == "idle", 30)
@@ -93,9 +96,11 @@ class ComputerTest(unittest.TestCase):
                               stderr=subprocess.PIPE) as tracer:
             self.assertIn(b"attached", tracer.stderr.readline())
             shutil.copy(max(MEDIA.rglob("*.mp3")), self.music)
-            time.sleep(SWEEP_PERIOD_S + 3)
+            clocks.hurry(SWEEP_PERIOD_S)
+            time.sleep(3)  # The scanner reads the clock once a second.
             self.assertNotIn(str(self.work), calls.read_text())
-            wait_for("the sweep", lambda: len(page.items("view=tracks")) == 2, 10)
+            with timed("scan.sweep_after_use_s", 10):
+                wait_for("the sweep", lambda: len(page.items("view=tracks")) == 2)
             tracer.terminate()
         self.assertIn(str(share), calls.read_text())
 

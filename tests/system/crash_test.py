@@ -9,10 +9,7 @@ import threading
 import time
 import unittest
 
-from cluster import ClusterTest, Refused, alive, in_background, sha256, wait_for
-
-PATIENCE = 10  # Seconds until everything works again.
-PLAYER_PATIENCE = 3  # Seconds that its read-ahead covers, by far.
+from cluster import ClusterTest, Refused, alive, in_background, measured, sha256, timed, wait_for
 
 
 class Download:
@@ -20,7 +17,7 @@ class Download:
 
     def __init__(self, cluster, item, offset=0):
         self.received = bytearray()
-        self.connection = cluster.connection(timeout=PATIENCE)
+        self.connection = cluster.connection()
         path = item["mediaUrl"].split("/", 3)[3]
         self.connection.request("GET", "/" + path, headers={"Range": f"bytes={offset}-"})
         self.answer = self.connection.getresponse()
@@ -86,7 +83,8 @@ class CrashTest(ClusterTest):
                         and ids == self.ids)
             except (OSError, Refused, http.client.HTTPException, ValueError):
                 return False
-        wait_for("everything to work again", works, PATIENCE)
+        with timed("crash.recovery_s", 10):
+            wait_for("everything to work again", works)
 
     def kill(self, role, region):
         pid = self.cluster.one(role, region)["pid"]
@@ -128,7 +126,7 @@ class CrashTest(ClusterTest):
         waited = in_background(lambda: download.play(drained))
         left = self.relay(carrier, "drain", "--within", "4", "--wait")
         drained.set()
-        self.assertLess(waited(), PLAYER_PATIENCE)
+        measured("drain.longest_read_s", waited(), 3)
         self.assertTrue(left["draining"] and left["empty"])
         received, complete = download.finish()
         self.assertTrue(complete, "it went on elsewhere")

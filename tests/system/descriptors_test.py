@@ -7,18 +7,17 @@ import shutil
 import socket
 import tempfile
 import threading
-import time
 import unittest
 
-from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
+from cluster import MEDIA, PATIENCE, Cluster, media_files, padded_film, timed, wait_for
 
 STRANGERS = 1500
-DEADLINE_S = 2.0
+DESCRIPTORS = 1024
 
 
 def stranger_at(address):
     host, port = address.rsplit(":", 1)
-    return socket.create_connection((host, int(port)), timeout=5)
+    return socket.create_connection((host, int(port)), timeout=PATIENCE)
 
 
 class Crowd:
@@ -58,7 +57,7 @@ class DescriptorsTest(unittest.TestCase):
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-media-"))
         shutil.copytree(MEDIA, cls.folder, dirs_exist_ok=True)
         padded_film(cls.folder / "Big.mp4", 8)
-        cls.cluster = Cluster([cls.folder], regions="eu", descriptors=1024).start()
+        cls.cluster = Cluster([cls.folder], regions="eu", descriptors=DESCRIPTORS).start()
         cls.cluster.scanned(len(media_files(cls.folder)))
 
     @classmethod
@@ -73,9 +72,10 @@ class DescriptorsTest(unittest.TestCase):
         crowd = Crowd(data, STRANGERS)
         try:
             for _ in range(5):
-                begin = time.monotonic()
-                self.assertEqual(len(self.cluster.fetch(film)), film["size"])
-                self.assertLess(time.monotonic() - begin, DEADLINE_S)
+                # With descriptors to spare, nobody waits until a stranger's deadline frees one.
+                self.assertLess(self.cluster.metrics(super_peer)["process_open_fds"], DESCRIPTORS)
+                with timed("stream.among_strangers_s", 2):
+                    self.assertEqual(len(self.cluster.fetch(film)), film["size"])
                 with stranger_at(control) as silent:  # Held, not reset at once.
                     silent.settimeout(0.3)
                     with self.assertRaises(TimeoutError):

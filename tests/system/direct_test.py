@@ -12,6 +12,7 @@ import tempfile
 import unittest
 import urllib.parse
 
+from clocks import Clocks
 from cluster import Cluster, in_background, padded_film, wait_for
 
 MIB = 1 << 20
@@ -34,6 +35,8 @@ class DirectTest(unittest.TestCase):
         self.film = padded_film(media / "Big.mp4", 96).read_bytes()
         self.cluster = Cluster([media], regions="eu", options=["--direct", "lan"])
         self.addCleanup(self.cluster.close)
+        self.clocks = Clocks(self.cluster.work)
+        self.cluster.environment.update(self.clocks.environment)
         self.cluster.start().scanned(1)
         (self.item,) = self.cluster.media_items()
         self.path_url = f"homes/{self.cluster.home()['id']}/path"
@@ -103,10 +106,10 @@ class DirectTest(unittest.TestCase):
             answer.read(MIB // 4)
             return self.metric("home", "hearth_streams_open") == 0
 
-        wait_for("the end of the stream", is_cut, 60, 0.5)
+        self.clocks.hurry_until("the end of the stream", is_cut, 60)
         self.assertEqual(self.metric("home", "hearth_direct_connections_waiting"), 0)
         with self.assertRaises((http.client.IncompleteRead, ConnectionError)):
-            answer.read()
+            self.clocks.hurry_through(answer.read)
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ import urllib.parse
 from xml.etree import ElementTree
 
 import upnp
-from cluster import Cluster, padded_film, wait_for
+from cluster import Cluster, padded_film, timed, wait_for
 from dlna_site import TRACKS, DlnaTest, Home, scanned_server, titles, write_flat_folder, write_track
 from people import Person, Waiting
 
@@ -191,7 +191,7 @@ class Directory(DlnaTest):
 
     def test_requests_are_logged_without_an_address(self):
         lines = wait_for("the event", lambda: [
-            line for line in self.home.log.read_text().splitlines() if "dlna.request" in line], 10)
+            line for line in self.home.log.read_text().splitlines() if "dlna.request" in line])
         self.assertNotIn("127.0.0.", "".join(lines))
 
     def test_a_url_opens_only_its_own_item(self):
@@ -286,9 +286,10 @@ class Gateway(DlnaTest):
         try:
             self.assertIn(server.request(url).status, (503, 504))
             time.sleep(max(0, stopped + 2 - time.monotonic()))  # The lease of the cache.
-            began = time.monotonic()
-            self.assert_fault(501, server.browse, tracks)
-            self.assertLess(time.monotonic() - began, 3)
+            # These are the words of the TV's own deadline, which must be the first to end.
+            with (timed("dlna.fault_of_silent_home_s", 3),
+                  self.assertRaisesRegex(upnp.Fault, ">501<.*the home does not answer: check")):
+                server.browse(tracks)
         finally:
             os.kill(home, signal.SIGCONT)
         wait_for("the home", lambda: server.request(url).status == 200, 30)

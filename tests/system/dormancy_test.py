@@ -6,11 +6,13 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import MEDIA, free_port, wait_for
+from clocks import Clocks
+from cluster import MEDIA, free_port, timed, wait_for
 from https_site import plain_request
 from serve_test import Machine
 
 HOST = "music.example.org"
+UNUSED_AFTER_S = 60
 ANY_PORTS = ("--admin", "127.0.0.1:0", "--http", "127.0.0.1:0")
 
 
@@ -35,7 +37,7 @@ class Household:
         wish = {"invitation": json.loads(link)["url"].rsplit("/", 1)[1], "name": "Phone"}
         status, head, text = plain_request(self.port, "/api/v1/session", self.headers, "POST",
                                            json.dumps(wish))
-        test.assertEqual(status, 200, text)
+        assert status == 200, text
         self.headers["Cookie"] = head["set-cookie"].split(";")[0]
 
     def phone_status(self):
@@ -47,41 +49,61 @@ class Household:
 
 
 class DormancyTest(unittest.TestCase):
-    def machine(self, name):
-        machine = Machine(self.work / name)
-        self.addCleanup(machine.stop)
+    """The households were used and have become dormant. No two tests wake the same one."""
+
+    @classmethod
+    def machine(cls, name):
+        machine = Machine(cls.work / name)
+        machine.environment.update(cls.clocks.environment)
+        cls.addClassCleanup(machine.stop)
         return machine
 
-    def test_after_use_homes_keep_one_connection_and_wake_for_callers_and_changes(self):
-        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        server = self.machine("server")
-        invitation = server.start("serve", "--public", f"127.0.0.1:{free_port()}",
-                                  until=r"hearth://\S+").group()
-        ann, ben, cay, dee = households = [Household(self, name, invitation)
-                                           for name in ("ann", "ben", "cay", "dee")]
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.clocks = Clocks(cls.work)
+        cls.server = cls.machine("server")
+        invitation = cls.server.start("serve", "--public", f"127.0.0.1:{free_port()}",
+                                      until=r"hearth://\S+").group()
+        cls.ann, cls.ben, cls.cay, cls.dee = households = [
+            Household(cls, name, invitation) for name in ("ann", "ben", "cay", "dee")]
         for each in households:
-            self.assertEqual(each.phone_status(), 200)
+            assert each.phone_status() == 200
             each.gateway.stop()
+        cls.clocks.hurry(UNUSED_AFTER_S)
         wait_for("dormant homes", lambda: all(each.connections() == 1 for each in households),
-                 150, 1)
-        self.assertTrue(json.loads(ann.home.operate("node", "status", "--json"))["healthy"])
+                 150 - UNUSED_AFTER_S, 0.5)
 
-        self.assertEqual(ann.phone_status(), 200)
-        self.assertEqual(ann.connections(), 2)
+    def test_a_dormant_home_is_healthy(self):
+        self.assertTrue(json.loads(self.dee.home.operate("node", "status", "--json"))["healthy"])
+        self.assertEqual(self.dee.connections(), 1)
 
-        ben.gateway.start("gateway", *ANY_PORTS, until="node.ready")
-        self.assertIn("Tones", ben.gateway.run("library", "search", "tones"))
+    def test_a_phone_wakes_the_home(self):
+        self.assertEqual(self.ann.connections(), 1)
+        self.assertEqual(self.ann.phone_status(), 200)
+        self.assertEqual(self.ann.connections(), 2)
 
-        # This command does not talk to the home.
+    def test_a_gateway_is_served(self):
+        self.assertEqual(self.ben.connections(), 1)
+        self.ben.gateway.start("gateway", *ANY_PORTS, until="node.ready")
+        self.assertIn("Tones", self.ben.gateway.run("library", "search", "tones"))
+
+    def test_a_change_of_the_account_wakes_the_home(self):
+        cay = self.cay
         self.assertEqual(cay.connections(), 1)
+        # This command does not talk to the home, which by itself would call after most of an hour.
         cay.home.run("device", "rename", cay.gateway_id, "Laptop")
-        wait_for("the home's call to the directory", lambda: cay.connections() == 2, 5)
+        with timed("dormancy.wake_s", 5):
+            wait_for("the home's call to the directory", lambda: cay.connections() == 2)
         cay.home.run("device", "revoke", cay.gateway_id)
-        wait_for("the phone's refusal", lambda: cay.phone_status() == 401, 10, 0.5)
+        with timed("dormancy.refusal_s", 10):
+            wait_for("the phone's refusal", lambda: cay.phone_status() == 401, pause=0.5)
 
-        self.assertEqual(dee.connections(), 1)
-        server.stop()
-        self.assertEqual(dee.phone_status(), 200)
+    def test_without_a_server_a_known_phone_gets_in(self):
+        """It ends the server, and its name makes it the last test."""
+        self.assertEqual(self.dee.connections(), 1)
+        self.server.stop()
+        self.assertEqual(self.dee.phone_status(), 200)
 
 
 if __name__ == "__main__":

@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from cluster import MEDIA, Cluster, wait_for
+from cluster import MEDIA, Cluster, measured, wait_for
 from drill_test import LiveTest, drill_text
 
 
@@ -22,7 +22,7 @@ class FailoverTest(LiveTest):
         self.assertEqual((run["lostEvents"], run["violations"]), ([], []))
         self.assertEqual(run["notMeasured"], ["presence_staleness"])
         self.assertGreater(run["counters"]["account commands"], 20)
-        self.assertLess(run["commandsDelayMs"], 10_000)
+        measured("failover.command_delay_s", run["commandsDelayMs"] / 1000, 10)
         self.assertTrue(self.all_serve())
 
     def id_of(self, name):

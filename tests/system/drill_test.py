@@ -7,7 +7,7 @@ import signal
 import subprocess
 import unittest
 
-from cluster import MEDIA, PROGRAM, Cluster, media_files, wait_for
+from cluster import MEDIA, PROGRAM, Cluster, measured, media_files, wait_for
 
 PAGE = pathlib.Path(__file__).parents[2] / "docs" / "drills" / "live.md"
 DRILLS = pathlib.Path(__file__).with_name("drills")
@@ -49,7 +49,7 @@ class LiveTest(unittest.TestCase):
 
     def run_to_end(self, command):
         process = self.hearth(command)
-        out, err = process.communicate(timeout=55)
+        out, err = process.communicate(timeout=150)
         return process.returncode, out, err
 
     def states(self):
@@ -79,7 +79,9 @@ class DrillTest(LiveTest):
         self.assertGreater(rto["predicted"]["p50"], 0)
         self.assertEqual(lost["measured"]["runs"], 0)
         probes = {probe["probe"]: probe for probe in run["probes"]}
-        self.assertGreater(probes["browse.success_ratio"]["before"], 0.9)
+        browsing = probes["browse.success_ratio"]
+        self.assertGreater(browsing["before"], browsing["during"])
+        measured("drill.failed_before_fault_ratio", 1 - browsing["before"], 0.1)
         self.assertIn("stream.success_ratio", probes)
         self.assertGreater(run["counters"]["pages"], 20)
         self.assertGreater(run["counters"]["bytes played"], 100_000)

@@ -14,6 +14,7 @@ import tempfile
 import unittest
 import urllib.parse
 
+from clocks import Clocks
 from cluster import (MEDIA, PROGRAM, EdgeCluster, alive, free_port, https_connection, padded_film,
                      wait_for)
 from serve_test import CONFLICT, NOT_FOUND, USAGE, Machine
@@ -68,6 +69,8 @@ class EdgeTest(unittest.TestCase):
         folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         cls.film = padded_film(folder / "Big.mp4", FILM_MIB).read_bytes()
         cls.cluster = EdgeCluster([folder], options=["--drills"])
+        cls.clocks = Clocks(cls.cluster.work)
+        cls.cluster.environment.update(cls.clocks.environment)
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start().scanned(1)
         cls.address = cls.cluster.edge["address"]
@@ -213,13 +216,13 @@ class QuotaTest(EdgeTest):
                     self.assertEqual(page.status, 200)
                     fetched += len(page.read())
         self.assertTrue(self.plays(url))
-        wait_for("the bill", lambda: self.quota()["toPlayers"] >= len(self.film), 60, 0.5)
+        self.clocks.hurry_until("the bill", lambda: self.quota()["toPlayers"] >= len(self.film), 60)
         self.assertLess(self.quota()["toPlayers"], len(self.film) * 1.1)
 
         self.assertTrue(self.quota("1MB")["usedUp"])
-        wait_for("the refusal", lambda: not self.plays(url), 60, 1)
+        self.clocks.hurry_until("the refusal", lambda: not self.plays(url), 60)
         self.quota("none")
-        wait_for("the film", lambda: self.plays(url), 60, 1)
+        self.clocks.hurry_until("the film", lambda: self.plays(url), 60)
 
 
 class CommandsTest(unittest.TestCase):

@@ -120,7 +120,7 @@ class ExportTest(unittest.TestCase):
 
     def test_failed_and_old_exports_are_reported(self):
         def shows(sample):
-            wait_for(sample, lambda: sample in admin(eu.data, "/metrics")[1], 15, 0.3)
+            wait_for(sample, lambda: sample in admin(eu.data, "/metrics")[1], pause=0.3)
 
         def exported_ago(**age):
             then = f"{datetime.now(UTC) - timedelta(**age):%Y-%m-%dT%H:%M:%SZ}"

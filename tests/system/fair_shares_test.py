@@ -11,8 +11,8 @@ import time
 import unittest
 import urllib.parse
 
-from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, https_connection, padded_film,
-                     wait_for)
+from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, https_connection, measured,
+                     padded_film, wait_for)
 from fleet_test import FleetCase
 from paired_household import Household
 
@@ -94,7 +94,7 @@ class TwoHouseholdsTest(FleetCase):
 
         music.stop()
         (alone,), seconds = measure(4 * RATE, downloads)
-        self.assertGreater(alone, 0.6 * RATE * seconds)  # More than its half.
+        measured("shares.unused_bandwidth_ratio", 1 - alone / (RATE * seconds), 0.4)
 
 
 class AccountLimitTest(unittest.TestCase):

@@ -13,7 +13,8 @@ import unittest
 import urllib.error
 import urllib.request
 
-from cluster import free_port, in_background, padded_film, wait_for
+from clocks import Clocks
+from cluster import free_port, in_background, padded_film, timed, wait_for
 from founding_test import AUTH, CONFLICT, USAGE, Site
 from paired_household import Household
 
@@ -23,6 +24,8 @@ class FleetCase(unittest.TestCase):
         """Each directory has a token of its own, so a test chooses where a member joins."""
         self.site = Site()
         self.addCleanup(self.close)
+        self.clocks = Clocks(self.site.work)
+        self.site.environment.update(self.clocks.environment)
         self.site.run("cluster", "init", "fleet", "--out", self.site.root, "--groups", "2")
         self.directories = [self.site.node("directory", f"directory-{each}", each)
                             for each in regions]
@@ -66,11 +69,11 @@ class FleetCase(unittest.TestCase):
         shown = json.loads(self.site.run("cluster", "nodes", directory.data, "--json").stdout)
         return {node["control"][0] for node in shown["nodes"] if node["role"] == "super-peer"}
 
-    def wait_listed(self, members, patience=30):
+    def wait_listed(self, members):
         wanted = {f"127.0.0.1:{node.control}" for node in members}
         wait_for(f"{len(wanted)} super-peers at every directory", lambda: all(
             node.metric("hearth_servers_connected") == len(wanted) + len(self.directories) - 1
-            and self.listed(node) == wanted for node in self.directories), patience, 0.5)
+            and self.listed(node) == wanted for node in self.directories), 30, 0.5)
 
 
 def readiness(node):
@@ -175,10 +178,12 @@ class MembershipTest(FleetCase):
         self.join("relay").ready()
         edge = self.join("edge", "--drain-time", "1m", role="edge").ready()
         wait_for("the edge to be accepted", lambda: readiness(edge) == 200)
+        terminated = self.clocks.now()
         edge.process.terminate()
-        wait_for("the edge to be unready", lambda: readiness(edge) == 503, 3)
+        with timed("fleet.unready_s", 3):
+            wait_for("the edge to be unready", lambda: readiness(edge) == 503)
         # A slow visitor is still there when an idle edge would have gone.
-        time.sleep(13)
+        self.clocks.hurry(terminated + 13 - self.clocks.now())
         with socket.create_connection(("127.0.0.1", edge.control), 10) as visitor:
             visitor.sendall(b"GET / HTTP/1.1\r\nHost: homes.test\r\n")
             with self.assertRaises(subprocess.TimeoutExpired):
@@ -197,6 +202,7 @@ class StreamTest(FleetCase):
         media.mkdir()
         film = padded_film(media / "Long.mp4", 192)
         household = Household(self.site.work / "ann", self.site.root, media)
+        household.environment.update(self.clocks.environment)
         self.addCleanup(household.close)
         household.join()
         item = wait_for("the film", lambda: household.find("colours"), 30, 0.5)
@@ -224,7 +230,7 @@ class StreamTest(FleetCase):
 
         wait_for("a stream through the new one", carries, 30 - (time.monotonic() - began), 1)
         old.process.terminate()
-        wait_for("the old one to be unready", lambda: readiness(old) == 503, 3)
+        wait_for("the old one to be unready", lambda: readiness(old) == 503)
         carried = []
 
         def has_exited():
@@ -232,13 +238,14 @@ class StreamTest(FleetCase):
                 carried.append(old.metric("hearth_splice_bytes_total"))
             return old.process.poll() is not None
 
-        wait_for("the drain", has_exited, 100, 0.5)
+        self.clocks.hurry_until("the drain", has_exited, 100)
         self.assertEqual(old.process.returncode, 0)
         self.assertLess(max(carried), item["size"], "the stream had to move")
         used = json.loads(self.site.run("cluster", "quota", "ann", "--json",
                                         "--data", self.directories[0].data).stdout)
         self.assertGreaterEqual(used["toPlayers"] + used["toHomes"], max(carried))
-        self.wait_listed([new], 5)
+        self.assertIn("fleet.left", old.log())
+        self.wait_listed([new])
         self.assertEqual(watched(), hashlib.sha256(film.read_bytes()).hexdigest())
 
         # A root's new list strikes the only super-peer under a running stream.

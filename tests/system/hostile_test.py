@@ -72,7 +72,7 @@ class HostileTest(ClusterTest):
                 # An end without a word is nobody's fault.
                 expected = (len(greetings()) - 1) * len(process["listen"])
                 wait_for(f"{expected} more rejections at {process['role']}",
-                         lambda p=process, e=expected: self.rejected(p) >= was[p["pid"]] + e, 10)
+                         lambda p=process, e=expected: self.rejected(p) >= was[p["pid"]] + e)
         self.check_unharmed(before)
 
     def test_hundreds_of_silent_connections_disturb_nobody(self):

@@ -169,7 +169,9 @@ class OwnCertificateTest(unittest.TestCase):
         stream = client.get(path)
         client.read_until(lambda: client.bodies[stream])
         self.home.api(f"{self.base}/links/{link}", "DELETE")
-        wait_for("the reset", lambda: client.socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR))
+        # The patience is part of the check, because an idle connection ends after a minute anyway.
+        wait_for("the reset", lambda: client.socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR),
+                 10)
 
     def test_a_stranger_gets_whole_answers_and_less_than_2_mib(self):
         client = self.http2()
@@ -214,6 +216,7 @@ class OwnCertificateTest(unittest.TestCase):
         idle = [self.enterContext(socket.create_connection(("127.0.0.1", self.port)))
                 for _ in range(400)]
         wait_for("the oldest to give way", lambda: sum(map(is_closed, idle)) >= 400 - 128)
+        self.assertFalse(is_closed(idle[-1]), "the handshake deadline has closed them")
         is_over = threading.Event()
 
         def flood():

@@ -211,17 +211,17 @@ class PhonesTest(LanTest):
         page = RemoteBrowser(self.start(until=re.escape(ORIGIN) + r"/login\S+")[0])
         page.call("PUT", "setup/folders", {"folders": ["~/Music"]})
         page.call("POST", "setup/finish")
-        wait_for("the port to close", lambda: not is_open(), 10)
+        wait_for("the port to close", lambda: not is_open())
 
     def test_the_address_follows_the_interface(self):
         page = Browser(self.start("--lan", "wlan0", "--media", self.music, until=LINK)[1])
         restore = ("link set wlan0 up", f"route replace {ELSEWHERE} dev wlan0")
         self.addCleanup(ip, *restore)
         ip("link set wlan0 down")
-        wait_for("the problem", lambda: "problem" in page.get("lan"), 10)
+        wait_for("the problem", lambda: "problem" in page.get("lan"))
         self.assertIn("phones cannot reach it", self.pc.attempt("doctor").stdout)
         ip(*restore)
-        wait_for("the address", lambda: page.get("lan").get("url") == ORIGIN, 10)
+        wait_for("the address", lambda: page.get("lan").get("url") == ORIGIN)
         self.assertEqual(Phone().send("GET", "/")[0], 200)
         self.assertIn(f"phones reach it at {ORIGIN}", self.pc.run("doctor"))
 

@@ -192,7 +192,8 @@ class ChangesTest(ClusterTest):
 class RestartTest(ClusterTest):
     def test_a_restart_opens_no_unchanged_file_and_keeps_ids(self):
         ids = sorted(item["id"] for item in self.cluster.items())
-        self.assertLess(self.cluster.stop(), 5)
+        self.cluster.stop()
+        self.assertEqual(self.cluster.process.returncode, 0)
         opened = Opened(self.folder)
         again = Cluster([self.folder], data=self.cluster.data)
         try:

@@ -9,18 +9,18 @@ import json
 import shutil
 import socket
 import subprocess
-import time
 import unittest
 import urllib.parse
 
 import upnp
+from clocks import Clocks
 from cluster import MEDIA, padded_film, wait_for
 from friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from serve_test import Machine
 
 MIB = 1 << 20
 PORT = 24377
-GRACE = 120
+GRACE = 180
 MOVED = "10.77.0.40"
 UNREACHABLE, DEGRADED = 6, 7
 GATEWAY = ("gateway", "--admin", "127.0.0.1:0", "--http", "127.0.0.1:0")
@@ -46,6 +46,7 @@ def shown(machine, *command):
 class OfflineLanTest(LanTest):
     def machine(self, name):
         machine = Machine(self.work / name)
+        machine.environment.update(self.clocks.environment)
         self.addCleanup(machine.stop)
         return machine
 
@@ -98,7 +99,7 @@ class OfflineLanTest(LanTest):
 
     def assert_is_out(self, machine):
         self.assertFalse(self.is_online(machine))
-        machine.run("library", "ls", code=UNREACHABLE)
+        self.clocks.hurry_through(lambda: machine.run("library", "ls", code=UNREACHABLE))
 
     @contextlib.contextmanager
     def beacons(self):
@@ -113,6 +114,7 @@ class OfflineLanTest(LanTest):
                     heard.append(listener.recv(2000, socket.MSG_DONTWAIT))
 
     def setUp(self):
+        self.clocks = Clocks(self.work)
         self.media = self.work / "media"
         self.media.mkdir()
         self.film = padded_film(self.media / "Big.mp4", 64).read_bytes()
@@ -178,7 +180,7 @@ class OfflineLanTest(LanTest):
         with get(self.film_item()["mediaUrl"]) as answer:
             beginning = answer.read(MIB)
             self.server.stop()
-            self.outage_began = time.monotonic()
+            self.outage_began = self.clocks.now()
             self.assert_plays_and_seeks()
             self.assertTrue(beginning + answer.read() == self.film)
         with self.as_device():
@@ -207,12 +209,16 @@ class OfflineLanTest(LanTest):
         nft("delete table inet firewall")
 
     def the_grace_ends_although_the_home_restarts(self):
+        self.clocks.hurry(self.outage_began + GRACE / 2 - self.clocks.now())
         self.start_home()
-        restarted = time.monotonic()
+        restarted = self.clocks.now()
         self.await_online(self.laptop)
-        wait_for("the end of the grace", lambda: not self.is_online(self.laptop), GRACE, 1)
-        self.assertGreater(time.monotonic() - self.outage_began, GRACE - 10)
-        self.assertLess(time.monotonic() - restarted, GRACE - 10)
+        self.clocks.hurry(self.outage_began + GRACE - 15 - self.clocks.now())
+        self.await_online(self.laptop)
+        self.clocks.hurry_until("the end of the grace", lambda: not self.is_online(self.laptop),
+                                GRACE / 2)
+        self.assertGreater(self.clocks.now() - self.outage_began, GRACE - 10)
+        self.assertLess(self.clocks.now() - restarted, GRACE - 10)
         self.start_home()
         with self.beacons() as heard:
             self.assert_is_out(self.laptop)

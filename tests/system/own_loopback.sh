@@ -3,6 +3,7 @@
 # taken by another. Where no network namespace can be made, on this machine's: ports are chosen at
 # random, and clash seldom.
 set -euo pipefail
+PATH+=:/usr/sbin  # An ordinary user may lack it, and it has nft.
 
 unshare=(unshare --net)
 [[ $EUID -eq 0 ]] || unshare+=(--user --map-current-user --keep-caps)

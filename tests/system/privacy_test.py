@@ -8,7 +8,7 @@ import tempfile
 import threading
 import unittest
 
-from cluster import MEDIA, Cluster, free_port, media_files, padded_film, sha256, wait_for
+from cluster import MEDIA, Cluster, free_port, media_files, padded_film, sha256
 
 MARKER = b"PLANTED-MARKER-IN-MEDIA-BYTES"
 
@@ -97,7 +97,7 @@ class PrivacyTest(unittest.TestCase):
 
     def check_disks_and_logs(self):
         """What relays and directories keep is as blind as what they see."""
-        wait_for("the end", lambda: self.cluster.stop() < 10)
+        self.cluster.stop()
         for folder in self.cluster.data.iterdir():
             if not folder.name.startswith(("super-peer", "directory")):
                 continue

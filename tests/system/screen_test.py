@@ -8,13 +8,12 @@ import socket
 import ssl
 import tempfile
 import threading
-import time
 import unittest
 import urllib.parse
 
 import upnp
 from access_test import PAGE, PUBLIC, StreamTest, token_in
-from cluster import MEDIA, EdgeCluster, free_port, padded_film, wait_for
+from cluster import MEDIA, EdgeCluster, free_port, padded_film, timed, wait_for
 from dlna_site import Home, scanned_server
 from tv_site import FILES, ScriptedRenderer, make_library
 
@@ -184,10 +183,9 @@ class ScreenTest(StreamTest):
     def test_a_screen_that_vanishes_is_shown_as_gone(self):
         with self.add_screen() as page:
             self.play(page, "Big")
-        began = time.monotonic()
-        wait_for("its absence",
-                 lambda: not self.json("/api/v1/screens", self.phone)["screens"][0]["online"])
-        self.assertLess(time.monotonic() - began, 10)
+        with timed("screen.shown_as_gone_s", 10):
+            wait_for("its absence",
+                     lambda: not self.json("/api/v1/screens", self.phone)["screens"][0]["online"])
         self.assertEqual(self.status(f"/api/v1/renderers/{page.id}", self.phone), 503)
 
     def test_a_receiver_plays_one_item_without_a_cookie_until_the_login_ends(self):

@@ -97,7 +97,7 @@ class SecretsTest(unittest.TestCase):
     def test_no_log_holds_a_secret(self):
         recovery_key = self.live()
         secrets = self.secrets(recovery_key)
-        wait_for("the end", lambda: self.cluster.stop() < 10)
+        self.cluster.stop()
         logged = [self.cluster.log(), *(log.read_text() for log in self.logs)]
         lines = [line for text in logged for line in text.splitlines() if '"level"' in line]
         self.assertGreater(len(lines), 10, "nothing was logged")

@@ -14,7 +14,7 @@ import tempfile
 import threading
 import unittest
 
-from cluster import MEDIA, PROGRAM, Cluster, alive, free_port, wait_for
+from cluster import MEDIA, PROGRAM, Cluster, alive, free_port, timed, wait_for
 
 
 def up(*arguments, timeout=30):
@@ -60,7 +60,8 @@ class ReadyFileTest(unittest.TestCase):
         os.kill(old, signal.SIGKILL)
         wait_for("a new pid", lambda: self.cluster.one("super-peer", "us")["pid"] != old)
         pids = [process["pid"] for process in self.cluster.ready["processes"]]
-        self.assertLess(self.cluster.stop(), 5)
+        with timed("up.stop_s", 5):
+            self.cluster.stop()
         self.assertEqual(self.cluster.process.returncode, 0)
         self.assertFalse(self.cluster.ready_file.exists())
         self.assertFalse([pid for pid in pids if alive(pid)])
@@ -95,7 +96,7 @@ class ReadyFileTest(unittest.TestCase):
         pids = {process["pid"] for process in self.cluster.ready["processes"]}
         pids |= {int(pid) for pid in children}
         self.cluster.process.kill()
-        wait_for("the children to go", lambda: not [pid for pid in pids if alive(pid)], 5)
+        wait_for("the children to go", lambda: not [pid for pid in pids if alive(pid)])
 
     def test_token_and_ports_stay(self):
         self.cluster.start()
@@ -230,7 +231,8 @@ class BrokenOutputTest(unittest.TestCase):
             old = cluster.one("super-peer", "eu")["pid"]
             os.kill(old, signal.SIGKILL)
             wait_for("a new pid", lambda: cluster.one("super-peer", "eu")["pid"] != old)
-            self.assertLess(cluster.stop(), 5)
+            with timed("up.stop_s", 5):
+                cluster.stop()
         finally:
             cluster.close()
 

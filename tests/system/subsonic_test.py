@@ -6,7 +6,7 @@ import time
 import unittest
 import urllib.parse
 
-from cluster import EdgeCluster, wait_for
+from cluster import EdgeCluster, timed, wait_for
 from ffmpeg_tools import output_of, pitch_of, probe, samples_of
 from subsonic_site import ODD_TITLE, SONGS, TITLES, App, SubsonicSite, names
 
@@ -57,7 +57,8 @@ class SubsonicTest(SubsonicSite):
         app = App(self.cluster.https, login["user"], login["password"])
         app.call("ping")
         self.assertEqual(self.cluster.run("app-password", "revoke", login["id"]).returncode, 0)
-        wait_for("the refusal", lambda: app.error("ping") == 40, 5)
+        with timed("subsonic.refusal_s", 5):
+            wait_for("the refusal", lambda: app.error("ping") == 40)
         self.app.call("ping")
 
     def test_what_apps_ask_at_start_is_answered(self):

@@ -1,4 +1,4 @@
-// Debian's Chromium on the real programs that tests/system/page_test.py has started.
+// Debian's Chromium on the real programs that tests/system/page_*test.py have started.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -23,6 +23,9 @@ export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKe
 
 export const phone = { width: 360, height: 740 };
 export const desktop = { width: 1280, height: 800 };
+
+/** It guards against a hang, and is no check. */
+const patienceMs = 60_000;
 
 const browser = await chromium.launch({
   executablePath: execFileSync("sh", ["-c", "command -v chromium"]).toString().trim(),
@@ -49,7 +52,7 @@ async function serveFrom(context: BrowserContext, folder: string): Promise<void>
 /** A page in a profile of its own. The phone journey checks certificates; these tests do not. */
 export async function open(url: string, viewport = desktop): Promise<Page> {
   const context = await browser.newContext({ viewport, ignoreHTTPSErrors: true, locale: "en-GB" });
-  context.setDefaultTimeout(15_000);
+  context.setDefaultTimeout(patienceMs);
   if (process.env.HEARTH_WEB_DIST) await serveFrom(context, process.env.HEARTH_WEB_DIST);
   const page = await context.newPage();
   page.on("pageerror", (error) => faults.push(String(error.stack)));
@@ -91,7 +94,7 @@ export async function find(page: Page, title: string): Promise<void> {
 }
 
 export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  const end = Date.now() + 30_000;
+  const end = Date.now() + patienceMs;
   while (!(await holds())) {
     assert.ok(Date.now() < end, `waited in vain until ${what}`);
     await new Promise((settle) => setTimeout(settle, 50));

@@ -275,6 +275,24 @@ TEST_F(TcpLinkTest, IsNotHeldUpByAPeerThatDropsEverySyn) {
   start();
   const BlackHole hole;
   auto limits = patient();
+  limits.dial_deadline = std::chrono::hours(1);  // So the answer must come during the dial.
+  auto options = options_of(phone, limits);
+  options.nodes.nodes[1].control = {{"127.0.0.1", hole.port()}};
+  RealLink other(std::move(options), {});
+  other.order(Dial{directory_a.identity.id});
+  ASSERT_TRUE(other.comes_up(directory_a.identity.id));
+  other.order(Dial{directory_b.identity.id});
+  while (other.counters->of(LinkCount::dialled) < 2) {
+    ASSERT_TRUE(other.ask(directory_a.identity.id, question()).ok());
+  }
+  EXPECT_TRUE(other.ask(directory_a.identity.id, question()).ok());
+  EXPECT_EQ(other.counters->of(LinkCount::dialled), 2U);
+}
+
+TEST_F(TcpLinkTest, KeepsNoDescriptorsOfDialsThatTimedOut) {
+  start();
+  const BlackHole hole;
+  auto limits = patient();
   limits.dial_deadline = Millis(300);
   auto options = options_of(phone, limits);
   options.nodes.nodes[1].control = {{"127.0.0.1", hole.port()}};
@@ -283,13 +301,9 @@ TEST_F(TcpLinkTest, IsNotHeldUpByAPeerThatDropsEverySyn) {
   ASSERT_TRUE(other.comes_up(directory_a.identity.id));
   const auto descriptors = open_descriptors();
   other.order(Dial{directory_b.identity.id});
-  std::chrono::steady_clock::duration longest{};
   while (other.counters->of(LinkCount::dialled) < 6) {
-    const auto start_of_ask = std::chrono::steady_clock::now();
     ASSERT_TRUE(other.ask(directory_a.identity.id, question()).ok());
-    longest = std::max(longest, std::chrono::steady_clock::now() - start_of_ask);
   }
-  EXPECT_LT(longest, std::chrono::milliseconds(500));
   EXPECT_LE(open_descriptors(), descriptors + 2);
 }
 

@@ -1,0 +1,58 @@
+"""The web app in Chromium on a LAN: the first run, and a place that is visited."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+from cluster import MEDIA, Cluster, free_port, wait_for
+from friends_lan import LAPTOP, LanTest, end
+from page_test import login_link, run_steps
+from serve_test import Machine
+
+
+class FirstRunTest(LanTest):
+    def setUp(self):
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.server, self.pc = Machine(work / "server"), Machine(work / "pc")
+        self.addCleanup(self.server.stop)
+        self.addCleanup(self.pc.stop)
+        shutil.copytree(MEDIA / "Music", self.pc.folder / "Records")
+
+    def test_four_steps_and_the_lan_address(self):
+        invitation = self.server.start("serve", "--public", "localhost:21000",
+                                       until=r"hearth://\S+")
+        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                                "--public-url", "https://media.hearth.test",
+                                "--public-listen", f"127.0.0.1:{free_port()}",
+                                until=r"Open (http://\S+)\n")
+        run_steps("first_run", login=started.group(1), invitation=invitation.group(),
+                  url=f"http://{LAPTOP}:24378")
+
+    def test_from_another_computer(self):
+        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                                until=r"another computer in this network, open (http://\S+)\n")
+        with self.as_device():
+            run_steps("remote_first_run", login=started.group(1))
+
+
+class VisitedPlaceTest(LanTest):
+    def test_a_renderer_and_a_visit(self):
+        cluster = Cluster([MEDIA], regions="eu")
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(10)
+        log = self.work / "renderer.log"
+        with self.as_device(), log.open("w") as out:
+            renderer = subprocess.Popen(
+                ["gmediarender", "-I", "eth0", "-f", "Kitchen", "--logfile", "stdout",
+                 "--gstout-audiopipe", "fakesink sync=true"], stdout=out, stderr=out,
+                env={"PATH": os.environ["PATH"], "HOME": str(self.work)})
+        self.addCleanup(end, renderer)
+        wait_for("the renderer", lambda: "Ready for rendering" in log.read_text(), 30)
+        run_steps("visited_place", login=login_link(cluster))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
