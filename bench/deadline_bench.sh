@@ -3,7 +3,7 @@
 # print how long it took (`measured` in tests/system/cluster.py), which only a quiet machine can
 # judge. A row is `metric  worst  goal  ratio  samples`; a ratio above 1 is a missed goal.
 #
-#   deadline_bench.sh [ROUNDS]    default: 3. It needs the packages and programs of `./dev build`
+#   deadline_bench.sh [ROUNDS]    default: 3
 set -euo pipefail
 
 tests="$(cd "$(dirname "${BASH_SOURCE[0]}")/../tests" && pwd)"
