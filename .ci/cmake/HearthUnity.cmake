@@ -4,10 +4,15 @@
 option(HEARTH_UNITY "Compile groups of sources as one" ON)
 set(HEARTH_EDITED "" CACHE STRING "Sources that are compiled outside their unit; ./dev sets it")
 set(hearth_unit_sources_max 44)
+set(hearth_cold_unit_sources_max 64)  # Each source costs less there, and the headers no less.
 
 if(HEARTH_UNITY)
   # A source's own types are not of the unit's main file then, which is harmless.
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
+  # g++ saves a twelfth of its time if it collects garbage only from 2 GiB on.
+  add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
+  # Some libraries ask for this, and a precompiled header must agree with all its users.
+  add_compile_options(-pthread)
   # Neighbours' local names are not hidden by mistake.
   target_compile_options(hearth_warnings INTERFACE
     -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
@@ -86,6 +91,9 @@ function(hearth_unity name)
       "$<TARGET_PROPERTY:${layer},HEARTH_INTERNAL_ROOT>")
     target_link_libraries(${layer} PRIVATE ${target})
   endforeach()
+  if(ARG_COLD)
+    set(hearth_unit_sources_max ${hearth_cold_unit_sources_max})
+  endif()
   hearth_add_units(${target} ${moved})
 
   # A precompiled header serves only the options with which it was made.

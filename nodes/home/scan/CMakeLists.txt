@@ -2,7 +2,8 @@
 pkg_check_modules(XXHASH REQUIRED IMPORTED_TARGET GLOBAL libxxhash)
 find_package(Threads REQUIRED)
 pkg_check_modules(TAGLIB REQUIRED IMPORTED_TARGET GLOBAL taglib)
-pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET GLOBAL libavformat libavcodec libavutil libswscale)
+pkg_check_modules(AVFORMAT REQUIRED IMPORTED_TARGET GLOBAL
+  libavformat libavcodec libavutil libswscale)
 pkg_check_modules(VIPS REQUIRED IMPORTED_TARGET GLOBAL vips gmodule-no-export-2.0)
 pkg_check_modules(LIBXML2 REQUIRED IMPORTED_TARGET GLOBAL libxml-2.0)
 pkg_check_modules(LIBRAW REQUIRED libraw)
