@@ -103,6 +103,7 @@ void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
     }
   }
   std::vector<GoneItem> absent;
+  absent.reserve(walked.absent.size());
   for (const auto& id : walked.absent) {
     absent.push_back(traced_item(store, store.find(id)));
   }

@@ -42,7 +42,7 @@ PeerInfo peer_of(const NodeId& node, std::uint64_t session, std::uint64_t featur
 }
 
 class DirectoryScheduleTest : public ::testing::Test {
- protected:
+ public:
   DirectoryScheduleTest() {
     schedule.up(peer_of(second, 2));
     schedule.up(peer_of(first, 1));
@@ -128,7 +128,7 @@ TEST_F(DirectoryScheduleTest, RenewsARefusedCertificateSoonAfterTheFirstRefusal)
 }
 
 class GuestAccountsTest : public ::testing::Test {
- protected:
+ public:
   GuestAccountsTest() { share_with(guest); }
 
   void share_with(const AccountId& account, std::int64_t expires_ms = 0) {
@@ -237,7 +237,7 @@ TEST_F(GuestAccountsTest, AreKnownOnlyForAWhileAfterAnAnswer) {
 
 /// Of three super-peers, the home chooses the first two.
 class AttachmentsTest : public ::testing::Test {
- protected:
+ public:
   AttachmentsTest() {
     attachments.up(peer_of(first, 1), start);
     attachments.up(peer_of(second, 2, link::feature_idle), start);
@@ -248,6 +248,7 @@ class AttachmentsTest : public ::testing::Test {
     std::vector<LinkOrder> orders;
     attachments.connect(is_account_closed, orders);
     std::vector<NodeId> nodes;
+    nodes.reserve(orders.size());
     for (const auto& each : orders) {
       nodes.push_back(std::get<Order>(each).node);
     }

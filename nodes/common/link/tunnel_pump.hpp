@@ -25,7 +25,7 @@ class TunnelPump : public std::enable_shared_from_this<TunnelPump> {
 
   /// A completion handler that goes on with `next`, or aborts after a failure.
   template <class Next>
-  [[nodiscard]] auto then(Next next) {
+  [[nodiscard]] auto then(const Next& next) {
     return [self = shared_from_this(), next](const Failure& failure, const auto&... results) {
       if (failure || self->is_aborted_) {
         self->abort();

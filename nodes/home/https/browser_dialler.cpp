@@ -32,7 +32,7 @@ struct BrowserDialler::State : std::enable_shared_from_this<State> {
 
   /// Wraps `action` so that it does nothing once the dialler is gone.
   template <class Action>
-  auto guarded(Action action) {
+  auto guarded(const Action& action) {
     return [weak = weak_from_this(), action](const auto&... arguments) {
       if (const auto self = weak.lock()) {
         action(arguments...);

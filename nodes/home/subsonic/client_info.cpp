@@ -58,7 +58,7 @@ bool names_accept(const std::vector<std::string>& names, const auto& groups,
 
 /// Apps write null for what they do not set.
 template <class Value>
-Value member_or(const ClientJson& object, const char* name, Value fallback) {
+Value member_or(const ClientJson& object, const char* name, const Value& fallback) {
   return object.contains(name) && !object[name].is_null() ? object[name].get<Value>() : fallback;
 }
 

@@ -135,10 +135,13 @@ void VisitSource::list(const NodeId& home, const Query& query, const Answer& rep
   const auto forward = [this, home, query, reply] {
     const bool is_hidden = is_private_view(query.parent);
     ask_without_private_data(home, query, [reply, is_hidden](Result<home::ItemsPage> page) {
-      if (page && is_hidden) {
-        page = home::ItemsPage{{}, {}, 0, page.value().revision};
+      if (!page) {
+        reply(page.error());
+      } else if (is_hidden) {
+        reply(home::LibraryAnswer(home::ItemsPage{{}, {}, 0, page.value().revision}));
+      } else {
+        reply(home::LibraryAnswer(std::move(page.value())));
       }
-      reply(page ? Result<home::LibraryAnswer>(std::move(page.value())) : page.error());
     });
   };
   const auto& parent = query.parent;

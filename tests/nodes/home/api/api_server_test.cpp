@@ -57,7 +57,7 @@ class MemorySource final : public media::MediaSource {
   std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
                                            media::StreamConsumer& consumer) override {
     auto stream = std::make_shared<MemoryStream>();
-    const auto step = [this, stream](auto tell) {
+    const auto step = [this, stream](const auto& tell) {
       loop_.post([stream, tell] {
         if (!stream->cancelled) {
           tell();
