@@ -81,6 +81,8 @@ def write(copies, folder, units):
 
 
 if __name__ == "__main__":
+    if len(sys.argv) == 2:
+        sys.exit(__doc__)
     mutated = mutated_copies()
     if len(sys.argv) > 1:
         write(mutated, Path(sys.argv[1]), [Path(unit) for unit in sys.argv[2:]])
