@@ -81,6 +81,13 @@ def sha256(data):
     return hashlib.sha256(data).hexdigest()
 
 
+def freeze(daemon):
+    """Stops a FUSE daemon, and waits until it has stopped. It could otherwise still take a request,
+    and the kernel would not let that request's process end."""
+    daemon.send_signal(signal.SIGSTOP)
+    os.waitpid(daemon.pid, os.WUNTRACED)
+
+
 def alive(pid):
     try:
         return pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0] != "Z"

@@ -17,7 +17,7 @@ import unittest
 import urllib.parse
 import wave
 
-from cluster import PROGRAM, Cluster, alive, in_background, sha256, wait_for
+from cluster import PROGRAM, Cluster, alive, freeze, in_background, sha256, wait_for
 
 CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
 CUT = (http.client.IncompleteRead, ConnectionResetError)
@@ -308,7 +308,7 @@ class SleepingDiskTest(unittest.TestCase):
 
     def test_a_disk_that_needs_13_s_plays_and_blocks_no_other(self):
         site, asleep, awake = self.start(Relayed([self.folder]))
-        self.disk.send_signal(signal.SIGSTOP)
+        freeze(self.disk)
         waiting = [in_background(lambda: site.fetch(asleep)) for _ in range(12)]
         time.sleep(13)
         self.assertEqual(len(site.fetch(awake)), awake["size"])
@@ -317,7 +317,7 @@ class SleepingDiskTest(unittest.TestCase):
 
     def test_a_hung_disk_does_not_hold_up_a_stop(self):
         site, asleep, awake = self.start(Standalone([self.folder]))
-        self.disk.send_signal(signal.SIGSTOP)
+        freeze(self.disk)
         self.assertRaises(TimeoutError, site.request, asleep["mediaUrl"], timeout=0.5)
         self.assertEqual(len(site.fetch(awake)), awake["size"])
         site.stop()

@@ -14,7 +14,7 @@ import time
 import unittest
 import urllib.request
 
-from cluster import MEDIA, PROGRAM, Cluster, Refused, padded_film, wait_for
+from cluster import MEDIA, PROGRAM, Cluster, Refused, freeze, padded_film, wait_for
 from compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[1] / "golden/folders/87576f2"
@@ -365,7 +365,7 @@ class DiskTest(unittest.TestCase):
         self.expect_ids({path.replace("Trip", "Tour"): value for path, value in ids.items()})
 
         self.rescan()
-        daemon.send_signal(signal.SIGSTOP)
+        freeze(daemon)
         self.put("b.jpg")
         self.cluster.fetch(self.listed("media/b"))
         self.assertEqual((self.rescan(), self.missing()),
