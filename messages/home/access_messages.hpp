@@ -23,6 +23,7 @@ enum class GrantKind : std::uint8_t {
   invitation = 3,    ///< Admits one browser.
   request = 4,       ///< A browser that waits for approval. It is never stored.
   person = 5,        ///< A member of the owner's family. It has no secret and admits nobody.
+  screen = 6,        ///< The household's TV. It has a person, and holds only in the LAN.
 };
 
 inline constexpr std::size_t person_folders_max = 64;

@@ -14,6 +14,7 @@ enum GrantKind {
   invitation @3;
   request @4;
   person @5;
+  screen @6;
 }
 
 struct Grant {
@@ -74,4 +75,6 @@ struct AccessChanged $Codec.record $Codec.handWritten {
   removed @1 :List(Data);
   # Persons and their grants. A reader that knows no persons would take them for the owner.
   putOfPersons @2 :List(Grant);
+  # The household's TVs. A reader that does not know their kind would refuse the record.
+  putOfScreens @3 :List(Grant);
 }
