@@ -30,6 +30,7 @@ import { Failure, lazy, Loading, Solo } from "./ui/states";
 import "./styles/base.css";
 import "./styles/layout.css";
 import "./styles/library.css";
+import "./styles/row_editor.css";
 import "./styles/music.css";
 import "./styles/player.css";
 import "./styles/films.css";

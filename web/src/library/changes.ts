@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { send } from "../api/client";
-import { childrenOf, fetchAll, homePath, linkSecret } from "../api/library";
+import { homePath, linkSecret } from "../api/library";
 import type { Item } from "../api/types";
 import { revision } from "../state/session";
 
@@ -44,18 +44,6 @@ export function rereadMarks(): void {
 export async function changePlaylist(home: string, method: string, id: string, body?: unknown) {
   await send(method, `${homePath(home)}/playlists${id && `/${id}`}`, body);
   revision.value += 1;
-}
-
-/** Moves the entry at `from` to `to`, or removes it. Missing entries stay by being sent along. */
-export async function moveEntry(playlist: Item, entry: Item, from: number, to?: number) {
-  const items = (await fetchAll(childrenOf(playlist))).map(({ id }) => id);
-  if (items[from] !== entry.id) {
-    revision.value += 1;
-    throw new Error("The playlist was changed elsewhere. Look at it again, then repeat this.");
-  }
-  items.splice(from, 1);
-  if (to !== undefined) items.splice(to, 0, entry.id);
-  await changePlaylist(playlist.home, "PUT", `${playlist.id}/items`, { items });
 }
 
 export function isWatched({ episodeCount, unwatchedCount, playCount }: Item): boolean {

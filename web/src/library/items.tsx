@@ -9,6 +9,7 @@ import { current } from "../player/player";
 import { attempt } from "../state/notices";
 import { hrefOf } from "../state/session";
 import { Icon } from "../ui/controls";
+import { EditableRow } from "../ui/row_editor";
 import { Empty, Failure, Loading } from "../ui/states";
 import { rows, tiles, Virtual } from "../ui/virtual";
 import { isFavourite } from "./changes";
@@ -16,6 +17,7 @@ import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
 import type { PagedList, Sequence } from "./paged_list";
 import { RatingMark } from "./rating";
+import { ownPlaylist, TrackEditor } from "./track_editor";
 import { lastSeenIn, openViewer } from "./viewer";
 
 interface ItemProps {
@@ -73,10 +75,11 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
   const number =
     (item.disc ?? 1) > 1 && !titleInSection ? `${item.disc}.${item.track ?? ""}` : item.track;
   const isLast = index + 1 === list.total;
-  const place = within?.collection === "playlist" ? { playlist: within, index, isLast } : undefined;
+  const playlist = ownPlaylist(within);
+  const place = playlist && { playlist, index, isLast };
   const text = !album ? about(item) : item.artist === album.artist ? "" : item.artist;
   return (
-    <div class="row" aria-current={isCurrent || undefined}>
+    <EditableRow index={index} isCurrent={isCurrent}>
       <Opener {...props} class="row-main">
         {album ? (
           <span class="number" aria-hidden="true">
@@ -93,7 +96,7 @@ export function Row({ titleInSection, ...props }: ItemProps & { titleInSection?:
         )}
       </Opener>
       <MoreButton item={item} place={place} />
-    </div>
+    </EditableRow>
   );
 }
 
@@ -156,20 +159,27 @@ export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps
     if (!item) return <span class="placeholder" />;
     return <Cell key={item.id} item={item} list={list} index={index} within={within} />;
   };
+  const cells = !!total && (
+    <Virtual
+      class={layout}
+      counts={[total]}
+      shape={shape}
+      cell={cell}
+      onRange={(first, last) => list.want(first, last)}
+      reveal={lastSeenIn(list)}
+    />
+  );
   return (
     <>
       {error !== undefined && <Failure error={error} retry={() => list.refresh()} />}
       {total === undefined && error === undefined && <Loading />}
       {total === 0 && <Empty icon={emptyIcon}>{emptyText}</Empty>}
-      {!!total && (
-        <Virtual
-          class={layout}
-          counts={[total]}
-          shape={shape}
-          cell={cell}
-          onRange={(first, last) => list.want(first, last)}
-          reveal={lastSeenIn(list)}
-        />
+      {layout === "rows" && cells ? (
+        <TrackEditor key={JSON.stringify(list.listing)} list={list} within={within}>
+          {cells}
+        </TrackEditor>
+      ) : (
+        cells
       )}
     </>
   );
@@ -199,17 +209,29 @@ interface FirstRowsProps {
 }
 
 /** The first entries of a list, one below the other. An empty list shows nothing. */
-export function FirstRows({ title, list, more, only = () => true }: FirstRowsProps) {
-  const entries = list.firstPage().flatMap((item, index) => (only(item) ? { item, index } : []));
+export function FirstRows({ title, list, more, only }: FirstRowsProps) {
+  const entries = list
+    .firstPage()
+    .flatMap((item, index) => (!only || only(item) ? { item, index } : []));
   if (entries.length === 0) return null;
+  const shown = entries.slice(0, firstRowsMax);
+  const plain = (
+    <div class="plain-rows">
+      {shown.map(({ item, index }) => (
+        <Row key={item.id} item={item} list={list} index={index} />
+      ))}
+    </div>
+  );
   return (
     <section class="first-rows">
       <SectionHead title={title} more={entries.length > firstRowsMax ? more : undefined} />
-      <div class="plain-rows">
-        {entries.slice(0, firstRowsMax).map(({ item, index }) => (
-          <Row key={item.id} item={item} list={list} index={index} />
-        ))}
-      </div>
+      {only ? (
+        plain
+      ) : (
+        <TrackEditor key={JSON.stringify(list.listing)} list={list} shown={shown.length}>
+          {plain}
+        </TrackEditor>
+      )}
     </section>
   );
 }

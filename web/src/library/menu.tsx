@@ -42,11 +42,11 @@ import {
   forgetPosition,
   isFavourite,
   isWatched,
-  moveEntry,
   setWatched,
   toggleFavourite,
 } from "./changes";
 import { isFeature, isShow } from "./cover";
+import { moveEntry, removeEntries } from "./playlist_edits";
 import { askRating } from "./rating";
 
 export async function dialogs() {
@@ -63,11 +63,12 @@ export interface Place {
 }
 
 function entryChoices(item: Item, { playlist, index, isLast }: Place): (Choice | false)[] {
-  const moveTo = (to?: number) => () => moveEntry(playlist, item, index, to);
+  const moveTo = (to: number) => () => moveEntry(playlist, index, to);
+  const remove = () => removeEntries(playlist, [item], [index]);
   return [
     index > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(index - 1) },
     !isLast && { text: "Move down", icon: mdiArrowDown, run: moveTo(index + 1) },
-    { text: "Remove from playlist", icon: mdiPlaylistRemove, run: moveTo() },
+    { text: "Remove from playlist", icon: mdiPlaylistRemove, run: remove },
   ];
 }
 

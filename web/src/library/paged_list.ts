@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
 import { ApiError } from "../api/client";
-import { fetchPage, type Listing } from "../api/library";
+import { fetchAll, fetchPage, type Listing } from "../api/library";
 import type { Item, Page } from "../api/types";
 import { revision } from "../state/session";
 
@@ -30,6 +30,9 @@ export class PagedList implements Sequence {
   private round = 0;
   /** A home that runs an older version knows no offsets, so its lists grow page by page. */
   private usesCursors = false;
+  /** Edits that the home has not confirmed yet. What it sends meanwhile may lack them. */
+  private unsaved = 0;
+  private editedInRound = 0;
 
   constructor(readonly listing: Listing) {}
 
@@ -73,8 +76,45 @@ export class PagedList implements Sequence {
     this.fetchWanted();
   }
 
+  /** The items at `indices`, which ascend. Those that were never on the screen are fetched. */
+  async pick(indices: number[]): Promise<Item[]> {
+    const unknown = indices.filter((index) => !this.at(index));
+    const fetched = new Map<number, Item>();
+    for (const offset of unknown) {
+      const run = fetched.has(offset) ? [] : await fetchAll(this.listing, 500, offset);
+      run.forEach((item, at) => fetched.set(offset + at, item));
+    }
+    const items = indices.flatMap((index) => this.at(index) ?? fetched.get(index) ?? []);
+    if (items.length < indices.length) throw new Error("The list has changed. Select again.");
+    return items;
+  }
+
+  /** Shows the item at `from` at the index `to`, as far as the pages between them are known. */
+  move(from: number, to: number): void {
+    const by = Math.sign(to - from);
+    const put = (index: number, item?: Item) => {
+      const page = this.pages.get(Math.floor(index / pageSize));
+      if (page && item) page.items[index % pageSize] = item;
+    };
+    const moved = this.at(from);
+    for (let index = from; index !== to; index += by) put(index, this.at(index + by));
+    put(to, moved);
+    this.state.value = { ...this.state.peek() };
+  }
+
+  /** Fetches nothing until an edit is `saved` or has failed, and then reads the list again. */
+  holdUntil(saved: Promise<unknown>): void {
+    const release = () => {
+      this.unsaved -= 1;
+      this.refresh();
+    };
+    this.unsaved += 1;
+    this.editedInRound = this.round += 1;
+    saved.then(release, release);
+  }
+
   private fetchWanted(): void {
-    for (const number of this.state.peek().error ? [] : this.wanted) {
+    for (const number of this.state.peek().error || this.unsaved ? [] : this.wanted) {
       const isThere = this.pages.get(number)?.round === this.round || this.fetching.has(number);
       if (!isThere && this.fetching.size < requestsAtOnce) void this.fetch(number);
     }
@@ -90,7 +130,7 @@ export class PagedList implements Sequence {
     try {
       const paging = usesCursors ? { cursor } : { offset };
       const page = await fetchPage(this.listing, { ...paging, limit: pageSize });
-      this.keep(number, { ...page, round });
+      if (round >= this.editedInRound) this.keep(number, { ...page, round });
       const seen = offset + page.items.length;
       const length = Math.max(page.total ?? 0, page.next ? seen + 1 : page.items.length && seen);
       this.state.value = {

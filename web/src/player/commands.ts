@@ -61,6 +61,11 @@ export function playOne(track: Item): void {
   player.start(queueOf([track]));
 }
 
+export function playItems(tracks: Item[]): void {
+  wish += 1;
+  player.start(queueOf(tracks));
+}
+
 /** Draws from the whole of a list that is too long to fetch. */
 async function sample(listing: Listing, total: number): Promise<Item[]> {
   const offsets = shuffled(Array.from({ length: total }, (_, at) => at)).slice(0, sampleSize);
@@ -100,8 +105,9 @@ export async function playMix(like: Pick<Item, "home" | "id"> | Item): Promise<v
   if (mine === wish) player.start({ ...queueOf(songs), isEndless: true });
 }
 
-export async function enqueue(item: Item, place: "next" | "last"): Promise<void> {
-  const tracks = item.kind === "audio" ? [item] : await tracksOf(childrenOf(item));
+export async function enqueue(what: Item | Item[], place: "next" | "last"): Promise<void> {
+  const isFiles = Array.isArray(what) || what.kind === "audio";
+  const tracks = isFiles ? [what].flat() : await tracksOf(childrenOf(what));
   if (player.queue.value.entries.length + tracks.length > queueMax) {
     throw new Error(`The queue holds at most ${count(queueMax, "track")}. Clear it first.`);
   }

@@ -9,6 +9,7 @@ import { movementTitle, workAt } from "../lib/music";
 import { useLoad } from "../lib/use_load";
 import { FirstRows, Items, Row } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
+import { TrackEditor } from "../library/track_editor";
 import { playAll, playFrom, playMix } from "../player/commands";
 import { hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
@@ -59,10 +60,12 @@ export function AlbumTracks({ album, list }: { album: Item; list: PagedList }): 
     );
   };
   return (
-    <div class="plain-rows">
-      {list.error !== undefined && <Failure error={list.error} retry={() => list.refresh()} />}
-      {tracks.map((track, index) => track && entry(track, index))}
-    </div>
+    <TrackEditor list={list}>
+      <div class="plain-rows">
+        {list.error !== undefined && <Failure error={list.error} retry={() => list.refresh()} />}
+        {tracks.map((track, index) => track && entry(track, index))}
+      </div>
+    </TrackEditor>
   );
 }
 

@@ -1,0 +1,93 @@
+// What can be done with several rows of a list at once.
+
+import {
+  mdiHeartOffOutline,
+  mdiPlay,
+  mdiPlaylistPlay,
+  mdiPlaylistPlus,
+  mdiPlaylistRemove,
+  mdiTrayPlus,
+} from "@mdi/js";
+import type { ComponentChildren } from "preact";
+import { childrenOf, fetchFiles, linkSecret } from "../api/library";
+import type { Item } from "../api/types";
+import { enqueue, playItems } from "../player/commands";
+import { RowEditor, type RowAction } from "../ui/row_editor";
+import { isFavourite, toggleFavourite } from "./changes";
+import { dialogs } from "./menu";
+import type { PagedList } from "./paged_list";
+import { moveEntry, removeEntries } from "./playlist_edits";
+
+const tracksMax = 2000;
+
+/** The tracks among `items`, and those in the albums and folders among them. */
+async function tracksAmong(items: Item[]): Promise<Item[]> {
+  const isTrack = (item: Item) => item.kind === "audio" && item.available !== false;
+  const tracks: Item[] = [];
+  for (const item of items) {
+    const room = tracksMax - tracks.length;
+    if (item.missing || room <= 0) continue;
+    if (isTrack(item)) tracks.push(item);
+    if (item.kind === "container")
+      tracks.push(...(await fetchFiles(childrenOf(item), room, isTrack)));
+  }
+  if (tracks.length === 0) throw new Error("None of these is music that can be played now.");
+  return tracks;
+}
+
+async function addToPlaylist(items: Item[]): Promise<void> {
+  const [first, ...others] = items.filter(({ missing }) => !missing);
+  if (!first) throw new Error("These files are missing from the library.");
+  (await dialogs()).addToPlaylist(first, others);
+}
+
+async function unmark(items: Item[]): Promise<void> {
+  for (const item of items.filter(isFavourite)) await toggleFavourite(item);
+}
+
+function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
+  const action = (text: string, icon: string, use: (items: Item[], at: number[]) => unknown) => ({
+    text,
+    icon,
+    run: async (indices: number[]) => use(await list.pick(indices), indices),
+  });
+  const queueAt = (place: "next" | "last") => async (items: Item[]) =>
+    enqueue(await tracksAmong(items), place);
+  const hasMusic = list.firstPage().some(({ kind }) => kind === "audio");
+  return [
+    hasMusic && action("Play", mdiPlay, async (items) => playItems(await tracksAmong(items))),
+    hasMusic && action("Play next", mdiPlaylistPlay, queueAt("next")),
+    hasMusic && action("Add to queue", mdiTrayPlus, queueAt("last")),
+    hasMusic && !linkSecret && action("Add to playlist", mdiPlaylistPlus, addToPlaylist),
+    playlist &&
+      action("Remove", mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
+    list.listing.view === "favourites" && action("Remove", mdiHeartOffOutline, unmark),
+  ].filter((one) => !!one);
+}
+
+/** The container, if it is a playlist that the person may edit. */
+export function ownPlaylist(container?: Item): Item | undefined {
+  return container?.collection === "playlist" && !linkSecret ? container : undefined;
+}
+
+interface TrackEditorProps {
+  list: PagedList;
+  within?: Item;
+  /** How many rows are shown, if not all. */
+  shown?: number;
+  children: ComponentChildren;
+}
+
+export function TrackEditor({ list, within, shown, children }: TrackEditorProps) {
+  const playlist = ownPlaylist(within);
+  return (
+    <RowEditor
+      total={shown ?? list.total ?? 0}
+      itemAt={(index) => list.at(index)}
+      actions={actionsOf(list, playlist)}
+      onMove={playlist && ((from, to) => moveEntry(playlist, from, to))}
+    >
+      {children}
+    </RowEditor>
+  );
+}
