@@ -69,7 +69,7 @@ hearth_layer(machines FOLDER actors
     library/item_trace.cpp library/library_scan.cpp library/missing_places.cpp
     library/move_tracker.cpp library/scan_scope.cpp library/folder_copies.cpp
     access/access_machine.cpp access/credentials.cpp access/grant_log.cpp access/grant_rules.cpp
-    access/screen_policy.cpp
+    access/rights.cpp access/screen_policy.cpp
     access/login_requests.cpp client/home_questions.cpp
     library/name_pattern.cpp library/film_names.cpp library/video_roles.cpp
     library/capture_dates.cpp library/film_files.cpp library/film_groups.cpp
@@ -163,7 +163,7 @@ hearth_layer(machines FOLDER actors
     library/film_lists.hpp library/film_context.hpp library/series_progress.hpp
     library/folder_copies.hpp library/cue_tracks.hpp library/plain_flac.hpp
     access/access_machine.hpp access/credentials.hpp access/grant_log.hpp access/grant_rules.hpp
-    access/screen_policy.hpp
+    access/rights.hpp access/screen_policy.hpp
     access/login_requests.hpp client/home_questions.hpp library/linked_item.hpp
     directory/edge_requests.hpp relay/browser_pairs.hpp runtime/edge_sessions.hpp
     client/manager_replies.hpp link/peer_probe.hpp replication/directory_health.hpp

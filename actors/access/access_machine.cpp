@@ -85,17 +85,18 @@ class AccessMachine::Impl {
       return step.caller.is_home();
     }
     const auto& question = step.question;
-    if (!step.caller.person.empty() &&
-        (action != AccessAction::revoke || question.grant != step.caller.grant)) {
+    const auto& rights = step.caller.rights;
+    const bool signs_out = action == AccessAction::revoke && question.grant == step.caller.grant &&
+                           rights.kind == UserKind::person;
+    if (!rights.manages_grants() && !signs_out) {
       return false;
     }
-    if (!step.caller.account.is_zero() && action != AccessAction::list &&
+    if (!rights.is_owner() && action != AccessAction::list &&
         (question.grant_kind == GrantKind::person || !question.person.empty())) {
       return false;
     }
-    const auto* asking = log_.find(step.caller.grant);
-    return step.caller.grant.is_zero() ||
-           (asking != nullptr && (asking->kind == GrantKind::login || manages_links(question)));
+    const bool has_ended = !step.caller.grant.is_zero() && log_.find(step.caller.grant) == nullptr;
+    return !has_ended && (!rights.is_app || manages_links(question));
   }
 
   /// What crosses the home's network is not encrypted. So whatever is made there, or by a login
@@ -231,7 +232,7 @@ class AccessMachine::Impl {
       grant.expires_at_ms = grant.created_at_ms + invitation_lifetime.count();
       return {};
     }
-    if (grant.kind != GrantKind::link || !grant.account.is_zero()) {
+    if (grant.kind != GrantKind::link || !step.caller.rights.is_owner()) {
       return Error{ErrorCode::not_allowed, "only the owner of a home can create links"};
     }
     if (question.lifetime_s != 0) {

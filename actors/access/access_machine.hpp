@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/access/rights.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/access_messages.hpp"
 #include "messages/home/home_messages.hpp"
@@ -20,16 +21,20 @@ enum class Standing : std::uint8_t {
   ended,
 };
 
-/// AccessCaller says who asks a home.
+/// AccessCaller says who asks a home. The default value is a stranger.
 struct AccessCaller {
-  AccountId account = {};   ///< Zero: the home's owner.
+  AccountId account = {};   ///< Of a guest.
   NodeId device = {};       ///< Over whose session, or with whose grant, it asks. Zero: the home.
   GrantId grant = {};       ///< Its login or app password, if it has no key of its own.
   std::string person = {};  ///< Whose that grant is. Empty: the account's.
+  Rights rights = {};
 
+  /// The holder of a grant that has been verified, or of `local_token()`.
+  [[nodiscard]] static AccessCaller of(const Grant& held) {
+    return {held.account, held.device, held.id, held.person, rights_of(held)};
+  }
   /// The home's own process verifies the credentials of every account.
-  [[nodiscard]] bool is_home() const { return device.is_zero() && grant.is_zero(); }
-  [[nodiscard]] bool is_owner() const { return account.is_zero() && person.empty(); }
+  [[nodiscard]] bool is_home() const { return rights.kind == UserKind::local; }
   /// Under which id the library keeps its playlists, marks and queue.
   [[nodiscard]] AccountId personal_account() const;
 };

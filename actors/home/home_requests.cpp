@@ -286,13 +286,18 @@ Standing HomeMachine::standing_of(const Grant& grant, Instant now) const {
 }
 
 AccessCaller HomeMachine::caller_of(const NodeId& client) const {
-  const auto guest = trust_.find(client) == nullptr ? trust_.find_guest(client) : std::nullopt;
-  return {guest ? guest->account : AccountId{}, client};
+  if (trust_.find(client) != nullptr) {
+    return {.device = client, .rights = {UserKind::owner}};
+  }
+  if (const auto guest = trust_.find_guest(client)) {
+    return {.account = guest->account, .device = client, .rights = {UserKind::guest}};
+  }
+  return {.device = client};
 }
 
 Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now) const {
   if (grant.is_zero()) {
-    return AccessCaller{};
+    return AccessCaller::of(local_token());
   }
   const auto held = access_.holding(grant, access_context(now));
   if (!held) {
@@ -301,7 +306,7 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password) {
     return Error{ErrorCode::not_allowed, "only a login or an app password acts for an account"};
   }
-  return AccessCaller{held.value().account, held.value().device, grant, held.value().person};
+  return AccessCaller::of(held.value());
 }
 
 LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
@@ -350,12 +355,12 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto* manage = std::get_if<ManageAccess>(&question)) {
     return library_answer(access_.answer(*manage, caller, access_context(now), effects.appends));
   }
-  if (!caller.is_owner() && !is_for_guests(question)) {
+  if (!caller.rights.is_owner() && !is_for_guests(question)) {
     return Error{ErrorCode::not_allowed, "not for guests"};
   }
   auto scope = scope_of(caller, now);
   if (const auto id = sole_id(question);
-      caller.is_owner() && scope.is_all() && access_.is_link(id)) {
+      caller.rights.is_owner() && scope.is_all() && access_.is_link(id)) {
     const auto link = access_.holding(id, access_context(now));
     return link ? library_answer(library_.linked(link.value().item).answer(question))
                 : link.error();
@@ -376,7 +381,7 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
   }
   const auto scope = scope_of(caller.value(), now);
   const auto id = sole_id(request.within);
-  if (!caller.value().is_owner() || !scope.is_all() || !access_.is_link(id)) {
+  if (!caller.value().rights.is_owner() || !scope.is_all() || !access_.is_link(id)) {
     return library_.find(request, scope);
   }
   const auto link = access_.holding(id, access_context(now));

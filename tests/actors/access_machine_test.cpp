@@ -27,9 +27,13 @@ ErrorCode code_of(const Result<Value>& result) {
   return result ? ErrorCode::none : result.error().code;
 }
 
+AccessCaller at_home() {
+  return AccessCaller::of(local_token());
+}
+
 class Access : public ::testing::Test {
  public:
-  Result<AccessShown> ask(ManageAccess question, const AccessCaller& caller = {}) {
+  Result<AccessShown> ask(ManageAccess question, const AccessCaller& caller = at_home()) {
     if (question.nonce.is_zero()) {
       ++nonces;
       question.nonce = {
@@ -59,27 +63,29 @@ class Access : public ::testing::Test {
   static ManageAccess creation(GrantKind kind, std::uint32_t lifetime_s = 0) {
     return {AccessAction::create, kind, {}, "Phone", ItemId{{9}}, lifetime_s};
   }
-  Grant create(GrantKind kind, const AccessCaller& caller = {}, std::uint32_t lifetime_s = 0) {
+  Grant create(GrantKind kind, const AccessCaller& caller = at_home(),
+               std::uint32_t lifetime_s = 0) {
     return ask(creation(kind, lifetime_s), caller).value().grants.at(0);
   }
   static ManageAccess showing(const Grant& grant, AccessAction action = AccessAction::verify) {
     const auto name = grant.kind == GrantKind::app_password ? user_of(grant.id) : "Phone";
     return {action, grant.kind, grant.id, name, {}, 0, grant.secret};
   }
-  Grant sign_in(const AccessCaller& caller = {}) {
+  Grant sign_in(const AccessCaller& caller = at_home()) {
     const auto invitation = create(GrantKind::invitation, caller);
     return ask(showing(invitation, AccessAction::redeem)).value().grants.at(0);
   }
   Result<AccessShown> request(const std::string& code, const std::string& source) {
     return ask({.action = AccessAction::request, .name = "Tablet", .code = code, .source = source});
   }
-  Result<AccessShown> approve(const std::string& code, const AccessCaller& caller = {}) {
+  Result<AccessShown> approve(const std::string& code, const AccessCaller& caller = at_home()) {
     return ask({.action = AccessAction::approve, .code = code}, caller);
   }
 
   const seal::Identity self = hearth::testing::identity_of(1);
-  const AccessCaller laptop{{}, NodeId{{5}}};
-  const AccessCaller guest{AccountId{{6}}, NodeId{{7}}};
+  const AccessCaller laptop{.device = NodeId{{5}}, .rights = {UserKind::owner}};
+  const AccessCaller guest{
+      .account = AccountId{{6}}, .device = NodeId{{7}}, .rights = {UserKind::guest}};
   std::map<NodeId, Standing> standings;
   AccessContext context{Instant{1h}, test::noon,
                         [this](const Grant& grant) { return standings[grant.device]; },
@@ -152,7 +158,7 @@ TEST_F(Access, ALoginMadeInTheLanAndAllThatItMakesHoldOnlyThere) {
   const auto public_link = create(GrantKind::link);
   const auto invitation = create(GrantKind::invitation);
   const auto login = ask(in_lan(showing(invitation, AccessAction::redeem))).value().grants.at(0);
-  const AccessCaller phone{.grant = login.id};
+  const auto phone = AccessCaller::of(login);
   const std::vector made{login, create(GrantKind::link, phone),
                          create(GrantKind::app_password, phone)};
   const auto passed_on = showing(create(GrantKind::invitation, phone), AccessAction::redeem);
@@ -229,13 +235,13 @@ TEST_F(Access, AGuestMakesNoLinksAndAnAppMakesNoLogins) {
   EXPECT_EQ(code_of(ask(creation(GrantKind::login))), ErrorCode::not_allowed);
   const auto password = create(GrantKind::app_password);
   EXPECT_FALSE(ask(showing(password), guest));
-  EXPECT_EQ(code_of(ask(creation(GrantKind::invitation), {{}, {}, password.id})),
+  EXPECT_EQ(code_of(ask(creation(GrantKind::invitation), AccessCaller::of(password))),
             ErrorCode::not_allowed);
 }
 
 TEST_F(Access, AnAppManagesLinksAndNothingElse) {
   const auto password = create(GrantKind::app_password);
-  const AccessCaller app{{}, {}, password.id};
+  const auto app = AccessCaller::of(password);
   const auto link = create(GrantKind::link, app);
   EXPECT_EQ(link.creators, std::vector{password.id});
   for (const auto kind : {GrantKind::login, GrantKind::app_password, GrantKind::person}) {
@@ -292,7 +298,7 @@ TEST_F(Access, AFullAccountIsRefusedUntilALinkExpires) {
 
 TEST_F(Access, ExactlyTheGrantsOfAModelHoldThroughRandomChangesAndRestarts) {
   std::mt19937 random(22);
-  const std::vector callers{AccessCaller{}, laptop, guest};
+  const std::vector callers{at_home(), laptop, guest};
   std::vector<Grant> issued{sign_in()};
   std::set<GrantId> ended;
   for (int step = 0; step < 4000; ++step) {
@@ -342,7 +348,7 @@ TEST_F(Access, APersonManagesNothingAndHoldsOnlyAtTheHome) {
       ask(showing(ask(wanted).value().grants.at(0), AccessAction::redeem)).value().grants.at(0);
   restart();
   EXPECT_EQ(ask(showing(login)).value().grants.at(0).person, "Ben");
-  const AccessCaller ben{{}, {}, login.id, "Ben"};
+  const auto ben = AccessCaller::of(login);
   for (const auto& question :
        {ManageAccess{}, creation(GrantKind::invitation), showing(password, AccessAction::revoke)}) {
     EXPECT_EQ(code_of(ask(question, ben)), ErrorCode::not_allowed);
@@ -359,10 +365,10 @@ TEST_F(Access, APersonManagesNothingAndHoldsOnlyAtTheHome) {
 TEST_F(Access, WhatALoginCreatedCanBeEndedAlsoAfterThatLogin) {
   const auto stolen = sign_in();
   const auto own = sign_in();
-  const auto second = sign_in({{}, {}, stolen.id});
-  const auto third = sign_in({{}, {}, second.id});
-  const auto link = create(GrantKind::link, {{}, {}, third.id});
-  const auto open_code = create(GrantKind::invitation, {{}, {}, stolen.id});
+  const auto second = sign_in(AccessCaller::of(stolen));
+  const auto third = sign_in(AccessCaller::of(second));
+  const auto link = create(GrantKind::link, AccessCaller::of(third));
+  const auto open_code = create(GrantKind::invitation, AccessCaller::of(stolen));
   for (const auto& login : {second, stolen}) {
     ASSERT_TRUE(ask(showing(login, AccessAction::revoke)));
   }

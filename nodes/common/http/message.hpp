@@ -46,6 +46,8 @@ struct Request {
   bool is_secure =
       false;            ///< The client speaks HTTPS, to this server or to a proxy in front of it.
   bool is_lan = false;  ///< It came to the home's address in its own network.
+  /// Only with `is_lan`: it came through a VPN or a published port, so its sender may be far away.
+  bool is_vpn = false;
 };
 
 /// The length of a body that is sent while it is being made.

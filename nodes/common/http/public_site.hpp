@@ -21,7 +21,7 @@ struct PublicSite {
   bool is_open_to_all = false;
   /// Makes it a site of plain HTTP in a local network, which has no one URL. This function then
   /// checks the request's peer and host.
-  std::function<std::optional<Refusal>(const Request&, const std::string& host)> admit_in_lan = {};
+  std::function<std::optional<Refusal>(Request&, const std::string& host)> admit_in_lan = {};
 
   /// Returns why `request` is not served. It also sets `host`, `peer`, `is_secure` and `is_lan`.
   [[nodiscard]] std::optional<Refusal> admit(Request& request) const;

@@ -71,6 +71,12 @@ Response not_served(const Request& request, const std::string& allow) {
 }  // namespace
 
 void Router::add(Route route, RouteHandler handler) {
+  if (guard_) {
+    handler = guard_(route, std::move(handler));
+  }
+  if (!handler) {
+    return;
+  }
   auto segments = split(route.path);
   entries_.push_back({std::move(route), std::move(segments), std::move(handler)});
 }

@@ -6,6 +6,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace hearth::http {
@@ -22,6 +23,13 @@ struct Route {
 /// Finds the handler of a request; answers 404 and, with Allow, 405 where there is none.
 class Router {
  public:
+  /// Returns the handler that stands in for a route's own, or an empty one to leave the route out.
+  using Guard = std::function<RouteHandler(const Route&, RouteHandler)>;
+
+  Router() = default;
+  /// Every route that is added passes `guard`.
+  explicit Router(Guard guard) : guard_(std::move(guard)) {}
+
   void add(Route route, RouteHandler handler);
   void handle(const ExchangePtr& exchange) const;
   [[nodiscard]] std::vector<Route> routes() const;
@@ -32,6 +40,7 @@ class Router {
     std::vector<std::string> segments;
     RouteHandler handler;
   };
+  Guard guard_;
   std::vector<Entry> entries_;
 };
 

@@ -14,7 +14,7 @@ hearth_layer(node_api FOLDER nodes/home/api
     access.cpp account_call.cpp account_json.cpp account_routes.cpp account_thread.cpp api.cpp
     api_server.cpp capability.cpp item_json.cpp music_json.cpp leaving_routes.cpp
     media_routes.cpp page_arguments.cpp page_routes.cpp pairing_routes.cpp profile_routes.cpp
-    share_routes.cpp
+    share_routes.cpp audience.cpp
     json_body.cpp library_arguments.cpp personal_routes.cpp
     rendition_query.cpp hls_routes.cpp playback_request.cpp playback_route.cpp
     credential_check.cpp grant_api.cpp grant_front.cpp grant_routes.cpp guess_pacer.cpp
@@ -25,7 +25,7 @@ hearth_layer(node_api FOLDER nodes/home/api
     capability.hpp embedded_files.hpp item_json.hpp music_json.hpp
     json_body.hpp library_arguments.hpp personal_routes.hpp
     rendition_query.hpp grant_routes.hpp guess_pacer.hpp
-    path_route.hpp personal_file.hpp
+    path_route.hpp personal_file.hpp audience.hpp
     amended_exchange.hpp media_routes.hpp playback_request.hpp playback_route.hpp
   INTERNAL
     hls_routes.hpp receiver_urls.hpp

@@ -7,6 +7,7 @@
 #include "nodes/home/api/access.hpp"
 #include "nodes/home/api/account_routes.hpp"
 #include "nodes/home/api/api.hpp"
+#include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/grant_front.hpp"
 #include "nodes/home/api/grant_routes.hpp"
 #include "nodes/home/api/media_routes.hpp"
@@ -72,9 +73,8 @@ class ApiServer::Impl {
     add_media_routes(router_, loop_, context);
     add_page_routes(router_, *access_);
     add_health_routes();
-    auto extended = options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
     add_local_session_routes(router_, *access_, options_.is_home);
-    return extended;
+    return options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
   }
 
   void serve() {
@@ -167,7 +167,7 @@ class ApiServer::Impl {
   GrantFront front_;
   std::optional<AccountThread> account_;
   std::optional<Access> access_;
-  http::Router router_;
+  http::Router router_{audience_guard(home::rights_of(home::local_token()))};
   std::unique_ptr<http::Server> server_;
   bool started_ = false;
 };

@@ -1,6 +1,7 @@
 #include "nodes/home/api/grant_api.hpp"
 
 #include "nodes/home/api/amended_exchange.hpp"
+#include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/grant_routes.hpp"
 #include "nodes/home/api/media_routes.hpp"
 #include "nodes/home/api/session_routes.hpp"
@@ -27,10 +28,13 @@ void amend_for_login(const http::Request& request, http::Response& response) {
 
 GrantApi::GrantApi(http::EventLoop& loop, const ApiContext& base, const NodeId& home,
                    const home::Grant& grant, std::string capability)
-    : source_(loop, base.library, home, grant), is_link_(grant.kind == home::GrantKind::link) {
+    : source_(loop, base.library, home, grant),
+      grant_(grant),
+      remote_play_(base.remote_play),
+      router_(audience_guard(home::rights_of(grant))) {
   ApiContext context{source_, base.capabilities, base.now, std::move(capability), base.lan_url};
   add_media_routes(router_, loop, context);
-  if (is_link_) {
+  if (grant.kind == home::GrantKind::link) {
     add_shared_routes(router_, context, home, grant);
     return;
   }
@@ -44,9 +48,14 @@ GrantApi::GrantApi(http::EventLoop& loop, const ApiContext& base, const NodeId& 
   add_login_session_routes(router_, context, home, grant);
 }
 
+http::Response GrantApi::session() const {
+  return login_session(router_, grant_, remote_play_);
+}
+
 void GrantApi::handle(http::ExchangePtr exchange) {
+  const bool is_link = grant_.kind == home::GrantKind::link;
   router_.handle(std::make_shared<AmendedExchange>(std::move(exchange), shared_from_this(),
-                                                   is_link_ ? amend_for_link : amend_for_login));
+                                                   is_link ? amend_for_link : amend_for_login));
 }
 
 }  // namespace hearth::gateway

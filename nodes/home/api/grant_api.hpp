@@ -19,10 +19,13 @@ class GrantApi final : public std::enable_shared_from_this<GrantApi> {
 
   /// The object stays alive until the answer is complete.
   void handle(http::ExchangePtr exchange);
+  /// Returns the answer to GET /api/v1/session, without its cookie. Only for a login.
+  [[nodiscard]] http::Response session() const;
 
  private:
   media::GrantSource source_;
-  bool is_link_;
+  home::Grant grant_;
+  const RemotePlay* remote_play_;
   http::Router router_;
 };
 

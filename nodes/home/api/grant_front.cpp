@@ -5,6 +5,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/text.hpp"
+#include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/page_routes.hpp"
 #include "nodes/home/api/receiver_urls.hpp"
 #include "nodes/home/api/session_routes.hpp"
@@ -96,8 +97,7 @@ subsonic::Authenticator app_authenticator(http::EventLoop& loop, media::MediaSou
         const auto& id = verified.value().home;
         const auto& grant = verified.value().shown.grants.front();
         done(subsonic::Caller{id, std::make_shared<media::GrantSource>(loop, source, id, grant),
-                              home::user_of(grant.id),
-                              grant.account.is_zero() && grant.person.empty()});
+                              home::user_of(grant.id), home::rights_of(grant).is_owner()});
       }
     };
     http::Request sender;
@@ -114,9 +114,12 @@ GrantFront::GrantFront(http::EventLoop& loop, ApiContext context, bool is_home)
       context_(std::move(context)),
       check_(loop, context_.library, is_home),
       subsonic_(subsonic::make_handler(loop, app_authenticator(loop, context_.library, check_),
-                                       HEARTH_VERSION)) {
+                                       HEARTH_VERSION)),
+      open_routes_(audience_guard({})) {
   add_app_routes(open_routes_);
-  add_sign_in_routes(open_routes_, check_, context_.remote_play);
+  add_sign_in_routes(open_routes_, check_, [this](const Verified& login) {
+    return api_for(login, to_text(login.shown.grants.at(0).id)).session();
+  });
 }
 
 bool GrantFront::handle_link_or_app(const http::ExchangePtr& exchange) {
@@ -196,6 +199,10 @@ void GrantFront::serve(const Verified& verified, const std::string& capability,
     return;
   }
   exchange->mark_authenticated();
+  api_for(verified, capability).handle(exchange);
+}
+
+GrantApi& GrantFront::api_for(const Verified& verified, const std::string& capability) {
   if (apis_.size() >= cached_apis_max) {
     apis_.clear();
   }
@@ -204,7 +211,7 @@ void GrantFront::serve(const Verified& verified, const std::string& capability,
     api = std::make_shared<GrantApi>(loop_, context_, verified.home, verified.shown.grants.front(),
                                      capability);
   }
-  api->handle(exchange);
+  return *api;
 }
 
 }  // namespace hearth::gateway

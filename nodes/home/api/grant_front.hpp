@@ -27,6 +27,7 @@ class GrantFront {
   void open_login(const http::ExchangePtr& exchange);
   void serve(const Verified& verified, const std::string& capability,
              const http::ExchangePtr& exchange);
+  [[nodiscard]] GrantApi& api_for(const Verified& verified, const std::string& capability);
 
   http::EventLoop& loop_;
   ApiContext context_;

@@ -5,10 +5,10 @@
 #include "messages/base/names.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
 
-#include <algorithm>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -45,33 +45,6 @@ http::Response no_content() {
   return {.status = 204, .fields = {}, .body = {}};
 }
 
-http::Response login_session(const home::Grant& login, const RemotePlay* remote_play) {
-  const bool is_person = !login.person.empty();
-  const bool is_owner = login.account.is_zero() && !is_person;
-  SessionJson shown{{"id", to_text(login.id)}, {"name", login.name}};
-  if (is_person) {
-    shown["person"] = login.person;
-  }
-  return ok({{"signedIn", true},
-             {"kind", is_person  ? "person"
-                      : is_owner ? "owner"
-                                 : "guest"},
-             {"role", "home"},
-             {"login", std::move(shown)},
-             {"can",
-              {{"account", false},
-               {"renderers", remote_play != nullptr && remote_play->may_use_lan(login)},
-               {"screens", remote_play != nullptr},
-               {"visits", false},
-               {"setup", false},
-               {"https", false},
-               {"lan", false},
-               {"logins", !is_person},
-               {"persons", is_owner},
-               {"links", is_owner},
-               {"scan", is_owner}}}});
-}
-
 Result<std::string> browser_name(const nlohmann::json& body) {
   auto name = trimmed_name(body.value("name", ""));
   name = name.empty() ? "Browser" : name;
@@ -80,7 +53,7 @@ Result<std::string> browser_name(const nlohmann::json& body) {
 }
 
 void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& verified,
-                    const RemotePlay* remote_play) {
+                    const DescribeLogin& describe) {
   if (!verified && verified.error().code == ErrorCode::login_needed) {
     exchange->respond(http::problem(401, "login_needed",
                                     "This code has been used or has expired. Get a new one on a "
@@ -94,13 +67,13 @@ void finish_sign_in(const http::ExchangePtr& exchange, const Result<Verified>& v
     exchange->respond(json_response(202, R"({"signedIn":false})"));
   } else {
     exchange->mark_authenticated();
-    exchange->respond(with_cookie(login_session(grants.front(), remote_play), exchange->request(),
+    exchange->respond(with_cookie(describe(verified.value()), exchange->request(),
                                   home::token_of(grants.front())));
   }
 }
 
 void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
-             const RemotePlay* remote_play) {
+             const DescribeLogin& describe) {
   const auto body = json_body(exchange->request(), {{"invitation"}, {"request"}, {"name"}});
   auto name = body ? browser_name(body.value()) : body.error();
   if (name && body.value().contains("invitation") == body.value().contains("request")) {
@@ -119,8 +92,8 @@ void sign_in(CredentialCheck& check, const http::ExchangePtr& exchange,
     question->name = name.value();
   }
   check.ask(std::move(question), exchange->request(),
-            [exchange, remote_play](const Result<Verified>& verified) {
-              finish_sign_in(exchange, verified, remote_play);
+            [exchange, describe](const Result<Verified>& verified) {
+              finish_sign_in(exchange, verified, describe);
             });
 }
 
@@ -151,31 +124,34 @@ void request_code(CredentialCheck& check, const http::ExchangePtr& exchange) {
 
 }  // namespace
 
+http::Response login_session(const http::Router& router, const home::Grant& login,
+                             const RemotePlay* remote_play) {
+  const auto rights = home::rights_of(login);
+  SessionJson shown{{"id", to_text(login.id)}, {"name", login.name}};
+  if (rights.kind == home::UserKind::person) {
+    shown["person"] = login.person;
+  }
+  auto can = abilities_of(router, rights);
+  // Every login may list renderers, to find its screens. This flag is about those of the LAN.
+  if (remote_play != nullptr && !remote_play->may_use_lan(login)) {
+    can["renderers"] = false;
+  }
+  return ok({{"signedIn", true},
+             {"kind", audience_name(rights.kind)},
+             {"role", "home"},
+             {"login", std::move(shown)},
+             {"can", std::move(can)}});
+}
+
 void add_local_session_routes(http::Router& router, const Access& access, bool is_home) {
-  const auto routes = router.routes();
-  const auto has = [&routes](std::string_view name) {
-    return std::any_of(
-        routes.begin(), routes.end(),
-        [path = fmt::format("/api/v1/{}", name)](const auto& each) { return each.path == path; });
-  };
-  const SessionJson session{{"signedIn", true},
-                            {"kind", "local"},
-                            {"role", is_home ? "home" : "gateway"},
-                            {"can",
-                             {{"account", has("account")},
-                              {"renderers", has("renderers")},
-                              {"screens", has("screens")},
-                              {"visits", has("visit")},
-                              {"setup", has("setup")},
-                              {"https", has("https")},
-                              {"lan", has("lan")},
-                              {"logins", true},
-                              {"persons", true},
-                              {"links", true},
-                              {"scan", true}}}};
-  router.add({"GET", session_path}, [session](const auto& exchange, const auto& /*values*/) {
-    exchange->respond(ok(session));
-  });
+  router.add({"GET", session_path},
+             [&router, is_home](const auto& exchange, const auto& /*values*/) {
+               const auto rights = home::rights_of(home::local_token());
+               exchange->respond(ok({{"signedIn", true},
+                                     {"kind", audience_name(rights.kind)},
+                                     {"role", is_home ? "home" : "gateway"},
+                                     {"can", abilities_of(router, rights)}}));
+             });
   router.add({"DELETE", session_path}, [&access](const auto& exchange, const auto& /*values*/) {
     auto response = no_content();
     response.fields.add("set-cookie", access.delete_cookie());
@@ -186,11 +162,12 @@ void add_local_session_routes(http::Router& router, const Access& access, bool i
 void add_login_session_routes(http::Router& router, const ApiContext& context, const NodeId& home,
                               const home::Grant& login) {
   // Each start of the app renews the cookie, which would otherwise expire while it is in use.
-  router.add({"GET", session_path}, [context, login](const auto& exchange, const auto& /*values*/) {
-    const auto& request = exchange->request();
-    exchange->respond(with_cookie(login_session(login, context.remote_play), request,
-                                  login_cookie(request).value_or("")));
-  });
+  router.add({"GET", session_path},
+             [&router, context, login](const auto& exchange, const auto& /*values*/) {
+               const auto& request = exchange->request();
+               exchange->respond(with_cookie(login_session(router, login, context.remote_play),
+                                             request, login_cookie(request).value_or("")));
+             });
   router.add({"DELETE", session_path},
              [context, home, id = login.id](const auto& exchange, const auto& /*values*/) {
                context.library.manage(
@@ -203,10 +180,10 @@ void add_login_session_routes(http::Router& router, const ApiContext& context, c
 }
 
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
-                        const RemotePlay* remote_play) {
+                        const DescribeLogin& describe) {
   router.add({"POST", session_path},
-             [&check, remote_play](const auto& exchange, const auto& /*values*/) {
-               sign_in(check, exchange, remote_play);
+             [&check, describe](const auto& exchange, const auto& /*values*/) {
+               sign_in(check, exchange, describe);
              });
   router.add(
       {"POST", "/api/v1/session/requests"},

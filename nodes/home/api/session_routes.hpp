@@ -5,22 +5,29 @@
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/credential_check.hpp"
 
+#include <functional>
 #include <optional>
 #include <string>
 
 namespace hearth::gateway {
 
-/// For the holder of the local token. Add them last: they report which routes `router` has.
-/// `access` must outlive the router.
+/// For the holder of the local token. `access` must outlive the router.
 void add_local_session_routes(http::Router& router, const Access& access, bool is_home);
 
 /// For a browser with `login`, to which the library of `context` is bound.
 void add_login_session_routes(http::Router& router, const ApiContext& context, const NodeId& home,
                               const home::Grant& login);
 
+/// Describes the session of `login`, whose routes are in `router`.
+[[nodiscard]] http::Response login_session(const http::Router& router, const home::Grant& login,
+                                           const RemotePlay* remote_play);
+
+/// Returns the `login_session` of a browser that has just signed in.
+using DescribeLogin = std::function<http::Response(const Verified&)>;
+
 /// For anybody on the internet. `check` must outlive the router.
 void add_sign_in_routes(http::Router& router, CredentialCheck& check,
-                        const RemotePlay* remote_play);
+                        const DescribeLogin& describe);
 
 /// Returns the value of the request's login cookie.
 [[nodiscard]] std::optional<std::string> login_cookie(const http::Request& request);

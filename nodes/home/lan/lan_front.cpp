@@ -102,7 +102,8 @@ void LanFront::follow_interfaces() {
 Result<void> LanFront::open(const dlna::LanInterface& interface) {
   http::PublicServerOptions options;
   options.site.cross_origin_paths = {"/rest/", "/cast/"};
-  options.site.admit_in_lan = [this, interface](const auto& request, const std::string& host) {
+  options.site.admit_in_lan = [this, interface](auto& request, const std::string& host) {
+    request.is_vpn = !interface.contains(request.peer);
     return admit(interface, request.peer, host);
   };
   options.handler = [this](const http::ExchangePtr& exchange) {

@@ -1,5 +1,7 @@
 #include "nodes/home/media/grant_source.hpp"
 
+#include "actors/access/rights.hpp"
+
 #include <optional>
 #include <utility>
 
@@ -22,10 +24,6 @@ std::optional<home::LibraryQuestion> within_link(home::LibraryQuestion question,
   return question;
 }
 
-bool is_owners(const home::Grant& grant) {
-  return grant.account.is_zero() && grant.person.empty() && grant.kind != home::GrantKind::link;
-}
-
 /// A home that is merely slow has not withdrawn anything.
 bool is_withdrawal(const Error& error) {
   return kind_of(error.code) == ErrorKind::refused || error.code == ErrorCode::home_offline;
@@ -45,7 +43,7 @@ class GrantSource::Stream final : public MediaStream,
   ~Stream() override { Stream::cancel(); }
 
   void start(const Fetch& fetch) {
-    if (fetch.home == source_.home_) {
+    if (source_.opens(fetch.home)) {
       inner_ = source_.below_.open(fetch, *this);
       check_later();
     } else {
@@ -110,7 +108,7 @@ class GrantSource::Stream final : public MediaStream,
       on_failed({ErrorCode::login_needed, ""});
       return;
     }
-    if (source_.grant_.id.is_zero()) {
+    if (home::rights_of(source_.grant_).kind == home::UserKind::local) {
       check_later();
       return;
     }
@@ -127,7 +125,7 @@ class GrantSource::Stream final : public MediaStream,
 
   /// The owner plays on when the file is deleted, as with any other of the owner's streams.
   void check_item() {
-    if (is_owners(source_.grant_)) {
+    if (home::rights_of(source_.grant_).is_owner()) {
       check_later();
       return;
     }
@@ -151,8 +149,13 @@ GrantSource::GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId
                          home::Grant grant, Gate gate)
     : loop_(loop), below_(below), home_(home), grant_(std::move(grant)), gate_(std::move(gate)) {}
 
+/// The source below would take a grant without an id for the local token.
+bool GrantSource::opens(const NodeId& home) const {
+  return home == home_ && home::rights_of(grant_).kind != home::UserKind::stranger;
+}
+
 void GrantSource::homes(Reply<client::HomesView> reply) {
-  const bool is_owner = is_owners(grant_);
+  const bool is_owner = home::rights_of(grant_).is_owner();
   below_.homes([id = home_, is_owner, done = std::move(reply)](Result<client::HomesView> view) {
     if (view) {
       auto& homes = view.value().homes;
@@ -170,7 +173,7 @@ void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
   const auto refuse = [&](ErrorCode code) {
     loop_.post([done = std::move(reply), code] { done(Error{code, ""}); });
   };
-  if (home != home_) {
+  if (!opens(home)) {
     refuse(ErrorCode::home_unknown);
   } else if (grant_.kind != home::GrantKind::link) {
     below_.ask_as(grant_.id, home, question, std::move(reply));
@@ -184,7 +187,7 @@ void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
 /// A link sees less than the source below.
 std::optional<home::Item> GrantSource::recall(const NodeId& home, const ItemId& item,
                                               Millis age_max) {
-  const bool may = home == home_ && grant_.kind != home::GrantKind::link;
+  const bool may = opens(home) && grant_.kind != home::GrantKind::link;
   return may ? below_.recall(home, item, age_max) : std::nullopt;
 }
 

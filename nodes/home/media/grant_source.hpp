@@ -16,8 +16,8 @@ class GrantSource final : public MediaSource {
   /// Whether a stream of this item may go on, as far as somebody other than the home decides.
   using Gate = std::function<bool(const ItemId&)>;
 
-  /// `below` has verified `grant` at `home`. It must outlive this source and its streams. A grant
-  /// with the id zero stands for the home's own token.
+  /// `below` has verified `grant` at `home`. It must outlive this source and its streams. The
+  /// grant may be `home::local_token()`.
   GrantSource(http::EventLoop& loop, MediaSource& below, const NodeId& home, home::Grant grant,
               Gate gate = {});
 
@@ -31,6 +31,8 @@ class GrantSource final : public MediaSource {
 
  private:
   class Stream;
+
+  [[nodiscard]] bool opens(const NodeId& home) const;
 
   http::EventLoop& loop_;
   MediaSource& below_;

@@ -149,7 +149,8 @@ Result<void> take_interface(Discovery& discovery, const Listener& listener,
   if (!query) {
     return Error{ErrorCode::value_invalid, "the query is not correctly percent-encoded"};
   }
-  const auto choice = listener.login.id.is_zero() ? query->find("interface") : std::nullopt;
+  const bool is_local = home::rights_of(listener.login).kind == home::UserKind::local;
+  const auto choice = is_local ? query->find("interface") : std::nullopt;
   auto exists = choice ? dlna::check_interface(*choice) : Result<void>();
   if (choice && exists) {
     discovery.use_interface(*choice);

@@ -7,6 +7,6 @@ namespace hearth::renderer {
 
 /// Adds the routes below /api/v1/renderers, for `listener`.
 void add_renderer_routes(http::Router& router, RendererService& renderers,
-                         const Listener& listener = {});
+                         const Listener& listener);
 
 }  // namespace hearth::renderer

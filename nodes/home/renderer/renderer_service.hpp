@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/access/rights.hpp"
 #include "nodes/home/renderer/discovery.hpp"
 #include "nodes/home/renderer/player.hpp"
 #include "nodes/home/renderer/remote_control.hpp"
@@ -12,7 +13,7 @@
 
 namespace hearth::renderer {
 
-/// Who controls a player: a login, or with the id zero the holder of the local token.
+/// Who controls a player: a login, or `home::local_token()`.
 struct Listener {
   NodeId home = {};
   home::Grant login = {};
@@ -39,7 +40,8 @@ class RendererService final {
   /// Whether the logins of the owner and of persons may play in the LAN. No stops what they play.
   void allow_logins(bool is_allowed);
   [[nodiscard]] bool may_use_lan(const home::Grant& login) const {
-    return login.id.is_zero() || (allows_logins_ && login.account.is_zero());
+    const auto rights = home::rights_of(login);
+    return rights.kind == home::UserKind::local || (allows_logins_ && rights.is_household());
   }
   /// Gives `login` a screen, for as long as somebody else keeps its player.
   void add_screen(const home::GrantId& login, std::weak_ptr<Player> player);

@@ -24,7 +24,7 @@ void HomeScreens::start(const screen::ScreenService::Context& context, http::Rou
                         const std::filesystem::path& data,
                         const std::function<void(bool)>& take_name) {
   screens_ = std::make_unique<screen::ScreenService>(context);
-  screen::add_screen_routes(router, *screens_, {});
+  screen::add_screen_routes(router, *screens_, home::local_token());
   const auto apply = [&renderers = context.renderers,
                       take_name](const screen::ScreenSettings& settings) {
     renderers.allow_logins(settings.lets_phones_use_renderers);

@@ -31,17 +31,17 @@ gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& start
                                          .identity = to_text(identity.id),
                                          .url_secret = dlna_url_secret(identity),
                                          .profiles_file = options.dlna_profiles};
-  return
-      [&started, serving](http::EventLoop& loop, media::MediaSource& source, http::Router& router) {
-        auto services = std::make_unique<LanServices>();
-        auto outcome = services->start(loop, source, serving);
-        if (outcome) {
-          visit::add_visit_routes(router, *services->visits_);
-          renderer::add_renderer_routes(router, *services->renderers_);
-          started = std::move(services);
-        }
-        return outcome;
-      };
+  return [&started, serving](http::EventLoop& loop, media::MediaSource& source,
+                             http::Router& router) {
+    auto services = std::make_unique<LanServices>();
+    auto outcome = services->start(loop, source, serving);
+    if (outcome) {
+      visit::add_visit_routes(router, *services->visits_);
+      renderer::add_renderer_routes(router, *services->renderers_, {.login = home::local_token()});
+      started = std::move(services);
+    }
+    return outcome;
+  };
 }
 
 Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& source,

@@ -1,5 +1,6 @@
 #include "nodes/home/screen/screen_routes.hpp"
 
+#include "actors/access/rights.hpp"
 #include "messages/base/names.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
@@ -31,7 +32,7 @@ nlohmann::ordered_json screen_json(const ScreenService& screens, const home::Scr
 }
 
 bool may_see(const home::Grant& login, const home::Screen& screen) {
-  return login.id.is_zero() || screen.login.id == login.id;
+  return home::rights_of(login).kind == home::UserKind::local || screen.login.id == login.id;
 }
 
 Result<home::Screen> approve(ScreenService& screens, const home::Grant& login,

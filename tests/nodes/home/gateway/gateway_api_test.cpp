@@ -324,7 +324,7 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   visit::VisitService visits{loop, glib, source, {}};
   visit::add_visit_routes(router, visits);
   renderer::RendererService renderers{{loop, glib, source, {}}};
-  renderer::add_renderer_routes(router, renderers);
+  renderer::add_renderer_routes(router, renderers, {.login = home::local_token()});
   std::set<std::string> served{"get /healthz", "get /readyz"};
   for (const auto& route : router.routes()) {
     served.insert(ascii_lower(route.method) + " " + route.path);

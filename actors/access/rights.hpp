@@ -1,0 +1,40 @@
+#pragma once
+// What each kind of user may do. Which items they see is a separate matter: see `LibraryScope`.
+
+#include "messages/home/access_messages.hpp"
+
+#include <cstdint>
+
+namespace hearth::home {
+
+enum class UserKind : std::uint8_t {
+  stranger,  ///< Has shown nothing that opens the library.
+  link,      ///< Has the URL of a share link.
+  screen,    ///< A TV of the household. It browses, plays and records progress.
+  guest,     ///< A friend with an account of their own, with whom folders are shared.
+  person,    ///< A member of the owner's family.
+  owner,     ///< A login, app password or device of the home's owner.
+  local,     ///< The holder of the local token, who is the owner at the machine itself.
+};
+
+/// Rights is what a user may do. The default value allows nothing.
+struct Rights {
+  UserKind kind = UserKind::stranger;
+  bool is_app = false;  ///< An app password opens only the Subsonic API, and manages only links.
+
+  [[nodiscard]] bool is_owner() const { return kind == UserKind::owner || kind == UserKind::local; }
+  [[nodiscard]] bool is_household() const {
+    return is_owner() || kind == UserKind::person || kind == UserKind::screen;
+  }
+  /// Whether the user may list, create and revoke the logins and app passwords of their account.
+  [[nodiscard]] bool manages_grants() const { return is_owner() || kind == UserKind::guest; }
+  friend bool operator==(const Rights&, const Rights&) = default;
+};
+
+/// Returns the grant that stands for the local token. It is never stored or sent, and has no id.
+[[nodiscard]] Grant local_token();
+
+/// Returns the rights of whoever holds `grant`, which the caller has verified.
+[[nodiscard]] Rights rights_of(const Grant& grant);
+
+}  // namespace hearth::home
