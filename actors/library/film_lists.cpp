@@ -3,6 +3,8 @@
 #include "actors/library/film_files.hpp"
 #include "actors/library/film_names.hpp"
 #include "actors/library/list_key.hpp"
+#include "actors/library/music_lists.hpp"
+#include "actors/library/music_tags.hpp"
 #include "actors/library/series_progress.hpp"
 #include "actors/library/tag_values.hpp"
 #include "actors/library/text_folding.hpp"
@@ -92,10 +94,10 @@ ListSource videos_source(const LibraryItems& items, VideoRole role) {
     ListKey key;
     if (role == VideoRole::episode) {
       const auto series = series_of(items.store(), items.view().scope(), entry);
-      return key.text(series.title).number(series.year).then(episode_key(entry));
+      return key.text(without_article(series.title)).number(series.year).then(episode_key(entry));
     }
     if (role == VideoRole::film) {
-      key.text(entry.title()).number(entry.year);
+      key.text(sort_title_of(items.store(), ref.slot())).number(entry.year);
     } else {
       key.time(date_of(entry)).descending();
     }

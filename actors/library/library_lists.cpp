@@ -4,6 +4,7 @@
 #include "actors/library/film_lists.hpp"
 #include "actors/library/list_key.hpp"
 #include "actors/library/music_lists.hpp"
+#include "actors/library/music_tags.hpp"
 #include "actors/library/song_choices.hpp"
 #include "actors/library/tag_values.hpp"
 #include "messages/base/legacy_text.hpp"
@@ -123,7 +124,8 @@ ListSource groups_source(const LibraryItems& items, Collection collection) {
   const auto key_of = [&groups](Ref ref) {
     const auto& group = groups.at(ref.slot());
     ListKey key;
-    key.text(group.title);
+    key.text(group.collection == Collection::series ? without_article(group.title)
+                                                    : std::string_view(group.title));
     return (group.collection == Collection::month ? key.descending() : key).then(group.id);
   };
   return {[&groups] { return refs_below(Ref::Table::groups, groups.slot_count()); }, contains,

@@ -93,13 +93,14 @@ ListKey& ListKey::descending() {
 }
 
 ListKey& ListKey::field(const Item& item, const SortKey& sort) {
-  const bool is_music =
-      item.collection == Collection::album || item.collection == Collection::artist;
+  const bool has_sort_name =
+      item.collection == Collection::album || item.collection == Collection::artist ||
+      item.collection == Collection::series || item.details.film.role == VideoRole::film;
   const auto& tags = item.details.tags;
   const auto sorted_artist = tags.find("albumartistsort");
   ListKey own;
   switch (sort.field) {
-    case SortField::title: own.text(is_music ? sort_name_of(item) : item.title); break;
+    case SortField::title: own.text(has_sort_name ? sort_name_of(item) : item.title); break;
     case SortField::artist:
       own.text(sorted_artist == tags.end() ? without_article(item.artist) : sorted_artist->second);
       break;

@@ -1,5 +1,6 @@
 #include "actors/library/music_lists.hpp"
 
+#include "actors/library/film_files.hpp"
 #include "actors/library/list_key.hpp"
 #include "actors/library/music_tags.hpp"
 
@@ -80,7 +81,11 @@ ListSource artist_albums_source(const LibraryItems& items, const LibraryGroup& a
 std::string_view sort_title_of(const CatalogueStore& store, Slot file) {
   const auto& entry = store.at(file);
   const auto tagged = entry.own_tags().empty() ? std::string_view() : store.tag(file, "titlesort");
-  return tagged.empty() ? entry.title() : tagged;
+  if (!tagged.empty()) {
+    return tagged;
+  }
+  const bool is_film = entry.kind == ItemKind::video && film_facts(entry).role == VideoRole::film;
+  return is_film ? without_article(entry.title()) : entry.title();
 }
 
 std::string_view sort_artist_of(const CatalogueStore& store, Slot file) {

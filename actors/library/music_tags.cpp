@@ -159,9 +159,10 @@ std::string_view sort_name_of(const Item& item) {
                                      : item.collection == Collection::album ? "albumsort"
                                                                             : "titlesort");
   const bool drops_article =
-      item.kind == ItemKind::container &&
-      (item.collection == Collection::artist || item.collection == Collection::album ||
-       item.collection == Collection::folder);
+      item.details.film.role == VideoRole::film ||
+      (item.kind == ItemKind::container &&
+       (item.collection == Collection::artist || item.collection == Collection::album ||
+        item.collection == Collection::series || item.collection == Collection::folder));
   return !tagged.empty()
              ? tagged
              : (drops_article ? without_article(item.title) : std::string_view(item.title));

@@ -39,6 +39,7 @@ inline constexpr TextTag text_tags[] = {
     {"artistsort", "artistsort tsop xsop soar wmartistsortorder sortartist"},
     {"barcode", "barcode wmbarcode upc", TagLevel::album},
     {"bpm", "bpm tbpm tmpo wmbeatsperminute", TagLevel::track, false},
+    {"camera", "camera"},
     {"catalognumber", "catalognumber wmcatalogno", TagLevel::album},
     {"comment", "comment ©cmt"},
     {"composer", "composer tcom ©wrt wmcomposer imus"},

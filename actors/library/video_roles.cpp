@@ -96,6 +96,31 @@ std::optional<NameMatch> find_extra_suffix(std::string_view name) {
   return suffix.find(name);
 }
 
+/// Turns a name such as "Red Desert-trailer2" into "Red Desert – Trailer 2".
+std::string title_of_extra(std::string_view name) {
+  static const NamePattern kind_and_number(R"(^[ ._-]*([a-z]+)[ _-]?(\d*)$)");
+  const auto suffix = find_extra_suffix(name);
+  const auto parts = suffix ? kind_and_number.find(suffix->groups[0]) : std::nullopt;
+  if (!suffix || !parts) {
+    return std::string(name);
+  }
+  auto kind = ascii_lower(parts->groups[1]);
+  if (kind == "behindthescenes") {
+    kind = "behind the scenes";
+  } else if (kind.starts_with("deleted")) {
+    kind = "deleted scene";
+  }
+  // The pattern ignores case, so it also takes letters such as "ſ".
+  if (kind.front() >= 'a' && kind.front() <= 'z') {
+    kind.front() = static_cast<char>(kind.front() - 'a' + 'A');
+  }
+  if (!parts->groups[2].empty()) {
+    kind.append(" ").append(parts->groups[2]);
+  }
+  const auto subject = read_film_name(suffix->before).title;
+  return subject.empty() ? kind : subject + " – " + kind;
+}
+
 /// A DVD's menus and the short titles of a disc are extras.
 bool is_disc_extra(const VideoPath& path, const Item& video) {
   static const NamePattern menu(R"(^(?:video_ts|vts_\d\d_0)$)");
@@ -131,8 +156,8 @@ bool is_extra_video(const VideoPath& path, const VideoEvidence& evidence) {
 std::optional<EpisodeName> daily_episode(const VideoPath& path) {
   static const NamePattern day(R"([ ._-]((?:19|20)\d\d)[ ._-]([01]\d)[ ._-]([0-3]\d)(?!\d))");
   const auto found = day.find(path.name);
-  if (!found || !(path.shelf() == Shelf::series ||
-                  (path.shelf() == Shelf::none && path.film.is_release))) {
+  if (!found ||
+      !(path.shelf() == Shelf::series || (path.shelf() == Shelf::none && path.film.is_release))) {
     return std::nullopt;
   }
   auto title = std::string(found->groups[1]);
@@ -294,6 +319,9 @@ void take_nfo(const Item& nfo, Item& video) {
   take(video.details.genre, nfo.details.genre);
   take(video.details.film.plot, nfo.details.film.plot);
   take(video.details.film.edition, nfo.details.film.edition);
+  for (const auto& [name, value] : nfo.details.tags) {
+    video.details.tags[name] = value;
+  }
 }
 
 }  // namespace
@@ -313,6 +341,9 @@ SeriesFolder identify_video(const VideoEvidence& evidence, Item& video) {
   if (!is_from_camera && path.shelf() != Shelf::family &&
       (is_extra_video(path, evidence) || is_disc_extra(path, video))) {
     facts = {.role = VideoRole::extra, .plot = facts.plot};
+    if (video.title.empty()) {
+      video.title = title_of_extra(path.name);
+    }
   } else if (!is_from_camera && episode) {
     facts.role = VideoRole::episode;
     series = describe_as_episode(path, evidence, *episode, video);

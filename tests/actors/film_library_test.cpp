@@ -75,11 +75,36 @@ TEST_F(FilmLibrary, EachVideoIsInTheViewOfItsRole) {
   EXPECT_EQ(list(View::clips), "IMG_0001");
   EXPECT_EQ(list(View::photos), "Lion");
   EXPECT_EQ(list(group_id(Collection::month, "1970-01")), "IMG_0001|Lion");
-  EXPECT_EQ(list(View::extras), "Gag|Up (2009)-trailer");
-  EXPECT_EQ(list(View::extras, id_at("Up (2009).mkv")), "Up (2009)-trailer");
+  EXPECT_EQ(list(View::extras), "Gag|Up – Trailer");
+  EXPECT_EQ(list(View::extras, id_at("Up (2009).mkv")), "Up – Trailer");
   EXPECT_EQ(list(View::extras, id_at("Down (2001).mkv")), "");
   EXPECT_EQ(list(View::extras, sea), "Gag");
   EXPECT_EQ(titles_in(index.search({"sea 2020", "", 9, view_id(View::series)}, view())), "Sea");
+}
+
+TEST_F(FilmLibrary, FilmsAndSeriesAreFiledWithoutTheirArticles) {
+  add({"Salt (2010).mkv", "The Glass Orchard (2019).mkv", "Theory (2001).mkv", "Heat (1995).mkv",
+       "Sea (2020)/S01E01 A.mkv", "The Bay (2020)/S01E01 B.mkv"});
+  const ListOptions by_title{.sort = {{SortField::title, false}}};
+  for (const auto& options : {ListOptions{}, by_title}) {
+    EXPECT_EQ(list(view_id(View::films), options), "The Glass Orchard|Heat|Salt|Theory");
+    EXPECT_EQ(list(view_id(View::series), options), "The Bay|Sea");
+  }
+  EXPECT_EQ(list(View::episodes), "B|A");
+}
+
+TEST_F(FilmLibrary, AFilmIsFiledUnderTheSortTitleOfItsNfoFile) {
+  add({"Salt (2010).mkv"});
+  auto film = entry_at("Up (2009).mkv", ItemKind::video);
+  Item nfo;
+  nfo.details.film.role = VideoRole::film;
+  nfo.details.tags["titlesort"] = "Balloons";
+  VideoEvidence evidence{film.folder, film.path};
+  evidence.nfo = nfo;
+  film.item.title.clear();
+  film.series = identify_video(evidence, film.item);
+  put({film});
+  EXPECT_EQ(list(View::films), "Up|Salt");
 }
 
 TEST_F(FilmLibrary, ASeriesHasSeasonsPostersAndAnOrderOfEpisodes) {

@@ -135,11 +135,13 @@ TEST(FilmNames, EpisodesAreKnownByTheirNumbersOrTheirFolders) {
 
 TEST(FilmNames, ExtrasAreNoFilms) {
   expect_identified({
-      {"Film-trailer.mp4", "extra: Film-trailer"},
+      {"Film-trailer.mp4", "extra: Film – Trailer"},
+      {"Up (2009)/Up-trailer2.mp4", "extra: Up – Trailer 2"},
+      {"Up (2009)/Kites-behindthescenes.mp4", "extra: Kites – Behind the scenes"},
       {"Extras/Making of.mp4", "extra: Making of"},
-      {"Up (2009)/trailer.mkv", "extra: trailer"},
-      {"Up (2009)/Up.2009.720p.sample.mkv", "extra: Up.2009.720p.sample"},
-      {"Up (2009)/Director-interview.mkv", "extra: Director-interview"},
+      {"Up (2009)/trailer.mkv", "extra: Trailer"},
+      {"Up (2009)/Up.2009.720p.sample.mkv", "extra: Up – Sample"},
+      {"Up (2009)/Director-interview.mkv", "extra: Director – Interview"},
       {"Up (2009)/Shorts/Cloudy.mkv", "extra: Cloudy"},
       {"Up (2009)/Featurettes/Art/Colour.mkv", "extra: Colour"},
       {"Up (2009)/VIDEO_TS/VTS_01_0.VOB", "extra: VTS_01_0"},

@@ -59,7 +59,7 @@ class FilmLibraryTest(FamilySite):
                           for each in film["subtitles"]],
                          [("en", None, True), ("en", True, None), ("en", None, None),
                           ("hi", None, None)])
-        self.assertEqual(sorted(titles(self.view("extras"))), ["Film-trailer", "Making of"])
+        self.assertEqual(sorted(titles(self.view("extras"))), ["Film – Trailer", "Making of"])
         self.assertEqual(titles(self.view("clips")), ["IMG_0001"])
         self.assertEqual(self.view("photos"), [])
         (series,) = self.view("series")

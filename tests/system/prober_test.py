@@ -374,13 +374,25 @@ class ProberTest(unittest.TestCase):
                  "b.tif": tiff(grey, b"\x40" * 12288), "b.dng": tiff(raw, b"\x40" * 12288)}
         when = {"taken": instant("2021-07-03T23:30:00Z"), "offset": 540}
         for name, data in files.items():
-            self.expect(self.put(name, data), width=64, height=96, keywords="Pinhole", **when)
+            self.expect(self.put(name, data), width=64, height=96, keywords="Pinhole",
+                        camera="Pinhole", **when)
             self.thumbnail(name, 32, 48)
         xmp = (b'http://ns.adobe.com/xap/1.0/\0<a xmp:CreateDate="2021-07-04T08:30:00+09:00">'
                b"<dc:subject><rdf:Bag><rdf:li>lake</rdf:li></rdf:Bag></dc:subject></a>")
         self.expect(self.put("c.jpg", with_app1(jpeg, xmp)), keywords="lake", **when)
         no_zone = b"Exif\0\0" + tiff({0x9003: MORNING[0x9003]})
         self.expect(self.put("d.jpg", with_app1(self.get("c.jpg"), no_zone)), **when)
+
+    def test_names_the_camera_of_photos_and_clips(self):
+        jpeg = self.get(self.make(FLAG, "a.jpg")[0])
+        for make, model, camera in [(b"NIKON CORPORATION", b"NIKON D750", "NIKON D750"),
+                                    (b"Apple", b"iPhone 13", "Apple iPhone 13"),
+                                    (b"      ", b"Pixel 7", "Pixel 7")]:
+            exif = b"Exif\0\0" + tiff({271: make, 272: model})
+            self.expect(self.put("b.jpg", with_app1(jpeg, exif)), camera=camera)
+        self.make(FLAG, "-movflags use_metadata_tags -metadata com.apple.quicktime.make=Apple "
+                  "-metadata com.apple.quicktime.model=iPhone a.mov")
+        self.expect("a.mov", camera="Apple iPhone")
 
     def test_prefers_the_front_cover(self):
         back, front = map(self.get, self.make(FLAG, "-s 8x8 a.jpg", "a.png"))

@@ -104,8 +104,14 @@ std::vector<std::string> sound_names(const home::Item& item) {
     const auto name = language != nullptr   ? std::string(language->name)
                       : sound.title.empty() ? "Unknown language"
                                             : sound.title;
-    names.push_back(
-        fmt::format("{} ({}{})", name, sound.is_commentary ? "commentary, " : "", sound.codec));
+    // As in the app, a title or the channels tell two tracks of one language apart.
+    auto note = sound.title == name ? std::string() : sound.title;
+    if (note.empty() && sound.is_commentary) {
+      note = "commentary";
+    } else if (note.empty() && sound.channels > 5) {
+      note = fmt::format("{}.1", sound.channels - 1);
+    }
+    names.push_back(note.empty() ? name : fmt::format("{} ({})", name, note));
   }
   return names;
 }

@@ -58,6 +58,10 @@ ProbeAnswer probe_camera_raw(const ByteSource& file) {
   if (!answer.taken_at_s && raw->other.timestamp > 0) {
     answer.taken_at_s = raw->other.timestamp;
   }
+  // Formats such as CR3 keep the camera's name apart from their EXIF fields.
+  if (raw->idata.model[0] != '\0') {
+    answer.details.tags.emplace("camera", std::string(raw->idata.make) + ' ' + raw->idata.model);
+  }
   return answer;
 }
 

@@ -157,6 +157,9 @@ ProbeAnswer parse_nfo(std::string_view content) {
   answer.kind = ItemKind::video;
   answer.details.year = nfo_year(root);
   answer.keywords = nfo_keywords(root);
+  if (auto sort_title = nfo_field(root, {"sorttitle"}); !sort_title.empty()) {
+    answer.details.tags["titlesort"] = std::move(sort_title);
+  }
   for (const auto* genre : xml_children(root, "genre")) {
     append_distinct(answer.details.genre, "; ", xml_text(genre));
   }

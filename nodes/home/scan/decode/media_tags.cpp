@@ -31,6 +31,8 @@ constexpr std::pair<std::string_view, std::string_view> tag_synonyms[] = {
     {"disc", "discnumber tpos disk wmpartofset"},
     {"compilation", "tcmp cpil wmiscompilation itunescompilation"},
     {"lyrics", "unsyncedlyrics syncedlyrics ©lyr wmlyrics"},
+    {"make", "comapplequicktimemake comandroidmanufacturer"},
+    {"model", "comapplequicktimemodel comandroidmodel"},
     {"originalyear", "wmoriginalreleaseyear"},
     {"stik", "itunesmediatype"},
     {"itunnorm", "itunnorm comment:itunnorm"},
@@ -362,6 +364,18 @@ void MediaTags::settle_opinions(ProbeAnswer& answer) {
        (types != values_.end() && std::ranges::any_of(types->second, names_audiobooks)));
 }
 
+/// Most models repeat their maker, as "NIKON D750" does "NIKON CORPORATION". Both stay keywords.
+void MediaTags::settle_camera() {
+  const auto first_of = [this](const std::string& name) {
+    const auto tag = values_.find(name);
+    return tag == values_.end() || tag->second.empty() ? std::string() : tag->second.front();
+  };
+  const auto make = first_of("make");
+  const auto model = first_of("model");
+  const bool repeats = ascii_lower(model).starts_with(ascii_lower(make.substr(0, make.find(' '))));
+  set("camera", repeats ? model : std::string(ascii_trim(make + ' ' + model)));
+}
+
 /// A single chapter divides nothing.
 void MediaTags::take_chapters(ProbeAnswer& answer) {
   auto& chapters = answer.details.chapters;
@@ -401,6 +415,7 @@ void MediaTags::fill(ProbeAnswer& answer) && {
   settle_dates(answer);
   settle_loudness();
   settle_works();
+  settle_camera();
   settle_opinions(answer);
   take_chapters(answer);
   auto lyrics = words_of_lyrics(take_lyrics());

@@ -37,6 +37,7 @@ class MediaTags final {
   void settle_dates(ProbeAnswer& answer);
   void settle_loudness();
   void settle_works();
+  void settle_camera();
   void settle_opinions(ProbeAnswer& answer);
   void take_chapters(ProbeAnswer& answer);
 

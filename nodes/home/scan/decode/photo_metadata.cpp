@@ -154,7 +154,9 @@ int read_photo_metadata(const ByteSource& exif, std::string_view xmp, ProbeAnswe
   offer(exif_modified, exif_modified_offset);
 
   MediaTags tags;
-  for (const auto tag : {exif_description, exif_make, exif_model, exif_artist}) {
+  tags.add("make", fields.text(exif_make));
+  tags.add("model", fields.text(exif_model));
+  for (const auto tag : {exif_description, exif_artist}) {
     tags.add("keywords", fields.text(tag));
   }
   for (std::uint64_t tag = exif_windows_title; tag <= exif_windows_subject; ++tag) {

@@ -26,6 +26,11 @@ TEST(NfoFile, GivesAFilmsFacts) {
   EXPECT_EQ(film.keywords, "Deserts; Ann Lee");
 }
 
+TEST(NfoFile, GivesASortTitle) {
+  const auto film = parse_nfo("<movie><title>Up</title><sorttitle>Balloons</sorttitle></movie>");
+  EXPECT_EQ(film.details.tags.at("titlesort"), "Balloons");
+}
+
 TEST(NfoFile, MayHoldSeveralEpisodes) {
   const auto both = parse_nfo(
       "<episodedetails><title>A</title><showtitle>Sea</showtitle><season>0</season>"
