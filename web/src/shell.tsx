@@ -1,12 +1,12 @@
 // The frame around the screens of a person who is signed in.
 
-import { mdiBookshelf, mdiCog, mdiHome, mdiImage, mdiMagnify, mdiMovieOpen } from "@mdi/js";
+import { mdiCog, mdiHome, mdiImage, mdiMagnify, mdiMovieOpen, mdiMusic } from "@mdi/js";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { messageOf } from "./api/client";
 import { homeName } from "./lib/format";
 import { PlayerBar } from "./player/controls";
 import { ItemScreen } from "./screens/item";
-import { HomeChooser, LibraryScreen, PlaceScreen, StartScreen } from "./screens/lists";
+import { HomeChooser, MusicScreen, PlaceScreen, StartScreen } from "./screens/lists";
 import { SongsScreen } from "./screens/music";
 import { PhotosScreen } from "./screens/photos";
 import { places } from "./screens/places";
@@ -42,7 +42,7 @@ function Screen() {
   if (name === "renderer") return <RendererScreen id={id ?? "current"} />;
   if (!homeId.value) return <NoHome />;
   if (name === "" || name === "signin") return <StartScreen />;
-  if (name === "library") return <LibraryScreen />;
+  if (name === "music" || name === "library") return <MusicScreen />;
   if (name === "search") return id ? <FoundScreen view={id} /> : <SearchScreen />;
   if (name === "photos") return <PhotosScreen />;
   if (id && (name === "top" || name === "similar"))
@@ -60,13 +60,6 @@ function Screen() {
   );
 }
 
-/** The tab of a phone that leads to the screen `name`. */
-function phoneTabOf(name: string): string | undefined {
-  const place = places.find((one) => one.name === name);
-  if (place?.isVideo) return "films";
-  return place && name !== "photos" ? "library" : undefined;
-}
-
 function Tab({
   name,
   title,
@@ -79,7 +72,8 @@ function Tab({
   class?: string;
 }) {
   const here = route.value.parts[0] ?? "";
-  const isBelow = rest.class === "narrow-only" && name === phoneTabOf(here);
+  const isBelow =
+    rest.class === "narrow-only" && name === places.find((one) => one.name === here)?.tab;
   return (
     <a
       class={rest.class}
@@ -105,7 +99,7 @@ function Navigation() {
       </div>
       <Tab name="" title="Home" icon={mdiHome} />
       <Tab name="search" title="Search" icon={mdiMagnify} />
-      <Tab name="library" title="Library" icon={mdiBookshelf} class="narrow-only" />
+      <Tab name="music" title="Music" icon={mdiMusic} class="narrow-only" />
       <Tab name="films" title="Films" icon={mdiMovieOpen} class="narrow-only" />
       <Tab name="photos" title="Photos" icon={mdiImage} class="narrow-only" />
       <div class="wide-only places">

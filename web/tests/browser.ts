@@ -18,6 +18,7 @@ type SiteKey =
   | "pairingLog"
   | "invitation"
   | "media"
+  | "later"
   | "data";
 export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKey, string>;
 
@@ -138,7 +139,7 @@ async function findings(page: Page): Promise<string[]> {
     const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
       resultTypes: ["violations"],
       preload: false,
-      rules: { "target-size": { enabled: true } },
+      rules: { "target-size": { enabled: true }, "label-content-name-mismatch": { enabled: true } },
     });
     return violations.flatMap(({ id, nodes }) =>
       nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`),

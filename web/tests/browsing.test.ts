@@ -65,7 +65,7 @@ test("Chromium finds nothing wrong with the manifest and its icons", async () =>
 test("the lists are accessible", async () => {
   await inspect(page, "start");
   for (const name of [
-    "Library",
+    "Music",
     "Albums",
     "Artists",
     "Tracks",

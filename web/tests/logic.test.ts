@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { namesMonth } from "../src/lib/format";
 import { movementTitle, taggedDate, workAt } from "../src/lib/music";
 import { pathName, rate, roundTrip } from "../src/lib/path";
 import { isWatchedAt, resumePlace } from "../src/lib/progress";
@@ -204,4 +205,19 @@ test("zooming keeps the spot under the finger, and the picture in its frame", ()
   assert.deepEqual(change(2), { scale: 2, x: -100, y: 0 });
   assert.deepEqual(change(2, { x: 900, y: 300 }), { scale: 2, x: 200, y: 0 });
   assert.deepEqual([change(0.1).scale, change(99).scale], [1, 20]);
+});
+
+test("a month is named by its year, its name or both, as people type them", () => {
+  for (const words of [
+    "August 2023",
+    "2023 aug",
+    "AUGUST",
+    "2023",
+    "2023-08",
+    "8/2023",
+    "Aug. 2023",
+  ])
+    assert.ok(namesMonth(words, "2023-08"), words);
+  for (const words of ["August 2022", "July 2023", "au", "8", "202", "August Rush", "!!!", ""])
+    assert.ok(!namesMonth(words, "2023-08"), words);
 });

@@ -1,5 +1,6 @@
 // Reads a home's library, or the part of it that a share link opens.
 
+import { listed, monthName } from "../lib/format";
 import { get, withQuery, type Query } from "./client";
 import type { Item, Page } from "./types";
 
@@ -38,16 +39,22 @@ export function topOf({ home, id }: Pick<Item, "home" | "id">): Listing {
   return { home, view: "top", like: id };
 }
 
+/** An item of the API as the app shows it. */
+export function itemOf(home: string, item: Omit<Item, "home">): Item {
+  const month = item.collection === "month" && { month: item.title, title: monthName(item.title) };
+  return { ...item, home, artist: listed(item.artist), genre: listed(item.genre), ...month };
+}
+
 export async function fetchPage(listing: Listing, paging: Query): Promise<Page> {
   const { home, view, parent, words, sort, like, seed } = listing;
   const route = words ? "search" : view ? `views/${view}` : "items";
   const query = { parent, sort, like, seed, ...(words && { q: words, view }), ...paging };
   const page = await get<Page>(withQuery(`${homePath(home)}/${route}`, query));
-  return { ...page, items: page.items.map((item) => ({ ...item, home })) };
+  return { ...page, items: page.items.map((item) => itemOf(home, item)) };
 }
 
 export async function fetchItem(home: string, id: string): Promise<Item> {
-  return { ...(await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`)), home };
+  return itemOf(home, await get<Item>(`${homePath(home)}/items/${encodeURIComponent(id)}`));
 }
 
 /** The folders above an item, from the top. */
@@ -91,28 +98,6 @@ export async function fetchFiles(
     cursor = next;
   } while (cursor && files.length < most);
   return files.slice(0, most);
-}
-
-const searchedFoldersMax = 12;
-
-/**
- * Whether there is music in or below a container. Of a large tree only the beginning is read, and
- * it counts as music unless that has photos or films.
- */
-export async function mayHoldMusic(container: Item): Promise<boolean> {
-  const waiting = [container];
-  let hasOtherFiles = false;
-  for (let searched = 0; searched < searchedFoldersMax; searched += 1) {
-    const folder = waiting.shift();
-    if (!folder) return false;
-    const { items } = await fetchPage(childrenOf(folder), { limit: 100 });
-    if (items.some(({ kind }) => kind === "audio")) return true;
-    const folders = items.filter(({ kind }) => kind === "container");
-    hasOtherFiles ||= folders.length < items.length;
-    // The order alternates, so that neither a wide tree nor a deep branch uses up the search.
-    waiting.splice(searched % 2 === 0 ? 0 : waiting.length, 0, ...folders);
-  }
-  return waiting.length > 0 && !hasOtherFiles;
 }
 
 /** The URL of a picture of at least `size` pixels. Few sizes are used, so that caches hit. */

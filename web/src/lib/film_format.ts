@@ -12,9 +12,27 @@ function languageOf({ language, languageTag = language }: PictureSubtitle): stri
 }
 
 const layouts: Record<number, string> = { 1: "Mono", 2: "Stereo", 6: "5.1", 8: "7.1" };
-const codecs: Record<string, string> = { ac3: "AC-3", eac3: "E-AC-3", h264: "H.264" };
+const codecs: Record<string, string> = {
+  ac3: "AC-3",
+  eac3: "E-AC-3",
+  h264: "H.264",
+  mpeg1video: "MPEG-1",
+  mpeg2video: "MPEG-2",
+  mpeg4: "MPEG-4",
+  msmpeg4v3: "MPEG-4",
+  dvvideo: "DV",
+  vc1: "VC-1",
+  prores: "ProRes",
+  truehd: "TrueHD",
+  opus: "Opus",
+  vorbis: "Vorbis",
+  wmav2: "WMA",
+  wmapro: "WMA Pro",
+};
 
-export const codecName = (codec = ""): string => codecs[codec] ?? codec.toUpperCase();
+/** FFmpeg's names carry details after a "_", as in "pcm_s16le". */
+export const codecName = (codec = ""): string =>
+  codecs[codec] ?? codec.replace(/_.*/, "").toUpperCase();
 
 /** The name of a track, and what tells it from others of that name. */
 export type TrackName = [name: string, detail: string];

@@ -40,11 +40,31 @@ export function takenAt(item: Item): string {
 }
 
 /** "2024-07" as "July 2024". */
-export function monthName(title: string): string {
+export function monthName(title: string, locale?: string): string {
   const date = new Date(`${title}-01T00:00:00Z`);
   if (Number.isNaN(date.getTime())) return title;
-  return date.toLocaleDateString(undefined, { month: "long", year: "numeric", timeZone: "UTC" });
+  return date.toLocaleDateString(locale, { month: "long", year: "numeric", timeZone: "UTC" });
 }
+
+/** Whether each word begins the month's name, in English or the browser's language, or is its year. */
+export function namesMonth(words: string, month: string): boolean {
+  const split = (text: string) =>
+    text
+      .normalize("NFD")
+      .replace(/\p{M}/gu, "")
+      .toLowerCase()
+      .match(/\p{L}+|\d+/gu) ?? [];
+  const own = split(`${monthName(month)} ${monthName(month, "en")} ${month}`);
+  const fits = (word: string) =>
+    own.some((one) =>
+      /\d/.test(word) ? +one === +word : one === word || (word.length > 2 && one.startsWith(word)),
+    );
+  const typed = split(words);
+  return typed.every(fits) && typed.some((word) => word.length > 2);
+}
+
+/** The API joins the values of a tag with "; ". */
+export const listed = (values?: string) => values?.replace(/; /g, ", ");
 
 export function facts(...parts: (string | number | false | undefined)[]): string {
   return parts.filter(Boolean).join(" · ");
@@ -84,6 +104,8 @@ export function about(item: Item): string {
     case "artist":
     case "genre":
       return count(children, "album");
+    case "month":
+      return count(children, "photo");
     case "series":
       return facts(item.year, count(item.episodeCount ?? 0, "episode"));
     case "season":

@@ -13,7 +13,7 @@ import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
 import { childrenOf, fetchAll, fetchFiles, homePath } from "../api/library";
 import type { Item, Link, PlaylistExport, Renderers } from "../api/types";
-import { bytes, count, length, when } from "../lib/format";
+import { bytes, count, length, listed, takenAt, when } from "../lib/format";
 import { creditsOf } from "../lib/music";
 import { reachOf } from "../lib/reach";
 import { saveText, saveUrl } from "../lib/save";
@@ -116,16 +116,33 @@ export function shareLink(item: Item): void {
   void openDialog(() => <NewLink item={item} />);
 }
 
-/** "original_artist" as "Original artist". */
-const tagLabel = (name: string) => name.charAt(0).toUpperCase() + name.slice(1).replace(/_/g, " ");
+/** Picard's names run their words together, as in "albumartistsort". */
+function tagLabel(name: string): string {
+  const words = name
+    .replace(
+      /^(album|catalog|disc|dj|movement|original|release|show|title|total)(?=[a-z]{2})/,
+      "$1 ",
+    )
+    .replace(/(album|release)(artist|group|track)/, "$1 $2")
+    .replace(/_?id$/, " ID")
+    .replace(/sort$/, " (for sorting)")
+    .replace(/[_ ]+/g, " ")
+    .replace(/^(bpm|isrc|dj)\b/, (short) => short.toUpperCase())
+    .replace("musicbrainz", "MusicBrainz")
+    .replace("replaygain", "ReplayGain");
+  return words.charAt(0).toUpperCase() + words.slice(1);
+}
 
 export function showDetails(item: Item): void {
+  const tags = Object.entries(item.tags ?? {});
   const rows = [
+    ["Taken", takenAt(item)],
     ["Artist", item.artist],
     ["Album", item.album],
     ["Genre", item.genre],
-    ["Year", item.year],
-    ...Object.entries(item.tags ?? {}).map(([name, text]) => [tagLabel(name), text]),
+    ["Year", !item.takenAt && item.year],
+    ...tags.map(([name, text]) => [tagLabel(name), name === "comment" ? text : listed(text)]),
+    ["Picture", item.width && `${item.width} × ${item.height}`],
     ["Length", length(item.durationMs)],
     ["File", item.fileName],
     ["Size", bytes(item.size ?? 0)],

@@ -7,6 +7,7 @@ import { about, clock } from "../lib/format";
 import { playFrom } from "../player/commands";
 import { current } from "../player/player";
 import { attempt } from "../state/notices";
+import { useKeptScroll } from "../state/router";
 import { hrefOf } from "../state/session";
 import { Icon } from "../ui/controls";
 import { EditableRow } from "../ui/row_editor";
@@ -124,20 +125,22 @@ export function Tile({ item, list, index }: { item: Item; list: Sequence; index:
       </a>
     );
   }
+  const time = item.kind === "video" && clock((item.durationMs ?? 0) / 1000);
+  const name = time ? `${item.title}, Clip, ${time}` : label;
   return (
-    <button type="button" class="tile" aria-label={label} onClick={() => openViewer(list, index)}>
+    <button type="button" class="tile" aria-label={name} onClick={() => openViewer(list, index)}>
       {cover}
       {item.motionId && <Icon path={mdiMotionPlayOutline} />}
-      {item.kind === "video" && <span class="length">{clock((item.durationMs ?? 0) / 1000)}</span>}
+      {time && <span class="length">{time}</span>}
     </button>
   );
 }
 
 export const layouts = {
   rows: { shape: rows, Cell: Row },
-  cards: { shape: tiles(11, 1, 3.5), Cell: Card },
-  films: { shape: tiles(16, 16 / 9, 4), Cell: Card },
-  posters: { shape: tiles(9.5, 2 / 3, 3.5), Cell: Card },
+  cards: { shape: tiles(11, 1, 4.25), Cell: Card },
+  films: { shape: tiles(16, 16 / 9, 4.75), Cell: Card },
+  posters: { shape: tiles(9.5, 2 / 3, 4.25), Cell: Card },
   tiles: { shape: tiles(9, 1, 0), Cell: Tile },
 };
 
@@ -148,7 +151,7 @@ interface ItemsProps {
   layout: Layout;
   within?: Item;
   emptyIcon: string;
-  emptyText: string;
+  emptyText: ComponentChildren;
 }
 
 export function Items({ list, layout, within, emptyIcon, emptyText }: ItemsProps) {
@@ -238,23 +241,29 @@ export function FirstRows({ title, list, more, only }: FirstRowsProps) {
 
 const shelfLength = 14;
 
+export function CardRow({ list, length }: { list: PagedList; length: number }) {
+  const items = Array.from({ length }, (_, index) => list.at(index));
+  return (
+    <ul ref={useKeptScroll<HTMLUListElement>(JSON.stringify(list.listing))}>
+      {items.map(
+        (item, index) =>
+          item && (
+            <li key={item.id}>
+              <Card item={item} list={list} index={index} />
+            </li>
+          ),
+      )}
+    </ul>
+  );
+}
+
 /** The first entries of a list, side by side. An empty list shows nothing. */
 export function Shelf({ title, list, more }: { title: string; list: PagedList; more: string }) {
   if (!list.total) return null;
-  const items = Array.from({ length: shelfLength }, (_, index) => list.at(index));
   return (
     <section class="shelf">
       <SectionHead title={title} more={more} />
-      <ul>
-        {items.map(
-          (item, index) =>
-            item && (
-              <li key={item.id}>
-                <Card item={item} list={list} index={index} />
-              </li>
-            ),
-        )}
-      </ul>
+      <CardRow list={list} length={shelfLength} />
     </section>
   );
 }

@@ -33,7 +33,7 @@ import type { Item } from "../api/types";
 import { creditsOf } from "../lib/music";
 import { enqueue, playMix } from "../player/commands";
 import { tell } from "../state/notices";
-import { back, go } from "../state/router";
+import { back, go, route } from "../state/router";
 import { can, canPlayOn, hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
 import { askName, closeDialogs, confirm, openMenu, type Choice } from "../ui/dialog";
@@ -45,7 +45,14 @@ import {
   setWatched,
   toggleFavourite,
 } from "./changes";
-import { isFeature, isShow } from "./cover";
+import {
+  isPlayable,
+  knownContents,
+  searchContents,
+  unknownContents,
+  type Contents,
+} from "./contents";
+import { isFeature } from "./cover";
 import { moveEntry, removeEntries } from "./playlist_edits";
 import { askRating } from "./rating";
 
@@ -90,11 +97,11 @@ function playlistChoices({ home, id, title }: Item): Choice[] {
   ];
 }
 
-function mixChoices(item: Item): Choice[] {
+function mixChoices(item: Item, hasMusic: boolean): Choice[] {
   const isMusic =
     item.kind === "audio" ||
     ["album", "artist", "genre", "playlist"].includes(item.collection ?? "");
-  if (!isMusic || item.audiobook || linkSecret) return [];
+  if (!isMusic || !hasMusic || item.audiobook || linkSecret) return [];
   const showSimilar = () => {
     closeDialogs();
     go(hrefOf(item, "similar"));
@@ -127,8 +134,10 @@ function progressChoices(item: Item): (Choice | false)[] {
   ];
 }
 
-function openItemMenu(item: Item, place?: Place): void {
-  const hasMusic = item.kind === "audio" || (item.kind === "container" && !isShow(item));
+function openItemMenu(item: Item, { hasMusic }: Contents, place?: Place): void {
+  const hasFiles =
+    isPlayable(item) && !(item.collection?.startsWith("playlist") && !item.childCount);
+  const isElsewhere = (id?: string) => !linkSecret && !!id && route.value.parts[1] !== id;
   const isOwn = !linkSecret;
   const goTo =
     (id = "") =>
@@ -154,27 +163,29 @@ function openItemMenu(item: Item, place?: Place): void {
     hasMusic && { text: "Add to queue", icon: mdiTrayPlus, run: () => enqueue(item, "last") },
     isOwn &&
       hasMusic && { text: "Add to playlist", icon: mdiPlaylistPlus, run: open("addToPlaylist") },
-    ...mixChoices(item),
+    ...mixChoices(item, hasMusic),
     isOwn && favourite,
     isOwn && { text: "Rate", icon: mdiStarOutline, run: () => askRating(item) },
     ...inPlaylist,
-    isOwn &&
-      item.seriesId && {
-        text: "Go to series",
-        icon: mdiTelevisionClassic,
-        run: goTo(item.seriesId),
-      },
-    isOwn && item.albumId && { text: "Go to album", icon: mdiAlbum, run: goTo(item.albumId) },
-    isOwn &&
-      item.artistId && { text: "Go to artist", icon: mdiAccountMusic, run: goTo(item.artistId) },
+    isElsewhere(item.seriesId) && {
+      text: "Go to series",
+      icon: mdiTelevisionClassic,
+      run: goTo(item.seriesId),
+    },
+    isElsewhere(item.albumId) && { text: "Go to album", icon: mdiAlbum, run: goTo(item.albumId) },
+    isElsewhere(item.artistId) && {
+      text: "Go to artist",
+      icon: mdiAccountMusic,
+      run: goTo(item.artistId),
+    },
     creditsOf(item).length > 1 && {
       text: "Credits",
       icon: mdiAccountGroup,
       run: async () => (await dialogs()).showCredits(item),
     },
-    canPlayOn() && { text: "Play on …", icon: mdiCast, run: open("playOn") },
+    hasFiles && canPlayOn() && { text: "Play on …", icon: mdiCast, run: open("playOn") },
     can("links") && { text: "Share a link", icon: mdiLinkVariant, run: open("shareLink") },
-    { text: "Download", icon: mdiDownload, run: open("download") },
+    hasFiles && { text: "Download", icon: mdiDownload, run: open("download") },
     isOwn && isPlaylist && { text: "Export as M3U", icon: mdiExport, run: open("exportM3u") },
     item.kind !== "container" && {
       text: "Details",
@@ -185,9 +196,22 @@ function openItemMenu(item: Item, place?: Place): void {
   ]);
 }
 
-export function MoreButton({ item, place }: { item: Item; place?: Place }) {
+interface MoreProps {
+  item: Item;
+  place?: Place;
+  /** Saves the search, if the screen knows them already. */
+  contents?: Contents;
+}
+
+export function MoreButton({ item, place, contents }: MoreProps) {
   if (item.missing && (linkSecret || (!place && !isFavourite(item)))) return null;
-  const open = () => openItemMenu(item, place);
+  const search = async () => {
+    const asked = route.value;
+    const found = await searchContents(item).catch(() => unknownContents);
+    if (route.value === asked) openItemMenu(item, found, place);
+  };
+  const known = contents ?? knownContents(item);
+  const open = () => (known ? openItemMenu(item, known, place) : search());
   return <Button icon={mdiDotsVertical} label={`More for ${item.title}`} onClick={open} />;
 }
 

@@ -20,6 +20,19 @@ export interface Sequence {
   /** Fetches what is missing from `first` to `last`, and gives up what was wanted before. */
   want(first: number, last: number): void;
   refresh(): void;
+  /** Up to `most` items from `first` on, whether they are near the screen or not. */
+  fetchFrom(first: number, most: number): Promise<Item[]>;
+}
+
+export function sequenceOf(items: Item[]): Sequence {
+  return {
+    total: items.length,
+    error: undefined,
+    at: (index) => items[index],
+    want: () => {},
+    refresh: () => {},
+    fetchFrom: (first, most) => Promise.resolve(items.slice(first, first + most)),
+  };
 }
 
 export class PagedList implements Sequence {
@@ -76,12 +89,16 @@ export class PagedList implements Sequence {
     this.fetchWanted();
   }
 
+  fetchFrom(first: number, most: number): Promise<Item[]> {
+    return fetchAll(this.listing, most, first);
+  }
+
   /** The items at `indices`, which ascend. Those that were never on the screen are fetched. */
   async pick(indices: number[]): Promise<Item[]> {
     const unknown = indices.filter((index) => !this.at(index));
     const fetched = new Map<number, Item>();
     for (const offset of unknown) {
-      const run = fetched.has(offset) ? [] : await fetchAll(this.listing, 500, offset);
+      const run = fetched.has(offset) ? [] : await this.fetchFrom(offset, 500);
       run.forEach((item, at) => fetched.set(offset + at, item));
     }
     const items = indices.flatMap((index) => this.at(index) ?? fetched.get(index) ?? []);

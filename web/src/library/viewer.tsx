@@ -1,4 +1,5 @@
-// The photo viewer: one picture of a list at a time, with swipes, arrow keys and zoom.
+// The photo viewer: one picture of a list at a time, with swipes, arrow keys, zoom and a slide
+// show.
 
 import {
   mdiChevronLeft,
@@ -7,6 +8,8 @@ import {
   mdiMagnifyMinusOutline,
   mdiMagnifyPlusOutline,
   mdiMotionPlayOutline,
+  mdiPause,
+  mdiPlay,
 } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
@@ -17,11 +20,12 @@ import { facts, takenAt } from "../lib/format";
 import { diagnose } from "../player/diagnosis";
 import { unlockVideo } from "../player/film_element";
 import { Button } from "../ui/controls";
-import { Dialog, openDialog } from "../ui/dialog";
+import { Dialog, openDialog, useIsTopmost } from "../ui/dialog";
 import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
 import { FavouriteButton, MoreButton } from "./menu";
 import type { Sequence } from "./paged_list";
+import { useSlideShow } from "./slide_show";
 import { useZoom, type Zoom } from "./zoom";
 
 const Clip = lazy(async () => (await import("../player/film_stage")).Clip);
@@ -34,7 +38,8 @@ function largeUrl(item: Item): string | undefined {
   return isSmall || item.mime === "image/gif" ? item.mediaUrl : pictureUrl(item, 2048);
 }
 
-export function Picture({ item }: { item: Item }) {
+/** `onSettled` is called when the picture has come, or cannot come. */
+export function Picture({ item, onSettled }: { item: Item; onSettled?: () => void }) {
   const [url, setUrl] = useState(largeUrl(item));
   const [error, setError] = useState<unknown>();
   const [isLoaded, setLoaded] = useState(false);
@@ -43,6 +48,7 @@ export function Picture({ item }: { item: Item }) {
     if (found.verdict === "renewed" && largeUrl(found.item) !== url) setUrl(largeUrl(found.item));
     else setError("error" in found ? found.error : "This browser cannot show the picture.");
   };
+  useEffect(() => void ((isLoaded || error) && onSettled?.()), [isLoaded, error]);
   if (error) return <Failure error={error} retry={() => setError(undefined)} />;
   return (
     <>
@@ -82,8 +88,14 @@ function FullPicture({ item }: { item: Item }) {
   );
 }
 
+interface SlideProps {
+  item: Item;
+  zoom: Zoom;
+  show: ReturnType<typeof useSlideShow>;
+}
+
 /** A Live Photo moves once without sound, and with sound when its button is pressed. */
-function Photo({ item, zoom: { scale, x, y } }: { item: Item; zoom: Zoom }) {
+function Photo({ item, zoom: { scale, x, y }, show }: SlideProps) {
   const [motion, setMotion] = useState<"silent" | "loud" | undefined>(
     matchMedia("(prefers-reduced-motion: reduce)").matches ? undefined : "silent",
   );
@@ -94,7 +106,7 @@ function Photo({ item, zoom: { scale, x, y } }: { item: Item; zoom: Zoom }) {
   return (
     <>
       <div class="canvas" style={{ transform: `translate(${x}px, ${y}px) scale(${scale})` }}>
-        <Picture item={item} />
+        <Picture item={item} onSettled={show.onSettled} />
         {scale > 1 && <FullPicture item={item} />}
         {item.motionId && motion && (
           <Motion
@@ -114,68 +126,50 @@ function Photo({ item, zoom: { scale, x, y } }: { item: Item; zoom: Zoom }) {
   );
 }
 
-function Slide({ item, zoom }: { item: Item; zoom: Zoom }) {
+function Slide({ item, zoom, show }: SlideProps) {
   if (item.missing) return <Failure error="This file is missing from the library." />;
-  if (item.kind === "image") return <Photo item={item} zoom={zoom} />;
-  return item.kind === "video" ? <Clip item={item} /> : <Cover item={item} size={800} />;
+  if (item.kind === "image") return <Photo item={item} zoom={zoom} show={show} />;
+  if (item.kind !== "video") return <Cover item={item} size={800} />;
+  return <Clip item={item} onEnded={show.onEnded} onFailed={show.onSettled} />;
 }
 
 interface ViewerProps {
   list: Sequence;
   first: number;
+  isShow: boolean;
   onTurn: (index: number) => void;
   close: () => void;
 }
 
-function Viewer({ list, first, onTurn, close }: ViewerProps) {
-  const [wanted, setWanted] = useState(first);
-  const total = list.total ?? 0;
-  // The list can shrink, as the favourites do when a photo is unmarked.
-  const index = Math.min(wanted, total - 1);
-  useEffect(() => void (total === 0 && close()), [total]);
-  const [item, next] = [list.at(index), list.at(index + 1)];
-  const step = (by: number) => setWanted(Math.max(0, Math.min(total - 1, index + by)));
-  useEffect(() => list.want(Math.max(0, index - 2), Math.min(total - 1, index + 2)));
-  useEffect(() => {
-    if (next?.kind === "image") new Image().src = largeUrl(next) ?? "";
-  }, [next?.id]);
-  useLayoutEffect(() => onTurn(index), [index]);
-  const size = item?.kind === "image" ? { x: item.width ?? 1, y: item.height ?? 1 } : undefined;
-  const { zoom, handlers, change, toggle } = useZoom(index, size, step);
-  const onKeyDown = ({ key, ctrlKey, metaKey }: KeyboardEvent) => {
-    if (ctrlKey || metaKey) return;
-    step({ ArrowLeft: -1, ArrowRight: 1, Home: -total, End: total }[key] ?? 0);
-    const factor = { "+": 1.5, "=": 1.5, "-": 1 / 1.5 }[key];
-    if (factor) change(factor);
-  };
+interface CaptionProps {
+  item?: Item;
+  index: number;
+  total: number;
+  /** A screen reader must not talk all through a slide show. */
+  isQuiet: boolean;
+}
+
+function Caption({ item, index, total, isQuiet }: CaptionProps) {
+  const place = `${(index + 1).toLocaleString()} of ${total.toLocaleString()}`;
   return (
-    <Dialog title="Photo viewer" class="viewer" onKeyDown={onKeyDown}>
-      <div class="viewer-bar">
-        <Button icon={mdiClose} label="Close" onClick={close} />
-        <span class="words" aria-live="polite">
-          <span class="title">{item?.title}</span>
-          <span class="about">
-            {facts(
-              `${(index + 1).toLocaleString()} of ${total.toLocaleString()}`,
-              item && takenAt(item),
-            )}
-          </span>
-        </span>
-        {size && (
-          <Button
-            icon={zoom.scale > 1 ? mdiMagnifyMinusOutline : mdiMagnifyPlusOutline}
-            label={zoom.scale > 1 ? "Zoom out" : "Zoom in"}
-            onClick={toggle}
-          />
-        )}
-        {item && <FavouriteButton item={item} />}
-        {item && <MoreButton item={item} />}
-      </div>
-      <div class="slide" {...handlers}>
-        {item && <Slide key={item.id} item={item} zoom={zoom} />}
-        {!item &&
-          (list.error ? <Failure error={list.error} retry={() => list.refresh()} /> : <Loading />)}
-      </div>
+    <span class="words" aria-live={isQuiet ? "off" : "polite"}>
+      <span class="title">{item?.title}</span>
+      <span class="about">{facts(place, item && takenAt(item))}</span>
+    </span>
+  );
+}
+
+function Turns({
+  index,
+  total,
+  step,
+}: {
+  index: number;
+  total: number;
+  step: (by: number) => void;
+}) {
+  return (
+    <>
       <Button
         icon={mdiChevronLeft}
         label="Previous photo"
@@ -190,6 +184,87 @@ function Viewer({ list, first, onTurn, close }: ViewerProps) {
         disabled={index === total - 1}
         onClick={() => step(1)}
       />
+    </>
+  );
+}
+
+/** The viewer's place in its list. It fetches what comes next. */
+function usePlace({ list, first, onTurn, close }: ViewerProps) {
+  const [wanted, setWanted] = useState(first);
+  const total = list.total ?? 0;
+  // The list can shrink, as the favourites do when a photo is unmarked.
+  const index = Math.min(wanted, total - 1);
+  useEffect(() => void (total === 0 && close()), [total]);
+  const [item, next] = [list.at(index), list.at(index + 1)];
+  const step = (by: number) => setWanted(Math.max(0, Math.min(total - 1, index + by)));
+  useEffect(() => list.want(Math.max(0, index - 2), Math.min(total - 1, index + 2)));
+  useEffect(() => {
+    if (next?.kind === "image") new Image().src = largeUrl(next) ?? "";
+  }, [next?.id]);
+  useLayoutEffect(() => onTurn(index), [index]);
+  return { index, total, item, step };
+}
+
+function Viewer(props: ViewerProps) {
+  const { list, close } = props;
+  const { index, total, item, step } = usePlace(props);
+  const size = item?.kind === "image" ? { x: item.width ?? 1, y: item.height ?? 1 } : undefined;
+  const { zoom, handlers, change, toggle } = useZoom(index, size, step);
+  const isTopmost = useIsTopmost();
+  const show = useSlideShow({
+    index,
+    item,
+    isLast: index === total - 1,
+    isHeld: zoom.scale > 1 || !isTopmost,
+    startsAtOnce: props.isShow,
+    next: () => step(1),
+  });
+  const onKeyDown = (event: KeyboardEvent) => {
+    const { key, ctrlKey, metaKey } = event;
+    if (ctrlKey || metaKey) return;
+    if (key === " " && show.isOn) {
+      event.preventDefault();
+      event.stopPropagation();
+      show.toggle();
+    }
+    step({ ArrowLeft: -1, ArrowRight: 1, Home: -total, End: total }[key] ?? 0);
+    const factor = { "+": 1.5, "=": 1.5, "-": 1 / 1.5 }[key];
+    if (factor) change(factor);
+  };
+  return (
+    <Dialog
+      title="Photo viewer"
+      class={show.isBare ? "viewer bare" : "viewer"}
+      onKeyDown={onKeyDown}
+    >
+      <div class="viewer-bar">
+        <Button icon={mdiClose} label="Close" onClick={close} />
+        <Caption item={item} index={index} total={total} isQuiet={show.isOn} />
+        {size && (
+          <Button
+            icon={zoom.scale > 1 ? mdiMagnifyMinusOutline : mdiMagnifyPlusOutline}
+            label={zoom.scale > 1 ? "Zoom out" : "Zoom in"}
+            onClick={toggle}
+          />
+        )}
+        {item && <FavouriteButton item={item} />}
+        {item && <MoreButton item={item} />}
+      </div>
+      <div class="slide" {...handlers}>
+        {item && <Slide key={`${index} ${item.id}`} item={item} zoom={zoom} show={show} />}
+        {!item &&
+          (list.error ? <Failure error={list.error} retry={() => list.refresh()} /> : <Loading />)}
+      </div>
+      <Turns index={index} total={total} step={step} />
+      {total > 1 && (
+        <Button
+          icon={show.isOn ? mdiPause : mdiPlay}
+          label={show.isOn ? "Pause the slide show" : "Start the slide show"}
+          class="turn middle"
+          disabled={!show.isOn && index === total - 1}
+          onClick={show.toggle}
+        />
+      )}
     </Dialog>
   );
 }
@@ -201,10 +276,16 @@ export function lastSeenIn(list: Sequence): { index: number } | undefined {
   return lastSeen.value?.list === list ? lastSeen.value : undefined;
 }
 
-export function openViewer(list: Sequence, first: number): void {
+export function openViewer(list: Sequence, first: number, isShow = false): void {
   const seen = { list, index: first };
   unlockVideo();
   void openDialog((close) => (
-    <Viewer list={list} first={first} onTurn={(index) => void (seen.index = index)} close={close} />
+    <Viewer
+      list={list}
+      first={first}
+      isShow={isShow}
+      onTurn={(index) => void (seen.index = index)}
+      close={close}
+    />
   )).then(() => seen.index >= 0 && (lastSeen.value = seen));
 }

@@ -49,12 +49,20 @@ export function Trouble({ film }: { film: Film }) {
   return delay ? <Loading text={`${delay.message} Trying again …`} /> : null;
 }
 
+interface ClipProps {
+  item: Item;
+  onEnded: () => void;
+  onFailed: () => void;
+}
+
 /** A video in the photo viewer. */
-export function Clip({ item }: { item: Item }) {
+export function Clip({ item, onEnded, onFailed }: ClipProps) {
   const { stage, film } = useFilm(item, { hasControls: true });
+  const { error } = film.status.value;
+  useEffect(() => void (error && onFailed()), [error]);
   return (
     <>
-      <div class="stage" ref={stage} />
+      <div class="stage" ref={stage} onEndedCapture={onEnded} />
       <Trouble film={film} />
     </>
   );

@@ -11,12 +11,12 @@ import { bytes, clock, count, episodeNumber, facts, length } from "../lib/format
 import { useLoad, type Load } from "../lib/use_load";
 import { isWatched, setWatched } from "../library/changes";
 import { Cover } from "../library/cover";
-import { Card } from "../library/items";
+import { CardRow } from "../library/items";
 import { FavouriteButton, MoreButton } from "../library/menu";
 import { useList } from "../library/paged_list";
 import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary } from "../player/film";
-import { replace, route } from "../state/router";
+import { replace, route, useKeptScroll } from "../state/router";
 import { hrefOf, revision } from "../state/session";
 import { Button, Icon } from "../ui/controls";
 import { Loaded, useTitle } from "../ui/states";
@@ -98,18 +98,11 @@ function Feature({ item, details, badges = [], children }: FeatureProps) {
 
 function Extras({ item }: { item: Item }) {
   const list = useList({ home: item.home, view: "extras", like: item.id });
-  const extras = Array.from({ length: list.total ?? 0 }, (_, at) => list.at(at) ?? []).flat();
-  if (extras.length === 0) return null;
+  if (!list.total) return null;
   return (
     <section class="shelf">
       <h2 class="list-title">Extras</h2>
-      <ul>
-        {extras.map((extra, index) => (
-          <li key={extra.id}>
-            <Card item={extra} list={list} index={index} />
-          </li>
-        ))}
-      </ul>
+      <CardRow list={list} length={list.total} />
     </section>
   );
 }
@@ -201,6 +194,19 @@ function Season({ season, nextId }: { season: Item; nextId?: string }) {
   );
 }
 
+function SeasonChips({ children }: { children: ComponentChildren }) {
+  return (
+    <div
+      class="chips"
+      role="group"
+      aria-label="Seasons"
+      ref={useKeptScroll<HTMLDivElement>("seasons")}
+    >
+      {children}
+    </div>
+  );
+}
+
 /** `item` is a series, or one of its seasons. */
 export function SeriesScreen({ item }: { item: Item }) {
   const { home, nextId, episodeCount = 0, unwatchedCount } = item;
@@ -240,7 +246,7 @@ export function SeriesScreen({ item }: { item: Item }) {
         {() =>
           shown && (
             <>
-              <div class="chips" role="group" aria-label="Seasons">
+              <SeasonChips>
                 {seasons.map(({ id, title }) => (
                   <Button
                     key={id}
@@ -251,7 +257,7 @@ export function SeriesScreen({ item }: { item: Item }) {
                   </Button>
                 ))}
                 {isSeries && <MoreButton item={shown} />}
-              </div>
+              </SeasonChips>
               <Season season={shown} nextId={nextId} />
             </>
           )

@@ -3,11 +3,18 @@
 import { mdiFolderOpenOutline, mdiPlay } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { ancestorsOf, childrenOf, fetchItem, linkSecret, mayHoldMusic } from "../api/library";
+import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../api/library";
 import type { Item } from "../api/types";
 import { about, count, facts, length, takenAt } from "../lib/format";
 import { releaseOf, roleName } from "../lib/music";
 import { useLoad } from "../lib/use_load";
+import {
+  isPlayable,
+  knownContents,
+  searchContents,
+  unknownContents,
+  type Contents,
+} from "../library/contents";
 import { Cover, isShow } from "../library/cover";
 import { Items, type Layout } from "../library/items";
 import { FavouriteButton, MoreButton } from "../library/menu";
@@ -32,6 +39,7 @@ const kinds: Record<string, string> = {
   audio: "Track",
   container: "Folder",
   genre: "Genre",
+  month: "Month",
   playlist: "Playlist",
   playlistFile: "Playlist",
 };
@@ -71,7 +79,13 @@ function Artists({ item }: { item: Item }) {
   );
 }
 
-function Hero({ item, children }: { item: Item; children: ComponentChildren }) {
+interface HeroProps {
+  item: Item;
+  contents?: Contents;
+  children: ComponentChildren;
+}
+
+function Hero({ item, contents, children }: HeroProps) {
   useTitle(item.title);
   const { artist, collection } = item;
   const release = collection === "album" && releaseOf(item);
@@ -95,7 +109,7 @@ function Hero({ item, children }: { item: Item; children: ComponentChildren }) {
       <div class="buttons">
         {children}
         <FavouriteButton item={item} />
-        <MoreButton item={item} />
+        <MoreButton item={item} contents={contents} />
       </div>
     </div>
   );
@@ -103,6 +117,7 @@ function Hero({ item, children }: { item: Item; children: ComponentChildren }) {
 
 function layoutOf(item: Item, children: Item[]): Layout {
   if (item.collection === "artist" || item.collection === "genre") return "cards";
+  if (item.collection === "month") return "tiles";
   const isVisual = ({ kind }: Item) => kind === "image" || kind === "video";
   const isAlbumOfPhotos = children.every(isVisual) && children.some(({ kind }) => kind === "image");
   return isAlbumOfPhotos && item.collection !== "playlist" ? "tiles" : "rows";
@@ -111,17 +126,22 @@ function layoutOf(item: Item, children: Item[]): Layout {
 function Container({ item }: { item: Item }) {
   const list = useList(childrenOf(item));
   const children = list.firstPage();
-  const isMusic =
-    ["album", "artist", "genre"].includes(item.collection ?? "") ||
-    children.some(({ kind, missing }) => kind === "audio" && !missing) ||
-    (item.collection === "playlist" && !!item.childCount && children.every((one) => one.missing));
-  const mustSearch = !isMusic && children.some(({ kind }) => kind === "container");
-  const below = useLoad(async () => mustSearch && mayHoldMusic(item), `${mustSearch}`);
-  const canPlay = isMusic || below.value === true || below.error !== undefined;
+  const search = async () => {
+    if (list.total === undefined) return undefined;
+    return searchContents(item, children).catch(() => unknownContents);
+  };
+  const known = knownContents(item);
+  const found = useLoad(async () => known ?? search(), `${list.total}`).value;
+  // The search must not delay the button of a plain folder of music.
+  const hasTracks = children.some((one) => one.kind === "audio" && isPlayable(one));
+  const contents = known ?? found;
+  const canPlay = hasTracks || contents?.hasMusic;
   const Buttons = item.audiobook ? BookButton : PlayButtons;
   return (
     <>
-      <Hero item={item}>{canPlay && list.total !== 0 && <Buttons list={list} />}</Hero>
+      <Hero item={item} contents={contents}>
+        {canPlay && list.total !== 0 && <Buttons list={list} />}
+      </Hero>
       {["artist", "genre"].includes(item.collection ?? "") && !linkSecret && (
         <TopSongs item={item} />
       )}

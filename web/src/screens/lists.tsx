@@ -1,6 +1,7 @@
-// The start screen, the library's menu, and the screens of its fixed lists.
+// The start screen, the phone's tab for music, and the screens of its fixed lists.
 
 import {
+  mdiAlbum,
   mdiChevronRight,
   mdiCog,
   mdiFolder,
@@ -14,27 +15,32 @@ import { useEffect } from "preact/hooks";
 import { lacksView, withQuery } from "../api/client";
 import { homeName } from "../lib/format";
 import { changePlaylist } from "../library/changes";
+import { knownContents } from "../library/contents";
 import { Items, Shelf } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
 import { chosenHome } from "../state/preferences";
-import { replace, route } from "../state/router";
+import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
 import { Avatar } from "../ui/avatar";
 import { Button, Icon, Select } from "../ui/controls";
 import { askName } from "../ui/dialog";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
-import { places, type Place } from "./places";
+import { noMusic, places, type Place } from "./places";
 
 export function PlayButtons({ list }: { list: PagedList }) {
+  // A shuffle leaves out audiobooks.
+  const isBooks = list.firstPage().every(({ audiobook }) => audiobook) && !!list.total;
   return (
     <>
       <Button icon={mdiPlay} class="primary" onClick={() => playAll(list.listing, list.at(0))}>
         Play
       </Button>
-      <Button icon={mdiShuffleVariant} onClick={() => shuffleAll(list.listing, list.total)}>
-        Shuffle
-      </Button>
+      {!isBooks && (
+        <Button icon={mdiShuffleVariant} onClick={() => shuffleAll(list.listing, list.total)}>
+          Shuffle
+        </Button>
+      )}
     </>
   );
 }
@@ -45,11 +51,13 @@ function createPlaylist(): void {
   );
 }
 
-function VideoPlaces({ shown }: { shown: Place }) {
+function SiblingPlaces({ shown }: { shown: Place }) {
+  const { siblings } = shown;
+  const scroller = useKeptScroll<HTMLElement>("places");
   return (
-    <nav class="chips" aria-label="Kinds of video">
+    <nav class="chips" aria-label={siblings} ref={scroller}>
       {places
-        .filter(({ isVideo }) => isVideo)
+        .filter((one) => one.siblings === siblings)
         .map(({ name, title }) => (
           <a
             key={name}
@@ -64,6 +72,20 @@ function VideoPlaces({ shown }: { shown: Place }) {
   );
 }
 
+/** The next step for a person who finds a list of `what` empty. */
+export function HowToAdd({ what }: { what: string }) {
+  if (home.value?.scan.state === "scanning") return <>The scan is still running.</>;
+  if (!can("scan") || home.value?.owner) {
+    return <>Ask the owner of this library to add {what}, or to let you see more folders.</>;
+  }
+  return (
+    <>
+      Copy {what} into one of those folders, or{" "}
+      <a href="#/settings/library">add a folder in Settings</a>.
+    </>
+  );
+}
+
 export function PlaceScreen({ place }: { place: Place }) {
   const { name, sorts, views } = place;
   const sort = route.value.query.sort || undefined;
@@ -73,10 +95,11 @@ export function PlaceScreen({ place }: { place: Place }) {
   const show = (other: string) => replace(withQuery(`#/${name}`, { view: other }));
   const isUnknown = !route.value.query.view && view !== name && lacksView(list.error);
   useEffect(() => void (isUnknown && show(name)), [isUnknown]);
+  const hasMusic = list.firstPage().some((item) => knownContents(item)?.hasMusic ?? true);
   const order = (by: string) => replace(withQuery(`#/${name}`, { sort: by || undefined }));
   return (
     <>
-      <Heading title={place.title} isTop={place.isVideo}>
+      <Heading title={place.title} isTop={place.tab === "films"}>
         {!!list.total && <span class="about wide-only">{list.total.toLocaleString()}</span>}
         {name === "playlists" && (
           <Button icon={mdiPlus} label="New playlist" onClick={createPlaylist} />
@@ -86,18 +109,23 @@ export function PlaceScreen({ place }: { place: Place }) {
           <Select label="Order" options={sorts} value={sort ?? ""} onChange={order} isCompact />
         )}
       </Heading>
-      {place.isVideo && <VideoPlaces shown={place} />}
-      {place.isPlayable && !!list.total && (
+      {place.siblings && <SiblingPlaces shown={place} />}
+      {place.isPlayable && hasMusic && (
         <div class="buttons spaced">
           <PlayButtons list={list} />
-          {name === "tracks" && (
-            <Button icon={mdiInfinity} onClick={() => playMix({ home: homeId.value, id: "" })}>
-              Mix
-            </Button>
-          )}
+          {name === "tracks" && <MixButton />}
         </div>
       )}
-      <Items list={list} layout={place.layout} emptyIcon={place.icon} emptyText={place.empty} />
+      <Items
+        list={list}
+        layout={place.layout}
+        emptyIcon={place.icon}
+        emptyText={
+          <>
+            {place.empty} {place.media && <HowToAdd what={place.media} />}
+          </>
+        }
+      />
     </>
   );
 }
@@ -115,6 +143,42 @@ export function HomeChooser() {
   };
   return (
     <Select label="Library" options={options} value={homeId.value} onChange={choose} isCompact />
+  );
+}
+
+function Shortcut({ name }: { name: string }) {
+  const place = places.find((one) => one.name === name);
+  if (!place) return null;
+  return (
+    <a class="button" href={`#/${name}`}>
+      <Icon path={place.icon} />
+      {place.title}
+    </a>
+  );
+}
+
+function ViewShelf({ view, title, more = view }: { view: string; title: string; more?: string }) {
+  const list = useList({ home: homeId.value, view });
+  return <Shelf title={title} list={list} more={`#/${more}`} />;
+}
+
+/** An older home lacks some of these views, and then shows fewer shelves. */
+function MusicShelves() {
+  return (
+    <>
+      <ViewShelf view="album-artists" title="Artists" more="artists" />
+      <ViewShelf view="most-played" title="Most played" />
+      <ViewShelf view="rated" title="Best rated" />
+      <ViewShelf view="genres" title="Genres" />
+    </>
+  );
+}
+
+function MixButton() {
+  return (
+    <Button icon={mdiInfinity} onClick={() => playMix({ home: homeId.value, id: "" })}>
+      Mix
+    </Button>
   );
 }
 
@@ -145,9 +209,14 @@ export function StartScreen() {
   const owner = home.value?.owner;
   const person = signedIn()?.login?.person;
   const retry = () => lists.forEach(({ list }) => list.refresh());
+  const has = (...views: string[]) =>
+    lists.some(({ view, list }) => views.includes(view) && list.total);
+  // A home's name is that of its computer, unless somebody has had to tell it from others.
+  const isNamed = !!owner || (homes.value?.length ?? 0) > 1;
   return (
     <>
-      <Heading title={homeName(home.value)} isTop>
+      <Heading title={isNamed ? homeName(home.value) : "Home"} isTop>
+        {has("recent-albums") && <MixButton />}
         <div class="narrow-only">
           <HomeChooser />
         </div>
@@ -171,14 +240,22 @@ export function StartScreen() {
       {isLoading ? (
         <Loading />
       ) : (
-        lists.map(({ view, title, list }) => (
-          <Shelf key={view} title={title} list={list} more={`#/${view}`} />
-        ))
+        <>
+          {has(...shelves.map(([view]) => view)) && (
+            <nav class="shortcuts narrow-only" aria-label="Lists">
+              <Shortcut name="favourites" />
+              <Shortcut name="folders" />
+            </nav>
+          )}
+          {lists.map(({ view, title, list }) => (
+            <Shelf key={view} title={title} list={list} more={`#/${view}`} />
+          ))}
+          {has("recent-albums") && !has("films", "series", "photos") && <MusicShelves />}
+        </>
       )}
       {known.every(({ list }) => list.total === 0) && (
         <Empty icon={mdiFolder}>
-          No music, film or photo has been found yet.{" "}
-          {can("scan") && <a href="#/settings/library">See the scan.</a>}
+          No music, film or photo has been found yet in the media folders. <HowToAdd what="some" />
         </Empty>
       )}
     </>
@@ -205,20 +282,27 @@ export function MenuLink({
   );
 }
 
-export function LibraryScreen() {
+export function MusicScreen() {
+  const list = useList({ home: homeId.value, view: "recent-albums" });
   return (
     <>
-      <Heading title="Library" isTop />
-      <ul class="links">
-        {places.map(({ name, title, icon }) => (
-          <MenuLink key={name} href={`#/${name}`} icon={icon}>
-            <span class="words">{title}</span>
-          </MenuLink>
-        ))}
-        <MenuLink href="#/settings" icon={mdiCog}>
-          <span class="words">Settings</span>
-        </MenuLink>
-      </ul>
+      <Heading title="Music" isTop>
+        {!!list.total && <MixButton />}
+      </Heading>
+      <nav class="shortcuts" aria-label="Lists">
+        {places.map(
+          ({ name, tab, isMinor }) =>
+            tab === "music" && !isMinor && <Shortcut key={name} name={name} />,
+        )}
+      </nav>
+      {list.error !== undefined && <Failure error={list.error} retry={() => list.refresh()} />}
+      {list.total === 0 && (
+        <Empty icon={mdiAlbum}>
+          {noMusic} <HowToAdd what="music" />
+        </Empty>
+      )}
+      <Shelf title="Recently added" list={list} more="#/recent-albums" />
+      {!!list.total && <ViewShelf view="history" title="Recently played" />}
     </>
   );
 }

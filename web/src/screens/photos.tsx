@@ -1,19 +1,19 @@
 // The timeline: photos and clips by month, the newest first.
 
-import { mdiImage } from "@mdi/js";
+import { mdiImage, mdiPlayBoxMultiple } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { childrenOf, fetchAll } from "../api/library";
 import type { Item } from "../api/types";
-import { monthName } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { layouts, Tile } from "../library/items";
 import { PagedList, type Sequence } from "../library/paged_list";
-import { lastSeenIn } from "../library/viewer";
+import { lastSeenIn, openViewer } from "../library/viewer";
 import { homeId, revision } from "../state/session";
-import { Select } from "../ui/controls";
+import { Button, Select } from "../ui/controls";
 import { Empty, Failure, Heading, Loaded } from "../ui/states";
 import { Virtual, type VirtualHandle } from "../ui/virtual";
+import { HowToAdd } from "./lists";
 
 /** The lists of all months as one. The months' counts give its layout before any photo is known. */
 class Timeline implements Sequence {
@@ -51,6 +51,17 @@ class Timeline implements Sequence {
     if (lists.some((list) => !this.wanted.peek().includes(list))) this.wanted.value = lists;
   }
 
+  async fetchFrom(first: number, most: number): Promise<Item[]> {
+    const last = first + most;
+    const parts = this.months
+      .filter(({ start, end }) => first < end && last > start)
+      .map(({ start, end, list }) => {
+        const from = Math.max(first, start);
+        return list.fetchFrom(from - start, Math.min(last, end) - from);
+      });
+    return (await Promise.all(parts)).flat();
+  }
+
   refresh(): void {
     this.months.forEach(({ list }) => list.expire());
     this.wanted.peek().forEach((list) => list.refresh());
@@ -60,11 +71,12 @@ class Timeline implements Sequence {
 function Months({ months }: { months: Item[] }) {
   const shape = months.map(({ id, childCount }) => `${id} ${childCount}`).join();
   const timeline = useMemo(() => new Timeline(months), [shape]);
-  const titles = useMemo(() => months.map(({ title }) => monthName(title)), [shape]);
+  const titles = useMemo(() => months.map(({ title }) => title), [shape]);
   const handle = useRef<VirtualHandle>(null);
   useEffect(() => timeline.refresh(), [revision.value]);
   const options = titles.map((title, at): [string, string] => [`${at}`, title]);
   const jump = (at: string) => at && handle.current?.scrollToSection(Number(at));
+  const here = () => handle.current?.firstShown() ?? 0;
   const cell = (index: number) => {
     const item = timeline.at(index);
     return item ? (
@@ -76,6 +88,11 @@ function Months({ months }: { months: Item[] }) {
   return (
     <>
       <div class="month-chooser">
+        <Button
+          icon={mdiPlayBoxMultiple}
+          label="Slide show"
+          onClick={() => openViewer(timeline, here(), true)}
+        />
         <Select
           label="Go to a month"
           options={[["", "Go to …"], ...options]}
@@ -112,7 +129,9 @@ export function PhotosScreen() {
           all.length > 0 ? (
             <Months months={all} />
           ) : (
-            <Empty icon={mdiImage}>No photo has been found in the home's media folders.</Empty>
+            <Empty icon={mdiImage}>
+              No photo has been found in the home's media folders. <HowToAdd what="photos" />
+            </Empty>
           )
         }
       </Loaded>

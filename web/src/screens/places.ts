@@ -35,11 +35,15 @@ export interface Place {
   views?: [string, string][];
   isPlayable?: boolean;
   isMinor?: boolean;
-  /** These share the tab "Films", and link to each other. */
-  isVideo?: boolean;
+  /** The phone's tab that leads here. */
+  tab?: "music" | "films";
+  /** Places with the same name here link to each other. */
+  siblings?: string;
+  /** What a person must add to the media folders to fill the list. */
+  media?: string;
 }
 
-const noMusic = "No music has been found in the home's media folders.";
+export const noMusic = "No music has been found in the home's media folders.";
 const notPlayed = "What you play will appear here.";
 const byTitle: [string, string] = ["", "By title"];
 const byAdded: [string, string] = ["-added", "Recently added"];
@@ -52,6 +56,8 @@ export const places: Place[] = [
     layout: "cards",
     empty: noMusic,
     sorts: [byTitle, ["artist,date", "By artist"], ["-date", "By year"], byAdded],
+    tab: "music",
+    media: "music",
   },
   {
     name: "artists",
@@ -64,6 +70,7 @@ export const places: Place[] = [
       ["artists", "All artists"],
       ["composers", "Composers"],
     ],
+    tab: "music",
   },
   {
     name: "tracks",
@@ -73,6 +80,8 @@ export const places: Place[] = [
     empty: noMusic,
     sorts: [byTitle, ["artist,album,track", "By artist"], byAdded],
     isPlayable: true,
+    tab: "music",
+    media: "music",
   },
   {
     name: "genres",
@@ -80,6 +89,7 @@ export const places: Place[] = [
     icon: mdiTagOutline,
     layout: "rows",
     empty: "No track has a genre tag.",
+    tab: "music",
   },
   {
     name: "audiobooks",
@@ -88,6 +98,8 @@ export const places: Place[] = [
     layout: "cards",
     empty: "No audiobook has been found in the home's media folders.",
     sorts: [byTitle, ["artist,date", "By author"], byAdded],
+    tab: "music",
+    media: "audiobooks",
   },
   {
     name: "playlists",
@@ -95,6 +107,7 @@ export const places: Place[] = [
     icon: mdiPlaylistMusic,
     layout: "rows",
     empty: "There is no playlist yet. Choose “Add to playlist” in the menu of a track or album.",
+    tab: "music",
   },
   {
     name: "favourites",
@@ -103,6 +116,8 @@ export const places: Place[] = [
     layout: "rows",
     empty: "Mark a track, album, film or photo with the heart, and it will appear here.",
     isPlayable: true,
+    tab: "music",
+    siblings: "Your lists",
   },
   {
     name: "films",
@@ -111,16 +126,21 @@ export const places: Place[] = [
     layout: "posters",
     empty: "No film has been found in the home's media folders.",
     sorts: [byTitle, ["-date", "By year"], byAdded],
-    isVideo: true,
+    tab: "films",
+    siblings: "Kinds of video",
+    media: "films",
   },
   {
     name: "series",
     title: "Series",
     icon: mdiTelevisionClassic,
     layout: "posters",
-    empty: "No series has been found. Episodes need a number in their name, such as S01E02.",
+    empty:
+      "No series has been found in the home's media folders. Episodes need a number in their name, such as S01E02.",
     sorts: [byTitle, ["-date", "By year"], byAdded],
-    isVideo: true,
+    tab: "films",
+    siblings: "Kinds of video",
+    media: "episodes",
   },
   {
     name: "clips",
@@ -128,8 +148,10 @@ export const places: Place[] = [
     icon: mdiVideo,
     layout: "films",
     empty: "No video of a phone or a camera has been found in the home's media folders.",
-    isVideo: true,
+    tab: "films",
+    siblings: "Kinds of video",
     isMinor: true,
+    media: "videos",
   },
   {
     name: "photos",
@@ -144,6 +166,8 @@ export const places: Place[] = [
     icon: mdiFolder,
     layout: "rows",
     empty: "Nothing has been found in the home's media folders.",
+    tab: "music",
+    media: "music, films or photos",
   },
   {
     name: "resume",
@@ -168,6 +192,8 @@ export const places: Place[] = [
     layout: "cards",
     empty: noMusic,
     isMinor: true,
+    tab: "music",
+    media: "music",
   },
   {
     name: "history",
@@ -177,6 +203,8 @@ export const places: Place[] = [
     empty: notPlayed,
     isPlayable: true,
     isMinor: true,
+    tab: "music",
+    siblings: "Your lists",
   },
   {
     name: "rated",
@@ -186,6 +214,8 @@ export const places: Place[] = [
     empty: "Give stars to a track or an album, and it will appear here.",
     isPlayable: true,
     isMinor: true,
+    tab: "music",
+    siblings: "Your lists",
   },
   {
     name: "most-played",
@@ -195,5 +225,7 @@ export const places: Place[] = [
     empty: notPlayed,
     isPlayable: true,
     isMinor: true,
+    tab: "music",
+    siblings: "Your lists",
   },
 ];

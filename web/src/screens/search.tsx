@@ -1,11 +1,14 @@
 import { mdiMagnify } from "@mdi/js";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { lacksView, withQuery } from "../api/client";
+import { childrenOf, fetchAll } from "../api/library";
 import type { Item } from "../api/types";
+import { namesMonth } from "../lib/format";
+import { useLoad } from "../lib/use_load";
 import { FirstRows, Items, Shelf, type Layout } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";
-import { homeId } from "../state/session";
+import { homeId, hrefOf } from "../state/session";
 import { Icon, verbatim } from "../ui/controls";
 import { Empty, Failure, Heading, Loading } from "../ui/states";
 
@@ -46,6 +49,20 @@ function useFound(group: Group, words: string): PagedList {
   return useList({ home: homeId.value, words, view: group === files ? undefined : group.name });
 }
 
+const monthsMax = 12;
+
+/** The months of the timeline that `words` name. Their names exist only in the app. */
+function useMonths(words: string): Item[] | undefined {
+  const home = homeId.value;
+  const { value, error } = useLoad(() => fetchAll({ home, view: "months" }), home);
+  const all = error ? [] : value;
+  return all?.filter(({ month = "" }) => namesMonth(words, month)).slice(0, monthsMax);
+}
+
+function MonthShelf({ month }: { month: Item }) {
+  return <Shelf title={month.title} list={useList(childrenOf(month))} more={hrefOf(month)} />;
+}
+
 const collator = new Intl.Collator(undefined, { sensitivity: "base", ignorePunctuation: true });
 
 /** The home ranks each group. Groups with an exact title come first. */
@@ -56,15 +73,19 @@ function Results({ words }: { words: string }) {
     const isExact = group !== files && !!best && collator.compare(best.title, words) === 0;
     return { ...group, list, best, isExact };
   });
+  const months = useMonths(words);
   const failed = found.find(({ list }) => list.error && !lacksView(list.error))?.list;
   const retry = () => found.forEach(({ list }) => list.refresh());
   // Groups that came one by one would move under the finger.
-  if (found.some(({ list }) => list.total === undefined && !list.error)) return <Loading />;
+  if (!months || found.some(({ list }) => list.total === undefined && !list.error))
+    return <Loading />;
   const shown = found.filter(({ best }) => best).sort((a, b) => +b.isExact - +a.isExact);
   return (
     <div class="found">
       {failed && <Failure error={failed.error} retry={retry} />}
-      {!failed && shown.length === 0 && <Empty icon={mdiMagnify}>{nothingFor(words)}</Empty>}
+      {!failed && shown.length + months.length === 0 && (
+        <Empty icon={mdiMagnify}>{nothingFor(words)}</Empty>
+      )}
       {shown.map(({ name, title, layout, list, only }) => {
         const more = withQuery(`#/search/${name}`, { q: words });
         return layout === "rows" ? (
@@ -73,6 +94,9 @@ function Results({ words }: { words: string }) {
           <Shelf key={name} title={title} list={list} more={more} />
         );
       })}
+      {months.map((month) => (
+        <MonthShelf key={month.id} month={month} />
+      ))}
     </div>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useEffect } from "preact/hooks";
 import { ApiError, get } from "../api/client";
-import { homePath } from "../api/library";
+import { homePath, itemOf } from "../api/library";
 import type { Shared } from "../api/types";
 import { when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
@@ -49,7 +49,7 @@ export function SharedPage() {
           key={id}
           home=""
           id={id}
-          known={id === value.item.id ? { ...value.item, home: "" } : undefined}
+          known={id === value.item.id ? itemOf("", value.item) : undefined}
         />
       </main>
       <div class="dock">

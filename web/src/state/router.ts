@@ -1,10 +1,11 @@
-// The address after "#" says which screen is shown. Going back restores the scroll position.
+// The address after "#" says which screen is shown. Going back restores the scroll positions.
 //
 // Each open dialog has an entry in the history, so that Back closes it. The entry stays when the
 // dialog is closed in another way, and is reused or skipped later. Removing it would take an
 // asynchronous step back, which could undo a navigation that follows at once.
 
 import { signal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { parseRoute } from "../lib/route";
 
 export const route = signal(parseRoute(location.hash));
@@ -18,6 +19,8 @@ interface Entry {
 const entry = () => history.state as Entry | null;
 
 const scrollPositions = new Map<number, number>();
+/** For each depth, how far the rows with each name are scrolled sideways. */
+const sidewaysPositions = new Map<number, Map<string, number>>();
 let stopRestoring = () => {};
 
 /** Numbers the screens in this tab's history, from 0 for the one that opened the app. */
@@ -26,6 +29,7 @@ function enter(depthOfNew: number): number {
   if (known !== undefined) return known;
   history.replaceState({ depth: depthOfNew }, "");
   scrollPositions.delete(depthOfNew);
+  sidewaysPositions.delete(depthOfNew);
   return depthOfNew;
 }
 
@@ -68,6 +72,24 @@ addEventListener("hashchange", () => {
   if (top) restoreScroll(top);
   else scrollTo(0, 0);
 });
+
+/** The ref of an element that scrolls sideways, and has its place again after going back. */
+export function useKeptScroll<T extends HTMLElement>(name: string) {
+  const element = useRef<T>(null);
+  useLayoutEffect(() => {
+    const row = element.current;
+    const positions = sidewaysPositions.get(depth) ?? new Map<string, number>();
+    sidewaysPositions.set(depth, positions);
+    if (!row) return;
+    const chosen = row.querySelector<HTMLElement>('[aria-current="page"], [aria-pressed="true"]');
+    const toChosen = chosen ? chosen.getBoundingClientRect().right + 32 - innerWidth : 0;
+    row.scrollLeft = positions.get(name) ?? toChosen;
+    const keep = () => positions.set(name, row.scrollLeft);
+    row.addEventListener("scroll", keep, { passive: true });
+    return () => row.removeEventListener("scroll", keep);
+  }, [name]);
+  return element;
+}
 
 /** Makes sure that the history has an entry for each of `count` open dialogs. */
 export function enterDialogs(count: number): void {

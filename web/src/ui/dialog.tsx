@@ -69,6 +69,11 @@ export function Overlays() {
   );
 }
 
+/** Whether no other dialog lies above that of the calling component. */
+export function useIsTopmost(): boolean {
+  return useContext(LayerContext) === layers.value[layers.value.length - 1];
+}
+
 interface DialogProps {
   title: string;
   /** A dialog with a class of its own fills the screen, and brings its own heading. */
@@ -90,7 +95,7 @@ export function Dialog({ title, onKeyDown, children, ...rest }: DialogProps) {
     };
   }, []);
   // Everything outside the topmost dialog is inert, so notices are shown in it.
-  const isTopmost = layers.value[layers.value.length - 1] === layer;
+  const isTopmost = useIsTopmost();
   return (
     <dialog
       ref={element}

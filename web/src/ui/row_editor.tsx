@@ -1,7 +1,12 @@
 // Selects several rows of a list, and reorders them by dragging or with the arrow keys.
 // The rows may be anywhere below the RowEditor, and only some of them need to be rendered.
 
-import { mdiCheckboxBlankOutline, mdiCheckboxMarked, mdiClose, mdiDrag } from "@mdi/js";
+import {
+  mdiCheckboxBlankOutline,
+  mdiCheckboxMarked,
+  mdiClose,
+  mdiDragHorizontalVariant,
+} from "@mdi/js";
 import { createContext, type ComponentChildren } from "preact";
 import { useContext, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { complain } from "../state/notices";
@@ -192,7 +197,7 @@ function Handle({ editor, index }: { editor: Editor; index: number }) {
       onKeyDown={onKeyDown}
       onPointerDown={(event) => editor.grab(event, index)}
     >
-      <Icon path={mdiDrag} />
+      <Icon path={mdiDragHorizontalVariant} />
     </button>
   );
 }

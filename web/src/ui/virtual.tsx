@@ -110,6 +110,8 @@ function useReveal(element: RefObject<HTMLElement>, grid: Grid, wanted?: { index
 
 export interface VirtualHandle {
   scrollToSection(section: number): void;
+  /** The index of the first cell of which most is on the screen. */
+  firstShown(): number;
 }
 
 interface VirtualProps {
@@ -145,7 +147,11 @@ export function Virtual({ counts, shape, titles, cell, onRange, handle, ...rest 
     const start = () => scrollY + (element.current?.getBoundingClientRect().top ?? 0);
     const scrollToSection = (at: number) =>
       scrollTo(0, start() + elementOffset(tops[at] ?? 0, height));
-    handle.current = { scrollToSection };
+    const firstShown = () => {
+      const top = scrollY - start() + view.shift - grid.rowHeight / 2;
+      return cells.find((one) => one.top >= top)?.index ?? 0;
+    };
+    handle.current = { scrollToSection, firstShown };
   }
 
   const total = counts.reduce((sum, count) => sum + count, 0);

@@ -1,0 +1,60 @@
+// Finds out what can be played in a container, so that nothing is offered that cannot work.
+
+import { childrenOf, fetchPage } from "../api/library";
+import type { Item } from "../api/types";
+
+export interface Contents {
+  hasMusic: boolean;
+  /** Photos and clips, as opposed to covers and posters. */
+  hasSlides: boolean;
+}
+
+const searchedFoldersMax = 12;
+
+export const isPlayable = (item: Item) => !item.missing && item.available !== false;
+
+/** How many more photos and clips than other files there are among the entries of one folder. */
+function surplusOfSlides(items: Item[]): number {
+  const isOnlyPictures = items.every(({ kind, role }) => kind === "image" || role === "clip");
+  const weigh = ({ kind, role, takenAt }: Item) => {
+    if (kind === "image") return takenAt || isOnlyPictures ? 1 : 0;
+    if (kind === "container" || role === "motion") return 0;
+    return role === "clip" ? 1 : -1;
+  };
+  return items.filter(isPlayable).reduce((sum, item) => sum + weigh(item), 0);
+}
+
+/** What the item's own fields say, if they say enough. */
+export function knownContents(item: Item): Contents | undefined {
+  const { kind, collection = "" } = item;
+  const hasMusic = kind === "audio" || ["album", "artist", "genre"].includes(collection);
+  if (kind === "container" && ["", "playlist", "playlistFile"].includes(collection)) return;
+  return { hasMusic: hasMusic && isPlayable(item), hasSlides: collection === "month" };
+}
+
+/** Of a large tree only the beginning is read. It counts as music unless that has other files. */
+export async function searchContents(container: Item, firstPage?: Item[]): Promise<Contents> {
+  const waiting = [container];
+  const surpluses: number[] = [];
+  let hasOtherFiles = false;
+  while (surpluses.length < searchedFoldersMax) {
+    const folder = waiting.shift();
+    if (!folder) break;
+    const known = folder === container ? firstPage : undefined;
+    const items = known ?? (await fetchPage(childrenOf(folder), { limit: 100 })).items;
+    surpluses.push(surplusOfSlides(items));
+    if (items.some((item) => item.kind === "audio" && isPlayable(item)))
+      return { hasMusic: true, hasSlides: (surpluses[0] ?? 0) > 0 };
+    const folders = items.filter(({ kind }) => kind === "container");
+    hasOtherFiles ||= items.some((item) => item.kind !== "container" && !item.missing);
+    // The order alternates, so that neither a wide tree nor a deep branch uses up the search.
+    waiting.splice(surpluses.length % 2 === 1 ? 0 : waiting.length, 0, ...folders);
+    // Tracks may follow a whole page of missing entries.
+    if (items.length >= 100 && items.every(({ missing }) => missing)) return unknownContents;
+  }
+  const hasSlides = surpluses.reduce((sum, one) => sum + one, 0) > 0;
+  return { hasMusic: waiting.length > 0 && !hasOtherFiles, hasSlides };
+}
+
+/** If the search fails, Play is offered, and explains its own failure. */
+export const unknownContents: Contents = { hasMusic: true, hasSlides: false };
