@@ -23,7 +23,14 @@ hearth_layer(storage_rocks FOLDER storage
 
 # input: bounded reading of the files that people give to commands, for nodes and the simulator.
 hearth_layer(input FOLDER storage/input
-  SOURCES bounded_file.cpp nesting.cpp toml_text.cpp
-  HEADERS bounded_file.hpp nesting.hpp toml_text.hpp
-  PUBLIC hearth::messages PkgConfig::TOMLPLUSPLUS
+  SOURCES bounded_file.cpp toml_text.cpp
+  HEADERS bounded_file.hpp toml_text.hpp
+  PUBLIC hearth::input_bounds PkgConfig::TOMLPLUSPLUS
   PRIVATE fmt::fmt)
+
+# Apart, because its users need nothing of toml++.
+hearth_layer(input_bounds FOLDER storage/input
+  SOURCES bounded_json.cpp nesting.cpp
+  HEADERS bounded_json.hpp nesting.hpp
+  PUBLIC hearth::messages
+  PRIVATE fmt::fmt nlohmann_json::nlohmann_json)

@@ -343,8 +343,11 @@ std::string convert_to_utf8(std::string_view bytes, const char* encoding) {
 }
 
 std::string decode_any_text(std::string_view content) {
-  const auto text = decode_text(content);
+  auto text = decode_text(content);
   const auto* wide = unmarked_utf16(text);
+  if (wide == nullptr && is_utf8(text)) {
+    return text;
+  }
   return convert_to_utf8(text, wide != nullptr ? wide : guess_encoding(text));
 }
 

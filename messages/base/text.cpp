@@ -1,6 +1,7 @@
 #include "messages/base/text.hpp"
 
 #include "messages/base/fixed_bytes.hpp"
+#include "messages/base/limits.hpp"
 
 #include <algorithm>
 #include <array>
@@ -12,7 +13,7 @@ namespace hearth {
 
 namespace {
 
-std::optional<std::string> map(std::string_view text, int options) {
+std::optional<std::string> map_at_once(std::string_view text, int options) {
   utf8proc_uint8_t* mapped = nullptr;
   const auto size = utf8proc_map(reinterpret_cast<const utf8proc_uint8_t*>(text.data()),
                                  static_cast<utf8proc_ssize_t>(text.size()), &mapped,
@@ -22,6 +23,47 @@ std::optional<std::string> map(std::string_view text, int options) {
     return std::nullopt;
   }
   return std::string(reinterpret_cast<const char*>(mapped), static_cast<std::size_t>(size));
+}
+
+/// The length of `text` up to a mark that follows 30 others, the limit of Unicode's stream-safe
+/// format (UAX #15).
+std::size_t stream_safe_bytes(std::string_view text) {
+  constexpr int marks_max = 30;
+  std::size_t at = 0;
+  for (int marks = 0; at < text.size();) {
+    utf8proc_int32_t code = 0;
+    const auto taken = utf8proc_iterate(reinterpret_cast<const utf8proc_uint8_t*>(&text[at]),
+                                        static_cast<utf8proc_ssize_t>(text.size() - at), &code);
+    if (taken <= 0) {
+      return text.size();
+    }
+    const auto category = utf8proc_category(code);
+    marks = category == UTF8PROC_CATEGORY_MN || category == UTF8PROC_CATEGORY_MC ? marks + 1 : 0;
+    if (marks > marks_max) {
+      break;
+    }
+    at += static_cast<std::size_t>(taken);
+  }
+  return at;
+}
+
+/// utf8proc sorts a run of combining marks in quadratic time, so long runs are divided. Names stay
+/// whole, because their keys are stored.
+std::optional<std::string> map(std::string_view text, int options) {
+  if (text.size() <= limits::name_bytes_max) {
+    return map_at_once(text, options);
+  }
+  std::string whole;
+  while (!text.empty()) {
+    const auto bytes = stream_safe_bytes(text);
+    const auto piece = map_at_once(text.substr(0, bytes), options);
+    if (!piece) {
+      return std::nullopt;
+    }
+    whole += *piece;
+    text.remove_prefix(bytes);
+  }
+  return whole;
 }
 
 }  // namespace

@@ -41,9 +41,9 @@ set_target_properties(hearth PROPERTIES RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY
 
 # The commands that need only the API of a running gateway.
 hearth_layer(cli_library FOLDER nodes/cli/library
-  SOURCES get_command.cpp library_commands.cpp output_file.cpp open_command.cpp
+  SOURCES get_command.cpp import_file.cpp library_commands.cpp output_file.cpp open_command.cpp
     personal_commands.cpp path_command.cpp transfer_commands.cpp
-  HEADERS get_command.hpp library_commands.hpp output_file.hpp open_command.hpp
+  HEADERS get_command.hpp import_file.hpp library_commands.hpp output_file.hpp open_command.hpp
     personal_commands.hpp path_command.hpp transfer_commands.hpp
   PUBLIC hearth::node_client
   PRIVATE hearth::node_support fmt::fmt)

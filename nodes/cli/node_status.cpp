@@ -8,6 +8,7 @@
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
 #include "nodes/common/support/terminal.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 
@@ -28,7 +29,7 @@ void read_readiness(const seal::Endpoint& admin, NodeStatus& status) {
         {"admin", "the process does not answer on its admin port: if this lasts, restart it"});
     return;
   }
-  const auto json = Json::parse(answer.value().body, nullptr, false);
+  const auto json = input::json_or_null<Json>(answer.value().body);
   status.ready = flag_at(json, "ready");
   for (const auto& problem : list_at(json, "problems")) {
     status.problems.push_back({text_at(problem, "check"), printable(text_at(problem, "message"))});

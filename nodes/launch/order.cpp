@@ -1,5 +1,7 @@
 #include "nodes/launch/order.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <array>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -51,7 +53,7 @@ bool is_for_all(OrderKind kind) {
 }  // namespace
 
 Result<Order> parse_order(std::string_view text) {
-  const auto json = Json::parse(text, nullptr, false);
+  const auto json = input::json_or_null<Json>(text);
   if (!json.is_object()) {
     return refused("an order is a JSON object");
   }

@@ -1,7 +1,7 @@
 #include "sim/drill/outcome_json.hpp"
 #include "sim/drill/parser.hpp"
 #include "sim/drill/report.hpp"
-#include "storage/input/nesting.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -93,13 +93,11 @@ void read_samples(JsonReader& root, Report& report) {
 }  // namespace
 
 Result<Report> report_from_json(std::string_view text) {
-  if (const auto deep = input::find_deep_nesting(text)) {
-    return wrong(fmt::format("line {} is {}", deep->line, deep->what));
+  const auto parsed = input::parse_json<Json>(text);
+  if (!parsed) {
+    return wrong("it " + parsed.error().detail);
   }
-  const auto json = Json::parse(text, nullptr, false);
-  if (json.is_discarded()) {
-    return wrong("it is no JSON");
-  }
+  const auto& json = parsed.value();
   std::string problem;
   JsonReader root(json, "", problem);
   std::uint64_t format = 0;

@@ -3,6 +3,7 @@
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/client/http_transfer.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>
 #include <iterator>
@@ -68,7 +69,7 @@ Json list_at(const Json& json, const char* name) {
 }
 
 Error error_of_problem(unsigned status, const std::string& body) {
-  const auto problem = Json::parse(body, nullptr, false);
+  const auto problem = input::json_or_null<Json>(body);
   const auto code = code_named(text_at(problem, "code"));
   auto detail = text_at(problem, "detail");
   return {code == ErrorCode::none ? code_of_status(status) : code,
@@ -93,8 +94,8 @@ Result<Json> ApiClient::send(const char* method, const std::string& path,
   if (head.status / 100 != 2) {
     return error_of_problem(head.status, body);
   }
-  auto json = head.status == 204 ? Json::object() : Json::parse(body, nullptr, false);
-  if (json.is_discarded()) {
+  auto json = head.status == 204 ? Json::object() : input::json_or_null<Json>(body);
+  if (json.is_null()) {
     return Error{ErrorCode::message_malformed, "the gateway did not answer JSON"};
   }
   return json;

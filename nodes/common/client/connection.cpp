@@ -5,6 +5,7 @@
 #include "nodes/common/support/runtime_socket.hpp"
 #include "nodes/common/support/text_file.hpp"
 #include "nodes/common/support/toml_file.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <optional>
 #include <toml++/toml.h>
@@ -33,7 +34,7 @@ Result<Connection> from_ready_file(const std::filesystem::path& path) {
   if (!text) {
     return text.error();
   }
-  const auto json = Json::parse(text.value(), nullptr, false);
+  const auto json = input::json_or_null<Json>(text.value());
   Connection connection{text_at(json, "gateway"), text_at(json, "token")};
   if (connection.gateway.empty()) {
     return Error{ErrorCode::value_invalid, path.string() + " is no ready file"};
@@ -90,7 +91,7 @@ Result<std::vector<Connection>> running_apis(const std::string& role,
   }
   std::vector<Connection> found;
   for (const auto& text : told.value()) {
-    const auto json = Json::parse(text, nullptr, false);
+    const auto json = input::json_or_null<Json>(text);
     if (text_at(json, "role") == role && !text_at(json, "url").empty()) {
       found.push_back({text_at(json, "url"), text_at(json, "token"),
                        role == "home" && !text_at(json, "cluster").empty()});

@@ -1,5 +1,7 @@
 #include "nodes/common/process/drain_socket.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -24,7 +26,7 @@ std::string text_at(const Json& json, const char* name) {
 }
 
 Result<relay::DrainAsked> read_order(std::uint64_t id, std::string_view text) {
-  const auto json = Json::parse(text, nullptr, false);
+  const auto json = input::json_or_null<Json>(text);
   const auto order = json.is_object() ? text_at(json, "order") : std::string{};
   if (order == "status" || order == "undrain") {
     return relay::DrainAsked{id, order == "status" ? std::nullopt : std::optional(false)};
@@ -50,7 +52,7 @@ std::string order_text(const relay::DrainAsked& asked) {
 }
 
 Result<relay::DrainShown> read_answer(std::string_view text) {
-  const auto json = Json::parse(text, nullptr, false);
+  const auto json = input::json_or_null<Json>(text);
   const auto count = [&json](const char* name) {
     return json.is_object() ? json.value(name, std::size_t{0}) : 0;
   };

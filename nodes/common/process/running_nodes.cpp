@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/runtime_socket.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <cstdlib>
 #include <nlohmann/json.hpp>
@@ -39,7 +40,7 @@ Result<std::vector<RunningNode>> running_nodes(std::string_view role) {
   }
   std::vector<RunningNode> nodes;
   for (const auto& text : told.value()) {
-    const auto json = nlohmann::json::parse(text, nullptr, false);
+    const auto json = input::json_or_null<nlohmann::json>(text);
     const std::filesystem::path socket = field_text(json, "operator");
     const auto data = socket.empty() ? field_text(json, "data") : socket.parent_path().string();
     if (field_text(json, "role") == role && !data.empty()) {

@@ -5,6 +5,7 @@
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/support/text_file.hpp"
 #include "nodes/common/support/time_text.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -29,8 +30,8 @@ bool is_safe_agent(const std::string& url) {
 
 Result<S3Credentials> credentials_in(const S3Response& response) {
   const bool is_read = response.status == 200 && response.body.size() <= agent_text_bytes_max;
-  const auto json =
-      is_read ? nlohmann::json::parse(response.body, nullptr, false) : nlohmann::json();
+  const auto json = input::json_or_null<nlohmann::json>(
+      is_read ? std::string(response.body.begin(), response.body.end()) : std::string());
   const auto text = [&json](const char* name) {
     const auto found = json.find(name);
     return found != json.end() && found->is_string() ? found->get<std::string>() : std::string();

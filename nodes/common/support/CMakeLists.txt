@@ -22,7 +22,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     health_check.hpp node_list_expiry.hpp worker_queue.hpp
     companion_program.hpp trusted_roots.hpp tunnel_routes.hpp
     process_metrics.hpp temporary_folder.hpp typed_duration.hpp version.hpp
-  PUBLIC hearth::messages
+  PUBLIC hearth::input_bounds hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)
 target_compile_definitions(hearth_node_support PUBLIC "HEARTH_VERSION=\"${PROJECT_VERSION}\"")

@@ -5,6 +5,7 @@
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/support/time_text.hpp"
 #include "nodes/drills/live/server_command.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -48,7 +49,7 @@ class DeployedCluster final {
   }
 
   Result<std::string> obey(const std::string& text) {
-    const auto order = Json::parse(text, nullptr, false);
+    const auto order = input::json_or_null<Json>(text);
     const auto action = cli::text_at(order, "order");
     if (action == "status") {
       return status();
@@ -236,9 +237,7 @@ Result<ClusterOrders> connect_to(Inventory inventory, bool watches_servers, Warn
 
 Result<std::string> leader_in(std::string_view survey, std::uint32_t group,
                               const Inventory& inventory) {
-  // Levels that `hearth cluster status` never prints are dropped, which bounds the recursion.
-  const auto shallow = [](int depth, Json::parse_event_t, const Json&) { return depth < 8; };
-  const auto json = Json::parse(survey, shallow, false);
+  const auto json = input::json_or_null<Json>(survey);
   const auto groups = cli::list_at(json, "groups");
   if (groups.empty()) {
     return Error{ErrorCode::value_invalid, "`survey` must print `hearth cluster status --json`"};

@@ -3,6 +3,7 @@
 #include "actors/replication/group_health.hpp"
 #include "messages/envelope/codec.hpp"
 #include "nodes/common/support/order_socket.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -42,7 +43,7 @@ GiveOrder orders_at(const std::filesystem::path& data, const char* socket) {
       return code == ErrorCode::not_found || code == ErrorCode::unreachable ? no_cluster(data, code)
                                                                             : answer.error();
     }
-    const auto json = Json::parse(answer.value(), nullptr, false);
+    const auto json = input::json_or_null<Json>(answer.value());
     if (!json.is_object() || json.contains("error")) {
       return Error{ErrorCode::value_invalid,
                    json.is_object() ? text_at(json, "error") : "the cluster did not answer JSON"};
@@ -92,7 +93,7 @@ bool ClusterStatus::all_serve() const {
 }
 
 Result<ClusterStatus> parse_status(std::string_view answer) {
-  const auto json = Json::parse(answer, nullptr, false);
+  const auto json = input::json_or_null<Json>(answer);
   ClusterStatus status;
   const auto list = json.is_object() ? json.find("processes") : json.end();
   if (json.is_object() && list != json.end() && list->is_array()) {

@@ -1,5 +1,7 @@
 #include "nodes/drills/network/network_order.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <chrono>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -133,7 +135,7 @@ Disturbance read_disturbance(Reader& reader) {
 }  // namespace
 
 Result<Order> parse_order(std::string_view text, const std::map<std::string, Host>& hosts) {
-  const auto json = Json::parse(text, nullptr, false);
+  const auto json = input::json_or_null<Json>(text);
   if (!json.is_object()) {
     return Error{ErrorCode::value_invalid, "an order is a JSON object"};
   }

@@ -1,5 +1,7 @@
 #include "nodes/home/api/json_body.hpp"
 
+#include "storage/input/bounded_json.hpp"
+
 #include <algorithm>
 #include <fmt/format.h>
 #include <limits>
@@ -55,11 +57,13 @@ Result<void> check_members(const nlohmann::json& object, std::span<const JsonMem
 
 Result<nlohmann::json> json_body(const http::Request& request,
                                  std::span<const JsonMember> members) {
-  auto body = request.body.empty() ? nlohmann::json::object()
-                                   : nlohmann::json::parse(request.body, nullptr, false);
-  if (!body.is_object()) {
-    return Error{ErrorCode::value_invalid, "the body is not a JSON object"};
+  auto parsed = input::parse_json<nlohmann::json>(
+      request.body.empty() ? std::string_view("{}") : std::string_view(request.body));
+  if (!parsed || !parsed.value().is_object()) {
+    return Error{ErrorCode::value_invalid,
+                 "the body is not a JSON object" + (parsed ? "" : ": it " + parsed.error().detail)};
   }
+  auto body = std::move(parsed.value());
   if (const auto checked = check_members(body, members); !checked) {
     return checked.error();
   }

@@ -4,8 +4,10 @@
 #include "actors/library/recording.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
+#include "messages/home/personal_events.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -97,21 +99,24 @@ class MemberReader {
     std::string given;
     text(name, given);
     const auto found = std::ranges::find(names, given);
-    if (!given.empty() &&
-        expect(found != names.end(), name, fmt::format("one of {}", fmt::join(names, ", ")))) {
+    if (found != names.end()) {
       value = static_cast<Enum>(found - names.begin());
+    } else if (!given.empty()) {
+      expect(false, name, fmt::format("one of {}", fmt::join(names, ", ")));
     }
   }
 
-  [[nodiscard]] std::vector<MemberReader> objects(const char* name) {
-    std::vector<MemberReader> readers;
-    if (const auto* list = find(name);
-        list != nullptr && expect(list->is_array(), name, "a list")) {
-      for (const auto& each : *list) {
-        readers.emplace_back(each, fmt::format("{}/{}/{}", place_, name, readers.size()), problem_);
-      }
+  /// Calls `read` with each object of the list `name`, up to the first mistake.
+  template <class Read>
+  void each_object(const char* name, const Read& read) {
+    const auto* list = find(name);
+    if (list == nullptr || !expect(list->is_array(), name, "a list")) {
+      return;
     }
-    return readers;
+    for (std::size_t i = 0; i < list->size() && problem_.empty(); ++i) {
+      MemberReader each((*list)[i], fmt::format("{}/{}/{}", place_, name, i), problem_);
+      read(each);
+    }
   }
 
   bool expect(bool holds, std::string_view name, std::string_view what) {
@@ -163,13 +168,13 @@ home::Item read_item(MemberReader& in) {
 void add_changes(MemberReader& in, const char* name, home::ChangePersonal change,
                  std::vector<home::ChangePersonal>& changes) {
   changes.push_back(change);
-  for (auto& each : in.objects(name)) {
+  in.each_object(name, [&](MemberReader& each) {
     if (changes.back().imported.size() == home::imported_items_max) {
       change.offset += home::imported_items_max;
       changes.push_back(change);
     }
     changes.back().imported.push_back(read_item(each));
-  }
+  });
 }
 
 }  // namespace
@@ -204,9 +209,14 @@ std::string m3u_entry(const home::Item& item) {
 }
 
 Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view text) {
-  constexpr int depth_max = 8;
-  const auto json = FileJson::parse(
-      text, [](int depth, auto /*event*/, auto& /*parsed*/) { return depth <= depth_max; }, false);
+  const auto parsed = input::parse_json<FileJson>(text);
+  if (!parsed) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("this is not a file of Hearth's personal data: it {}. Give one that "
+                             "an export wrote",
+                             parsed.error().detail)};
+  }
+  const auto& json = parsed.value();
   if (!json.is_object() || !json.contains("format") || json["format"] != personal_file_format) {
     return Error{ErrorCode::value_invalid,
                  "this is not a file of Hearth's personal data: give one that an export wrote"};
@@ -217,7 +227,10 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
   in.number("version", version);
   in.expect(version == personal_file_version, "version", "1: upgrade Hearth for a later one");
   std::vector<home::ChangePersonal> changes;
-  for (auto& playlist : in.objects("playlists")) {
+  const auto* playlists = in.find("playlists");
+  in.expect(playlists == nullptr || playlists->size() <= home::playlists_max, "playlists",
+            "a list of at most 1000");
+  in.each_object("playlists", [&changes](MemberReader& playlist) {
     home::ChangePersonal change{home::PersonalAction::import_playlist};
     playlist.text("name", change.name);
     playlist.expect(check_new_name(change.name).ok(), "name", "a name of 1 to 256 bytes");
@@ -225,7 +238,7 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
     playlist.time("createdAt", change.at_ms);
     playlist.number("offset", change.offset);
     add_changes(playlist, "items", std::move(change), changes);
-  }
+  });
   add_changes(in, "marks", {home::PersonalAction::import_marks}, changes);
   if (const auto* given = in.find("queue")) {
     MemberReader queue(*given, "/queue", problem);

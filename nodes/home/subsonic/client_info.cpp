@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/playback_plan.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <array>
@@ -18,6 +19,7 @@ using home::RenditionFormat;
 using ClientJson = nlohmann::json;
 
 constexpr std::size_t client_info_bytes_max = 64U << 10U;
+constexpr std::size_t codec_name_bytes_max = 64;
 constexpr std::uint32_t transcode_kbps_min = 8;
 
 /// Each group holds the names that FFmpeg and apps have for one container or codec.
@@ -114,8 +116,10 @@ ClientInfo client_info_in(const ClientJson& json) {
     }
   }
   for (const auto& each : objects_in(json, "codecProfiles")) {
+    // Each limitation gets a copy of the name.
+    const auto codec = lower_name(each, "name").substr(0, codec_name_bytes_max);
     for (const auto& limitation : objects_in(each, "limitations")) {
-      client.limitations.push_back(read_limitation(lower_name(each, "name"), limitation));
+      client.limitations.push_back(read_limitation(codec, limitation));
     }
   }
   return client;
@@ -232,10 +236,8 @@ std::optional<home::Rendition> plan_conversion(const home::Item& song, const Cli
 Result<ClientInfo> read_client_info(std::string_view json) {
   const Error invalid{ErrorCode::value_invalid,
                       "The body must be a ClientInfo in JSON, of at most 64 KiB."};
-  const auto is_shallow = [](int depth, auto /*event*/, auto& /*value*/) { return depth <= 8; };
-  const auto parsed = json.size() <= client_info_bytes_max
-                          ? ClientJson::parse(json, is_shallow, false)
-                          : ClientJson();
+  const auto parsed =
+      json.size() <= client_info_bytes_max ? input::json_or_null<ClientJson>(json) : ClientJson();
   try {
     return parsed.is_object() ? Result<ClientInfo>(client_info_in(parsed)) : invalid;
   } catch (const ClientJson::exception&) {

@@ -223,7 +223,7 @@ TEST(Report, MakesTheSamePageOfItsJson) {
 
 TEST(Report, NamesTheMemberOfAJsonThatIsWrong) {
   auto good = json::parse(to_json(report_of(MadeUp::some_failed)));
-  EXPECT_EQ(report_from_json("{").error().detail, "it is no JSON");
+  EXPECT_EQ(report_from_json("{").error().detail, "it is not valid JSON at line 1, column 2");
   EXPECT_EQ(report_from_json("[]").error().detail, "the file must be an object");
   const auto problem_with = [&good](const json& patch) {
     return report_from_json(good.patch(patch).dump()).error().detail;

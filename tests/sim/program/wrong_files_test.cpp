@@ -80,7 +80,7 @@ TEST(HearthDrill, ReturnsTwoForEveryWrongUse) {
       {"shrink small.toml -o ./", "cannot write ./"},
       {"shrink small.toml --trials 0", "--trials"},
       {"report no.json", "no.json is no report of a drill: drillFile must be text"},
-      {"report small.toml", "small.toml is no report of a drill: it is no JSON"},
+      {"report small.toml", "small.toml is no report of a drill: it is not valid JSON"},
       {"report", "file is required"},
   };
   for (const auto& [arguments, told] : wrong_uses) {

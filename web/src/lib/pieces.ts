@@ -26,12 +26,13 @@ function runsOf(items: PersonalItem[] = []): { items: PersonalItem[]; offset: nu
 /** Playlists go first, because a mark may be that of a playlist. */
 export function piecesOf(file: PersonalFile): PersonalFile[] {
   if (bytesOf(file) <= pieceBytesMax) return [file];
-  const { format, version, playlists = [], marks, queue } = file;
+  const { format, version, playlists = [], marks, queue, languages } = file;
   return [
     ...playlists.flatMap((list) =>
       runsOf(list.items).map((run) => ({ playlists: [{ ...list, ...run }] })),
     ),
     ...runsOf(marks).map(({ items }) => ({ marks: items })),
     ...runsOf(queue?.items).map((run) => ({ queue: { ...queue, ...run } })),
+    ...(languages ? [{ languages }] : []),
   ].map((piece) => ({ format, version, ...piece }));
 }

@@ -5,6 +5,7 @@
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/byte_source.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
+#include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -184,7 +185,7 @@ ProbeAnswer parse_nfo(std::string_view content) {
 }
 
 ProbeAnswer parse_takeout_json(std::string_view content) {
-  const auto json = nlohmann::json::parse(content, nullptr, false);
+  const auto json = input::json_or_null<nlohmann::json>(content);
   const auto stamp = json_string(json_member(json_member(json, "photoTakenTime"), "timestamp"));
   ProbeAnswer answer;
   answer.readable = !stamp.empty();

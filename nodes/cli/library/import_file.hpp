@@ -1,0 +1,29 @@
+#pragma once
+// A file of personal data on its way to a home. It may be far larger than a request, so it is
+// divided as text, and only one piece at a time becomes a tree.
+
+#include "messages/base/result.hpp"
+#include "nodes/common/client/api_client.hpp"
+
+#include <cstddef>
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace hearth::cli {
+
+struct ImportCounts {
+  std::size_t playlists = 0;
+  std::size_t marks = 0;
+};
+
+/// Returns the file as valid JSON in UTF-8, in whatever encoding an editor has saved it.
+/// Errors: those of `read_file`, and `value_invalid`.
+[[nodiscard]] Result<std::string> read_import_file(const std::string& file);
+
+/// Calls `send` with pieces of such a `text` that fit a request, playlists first. Errors: the first
+/// one of `send`, and `value_invalid` for more items than a home keeps or for one huge item.
+[[nodiscard]] Result<ImportCounts> send_in_pieces(
+    std::string_view text, const std::function<Result<void>(const Json&)>& send);
+
+}  // namespace hearth::cli
