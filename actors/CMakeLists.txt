@@ -50,6 +50,7 @@ hearth_layer(machines FOLDER actors
     library/catalogue_index.cpp library/catalogue_machine.cpp library/catalogue_order.cpp
     library/item_id.cpp library/folder_ids.cpp library/library_answers.cpp
     library/library_machine.cpp library/library_scope.cpp library/library_view.cpp
+    library/personal_budget.cpp
     library/personal_data.cpp library/personal_log.cpp library/personal_library.cpp
     library/personal_import.cpp library/known_items.cpp library/recording.cpp
     library/recording_tracker.cpp
@@ -140,6 +141,7 @@ hearth_layer(machines FOLDER actors
     directory/account_pages.hpp directory/account_sessions.hpp directory/password_port.hpp
     link/name_history.hpp link/node_list_gossip.hpp link/time_sync.hpp
     home/reachability.hpp
+    library/personal_budget.hpp
     library/personal_data.hpp library/personal_log.hpp library/personal_library.hpp
     library/personal_import.hpp library/known_items.hpp library/recording.hpp
     library/recording_tracker.hpp

@@ -120,6 +120,7 @@ class AccessMachine::Impl {
       case AccessAction::request: return only(request(step));
       case AccessAction::approve: return only(approve(step));
       case AccessAction::amend: return only(amend(step));
+      case AccessAction::erase: return person_to_erase(step);
       case AccessAction::collect: break;
     }
     return collect(step);
@@ -202,6 +203,15 @@ class AccessMachine::Impl {
     person.folders = question.folders;
     step.appends.push_back(log_.record({{person}, {}}));
     return person;
+  }
+
+  /// The library erases. This gives the person, or nobody if they have been removed.
+  [[nodiscard]] Result<Grants> person_to_erase(const AccessStep& step) const {
+    if (const auto named = check_new_name(step.question.person); !named) {
+      return named.error();
+    }
+    const auto* known = find_person(step.question.person);
+    return known == nullptr ? Grants() : Grants{*known};
   }
 
   /// Makes `grant` that of the person whom the question names, if it names one.

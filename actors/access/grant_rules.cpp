@@ -41,7 +41,7 @@ Result<void> point_at(const Item& item, Grant& link) {
 bool is_change(const ManageAccess& question) {
   return question.action == AccessAction::create || question.action == AccessAction::revoke ||
          question.action == AccessAction::redeem || question.action == AccessAction::approve ||
-         question.action == AccessAction::amend;
+         question.action == AccessAction::amend || question.action == AccessAction::erase;
 }
 
 bool manages_links(const ManageAccess& question) {

@@ -65,6 +65,10 @@ std::uint64_t features_for(const Question& question) {
     }
     return home::needs_views(request) ? link::feature_views : 0;
   }
+  if (const auto* manage = std::get_if<home::ManageAccess>(&ask->question);
+      manage != nullptr && manage->action == home::AccessAction::erase) {
+    return link::feature_erase;
+  }
   if (home::needs_films(ask->question)) {
     return link::feature_films;
   }

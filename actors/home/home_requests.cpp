@@ -1,5 +1,6 @@
 // HomeMachine: what it answers to super-peers, devices, logins, app passwords and links.
 
+#include "actors/access/credentials.hpp"
 #include "actors/home/home_machine.hpp"
 #include "actors/library/linked_item.hpp"
 #include "actors/runtime/answer_header.hpp"
@@ -353,7 +354,13 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
                                                  const LibraryQuestion& question, Instant now,
                                                  HomeEffects& effects) {
   if (const auto* manage = std::get_if<ManageAccess>(&question)) {
-    return library_answer(access_.answer(*manage, caller, access_context(now), effects.appends));
+    auto shown = access_.answer(*manage, caller, access_context(now), effects.appends);
+    if (shown && manage->action == AccessAction::erase &&
+        !library_.erase_personal(account_of_person(manage->person), effects) &&
+        shown.value().grants.empty()) {
+      return Error{ErrorCode::not_found, "there is no such person, and no data of one"};
+    }
+    return library_answer(std::move(shown));
   }
   if (!caller.rights.is_owner() && !is_for_guests(question)) {
     return Error{ErrorCode::not_allowed, "not for guests"};

@@ -65,6 +65,7 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   const auto& store = items.store();
   std::vector<ItemId> files;
   ArtworkJudge artwork(store);
+  std::size_t steps = 0;
   const auto push_members = [&](const PendingRef& next) {
     const auto* holder = holder_for_members(items, next);
     const auto list = open_list(items, {next.ref});
@@ -72,10 +73,12 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
     std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
       if (!ref.is_entry() || !artwork.hides(store.at(ref.slot()))) {
         stack.push_back({ref, holder});
+      } else {
+        ++steps;
       }
     });
   };
-  for (std::size_t steps = 0; !stack.empty(); ++steps) {
+  for (; !stack.empty(); ++steps) {
     const auto next = stack.back();
     stack.pop_back();
     if (next.ref.is_missing()) {

@@ -64,6 +64,10 @@ class LibraryMachine {
   /// `not_allowed`.
   [[nodiscard]] Result<LibraryAnswer> answer(const LibraryQuestion& question,
                                              const LibraryCaller& caller, HomeEffects& effects);
+  /// Returns whether the account had stored anything.
+  bool erase_personal(const AccountId& account, HomeEffects& effects) {
+    return personal_.erase(account, {catalogue_, index_, effects.appends});
+  }
 
   struct Found {
     StreamHeader header;  ///< `error` set where the request cannot be served.

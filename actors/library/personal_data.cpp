@@ -265,6 +265,10 @@ void PersonalData::apply(const ChangePersonal& change, std::int64_t at_ms) {
 }
 
 void PersonalData::apply(const PersonalChanged& event) {
+  if (event.erases) {
+    *this = PersonalData(PersonalAccount{.revision = revision_ + 1});
+    return;
+  }
   if (event.imported.empty() && event.relinks.empty() && !replaces(event)) {
     apply(event.change, event.at_ms);
     return;
@@ -307,6 +311,10 @@ void PersonalData::relink(const std::vector<Relink>& relinks) {
     replace_in(playlist.items);
   }
   replace_in(queue_.items);
+}
+
+bool PersonalData::is_empty() const {
+  return marks_.empty() && playlists_.empty() && queue_ == PlayQueue{} && languages_ == Languages{};
 }
 
 std::vector<ItemId> PersonalData::referenced() const {

@@ -24,6 +24,7 @@ class PersonalData {
   /// Precondition: `check` has passed. Relinks need none.
   void apply(const ChangePersonal& change, std::int64_t at_ms);
   void apply(const PersonalChanged& event);
+  [[nodiscard]] bool is_empty() const;
   /// The ids that have marks or are in a playlist, sorted.
   [[nodiscard]] std::vector<ItemId> referenced() const;
   [[nodiscard]] PersonalAccount snapshot(const AccountId& account) const;

@@ -3,6 +3,7 @@
 #include "messages/base/names.hpp"
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 namespace hearth::home {
@@ -12,9 +13,10 @@ namespace {
 /// A playlist is known by its name and by when it was created, if the import says that.
 const Playlist* playlist_like(const std::string& name, std::int64_t created_at_ms,
                               const PersonalData& data) {
+  const auto trimmed = trimmed_name(name);
   for (const auto& [id, playlist] : data.playlists()) {
     if ((created_at_ms == 0 || playlist.created_at_ms == created_at_ms) &&
-        playlist.name == trimmed_name(name)) {
+        playlist.name == trimmed) {
       return &playlist;
     }
   }
@@ -49,8 +51,11 @@ bool add_entries(const ChangePersonal& wanted, const std::vector<ItemId>& ids,
   event.change.action = PersonalAction::extend_playlist;
   event.change.item = playlist->id;
   if (playlist->items.size() != wanted.offset) {  // Otherwise these continue it, repeats and all.
-    std::erase_if(event.change.items,
-                  [&](const ItemId& id) { return std::ranges::count(playlist->items, id) != 0; });
+    std::set<ItemId> lacking(ids.begin(), ids.end());
+    for (auto id = playlist->items.begin(); id != playlist->items.end() && !lacking.empty(); ++id) {
+      lacking.erase(*id);
+    }
+    std::erase_if(event.change.items, [&](const ItemId& id) { return !lacking.contains(id); });
   }
   return !event.change.items.empty();
 }

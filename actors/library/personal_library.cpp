@@ -86,6 +86,23 @@ Result<void> rewrite_later_action(PersonalChanged& event, const LibraryItems& it
   return {};
 }
 
+/// The slots in `missing` of the items that `event` marks or puts into a playlist, unless they are
+/// known. No other description is kept, because no budget would pay for it.
+std::vector<Slot> described_by(const PersonalChanged& event, const CatalogueStore& missing,
+                               const CatalogueStore& known) {
+  std::set<Slot> slots;
+  const auto add = [&](const ItemId& id) {
+    if (missing.size() != 0 && missing.find(id) != no_slot && known.find(id) == no_slot) {
+      slots.insert(missing.find(id));
+    }
+  };
+  if (event.change.action != PersonalAction::set_queue) {
+    std::ranges::for_each(event.change.items, add);
+  }
+  std::ranges::for_each(event.imported, add, &MarkedItem::item);
+  return {slots.begin(), slots.end()};
+}
+
 }  // namespace
 
 Result<void> PersonalLibrary::recover(const storage::LogReader& log) {
@@ -151,7 +168,8 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
                                                const PersonalStep& step) {
   const auto view = view_for(caller, step.catalogue);
   const auto items = step.index.items(view);
-  const auto ids = tracker_.adopt(wanted.imported, items);
+  CatalogueStore unknown;
+  const auto ids = tracker_.adopt(wanted.imported, items, unknown);
   ItemsPage missing;
   for (std::size_t i = 0; i < ids.size(); ++i) {
     if (wanted.imported[i].collection != Collection::playlist && !items.find(ids[i])) {
@@ -159,19 +177,30 @@ Result<ItemsPage> PersonalLibrary::take_import(const ChangePersonal& wanted,
     }
   }
   const auto event = import_event(wanted, ids, caller, view.personal());
-  if (const auto recorded = event ? record(*event, items, step) : Result<void>(); !recorded) {
-    forget_unreferenced();
+  if (const auto recorded = event ? record(*event, items, step, unknown) : Result<void>();
+      !recorded) {
     return recorded.error();
   }
   return missing;
 }
 
 Result<void> PersonalLibrary::record(const PersonalChanged& event, const LibraryItems& items,
-                                     const PersonalStep& step) {
-  if (auto checked = log_.of(event.account).check(event); !checked) {
+                                     const PersonalStep& step, const CatalogueStore& missing) {
+  const auto& data = log_.of(event.account);
+  if (auto checked = data.check(event); !checked) {
     return checked;
   }
+  const auto described = described_by(event, missing, tracker_.known().store());
+  const auto charged = budget_.charge(
+      event.account, added_bytes(event, data) + description_bytes(missing, described), data,
+      tracker_.known().store());
+  if (!charged) {
+    return charged.error();
+  }
   log_.add(event);
+  for (const auto slot : described) {
+    tracker_.known().put(missing.entry(slot));
+  }
   step.index.forget_personal(event.account);
   if (event.change.action != PersonalAction::set_queue) {
     tracker_.track(event.change.item, items);
@@ -182,11 +211,27 @@ Result<void> PersonalLibrary::record(const PersonalChanged& event, const Library
   for (const auto& marked : event.replaced.empty() ? event.imported : event.replaced) {
     tracker_.track(marked.item, items);
   }
-  if (tracker_.known().store().size() > 2 * known_after_forgetting_ + playlist_items_max) {
+  if (charged.value() == PersonalBudget::Count::stale) {
+    forget_unreferenced();
+    budget_.recount(event.account, log_.of(event.account), tracker_.known().store());
+  } else if (tracker_.known().store().size() > 2 * known_after_forgetting_ + playlist_items_max) {
     forget_unreferenced();
   }
   write(step);
   return {};
+}
+
+bool PersonalLibrary::erase(const AccountId& account, const PersonalStep& step) {
+  if (!log_.accounts().contains(account)) {
+    return false;
+  }
+  // Even data that its person has deleted is still in the log's records.
+  const bool had_data = !log_.of(account).is_empty();
+  log_.add({.account = account, .change = {PersonalAction::unfavourite}, .erases = true});
+  step.index.forget_personal(account);
+  forget_unreferenced();
+  write(step);
+  return had_data;
 }
 
 void PersonalLibrary::begin(const PersonalStep& step) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/library/catalogue_index.hpp"
+#include "actors/library/personal_budget.hpp"
 #include "actors/library/personal_log.hpp"
 #include "actors/library/recording_tracker.hpp"
 
@@ -37,6 +38,9 @@ class PersonalLibrary {
   [[nodiscard]] Result<ItemsPage> change(const ChangePersonal& wanted, const LibraryCaller& caller,
                                          const PersonalStep& step);
 
+  /// Drops all that the account has stored, also from the log. Returns whether there was anything.
+  bool erase(const AccountId& account, const PersonalStep& step);
+
   /// Describes the items of personal data that an earlier version stored, before a scan can
   /// remove them. Only the first call does anything.
   void begin(const PersonalStep& step);
@@ -57,7 +61,7 @@ class PersonalLibrary {
                                               const LibraryCaller& caller,
                                               const PersonalStep& step);
   [[nodiscard]] Result<void> record(const PersonalChanged& event, const LibraryItems& items,
-                                    const PersonalStep& step);
+                                    const PersonalStep& step, const CatalogueStore& missing = {});
   void follow(const LibraryCaller& caller, const std::vector<Slot>* changed,
               const PersonalStep& step);
   void relink(const AccountId& account, std::vector<Relink> relinks, const PersonalStep& step);
@@ -66,6 +70,7 @@ class PersonalLibrary {
 
   PersonalLog log_;
   RecordingTracker tracker_;
+  PersonalBudget budget_;
   std::map<AccountId, LibraryScope> scopes_{{AccountId{}, LibraryScope::all()}};
   std::optional<std::vector<Slot>> touched_;  ///< Nothing: any slot may have changed.
   bool has_begun_ = false;

@@ -49,12 +49,14 @@ const PersonalData& PersonalLog::of(const AccountId& account) const {
 void PersonalLog::add(const PersonalChanged& event) {
   accounts_[event.account].apply(event);
   ++sequence_;
+  holds_erased_ = holds_erased_ || event.erases;
   bytes_since_snapshot_ += unwritten_.emplace_back(encode(event)).size();
 }
 
 storage::Append PersonalLog::take_append() {
   storage::Append append{stream, 0, std::exchange(unwritten_, {}), {}, {}, 0};
-  if (!append.records.empty() && bytes_since_snapshot_ >= personal_snapshot_after_bytes) {
+  if (!append.records.empty() &&
+      (holds_erased_ || bytes_since_snapshot_ >= personal_snapshot_after_bytes)) {
     add_snapshot(append);
   }
   return append;
@@ -62,6 +64,7 @@ storage::Append PersonalLog::take_append() {
 
 void PersonalLog::add_snapshot(storage::Append& append) {
   bytes_since_snapshot_ = 0;
+  const bool trims_all = std::exchange(holds_erased_, false);
   PersonalSnapshot state;
   for (const auto& [account, data] : accounts_) {
     state.accounts.push_back(data.snapshot(account));
@@ -69,7 +72,8 @@ void PersonalLog::add_snapshot(storage::Append& append) {
   // A larger snapshot could not be read back. The log then continues from the previous one.
   if (auto bytes = encode(state); bytes.size() <= PersonalSnapshot::encoded_bytes_max) {
     append.snapshot = std::move(bytes);
-    append.trim_below = std::exchange(snapshot_at_, sequence_) + 1;
+    append.trim_below = (trims_all ? sequence_ : snapshot_at_) + 1;
+    snapshot_at_ = sequence_;
   }
 }
 

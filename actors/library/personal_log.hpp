@@ -32,6 +32,7 @@ class PersonalLog {
   storage::Sequence sequence_ = 0;
   storage::Sequence snapshot_at_ = 0;
   std::size_t bytes_since_snapshot_ = 0;
+  bool holds_erased_ = false;  ///< The log has records of data that has been erased since.
 };
 
 }  // namespace hearth::home

@@ -51,24 +51,11 @@ bool is_described_alike(const CatalogueStore& known, Slot before, const Catalogu
          known.text(one.folder) == store.text(other.folder);
 }
 
-/// The id of a container that was exported. Those of groups are the same at every home.
-ItemId container_like(const Item& imported, const LibraryItems& items) {
-  const auto& store = items.store();
-  std::vector<ItemId> namesakes;
-  const bool is_lost = imported.collection == Collection::folder && !items.find(imported.id);
-  for (const auto slot : is_lost ? store.slots() : std::vector<Slot>()) {
-    if (store.at(slot).is_folder() && store.at(slot).title() == imported.title &&
-        store.is_in(items.view().scope(), slot)) {
-      namesakes.push_back(store.at(slot).id);
-    }
-  }
-  return namesakes.size() == 1 ? namesakes.front() : imported.id;
-}
-
 /// An imported file has no media folder, and an id that only its account can arrive at.
 CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account) {
   CatalogueEntry entry;
   entry.item = imported;
+  entry.item.details.film = {};  // No export has these, and the budget does not count them.
   entry.path = imported.context.file_name;
   entry.item.id = item_id_of(
       to_text(account) + to_text(imported.id),
@@ -115,6 +102,7 @@ void RecordingTracker::relink_witnesses(const std::vector<Relink>& relinks) {
 }
 
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
+  index_.reset();
   const auto* changed = std::get_if<ItemChanged>(&event);
   const auto slot = changed != nullptr ? store.find(changed->entry.item.id) : no_slot;
   if (slot != no_slot && store.at(slot).is_folder()) {
@@ -235,9 +223,21 @@ std::vector<Relink> RecordingTracker::follow(const LibraryItems& items,
   return relinks;
 }
 
+const RecordingIndex& RecordingTracker::index_of(const CatalogueStore& store) {
+  return index_ ? *index_ : index_.emplace(store);
+}
+
+/// The id of a container that was exported. Those of groups are the same at every home.
+ItemId RecordingTracker::container_like(const Item& imported, const LibraryItems& items) {
+  if (imported.collection != Collection::folder || items.find(imported.id)) {
+    return imported.id;
+  }
+  const auto folder = index_of(items.store()).only_folder(imported.title, items.view());
+  return folder == no_slot ? imported.id : items.store().at(folder).id;
+}
+
 std::vector<ItemId> RecordingTracker::adopt(const std::vector<Item>& imported,
-                                            const LibraryItems& items) {
-  CatalogueStore described;
+                                            const LibraryItems& items, CatalogueStore& described) {
   std::vector<Slot> slots;
   slots.reserve(imported.size());
   for (const auto& item : imported) {
@@ -259,7 +259,9 @@ std::vector<ItemId> RecordingTracker::adopt(const std::vector<Item>& imported,
       places.push_back(i);
     }
   }
-  const auto found = find_recordings(wanted, items.view(), store.slots());
+  const auto found =
+      wanted.empty() ? std::vector<Slot>()
+                     : find_recordings(wanted, items.view(), index_of(store).candidates(wanted));
   for (std::size_t each = 0; each < places.size(); ++each) {
     const auto i = places[each];
     if (found[each] != no_slot) {
@@ -268,7 +270,6 @@ std::vector<ItemId> RecordingTracker::adopt(const std::vector<Item>& imported,
       ids[i] = imported[i].id;
     } else {
       ids[i] = described.at(slots[i]).id;
-      known_.put(described.entry(slots[i]));
     }
   }
   return ids;

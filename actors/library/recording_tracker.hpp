@@ -2,9 +2,11 @@
 
 #include "actors/library/known_items.hpp"
 #include "actors/library/library_items.hpp"
+#include "actors/library/recording.hpp"
 #include "messages/home/personal_events.hpp"
 
 #include <map>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -34,12 +36,14 @@ class RecordingTracker {
   [[nodiscard]] std::vector<Relink> follow(const LibraryItems& items,
                                            const std::vector<Slot>* changed);
   /// Returns the ids here of items that another home, or this one, has exported. A file that is not
-  /// found is known as missing from now on.
+  /// found has the id of its entry in `described`, and is missing once that is put into `known`.
   [[nodiscard]] std::vector<ItemId> adopt(const std::vector<Item>& imported,
-                                          const LibraryItems& items);
+                                          const LibraryItems& items, CatalogueStore& described);
   void forget_all_but(std::vector<ItemId> referenced);
 
  private:
+  const RecordingIndex& index_of(const CatalogueStore& store);
+  [[nodiscard]] ItemId container_like(const Item& imported, const LibraryItems& items);
   void move_missing(const CatalogueStore& store);
   void choose_witness(Ref container, const LibraryItems& items);
   void relink_witnesses(const std::vector<Relink>& relinks);
@@ -48,6 +52,7 @@ class RecordingTracker {
                                                const std::vector<Slot>& candidates) const;
 
   KnownItems known_;
+  std::optional<RecordingIndex> index_;             ///< From an import until the catalogue changes.
   std::map<LibraryPlace, ItemId> changed_folders_;  ///< By where they were at the last `review`.
   std::map<AccountId, std::set<ItemId>> sought_;    ///< The missing files of the last `follow`.
 };

@@ -63,6 +63,7 @@ enum class AccessAction : std::uint8_t {
   collect = 8,  ///< `grant` and `secret` of a request. No grant comes back while it waits.
   /// `grant` of a link, its `name` unless that is empty, and `lifetime_s` since it was created.
   amend = 9,
+  erase = 10,  ///< The personal data of `person`, who may have been removed.
 };
 
 /// Manages the grants of the caller's account. Answer: `AccessShown`. Errors: `login_needed` for a

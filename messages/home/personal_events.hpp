@@ -40,6 +40,7 @@ struct PersonalChanged {
   std::vector<Relink> relinks = {};
   std::vector<MarkedItem> replaced = {};  ///< These items have these marks now.
   bool sets_languages = false;            ///< To those of `change`.
+  bool erases = false;                    ///< All that the account has stored.
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
 };
 

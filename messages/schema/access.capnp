@@ -46,6 +46,7 @@ enum AccessAction {
   approve @7;
   collect @8;
   amend @9;
+  erase @10;
 }
 
 struct ManageAccess $Codec.message {

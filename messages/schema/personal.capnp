@@ -58,6 +58,7 @@ struct PersonalChanged $Codec.record {
   relinks @4 :List(Relink) $Codec.max("home::relinks_max");
   replaced @5 :List(MarkedItem) $Codec.max("home::playlist_items_max");
   setsLanguages @6 :Bool;
+  erases @7 :Bool;
 }
 
 struct Playlist {

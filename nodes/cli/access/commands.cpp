@@ -134,6 +134,8 @@ void add_person_commands(CLI::App& app, Invocation& invocation) {
       ->alias("list");
   add_named({"remove", "Remove a person, with their logins and app passwords"}, revoke_grant,
             removed_text);
+  add_named({"erase", "Erase a person's playlists, favourites, history and queue for good"},
+            erase_person, erased_text);
 }
 
 }  // namespace

@@ -244,6 +244,15 @@ Result<Json> limit_person(const GrantCall& call) {
   return set_person(call, false);
 }
 
+Result<Json> erase_person(const GrantCall& call) {
+  const Json person{{"name", typed_words(call)}};
+  const auto home = choose_home(call.api, call.options.home);
+  const auto erased =
+      home ? call.api.send("POST", grants_path(call, home.value()) + "/erase", person)
+           : home.error();
+  return erased ? Result<Json>(person) : erased.error();
+}
+
 Result<Json> list_persons(const GrantCall& call) {
   auto persons = list_grants(call);
   for (std::size_t i = 0; persons && i < persons.value().size(); ++i) {

@@ -48,6 +48,7 @@ struct GrantCall {
 // These return persons with the `folderPaths` of their folders.
 [[nodiscard]] Result<Json> add_person(const GrantCall& call);
 [[nodiscard]] Result<Json> limit_person(const GrantCall& call);
+[[nodiscard]] Result<Json> erase_person(const GrantCall& call);
 [[nodiscard]] Result<Json> list_persons(const GrantCall& call);
 
 // Without --home, these cover every home that is online.

@@ -121,7 +121,14 @@ std::string persons_text(const GrantNoun& noun, const Json& persons) {
 std::string removed_text(const GrantNoun& /*noun*/, const Json& person) {
   return fmt::format(
       "{} is removed and signed out everywhere. Adding the name again brings their playlists "
-      "back.\n",
+      "back, unless you erase them with `hearth person erase`.\n",
+      label_of(person));
+}
+
+std::string erased_text(const GrantNoun& /*noun*/, const Json& person) {
+  return fmt::format(
+      "The playlists, favourites, history and queue of {} are erased. Earlier backups still hold "
+      "them.\n",
       label_of(person));
 }
 

@@ -17,6 +17,7 @@ namespace hearth::cli {
 [[nodiscard]] std::string person_text(const GrantNoun& noun, const Json& person);
 [[nodiscard]] std::string persons_text(const GrantNoun& noun, const Json& persons);
 [[nodiscard]] std::string removed_text(const GrantNoun& noun, const Json& person);
+[[nodiscard]] std::string erased_text(const GrantNoun& noun, const Json& person);
 
 /// A line for each of the grants that a login has created.
 [[nodiscard]] std::string created_lines(const Json& grants);

@@ -44,6 +44,7 @@ constexpr std::array grant_routes{
     GrantRoute{"DELETE", "app-passwords/{id}", AccessAction::revoke, GrantKind::app_password},
     GrantRoute{"GET", "persons", AccessAction::list, GrantKind::person},
     GrantRoute{"POST", "persons", AccessAction::create, GrantKind::person},
+    GrantRoute{"POST", "persons/erase", AccessAction::erase, GrantKind::person},
     GrantRoute{"DELETE", "persons/{id}", AccessAction::revoke, GrantKind::person},
 };
 
@@ -59,6 +60,9 @@ Error with_remedy(const Error& error, const GrantRoute& route) {
   const auto kind = route.kind;
   switch (error.code) {
     case ErrorCode::not_found:
+      if (route.action == AccessAction::erase) {
+        return {error.code, "no person has this name, and no data is kept under it"};
+      }
       return {error.code,
               fmt::format("no {} has this id: it may have been revoked already", noun_for(kind))};
     case ErrorCode::pairing_unknown:
@@ -162,6 +166,11 @@ Result<void> read_limits(const http::Request& request, home::ManageAccess& quest
   return read_person(body.value(), "name", question);
 }
 
+Result<void> read_erasure(const http::Request& request, home::ManageAccess& question) {
+  const auto body = json_body(request, {{"name", JsonMember::Type::text, true}});
+  return body ? read_person(body.value(), "name", question) : body.error();
+}
+
 Result<void> read_revocation(const http::Request& request, home::ManageAccess& question) {
   const auto query = http::Query::parse(request.query);
   const auto flag = query ? query->find("withCreated").value_or("false") : "";
@@ -178,6 +187,8 @@ Result<home::ManageAccess> question_of(const GrantRoute& route, const http::Requ
   if (route.action == AccessAction::revoke) {
     question.grant = home::GrantId::parse(values.at("id")).value_or(home::GrantId{});
     read = read_revocation(request, question);
+  } else if (route.action == AccessAction::erase) {
+    read = read_erasure(request, question);
   } else if (route.action == AccessAction::approve) {
     read = read_code(request, question);
   } else if (route.action == AccessAction::create && route.kind == GrantKind::link) {
@@ -278,7 +289,7 @@ struct GrantWriter {
       lan_url = shown.public_url;
     }
     urls.origin = is_public ? shown.public_url : lan_url.empty() ? urls.origin : lan_url;
-    if (route.action == AccessAction::revoke) {
+    if (route.action == AccessAction::revoke || route.action == AccessAction::erase) {
       return {.status = 204, .fields = {}, .body = {}};
     }
     if (route.kind == GrantKind::invitation && !is_public && lan_url.empty()) {

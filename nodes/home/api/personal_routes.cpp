@@ -96,14 +96,8 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
 
 http::Response change_response(const Result<home::ItemsPage>& page, PersonalAction action,
                                const MediaUrls& urls) {
-  if (!page && page.error().code == ErrorCode::value_invalid &&
-      page.error().detail == explanation_of(ErrorCode::value_invalid)) {
-    return http::problem_of({ErrorCode::value_invalid,
-                             "the index is past the end, or a limit is reached: 10000 items in a "
-                             "list, 1000 playlists, 250000 entries or marks in all"});
-  }
   if (!page) {
-    return http::problem_of(page.error());
+    return http::problem_of(with_personal_limits(page.error()));
   }
   http::Response response;
   response.status = 204;
@@ -136,6 +130,15 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
 }
 
 }  // namespace
+
+Error with_personal_limits(const Error& error) {
+  if (error.code != ErrorCode::value_invalid || error.detail != explanation_of(error.code)) {
+    return error;
+  }
+  return {error.code,
+          "the index is past the end, or a limit is reached: 10000 items in a list, 1000 "
+          "playlists, 250000 entries or marks and 64 MiB in all"};
+}
 
 void add_personal_routes(http::Router& router, const ApiContext& context) {
   for (const auto& route : personal_routes()) {

@@ -7,4 +7,7 @@ namespace hearth::gateway {
 /// Adds the routes that change favourites, play counts, positions, playlists and the queue.
 void add_personal_routes(http::Router& router, const ApiContext& context);
 
+/// A remote home sends error codes without their details. This names the limits that it may mean.
+[[nodiscard]] Error with_personal_limits(const Error& error);
+
 }  // namespace hearth::gateway

@@ -6,6 +6,7 @@
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/personal_file.hpp"
+#include "nodes/home/api/personal_routes.hpp"
 
 #include <fmt/format.h>
 #include <functional>
@@ -74,7 +75,8 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   template <class Value>
   media::Reply<Value> unless_failed(std::function<void(const Value&)> next) {
     return [self = shared_from_this(), next = std::move(next)](const Result<Value>& answer) {
-      answer ? next(answer.value()) : self->exchange_->respond(http::problem_of(answer.error()));
+      answer ? next(answer.value())
+             : self->exchange_->respond(http::problem_of(with_personal_limits(answer.error())));
     };
   }
 

@@ -1,6 +1,6 @@
 // Members of the owner's family, who have personal data of their own and manage nothing.
 
-import { mdiFolderOutline, mdiPlus } from "@mdi/js";
+import { mdiEraser, mdiFolderOutline, mdiPlus } from "@mdi/js";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
@@ -107,11 +107,19 @@ function PersonEntry({ person, reload }: { person: Person; reload: () => void })
   const remove = async () => {
     const effect =
       "Their phones are signed out, and their app passwords stop working. " +
-      "Their playlists and favourites return if you add this name again.";
+      "Their playlists and favourites return if you add this name again, unless you erase them first.";
     if (!(await confirm(`Remove ${name}?`, effect, "Remove"))) return;
     await send("DELETE", `${personsPath()}/${id}`);
     tell(`${name} is removed.`);
     reload();
+  };
+  const erase = async () => {
+    const effect =
+      "Their playlists, favourites, history and queue are deleted for good. " +
+      "They stay signed in, and earlier backups still hold their data.";
+    if (!(await confirm(`Erase the data of ${name}?`, effect, "Erase"))) return;
+    await send("POST", `${personsPath()}/erase`, { name });
+    tell(`The data of ${name} is erased.`);
   };
   const some = paths.value?.join(", ") ?? "some folders";
   return (
@@ -121,6 +129,7 @@ function PersonEntry({ person, reload }: { person: Person; reload: () => void })
         label={`Choose the folders of ${name}`}
         onClick={() => editPerson(person).then(reload)}
       />
+      <Button icon={mdiEraser} label={`Erase the data of ${name}`} onClick={erase} />
       <Button label={`Remove ${name}`} onClick={remove}>
         Remove
       </Button>
