@@ -1,5 +1,6 @@
 #include "nodes/home/backup/backup_file.hpp"
 
+#include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/seal/identity.hpp"
 #include "nodes/common/support/files.hpp"
@@ -11,6 +12,7 @@
 #include <cerrno>
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <optional>
 #include <sys/stat.h>
 #include <system_error>
 #include <utility>
@@ -26,8 +28,11 @@ constexpr std::uint32_t backup_version = 1;
 constexpr std::size_t entry_head_bytes = 9;
 constexpr std::size_t header_fields_bytes = NodeId::size + 24;
 constexpr std::size_t frame_bytes_full = std::size_t{256} << 10U;
-/// The catalogue of an earlier release may be one value.
-constexpr std::size_t frame_bytes_max = std::size_t{1} << 30U;
+constexpr std::size_t entry_key_bytes_max = limits::path_bytes_max;
+/// A snapshot of 256 MiB is one value.
+constexpr std::size_t stored_value_bytes_max = std::size_t{257} << 20U;
+constexpr std::size_t header_frame_bytes_max = 2 * entry_key_bytes_max;
+constexpr std::size_t frame_bytes_max = std::size_t{258} << 20U;
 
 Error malformed_backup(std::string why) {
   return {ErrorCode::message_malformed, std::move(why)};
@@ -51,7 +56,7 @@ Bytes encode_header(const BackupHeader& header) {
   return bytes;
 }
 
-/// Precondition: `decode_entries` has returned the entry.
+/// Precondition: `visit_entries` has given the entry.
 BackupHeader decode_header(const BackupEntry& entry) {
   const auto time_at = [&entry](std::size_t at) {
     constexpr std::int64_t year_2200 = 7'258'118'400'000;
@@ -67,15 +72,60 @@ BackupHeader decode_header(const BackupEntry& entry) {
   return header;
 }
 
-bool is_valid(const BackupEntry& entry) {
-  switch (entry.kind) {
-    case EntryKind::header: return entry.value.size() == header_fields_bytes;
-    case EntryKind::file:
-      return is_home_file(entry.key) && entry.value.size() <= home_file_bytes_max;
-    case EntryKind::stored: return true;
+bool may_have_value(EntryKind kind, std::uint64_t bytes) {
+  switch (kind) {
+    case EntryKind::header: return bytes == header_fields_bytes;
+    case EntryKind::file: return bytes <= home_file_bytes_max;
+    case EntryKind::stored: return bytes <= stored_value_bytes_max;
   }
   return false;
 }
+
+/// FrameInflater decompresses a frame in pieces, because a frame may be 1,032 times its size.
+class FrameInflater {
+ public:
+  explicit FrameInflater(BytesView packed) {
+    stream_.next_in = const_cast<std::uint8_t*>(packed.data());  // zlib does not write to it.
+    stream_.avail_in = static_cast<uInt>(packed.size());
+    status_ = inflateInit(&stream_);
+  }
+  FrameInflater(const FrameInflater&) = delete;
+  FrameInflater& operator=(const FrameInflater&) = delete;
+  ~FrameInflater() { ::inflateEnd(&stream_); }
+
+  /// Appends `size` bytes to `to`, which grows only as they arrive. Without `keeps`, it drops them.
+  bool read(std::uint64_t size, Bytes& to, bool keeps = true) {
+    const auto start = to.size();
+    while (size > 0) {
+      const auto piece = static_cast<uInt>(std::min<std::uint64_t>(size, frame_bytes_full));
+      to.resize(to.size() + piece);
+      if (!inflate_into(&to[to.size() - piece], piece)) {
+        return false;
+      }
+      to.resize(keeps ? to.size() : start);
+      size -= piece;
+    }
+    return true;
+  }
+
+  bool is_at_end() {
+    std::uint8_t surplus = 0;
+    return !inflate_into(&surplus, 1) && status_ == Z_STREAM_END;
+  }
+
+ private:
+  bool inflate_into(std::uint8_t* to, uInt size) {
+    stream_.next_out = to;
+    stream_.avail_out = size;
+    while (status_ == Z_OK && stream_.avail_out != 0) {
+      status_ = ::inflate(&stream_, Z_NO_FLUSH);
+    }
+    return stream_.avail_out == 0;
+  }
+
+  z_stream stream_{};
+  int status_ = Z_OK;
+};
 
 /// FrameWriter gathers entries into frames. Each checksum covers the whole file up to it.
 class FrameWriter {
@@ -158,42 +208,50 @@ class FrameReader {
     return {};
   }
 
-  /// The entries of the next frame, until the next call. Empty at the end of the backup.
-  Result<std::vector<BackupEntry>> next() {
-    constexpr std::uint64_t deflate_ratio_max = 1032;
+  /// Visits the entries of the next frame. Returns false for the empty one that ends the backup.
+  Result<bool> next(std::size_t bytes_max, bool with_stored, const EntryVisitor& visit) {
     const auto sizes = read_checked(8);
-    const auto packed = sizes ? read_checked(get_le<std::uint32_t>(sizes.value().data())) : sizes;
+    if (!sizes) {
+      return sizes.error();
+    }
+    const auto packed_bytes = get_le<std::uint32_t>(sizes.value().data());
+    const auto plain_bytes = get_le<std::uint32_t>(&sizes.value()[4]);
+    if (std::max(packed_bytes, plain_bytes) > bytes_max) {
+      return damaged("a frame is too large");
+    }
+    const auto packed = read_checked(packed_bytes);
     if (!packed) {
       return packed.error();
     }
-    uLongf size = get_le<std::uint32_t>(&sizes.value()[4]);
-    if (size == 0) {
-      return left_ == 0 ? decode_entries({}) : damaged("it goes on after its end");
+    if (plain_bytes == 0) {
+      return left_ == 0 ? Result<bool>(false) : damaged("it goes on after its end");
     }
-    if (size >
-        std::min<std::uint64_t>(frame_bytes_max, deflate_ratio_max * packed.value().size())) {
-      return damaged("a frame is too large");
+    const auto visited = visit_entries(packed.value(), plain_bytes, with_stored, visit);
+    if (visited) {
+      return true;
     }
-    plain_.resize(size);
-    if (::uncompress(plain_.data(), &size, packed.value().data(), packed.value().size()) != Z_OK ||
-        size != plain_.size()) {
-      return damaged("a frame cannot be decompressed");
-    }
-    auto entries = decode_entries(plain_);
-    return entries ? std::move(entries) : damaged(entries.error().detail);
+    const auto& error = visited.error();
+    return error.code == ErrorCode::message_malformed ? damaged(error.detail) : error;
   }
 
   Result<BackupHeader> header() {
+    std::optional<BackupHeader> found;
+    const auto take = [&found](const BackupEntry& entry) -> Result<void> {
+      if (found || entry.kind != EntryKind::header) {
+        return malformed_backup("it has no header");
+      }
+      found = decode_header(entry);
+      return {};
+    };
     const auto opened = open();
-    const auto entries = opened ? next() : opened.error();
-    if (!entries) {
-      return entries.error();
+    const auto read = opened ? next(header_frame_bytes_max, false, take) : opened.error();
+    if (!read || !found) {
+      return read ? damaged("it has no header") : read.error();
     }
-    if (entries.value().size() != 1 || entries.value().front().kind != EntryKind::header) {
-      return damaged("it has no header");
-    }
-    return decode_header(entries.value().front());
+    return std::move(*found);
   }
+
+  [[nodiscard]] std::uint64_t bytes_left() const { return left_; }
 
   [[nodiscard]] Error damaged(std::string_view why) const {
     return malformed_backup(fmt::format("the backup {} is damaged: {}", path_.string(), why));
@@ -201,7 +259,7 @@ class FrameReader {
 
  private:
   Result<Bytes> read_checked(std::uint64_t size) {
-    if (size + 4 > left_ || size > frame_bytes_max) {
+    if (size + 4 > left_) {
       return damaged("it is cut short");
     }
     Bytes bytes(size + 4);
@@ -226,7 +284,6 @@ class FrameReader {
   UniqueFd fd_;
   std::uint64_t left_ = 0;
   std::uint32_t checksum_ = 0;
-  Bytes plain_;
 };
 
 bool has_own_keys(const Backup& backup) {
@@ -266,27 +323,43 @@ bool may_be_replaced(const fs::path& path) {
 
 }  // namespace
 
-Result<std::vector<BackupEntry>> decode_entries(BytesView frame) {
-  std::vector<BackupEntry> entries;
-  while (!frame.empty()) {
-    if (frame.size() < entry_head_bytes) {
+Result<void> visit_entries(BytesView packed, std::uint64_t plain_bytes, bool with_stored,
+                           const EntryVisitor& visit) {
+  const auto not_inflated = [] { return malformed_backup("a frame cannot be decompressed"); };
+  FrameInflater frame(packed);
+  Bytes bytes;
+  for (auto left = plain_bytes; left > 0;) {
+    bytes.clear();
+    if (left < entry_head_bytes || !frame.read(entry_head_bytes, bytes)) {
+      return left < entry_head_bytes ? malformed_backup("an entry is cut short") : not_inflated();
+    }
+    const EntryKind kind{bytes[0]};
+    const std::uint64_t key_size = get_le<std::uint32_t>(&bytes[1]);
+    const std::uint64_t value_size = get_le<std::uint32_t>(&bytes[5]);
+    if (entry_head_bytes + key_size + value_size > left) {
       return malformed_backup("an entry is cut short");
     }
-    const std::uint64_t key_size = get_le<std::uint32_t>(&frame[1]);
-    const std::uint64_t value_size = get_le<std::uint32_t>(&frame[5]);
-    const auto body = frame.subspan(entry_head_bytes);
-    if (key_size + value_size > body.size()) {
-      return malformed_backup("an entry is cut short");
-    }
-    entries.push_back({EntryKind{frame[0]},
-                       {reinterpret_cast<const char*>(body.data()), key_size},
-                       body.subspan(key_size, value_size)});
-    if (!is_valid(entries.back())) {
+    left -= entry_head_bytes + key_size + value_size;
+    if (key_size > entry_key_bytes_max || (key_size == 0 && kind != EntryKind::header) ||
+        !may_have_value(kind, value_size)) {
       return malformed_backup("an entry is not allowed");
     }
-    frame = body.subspan(key_size + value_size);
+    bytes.clear();
+    if (!frame.read(key_size, bytes) ||
+        !frame.read(value_size, bytes, with_stored || kind != EntryKind::stored)) {
+      return not_inflated();
+    }
+    const BackupEntry entry{kind,
+                            {reinterpret_cast<const char*>(bytes.data()), key_size},
+                            BytesView(bytes).subspan(key_size)};
+    if (kind == EntryKind::file && !is_home_file(entry.key)) {
+      return malformed_backup("an entry is not allowed");
+    }
+    if (auto taken = visit(entry); !taken) {
+      return taken;
+    }
   }
-  return entries;
+  return frame.is_at_end() ? Result<void>() : not_inflated();
 }
 
 Result<void> write_backup(const Backup& backup,
@@ -323,23 +396,29 @@ Result<Backup> read_backup(const fs::path& path, const StoredVisitor& visit,
     return header.error();
   }
   Backup backup{path, std::move(header.value())};
-  auto entries = frames.next();
-  for (; entries && !entries.value().empty(); entries = frames.next()) {
-    for (const auto& [kind, key, value] : entries.value()) {
-      Result<void> taken;
-      if (kind == EntryKind::stored) {
-        taken = visit ? visit(key, value) : taken;
-      } else if (kind != EntryKind::file || backup.files.size() == home_files_max ||
-                 !backup.files.try_emplace(std::string(key), value.begin(), value.end()).second) {
-        taken = frames.damaged("it has an entry too many");
-      }
-      if (!taken || stop.stop_requested()) {
-        return taken ? backup_cancelled() : taken.error();
-      }
+  // The files stay in memory, so they may not inflate as far as zeros do.
+  auto room = (std::uint64_t{64} << 20U) + 32 * frames.bytes_left();
+  const auto take = [&](const BackupEntry& entry) -> Result<void> {
+    const auto& [kind, key, value] = entry;
+    if (stop.stop_requested()) {
+      return backup_cancelled();
     }
+    if (kind == EntryKind::stored) {
+      return visit ? visit(key, value) : Result<void>();
+    }
+    if (kind != EntryKind::file || backup.files.size() == home_files_max || value.size() > room ||
+        !backup.files.try_emplace(std::string(key), value.begin(), value.end()).second) {
+      return malformed_backup("it has an entry too many");
+    }
+    room -= value.size();
+    return {};
+  };
+  Result<bool> goes_on = true;
+  while (goes_on && goes_on.value()) {
+    goes_on = frames.next(frame_bytes_max, static_cast<bool>(visit), take);
   }
-  if (!entries || !has_own_keys(backup)) {
-    return entries ? frames.damaged("it lacks the keys of its home") : entries.error();
+  if (!goes_on || !has_own_keys(backup)) {
+    return goes_on ? frames.damaged("it lacks the keys of its home") : goes_on.error();
   }
   return backup;
 }

@@ -38,8 +38,14 @@ struct BackupEntry {
   BytesView value;
 };
 
-/// The entries of an uncompressed frame, as long as that lives. Errors: `message_malformed`.
-[[nodiscard]] Result<std::vector<BackupEntry>> decode_entries(BytesView frame);
+/// Takes an entry, which lives only during the call.
+using EntryVisitor = std::function<Result<void>(const BackupEntry&)>;
+
+/// Inflates a frame of `plain_bytes` one entry at a time, and checks the sizes of each before it
+/// takes memory for them. Without `with_stored`, the entries of the log come with empty values.
+/// Errors: `message_malformed`, and those of `visit`.
+[[nodiscard]] Result<void> visit_entries(BytesView packed, std::uint64_t plain_bytes,
+                                         bool with_stored, const EntryVisitor& visit);
 
 /// Takes a key and a value of the log as they are stored.
 using StoredVisitor = storage::LogReader::RowVisitor;
