@@ -138,7 +138,7 @@ class DiskTest(unittest.TestCase):
         self.expect(lambda: [each["language"] for each in self.listed(film).get("subtitles", [])],
                     ["en", "de"])
         self.expect(lambda: {each["reason"]: each["count"] for each in self.scan()["skipped"]},
-                    {"system": 2, "ignored": 2, "not_media": 1, "symlink": 1, "subtitle": 2})
+                    {"system": 2, "ignored": 2, "not_media": 1, "symlink": 1})
         (self.media / "Hidden/.hearthignore").unlink()
         self.listed("Hidden/a")
 

@@ -7,6 +7,7 @@
 #include "nodes/home/scan/probe_answer.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
 #include "nodes/home/scan/song_files.hpp"
+#include "nodes/home/scan/used_sidecars.hpp"
 
 #include <algorithm>
 #include <cerrno>
@@ -278,15 +279,14 @@ class Walk {
         [&](const std::string& path) { return read_cue_text(root_, path, folder.disk.is_linked); });
     const LyricsFiles lyrics(folder.path, listing, disk);
     const bool is_in_scope = order_.scope.contains(folder.path);
+    const auto others = take_other_files(listing);
     for (auto& name : std::exchange(listing.files, {})) {
-      const auto* type = media_type_of(name);
-      if (type == nullptr || type->prober == Prober::subtitle) {
-        ++(type == nullptr ? passed.not_media : passed.subtitle);
-        continue;
-      }
       has_content_ = true;
+      const auto* type = media_type_of(name);
       FoundFile file{&folder, std::move(name), type, nullptr, nullptr};
-      if (context_.stopped() || (!is_in_scope && !order_.scope.paths.contains(file.path()))) {
+      const bool is_wanted = is_in_scope || order_.scope.paths.contains(file.path());
+      // A file outside the scope still decides which of the others count as skipped.
+      if (context_.stopped() || (!is_wanted && others.empty() && type->prober != Prober::streams)) {
         continue;
       }
       if (type->prober == Prober::streams) {
@@ -297,8 +297,12 @@ class Walk {
         file.sidecars->subtitle_paths.push_back(std::move(path));
       }
       file.descriptions = descriptions.of(file.name, *type);
-      take_file(std::move(file), fd, cues);
+      used_.note(file);
+      if (is_wanted) {
+        take_file(std::move(file), fd, cues);
+      }
     }
+    used_.count_unused(folder.path, others, passed);
     if (passed != PassedOver{}) {
       context_.ledger.passed_over[folder.path] = passed;
     }
@@ -429,6 +433,7 @@ class Walk {
   const WalkContext& context_;
   std::vector<bool> is_present_;  ///< For each of `order_.known`.
   bool has_content_ = false;      ///< The media folder does not look like an unused mount point.
+  UsedSidecars used_;
   Findings found_;
 };
 

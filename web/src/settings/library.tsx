@@ -20,7 +20,7 @@ const reasons: Record<string, string> = {
   not_media: "Not music, a film or a photo",
   not_responding: "The drive does not respond",
   special: "Not a regular file",
-  subtitle: "Subtitles, which are shown with their film",
+  subtitle: "Subtitles that belong to no film",
   symlink: "A symbolic link, which is followed only with --follow-symlinks",
   system: "A bin, snapshot or thumbnail folder",
   unmounted: "The drive is not mounted",
