@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <utility>
 
 namespace hearth::input {
 namespace {
@@ -24,19 +25,24 @@ std::size_t end_of_string(std::string_view text, std::size_t start) {
   return text.size();
 }
 
-SyntaxProblem too_deep_after(std::string_view before) {
+SyntaxProblem problem_after(std::string_view before, std::string what) {
   const auto line_start = before.rfind('\n') + 1;
   return {static_cast<std::uint32_t>(std::count(before.begin(), before.end(), '\n') + 1),
-          static_cast<std::uint32_t>(before.size() - line_start + 1),
-          fmt::format("nested deeper than the limit of {} levels", nesting_max)};
+          static_cast<std::uint32_t>(before.size() - line_start + 1), std::move(what)};
 }
 
 }  // namespace
 
-std::optional<SyntaxProblem> find_deep_nesting(std::string_view text) {
+std::optional<SyntaxProblem> find_deep_nesting(std::string_view text, std::size_t tables_max) {
+  std::size_t tables = 0;
   int levels = 0;
   int key_parts = 1;
   for (std::size_t at = 0; at < text.size(); ++at) {
+    if ((text[at] == '[' || text[at] == '.') && ++tables > tables_max) {
+      return problem_after(
+          text.substr(0, at),
+          fmt::format("more than the limit of {} tables, arrays and dots", tables_max));
+    }
     switch (text[at]) {
       case '"':
       case '\'': at = end_of_string(text, at); break;
@@ -52,10 +58,25 @@ std::optional<SyntaxProblem> find_deep_nesting(std::string_view text) {
       default: break;
     }
     if (levels > nesting_max || key_parts > nesting_max) {
-      return too_deep_after(text.substr(0, at));
+      return problem_after(text.substr(0, at),
+                           fmt::format("nested deeper than the limit of {} levels", nesting_max));
     }
   }
   return std::nullopt;
+}
+
+bool is_plain_xml(std::string_view text) {
+  constexpr std::size_t attributes_max = 1024;
+  std::size_t attributes = 0;
+  for (auto at = text.find('='); at != std::string_view::npos; at = text.find('=', at + 1)) {
+    const auto value = text.find_first_not_of(" \t\r\n", at + 1);
+    if (value != std::string_view::npos && (text[value] == '"' || text[value] == '\'')) {
+      ++attributes;
+    }
+  }
+  // A zero byte would be a sign of UTF-16, in which both could hide.
+  return attributes <= attributes_max && text.find('\0') == std::string_view::npos &&
+         text.find("<!DOCTYPE") == std::string_view::npos;
 }
 
 }  // namespace hearth::input

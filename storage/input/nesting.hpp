@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -18,6 +19,12 @@ struct SyntaxProblem {
 
 /// Finds the first place where TOML or JSON text exceeds `nesting_max`. Call it before a parser
 /// builds a tree: toml++ does not limit dotted keys, and walks its tree by recursion.
-[[nodiscard]] std::optional<SyntaxProblem> find_deep_nesting(std::string_view text);
+/// `tables_max` limits the opening brackets and the dots, each of which may name a table.
+[[nodiscard]] std::optional<SyntaxProblem> find_deep_nesting(std::string_view text,
+                                                             std::size_t tables_max = SIZE_MAX);
+
+/// Whether libxml2 reads this UTF-8 text in linear time. It must have no document type, which may
+/// define entities, and at most 1,024 attributes, which libxml2 compares with each other.
+[[nodiscard]] bool is_plain_xml(std::string_view text);
 
 }  // namespace hearth::input

@@ -6,7 +6,9 @@
 namespace hearth::input {
 
 std::variant<toml::table, SyntaxProblem> parse_toml(std::string_view text) {
-  if (auto problem = find_deep_nesting(text)) {
+  // toml++ keeps lists of the tables that it has made, and searches them for each table's name.
+  constexpr std::size_t tables_max = 65'536;
+  if (auto problem = find_deep_nesting(text, tables_max)) {
     return std::move(*problem);
   }
   try {

@@ -3,6 +3,7 @@
 #include "messages/base/fixed_bytes.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/support/time_text.hpp"
+#include "storage/input/nesting.hpp"
 
 #include <algorithm>
 #include <cctype>
@@ -25,6 +26,9 @@ XmlDocument parse_xml(BytesView xml, std::string_view root) {
   [[maybe_unused]] static const bool is_ready = (xmlInitParser(), true);
   while (!xml.empty() && std::isspace(xml.front()) != 0) {
     xml = xml.subspan(1);  // S3 sends spaces to keep a slow request alive.
+  }
+  if (!input::is_plain_xml({reinterpret_cast<const char*>(xml.data()), xml.size()})) {
+    return {nullptr, xmlFreeDoc};
   }
   XmlDocument document(
       xmlReadMemory(

@@ -3,6 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/home/dlna/services.hpp"
 #include "nodes/home/dlna/wire_text.hpp"
+#include "storage/input/nesting.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -70,10 +71,9 @@ Result<SoapCall> parse_soap(std::string_view body) {
     return soap_too_large();
   }
   body = without_padding(body);
-  // In any other encoding, a document type could hide from this search.
-  if (!is_utf8(body) || body.find('\0') != std::string_view::npos ||
-      body.find("<!DOCTYPE") != std::string_view::npos) {
-    return Error{ErrorCode::message_malformed, "The request must be UTF-8 without a DOCTYPE."};
+  if (!is_utf8(body) || !input::is_plain_xml(body)) {
+    return Error{ErrorCode::message_malformed,
+                 "The request must be UTF-8 without a DOCTYPE, and have at most 1024 attributes."};
   }
   const auto document = read_xml(body);
   auto* action =

@@ -34,24 +34,57 @@ bool starts_with_xml_reference(std::string_view text) {
           name.find_first_not_of("0123456789abcdefABCDEFx", 1) == std::string_view::npos);
 }
 
+/// Removes all up to `end` from `text`, and returns what was before `end`.
+std::string_view take_through(std::string_view& text, std::string_view end) {
+  const auto before = text.substr(0, text.find(end));
+  text.remove_prefix(std::min(text.size(), before.size() + end.size()));
+  return before;
+}
+
+/// Removes the tag that begins `text`, and returns it without its attributes. A bare "<" is text.
+std::string take_nfo_tag(std::string_view& text) {
+  const auto tag = text.substr(0, text.find('<', 1));
+  const auto name = tag.substr(0, tag.find_first_of(" \t\r\n\"'=/>", 2));
+  auto end = tag.find_first_of(">\"'");
+  while (end != std::string_view::npos && tag[end] != '>') {
+    const auto closed = tag.find(tag[end], end + 1);
+    end = tag.find_first_of(">\"'", closed == std::string_view::npos ? end + 1 : closed + 1);
+  }
+  if (end == std::string_view::npos || end < name.size() ||
+      static_cast<unsigned char>(name[1]) <= ' ') {
+    text.remove_prefix(1);
+    return "&lt;";
+  }
+  text.remove_prefix(end + 1);
+  return std::string(name) + (tag[end - 1] == '/' ? "/>" : ">");
+}
+
 /// An NFO file may have several root elements, a URL after them, and bare ampersands. Leaving out
-/// the prolog also leaves out its encoding, which is often wrong, and any DTD.
+/// the prolog also leaves out its encoding, which is often wrong, and any DTD. Only plain tags and
+/// text remain, because libxml2 takes quadratic time for attributes and namespaces.
 std::string nfo_as_xml(std::string_view text) {
   const auto lower = ascii_lower(text);
   auto start = text.size();
   for (const auto* root : {"<movie", "<episodedetails", "<tvshow", "<musicvideo"}) {
     start = std::min(start, lower.find(root));
   }
+  constexpr std::string_view cdata = "<![CDATA[";
   std::string xml = "<nfo>";
-  bool is_in_cdata = false;
-  for (auto rest = text.substr(start); !rest.empty(); rest.remove_prefix(1)) {
-    is_in_cdata = rest.starts_with(is_in_cdata ? "]]>" : "<![CDATA[") != is_in_cdata;
-    if (rest.front() == '&' && !is_in_cdata && !starts_with_xml_reference(rest)) {
-      xml += "&amp;";
+  for (auto rest = text.substr(start); !rest.empty();) {
+    if (rest.starts_with(cdata)) {
+      xml += markup_escaped(take_through(rest, "]]>").substr(cdata.size()));
+    } else if (rest.starts_with("<!") || rest.starts_with("<?")) {
+      take_through(rest, rest.starts_with("<!--") ? "-->" : ">");
+    } else if (rest.front() == '<') {
+      xml += take_nfo_tag(rest);
     } else {
-      xml += static_cast<unsigned char>(rest.front()) < ' ' ? ' ' : rest.front();
+      const bool is_bare = rest.front() == '&' && !starts_with_xml_reference(rest);
+      xml += is_bare ? std::string_view("&amp;") : rest.substr(0, 1);
+      rest.remove_prefix(1);
     }
   }
+  std::ranges::replace_if(
+      xml, [](unsigned char c) { return c < ' '; }, ' ');
   return xml + "</nfo>";
 }
 

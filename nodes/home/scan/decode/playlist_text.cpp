@@ -29,10 +29,11 @@ std::string normal_location(std::string_view entry) {
   std::ranges::replace(path, '\\', '/');
   const auto scheme = ascii_lower(entry.substr(0, entry.find(':') + 1));
   if (is_one_of(scheme, "file: smb: nfs:") && path[scheme.size()] == '/') {
-    path = url_path(path.substr(scheme.size()));
+    path.erase(0, scheme.size());
     if (path.starts_with("//")) {
       path.erase(0, path.find('/', 2));
     }
+    path = url_path(path);
   } else if (scheme.size() > 2 && entry.substr(scheme.size()).starts_with("//")) {
     return {};
   } else if (std::ranges::all_of(entry, [](char c) { return c > ' ' && c <= '~' && c != '\\'; })) {
@@ -59,7 +60,7 @@ ProbeAnswer parse_playlist(std::string_view content) {
   std::multimap<std::uint32_t, std::string> entries;  // By their number in a PLS file.
   std::size_t bytes = 0;
   bool is_pls = false;
-  while (!rest.empty() && entries.size() < playlist_items_max) {
+  while (!rest.empty() && entries.size() < playlist_items_max && bytes <= playlist_bytes_max) {
     auto line = ascii_trim(take_field(rest, "\r\n"));
     const auto start = ascii_lower(line.substr(0, 11));
     if (!is_pls && (start == "[playlist]" || start.starts_with("file1="))) {

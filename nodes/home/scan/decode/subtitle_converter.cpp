@@ -62,6 +62,11 @@ std::string subtitle_file_text(const ByteSource& file) {
   }
   std::erase(text, '\r');
   std::erase(text, '\0');
+  // FFmpeg holds all cues at once, in about 500 bytes each. A cue takes a line or a tag at least.
+  constexpr std::ptrdiff_t lines_and_tags_max = 400'000;
+  if (std::ranges::count(text, '\n') + std::ranges::count(text, '<') > lines_and_tags_max) {
+    return {};
+  }
   return text + '\n';
 }
 
