@@ -23,6 +23,7 @@ DEVICES = {
     "samsung": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV] Living Room/1.0"},
     "samsung-2010": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV]UE40D7000/1.0"},
     "samsung-q": {"User-Agent": "DLNADOC/1.50 SEC_HHP_[TV] Samsung Q7 Series (49)/1.0"},
+    "samsung-2020": {"User-Agent": "DLNADOC/1.50 SEC_HHP_Samsung Q68CA 43/1.0 UPnP/1.0"},
     "lg": {"User-Agent": "Linux/3.10.19 UPnP/1.0 LGE WebOS TV LGE_DLNA_SDK/1.6.0 DLNADOC/1.50"},
     "frontier-silicon": {"User-Agent": "FSL DLNADOC/1.50 UPnP Stack/1.0"},
     "vlc": {"User-Agent": "VLC/3.0.18 LibVLC/3.0.18"},
@@ -148,6 +149,12 @@ class Replay(DlnaTest):
         self.assertRegex(newer.item("Talk").text("dcmInfo"), "BM=2000$")
         newer.call("X_SetBookmark", ObjectID=newer.item("Talk").id, PosSecond=3000)
         self.assertRegex(older.find("Continue playing", "Talk").text("dcmInfo"), "BM=3$")
+
+    def test_newer_and_renamed_samsungs_count_milliseconds(self):
+        newer, renamed = self.device("samsung-2020"), self.device("samsung")
+        for device, position in ((newer, 2500), (renamed, 300_000)):
+            device.call("X_SetBookmark", ObjectID=device.item("Talk").id, PosSecond=position)
+            self.assertRegex(newer.item("Talk").text("dcmInfo"), f"BM={position}$")
 
     def test_lg_gets_a_dot_in_the_title_of_a_film_with_subtitles(self):
         film = self.device("lg").find("Films", "Talk.")

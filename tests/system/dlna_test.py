@@ -81,6 +81,9 @@ class Directory(DlnaTest):
         for criteria, expected in (
                 ('dc:title contains "FRÜH"', ["Frühling"]),
                 ('dc:title contains "e & D"', ["Sunrise & Dew"]),
+                ('dc:title="Dawn"', ["Dawn"]),
+                ('(dc:title="a\\"=b")or(dc:title contains"Dawn"and upnp:album!="x")', ["Dawn"]),
+                ('upnp:album="Volume 0" and upnp:originalTrackNumber>="99"', FLAT[98:100]),
                 (f'{TRACKS} and dc:title contains "Tones"', []),
                 ('dc:title = "Dawn" or dc:title = "Été" and upnp:album = "none"', ["Dawn"]),
                 ('(dc:title = "Dawn" or dc:title = "Été") and upnp:album = "Årstider"',

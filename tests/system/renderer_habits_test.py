@@ -7,8 +7,9 @@ import unittest
 
 import upnp
 from cluster import PROGRAM, wait_for
-from dlna_site import Home, scanned_server
+from dlna_site import Home, scanned_server, write_track
 from ffmpeg_tools import decode, pitch_of, probe, samples_of
+from friends_lan import LanTest, ip
 from tv_site import FILES, GERMAN_HZ, ScriptedRenderer, make_library
 
 SAMSUNG = "Samsung Electronics QE55Q80AATXXC"
@@ -124,6 +125,20 @@ class Habits(unittest.TestCase):
         self.renderer("Player")
         self.assertEqual(self.hearth("play", "Shore")["length"], 2)
         self.assertRegex(self.device.item.title, "^Shore S01E0")
+
+
+class TwoNetworks(LanTest):
+    def test_m3u_names_the_lan_and_not_an_older_container_bridge(self):
+        with self.namespace(self.laptop):
+            ip("link add docker0 type veth peer name inner", "addr add 172.17.0.1/16 dev docker0",
+               "link set inner up", "link set docker0 up", "link add lan0 type veth peer name peer",
+               "addr add 192.168.7.2/24 dev lan0", "link set peer up", "link set lan0 up",
+               "link set wlan0 down")
+            write_track(self.work / "Media/One.mp3", TALB="Bridges")
+            home = self.enterContext(Home(self.work, "--dlna", "auto"))
+            wait_for("the scan", lambda: home.run("library", "ls", "--view", "albums")["items"],
+                     pause=0.3)
+            self.assertRegex(home.run("m3u", "Bridges")["url"], r"^http://192\.168\.7\.2:")
 
 
 if __name__ == "__main__":

@@ -303,9 +303,12 @@ void ContentDirectory::set_bookmark(const DeviceRequest& request, const SoapCall
         soap_fault(UpnpError::invalid_arguments, "PosSecond must be a number."));
     return;
   }
+  // Newer TVs count milliseconds, and one that its owner has renamed matches no such profile.
+  constexpr std::uint64_t film_seconds_max = std::uint64_t{6} * 3600;
+  const bool is_in_ms = request.profile.bookmarks_in_ms || *position > film_seconds_max;
   record(request, call,
          {.action = home::PersonalAction::set_position,
-          .position_ms = *position * (request.profile.bookmarks_in_ms ? 1 : 1000)});
+          .position_ms = *position * (is_in_ms ? 1 : 1000)});
 }
 
 void ContentDirectory::update_object(const DeviceRequest& request, const SoapCall& call) {

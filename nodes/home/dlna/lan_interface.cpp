@@ -5,11 +5,13 @@
 #include <array>
 #include <bit>
 #include <fmt/format.h>
+#include <fstream>
 #include <ifaddrs.h>
 #include <memory>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <set>
+#include <sstream>
 
 namespace hearth::dlna {
 
@@ -65,6 +67,38 @@ std::vector<LanInterface> lan_interfaces(std::string_view choice) {
     }
   }
   return found;
+}
+
+std::vector<DefaultRoute> default_routes() {
+  std::vector<DefaultRoute> routes;
+  std::ifstream table("/proc/thread-self/net/route");
+  for (std::string line; std::getline(table, line);) {
+    std::istringstream fields(line);
+    std::string interface;
+    std::string destination;
+    in_addr router{};
+    if (fields >> interface >> destination >> std::hex >> router.s_addr &&
+        destination == "00000000") {
+      std::array<char, INET_ADDRSTRLEN> text{};
+      ::inet_ntop(AF_INET, &router, text.data(), text.size());
+      routes.push_back({interface, text.data()});
+    }
+  }
+  return routes;
+}
+
+std::size_t remoteness_of(const LanInterface& lan) {
+  constexpr std::array bridge_prefixes{"docker",  "br-",   "podman", "cni",   "lxcbr",   "lxdbr",
+                                       "incusbr", "virbr", "veth",   "vmnet", "vboxnet", "flannel"};
+  const auto routes = default_routes();
+  const auto route = std::ranges::find(routes, lan.name, &DefaultRoute::interface);
+  if (route != routes.end()) {
+    return static_cast<std::size_t>(route - routes.begin());
+  }
+  const bool is_bridge = std::ranges::any_of(
+      bridge_prefixes, [&lan](const char* prefix) { return lan.name.starts_with(prefix); });
+  const bool is_link_local = is_in_subnet(lan.address.c_str(), "169.254.0.0", 16);
+  return routes.size() + (is_bridge ? 2U : is_link_local ? 1U : 0U);
 }
 
 Result<void> check_interface(std::string_view choice) {

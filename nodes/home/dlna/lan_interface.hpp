@@ -2,6 +2,7 @@
 
 #include "messages/base/result.hpp"
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,18 @@ struct LanInterface {
 /// addresses, or "auto": every private address of a multicast interface, except loopback and
 /// point-to-point tunnels.
 [[nodiscard]] std::vector<LanInterface> lan_interfaces(std::string_view choice);
+
+struct DefaultRoute {
+  std::string interface;
+  std::string router;
+};
+
+/// By rising metric.
+[[nodiscard]] std::vector<DefaultRoute> default_routes();
+
+/// Ranks an interface for an address that is shown to a person. The lowest one has the best default
+/// route, and the highest are the bridges of containers and virtual machines.
+[[nodiscard]] std::size_t remoteness_of(const LanInterface& lan);
 
 /// Accepts "auto" and any interface that exists, even one that is down.
 /// Errors: `not_found`, with the names that exist.

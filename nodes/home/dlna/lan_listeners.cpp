@@ -3,6 +3,7 @@
 #include "nodes/common/support/logging.hpp"
 #include "nodes/home/dlna/soap.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
 
@@ -80,6 +81,7 @@ std::vector<ServedInterface> LanListeners::interfaces() const {
   for (const auto& each : listeners_) {
     all.push_back(*each.served);
   }
+  std::ranges::stable_sort(all, {}, [](const auto& each) { return remoteness_of(each.interface); });
   return all;
 }
 

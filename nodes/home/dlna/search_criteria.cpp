@@ -203,6 +203,29 @@ IdConditions id_conditions(const Node& node) {
   return conditions;
 }
 
+/// The grammar wants spaces around operators, but people and some clients leave them out.
+std::string with_spaces(std::string_view text) {
+  const auto is_operator = [](char c) {
+    return std::string_view("=!<>").find(c) != std::string::npos;
+  };
+  std::string spaced;
+  bool is_quoted = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char c = text[at];
+    if (!is_quoted && at != 0 &&
+        (c == '"' || text[at - 1] == '"' || is_operator(c) != is_operator(text[at - 1]))) {
+      spaced += ' ';
+    }
+    spaced += c;
+    if (is_quoted && c == '\\' && at + 1 < text.size()) {
+      spaced += text[++at];
+    } else if (c == '"') {
+      is_quoted = !is_quoted;
+    }
+  }
+  return spaced;
+}
+
 }  // namespace
 
 IdConditions SearchCriteria::required_ids() const {
@@ -226,8 +249,9 @@ Result<SearchCriteria> SearchCriteria::parse(const std::string& text) {
   g_signal_connect_swapped(parser.get(), "expression", G_CALLBACK(TreeBuilder::on_comparison),
                            &builder);
   GError* error = nullptr;
-  const bool is_parsed = text.empty() || gupnp_search_criteria_parser_parse_text(
-                                             parser.get(), text.c_str(), &error) != FALSE;
+  const bool is_parsed =
+      text.empty() || gupnp_search_criteria_parser_parse_text(
+                          parser.get(), with_spaces(text).c_str(), &error) != FALSE;
   if (error != nullptr) {
     const std::unique_ptr<GError, void (*)(GError*)> owned(error, g_error_free);
     return Error{ErrorCode::value_invalid, owned->message};

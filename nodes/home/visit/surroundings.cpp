@@ -10,9 +10,7 @@
 #include <cstring>
 #include <ctime>
 #include <fmt/format.h>
-#include <fstream>
 #include <net/if_arp.h>
-#include <sstream>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <vector>
@@ -21,32 +19,10 @@ namespace hearth::visit {
 
 namespace {
 
-struct DefaultRoute {
-  std::string interface;
-  std::string router;
-};
-
 std::string dotted(in_addr address) {
   std::array<char, INET_ADDRSTRLEN> text{};
   ::inet_ntop(AF_INET, &address, text.data(), text.size());
   return text.data();
-}
-
-/// The kernel lists them by rising metric.
-std::vector<DefaultRoute> default_routes() {
-  std::vector<DefaultRoute> routes;
-  std::ifstream table("/proc/thread-self/net/route");
-  for (std::string line; std::getline(table, line);) {
-    std::istringstream fields(line);
-    std::string interface;
-    std::string destination;
-    in_addr router{};
-    if (fields >> interface >> destination >> std::hex >> router.s_addr &&
-        destination == "00000000") {
-      routes.push_back({interface, dotted(router)});
-    }
-  }
-  return routes;
 }
 
 std::string subnet_of(const dlna::LanInterface& lan) {
@@ -81,7 +57,7 @@ Result<dlna::LanInterface> choose_lan(const std::string& choice) {
   if (std::ranges::all_of(lans, is_first)) {
     return lans.front();
   }
-  for (const auto& route : default_routes()) {
+  for (const auto& route : dlna::default_routes()) {
     if (const auto found = std::ranges::find(lans, route.interface, &dlna::LanInterface::name);
         found != lans.end()) {
       return *found;
@@ -101,8 +77,8 @@ Network current_network(const dlna::LanInterface& lan) {
       network.subnet = subnet_of(each);
     }
   }
-  const auto routes = default_routes();
-  if (const auto route = std::ranges::find(routes, lan.name, &DefaultRoute::interface);
+  const auto routes = dlna::default_routes();
+  if (const auto route = std::ranges::find(routes, lan.name, &dlna::DefaultRoute::interface);
       route != routes.end()) {
     network.router_mac = mac_of(lan.name, route->router);
   }
