@@ -88,7 +88,7 @@ hearth_test(nodes_storage
 
 hearth_test(nodes_visit
   SOURCES nodes/home/renderer/play_queue_test.cpp nodes/home/visit/visit_policy_test.cpp
-    nodes/home/renderer/speakers_test.cpp
+    nodes/home/renderer/speakers_test.cpp nodes/home/renderer/track_list_test.cpp
   LINKS hearth::node_renderer hearth::node_visit)
 
 hearth_test(nodes_health

@@ -44,6 +44,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     subsonic_library_test.py  # With subsonic_music.py as its library.
     family_test.py recordings_test.py  # With family_site.py as their fixture.
     screen_test.py dormancy_test.py
+    player_test.py  # With player_rules.py as its library, and ../data/player_rules.json.
     fair_shares_test.py lan_test.py computer_test.py
     backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
     fleet_test.py  # With paired_household.py.
@@ -59,7 +60,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
 endforeach()
 # The longest begin first. They mostly wait, so they are done beside tests that compute.
 foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network drill_outage edge acme
-    renderer fleet offline_lan health stream_leak)
+    renderer player fleet offline_lan health stream_leak)
   set_tests_properties(system_${stem}_test PROPERTIES COST 95 TIMEOUT 600)
 endforeach()
 foreach(stem IN ITEMS accounts start hostile library membership quorum_loss shares founding crash

@@ -58,16 +58,22 @@ class Page(contextlib.AbstractContextManager):
 
 
 @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
-class ScreenTest(StreamTest):
+class ScreenSite(StreamTest):
+    @classmethod
+    def make_media(cls, media):
+        """Returns the number of files."""
+        make_library(media)
+        padded_film(media / "Big.mp4", 64)
+        return FILES + 1
+
     @classmethod
     def setUpClass(cls):
         work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        make_library(work / "Media")
-        padded_film(work / "Media/Big.mp4", 64)
+        files = cls.make_media(work / "Media")
         cls.port = free_port()
         cls.home = cls.enterClassContext(Home(work, "--dlna", "lo", "--public-url", PUBLIC,
                                               "--public-listen", f"127.0.0.1:{cls.port}"))
-        scanned_server(FILES + 1)
+        scanned_server(files)
         cls.home_id = cls.home.run("homes")["homes"][0]["id"]
 
     def open(self, url, headers=None, method="GET", body=None, source="192.0.2.1"):
@@ -113,6 +119,8 @@ class ScreenTest(StreamTest):
         self.order(page, "play", home=self.home_id, item=self.item(title))
         return page.orders["track"]
 
+
+class ScreenTest(ScreenSite):
     def test_a_screen_gets_only_what_is_played_to_it(self):
         page = self.add_screen(name="<b>Ben's")
         first = self.play(page, "Big")["url"]

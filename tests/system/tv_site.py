@@ -40,7 +40,7 @@ def make_library(media):
 
 
 class ScriptedRenderer(busy_tv.StandIn):
-    """A renderer on the loopback that fetches what it is told to play, and reports 0:00:01."""
+    """A renderer on the loopback that fetches what it is told to play, and reports `clock`."""
 
     def __init__(self, name, model="Box", mimes=(), udn=None):
         self.name, self.model, self.mimes = name, model, mimes
@@ -49,6 +49,7 @@ class ScriptedRenderer(busy_tv.StandIn):
         self.volume, self.volume_max = 0, 100
         self.fetches, self.plays_to_ignore, self.delay = True, 0, 0
         self.seek_units, self.sought = ["REL_TIME"], None
+        self.clock, self.play_mode = "0:00:01", "NORMAL"
         self.faults = {}
         self.calls = collections.Counter()
         super().__init__("127.0.0.1", f"uuid:{udn or name.replace(' ', '-')}")
@@ -79,7 +80,7 @@ class ScriptedRenderer(busy_tv.StandIn):
         self.obey(action, given)
         outputs = {"CurrentTransportState": self.state, "CurrentTransportStatus": "OK",
                    "TrackURI": self.uri, "TrackDuration": "0:00:00", "RelTime": "NOT_IMPLEMENTED",
-                   "AbsTime": "0:00:01", "CurrentVolume": self.volume,
+                   "AbsTime": self.clock, "PlayMode": self.play_mode, "CurrentVolume": self.volume,
                    "Sink": ",".join(f"http-get:*:{mime}:*" for mime in self.mimes)}
         return 200, upnp.envelope(kind, f"{action}Response", outputs)
 
@@ -94,5 +95,7 @@ class ScriptedRenderer(busy_tv.StandIn):
             self.state = "STOPPED"
         elif action == "Seek":
             self.sought = given["Target"]
+        elif action == "SetPlayMode":
+            self.play_mode = given["NewPlayMode"]
         elif "DesiredVolume" in given:
             self.volume = int(given["DesiredVolume"])

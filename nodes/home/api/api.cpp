@@ -12,6 +12,7 @@
 #include "nodes/home/api/path_route.hpp"
 #include "nodes/home/api/personal_routes.hpp"
 #include "nodes/home/api/playback_route.hpp"
+#include "nodes/home/api/queue_route.hpp"
 #include "nodes/home/api/transfer_routes.hpp"
 
 #include <nlohmann/json.hpp>
@@ -208,6 +209,7 @@ void add_api_routes(http::Router& router, const ApiContext& context) {
   router.add({"GET", "/api/v1/homes/{home}/search"},
              page_route(context, search_question, &media::MediaSource::search));
   router.add({"GET", "/api/v1/homes/{home}/items/{item}"}, item_route(context));
+  router.add({"GET", "/api/v1/homes/{home}/items/{item}/queue"}, queue_route(context));
   router.add({"POST", "/api/v1/homes/{home}/items/{item}/playback"}, playback_route(context));
   router.add({"GET", "/api/v1/homes/{home}/folder"},
              [context](const ExchangePtr& exchange, const PathValues& values) {

@@ -74,7 +74,8 @@ class ApiServer::Impl {
     add_page_routes(router_, *access_);
     add_health_routes();
     add_local_session_routes(router_, *access_, options_.is_home);
-    return options_.extend ? options_.extend(loop_, library_, router_) : Result<void>();
+    return options_.extend ? options_.extend(loop_, library_, router_, capabilities_)
+                           : Result<void>();
   }
 
   void serve() {

@@ -4,6 +4,7 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/http/server.hpp"
 #include "nodes/home/api/account_port.hpp"
+#include "nodes/home/api/capability.hpp"
 #include "nodes/home/media/media_source.hpp"
 
 #include <cstdint>
@@ -21,8 +22,8 @@ struct RemotePlay;
 inline constexpr std::size_t api_body_bytes_max = 512U << 10U;
 
 /// Starts further services on the loop and adds their routes, which need the token.
-using ApiExtension =
-    std::function<Result<void>(http::EventLoop&, media::MediaSource&, http::Router&)>;
+using ApiExtension = std::function<Result<void>(http::EventLoop&, media::MediaSource&,
+                                                http::Router&, const Capabilities&)>;
 
 struct ApiOptions {
   std::string host = "127.0.0.1";

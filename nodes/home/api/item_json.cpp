@@ -7,6 +7,7 @@
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/playback_route.hpp"
 #include "nodes/home/media/archive_files.hpp"
+#include "nodes/home/media/progress_rule.hpp"
 
 #include <algorithm>
 #include <array>
@@ -101,6 +102,11 @@ void add_context(Json& json, const home::Item& item) {
   add_number(json, "playCount", context.marks.play_count);
   add_time("playedAt", context.marks.played_at_ms);
   add_number(json, "positionMs", context.marks.position_ms);
+  const auto rule = media::progress_rule(item);
+  add_number(json, "resumeFromMs",
+             static_cast<std::uint64_t>(rule.resume_from.value_or(Millis{}).count()));
+  add_number(json, "playedFromMs",
+             static_cast<std::uint64_t>(rule.played_from.value_or(Millis{}).count()));
   add_number(json, "rating", context.marks.rating);
   if (context.languages != home::Languages{}) {
     json["languages"] = languages_json(context.languages);

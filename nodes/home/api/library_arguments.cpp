@@ -45,25 +45,6 @@ Result<ItemId> container_of(const http::Query& query, const http::PathValues& va
   return !view.empty() ? view_named(view) : parent.empty() ? ItemId{} : item_of(parent);
 }
 
-Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
-  std::vector<home::SortKey> keys;
-  while (!text.empty()) {
-    const auto comma = std::min(text.find(','), text.size());
-    const auto key = ascii_lower(http::trimmed(text.substr(0, comma)));
-    text.remove_prefix(std::min(comma + 1, text.size()));
-    const bool is_descending = key.starts_with('-');
-    const auto* field =
-        std::ranges::find(sort_names, std::string_view(key).substr(is_descending ? 1 : 0));
-    if (field == sort_names.end() || keys.size() == home::sort_keys_max) {
-      return Error{ErrorCode::value_invalid,
-                   fmt::format("sort takes up to {} of {}; a minus before one reverses it",
-                               home::sort_keys_max, fmt::join(sort_names, ", "))};
-    }
-    keys.push_back({static_cast<home::SortField>(field - sort_names.begin()), is_descending});
-  }
-  return keys;
-}
-
 Result<home::BrowseItems> listing_of(const PageArguments& given, const http::PathValues& values) {
   const auto parent = container_of(given.query, values);
   const auto offset = number_in(given.query, "offset", 0, std::numeric_limits<std::int32_t>::max());
@@ -87,6 +68,25 @@ Result<home::BrowseItems> listing_of(const PageArguments& given, const http::Pat
 }
 
 }  // namespace
+
+Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text) {
+  std::vector<home::SortKey> keys;
+  while (!text.empty()) {
+    const auto comma = std::min(text.find(','), text.size());
+    const auto key = ascii_lower(http::trimmed(text.substr(0, comma)));
+    text.remove_prefix(std::min(comma + 1, text.size()));
+    const bool is_descending = key.starts_with('-');
+    const auto* field =
+        std::ranges::find(sort_names, std::string_view(key).substr(is_descending ? 1 : 0));
+    if (field == sort_names.end() || keys.size() == home::sort_keys_max) {
+      return Error{ErrorCode::value_invalid,
+                   fmt::format("sort takes up to {} of {}; a minus before one reverses it",
+                               home::sort_keys_max, fmt::join(sort_names, ", "))};
+    }
+    keys.push_back({static_cast<home::SortField>(field - sort_names.begin()), is_descending});
+  }
+  return keys;
+}
 
 Result<NodeId> home_of(const http::PathValues& values) {
   if (const auto home = NodeId::parse(values.at("home"))) {

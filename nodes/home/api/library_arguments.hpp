@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace hearth::gateway {
 
@@ -19,6 +20,8 @@ namespace hearth::gateway {
 /// The number called `name`, or zero if it is absent. Error: `value_invalid`.
 [[nodiscard]] Result<std::uint32_t> number_in(const http::Query& query, std::string_view name,
                                               std::uint32_t least, std::uint32_t most);
+/// Reads a text such as "artist,-date". Error: `value_invalid`.
+[[nodiscard]] Result<std::vector<home::SortKey>> sort_keys_of(std::string_view text);
 
 // Errors: `value_invalid`, `cursor_invalid`, `item_unknown`, `not_found` for an unknown view.
 [[nodiscard]] Result<home::BrowseItems> browse_question(const http::Request& request,

@@ -3,6 +3,7 @@
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/playback_route.hpp"
+#include "nodes/home/api/queue_route.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -35,6 +36,7 @@ void add_shared_routes(http::Router& router, const ApiContext& context, const No
   };
   router.add({"GET", "/api/v1/shared/{secret}/items"}, at_home(browse_route(context)));
   router.add({"GET", "/api/v1/shared/{secret}/items/{item}"}, at_home(item_route(context)));
+  router.add({"GET", "/api/v1/shared/{secret}/items/{item}/queue"}, at_home(queue_route(context)));
   router.add({"POST", "/api/v1/shared/{secret}/items/{item}/playback"},
              at_home(playback_route(context)));
 }

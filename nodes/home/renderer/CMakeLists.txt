@@ -2,14 +2,17 @@
 pkg_check_modules(GUPNP REQUIRED IMPORTED_TARGET GLOBAL gupnp-1.6)
 hearth_layer(node_renderer FOLDER nodes/home/renderer
   SOURCES
-    clock_text.cpp command_queue.cpp control_point.cpp discovery.cpp play_queue.cpp player.cpp
+    change_watch.cpp clock_text.cpp command_queue.cpp control_point.cpp discovery.cpp
+    listener_source.cpp play_queue.cpp play_request.cpp playback_json.cpp player.cpp
+    player_tracks.cpp queue_routes.cpp
     progress_recorder.cpp remote_control.cpp renderer_routes.cpp renderer_service.cpp
-    speaker_groups.cpp start_watch.cpp track_collector.cpp track_server.cpp track_wishes.cpp
+    speaker_groups.cpp start_watch.cpp track_list.cpp track_server.cpp track_wishes.cpp
     upnp_faults.cpp volume_control.cpp
   HEADERS
     clock_text.hpp command_queue.hpp control_point.hpp discovery.hpp play_queue.hpp player.hpp
     progress_recorder.hpp remote_control.hpp renderer_routes.hpp renderer_service.hpp
-    speaker_groups.hpp start_watch.hpp track_collector.hpp track_server.hpp track_wishes.hpp
-    device.hpp upnp_faults.hpp volume_control.hpp
-  PUBLIC hearth::node_dlna
-  PRIVATE hearth::node_api fmt::fmt nlohmann_json::nlohmann_json PkgConfig::GUPNP)
+    speaker_groups.hpp start_watch.hpp track_list.hpp track_server.hpp track_wishes.hpp
+    change_watch.hpp listener_source.hpp play_request.hpp playback_json.hpp queue_routes.hpp
+    device.hpp player_errors.hpp upnp_faults.hpp volume_control.hpp
+  PUBLIC hearth::node_dlna hearth::node_api
+  PRIVATE fmt::fmt nlohmann_json::nlohmann_json PkgConfig::GUPNP)

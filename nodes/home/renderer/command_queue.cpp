@@ -21,12 +21,17 @@ void CommandQueue::submit(const Done& done, Work work) {
   }
 }
 
+void CommandQueue::poll_soon() {
+  if (commands_.empty()) {
+    submit([](const Result<void>& /*polled*/) {}, {});
+  }
+}
+
 void CommandQueue::run_next() {
   timer_.reset();
   if (commands_.empty()) {
-    const auto only_poll = [this] { submit([](const Result<void>& /*polled*/) {}, {}); };
     if (const auto delay = on_idle_()) {
-      timer_ = loop_.after(*delay, only_poll);
+      timer_ = loop_.after(*delay, [this] { poll_soon(); });
     }
     return;
   }

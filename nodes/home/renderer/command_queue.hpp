@@ -13,6 +13,11 @@ namespace hearth::renderer {
 
 using Done = media::Reply<void>;
 
+/// A reply that goes on with `next` after a success, and passes an error to `done`.
+[[nodiscard]] inline Done on_success(const Done& done, std::function<void()> next) {
+  return [done, go_on = std::move(next)](const Result<void>& step) { step ? go_on() : done(step); };
+}
+
 /// CommandQueue runs the commands for one renderer one at a time, because overlapping actions crash
 /// some TVs. Each begins with `poll`, whose error fails every command that waits.
 ///
@@ -27,6 +32,8 @@ class CommandQueue {
 
   /// Errors: `overloaded` if too many commands wait, and those of the poll and of `work`.
   void submit(const Done& done, Work work);
+  /// Polls now, unless a poll or a command is running.
+  void poll_soon();
   /// Whether the poll that is running precedes somebody's command.
   [[nodiscard]] bool is_awaited() const { return commands_.front().work != nullptr; }
 

@@ -26,6 +26,8 @@ class Device {
   [[nodiscard]] virtual std::string obstacle() const { return {}; }
   /// UPnP renderers need not seek in a pause, so their seek waits until they play again.
   [[nodiscard]] virtual bool seeks_in_pause() const { return false; }
+  /// Whether it needs `TrackWishes::is_within_album`, which costs questions to the home.
+  [[nodiscard]] virtual bool levels_songs() const { return false; }
   virtual void poll(const media::Reply<Observation>& reply) = 0;
   /// Learns what it plays. Call it before the first offer of a queue.
   virtual void prepare(const Done& done) = 0;
@@ -39,7 +41,8 @@ class Device {
 
   /// Plays the offer. Many devices accept this only after `stop`.
   virtual void start(const dlna::Offer& offer, const Done& done) = 0;
-  /// Names the track that follows without a gap. Many devices refuse.
+  /// Names the track that follows without a gap. Many devices refuse. An offer without a URL
+  /// withdraws the one that was named.
   virtual void set_next(const dlna::Offer& offer, const Done& done) = 0;
   virtual void play(const Done& done) = 0;
   virtual void pause(const Done& done) = 0;

@@ -30,6 +30,8 @@ class Discovery final {
   /// first search. Errors: `unreachable`, and those of `choose_renderer`.
   void find(const std::string& typed, const media::Reply<Renderer>& reply);
 
+  /// Those that have answered a search, however long ago.
+  [[nodiscard]] std::vector<Renderer> known() const { return seen_since({}); }
   /// Empty if no renderer is known at this address.
   [[nodiscard]] std::string name_at(const std::string& address) const;
   [[nodiscard]] ControlPoint& control() { return control_; }

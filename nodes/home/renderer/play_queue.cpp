@@ -37,12 +37,28 @@ std::string path_start_of(const std::string& url) {
 
 }  // namespace
 
-void PlayQueue::append(const std::vector<home::Item>& more) {
-  tracks_.insert(tracks_.end(), more.begin(), more.end());
+void PlayQueue::reset(TrackList list) {
+  *this = PlayQueue(revision_ + 1);
+  list_ = std::move(list);
 }
 
-void PlayQueue::select(std::size_t index, Millis start) {
-  index_ = index;
+void PlayQueue::set_list(TrackList list) {
+  revision_ += list == list_ ? 0U : 1U;
+  list_ = std::move(list);
+}
+
+void PlayQueue::append(const std::vector<home::Item>& more) {
+  for (const auto& track : more) {
+    if (list_.ids.size() < home::playlist_items_max) {
+      list_.ids.push_back(track.id);
+    }
+  }
+  ++revision_;
+}
+
+void PlayQueue::select(std::size_t index, home::Item item, Millis start) {
+  revision_ += std::exchange(list_.index, index) == index ? 0U : 1U;
+  current_ = std::move(item);
   state_ = PlayState::starting;
   track_ = {start, Millis(current().duration_ms)};
   if (current().kind == home::ItemKind::image || (duration() > Millis(0) && start >= duration())) {
@@ -61,15 +77,16 @@ void PlayQueue::loaded(const std::string& url, bool is_transcoded, Instant now) 
   }
 }
 
-void PlayQueue::next_loaded(const std::string& url, bool is_transcoded) {
+void PlayQueue::next_loaded(const home::Item& item, const std::string& url, bool is_transcoded) {
+  next_ = item;
   track_.next_url = url;
   track_.is_next_transcoded = is_transcoded;
 }
 
-void PlayQueue::move_on(const Observation& seen, Instant now) {
+void PlayQueue::move_on(std::size_t index, const Observation& seen, Instant now) {
   cuts_tracks_short_ = track_.position + next_lead / 2 < duration();
   const auto left = track_;
-  select(index_ + 1, {});
+  select(index, next_, {});
   loaded(left.next_url, left.is_next_transcoded, now);
   state_ = PlayState::playing;
   track_.alias = seen.uri;
@@ -90,12 +107,12 @@ bool PlayQueue::has_moved_on(const Observation& seen) const {
 
 /// The change of track must show in the reported URI, and only music needs it.
 bool PlayQueue::wants_next() const {
-  if (track_.was_next_due || !has_next() || !track_.was_uri_seen || cuts_tracks_short_) {
+  const auto following = list_.following();
+  if (track_.was_next_due || !following || !track_.was_uri_seen || cuts_tracks_short_) {
     return false;
   }
-  const auto& next = tracks_[index_ + 1];
-  return current().kind == home::ItemKind::audio && next.kind == home::ItemKind::audio &&
-         next.id != current().id && has_begun() && is_ending() && !track_.deferred_seek;
+  return current().kind == home::ItemKind::audio && list_.ids[*following] != current().id &&
+         has_begun() && is_ending() && !track_.deferred_seek;
 }
 
 /// A renderer may re-escape the URL or report that of its own proxy. What it reports at the start
@@ -137,8 +154,8 @@ Verdict PlayQueue::observe(Observation seen, Instant now) {
     return now - track_.loaded_at >= launch_patience ? Verdict::unplayable : Verdict::continues;
   }
   update_position(seen, now);
-  const bool only_holds_it = seen.transport == Transport::paused &&
-                             state_ == PlayState::starting && seen.position == Millis(0);
+  const bool only_holds_it = seen.transport == Transport::paused && state_ == PlayState::starting &&
+                             seen.position == Millis(0);
   if (seen.transport == Transport::stopped || only_holds_it) {
     return judge_stop(seen, now);
   }
@@ -174,6 +191,7 @@ void PlayQueue::update_position(const Observation& seen, Instant now) {
     return;
   }
   track_.follows_gaplessly = false;
+  track_.age = seen.age;
   reports_file_positions_ = reports_file_positions_ || !track_.is_transcoded;
   const auto stated = track_.offset + seen.position;
   track_.position = runs ? stated : std::max(stated, track_.position);
@@ -210,7 +228,7 @@ Verdict PlayQueue::judge_stop(const Observation& seen, Instant now) {
 
 Verdict PlayQueue::judge_progress(Instant now) const {
   if (current().kind == home::ItemKind::image) {
-    return has_next() && track_.position >= photo_time ? Verdict::ended : Verdict::continues;
+    return list_.following() && track_.position >= photo_time ? Verdict::ended : Verdict::continues;
   }
   // Some renderers stay in PLAYING after the end.
   const auto standstill = now - track_.moved_at;
@@ -258,6 +276,7 @@ void PlayQueue::set_paused(bool is_paused, Instant now) {
 void PlayQueue::sought(Millis target, Instant now) {
   track_.deferred_seek.reset();
   track_.position = target;
+  track_.age = {};
   track_.observed_at = track_.moved_at = now;
   track_.settles_at = now + settling_time;
 }
@@ -275,8 +294,13 @@ void PlayQueue::unload(PlayState state) {
   track_.path.clear();
 }
 
-Millis PlayQueue::position() const {
-  const auto reached = track_.deferred_seek.value_or(track_.position);
+void PlayQueue::lose_contact() {
+  track_.position -= std::min(std::exchange(track_.age, {}), track_.position);
+}
+
+Millis PlayQueue::position(Millis ahead) const {
+  const auto reached = track_.deferred_seek.value_or(
+      track_.position + (state_ == PlayState::playing ? ahead : Millis{}));
   return duration() > Millis(0) ? std::min(reached, duration()) : reached;
 }
 

@@ -2,6 +2,7 @@
 
 #include "messages/base/types.hpp"
 #include "messages/home/home_messages.hpp"
+#include "nodes/home/renderer/track_list.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -31,6 +32,7 @@ struct Observation {
   Millis duration = {};
   bool has_error = false;
   bool is_unfetched = false;  ///< The renderer has not asked for the current track's bytes.
+  Millis age = {};  ///< So much of `position` is only an estimate since the device's last word.
 };
 
 /// What an observation means for the current track.
@@ -47,24 +49,35 @@ enum class Verdict : std::uint8_t {
   taken_over,
 };
 
-/// PlayQueue holds the tracks for one renderer, and infers from polls what became of the current
-/// one. AVTransport reports STOPPED before a track starts, at its end, and when somebody stops it.
-/// Only the position and the time tell these apart. The type is pure.
+/// PlayQueue holds the list for one renderer, and infers from polls what became of the current
+/// track. AVTransport reports STOPPED before a track starts, at its end, and when somebody stops
+/// it. Only the position and the time tell these apart. The type is pure.
 ///
 /// For each track, call `select`, then `loaded` when the renderer has accepted it, and then
 /// `observe` for as long as `is_loaded`.
 class PlayQueue {
  public:
+  explicit PlayQueue(std::uint32_t revision = 0) : revision_(revision) {}
+
+  /// Begins another queue, or with an empty list none.
+  void reset(TrackList list);
+  /// Changes the list around the current track. If that has gone, call `select` next.
+  void set_list(TrackList list);
   void append(const std::vector<home::Item>& more);
-  /// Precondition: `index` is less than the number of tracks.
-  void select(std::size_t index, Millis start);
+  /// `item` describes the entry at `index`.
+  void select(std::size_t index, home::Item item, Millis start);
   /// A transcode begins at the selected start. A file begins at zero and needs a seek.
   void loaded(const std::string& url, bool is_transcoded, Instant now);
   [[nodiscard]] Verdict observe(Observation seen, Instant now);
   /// The renderer has accepted this URL of the next track.
-  void next_loaded(const std::string& url, bool is_transcoded);
-  /// Makes the next track the current one, as `select` and `loaded` would.
-  void move_on(const Observation& seen, Instant now);
+  void next_loaded(const home::Item& item, const std::string& url, bool is_transcoded);
+  /// What follows has changed, so `next_due` may come again. The old URL is still recognised,
+  /// because the renderer may not let go of it.
+  void reconsider_next() { track_.was_next_due = false; }
+  /// The track that the renderer was told to play next. Zero: none.
+  [[nodiscard]] ItemId announced() const { return track_.next_url.empty() ? ItemId{} : next_.id; }
+  /// Makes the announced track the current one, at `index`, as `select` and `loaded` would.
+  void move_on(std::size_t index, const Observation& seen, Instant now);
 
   /// The renderer has accepted Pause, or Play after it.
   void set_paused(bool is_paused, Instant now);
@@ -74,10 +87,14 @@ class PlayQueue {
   [[nodiscard]] bool defer_seek(Millis target, Instant now);
   /// The renderer no longer holds the track. The position is kept.
   void unload(PlayState state);
+  /// The renderer does not answer. The position goes back to the last one that it has stated.
+  void lose_contact();
 
   /// Polls are frequent only around the start and the end of a track.
   [[nodiscard]] Millis poll_delay() const;
-  [[nodiscard]] Millis position() const;
+  /// As of the last observation, and `ahead` of that if the track is running.
+  [[nodiscard]] Millis position(Millis ahead = {}) const;
+  [[nodiscard]] Instant observed_at() const { return track_.observed_at; }
   /// Of the current track. Zero if it is unknown.
   [[nodiscard]] Millis duration() const { return track_.duration; }
   [[nodiscard]] PlayState state() const { return state_; }
@@ -88,16 +105,17 @@ class PlayQueue {
   [[nodiscard]] bool has_paused_long(Instant now) const;
   [[nodiscard]] bool is_loaded() const { return !track_.path.empty(); }
   [[nodiscard]] bool is_transcoded() const { return track_.is_transcoded; }
-  [[nodiscard]] bool has_next() const { return index_ + 1 < tracks_.size(); }
-  [[nodiscard]] std::size_t index() const { return index_; }
-  [[nodiscard]] const home::Item& current() const { return tracks_.at(index_); }
-  [[nodiscard]] const std::vector<home::Item>& tracks() const { return tracks_; }
+  [[nodiscard]] const home::Item& current() const { return current_; }
+  [[nodiscard]] const TrackList& list() const { return list_; }
+  /// It rises whenever the list changes, which includes its index.
+  [[nodiscard]] std::uint32_t revision() const { return revision_; }
 
  private:
   struct Progress {
     Millis position = {};
     Millis duration = {};
     Millis offset = {};    ///< Where in the track the stream begins.
+    Millis age = {};       ///< As in `Observation`.
     Millis reported = {};  ///< The renderer's last position other than zero.
     std::optional<Millis> deferred_seek = {};
     std::string path = {};   ///< The start of the URL's path.
@@ -126,8 +144,10 @@ class PlayQueue {
   [[nodiscard]] bool is_near_end() const;
   [[nodiscard]] bool can_seek(Instant now) const;
 
-  std::vector<home::Item> tracks_;
-  std::size_t index_ = 0;
+  TrackList list_;
+  std::uint32_t revision_;
+  home::Item current_;
+  home::Item next_;
   PlayState state_ = PlayState::idle;
   Progress track_;
   bool reports_file_positions_ = false;  ///< The renderer did so for a track of this queue.

@@ -1,8 +1,12 @@
 #include "nodes/home/renderer/player.hpp"
 
+#include "messages/seal/random.hpp"
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/clock_text.hpp"
 
+#include <chrono>
 #include <fmt/format.h>
 #include <utility>
 
@@ -10,56 +14,215 @@ namespace hearth::renderer {
 
 namespace {
 
-constexpr unsigned skips_max = 5;
-/// The queue survives a silence of the renderer or the home of this length.
-constexpr Millis silence_patience{30'000};
-
-Instant loop_now() {
-  return http::EventLoop::now();
+/// Revisions and versions begin here, so that a phone's numbers from before a restart are stale.
+std::uint32_t first_number() {
+  const auto seconds = std::chrono::floor<std::chrono::seconds>(wall_now()).time_since_epoch();
+  return static_cast<std::uint32_t>(seconds.count() % 2'000'000'000) + 1;
 }
 
-/// A reply that goes on with `next` after a success, and passes an error to `done`.
-Done on_success(const Done& done, std::function<void()> next) {
-  return [done, go_on = std::move(next)](const Result<void>& step) { step ? go_on() : done(step); };
-}
-
-bool is_outage(const Result<void>& answer) {
-  return !answer && kind_of(answer.error().code) == ErrorKind::transient;
-}
-
-std::string reason_in(const Error& error) {
-  return error.detail.empty() ? std::string(explanation_of(error.code)) : error.detail;
+std::uint32_t shuffle_seed() {
+  return static_cast<std::uint32_t>(seal::random_u64());
 }
 
 }  // namespace
 
-Player::Player(http::EventLoop& loop, media::MediaSource& source, Device& device)
+Player::Player(http::EventLoop& loop, ListenerSource& source, Device& device)
     : loop_(loop),
       source_(source),
       remote_(device),
       commands_(
           loop, [this](const Done& done) { poll(done); }, [this] { return on_idle(); }),
-      starts_(loop, [this] {
-        return Error{ErrorCode::timed_out,
-                     fmt::format("{} has not begun to play: {}", renderer().name,
-                                 problem().empty() ? "see `hearth renderer status`" : problem())};
-      }) {}
+      starts_(loop,
+              [this] {
+                return Error{
+                    ErrorCode::timed_out,
+                    fmt::format("{} has not begun to play: {}", renderer().name,
+                                problem().empty() ? "see `hearth renderer status`" : problem())};
+              }),
+      changes_(loop, first_number()),
+      queue_(first_number()) {}
 
 std::string Player::problem() const {
   const auto obstacle = remote_.obstacle();
   return !obstacle.empty() ? obstacle : problem_.empty() ? recorder_.problem() : problem_;
 }
 
-void Player::play(const PlayRequest& request, const Done& done) {
+Millis Player::position() const {
+  const auto ahead = std::chrono::round<Millis>(http::EventLoop::now() - queue_.observed_at());
+  return queue_.position(is_gone_ ? Millis{} : ahead);
+}
+
+std::uint32_t Player::version() {
+  const auto summary = fmt::format(
+      "{} {} {} {} {} {} {} {} {}", static_cast<int>(queue_.state()), queue_.revision(), is_gone_,
+      is_collecting(), offer_.sound.value_or(UINT32_MAX), offer_.subtitle.value_or(UINT32_MAX),
+      sleep_.at.value_or(Instant{}).time_since_epoch().count(), sleep_.is_after_track, problem());
+  changes_.update(summary, position(), queue_.state() == PlayState::playing && !is_gone_);
+  return changes_.version();
+}
+
+void Player::await_change(std::uint32_t known_version, std::function<void()> answer) {
+  static_cast<void>(version());
+  changes_.wait(known_version, std::move(answer));
+  poll_soon();
+}
+
+void Player::play(PlayRequest request, const Done& done) {
+  if (request.listener.is_local()) {
+    request.listener.home = request.wish.home;
+  }
   commands_.submit(starts_.hold(done), [this, request](const Done& finish) {
-    incoming_ = std::make_shared<TrackCollector>(loop_, source_, request);
-    incoming_->first([this, request, finish](const Result<TrackBatch>& batch) {
-      const auto checked =
-          batch ? check_wishes(batch.value().tracks.at(batch.value().index), request.wishes)
-                : batch.error();
-      checked ? replace_queue(request, batch.value(), finish) : finish(checked);
+    incoming_.reset();
+    incoming_source_ = source_.view_of(request.listener);
+    if (request.order.ids) {
+      play_items(request, finish);
+      return;
+    }
+    auto wish = request.wish;
+    wish.wants_one_batch = request.order.index || request.order.shuffles == true;
+    incoming_ = std::make_shared<media::TrackCollector>(*incoming_source_, wish, &loop_);
+    incoming_->first([this, request, finish](const Result<media::TrackBatch>& batch) {
+      if (batch) {
+        replace_queue(request, batch.value(), finish);
+      } else {
+        finish(batch.error());
+      }
     });
   });
+}
+
+/// Only the first track is looked up, so that a long list starts as soon as a short one.
+void Player::play_items(const PlayRequest& request, const Done& done) {
+  const auto& ids = request.order.ids.value_or(std::vector<ItemId>{});
+  const bool draws = request.order.shuffles == true && !request.order.unshuffled;
+  auto pinned = request;
+  const auto index = request.order.index.value_or(draws ? shuffle_seed() % ids.size() : 0);
+  pinned.order.index = index;
+  const auto take = [this, pinned, done,
+                     alive = std::weak_ptr(incoming_source_)](const Described& item) {
+    if (alive.expired()) {
+      return;  // The player's screen has ended.
+    }
+    if (item && item.value().kind != home::ItemKind::container) {
+      const auto start = pinned.wish.resumes == false ? Millis{} : media::start_of(item.value());
+      replace_queue(pinned, {.tracks = {item.value()}, .is_last = true, .start = start}, done);
+    } else {
+      done(item ? Error{ErrorCode::value_invalid, "items must be files: give a folder as item"}
+                : item.error());
+    }
+  };
+  incoming_source_->show(request.wish.home, ids.at(index),
+                         media::with_deadline<home::Item>(loop_, take));
+}
+
+void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& batch,
+                           const Done& done) {
+  auto order = request.order;
+  auto first = batch.index;
+  if (!order.ids) {
+    const bool draws = order.shuffles == true && request.wish.from.is_zero();
+    first = order.index.value_or(draws ? shuffle_seed() % batch.tracks.size() : first);
+    order.index = first;
+    order.ids.emplace();
+    for (const auto& track : batch.tracks) {
+      order.ids->push_back(track.id);
+    }
+  }
+  const auto list = TrackList{}.edited(order, shuffle_seed());
+  const auto checked = list ? check_wishes(batch.tracks[first], request.wishes) : list.error();
+  if (!checked) {
+    done(checked);
+    return;
+  }
+  const auto start = request.start.value_or(first == batch.index ? batch.start : Millis{});
+  const auto begin = [this, list, track = batch.tracks[first], start, request, done] {
+    remote_.withdraw();
+    source_.bind(request.listener);
+    home_ = request.wish.home;
+    wishes_ = request.wishes;
+    loads_paused_ = request.is_paused;
+    queue_.reset(list.value());
+    queue_.select(list.value().index, track, start);
+    recorder_.begin_track();
+    collector_ = std::exchange(incoming_, nullptr);
+    collector_source_ = incoming_source_;
+    collect_more();
+    enter(list.value().index, track, start, done);
+  };
+  incoming_ = batch.is_last ? nullptr : incoming_;
+  remote_.prepare(on_success(done, [this, begin] {
+    if (queue_.is_loaded()) {
+      recorder_.save_position();
+    }
+    collector_.reset();
+    stopped_.reset();
+    problem_.clear();
+    skipped_in_a_row_ = 0;
+    // The old URLs die after the renderer has let go of them, so that it shows no error.
+    remote_.stop([begin](const Result<void>& /*stopped*/) { begin(); });
+  }));
+}
+
+void Player::collect_more() {
+  const auto collector = collector_;
+  if (!collector) {
+    return;
+  }
+  collector->more([this](const Result<media::TrackBatch>& batch) {
+    if (batch) {
+      queue_.append(batch.value().tracks);
+    } else {
+      problem_ = "the queue is incomplete: " + reason_in(batch.error());
+    }
+    if (!batch || batch.value().is_last) {
+      collector_.reset();
+      recorder_.save_queue();
+    }
+    collect_more();
+  });
+}
+
+void Player::edit(std::uint32_t revision, const ListEdit& change, const Done& done) {
+  submit_for_queue(done, [this, revision, change](const Done& finish) {
+    const auto& old = queue_.list();
+    const auto list = revision == queue_.revision() ? old.edited(change, shuffle_seed())
+                                                    : Result<TrackList>(stale_revision());
+    const bool is_jump = change.index && !change.ids;
+    if (!list) {
+      finish(list.error());
+    } else if (list.value().ids.empty()) {
+      stop_as(PlayState::stopped, [this, finish](const Result<void>& stopped) {
+        empty_queue();
+        finish(stopped);
+      });
+    } else if (is_jump || list.value().ids[list.value().index] != queue_.current().id) {
+      change_track(list.value(), is_jump, finish);
+    } else {
+      queue_.set_list(list.value());
+      recorder_.save_queue();
+      review_next(finish);
+    }
+  });
+}
+
+void Player::change_track(const TrackList& list, bool must_play, const Done& done) {
+  const auto on_item = [this, list, must_play, done,
+                        revision = queue_.revision()](const Described& item) {
+    // The collector may have added tracks meanwhile.
+    if (is_outage(item) || revision != queue_.revision()) {
+      done(is_outage(item) ? item.error() : stale_revision());
+      return;
+    }
+    if (queue_.is_loaded()) {
+      recorder_.save_position();
+    }
+    loads_paused_ = !must_play && (!queue_.is_loaded() || queue_.state() == PlayState::paused);
+    problem_.clear();
+    skipped_in_a_row_ = 0;
+    queue_.set_list(list);
+    enter(list.index, item, std::nullopt, done);
+  };
+  ask_home(list.ids[list.index], on_item);
 }
 
 void Player::refresh(const Done& done) {
@@ -74,8 +237,8 @@ void Player::pause(const Done& done) {
     }
     remote_.pause([this, finish](const Result<void>& paused) {
       if (paused) {
-        queue_.set_paused(true, loop_now());
         recorder_.save_position();
+        queue_.set_paused(true, http::EventLoop::now());
         recorder_.save_queue();
       } else if (paused.error().code != ErrorCode::unreachable) {
         stop_as(PlayState::paused, finish);  // Many renderers cannot pause a transcode.
@@ -89,14 +252,14 @@ void Player::pause(const Done& done) {
 void Player::resume(const Done& done) {
   submit_for_queue(starts_.hold(done), [this](const Done& finish) {
     if (queue_.state() == PlayState::finished) {
-      jump(0, {}, finish);
+      jump(0, std::nullopt, finish);
     } else if (!queue_.is_loaded() ||
-               (queue_.is_transcoded() && queue_.has_paused_long(loop_now()))) {
+               (queue_.is_transcoded() && queue_.has_paused_long(http::EventLoop::now()))) {
       // A renderer may have dropped a transcode during a long pause.
-      jump(queue_.index(), queue_.position(), finish);
+      jump(queue_.list().index, queue_.position(), finish);
     } else if (queue_.state() == PlayState::paused) {
       remote_.play(on_success(finish, [this, finish] {
-        queue_.set_paused(false, loop_now());
+        queue_.set_paused(false, http::EventLoop::now());
         finish({});
       }));
     } else {
@@ -107,8 +270,8 @@ void Player::resume(const Done& done) {
 
 void Player::next(const Done& done) {
   submit_for_queue(starts_.hold(done), [this](const Done& finish) {
-    if (queue_.has_next()) {
-      jump(queue_.index() + 1, {}, finish);
+    if (const auto index = queue_.list().next()) {
+      jump(*index, std::nullopt, finish);
     } else {
       finish(Error{ErrorCode::not_found, "this is the last track of the queue"});
     }
@@ -117,11 +280,12 @@ void Player::next(const Done& done) {
 
 void Player::previous(const Done& done) {
   submit_for_queue(starts_.hold(done), [this](const Done& finish) {
-    jump(queue_.index() == 0 ? 0 : queue_.index() - 1, {}, finish);
+    const auto index = queue_.list().index;
+    jump(index == 0 ? 0 : index - 1, std::nullopt, finish);
   });
 }
 
-void Player::stop(const Done& done) {
+void Player::halt(const Done& done) {
   const auto release_anyway = [this, done](const Result<void>& stopped) {
     if (queue_.is_loaded() || queue_.state() == PlayState::paused) {
       release(PlayState::stopped);
@@ -133,10 +297,35 @@ void Player::stop(const Done& done) {
   });
 }
 
+void Player::stop(const Done& done) {
+  halt([this, done](const Result<void>& stopped) {
+    // A refusal for too many commands comes while another one is at work on the queue.
+    const auto& list = queue_.list();
+    if (!list.ids.empty() && (stopped || stopped.error().code != ErrorCode::overloaded)) {
+      const bool has_finished = queue_.state() == PlayState::finished;
+      stopped_ = {
+          .wish = {.home = home_},
+          .order = {list.ids, has_finished ? 0 : list.index, list.repeat, {}, list.unshuffled},
+          .start = has_finished ? Millis{} : queue_.position(),
+          .wishes = wishes_};
+      empty_queue();
+    }
+    done(stopped);
+  });
+}
+
+void Player::empty_queue() {
+  collector_.reset();
+  sleep_ = {};
+  problem_.clear();
+  queue_.reset({});
+  queue_.unload(PlayState::stopped);
+}
+
 void Player::seek(Millis position, const Done& done) {
   submit_for_queue(starts_.hold(done), [this, position](const Done& finish) {
     const auto arrive = [this, position, finish] {
-      queue_.sought(position, loop_now());
+      queue_.sought(position, http::EventLoop::now());
       recorder_.save_position();
       finish({});
     };
@@ -149,8 +338,8 @@ void Player::seek(Millis position, const Done& done) {
     } else if (needs_new_stream && queue_.state() == PlayState::paused) {
       stop_as(PlayState::paused, on_success(finish, arrive));
     } else if (needs_new_stream) {
-      jump(queue_.index(), position, finish);
-    } else if (!seeks_now && queue_.defer_seek(position, loop_now())) {
+      jump(queue_.list().index, position, finish);
+    } else if (!seeks_now && queue_.defer_seek(position, http::EventLoop::now())) {
       recorder_.save_position();
       finish({});
     } else {
@@ -167,7 +356,14 @@ void Player::choose_tracks(const TrackWishes& wishes, const Done& done) {
     }
     wishes_ = {wishes.sound.empty() ? wishes_.sound : wishes.sound,
                wishes.subtitles.empty() ? wishes_.subtitles : wishes.subtitles};
-    jump(queue_.index(), queue_.position(), finish);
+    jump(queue_.list().index, queue_.position(), finish);
+  });
+}
+
+void Player::set_sleep(const Sleep& sleep, const Done& done) {
+  submit_for_queue(done, [this, sleep](const Done& finish) {
+    sleep_ = sleep;
+    review_next(finish);
   });
 }
 
@@ -187,288 +383,12 @@ void Player::volume(std::optional<unsigned> level, const media::Reply<unsigned>&
 
 void Player::submit_for_queue(const Done& done, Work work) {
   commands_.submit(done, [this, run = std::move(work)](const Done& finish) {
-    if (queue_.tracks().empty()) {
-      finish(Error{ErrorCode::not_found,
-                   fmt::format("Hearth plays nothing on {}: use `hearth play`", renderer().name)});
+    if (queue_.list().ids.empty()) {
+      finish(no_queue_on(renderer().name));
     } else {
       run(finish);
     }
   });
-}
-
-void Player::poll(const Done& done) {
-  remote_.poll([this, done](Result<Observation> seen) {
-    if (seen) {
-      answered_at_ = loop_now();
-    } else if (queue_.is_loaded() && loop_now() - answered_at_ > silence_patience) {
-      fail(seen.error());
-    }
-    if (!seen || !queue_.is_loaded()) {
-      done(seen ? Result<void>() : seen.error());
-      return;
-    }
-    seen.value().is_unfetched = !remote_.has_fetched(queue_.current().id);
-    // A failure of the reaction shows in the state. It is not that of the command.
-    react(seen.value(), [done](const Result<void>& /*reacted*/) { done({}); });
-  });
-}
-
-std::optional<Millis> Player::on_idle() {
-  if (queue_.state() == PlayState::paused || (queue_.is_loaded() && queue_.has_begun())) {
-    starts_.settle({});
-  } else if (!queue_.is_loaded()) {
-    starts_.settle(Error{ErrorCode::not_convertible,
-                         renderer().name + " was stopped or taken over before it played"});
-  }
-  return queue_.is_loaded() ? std::optional(queue_.poll_delay()) : std::nullopt;
-}
-
-void Player::react(const Observation& seen, const Done& done) {
-  switch (queue_.observe(seen, loop_now())) {
-    case Verdict::continues:
-      queue_.state() == PlayState::paused ? recorder_.save_position()
-                                          : recorder_.save_position_if_due();
-      break;
-    case Verdict::seek_due:
-      remote_.seek(queue_.position(), [this, done](const Result<void>& sought) {
-        queue_.sought(sought ? queue_.position() : Millis(0), loop_now());
-        problem_ = sought ? problem_ : reason_in(sought.error());
-        done({});
-      });
-      return;
-    case Verdict::play_due: remote_.play(done); return;
-    case Verdict::next_due: announce_next(done); return;
-    case Verdict::ended: advance(done); return;
-    case Verdict::moved_on:
-      queue_.is_ending() ? recorder_.count_play() : recorder_.leave_track();
-      skipped_in_a_row_ = 0;
-      queue_.move_on(seen, loop_now());
-      recorder_.save_queue();
-      break;
-    case Verdict::unplayable:
-    case Verdict::stalled: recover(seen.is_unfetched, done); return;
-    case Verdict::stopped: release(PlayState::stopped); break;
-    case Verdict::taken_over: release(PlayState::taken_over); break;
-  }
-  done({});
-}
-
-/// If a step fails, the next track is loaded when this one has ended.
-void Player::announce_next(const Done& done) {
-  const auto announce = [this, done](const Result<dlna::Offer>& next) {
-    next ? remote_.set_next(next.value(), on_success(done,
-                                                     [this, next, done] {
-                                                       queue_.next_loaded(
-                                                           next.value().url,
-                                                           next.value().is_transcoded);
-                                                       done({});
-                                                     }))
-         : done(next.error());
-  };
-  ask_home(queue_.index() + 1, on_success(done, [this, announce] {
-             remote_.offer(home_, queue_.tracks().at(queue_.index() + 1), wishes_, {}, announce);
-           }));
-}
-
-/// The current track does not play. If that is because of the home, the next poll leads here again.
-void Player::recover(bool is_unfetched, const Done& done) {
-  ask_home(queue_.index(), [this, is_unfetched, done](const Result<void>& present) {
-    const auto* why = is_unfetched ? " did not fetch it; let it through this computer's firewall"
-                                   : " did not play it";
-    if (waits_for_home(present)) {
-      done({});
-    } else if (present && outage_since_) {
-      load(queue_.index(), queue_.position(), done);
-    } else {
-      skip(present ? Error{ErrorCode::not_convertible, renderer().name + why} : present.error(),
-           done);
-    }
-  });
-}
-
-bool Player::waits_for_home(const Result<void>& answer) {
-  if (!is_outage(answer)) {
-    problem_ = outage_since_ ? "" : problem_;
-    return false;
-  }
-  outage_since_ = outage_since_.value_or(loop_now());
-  problem_ = reason_in(answer.error());
-  return loop_now() - *outage_since_ < silence_patience;
-}
-
-/// If the next track is not available yet, it does nothing, and the next poll leads here again.
-void Player::advance(const Done& done) {
-  skipped_in_a_row_ = 0;
-  starts_.settle({});
-  const bool delays_somebody = outage_since_ && commands_.is_awaited();
-  if (delays_somebody || (!queue_.has_next() && is_collecting())) {
-    done({});
-    return;
-  }
-  if (!queue_.has_next()) {
-    recorder_.count_play();
-    stop_as(PlayState::finished, done);
-    return;
-  }
-  const auto index = queue_.index() + 1;
-  // Some renderers report PLAYING for a URL that they cannot fetch, so the home is asked first.
-  ask_home(index, [this, index, done](const Result<void>& present) {
-    if (waits_for_home(present)) {
-      done({});
-      return;
-    }
-    recorder_.count_play();
-    queue_.select(index, {});
-    present ? load(index, {}, done) : skip(present.error(), done);
-  });
-}
-
-void Player::replace_queue(const PlayRequest& request, const TrackBatch& batch, const Done& done) {
-  remote_.prepare(on_success(done, [this, request, batch, done] {
-    if (queue_.is_loaded()) {
-      recorder_.stop_track();
-    }
-    recorder_.reset();
-    home_ = request.home;
-    wishes_ = request.wishes;
-    queue_ = {};
-    queue_.append(batch.tracks);
-    problem_.clear();
-    skipped_in_a_row_ = 0;
-    collector_ = batch.is_last ? nullptr : incoming_;
-    incoming_.reset();
-    // The old URLs die after the renderer has let go of them, so that it shows no error.
-    remote_.stop([this, batch, done](const Result<void>& /*stopped*/) {
-      remote_.withdraw();
-      queue_.select(batch.index, batch.start);
-      // Only now is this flag fresh. Later tracks and later tries ask the home.
-      if (queue_.current().context.is_unavailable) {
-        skip({ErrorCode::item_unavailable, {}}, done);
-      } else {
-        load(batch.index, batch.start, done);
-      }
-      collect_more();
-    });
-  }));
-}
-
-void Player::collect_more() {
-  const auto collector = collector_;
-  if (!collector) {
-    return;
-  }
-  collector->more([this](const Result<TrackBatch>& batch) {
-    if (batch) {
-      queue_.append(batch.value().tracks);
-    } else {
-      problem_ = "the queue is incomplete: " + reason_in(batch.error());
-    }
-    if (!batch || batch.value().is_last) {
-      collector_.reset();
-      recorder_.save_queue();
-    }
-    collect_more();
-  });
-}
-
-/// Succeeds if the home answers and still has the track.
-void Player::ask_home(std::size_t index, const Done& done) {
-  const auto judge = [done](const Result<home::Item>& item) {
-    if (item && item.value().context.is_unavailable) {
-      done(Error{ErrorCode::item_unavailable, {}});
-    } else {
-      done(item ? Result<void>() : item.error());
-    }
-  };
-  source_.show(home_, queue_.tracks().at(index).id,
-                       media::with_deadline<home::Item>(loop_, judge));
-}
-
-/// Loads a track for a person, who should hear of an offline home now.
-void Player::jump(std::size_t index, Millis start, const Done& done) {
-  ask_home(index, [this, index, start, done](const Result<void>& present) {
-    if (is_outage(present)) {
-      done(present);
-      return;
-    }
-    if (index != queue_.index() && queue_.is_loaded()) {
-      recorder_.leave_track();
-    }
-    problem_.clear();
-    skipped_in_a_row_ = 0;
-    queue_.select(index, start);
-    present ? load(index, start, done) : skip(present.error(), done);
-  });
-}
-
-void Player::load(std::size_t index, Millis start, const Done& done) {
-  queue_.select(index, start);
-  outage_since_.reset();
-  const auto on_offer = [this, done](const Result<dlna::Offer>& offer) {
-    if (!offer) {
-      skip(offer.error(), done);
-      return;
-    }
-    offer_ = offer.value();
-    const Done on_started = [this, done](const Result<void>& started) {
-      if (!started) {
-        skip(started.error(), done);
-        return;
-      }
-      if (offer_.is_transcoded) {
-        queue_.select(queue_.index(), Millis(offer_.rendition.start_ms));
-      }
-      queue_.loaded(offer_.url, offer_.is_transcoded, loop_now());
-      recorder_.save_queue();
-      done({});
-    };
-    remote_.stop(on_success(on_started, [this, on_started] { remote_.start(offer_, on_started); }));
-  };
-  remote_.offer(home_, queue_.current(), wishes_, queue_.position(), on_offer);
-}
-
-/// Goes on with the next track, unless that would fail for the same reason.
-void Player::skip(const Error& why, const Done& done) {
-  const Error named{why.code,
-                    fmt::format("cannot play \"{}\": {}", queue_.current().title, reason_in(why))};
-  if (kind_of(why.code) == ErrorKind::transient || !queue_.has_next() ||
-      ++skipped_in_a_row_ == skips_max) {
-    fail(named);
-    done(named);
-    return;
-  }
-  problem_ = named.detail;
-  recorder_.reset();
-  queue_.select(queue_.index() + 1, {});
-  ask_home(queue_.index(), [this, done](const Result<void>& present) {
-    present ? load(queue_.index(), {}, done) : skip(present.error(), done);
-  });
-}
-
-void Player::stop_as(PlayState state, const Done& done) {
-  const auto then_release = [this, state, done](const Result<void>& stopped) {
-    release(state);
-    done(stopped);
-  };
-  queue_.is_loaded() ? remote_.stop(then_release) : then_release({});
-}
-
-void Player::release(PlayState state) {
-  const bool was_loaded = queue_.is_loaded();
-  queue_.unload(state);
-  remote_.withdraw();
-  if (was_loaded && state != PlayState::finished) {
-    state == PlayState::stopped ? recorder_.stop_track() : recorder_.save_position();
-  }
-  if (was_loaded) {
-    recorder_.save_queue();
-  }
-}
-
-void Player::fail(const Error& why) {
-  problem_ = reason_in(why);
-  release(PlayState::failed);
-  starts_.settle(why);
 }
 
 }  // namespace hearth::renderer

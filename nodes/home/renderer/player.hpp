@@ -1,86 +1,143 @@
 #pragma once
 
+#include "nodes/home/media/track_collector.hpp"
+#include "nodes/home/renderer/change_watch.hpp"
 #include "nodes/home/renderer/device.hpp"
+#include "nodes/home/renderer/play_request.hpp"
+#include "nodes/home/renderer/player_errors.hpp"
 #include "nodes/home/renderer/progress_recorder.hpp"
 #include "nodes/home/renderer/start_watch.hpp"
-#include "nodes/home/renderer/track_collector.hpp"
 
+#include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
 namespace hearth::renderer {
 
-/// Player plays a queue on one device.
+/// When a player pauses by itself. The default value is never.
+struct Sleep {
+  std::optional<Instant> at = {};
+  bool is_after_track = false;
+};
+
+/// Player plays the queue of one output, in the scope of whoever started that queue.
 ///
 /// Each command begins with a poll, so it fails early if the renderer has gone, and leaves alone
 /// what somebody else has started. A command that starts a track replies when one has begun.
 /// Use it on the loop's thread, and destroy it when `source` owes it no reply.
+///
+/// The commands are in player.cpp, and the way from one track to the next is in player_tracks.cpp.
 class Player final {
  public:
-  Player(http::EventLoop& loop, media::MediaSource& source, Device& device);
+  Player(http::EventLoop& loop, ListenerSource& source, Device& device);
 
-  /// Replaces the queue.
-  void play(const PlayRequest& request, const Done& done);
+  /// Replaces the queue, whoever started it.
+  void play(PlayRequest request, const Done& done);
+  /// Playing is interrupted only if another track becomes the current one.
+  /// Errors: `item_changed` unless the queue has this revision, and those of `TrackList::edited`.
+  void edit(std::uint32_t revision, const ListEdit& change, const Done& done);
   void refresh(const Done& done);
   void pause(const Done& done);
-  /// Also continues after a stop, a failure or a takeover.
+  /// Also continues after a halt, a failure or a takeover.
   void resume(const Done& done);
   void next(const Done& done);
   void previous(const Done& done);
-  /// The URLs die even if the renderer does not answer.
+  /// Stops, and keeps the queue. The URLs die even if the renderer does not answer.
+  void halt(const Done& done);
+  /// Like `halt`, but it empties the queue, so that no key of the device can go on with it.
   void stop(const Done& done);
   void seek(Millis position, const Done& done);
   /// Changes the wishes that are not empty, and continues the current track with them.
   void choose_tracks(const TrackWishes& wishes, const Done& done);
+  void set_sleep(const Sleep& sleep, const Done& done);
   /// Sets the volume if a level is given, and replies with the level that the renderer reports.
   void volume(std::optional<unsigned> level, const media::Reply<unsigned>& reply);
 
+  /// The device has news.
+  void poll_soon() { commands_.poll_soon(); }
+  /// As `ChangeWatch::wait`. The device is polled more often meanwhile.
+  void await_change(std::uint32_t known_version, std::function<void()> answer);
+  /// Numbers the present state. It first answers those who await a change that has happened.
+  [[nodiscard]] std::uint32_t version();
+
   [[nodiscard]] const Renderer& renderer() const { return remote_.description(); }
   [[nodiscard]] const PlayQueue& queue() const { return queue_; }
+  /// Where the current track is at this moment.
+  [[nodiscard]] Millis position() const;
   /// What the renderer was given for the current track.
   [[nodiscard]] const dlna::Offer& offer() const { return offer_; }
   [[nodiscard]] const NodeId& home_id() const { return home_; }
+  /// Who started the queue.
+  [[nodiscard]] const Listener& listener() const { return source_.listener(); }
+  [[nodiscard]] const ListenerSource& source() const { return source_; }
+  [[nodiscard]] const Sleep& sleep_timer() const { return sleep_; }
+  /// What would continue the queue that `stop` has emptied.
+  [[nodiscard]] const std::optional<PlayRequest>& stopped_queue() const { return stopped_; }
   [[nodiscard]] bool is_collecting() const { return collector_ != nullptr; }
+  /// Whether the device did not answer the last poll.
+  [[nodiscard]] bool is_gone() const { return is_gone_; }
   /// What went wrong last with this queue. Empty if nothing did.
   [[nodiscard]] std::string problem() const;
 
  private:
   using Work = CommandQueue::Work;
+  using Described = Result<home::Item>;
 
   void submit_for_queue(const Done& done, Work work);
+  void play_items(const PlayRequest& request, const Done& done);
+  void replace_queue(const PlayRequest& request, const media::TrackBatch& batch, const Done& done);
+  void collect_more();
+  void change_track(const TrackList& list, bool must_play, const Done& done);
+  void empty_queue();
+
   void poll(const Done& done);
   [[nodiscard]] std::optional<Millis> on_idle();
   void react(const Observation& seen, const Done& done);
+  void seek_as_due(const Observation& seen, const Done& done);
+  [[nodiscard]] ItemId gapless_next() const;
   void announce_next(const Done& done);
+  void review_next(const Done& done);
   void recover(bool is_unfetched, const Done& done);
-  [[nodiscard]] bool waits_for_home(const Result<void>& answer);
+  [[nodiscard]] bool waits_for_home(const Described& answer);
   void advance(const Done& done);
 
-  void replace_queue(const PlayRequest& request, const TrackBatch& batch, const Done& done);
-  void collect_more();
-  void ask_home(std::size_t index, const Done& done);
-  void jump(std::size_t index, Millis start, const Done& done);
-  void load(std::size_t index, Millis start, const Done& done);
+  void ask_home(const ItemId& id, const media::Reply<home::Item>& reply);
+  void jump(std::size_t index, std::optional<Millis> start, const Done& done);
+  void enter(std::size_t index, const Described& item, std::optional<Millis> start,
+             const Done& done);
+  void make_offer(const TrackList& list, const home::Item& item, Millis start,
+                  const media::Reply<dlna::Offer>& reply);
+  void load(const Done& done);
+  void on_started(const Done& done);
   void skip(const Error& why, const Done& done);
   void stop_as(PlayState state, const Done& done);
   void release(PlayState state);
   void fail(const Error& why);
 
   http::EventLoop& loop_;
-  media::MediaSource& source_;
+  ListenerSource& source_;
   Device& remote_;
   CommandQueue commands_;
   StartWatch starts_;
+  ChangeWatch changes_;
   NodeId home_;
   PlayQueue queue_;
   ProgressRecorder recorder_{source_, home_, queue_};
-  std::shared_ptr<TrackCollector> incoming_;  ///< Of a queue that has yet to replace `queue_`.
-  std::shared_ptr<TrackCollector> collector_;
+  /// These two are of a queue that has yet to replace `queue_`.
+  std::shared_ptr<media::MediaSource> incoming_source_;
+  std::shared_ptr<media::TrackCollector> incoming_;
+  std::shared_ptr<media::MediaSource> collector_source_;
+  std::shared_ptr<media::TrackCollector> collector_;
+  std::optional<PlayRequest> stopped_;
   TrackWishes wishes_;
   dlna::Offer offer_;
+  Sleep sleep_;
   std::string problem_;
   unsigned skipped_in_a_row_ = 0;
+  bool loads_paused_ = false;  ///< The track that is loaded next waits for `resume`.
+  bool is_gone_ = false;
   Instant answered_at_;
   std::optional<Instant> outage_since_;  ///< Set while a track waits for the home.
 };

@@ -1,82 +1,84 @@
 #include "nodes/home/renderer/progress_recorder.hpp"
 
-#include <algorithm>
+#include "nodes/common/support/time_text.hpp"
+#include "nodes/home/media/progress_rule.hpp"
+
 #include <chrono>
 #include <cstdint>
+#include <utility>
 
 namespace hearth::renderer {
 
 namespace {
 
 constexpr Millis position_step{10'000};
-constexpr std::chrono::minutes long_track{10};
-
-/// Before this position, a film was only sampled.
-Millis resume_point_min(Millis duration) {
-  return std::clamp(duration / 20, Millis(5000), Millis(60'000));
-}
 
 }  // namespace
 
+void ProgressRecorder::begin_track() {
+  const auto& track = queue_.current();
+  const auto& marks = track.context.marks;
+  saved_position_ = queue_.position();
+  has_place_ = marks.position_ms != 0;
+  // A track that moves here from a phone late in its course has been counted there.
+  const auto since_played = wall_now() - WallTime(Millis(marks.played_at_ms));
+  is_counted_ = media::progress_rule(track).is_played_at(saved_position_) &&
+                marks.play_count != 0 && !has_place_ && since_played < Millis(track.duration_ms);
+}
+
 void ProgressRecorder::save_queue() {
-  home::ChangePersonal change{home::PersonalAction::set_queue};
-  for (const auto& track : queue_.tracks()) {
-    change.items.push_back(track.id);
-  }
+  home::ChangePersonal change{.action = home::PersonalAction::set_queue,
+                              .items = queue_.list().ids};
   if (queue_.state() != PlayState::finished) {
-    change.index = static_cast<std::uint32_t>(queue_.index());
+    change.index = static_cast<std::uint32_t>(queue_.list().index);
     change.position_ms = static_cast<std::uint64_t>(queue_.position().count());
   }
   record(change);
 }
 
 void ProgressRecorder::save_position() {
-  const bool was_sampled = queue_.current().kind == home::ItemKind::video &&
-                           queue_.position() < resume_point_min(queue_.duration());
-  if (queue_.position() != saved_position_ && !was_sampled) {
-    set_position(queue_.position());
-  }
+  save_if_moved_by(Millis{1});
 }
 
 void ProgressRecorder::save_position_if_due() {
-  if (std::chrono::abs(queue_.position() - saved_position_) >= position_step) {
-    save_position();
-  }
+  save_if_moved_by(position_step);
 }
 
-void ProgressRecorder::leave_track() {
-  if (is_in_credits()) {
+void ProgressRecorder::save_if_moved_by(Millis step) {
+  const auto rule = media::progress_rule(queue_.current());
+  const auto position = queue_.position();
+  if (queue_.state() == PlayState::starting) {
+    return;  // A track that does not play must not lose its place, or count.
+  }
+  if (rule.is_played_at(position)) {
     count_play();
-  } else if (queue_.duration() >= long_track || queue_.current().kind == home::ItemKind::video) {
-    save_position();
-  } else if (saved_position_ != Millis(0)) {
-    set_position({});
+    return;
   }
-  saved_position_ = {};
-}
-
-void ProgressRecorder::stop_track() {
-  is_in_credits() ? count_play() : save_position();
-}
-
-bool ProgressRecorder::is_in_credits() const {
-  return queue_.current().kind == home::ItemKind::video && queue_.duration() >= long_track &&
-         queue_.position() >= queue_.duration() * 9 / 10;
-}
-
-void ProgressRecorder::count_play() {
-  saved_position_ = {};
-  if (queue_.current().kind != home::ItemKind::image) {
-    record({home::PersonalAction::count_play, queue_.current().id});
+  if (!rule.resume_from || std::chrono::abs(position - saved_position_) < step) {
+    return;
   }
-}
-
-void ProgressRecorder::set_position(Millis position) {
   saved_position_ = position;
-  if (queue_.current().kind != home::ItemKind::image) {
+  const auto place = rule.place_at(position);
+  if (std::exchange(has_place_, place > Millis{0}) || has_place_) {
     record({.action = home::PersonalAction::set_position,
             .item = queue_.current().id,
-            .position_ms = static_cast<std::uint64_t>(position.count())});
+            .position_ms = static_cast<std::uint64_t>(place.count())});
+  }
+}
+
+void ProgressRecorder::finish_track() {
+  if (media::progress_rule(queue_.current()).counts_plays()) {
+    count_play();
+  }
+}
+
+/// A play clears the place. Somebody who goes back from the credits has a place to clear again.
+void ProgressRecorder::count_play() {
+  const bool had_place = std::exchange(has_place_, false);
+  if (!std::exchange(is_counted_, true)) {
+    record({home::PersonalAction::count_play, queue_.current().id});
+  } else if (had_place) {
+    record({home::PersonalAction::set_position, queue_.current().id});
   }
 }
 

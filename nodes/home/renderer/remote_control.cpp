@@ -148,7 +148,27 @@ void RemoteControl::prepare(const Done& done) {
     if (!is_silence(answer)) {
       server_.set_sink(answer ? answer.value()[0] : std::string());
     }
-    done(is_silence(answer) ? answer.error() : Result<void>());
+    if (is_silence(answer)) {
+      done(answer.error());
+    } else {
+      reset_play_mode(done);
+    }
+  });
+}
+
+/// A renderer that was left on repeat would play the first track without end, and never report a
+/// stop. Both actions are optional, and a group of speakers may refuse them.
+void RemoteControl::reset_play_mode(const Done& done) {
+  const Action get_mode{"GetTransportSettings", {}, {"PlayMode"}};
+  control_.call(target_, get_mode, [this, done](const Result<Outputs>& mode) {
+    if (mode && mode.value()[0] == "NORMAL") {
+      done({});
+      return;
+    }
+    send({"SetPlayMode", {{"NewPlayMode", "NORMAL"}}}, [this, done](const Result<void>& set) {
+      must_reset_mode_ = !set;
+      done({});
+    });
   });
 }
 
@@ -157,8 +177,19 @@ void RemoteControl::start(const dlna::Offer& offer, const Done& done) {
       .name = "SetAVTransportURI",
       .arguments = {{"CurrentURI", offer.url}, {"CurrentURIMetaData", offer.metadata}},
       .deadline = buffering_deadline};
-  send_patiently({action}, [this, action, done](const Result<void>& set) {
+  const Done begin = [this, action, done](const Result<void>& set) {
     set ? send_patiently({play_action(), Transport::playing, action}, done) : done(set);
+  };
+  send_patiently({action}, [this, begin](const Result<void>& set) {
+    // Some renderers take a play mode only while they hold a URI.
+    if (set && std::exchange(must_reset_mode_, false)) {
+      reset_play_mode([this, begin](const Result<void>& /*reset*/) {
+        must_reset_mode_ = false;
+        begin({});
+      });
+    } else {
+      begin(set);
+    }
   });
 }
 

@@ -48,6 +48,7 @@ class RemoteControl final : public Device {
   void send(const Action& action, const Done& done);
   void send_patiently(const Attempt& attempt, const Done& done);
   void on_refusal(Attempt attempt, const Error& refusal, const Observation& seen, const Done& done);
+  void reset_play_mode(const Done& done);
   void await_stop(Instant until, const Done& done);
 
   http::EventLoop& loop_;
@@ -56,6 +57,7 @@ class RemoteControl final : public Device {
   TrackServer server_;
   VolumeControl volume_{control_, target_};
   bool may_hold_next_ = false;
+  bool must_reset_mode_ = false;
   std::shared_ptr<void> retry_timer_;
 };
 

@@ -1,13 +1,12 @@
 #include "nodes/home/renderer/renderer_routes.hpp"
 
-#include "messages/home/views.hpp"
-#include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/renderer/queue_routes.hpp"
 
-#include <array>
+#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <nlohmann/json.hpp>
@@ -20,109 +19,102 @@ namespace hearth::renderer {
 
 namespace {
 
-using Json = nlohmann::ordered_json;
 using Type = gateway::JsonMember::Type;
-using http::ExchangePtr;
 
 /// What a checked request does to its player.
-using Order = std::function<void(Player&, const ExchangePtr&)>;
-using ReadOrder = std::function<Result<Order>(const http::Request&)>;
-
-Json renderer_json(const Renderer& shown) {
-  return {
-      {"id", shown.id}, {"name", shown.name}, {"model", shown.model}, {"address", shown.address}};
-}
-
-Json playback_json(const Player& player) {
-  constexpr std::array states{"idle",    "starting", "playing",    "paused",
-                              "stopped", "finished", "taken_over", "failed"};
-  const auto& queue = player.queue();
-  Json json{{"renderer", renderer_json(player.renderer())},
-            {"state", states.at(static_cast<std::size_t>(queue.state()))},
-            {"length", queue.tracks().size()}};
-  if (!queue.tracks().empty()) {
-    const auto& item = queue.current();
-    json["home"] = to_text(player.home_id());
-    json["index"] = queue.index();
-    json["item"] = {{"id", to_text(item.id)},
-                    {"title", item.title},
-                    {"artist", item.artist},
-                    {"durationMs", item.duration_ms}};
-    json["positionMs"] = queue.position().count();
-    json["transcoded"] = queue.is_transcoded();
-    if (const auto sounds = sound_names(item);
-        sounds.size() > 1 && player.offer().sound.value_or(UINT32_MAX) < sounds.size()) {
-      json["sound"] = sounds[*player.offer().sound];
-    }
-    if (const auto names = subtitle_names(item);
-        player.offer().subtitle.value_or(UINT32_MAX) < names.size()) {
-      json["subtitles"] = names[*player.offer().subtitle];
-    }
-    if (item.kind == home::ItemKind::video) {
-      json["soundTracks"] = sound_names(item);
-      json["subtitleTracks"] = subtitle_names(item);
-      json["soundNumber"] = player.offer().sound ? *player.offer().sound + 1 : 0;
-      json["subtitleNumber"] = player.offer().subtitle ? *player.offer().subtitle + 1 : 0;
-    }
-    json["collecting"] = player.is_collecting();
-  }
-  if (!player.problem().empty()) {
-    json["error"] = player.problem();
-  }
-  return json;
-}
+struct Order {
+  std::function<void(Player&, const Caller&)> carry_out;
+  bool needs_device = true;  ///< Otherwise it is also for an output that has gone.
+};
+using ReadOrder = std::function<Result<Order>(const Caller&)>;
 
 /// Calls a command of `Player`, and answers with the playback as it is afterwards.
 template <class Command, class... Arguments>
 Order order_to(Command command, const Arguments&... arguments) {
-  return [command, arguments...](Player& player, const ExchangePtr& exchange) {
-    (player.*command)(arguments..., [&player, exchange](const Result<void>& done) {
-      exchange->respond(done ? gateway::ok(playback_json(player)) : http::problem_of(done.error()));
-    });
+  return {[command, arguments...](Player& player, const Caller& caller) {
+    (player.*command)(arguments...,
+                      [&player, caller](const Result<void>& done) { caller.answer(player, done); });
+  }};
+}
+
+http::Query query_of(const Caller& caller) {
+  return http::Query::parse(caller.exchange->request().query).value_or(http::Query{});
+}
+
+Result<Order> read_status(RendererService& renderers, const Caller& asker) {
+  const auto query = query_of(asker);
+  if (!query.find("after")) {
+    return order_to(&Player::refresh);
+  }
+  const auto after = gateway::number_in(query, "after", 0, UINT32_MAX);
+  if (!after) {
+    return after.error();
+  }
+  const auto await = [&renderers, known = after.value()](Player& player, const Caller& caller) {
+    if (player.is_gone()) {
+      // A renderer that was switched off may come back at another port, which only a search finds.
+      renderers.search_again(caller.listener, player.renderer().id);
+    }
+    player.await_change(known, [&player, caller] { caller.answer(player); });
   };
+  return Order{await, false};
 }
 
-TrackWishes wishes_in(const nlohmann::json& body) {
-  return {body.value("sound", ""), body.value("subtitles", "")};
+Result<Order> read_play(const Caller& caller) {
+  const auto request = read_play_request(caller.exchange->request(), caller.listener);
+  if (!request) {
+    return request.error();
+  }
+  return order_to(&Player::play, request.value());
 }
 
-Result<Order> read_play(const http::Request& request) {
-  const auto parsed = gateway::json_body(
-      request,
-      {{"home", Type::text, true}, {"item"}, {"resume", Type::flag}, {"sound"}, {"subtitles"}});
-  if (!parsed) {
-    return parsed.error();
+/// After Stop, the queue that it emptied is played anew, in the caller's own scope.
+void resume_or_replay(Player& player, const Caller& caller) {
+  auto stopped = player.stopped_queue();
+  if (stopped) {
+    stopped->listener = caller.listener;
   }
-  const auto& body = parsed.value();
-  const bool resumes = body.value("resume", false);
-  if (!resumes && !body.contains("item")) {
-    return Error{ErrorCode::value_invalid, "give an item, or resume for the saved queue"};
-  }
-  const auto item = gateway::item_of(body.value("item", to_text(home::view_id(home::View::queue))));
-  const auto home = item ? gateway::home_of({{"home", body.value("home", "")}}) : item.error();
-  if (!home) {
-    return home.error();
-  }
-  return order_to(&Player::play, PlayRequest{home.value(), item.value(), resumes, wishes_in(body)});
+  (stopped ? order_to(&Player::play, *stopped) : order_to(&Player::resume))
+      .carry_out(player, caller);
 }
 
-Result<Order> read_tracks(const http::Request& request) {
-  const auto body = gateway::json_body(request, {{"sound"}, {"subtitles"}});
+Result<Order> read_tracks(const Caller& caller) {
+  const auto body = gateway::json_body(caller.exchange->request(), {{"sound"}, {"subtitles"}});
   if (!body) {
     return body.error();
   }
-  return order_to(&Player::choose_tracks, wishes_in(body.value()));
+  return order_to(&Player::choose_tracks, TrackWishes{body.value().value("sound", ""),
+                                                      body.value().value("subtitles", "")});
 }
 
-Result<Order> read_seek(const http::Request& request) {
-  const auto body = gateway::json_body(request, {{"positionMs", Type::number, true}});
+Result<Order> read_seek(const Caller& caller) {
+  const auto body =
+      gateway::json_body(caller.exchange->request(), {{"positionMs", Type::number, true}});
   if (!body) {
     return body.error();
   }
   return order_to(&Player::seek, Millis(body.value().value("positionMs", 0U)));
 }
 
-Result<Order> read_volume(const http::Request& request) {
+Result<Order> read_sleep(const Caller& caller) {
+  const auto body = gateway::json_body(caller.exchange->request(),
+                                       {{"afterMs", Type::number}, {"afterTrack", Type::flag}});
+  if (!body) {
+    return body.error();
+  }
+  const Millis after(body.value().value("afterMs", 0U));
+  if (body.value().size() > 1 || after > std::chrono::hours(24)) {
+    return Error{ErrorCode::value_invalid, "give afterMs of at most 24 hours, or afterTrack"};
+  }
+  Sleep sleep{.is_after_track = body.value().value("afterTrack", false)};
+  if (body.value().contains("afterMs")) {
+    sleep.at = http::EventLoop::now() + after;
+  }
+  return order_to(&Player::set_sleep, sleep);
+}
+
+Result<Order> read_volume(const Caller& asker) {
+  const auto& request = asker.exchange->request();
   std::optional<unsigned> level;
   if (request.method == "PUT") {
     const auto body = gateway::json_body(request, {{"volume", Type::number, true}});
@@ -134,23 +126,24 @@ Result<Order> read_volume(const http::Request& request) {
   if (level > 100U) {
     return Error{ErrorCode::value_invalid, "the volume is a number from 0 to 100"};
   }
-  return Order([level](Player& player, const ExchangePtr& exchange) {
-    player.volume(level, [exchange](const Result<unsigned>& reported) {
-      exchange->respond(reported ? gateway::ok({{"volume", reported.value()}})
-                                 : http::problem_of(reported.error()));
+  return Order{[level](Player& player, const Caller& caller) {
+    player.volume(level, [caller](const Result<unsigned>& reported) {
+      if (reported) {
+        caller.exchange->respond(gateway::ok({{"volume", reported.value()}}));
+      } else {
+        caller.refuse(reported.error());
+      }
     });
-  });
+  }};
 }
 
 /// Only the holder of the local token chooses the network.
-Result<void> take_interface(Discovery& discovery, const Listener& listener,
-                            const http::Request& request) {
-  const auto query = http::Query::parse(request.query);
+Result<void> take_interface(Discovery& discovery, const Caller& caller) {
+  const auto query = http::Query::parse(caller.exchange->request().query);
   if (!query) {
     return Error{ErrorCode::value_invalid, "the query is not correctly percent-encoded"};
   }
-  const bool is_local = home::rights_of(listener.login).kind == home::UserKind::local;
-  const auto choice = is_local ? query->find("interface") : std::nullopt;
+  const auto choice = caller.listener.is_local() ? query->find("interface") : std::nullopt;
   auto exists = choice ? dlna::check_interface(*choice) : Result<void>();
   if (choice && exists) {
     discovery.use_interface(*choice);
@@ -158,64 +151,88 @@ Result<void> take_interface(Discovery& discovery, const Listener& listener,
   return exists;
 }
 
-void list_renderers(RendererService& renderers, const Listener& listener,
-                    const ExchangePtr& exchange) {
+void list_renderers(RendererService& renderers, const Caller& caller) {
   auto& discovery = renderers.discovery();
-  const auto answer = [exchange](const Result<std::vector<Renderer>>& found) {
+  const auto answer = [&renderers, caller](const Result<std::vector<Renderer>>& found) {
     if (!found) {
-      exchange->respond(http::problem_of(found.error()));
+      caller.refuse(found.error());
       return;
     }
-    auto shown = Json::array();
+    auto shown = nlohmann::ordered_json::array();
     for (const auto& each : found.value()) {
+      const auto* player = renderers.known_player(caller.listener, each.id);
       shown.push_back(renderer_json(each));
+      shown.back()["state"] = player != nullptr ? state_name(*player) : "idle";
     }
-    exchange->respond(gateway::ok({{"renderers", std::move(shown)}}));
+    caller.exchange->respond(gateway::ok({{"renderers", std::move(shown)}}));
   };
   const auto usual = discovery.interface();
-  const auto chosen = take_interface(discovery, listener, exchange->request());
-  chosen ? renderers.list(listener, answer) : answer(chosen.error());
+  if (const auto chosen = take_interface(discovery, caller); chosen) {
+    renderers.list(caller.listener, query_of(caller).find("search") != "false", answer);
+  } else {
+    answer(chosen.error());
+  }
   discovery.use_interface(usual);
 }
 
-http::RouteHandler player_route(RendererService& renderers, const Listener& listener,
-                                const ReadOrder& read) {
-  return [&renderers, listener, read](const ExchangePtr& exchange, const http::PathValues& values) {
-    const auto chosen = take_interface(renderers.discovery(), listener, exchange->request());
-    const auto order = chosen ? read(exchange->request()) : chosen.error();
-    const auto carry_out = [exchange, order](const Result<Player*>& player) {
-      player ? order.value()(*player.value(), exchange)
-             : exchange->respond(http::problem_of(player.error()));
-    };
-    order ? renderers.find_player(listener, values.at("renderer"), carry_out)
-          : carry_out(order.error());
+void give_order(RendererService& renderers, const Caller& caller, const std::string& typed,
+                const ReadOrder& read) {
+  const auto chosen = take_interface(renderers.discovery(), caller);
+  const auto order = chosen ? read(caller) : chosen.error();
+  if (!order) {
+    caller.refuse(order.error());
+    return;
+  }
+  const auto carry_out = [caller, run = order.value().carry_out](const Result<Player*>& player) {
+    if (player) {
+      run(*player.value(), caller);
+    } else {
+      caller.refuse(player.error());
+    }
   };
+  auto* known =
+      order.value().needs_device ? nullptr : renderers.known_player(caller.listener, typed);
+  if (known != nullptr) {
+    carry_out(known);
+  } else {
+    renderers.find_player(caller.listener, typed, carry_out);
+  }
 }
 
 }  // namespace
 
-void add_renderer_routes(http::Router& router, RendererService& renderers,
-                         const Listener& listener) {
+void add_renderer_routes(http::Router& router, RendererService& renderers, const Listener& listener,
+                         const gateway::Capabilities* capabilities) {
   router.add({"GET", "/api/v1/renderers"},
-             [&renderers, listener](const ExchangePtr& exchange, const auto& /*values*/) {
-               list_renderers(renderers, listener, exchange);
+             [&renderers, listener](const http::ExchangePtr& exchange, const auto& /*values*/) {
+               list_renderers(renderers, {listener, nullptr, exchange});
              });
   const auto add = [&](const char* method, const std::string& tail, const ReadOrder& read) {
-    router.add({method, "/api/v1/renderers/{renderer}" + tail},
-               player_route(renderers, listener, read));
+    router.add(
+        {method, "/api/v1/renderers/{renderer}" + tail},
+        [&renderers, listener, capabilities, read](const http::ExchangePtr& exchange,
+                                                   const http::PathValues& values) {
+          give_order(renderers, {listener, capabilities, exchange}, values.at("renderer"), read);
+        });
   };
-  const auto plain = [](void (Player::*command)(const Done&)) {
-    return [command](const http::Request& /*request*/) { return order_to(command); };
+  const auto always = [](const Order& order) {
+    return [order](const Caller& /*caller*/) { return order; };
   };
-  add("GET", "", plain(&Player::refresh));
+  const auto change = [&renderers](Player& player, const Caller& caller) {
+    change_queue(player, caller, renderers);
+  };
+  add("GET", "", [&renderers](const Caller& caller) { return read_status(renderers, caller); });
   add("POST", "/play", read_play);
-  add("POST", "/pause", plain(&Player::pause));
-  add("POST", "/resume", plain(&Player::resume));
-  add("POST", "/next", plain(&Player::next));
-  add("POST", "/previous", plain(&Player::previous));
-  add("POST", "/stop", plain(&Player::stop));
+  add("POST", "/pause", always(order_to(&Player::pause)));
+  add("POST", "/resume", always({resume_or_replay}));
+  add("POST", "/next", always(order_to(&Player::next)));
+  add("POST", "/previous", always(order_to(&Player::previous)));
+  add("POST", "/stop", always({order_to(&Player::stop).carry_out, false}));
   add("POST", "/seek", read_seek);
   add("POST", "/tracks", read_tracks);
+  add("GET", "/queue", always({show_queue, false}));
+  add("PUT", "/queue", always({change}));
+  add("PUT", "/sleep", read_sleep);
   add("GET", "/volume", read_volume);
   add("PUT", "/volume", read_volume);
 }

@@ -1,128 +1,137 @@
 #include "nodes/home/renderer/renderer_service.hpp"
 
 #include "messages/base/names.hpp"
-#include "nodes/home/media/grant_source.hpp"
 
 namespace hearth::renderer {
 
-std::vector<Player*> RendererService::Seat::live_screens() {
-  std::erase_if(screens, [](const std::weak_ptr<Player>& screen) { return screen.expired(); });
-  std::vector<Player*> live;
-  live.reserve(screens.size());
-  for (const auto& screen : screens) {
-    live.push_back(screen.lock().get());
-  }
-  return live;
-}
-
-void RendererService::Seat::stop_lan() {
-  for (auto& [id, each] : players) {
-    if (each.player.queue().is_loaded() || each.player.queue().state() == PlayState::starting) {
-      each.player.stop([](const Result<void>& /*stopped*/) {});
+std::vector<Player*> RendererService::screens_of(const Listener& listener) {
+  std::erase_if(screens_, [](const auto& screen) { return screen.first.expired(); });
+  std::vector<Player*> admitted;
+  for (const auto& [player, admits] : screens_) {
+    if (admits(listener.login)) {
+      admitted.push_back(player.lock().get());
     }
   }
+  return admitted;
 }
 
-void RendererService::list(const Listener& listener,
+std::vector<Player*> RendererService::players_of(const Listener& listener) {
+  auto players = screens_of(listener);
+  // A device that is slow to stop, or refuses to, must not keep a login in control of it.
+  if (may_use_lan(listener.login)) {
+    for (auto& [id, each] : players_) {
+      players.push_back(&each.player);
+    }
+  }
+  return players;
+}
+
+void RendererService::list(const Listener& listener, bool searches,
                            const media::Reply<std::vector<Renderer>>& reply) {
   std::vector<Renderer> screens;
-  for (const auto* screen : seats_[listener.login.id].live_screens()) {
+  for (const auto* screen : screens_of(listener)) {
     screens.push_back(screen->renderer());
   }
-  if (!may_use_lan(listener.login)) {
-    reply(screens);
-    return;
-  }
-  discovery_.list([screens, reply](Result<std::vector<Renderer>> found) {
+  const auto add_screens = [screens, reply](Result<std::vector<Renderer>> found) {
     if (found) {
       found.value().insert(found.value().begin(), screens.begin(), screens.end());
     }
     reply(found || screens.empty() ? found : screens);
-  });
+  };
+  if (!may_use_lan(listener.login)) {
+    reply(screens);
+  } else if (searches) {
+    discovery_.list(add_screens);
+  } else {
+    add_screens(discovery_.known());
+  }
+}
+
+Player* RendererService::known_player(const Listener& listener, const std::string& id) {
+  for (auto* player : players_of(listener)) {
+    if (player->renderer().id == id) {
+      return player;
+    }
+  }
+  return nullptr;
 }
 
 void RendererService::find_player(const Listener& listener, const std::string& typed,
                                   const media::Reply<Player*>& reply) {
-  auto& seat = seats_[listener.login.id];
+  auto& last_id = last_ids_[listener.login.id];
   const bool means_current = typed == "current";
-  const auto screens = seat.live_screens();
-  auto busy = screens;
-  // A device that is slow to stop, or refuses to, must not keep a login in control of it.
-  if (may_use_lan(listener.login)) {
-    for (auto& [id, each] : seat.players) {
-      busy.push_back(&each.player);
-    }
-  }
+  auto busy = players_of(listener);
   std::erase_if(busy, [&](const Player* player) {
-    return !player->queue().is_loaded() || (!means_current && typed != player->renderer().id);
+    return !player->queue().is_loaded() ||
+           (means_current ? player->listener().login.id != listener.login.id
+                          : typed != player->renderer().id);
   });
   if (busy.size() == 1) {
     reply(busy.front());
     return;
   }
-  if (means_current && (!busy.empty() || seat.last_id.empty())) {
+  if (means_current && (!busy.empty() || last_id.empty())) {
     reply(Error{ErrorCode::value_invalid,
                 std::string(busy.empty() ? "no renderer has been used yet"
                                          : "several renderers are playing") +
                     ": name one of `hearth renderer ls` with --on"});
     return;
   }
-  const auto wanted = means_current ? seat.last_id : typed;
-  for (auto* screen : screens) {
+  const auto wanted = means_current ? last_id : typed;
+  for (auto* screen : screens_of(listener)) {
     if (screen->renderer().id == wanted || name_key(screen->renderer().name) == name_key(wanted)) {
-      seat.last_id = screen->renderer().id;
+      last_id = screen->renderer().id;
       reply(screen);
       return;
     }
   }
-  const Error ended{ErrorCode::not_found, "this screen has ended: add it again with its new code"};
-  if (!may_use_lan(listener.login)) {
-    reply(ended);
-    return;
+  if (may_use_lan(listener.login)) {
+    find_in_lan(listener, wanted, reply);
+  } else {
+    reply(screen_has_ended());
   }
-  discovery_.find(wanted, [this, listener, reply, ended](const Result<Renderer>& found) {
-    if (!found) {
-      reply(found.error());
+}
+
+void RendererService::find_in_lan(const Listener& listener, const std::string& typed,
+                                  const media::Reply<Player*>& reply) {
+  discovery_.find(typed, [this, listener, reply](const Result<Renderer>& found) {
+    // The owner may have said no during the search.
+    if (!found || !may_use_lan(listener.login)) {
+      reply(found ? screen_has_ended() : found.error());
       return;
     }
-    // The owner may have said no during the search.
-    may_use_lan(listener.login) ? reply(&lan_player(listener, found.value())) : reply(ended);
+    last_ids_[listener.login.id] = found.value().id;
+    auto& each =
+        players_.try_emplace(found.value().id, context_, discovery_.control()).first->second;
+    each.device.set_target(found.value());
+    reply(&each.player);
   });
 }
 
-Player& RendererService::lan_player(const Listener& listener, const Renderer& found) {
-  auto& seat = seats_[listener.login.id];
-  if (!seat.context) {
-    if (!listener.login.id.is_zero()) {
-      seat.source = std::make_unique<media::GrantSource>(context_.loop, context_.source,
-                                                         listener.home, listener.login);
-    }
-    seat.context = std::make_unique<PlayerContext>(
-        PlayerContext{context_.loop, context_.glib, seat.source ? *seat.source : context_.source,
-                      context_.profiles_file});
+void RendererService::search_again(const Listener& listener, const std::string& id) {
+  if (players_.contains(id)) {
+    find_in_lan(listener, id, [](const Result<Player*>& /*found*/) {});
   }
-  seat.last_id = found.id;
-  auto& each =
-      seat.players.try_emplace(found.id, *seat.context, discovery_.control()).first->second;
-  each.device.set_target(found);
-  return each.player;
 }
 
-void RendererService::stop_all() {
-  seats_[{}].stop_lan();
+void RendererService::stop_lan(bool of_local_token) {
+  for (auto& [id, each] : players_) {
+    if (each.player.listener().is_local() == of_local_token &&
+        !each.player.queue().list().ids.empty()) {
+      each.player.stop([](const Result<void>& /*stopped*/) {});
+    }
+  }
 }
 
 void RendererService::allow_logins(bool is_allowed) {
   allows_logins_ = is_allowed;
-  for (auto& [login, seat] : seats_) {
-    if (!is_allowed && !login.is_zero()) {
-      seat.stop_lan();
-    }
+  if (!is_allowed) {
+    stop_lan(false);
   }
 }
 
-void RendererService::add_screen(const home::GrantId& login, std::weak_ptr<Player> player) {
-  seats_[login].screens.push_back(std::move(player));
+void RendererService::add_screen(std::weak_ptr<Player> player, Admits admits) {
+  screens_.emplace_back(std::move(player), std::move(admits));
 }
 
 }  // namespace hearth::renderer

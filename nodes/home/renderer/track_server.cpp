@@ -1,6 +1,7 @@
 #include "nodes/home/renderer/track_server.hpp"
 
 #include "nodes/home/media/key_frames.hpp"
+#include "nodes/home/media/track_choice.hpp"
 
 #include <fmt/format.h>
 #include <utility>
@@ -10,7 +11,12 @@ namespace hearth::renderer {
 void TrackServer::offer(const NodeId& home, const home::Item& item, const TrackWishes& wishes,
                         Millis start, const media::Reply<dlna::Offer>& reply) {
   home_ = home;
-  const auto choices = choices_for(item, wishes);
+  auto choices = choices_for(item, wishes);
+  // A renderer that gets the original starts with its default track, whatever the person speaks.
+  const auto spoken = choices_for(item, {item.context.languages.sound}).sound;
+  if (!choices.sound && spoken && item.details.sounds[*spoken] != media::sound_of(item, {})) {
+    choices.sound = spoken;
+  }
   const auto wanted = offer_from(item, choices, static_cast<std::uint64_t>(start.count()));
   if (!wanted || wanted.value().rendition.start_ms == 0) {
     reply(wanted);

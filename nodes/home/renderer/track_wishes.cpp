@@ -36,18 +36,13 @@ TrackIndex numbered_track(const std::string& wish, std::size_t count) {
   return std::nullopt;
 }
 
-TrackIndex wished_sound(const home::Item& item, const std::string& wish) {
+TrackIndex wished_sound(home::Item item, const std::string& wish) {
+  item.context.languages.sound = wish;
+  const auto found = media::preferred_sound(item, [](const auto& /*sound*/) { return true; });
   const auto& sounds = item.details.sounds;
-  TrackIndex best;
-  const auto rank = [&sounds](std::uint32_t index) {
-    return sounds[index].is_commentary ? 0 : sounds[index].is_default ? 2 : 1;
-  };
-  for (std::uint32_t index = 0; index < sounds.size(); ++index) {
-    if (is_same_language(sounds[index].language, wish) && (!best || rank(index) > rank(*best))) {
-      best = index;
-    }
-  }
-  return best ? best : numbered_track(wish, sounds.size());
+  return found && is_same_language(sounds[*found].language, wish)
+             ? found
+             : numbered_track(wish, sounds.size());
 }
 
 TrackIndex wished_subtitle(const home::Item& item, const std::string& wish) {
@@ -57,14 +52,15 @@ TrackIndex wished_subtitle(const home::Item& item, const std::string& wish) {
              : numbered_track(wish, subtitle_count(item));
 }
 
-Error missing_track(const home::Item& item, std::string_view kind, const std::string& wish,
+/// It names no title, because whoever asks may not see the item.
+Error missing_track(std::string_view kind, const std::string& wish,
                     const std::vector<std::string>& names) {
   std::string list;
   for (std::size_t i = 0; i < names.size(); ++i) {
     list += fmt::format("{} {} {}", i == 0 ? "" : ",", i + 1, names[i]);
   }
   return {ErrorCode::value_invalid,
-          fmt::format(R"("{}" has no {} "{}": {})", item.title, kind, wish,
+          fmt::format(R"(what is to play has no {} "{}": {})", kind, wish,
                       list.empty() ? "it has none to choose from" : "choose from" + list)};
 }
 
@@ -76,11 +72,6 @@ media::PlaybackChoices choices_for(const home::Item& item, const TrackWishes& wi
     return choices;
   }
   choices.sound = wished_sound(item, wishes.sound);
-  // A renderer that gets the original starts with its default track.
-  if (const auto& language = item.context.languages.sound;
-      !choices.sound && !is_same_language(media::sound_of(item, {}).language, language)) {
-    choices.sound = wished_sound(item, language);
-  }
   choices.subtitle = wished_subtitle(item, wishes.subtitles);
   choices.wants_forced_only = ascii_lower(wishes.subtitles) == "off";
   return choices;
@@ -88,13 +79,35 @@ media::PlaybackChoices choices_for(const home::Item& item, const TrackWishes& wi
 
 Result<void> check_wishes(const home::Item& item, const TrackWishes& wishes) {
   if (!wishes.sound.empty() && !wished_sound(item, wishes.sound)) {
-    return missing_track(item, "sound track", wishes.sound, sound_names(item));
+    return missing_track("sound track", wishes.sound, sound_names(item));
   }
   if (!wishes.subtitles.empty() && ascii_lower(wishes.subtitles) != "off" &&
       !wished_subtitle(item, wishes.subtitles)) {
-    return missing_track(item, "subtitles", wishes.subtitles, subtitle_names(item));
+    return missing_track("subtitles", wishes.subtitles, subtitle_names(item));
   }
   return {};
+}
+
+void ask_if_within_album(media::MediaSource& source, const NodeId& home, const TrackList& list,
+                         const home::Item& song, const std::function<void(bool)>& reply) {
+  const auto album = song.context.album;
+  if (list.ids.size() == 1 || list.unshuffled || album.is_zero()) {
+    reply(list.ids.size() == 1);
+    return;
+  }
+  const auto before = list.ids[list.index == 0 ? 1 : list.index - 1];
+  const auto after = list.ids[list.index + 1 == list.ids.size() ? list.index - 1 : list.index + 1];
+  const auto shares_album = [album](const Result<home::Item>& other) {
+    return other && other.value().context.album == album;
+  };
+  source.show(home, before, [&source, home, after, shares_album, reply](const auto& earlier) {
+    if (shares_album(earlier)) {
+      reply(true);
+      return;
+    }
+    source.show(home, after,
+                [shares_album, reply](const auto& later) { reply(shares_album(later)); });
+  });
 }
 
 std::vector<std::string> sound_names(const home::Item& item) {

@@ -1,8 +1,11 @@
 #pragma once
 
 #include "messages/base/result.hpp"
+#include "nodes/home/media/media_source.hpp"
 #include "nodes/home/media/playback_plan.hpp"
+#include "nodes/home/renderer/track_list.hpp"
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -13,6 +16,7 @@ namespace hearth::renderer {
 struct TrackWishes {
   std::string sound = {};
   std::string subtitles = {};
+  bool is_within_album = false;  ///< Of one song: it is heard as a part of its album.
 };
 
 /// A wish that `item` cannot fulfil is ignored, so that it ends no queue.
@@ -20,6 +24,11 @@ struct TrackWishes {
 
 /// Error: `value_invalid`, with the tracks that `item` has, if it cannot fulfil a wish.
 [[nodiscard]] Result<void> check_wishes(const home::Item& item, const TrackWishes& wishes);
+
+/// Tells whether `song`, the current entry of `list`, is alone in it or stands beside a song of its
+/// album, in a list that is not shuffled. It may reply inside the call.
+void ask_if_within_album(media::MediaSource& source, const NodeId& home, const TrackList& list,
+                         const home::Item& song, const std::function<void(bool)>& reply);
 
 /// Names for people, by the indexes of `media::PlaybackChoices`.
 [[nodiscard]] std::vector<std::string> sound_names(const home::Item& item);

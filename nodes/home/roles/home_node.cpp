@@ -301,7 +301,8 @@ class HomeNode::Impl {
     api.lan_url = [this] { return phones_->url(); };
     api.extend = [this, add_lan = LanServices::extension(lan_, options_.lan, process_->identity(),
                                                          "Hearth: " + options_.name)](
-                     http::EventLoop& loop, media::MediaSource& source, http::Router& router) {
+                     http::EventLoop& loop, media::MediaSource& source, http::Router& router,
+                     const gateway::Capabilities& capabilities) {
       https_->add_routes(router);
       if (observer_.setup_token) {
         lan::add_lan_routes(router, *phones_);
@@ -309,7 +310,7 @@ class HomeNode::Impl {
       if (add_routes_) {
         add_routes_(loop, router);
       }
-      auto added = add_lan(loop, source, router);
+      auto added = add_lan(loop, source, router, capabilities);
       if (added) {
         screens_->start({loop, source, lan_->renderers(), address_.id}, router, options_.node.data,
                         [this](bool is_on) { https_->take_name(is_on); });

@@ -32,12 +32,13 @@ gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& start
                                          .url_secret = dlna_url_secret(identity),
                                          .profiles_file = options.dlna_profiles};
   return [&started, serving](http::EventLoop& loop, media::MediaSource& source,
-                             http::Router& router) {
+                             http::Router& router, const gateway::Capabilities& capabilities) {
     auto services = std::make_unique<LanServices>();
     auto outcome = services->start(loop, source, serving);
     if (outcome) {
       visit::add_visit_routes(router, *services->visits_);
-      renderer::add_renderer_routes(router, *services->renderers_, {.login = home::local_token()});
+      renderer::add_renderer_routes(router, *services->renderers_, {.login = home::local_token()},
+                                    &capabilities);
       started = std::move(services);
     }
     return outcome;

@@ -1,5 +1,6 @@
 #include "nodes/home/screen/screen_device.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -104,7 +105,8 @@ void ScreenDevice::poll(const media::Reply<renderer::Observation>& reply) {
   }
   auto seen = last_.seen;
   if (seen.transport == Transport::playing && seen.position > Millis{0}) {
-    seen.position += std::chrono::round<Millis>(http::EventLoop::now() - seen_at_);
+    seen.age = std::min(std::chrono::round<Millis>(http::EventLoop::now() - seen_at_), silence_max);
+    seen.position += seen.age;
   }
   reply(seen);
 }
@@ -159,8 +161,8 @@ void ScreenDevice::start(const dlna::Offer& /*offer*/, const renderer::Done& don
   done({});
 }
 
-void ScreenDevice::set_next(const dlna::Offer& /*offer*/, const renderer::Done& done) {
-  next_ = offered_;
+void ScreenDevice::set_next(const dlna::Offer& offer, const renderer::Done& done) {
+  next_ = offer.url.empty() ? std::nullopt : offered_;
   change(last_.seen.transport);
   done({});
 }

@@ -46,6 +46,7 @@ class ScreenDevice final : public renderer::Device {
   [[nodiscard]] const renderer::Renderer& description() const override { return description_; }
   [[nodiscard]] std::string obstacle() const override;
   [[nodiscard]] bool seeks_in_pause() const override { return true; }
+  [[nodiscard]] bool levels_songs() const override { return true; }
   void poll(const media::Reply<renderer::Observation>& reply) override;
   void prepare(const renderer::Done& done) override;
   void offer(const NodeId& home, const home::Item& item, const renderer::TrackWishes& wishes,

@@ -50,9 +50,11 @@ void obey(renderer::Player& player, const std::string& key, Millis target) {
   } else if (key == "previous") {
     player.previous(ignore);
   } else if (key == "stop") {
-    player.stop(ignore);
+    player.halt(ignore);
   } else if (key == "seek") {
     player.seek(target, ignore);
+  } else {
+    player.poll_soon();
   }
 }
 

@@ -1,7 +1,6 @@
 #include "nodes/home/screen/screen_service.hpp"
 
 #include "nodes/common/support/time_text.hpp"
-#include "nodes/home/media/grant_source.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -15,41 +14,33 @@ constexpr Millis tick_period{1500};
 }  // namespace
 
 /// Running is its own player's source, so that it stays alive until every question is answered.
-class ScreenService::Running final : public media::MediaSource,
+class ScreenService::Running final : public renderer::ListenerSource,
                                      public std::enable_shared_from_this<Running> {
  public:
   Running(ScreenService& service, const home::Screen& screen)
-      : device(service.context_.loop, {to_text(screen.id), screen.name, "Screen"},
+      : ListenerSource(service.context_.loop, service.context_.source,
+                       [&service, id = screen.id](const ItemId& item) {
+                         const auto* found = service.policy().admit(id, true);
+                         return found != nullptr &&
+                                std::ranges::any_of(found->played,
+                                                    [&](auto each) { return each.second == item; });
+                       }),
+        device(service.context_.loop, {to_text(screen.id), screen.name, "Screen"},
                [&service, id = screen.id](auto played) {
                  service.policy_.play(id, std::move(played));
                }),
-        player(service.context_.loop, *this, device),
-        below_(service.context_.loop, service.context_.source, service.context_.home, screen.login,
-               [&service, id = screen.id](const ItemId& item) {
-                 const auto* found = service.policy().admit(id, true);
-                 return found != nullptr && std::ranges::any_of(found->played, [&](auto each) {
-                          return each.second == item;
-                        });
-               }) {}
+        player(service.context_.loop, *this, device) {}
 
-  void homes(media::Reply<client::HomesView> reply) override { below_.homes(std::move(reply)); }
   void ask(const NodeId& home, const home::LibraryQuestion& question,
            media::Reply<home::LibraryAnswer> reply) override {
-    below_.ask(home, question,
-               [self = shared_from_this(), reply](const auto& answer) { reply(answer); });
-  }
-  [[nodiscard]] std::shared_ptr<media::MediaStream> open(const media::Fetch& fetch,
-                                                         media::StreamConsumer& consumer) override {
-    return below_.open(fetch, consumer);
+    ListenerSource::ask(home, question,
+                        [self = shared_from_this(), reply](const auto& answer) { reply(answer); });
   }
 
   ScreenDevice device;
   renderer::Player player;
   /// The renderers' list has the player for as long as this is set.
   std::shared_ptr<renderer::Player> listed{&player, [](renderer::Player* /*not_owned*/) {}};
-
- private:
-  media::GrantSource below_;
 };
 
 Result<home::Screen> ScreenService::approve(const std::string& code, const std::string& name,
@@ -68,7 +59,8 @@ Result<home::Screen> ScreenService::approve(const std::string& code, const std::
   if (screen) {
     const auto running = std::make_shared<Running>(*this, screen.value());
     running_.emplace(screen.value().id, running);
-    context_.renderers.add_screen(login.id, running->listed);
+    context_.renderers.add_screen(
+        running->listed, [id = login.id](const home::Grant& other) { return other.id == id; });
     timer_ = context_.loop.after(Millis{0}, [this] { tick(); });
   }
   return screen;

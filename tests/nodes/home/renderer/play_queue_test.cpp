@@ -18,9 +18,8 @@ constexpr auto track_url = "http://10.0.0.1:80/m/1.mp3";
 struct Queue : ::testing::Test {
   void load(Millis length, Millis start = {}, bool is_transcoded = false) {
     track.duration_ms = static_cast<std::uint64_t>(length.count());
-    queue = {};
-    queue.append({track, track});
-    queue.select(0, start);
+    queue.reset({.ids = {track.id, track.id}});
+    queue.select(0, track, start);
     queue.loaded(track_url, is_transcoded, Instant(0s));
   }
   Verdict poll(Millis at, Transport transport, Millis position = {}, const char* uri = track_url) {
@@ -28,7 +27,7 @@ struct Queue : ::testing::Test {
   }
 
   home::Item track;
-  PlayQueue queue;
+  PlayQueue queue{0};
 };
 
 TEST_F(Queue, EveryTrackEndsAndNoneIsCutShort) {
@@ -83,7 +82,7 @@ TEST_F(Queue, ARewrittenUriStandsForTheTrackUntilItChanges) {
       ASSERT_EQ(queue.position(), at);
     }
     EXPECT_EQ(poll(60s, Transport::stopped, 0s, uri), Verdict::ended);
-    queue.select(1, {});
+    queue.select(1, track, {});
     queue.loaded(track_url, false, Instant(60s));
     EXPECT_EQ(poll(61s, Transport::playing, 1s, uri), Verdict::continues);
     EXPECT_EQ(poll(70s, Transport::playing, 1s, "http://phone/a"), Verdict::taken_over);
@@ -130,18 +129,17 @@ TEST_F(Queue, TheNextSongIsAnnouncedOnceAndFollowedByUriOrByPosition) {
   // Kodi and gmediarender report the new URI with the old position.
   for (const Observation& change : {Observation{Transport::playing, next_url, 59s},
                                     Observation{Transport::playing, track_url, 1s}}) {
-    queue = {};
-    queue.append({track, next});
-    queue.select(0, {});
+    queue.reset({.ids = {track.id, next.id}});
+    queue.select(0, track, {});
     queue.loaded(track_url, false, Instant(0s));
     EXPECT_EQ(poll(39s, Transport::playing, 39s), Verdict::continues);
     EXPECT_EQ(poll(40s, Transport::playing, 40s), Verdict::next_due);
-    queue.next_loaded(next_url, false);
+    queue.next_loaded(next, next_url, false);
     EXPECT_EQ(poll(58s, Transport::playing, 58s), Verdict::continues);
     ASSERT_EQ(queue.observe(change, Instant(59s)), Verdict::moved_on);
-    queue.move_on(change, Instant(59s));
+    queue.move_on(1, change, Instant(59s));
     EXPECT_EQ(queue.observe(change, Instant(60s)), Verdict::continues);
-    EXPECT_EQ(queue.index(), 1U);
+    EXPECT_EQ(queue.list().index, 1U);
     EXPECT_EQ(queue.position(), 1s);
   }
 }
@@ -178,7 +176,7 @@ TEST_F(Queue, AStandstillIsAStallOrAtTheEndAnEnd) {
 TEST_F(Queue, PlayingAtZeroIsAStallIfTheRendererReportsPositions) {
   load(600s);
   EXPECT_EQ(poll(5s, Transport::playing, 5s), Verdict::continues);
-  queue.select(1, {});
+  queue.select(1, track, {});
   queue.loaded(track_url, false, Instant(10s));
   EXPECT_EQ(poll(11s, Transport::playing), Verdict::continues);
   EXPECT_EQ(poll(56s, Transport::playing), Verdict::stalled);
@@ -205,7 +203,7 @@ TEST_F(Queue, PhotosChangeAndTheLastOneStays) {
   load(0s);
   EXPECT_EQ(poll(1s, Transport::playing), Verdict::continues);
   EXPECT_EQ(poll(9s, Transport::playing), Verdict::ended);
-  queue.select(1, {});
+  queue.select(1, track, {});
   queue.loaded(track_url, false, Instant(9s));
   EXPECT_EQ(poll(10s, Transport::playing), Verdict::continues);
   EXPECT_EQ(poll(1h, Transport::playing), Verdict::continues);

@@ -1,0 +1,206 @@
+#include "nodes/home/media/track_collector.hpp"
+
+#include "messages/base/limits.hpp"
+#include "nodes/home/media/reply_deadline.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <utility>
+
+namespace hearth::media {
+
+namespace {
+
+constexpr Millis batch_time{300};
+constexpr std::size_t collected_pages_max = 20'000;
+
+/// The containers in which `file` is played with its neighbours, the widest last.
+std::vector<ItemId> wholes_of(const home::Item& file) {
+  std::vector<ItemId> wholes;
+  if (file.kind == home::ItemKind::video) {
+    wholes = {file.context.film.season, file.context.film.series};
+  } else if (file.kind == home::ItemKind::audio && file.details.is_audiobook) {
+    wholes = {file.context.album};
+  }
+  std::erase(wholes, ItemId{});
+  return wholes;
+}
+
+/// Keeps `limit` tracks, most of them from the first to play on.
+void truncate_batch(TrackBatch& batch, std::size_t limit) {
+  auto& tracks = batch.tracks;
+  if (tracks.size() <= limit) {
+    return;
+  }
+  const auto dropped =
+      std::min(batch.index - std::min(batch.index, limit / 4), tracks.size() - limit);
+  tracks.erase(tracks.begin(), tracks.begin() + static_cast<std::ptrdiff_t>(dropped));
+  tracks.resize(limit);
+  batch.index -= dropped;
+  batch.is_truncated = true;
+}
+
+}  // namespace
+
+void TrackCollector::ask(const home::LibraryQuestion& question, OnPage on_page,
+                         std::function<void()> on_refusal) {
+  const Reply<home::LibraryAnswer> take =
+      [weak = weak_from_this(), go_on = std::move(on_page),
+       fall_back = std::move(on_refusal)](const Result<home::LibraryAnswer>& answer) {
+        const auto self = weak.lock();
+        if (!self) {
+          return;
+        }
+        const auto* page = answer ? std::get_if<home::ItemsPage>(&answer.value()) : nullptr;
+        const auto error = answer ? Error{ErrorCode::message_malformed, ""} : answer.error();
+        if (page != nullptr) {
+          go_on(*page);
+        } else if (fall_back && kind_of(error.code) != ErrorKind::transient) {
+          fall_back();
+        } else {
+          std::exchange(self->reply_, nullptr)(error);
+        }
+      };
+  ++pages_;
+  source_.ask(wish_.home, question,
+              loop_ != nullptr && delivered_ == 0 ? with_deadline(*loop_, take) : take);
+}
+
+void TrackCollector::first(Reply<TrackBatch> reply) {
+  reply_ = std::move(reply);
+  ask(home::ShowItem{wish_.item}, [this](const home::ItemsPage& page) {
+    if (page.items.empty()) {
+      std::exchange(reply_, nullptr)(Error{ErrorCode::item_unknown, "no item has this id"});
+    } else {
+      widen(page.items.front(), wholes_of(page.items.front()));
+    }
+  });
+}
+
+/// A link may lead to one episode or season alone, and then the wider containers are refused.
+void TrackCollector::widen(const home::Item& item, std::vector<ItemId> wholes) {
+  if (wholes.empty()) {
+    begin_at(item);
+    return;
+  }
+  const auto widest = wholes.back();
+  wholes.pop_back();
+  const auto take_whole = [this, item](const home::ItemsPage& page) {
+    wish_.from = item.id;
+    wish_.resumes = wish_.resumes.value_or(false);
+    begin_at(page.items.empty() ? item : page.items.front());
+  };
+  ask(home::ShowItem{widest}, take_whole, [this, item, wholes] { widen(item, wholes); });
+}
+
+void TrackCollector::begin_at(const home::Item& root) {
+  root_ = root;
+  unvisited_.push_back({root});
+  if (wish_.kind) {
+    shows_photos_ = true;
+  }
+  more(std::exchange(reply_, nullptr));
+}
+
+void TrackCollector::more(Reply<TrackBatch> reply) {
+  reply_ = std::move(reply);
+  const bool is_whole = wish_.wants_one_batch || may_start_anywhere(wish_, root_);
+  batch_due_ = is_whole ? Instant::max() : http::EventLoop::now() + batch_time;
+  walk();
+}
+
+void TrackCollector::walk() {
+  const auto wanted = may_start_anywhere(wish_, root_) ? home::playlist_items_max : wish_.limit;
+  while (!unvisited_.empty() && unvisited_.front().item.kind != home::ItemKind::container) {
+    const auto next_part = unvisited_.front().item.context.film.next;
+    const bool has_parts = root_.details.film.role == home::VideoRole::film;
+    take_file(std::move(unvisited_.front().item));
+    unvisited_.pop_front();
+    if (has_parts && !next_part.is_zero() && pages_ < collected_pages_max) {
+      ask(
+          home::ShowItem{next_part}, [this](const auto& page) { take_page({root_}, page); },
+          [this] { walk(); });
+      return;
+    }
+  }
+  const auto found = delivered_ + batch_.tracks.size();
+  if (unvisited_.empty() || pages_ >= collected_pages_max || found - doubtful_photos_ >= wanted ||
+      found >= home::playlist_items_max) {
+    deliver(true);
+    return;
+  }
+  if (!batch_.tracks.empty() && http::EventLoop::now() >= batch_due_) {
+    deliver(false);
+    return;
+  }
+  const auto entry = std::move(unvisited_.front());
+  unvisited_.pop_front();
+  home::BrowseItems question{entry.item.id, entry.cursor, limits::page_items_max};
+  if (entry.item.id == root_.id) {
+    question.options.sort = wish_.sort;
+  }
+  ask(question, [this, entry](const home::ItemsPage& page) { take_page(entry, page); });
+}
+
+void TrackCollector::take_page(const Entry& parent, const home::ItemsPage& page) {
+  if (!page.next.empty()) {
+    unvisited_.push_front({parent.item, page.next});
+  }
+  for (auto item = page.items.rbegin(); item != page.items.rend(); ++item) {
+    // A playlist file in an album's folder would play every track a second time, and the video of
+    // a Live Photo would repeat its photo.
+    const bool is_repeat = item->collection == home::Collection::playlist_file ||
+                           item->details.film.role == home::VideoRole::motion;
+    if (is_wished(wish_, *item) &&
+        (!is_repeat || parent.item.collection != home::Collection::folder)) {
+      unvisited_.push_front({*item});
+    }
+  }
+  walk();
+}
+
+void TrackCollector::take_file(home::Item file) {
+  const bool is_photo = file.kind == home::ItemKind::image;
+  if (!is_wished(wish_, file) || (is_photo && !shows_photos_.value_or(true))) {
+    return;
+  }
+  if (file.id == wish_.from || !is_last_resort(root_, file)) {
+    doubtful_photos_ += is_photo && !shows_photos_ ? 1U : 0U;
+    if (is_photo && file.id == wish_.from) {
+      shows_photos_ = true;
+    }
+    batch_.tracks.push_back(std::move(file));
+  } else if (last_resorts_.size() < home::playlist_items_max) {
+    last_resorts_.push_back(std::move(file));
+  }
+}
+
+void TrackCollector::deliver(bool is_last) {
+  const auto reply = std::exchange(reply_, nullptr);
+  auto batch = std::exchange(batch_, {});
+  if (delivered_ == 0) {
+    if (batch.tracks.empty()) {
+      batch.tracks.swap(last_resorts_);
+    }
+    if (batch.tracks.empty()) {
+      reply(Error{ErrorCode::not_found, fmt::format("\"{}\" holds nothing to play", root_.title)});
+      return;
+    }
+    shows_photos_ = shows_photos_.value_or(false) || is_slide_show(root_, batch.tracks);
+    doubtful_photos_ = 0;
+    std::erase_if(batch.tracks, [this](const home::Item& file) {
+      return file.kind == home::ItemKind::image && shows_photos_ == false;
+    });
+    if (const auto found = find_start(wish_, root_, batch); !found) {
+      reply(found.error());
+      return;
+    }
+  }
+  batch.is_last = is_last;
+  batch.is_truncated = is_last && !unvisited_.empty();
+  truncate_batch(batch, wish_.limit - delivered_);
+  delivered_ += batch.tracks.size();
+  reply(std::move(batch));
+}
+
+}  // namespace hearth::media

@@ -1,0 +1,121 @@
+#include "nodes/home/renderer/play_request.hpp"
+
+#include "messages/home/views.hpp"
+#include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/api/queue_route.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+
+namespace hearth::renderer {
+
+namespace {
+
+Result<void> read_ids(const nlohmann::json& body, const char* name,
+                      std::optional<std::vector<ItemId>>& ids) {
+  if (!body.contains(name)) {
+    return {};
+  }
+  if (body[name].size() > home::playlist_items_max) {
+    return Error{ErrorCode::value_invalid, "a queue holds at most 10000 items: give fewer"};
+  }
+  auto& read = ids.emplace();
+  for (const auto& text : body.value(name, std::vector<std::string>{})) {
+    const auto id = text.empty() ? ItemId{} : gateway::item_of(text);
+    if (!id) {
+      return id.error();
+    }
+    read.push_back(id.value());
+  }
+  return {};
+}
+
+Result<media::PlayWish> read_wish(const nlohmann::json& body, const NodeId& usual_home) {
+  if (body.contains("item") == body.contains("items") &&
+      (body.contains("item") || !body.value("resume", false))) {
+    return Error{ErrorCode::value_invalid, "give an item, or items, or resume for the saved queue"};
+  }
+  if (!body.contains("home") && usual_home.is_zero()) {
+    return Error{ErrorCode::value_invalid, "the body needs \"home\""};
+  }
+  const auto item = gateway::item_of(body.value("item", to_text(home::view_id(home::View::queue))));
+  const auto from = body.contains("from") ? gateway::item_of(body.value("from", "")) : ItemId{};
+  const auto home = gateway::home_of({{"home", body.value("home", to_text(usual_home))}});
+  if (!item || !from || !home) {
+    return !item ? item.error() : !from ? from.error() : home.error();
+  }
+  media::PlayWish wish{home.value(), item.value(), {}, from.value(), body.value("day", "")};
+  if (body.contains("resume")) {
+    wish.resumes = body.value("resume", false);
+  }
+  const auto is_day = gateway::check_day(wish.day);
+  return is_day ? Result<media::PlayWish>(wish) : is_day.error();
+}
+
+}  // namespace
+
+Result<ListEdit> read_list_edit(const nlohmann::json& body) {
+  ListEdit edit;
+  for (const auto& read :
+       {read_ids(body, "items", edit.ids), read_ids(body, "unshuffled", edit.unshuffled)}) {
+    if (!read) {
+      return read.error();
+    }
+  }
+  if (body.contains("index")) {
+    edit.index = body.value("index", 0U);
+  }
+  if (body.contains("shuffle")) {
+    edit.shuffles = body.value("shuffle", false);
+  }
+  if (body.contains("repeat")) {
+    const auto* named =
+        std::find(repeat_names.begin(), repeat_names.end(), body.value("repeat", ""));
+    if (named == repeat_names.end()) {
+      return Error{ErrorCode::value_invalid, "repeat is off, all or one"};
+    }
+    edit.repeat = static_cast<Repeat>(named - repeat_names.begin());
+  }
+  return edit;
+}
+
+Result<PlayRequest> read_play_request(const http::Request& request, const Listener& listener) {
+  using Type = gateway::JsonMember::Type;
+  const auto parsed = gateway::json_body(request, {{"home"},
+                                                   {"item"},
+                                                   {"items", Type::texts},
+                                                   {"index", Type::number},
+                                                   {"positionMs", Type::number},
+                                                   {"from"},
+                                                   {"day"},
+                                                   {"resume", Type::flag},
+                                                   {"paused", Type::flag},
+                                                   {"repeat"},
+                                                   {"shuffle", Type::flag},
+                                                   {"unshuffled", Type::texts},
+                                                   {"sound"},
+                                                   {"subtitles"}});
+  if (!parsed) {
+    return parsed.error();
+  }
+  const auto& body = parsed.value();
+  const auto wish = read_wish(body, listener.home);
+  const auto order = wish ? read_list_edit(body) : wish.error();
+  if (!order) {
+    return order.error();
+  }
+  if (const auto& ids = order.value().ids; ids && (order.value().index.value_or(0) >= ids->size() ||
+                                                   std::ranges::count(*ids, ItemId{}) != 0)) {
+    return Error{ErrorCode::value_invalid, "items needs at least one id, and index one of them"};
+  }
+  PlayRequest play{listener, wish.value(), order.value()};
+  if (body.contains("positionMs")) {
+    play.start = Millis(body.value("positionMs", 0U));
+  }
+  play.wishes = {body.value("sound", ""), body.value("subtitles", "")};
+  play.is_paused = body.value("paused", false);
+  return play;
+}
+
+}  // namespace hearth::renderer

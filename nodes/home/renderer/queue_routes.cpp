@@ -1,0 +1,215 @@
+#include "nodes/home/renderer/queue_routes.hpp"
+
+#include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/uri.hpp"
+#include "nodes/home/api/api.hpp"
+#include "nodes/home/api/json_body.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+
+#include <algorithm>
+#include <map>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <utility>
+
+namespace hearth::renderer {
+
+namespace {
+
+constexpr std::uint32_t described_usual = 500;
+constexpr std::uint32_t described_max = 2000;
+
+using IdSet = std::set<ItemId>;
+
+/// Inspection asks a caller's source about many entries, several at a time.
+struct Inspection : std::enable_shared_from_this<Inspection> {
+  static constexpr std::size_t questions_max = 32;
+
+  std::shared_ptr<media::MediaSource> source;
+  NodeId home;
+  IdSet unasked;
+  IdSet to_describe;
+  std::map<ItemId, home::Item> described;
+  IdSet hidden;  ///< They are deleted, outside the caller's scope, or no files.
+  std::size_t open = 0;
+  std::function<void(const Inspection&, const Result<void>&)> done;
+
+  Inspection(const Caller& caller, const Player& player)
+      : source(player.source().view_of({player.home_id(), caller.listener.login})),
+        home(player.home_id()) {}
+
+  void run() {
+    for (; done && open < questions_max && !unasked.empty(); ++open) {
+      const auto id = unasked.extract(unasked.begin()).value();
+      source->show(home, id,
+                   [self = shared_from_this(), id](const auto& item) { self->take(id, item); });
+    }
+    if (done && open == 0) {
+      std::exchange(done, nullptr)(*this, {});
+    }
+  }
+
+  void take(const ItemId& id, const Result<home::Item>& item) {
+    --open;
+    if (is_outage(item) && done) {
+      std::exchange(done, nullptr)(*this, item.error());
+    } else if (!item || item.value().kind == home::ItemKind::container) {
+      hidden.insert(id);
+    } else if (to_describe.contains(id)) {
+      described.emplace(id, item.value());
+    }
+    run();
+  }
+};
+
+nlohmann::ordered_json ids_json(const std::vector<ItemId>& ids, const IdSet& hidden) {
+  auto json = nlohmann::ordered_json::array();
+  for (const auto& id : ids) {
+    json.push_back(hidden.contains(id) ? "" : to_text(id));
+  }
+  return json;
+}
+
+/// Each id zero in `ids` stands for the next entry of `old` that the caller was not shown.
+void restore_hidden(std::vector<ItemId>& ids, const std::vector<ItemId>& old, const IdSet& hidden) {
+  auto next = old.begin();
+  for (auto& id : ids) {
+    if (id.is_zero()) {
+      next =
+          std::find_if(next, old.end(), [&](const ItemId& each) { return hidden.contains(each); });
+      id = next == old.end() ? id : *next++;
+    }
+  }
+}
+
+/// Somebody who adds to another's queue may add only what they see themselves.
+Result<ListEdit> checked_edit(ListEdit edit, const TrackList& old, const IdSet& hidden) {
+  if (!edit.ids) {
+    return edit;
+  }
+  const IdSet queued(old.ids.begin(), old.ids.end());
+  for (const auto& id : *edit.ids) {
+    if (hidden.contains(id) && !queued.contains(id)) {
+      return Error{ErrorCode::item_unknown, "no file has the id " + to_text(id)};
+    }
+  }
+  restore_hidden(*edit.ids, old.ids, hidden);
+  if (std::ranges::count(*edit.ids, ItemId{}) != 0) {
+    return Error{ErrorCode::value_invalid,
+                 "items has more empty ids than the queue: fetch it again"};
+  }
+  return edit;
+}
+
+void answer_edit(const Caller& caller, Player& player, const Result<void>& outcome) {
+  if (!outcome && outcome.error().code == ErrorCode::item_changed) {
+    caller.exchange->respond(http::problem(409, "queue_changed", outcome.error().detail));
+  } else {
+    caller.answer(player, outcome);
+  }
+}
+
+}  // namespace
+
+void show_queue(Player& player, const Caller& caller) {
+  const auto query = http::Query::parse(caller.exchange->request().query).value_or(http::Query{});
+  const auto offset = gateway::number_in(query, "offset", 0, home::playlist_items_max);
+  const auto limit =
+      query.find("limit") ? gateway::number_in(query, "limit", 0, described_max) : described_usual;
+  if (!offset || !limit) {
+    caller.refuse(offset ? limit.error() : offset.error());
+    return;
+  }
+  const auto& list = player.queue().list();
+  std::vector<ItemId> page;
+  for (std::size_t at = offset.value(); at < list.ids.size() && page.size() < limit.value(); ++at) {
+    page.push_back(list.ids[at]);
+  }
+  const auto inspection = std::make_shared<Inspection>(caller, player);
+  inspection->to_describe = {page.begin(), page.end()};
+  // No id is secret from the owner, which spares a gateway a question for each entry.
+  const bool is_owner = home::rights_of(caller.listener.login).is_owner();
+  inspection->unasked =
+      is_owner ? inspection->to_describe : IdSet(list.ids.begin(), list.ids.end());
+  inspection->done = [caller, list, page, is_owner, revision = player.queue().revision()](
+                         const Inspection& seen, const Result<void>& outcome) {
+    if (!outcome) {
+      caller.refuse(outcome.error());
+      return;
+    }
+    nlohmann::ordered_json json{{"revision", revision},
+                                {"index", list.index},
+                                {"repeat", repeat_names.at(static_cast<std::size_t>(list.repeat))},
+                                {"shuffle", list.unshuffled.has_value()},
+                                {"ids", ids_json(list.ids, is_owner ? IdSet{} : seen.hidden)},
+                                {"items", nlohmann::ordered_json::array()}};
+    if (!list.ids.empty()) {
+      json["home"] = to_text(seen.home);
+    }
+    if (auto order = list.unshuffled) {
+      const IdSet queued(list.ids.begin(), list.ids.end());
+      std::erase_if(*order,
+                    [&](auto& id) { return !queued.contains(id) || seen.hidden.contains(id); });
+      json["unshuffled"] = ids_json(*order, {});
+    }
+    const auto describe = caller.describer(seen.home);
+    for (const auto& id : page) {
+      if (const auto found = seen.described.find(id); found != seen.described.end()) {
+        json["items"].push_back(describe(found->second));
+      }
+    }
+    caller.exchange->respond(gateway::ok(json));
+  };
+  inspection->run();
+}
+
+void change_queue(Player& player, const Caller& caller, RendererService& renderers) {
+  using Type = gateway::JsonMember::Type;
+  const auto body =
+      gateway::json_body(caller.exchange->request(), {{"revision", Type::number, true},
+                                                      {"items", Type::texts},
+                                                      {"index", Type::number},
+                                                      {"repeat"},
+                                                      {"shuffle", Type::flag},
+                                                      {"unshuffled", Type::texts}});
+  const auto edit = body ? read_list_edit(body.value()) : body.error();
+  if (!edit) {
+    caller.refuse(edit.error());
+    return;
+  }
+  const auto revision = body.value().value("revision", 0U);
+  const auto& old = player.queue().list();
+  if (revision != player.queue().revision() || old.ids.empty()) {
+    answer_edit(caller, player,
+                revision == player.queue().revision() ? no_queue_on(player.renderer().name)
+                                                      : stale_revision());
+    return;
+  }
+  const auto inspection = std::make_shared<Inspection>(caller, player);
+  const auto ids = edit.value().ids.value_or(std::vector<ItemId>{});
+  inspection->unasked = {ids.begin(), ids.end()};
+  const bool keeps_hidden = inspection->unasked.erase(ItemId{}) != 0;
+  for (const auto& id : old.ids) {
+    if (keeps_hidden) {
+      inspection->unasked.insert(id);
+    } else {
+      inspection->unasked.erase(id);
+    }
+  }
+  inspection->done = [&renderers, caller, edit, old, revision, id = player.renderer().id](
+                         const Inspection& seen, const Result<void>& outcome) {
+    const auto checked = outcome ? checked_edit(edit.value(), old, seen.hidden) : outcome.error();
+    auto* still_there = renderers.known_player(caller.listener, id);
+    if (!checked || still_there == nullptr) {
+      caller.refuse(checked ? screen_has_ended() : checked.error());
+      return;
+    }
+    still_there->edit(revision, checked.value(), [caller, still_there](const Result<void>& edited) {
+      answer_edit(caller, *still_there, edited);
+    });
+  };
+  inspection->run();
+}
+
+}  // namespace hearth::renderer
