@@ -32,8 +32,7 @@ void run_action(Invocation& invocation, ApiFlags& flags, const ApiAction& action
 
 void add_connection(CLI::App& command, ApiFlags& flags) {
   add_gateway_choice(command, flags.connection);
-  command.add_option("--data", flags.places.data, "Use the device in this folder, not a gateway")
-      ->excludes("--to", "--token-file", "--ready-file", "--context");
+  command.get_option("--data")->description("Data folder of a running home, or of a device to use");
   command.add_option("--cluster", flags.places.cluster, "Cluster file of that device")
       ->envname("HEARTH_CLUSTER");
   command.add_option("--node-list", flags.places.node_list, "Node list of that device")
@@ -52,6 +51,8 @@ void add_gateway_choice(CLI::App& command, ConnectionOptions& connection) {
   command.add_option("--token-file", connection.token_file, "File with its token (HEARTH_TOKEN)");
   command.add_option("--ready-file", connection.ready_file, "Of a running `hearth up`");
   command.add_option("--context", connection.context, "One of the client file's");
+  command.add_option("--data", connection.data, "Data folder of a running home")
+      ->excludes("--to", "--token-file", "--ready-file", "--context");
 }
 
 CLI::App* add_api_command(CLI::App& parent, Invocation& invocation, const ApiCommand& command,

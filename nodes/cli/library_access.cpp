@@ -1,5 +1,6 @@
 #include "nodes/cli/library_access.hpp"
 
+#include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
 
 #include <filesystem>
@@ -11,6 +12,16 @@ namespace hearth::cli {
 Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Places places,
                                    const Environment& environment) {
   std::optional<Connection> local_home;
+  if (!options.data.empty()) {
+    if (const auto role = role_of_folder(options.data); role && role.value() == "home") {
+      auto home = find_connection(options, environment);
+      if (!home) {
+        return home.error();
+      }
+      return LibraryAccess{std::move(home.value()), nullptr};
+    }
+    places.data = options.data;
+  }
   if (places.data.empty()) {
     auto found = find_connection(options, environment);
     places.data = environment("HEARTH_CLIENT_DATA");

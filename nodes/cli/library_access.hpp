@@ -14,7 +14,8 @@ struct LibraryAccess {
   std::unique_ptr<DeviceGateway> own_gateway;  ///< Null if the gateway is another process.
 };
 
-/// Uses the device in `places.data` if that is given. Otherwise it uses the gateway that
+/// Uses the home or device in `options.data`, or the device in `places.data`, if one is given.
+/// Otherwise it uses the gateway that
 /// `find_connection` finds, and if none is named or running, the user's own device. The device
 /// sees all homes of the account, so a joined home is used only if the device is missing or
 /// offline. Errors: those of `find_connection` and `DeviceGateway::start`.

@@ -34,7 +34,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     renderer_test.py visit_test.py
     dlna_films_test.py renderer_habits_test.py  # With tv_site.py as their fixture.
     drill_inventory_test.py drill_outage_test.py
-    addresses_test.py login_link_test.py content_test.py
+    addresses_test.py home_commands_test.py login_link_test.py content_test.py
     stress_test.py parking_test.py direct_test.py offline_lan_test.py
     film_library_test.py
     music_tags_test.py  # With helpers of content_test.py, prober_test.py and subsonic_music.py.

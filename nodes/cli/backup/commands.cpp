@@ -43,13 +43,19 @@ Result<void> create_home_backup(const BackupFlags& flags, const fs::path& data) 
   if (const auto made = backup::create_backup(data, file.value(), wall_now()); !made) {
     return backup::with_damage_remedy(made.error(), data);
   }
+  if (flags.json) {
+    fmt::print("{}\n", json_object({{"data", json_text(data.string())},
+                                    {"file", json_text(file.value().string())}}));
+    return {};
+  }
   fmt::print("The home in {} is backed up in {}.\nThat file holds its keys, so keep it private.\n",
              printable(data.string()), printable(file.value().string()));
   return {};
 }
 
-/// Gives a restored home the folders `media`, and tells of those that are not on this PC.
-Result<void> point_to_media(const fs::path& data, const std::vector<fs::path>& media) {
+/// Gives a restored home the folders `media`, and adds a note on each that is not on this PC.
+Result<void> point_to_media(const fs::path& data, const std::vector<fs::path>& media,
+                            std::vector<std::string>& notes) {
   if (!media.empty()) {
     auto saved = save_served_folders(data, media);
     saved = saved ? end_first_run(data) : saved;
@@ -63,10 +69,10 @@ Result<void> point_to_media(const fs::path& data, const std::vector<fs::path>& m
   }
   for (const auto& folder : served_folders(data)) {
     if (!is_there(folder)) {
-      fmt::print(
-          "The media folder {} is not here: connect its disk, or name all folders with "
-          "`hearth home --media`.\n",
-          printable(folder.string()));
+      notes.push_back(
+          fmt::format("The media folder {} is not here: connect its disk, or name all folders with "
+                      "`hearth home --media`.",
+                      folder.string()));
     }
   }
   return {};
@@ -81,15 +87,24 @@ Result<void> restore_home_backup(const BackupFlags& flags, const fs::path& data)
     }
     media.emplace_back(home::media_folder_named(absolute.value().string()));
   }
-  const auto told =
-      backup::restore_home({data, flags.file, flags.keeps_access, flags.is_without_backup});
+  auto told = backup::restore_home({data, flags.file, flags.keeps_access, flags.is_without_backup});
   if (!told) {
     return told.error();
   }
+  auto pointed = point_to_media(data, media, told.value());
+  std::vector<std::string> notes;
   for (const auto& sentence : told.value()) {
-    fmt::print("{}\n", printable(sentence));
+    if (flags.json) {
+      notes.push_back(json_text(sentence));
+    } else {
+      fmt::print("{}\n", printable(sentence));
+    }
   }
-  return point_to_media(data, media);
+  if (flags.json) {
+    fmt::print("{}\n",
+               json_object({{"data", json_text(data.string())}, {"notes", json_array(notes)}}));
+  }
+  return pointed;
 }
 
 Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
@@ -152,6 +167,7 @@ void add_backup_commands(CLI::App& app, Invocation& invocation) {
     auto* command = group->add_subcommand(name, help);
     command->add_option("--data", flags->data,
                         "The home's data folder [that of your running home, or the usual one]");
+    command->add_flag("--json", flags->json, "Print JSON");
     command->callback([flags, action, &invocation] {
       const auto data = home_data_folder(flags->data);
       report(invocation, data ? action(*flags, data.value()) : data.error());
@@ -174,9 +190,7 @@ void add_backup_commands(CLI::App& app, Invocation& invocation) {
       ->add_flag("--without-backup", flags->is_without_backup,
                  "Keep what is intact in a damaged home that has no backup, and give up the rest")
       ->excludes(file);
-  add("ls", "List and verify a home's daily backups", list_home_backups)
-      ->alias("list")
-      ->add_flag("--json", flags->json, "Print JSON");
+  add("ls", "List and verify a home's daily backups", list_home_backups)->alias("list");
 }
 
 }  // namespace hearth::cli

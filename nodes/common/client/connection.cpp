@@ -2,11 +2,13 @@
 
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/client/api_client.hpp"
+#include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/runtime_socket.hpp"
 #include "nodes/common/support/text_file.hpp"
 #include "nodes/common/support/toml_file.hpp"
 #include "storage/input/bounded_json.hpp"
 
+#include <fmt/format.h>
 #include <optional>
 #include <toml++/toml.h>
 #include <utility>
@@ -40,6 +42,32 @@ Result<Connection> from_ready_file(const std::filesystem::path& path) {
     return Error{ErrorCode::value_invalid, path.string() + " is no ready file"};
   }
   return connection;
+}
+
+Result<Connection> from_home_folder(const std::filesystem::path& data) {
+  const auto role = role_of_folder(data);
+  if (!role && role.error().code != ErrorCode::not_found) {
+    return role.error();
+  }
+  if (!role || role.value() != "home") {
+    return Error{ErrorCode::not_found,
+                 data.string() + " is not the data folder of a home: `hearth home` prints that"};
+  }
+  // A home that was killed has left its file behind, and another program may have its port now.
+  if (!is_in_use(data)) {
+    return Error{ErrorCode::unreachable,
+                 fmt::format("the home in {0} is not running: start it with `hearth home --data "
+                             "{0}`",
+                             data.string())};
+  }
+  auto found = from_ready_file(data / "api");
+  if (!found && found.error().code == ErrorCode::not_found) {
+    return Error{ErrorCode::unreachable,
+                 fmt::format("the home in {} has not written its address: wait until it has "
+                             "started, or name it with --to if it is older or its disk is full",
+                             data.string())};
+  }
+  return found;
 }
 
 /// Empty where no context is wanted and none is said to be current.
@@ -127,17 +155,20 @@ Result<Connection> the_running_one(const ConnectionOptions& options,
     for (const auto& api : apis) {
       urls += (urls.empty() ? "" : ", ") + api.gateway;
     }
-    return has_no_gateway
-               ? Error{ErrorCode::unreachable,
-                       "no gateway of yours runs here, but several homes do; name one with --to: " +
-                           urls}
-               : Error{ErrorCode::value_invalid,
-                       "several gateways run here, name one with --to: " + urls};
+    return has_no_gateway ? Error{ErrorCode::unreachable,
+                                  "no gateway of yours runs here, but several homes do; name one "
+                                  "with --data, or with --to: " +
+                                      urls}
+                          : Error{ErrorCode::value_invalid,
+                                  "several gateways run here, name one with --to: " + urls};
   }
   return apis.front();
 }
 
 Result<Connection> find_gateway(const ConnectionOptions& options, const Environment& environment) {
+  if (!options.data.empty()) {
+    return from_home_folder(options.data);
+  }
   if (!options.to.empty()) {
     return Connection{options.to, ""};
   }

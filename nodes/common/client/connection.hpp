@@ -21,15 +21,17 @@ struct ConnectionOptions {
   std::filesystem::path token_file;
   std::filesystem::path ready_file;
   std::string context;
+  std::string data;           ///< The data folder of a running home.
   bool prefers_home = false;  ///< A running home is chosen before a running gateway.
 };
 
 /// A variable of the environment; empty where it is not set.
 using Environment = std::function<std::string(const char* name)>;
 
-/// The gateway is that of --to, else of --ready-file, else HEARTH_TO, else of the context: the one
-/// named, or the one that `$XDG_CONFIG_HOME/hearth/client.toml` says is current. Where none of them
-/// is given it is the one gateway of this user that runs here
+/// The home in --data is found by the file `api` in that folder, even if it is another user's.
+/// Otherwise the gateway is that of --to, else of --ready-file, else HEARTH_TO, else of the
+/// context: the one named, or the one that `$XDG_CONFIG_HOME/hearth/client.toml` says is current.
+/// Where none of them is given it is the one gateway of this user that runs here
 /// (nodes/common/support/runtime_socket.hpp). If no gateway runs, it is the one home of this user
 /// that does. The token is that of --token-file, else the one that came with the gateway, else
 /// HEARTH_TOKEN, else that of the gateway of this user with that URL. Asking a socket may block for

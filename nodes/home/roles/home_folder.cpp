@@ -7,6 +7,7 @@
 #include "nodes/common/support/commit_thread.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
+#include "nodes/common/support/json_text.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>
@@ -60,6 +61,12 @@ Result<void> prepare_first_run(const fs::path& data) {
 
 Result<void> end_first_run(const fs::path& data) {
   return remove_file(data / "first_run");
+}
+
+Result<void> save_api_address(const std::filesystem::path& data, const std::string& url,
+                              const std::string& token) {
+  return write_file(data / "api",
+                    json_object({{"gateway", json_text(url)}, {"token", json_text(token)}}), 0600);
 }
 
 Result<void> remove_file(const fs::path& file) {

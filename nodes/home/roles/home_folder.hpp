@@ -4,11 +4,13 @@
 //   media_folders  the media folders of the last start, each followed by a NUL byte
 //   recovery-key.txt  the key of an account that the page created, until the person confirms it
 //   lan            the interface on which phones are served, or "off"
+//   api            while it runs: the URL and token of its API, in the format of a ready file
 //   first_run      an empty file, from a start without folders until the setup in the page ends
 
 #include "messages/base/result.hpp"
 
 #include <filesystem>
+#include <string>
 #include <vector>
 
 namespace hearth::cli {
@@ -28,6 +30,10 @@ void end_standalone(const std::filesystem::path& data);
 /// folders before. Errors: those of `recover_served_folders` and `init_standalone_home`.
 [[nodiscard]] Result<void> prepare_first_run(const std::filesystem::path& data);
 [[nodiscard]] Result<void> end_first_run(const std::filesystem::path& data);
+
+/// Tells commands that get --data where the running home answers. Errors: those of writing.
+[[nodiscard]] Result<void> save_api_address(const std::filesystem::path& data,
+                                            const std::string& url, const std::string& token);
 
 /// Succeeds too if `file` is not there.
 [[nodiscard]] Result<void> remove_file(const std::filesystem::path& file);

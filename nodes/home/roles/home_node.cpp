@@ -126,6 +126,7 @@ class HomeNode::Impl {
     }
     if (loop_runs_) {
       https_->stop();
+      static_cast<void>(remove_file(options_.node.data / "api"));
       api_->stop();
     }
     loop_.stop();
@@ -218,6 +219,8 @@ class HomeNode::Impl {
     process_ = std::move(opened.value());
     address_.id = process_->identity().id;
     address_.token = token.value().text;
+    static_cast<void>(
+        remove_file(options_.node.data / "api"));  // A home that was killed leaves it.
     return {};
   }
 
@@ -331,6 +334,8 @@ class HomeNode::Impl {
     address_.port = api_->port();
     address_.url = "http://" + to_text(seal::Endpoint{options_.http.host, address_.port});
     address_.login_link = api_->login_url();
+    // A full disk must not keep the home from playing. A command then says what is missing.
+    static_cast<void>(save_api_address(options_.node.data, address_.url, address_.token));
     if (auto started = phones_->start(); !started) {
       return started;
     }
