@@ -10,6 +10,8 @@
 services:
   hearth:
     image: localhost/hearth:latest
+    # The image is loaded from a file, and no registry has it.
+    pull_policy: never
     container_name: hearth
     # A home takes its first name from the host name.
     hostname: hearth
@@ -19,7 +21,13 @@ services:
     user: ${PUID:-1000}:${PGID:-1000}
     volumes:
       - data:/var/lib/hearth
-      - ${MEDIA:?set MEDIA to the folder with your media}:/media:ro
+      - type: bind
+        source: ${MEDIA:?set MEDIA to the folder with your media}
+        target: /media
+        read_only: true
+        bind:
+          # A mistyped MEDIA must fail, and not start a home on a new, empty folder.
+          create_host_path: false
     # DLNA and direct paths need the host's network: multicast does not cross a bridge, and a home
     # tells gateways the addresses of its own interfaces, so publishing port 24377 would not help.
     # For those, replace `ports` and `environment` with `network_mode: host`, and add
@@ -36,7 +44,9 @@ services:
     read_only: true
     tmpfs: [/tmp]
     cap_drop: [ALL]
-    security_opt: [no-new-privileges]
+    # SELinux would deny the media. The alternative, `selinux: z` under `bind`, relabels every file,
+    # which locks Samba out and fails on NFS and exFAT.
+    security_opt: [no-new-privileges, label=disable]
 
 volumes:
   data:
