@@ -64,8 +64,10 @@ CLI::App* add_api_command(CLI::App& parent, Invocation& invocation, const ApiCom
     added->add_option("--home", flags->library.home, "Id or name of a home, or NAME@ACCOUNT");
   }
   added->add_flag("--json", flags->library.json, "Print JSON");
-  added->callback(
-      [&invocation, flags, act = std::move(action)] { run_action(invocation, *flags, act); });
+  added->callback([&invocation, flags, needs_home = command.needs_home, act = std::move(action)] {
+    flags->connection.prefers_home = needs_home && needs_home();
+    run_action(invocation, *flags, act);
+  });
   return added;
 }
 

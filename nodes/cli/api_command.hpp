@@ -13,6 +13,8 @@ struct ApiCommand {
   const char* name;
   const char* help;
   bool takes_home = true;  ///< Whether it has the flag --home.
+  /// Whether this call concerns the home's own addresses, which a gateway does not know.
+  std::function<bool()> needs_home = {};
 };
 
 using ApiAction = std::function<Result<void>(const ApiClient&, const LibraryOptions&)>;

@@ -28,7 +28,7 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
     const auto folder =
         places.data.empty() ? account::usual_folder() : std::filesystem::path(places.data);
     const bool has_device = is_there(folder / "identity");
-    if (found && !(found.value().is_joined_home && has_device)) {
+    if (found && (options.prefers_home || !found.value().is_joined_home || !has_device)) {
       return LibraryAccess{std::move(found.value()), nullptr};
     }
     if (found) {

@@ -23,6 +23,8 @@ void add_setting_flags(CLI::App& command, const std::string& role, RoleFlags& fl
     option->expected(1);
     if (setting.is_list) {
       option->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
+    } else if (setting.name() == "home.lan") {
+      option->allow_extra_args(false)->join(',');  // It is one text, as in earlier releases.
     }
   }
   command.add_option("--config", flags.config, "One more configuration file, above the others");

@@ -3,6 +3,7 @@
 #include "nodes/cli/access/grant_requests.hpp"
 #include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/api_command.hpp"
+#include "nodes/common/support/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -11,6 +12,30 @@
 namespace hearth::cli {
 
 namespace {
+
+/// Empty if the home serves no VPN, and at a gateway, which has no such route.
+std::string vpn_origin_of(const ApiClient& api) {
+  const auto lan = api.get("/lan");
+  return lan ? text_at(lan.value(), "vpnUrl") : "";
+}
+
+/// Gives a new grant whose `url` is at the LAN address its `vpnUrl`, and returns the line about it.
+std::string add_vpn_url(const ApiClient& api, bool replaces_url, Json& grant) {
+  const auto lan_origin = text_at(grant, "lanUrl");
+  const auto url = text_at(grant, "url");
+  const bool is_in_lan = !lan_origin.empty() && url.starts_with(lan_origin);
+  const auto vpn_origin = is_in_lan ? vpn_origin_of(api) : "";
+  if (vpn_origin.empty()) {
+    return {};
+  }
+  const auto vpn_url = vpn_origin + url.substr(lan_origin.size());
+  grant["vpnUrl"] = vpn_url;
+  if (replaces_url || vpn_url == url) {
+    grant["url"] = vpn_url;
+    return {};
+  }
+  return "Through the VPN: " + printable(vpn_url) + '\n';
+}
 
 using GrantRequest = Result<Json> (*)(const GrantCall&);
 using GrantText = std::string (*)(const GrantNoun&, const Json&);
@@ -28,14 +53,20 @@ class GrantCommands {
   CLI::App* add(const ApiCommand& command, GrantRequest request, GrantText text) {
     const auto action = [flags = flags_, noun = noun_, request, text](
                             const ApiClient& api, const LibraryOptions& options) -> Result<void> {
-      const auto answer = request({api, options, noun, *flags});
+      if (flags->is_for_vpn && vpn_origin_of(api).empty()) {
+        return Error{ErrorCode::not_found,
+                     "the home serves no VPN now: connect it, and name its interface as in `hearth "
+                     "home --lan auto,tailscale0`"};
+      }
+      auto answer = request({api, options, noun, *flags});
       if (!answer) {
         const auto& error = answer.error();
         return error.code == ErrorCode::home_unknown && !options.home.empty()
                    ? Error{error.code, error.detail + ": see `hearth homes`"}
                    : error;
       }
-      print_grants(options, answer.value(), text(noun, answer.value()));
+      const auto note = add_vpn_url(api, flags->is_for_vpn, answer.value());
+      print_grants(options, answer.value(), text(noun, answer.value()) + note);
       return {};
     };
     return add_api_command(group_, invocation_, command, action);
@@ -95,11 +126,15 @@ void add_app_password_commands(CLI::App& app, Invocation& invocation) {
 void add_login_commands(CLI::App& app, Invocation& invocation) {
   GrantCommands logins(*app.add_subcommand("login", "Sign phones and other browsers in to a home"),
                        invocation, login_noun);
-  logins
-      .add_for_person({"invite", "Show a QR code that signs one browser in"}, invite_browser,
-                      invitation_text)
-      ->add_flag("--lan", logins.flags().is_for_lan,
-                 "For the home's address in its own network, even if it has a public one");
+  const auto needs_home = [&flags = logins.flags()] {
+    return flags.is_for_lan || flags.is_for_vpn;
+  };
+  auto* invite = logins.add_for_person(
+      {"invite", "Show a QR code that signs one browser in", true, needs_home}, invite_browser,
+      invitation_text);
+  invite->add_flag("--vpn", logins.flags().is_for_vpn, "For the home's address in its VPN");
+  invite->add_flag("--lan", logins.flags().is_for_lan,
+                   "For the home's address in its own network, even if it has a public one");
   logins
       .add_for_person({"approve", "Sign in the browser that shows a code"}, approve_code,
                       approved_text)

@@ -297,7 +297,7 @@ Result<Json> create_app_password(const GrantCall& call) {
 }
 
 Result<Json> invite_browser(const GrantCall& call) {
-  if (call.flags.is_for_lan) {
+  if (call.flags.is_for_lan || call.flags.is_for_vpn) {
     return post_to_home(call, "/invitations", {{"lan", true}});
   }
   wait_for_certificate(call.api);

@@ -28,6 +28,7 @@ struct GrantFlags {
   std::vector<std::string> words;  ///< People leave out the quotes around names.
   std::string expires = "never";
   bool is_for_lan = false;
+  bool is_for_vpn = false;
   std::optional<std::string> person;
   std::vector<std::string> folders;
   bool with_created = false;

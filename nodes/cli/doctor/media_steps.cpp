@@ -120,8 +120,17 @@ Verdict with_phones(Verdict verdict, const LocalNode* home) {
     return verdict_on(Status::warning,
                       "phones cannot reach it, because " + text_at(lan.value(), "problem"));
   }
+  if (lan && lan.value().contains("missing")) {
+    return verdict_on(Status::warning,
+                      "phones cannot reach it through an interface that has no address: " +
+                          lan.value().at("missing").dump() +
+                          "; start that VPN, or correct its name with --lan");
+  }
   if (lan && lan.value().contains("url")) {
-    verdict.detail += "; phones reach it at " + text_at(lan.value(), "url") +
+    const auto url = text_at(lan.value(), "url");
+    const auto vpn = text_at(lan.value(), "vpnUrl");
+    verdict.detail += "; phones reach it at " + url +
+                      (vpn.empty() || vpn == url ? "" : " and " + vpn) +
                       " if the firewall lets that port through";
   }
   return verdict;

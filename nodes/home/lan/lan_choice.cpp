@@ -1,15 +1,61 @@
 #include "nodes/home/lan/lan_choice.hpp"
 
 #include "nodes/common/support/text_file.hpp"
+#include "nodes/home/dlna/lan_interface.hpp"
+#include "nodes/home/lan/vpn.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <sstream>
 
 namespace hearth::lan {
 
+namespace {
+
+constexpr std::size_t interface_list_bytes_max = 255;
+
+}  // namespace
+
 void LanChoice::recall() {
-  constexpr std::size_t interface_bytes_max = 256;
-  const auto kept = read_trimmed_file(file, interface_bytes_max);
+  const auto kept = read_trimmed_file(file, interface_list_bytes_max + 1);
   if (fixed_by.empty() && kept && !kept.value().empty()) {
     interface = kept.value();
   }
+}
+
+std::vector<std::string> interface_names(const std::string& list) {
+  auto spaced = list;
+  std::ranges::replace(spaced, ',', ' ');
+  std::istringstream words(spaced);
+  std::vector<std::string> names;
+  for (std::string name; words >> name;) {
+    if (std::ranges::count(names, name) == 0) {
+      names.push_back(name);
+    }
+  }
+  return names;
+}
+
+Result<std::string> read_interfaces(const std::string& typed) {
+  if (typed.size() > interface_list_bytes_max) {
+    return Error{ErrorCode::value_invalid, "the list of interfaces has more than 255 bytes"};
+  }
+  const auto names = interface_names(typed);
+  auto list = fmt::format("{}", fmt::join(names, ","));
+  if (list == LanChoice::off) {
+    return list;
+  }
+  if (names.empty() || std::ranges::count(names, LanChoice::off) != 0) {
+    return Error{ErrorCode::value_invalid, "give off, or interfaces such as auto,tailscale0"};
+  }
+  const bool is_plausible = std::ranges::any_of(names, [](const std::string& name) {
+    return is_vpn_name(name) || dlna::check_interface(name).ok() || !addresses_of(name).empty();
+  });
+  if (const auto known = dlna::check_interface(names.front()); !known && !is_plausible) {
+    return Error{ErrorCode::value_invalid, known.error().detail};
+  }
+  return list;
 }
 
 }  // namespace hearth::lan

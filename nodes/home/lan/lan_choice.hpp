@@ -1,7 +1,10 @@
 #pragma once
 
+#include "messages/base/result.hpp"
+
 #include <filesystem>
 #include <string>
+#include <vector>
 
 namespace hearth::lan {
 
@@ -9,7 +12,7 @@ namespace hearth::lan {
 struct LanChoice {
   static constexpr const char* off = "off";
 
-  std::string interface = off;  ///< As `dlna::lan_interfaces` takes it, or `off`.
+  std::string interface = off;  ///< A list as `read_interfaces` returns it, or `off`.
   std::string host;             ///< HOST[:PORT] that leads here from outside a container, if any.
   std::string fixed_by;         ///< The file or variable that sets `interface`, if one does.
   bool is_given = false;        ///< `interface` is that of a setting, not a remembered one.
@@ -20,5 +23,13 @@ struct LanChoice {
   /// Takes `interface` from `file`, if there is one and the choice is not fixed.
   void recall();
 };
+
+/// Splits a list like "auto,tailscale0" at commas and spaces, and drops repeated names.
+[[nodiscard]] std::vector<std::string> interface_names(const std::string& list);
+
+/// Returns the list that the owner has typed in its usual form, or "off". Each entry is "auto", an
+/// interface or an address. One that is missing now is accepted beside one that exists, or if it
+/// has a VPN's name, because a VPN may start after the home. Error: `value_invalid`.
+[[nodiscard]] Result<std::string> read_interfaces(const std::string& typed);
 
 }  // namespace hearth::lan

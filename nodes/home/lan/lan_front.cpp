@@ -10,6 +10,7 @@
 #include <fstream>
 #include <sstream>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 namespace hearth::lan {
@@ -43,6 +44,18 @@ std::string interface_of_default_route() {
   return {};
 }
 
+bool is_tailscale_address(const AddressRange& address) {
+  constexpr std::array ranges{"100.64.0.0/10", "fd7a:115c:a1e0::/48"};
+  return std::ranges::any_of(ranges, [&address](const char* text) {
+    const auto range = AddressRange::parse(text);
+    return range && range->contains(address);
+  });
+}
+
+std::string url_host_of(const ServedAddress& served) {
+  return served.is_ipv6() ? "[" + served.address + "]" : served.address;
+}
+
 }  // namespace
 
 LanFront::LanFront(http::EventLoop& loop, LanChoice choice, Ports ports)
@@ -60,33 +73,70 @@ Result<void> LanFront::start() {
   return saved;
 }
 
-Result<void> LanFront::choose(bool is_on) {
-  const std::string interface = is_on ? last_interface_ : LanChoice::off;
-  auto saved = write_file(choice_.file, interface + '\n', 0600);
-  if (saved) {
-    choice_.interface = interface;
-    follow_interfaces();
-    ports_.url_changed();
+Result<void> LanFront::choose(const std::string& interfaces) {
+  if (auto saved = write_file(choice_.file, interfaces + '\n', 0600); !saved) {
+    return saved;
   }
-  return saved;
+  choice_.interface = interfaces;
+  if (choice_.is_on()) {
+    last_interface_ = interfaces;
+  }
+  dropped_.clear();
+  const auto wanted = look_up_interfaces();
+  for (auto next = listeners_.begin(); next != listeners_.end();) {
+    const auto each = next++;
+    if (std::ranges::count(wanted, each->interface.address, &ServedAddress::address) == 0) {
+      dropped_.splice(dropped_.end(), listeners_, each);
+    }
+  }
+  follow_interfaces();
+  ports_.url_changed();
+  return {};
+}
+
+std::vector<ServedAddress> LanFront::look_up_interfaces() {
+  std::vector<ServedAddress> found;
+  missing_.clear();
+  for (const auto& name : interface_names(last_interface_)) {
+    const auto addresses = addresses_of(name);
+    if (addresses.empty() && name != "auto") {
+      missing_.push_back(name);
+    }
+    for (const auto& each : addresses) {
+      const auto same = std::ranges::find(found, each.address, &ServedAddress::address);
+      if (same == found.end()) {
+        found.push_back(each);
+      } else if (each.is_vpn) {
+        *same = each;
+      }
+    }
+  }
+  return found;
 }
 
 void LanFront::follow_interfaces() {
-  timer_ = loop_.after(interface_check_period, [this] { follow_interfaces(); });
+  timer_ = loop_.after(interface_check_period, [this] {
+    dropped_.clear();
+    follow_interfaces();
+  });
   const bool is_wanted = choice_.is_on() || !ports_.setup_token().empty();
   if (std::exchange(was_wanted_, is_wanted) && !is_wanted) {
     return;  // The answer to the request that has ended it is still on its way.
   }
-  auto wanted =
-      is_wanted ? dlna::lan_interfaces(last_interface_) : std::vector<dlna::LanInterface>();
+  auto wanted = is_wanted ? look_up_interfaces() : std::vector<ServedAddress>();
   listeners_.remove_if([&](const auto& each) { return std::erase(wanted, each.interface) == 0; });
   std::string problem;
   for (const auto& interface : wanted) {
-    if (const auto opened = open(interface); !opened) {
+    // An IPv6 address cannot be bound while the kernel checks that it is unique.
+    const auto opened = open(interface);
+    if (!opened && (!interface.is_ipv6() || opened.error().code == ErrorCode::in_use)) {
       problem = opened.error().detail + "; stop the program that has the port";
     }
   }
-  if (problem.empty() && choice_.is_on() && listeners_.empty()) {
+  if (problem.empty() && choice_.is_on() && listeners_.empty() && !missing_.empty()) {
+    problem = fmt::format("the interface {} has no address: connect it, or name another with --lan",
+                          missing_.front());
+  } else if (problem.empty() && choice_.is_on() && listeners_.empty()) {
     problem =
         "this machine is in no local network with IPv4: connect it, or name the interface "
         "with --lan";
@@ -99,12 +149,11 @@ void LanFront::follow_interfaces() {
   }
 }
 
-Result<void> LanFront::open(const dlna::LanInterface& interface) {
+Result<void> LanFront::open(const ServedAddress& interface) {
   http::PublicServerOptions options;
   options.site.cross_origin_paths = {"/rest/", "/cast/"};
   options.site.admit_in_lan = [this, interface](auto& request, const std::string& host) {
-    request.is_vpn = !interface.contains(request.peer);
-    return admit(interface, request.peer, host);
+    return admit(interface, request, host);
   };
   options.handler = [this](const http::ExchangePtr& exchange) {
     ports_.handle(exchange, {choice_.is_on(), ports_.setup_token(), port_});
@@ -136,25 +185,49 @@ std::string LanFront::best_origin() const {
   auto host = choice_.host;
   if (host.empty()) {
     const auto routed = listeners_.size() > 1 ? interface_of_default_route() : "";
-    const auto best = std::ranges::find_if(
-        listeners_, [&](const Listener& each) { return each.interface.name == routed; });
-    host = (best == listeners_.end() ? listeners_.front() : *best).interface.address;
+    // Every phone of the household is on the wifi, but only some are in the VPN.
+    const auto rank = [&routed](const Listener& each) {
+      return std::tuple(each.interface.is_vpn, each.interface.is_ipv6(),
+                        each.interface.name != routed);
+    };
+    host = url_host_of(std::ranges::min_element(listeners_, {}, rank)->interface);
   }
   const bool has_port = host.find(':') != std::string::npos && !host.ends_with(']');
   return has_port ? "http://" + host : fmt::format("http://{}:{}", host, port_);
 }
 
-std::optional<http::Refusal> LanFront::admit(const dlna::LanInterface& at, const std::string& peer,
-                                             const std::string& host) const {
-  // Behind a published port, the owner's network is not the one that the interface is in.
-  const auto address = AddressRange::parse(peer);
-  const bool is_behind_port = !choice_.host.empty() && address && !address->is_public();
-  if (!at.contains(peer) && !is_behind_port) {
-    return http::Refusal{403, "network_not_served",
-                         "This home serves only its own network. If it runs in a container, give "
-                         "it the computer's address with --lan-host."};
+std::string LanFront::vpn_url() const {
+  const auto best = std::ranges::min_element(listeners_, {}, [](const Listener& each) {
+    return std::pair(!each.interface.is_vpn, each.interface.is_ipv6());
+  });
+  if (!choice_.is_on() || best == listeners_.end() || !best->interface.is_vpn) {
+    return {};
   }
-  if (!is_local_name(host) && host != choice_.host.substr(0, choice_.host.rfind(':'))) {
+  return fmt::format("http://{}:{}", url_host_of(best->interface), port_);
+}
+
+std::optional<http::Refusal> LanFront::admit(const ServedAddress& at, http::Request& request,
+                                             const std::string& host) const {
+  const auto address = AddressRange::parse(request.peer);
+  const bool is_neighbour = !at.is_vpn && address && at.subnet.contains(*address);
+  // A VPN that routes the home's subnet leads to the wifi's address too, so `at` does not matter.
+  const bool is_in_vpn = !is_neighbour && std::ranges::any_of(listeners_, [&](const auto& each) {
+    return each.interface.is_vpn && is_behind(each.interface, request.peer);
+  });
+  // Behind a published port, the owner's network is not the one that the interface is in.
+  const bool is_behind_port = !choice_.host.empty() && address && !address->is_public();
+  if (!is_neighbour && !is_in_vpn && !is_behind_port) {
+    return http::Refusal{403, "network_not_served",
+                         "This home serves only its own network. For a VPN, add its interface, as "
+                         "in --lan auto,tailscale0. If the home runs in a container, give it the "
+                         "computer's address with --lan-host."};
+  }
+  // A container cannot see its host's VPN, so behind a published port only the address tells.
+  request.is_vpn = is_in_vpn || (!is_neighbour && is_tailscale_address(*address));
+  // Tailscale alone decides where the names of its MagicDNS lead.
+  const bool is_magic_name = is_in_vpn && host.ends_with(".ts.net");
+  if (!is_local_name(host) && !is_magic_name &&
+      host != choice_.host.substr(0, choice_.host.rfind(':'))) {
     return http::Refusal{421, "host_not_served",
                          "This host is not served here. Use the home's IP address, or start the "
                          "home with this name as --lan-host."};

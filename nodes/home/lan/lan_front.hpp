@@ -2,8 +2,8 @@
 
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/home/api/api_server.hpp"
-#include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/lan_choice.hpp"
+#include "nodes/home/lan/vpn.hpp"
 
 #include <cstdint>
 #include <functional>
@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace hearth::lan {
 
@@ -35,36 +36,46 @@ class LanFront final {
 
   /// Remembers what a flag has chosen, and follows the interfaces from now on. Errors: of writing.
   [[nodiscard]] Result<void> start();
-  /// Precondition: the choice is not fixed. Errors: those of writing, and nothing has changed.
-  [[nodiscard]] Result<void> choose(bool is_on);
+  /// `interfaces` is as `read_interfaces` returns it. Precondition: the choice is not fixed.
+  /// Errors: those of writing, and nothing has changed.
+  [[nodiscard]] Result<void> choose(const std::string& interfaces);
 
   [[nodiscard]] const LanChoice& choice() const { return choice_; }
+  /// The interfaces that it serves, or returns to when it is turned on.
+  [[nodiscard]] const std::string& interfaces() const { return last_interface_; }
   /// The origin at which it listens, be it only for a first run. Empty: nowhere.
   [[nodiscard]] const std::string& origin() const { return origin_; }
   /// The origin at which phones are served. Empty: nowhere.
   [[nodiscard]] std::string url() const { return choice_.is_on() ? origin_ : ""; }
+  /// The origin at which phones are served through a VPN. Empty: nowhere.
+  [[nodiscard]] std::string vpn_url() const;
+  /// The chosen interfaces that have no address now.
+  [[nodiscard]] const std::vector<std::string>& missing() const { return missing_; }
   /// Why it does not listen although it should, with the remedy.
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
  private:
   struct Listener {
-    dlna::LanInterface interface;
+    ServedAddress interface;
     std::unique_ptr<http::PublicServer> server;
   };
 
   void follow_interfaces();
-  [[nodiscard]] Result<void> open(const dlna::LanInterface& interface);
+  [[nodiscard]] std::vector<ServedAddress> look_up_interfaces();
+  [[nodiscard]] Result<void> open(const ServedAddress& interface);
   [[nodiscard]] std::string best_origin() const;
-  [[nodiscard]] std::optional<http::Refusal> admit(const dlna::LanInterface& at,
-                                                   const std::string& peer,
+  [[nodiscard]] std::optional<http::Refusal> admit(const ServedAddress& at, http::Request& request,
                                                    const std::string& host) const;
 
   http::EventLoop& loop_;
   LanChoice choice_;
   Ports ports_;
-  std::string last_interface_;  ///< The one that it listens on while it is off, or returns to.
+  std::string last_interface_;  ///< Those on which it listens while it is off, or returns to.
   std::uint16_t port_ = usual_port;
   std::list<Listener> listeners_;
+  /// Those that `choose` has dropped. One of them may still be answering that very request.
+  std::list<Listener> dropped_;
+  std::vector<std::string> missing_;
   std::string origin_;
   std::string problem_;
   bool was_wanted_ = false;

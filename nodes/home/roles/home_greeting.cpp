@@ -13,22 +13,40 @@ namespace hearth::cli {
 namespace {
 
 std::string words_for_phones(HomeNode& node, const HomeOptions& options,
-                             const std::string& origin) {
+                             const HomeAddress& address) {
+  const auto& origin = address.lan_origin;
+  std::string text;
+  for (const auto& name : address.missing_interfaces) {
+    text += fmt::format("The interface {} has no address. It is served as soon as it has one.\n",
+                        printable(name));
+  }
   if (origin.empty()) {
-    return "Phones cannot reach the home yet, because this machine is in no local network.\n";
+    return text.empty()
+               ? "Phones cannot reach the home yet, because this machine is in no local network.\n"
+               : text;
   }
   const bool invites = !is_journal(STDOUT_FILENO) && !options.media.empty();
   const auto token = invites ? node.invite_first_phone() : std::nullopt;
-  auto text = fmt::format(
+  text += fmt::format(
       "Phones in this network reach it at {}, without encryption.\n"
       "`hearth login invite --lan` signs one in.\n",
       origin);
+  const bool has_both = !address.vpn_origin.empty() && address.vpn_origin != origin;
+  if (has_both) {
+    text += fmt::format(
+        "Phones in the VPN reach it at {}, and `hearth login invite --vpn` signs one in.\n",
+        address.vpn_origin);
+  }
   if (!token) {
     return text;
   }
   const auto url = origin + "/#/signin/" + *token;
-  return fmt::format("{}\n{}{}\nOpen this on your first phone within 10 minutes.\n", text,
-                     ::isatty(STDOUT_FILENO) == 1 ? account::qr_text(url) : "", url);
+  text += fmt::format("\n{}{}\nOpen this on your first phone within 10 minutes.\n",
+                      ::isatty(STDOUT_FILENO) == 1 ? account::qr_text(url) : "", url);
+  if (has_both) {
+    text += fmt::format("Through the VPN: {}/#/signin/{}\n", address.vpn_origin, *token);
+  }
+  return text;
 }
 
 std::string words_for_setup(const HomeAddress& address, const std::string& token) {
@@ -58,7 +76,7 @@ void greet(HomeNode& node, const HomeOptions& options, const HomeAddress& addres
   if (!setup_token.empty()) {
     more += words_for_setup(address, setup_token);
   } else if (options.phones.is_on()) {
-    more += words_for_phones(node, options, address.lan_origin);
+    more += words_for_phones(node, options, address);
   }
   print_login_link("home", address.login_link, more);
 }

@@ -340,6 +340,8 @@ class HomeNode::Impl {
       return started;
     }
     address_.lan_origin = phones_->origin();
+    address_.vpn_origin = phones_->vpn_url();
+    address_.missing_interfaces = phones_->missing();
     if (auto started = https_->start(api_->public_handler()); !started) {
       return started;
     }

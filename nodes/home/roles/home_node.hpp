@@ -25,6 +25,9 @@ struct HomeAddress {
   std::string login_link;
   std::string lan_origin;  ///< Where it listens in its own network. Empty: nowhere.
   std::uint16_t admin_port = 0;
+  std::string vpn_origin = {};  ///< Where phones reach it through a VPN. Empty: nowhere.
+  std::vector<std::string> missing_interfaces =
+      {};  ///< Chosen for phones, but not up at the start.
 };
 
 /// HomeObserver hears what happens in a home, on the home's threads. No function may block.

@@ -9,7 +9,6 @@
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/quantity.hpp"
 #include "nodes/common/support/typed_duration.hpp"
-#include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/https_settings.hpp"
 
@@ -125,12 +124,13 @@ Result<void> read_phone_settings(const Settings& settings, HomeOptions& options)
   const auto& origin = settings.origin("home.lan");
   choice.file = options.node.data / "lan";
   if (const auto named = trimmed_name(settings.text("home.lan")); !named.empty()) {
-    choice.interface = named;
+    const auto interfaces = lan::read_interfaces(named);
+    if (!interfaces) {
+      return setting_error(settings, "home.lan", interfaces.error().detail);
+    }
+    choice.interface = interfaces.value();
     choice.is_given = true;
     choice.fixed_by = origin.starts_with("--") ? "" : origin;
-    if (const auto known = dlna::check_interface(choice.interface); choice.is_on() && !known) {
-      return setting_error(settings, "home.lan", known.error().detail);
-    }
   } else {
     choice.recall();
   }
@@ -162,7 +162,7 @@ Schema home_schema() {
       {"home", "http_hosts", "http-host", true, {}, "Further HOST[:PORT] of its API and page"});
   add("lan", "lan", "",
       "Serve phones in the network of INTERFACE, or auto, on port 24378 without encryption; or "
-      "off. It is remembered; at first: off");
+      "off. Add a VPN as in auto,tailscale0. It is remembered; at first: off");
   add("lan_host", "lan-host", "",
       "HOST[:PORT] at which that network reaches the home, if it runs in a container");
   add("token_file", "token-file", "",

@@ -3,6 +3,7 @@
 import { get, send, sentence } from "../api/client";
 import type { LanStatus } from "../api/types";
 import { useLoad, type Load } from "../lib/use_load";
+import { Copyable } from "../ui/secret";
 import { Failure, Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
 
@@ -30,4 +31,29 @@ export function LanSwitch({ lan }: { lan: Load<LanStatus> }) {
     </>
   );
   return <Loaded of={lan}>{content}</Loaded>;
+}
+
+/** A switch for each VPN that is up, and for each chosen interface that is not. */
+export function VpnSwitches({ lan }: { lan: Load<LanStatus> }) {
+  if (!lan.value?.enabled) return null;
+  const { interfaces = ["auto"], vpns = [], missing = [], vpnUrl, fixedBy } = lan.value;
+  const turn = async (name: string, isOn: boolean) => {
+    const chosen = isOn ? [...interfaces, name] : interfaces.filter((each) => each !== name);
+    const wish = chosen.length > 0 ? { enabled: true, interfaces: chosen } : { enabled: false };
+    lan.set(await send<LanStatus>("PUT", "/lan", wish));
+  };
+  return (
+    <>
+      {!fixedBy &&
+        [...new Set([...vpns, ...missing])].map((name) => (
+          <Switch
+            key={name}
+            label={`Let phones in the VPN ${name} play${missing.includes(name) ? " (not connected)" : ""}`}
+            isOn={interfaces.includes(name)}
+            turn={(isOn) => turn(name, isOn)}
+          />
+        ))}
+      {vpnUrl && <Copyable label="Address in the VPN" text={vpnUrl} />}
+    </>
+  );
 }

@@ -16,7 +16,7 @@ import { Entry, Panel } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Failure, Loaded, Loading } from "../ui/states";
 import { NeedsServer } from "./join";
-import { LanSwitch, useLan } from "./lan";
+import { LanSwitch, useLan, VpnSwitches } from "./lan";
 import { useForWhom } from "./persons";
 import { revokeLogin } from "./revoke_login";
 
@@ -85,11 +85,14 @@ export function HttpsStatus({ https }: { https: Load<Https> }) {
 export function Invitation({
   logins,
   isForLan,
+  origin,
   isShownAtOnce,
   person,
 }: {
   logins?: Login[];
   isForLan?: boolean;
+  /** Replaces that of the link. */
+  origin?: string;
   isShownAtOnce?: boolean;
   person?: string;
 }) {
@@ -103,7 +106,14 @@ export function Invitation({
     setShown(false);
   }, [logins]);
   if (isShown)
-    return <InvitationCode isForLan={isForLan} person={person} onExpired={() => setShown(false)} />;
+    return (
+      <InvitationCode
+        isForLan={isForLan}
+        origin={origin}
+        person={person}
+        onExpired={() => setShown(false)}
+      />
+    );
   return (
     <Button icon={mdiQrcode} class="primary" onClick={() => setShown(true)}>
       Show a QR code
@@ -111,8 +121,13 @@ export function Invitation({
   );
 }
 
-function InvitationCode(props: { isForLan?: boolean; person?: string; onExpired: () => void }) {
-  const { isForLan, person, onExpired } = props;
+function InvitationCode(props: {
+  isForLan?: boolean;
+  origin?: string;
+  person?: string;
+  onExpired: () => void;
+}) {
+  const { isForLan, origin, person, onExpired } = props;
   const body = { lan: isForLan || undefined, person };
   const invitation = useLoad(
     () => send<LoginInvitation>("POST", `${loginsPath()}/invitations`, body),
@@ -123,17 +138,18 @@ function InvitationCode(props: { isForLan?: boolean; person?: string; onExpired:
     const timer = left > 0 ? setTimeout(onExpired, left) : undefined;
     return () => clearTimeout(timer);
   }, [invitation.value]);
+  const moved = (url: string) => (origin ? url.replace(new URL(url).origin, origin) : url);
   return (
     <Loaded of={invitation}>
       {({ url, expiresAt, lanOnly }) => (
         <>
-          <QrCode label="QR code that signs a phone in" text={url} />
+          <QrCode label="QR code that signs a phone in" text={moved(url)} />
           <p>
             Scan it with the phone's camera. It works once, until {when(expiresAt)}. Whoever scans
             it gets into your library{person && ` as ${person}`}.
-            {lanOnly && " The phone must be in the home's network."}
+            {lanOnly && ` The phone must be in the ${origin ? "VPN" : "home's network"}.`}
           </p>
-          <Copyable label="Sign-in link" text={url} />
+          <Copyable label="Sign-in link" text={moved(url)} />
         </>
       )}
     </Loaded>
@@ -169,14 +185,16 @@ function Logins({ logins, reload }: { logins: Login[]; reload: () => void }) {
   );
 }
 
-function LanPanel({ onChanged }: { onChanged: () => void }) {
+function LanPanel({ onChanged }: { onChanged: (vpnUrl?: string) => void }) {
   const lan = useLan();
+  const vpnUrl = lan.value?.vpnUrl;
   const url = lan.value?.enabled && lan.value.url;
-  useEffect(onChanged, [url]);
+  useEffect(() => onChanged(vpnUrl), [url, vpnUrl]);
   return (
     <Panel title="Phones on this wifi">
       <LanSwitch lan={lan} />
       {url && <Copyable label="Address on this wifi" text={url} />}
+      <VpnSwitches lan={lan} />
     </Panel>
   );
 }
@@ -194,26 +212,27 @@ function HttpsPanel() {
   );
 }
 
-const addresses: [string, string][] = [
-  ["public", "From anywhere"],
-  ["lan", "Only on the home's wifi"],
-];
-
 /** A login that holds only at the LAN address can let others in only there. */
-function Invitations({ logins, publicUrl, lanUrl, person }: Logins & { person?: string }) {
-  const [address, setAddress] = useState("public");
+function Invitations(props: Logins & { person?: string; vpnUrl?: string }) {
+  const { logins, publicUrl, lanUrl, vpnUrl, person } = props;
+  const [wanted, setWanted] = useState("");
   const isLanOnly = logins.some(({ isCurrent, lanOnly }) => isCurrent && lanOnly);
-  const hasBoth = !!publicUrl && !!lanUrl && !isLanOnly;
+  const addresses: [string, string][] = [];
+  if (publicUrl && !isLanOnly) addresses.push(["public", "From anywhere"]);
+  if (lanUrl && lanUrl !== vpnUrl) addresses.push(["lan", "Only on the home's wifi"]);
+  if (vpnUrl) addresses.push(["vpn", "Through the VPN"]);
+  const [address] = addresses.find(([name]) => name === wanted) ?? addresses[0] ?? ["public"];
   return (
     <>
-      {hasBoth && (
-        <Select label="The phone plays" options={addresses} value={address} onChange={setAddress} />
+      {addresses.length > 1 && (
+        <Select label="The phone plays" options={addresses} value={address} onChange={setWanted} />
       )}
       <Invitation
         key={person}
         person={person}
         logins={logins}
-        isForLan={hasBoth ? address === "lan" : !!lanUrl}
+        isForLan={address !== "public"}
+        origin={address === "vpn" ? vpnUrl : undefined}
       />
     </>
   );
@@ -222,6 +241,11 @@ function Invitations({ logins, publicUrl, lanUrl, person }: Logins & { person?: 
 export function PhonePage() {
   const logins = useLogins();
   const { person, field } = useForWhom();
+  const [vpnUrl, setVpnUrl] = useState<string>();
+  const onLanChanged = (url?: string) => {
+    setVpnUrl(url);
+    logins.reload();
+  };
   const approve = async (code: string, form: HTMLFormElement) => {
     const { name } = await send<Login>("POST", `${loginsPath()}/approve`, { code, person });
     form.reset();
@@ -234,12 +258,12 @@ export function PhonePage() {
   const hasAddress = logins.value?.publicUrl ?? logins.value?.lanUrl;
   return (
     <>
-      {can("lan") && <LanPanel onChanged={logins.reload} />}
+      {can("lan") && <LanPanel onChanged={onLanChanged} />}
       {can("https") && <HttpsPanel />}
       {logins.value && hasAddress && (
         <Panel title="Sign in a phone">
           {field}
-          <Invitations {...logins.value} person={person} />
+          <Invitations {...logins.value} person={person} vpnUrl={vpnUrl} />
           <Form submit="Approve" onSubmit={(read, form) => approve(read("code"), form)}>
             <Field
               label="Or enter the code that a browser shows"
