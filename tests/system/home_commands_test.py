@@ -63,7 +63,7 @@ class HomeCommandsTest(unittest.TestCase):
         for words in self.commands:
             with self.subTest(words):
                 done = self.typist.attempt(*words, "--data", self.named.data, "--json")
-                self.assertNotRegex(done.stderr, "see --help|not running|folder of a|name one")
+                self.assertNotRegex(done.stderr, "see --help|not running|folder of a|several homes")
                 if done.returncode == 0:
                     json.loads(done.stdout)
                 self.assertNotIn("Other", done.stdout.replace(str(self.typist.folder), ""))

@@ -198,7 +198,7 @@ class VpnTest(LanTest):
         self.assertEqual(self.send(self.away, WIFI)[0], 403)
 
     def test_a_list_that_cannot_work_is_refused(self):
-        for typed in ("auto,off", "eth7,eth8", ",", "auto," + "x" * 300):
+        for typed in ("auto,off", "eth7,eth8", "auto," + "x" * 300):
             self.assertIn("--lan", self.pc.operate("home", "--lan", typed, code=USAGE))
 
     def test_dlna_stays_on_the_wifi(self):

@@ -37,7 +37,13 @@ Result<void> write_out(const LibraryOptions& options, const std::string& file,
   auto done =
       out ? out.value().write({reinterpret_cast<const std::uint8_t*>(text.data()), text.size()})
           : out.error();
-  return done ? out.value().finish() : done;
+  done = done ? out.value().finish() : done;
+  if (done && options.json) {
+    const Json written{{"file", file}, {"bytes", text.size()}};
+    fmt::print(options.out, "{}\n",
+               escape_json_controls(written.dump(-1, ' ', false, Json::error_handler_t::replace)));
+  }
+  return done;
 }
 
 Result<std::string> personal_path(const ApiClient& api, const LibraryOptions& options) {
