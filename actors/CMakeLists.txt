@@ -75,7 +75,7 @@ hearth_layer(machines FOLDER actors
     library/name_pattern.cpp library/film_names.cpp library/video_roles.cpp
     library/capture_dates.cpp library/film_files.cpp library/film_groups.cpp
     library/film_lists.cpp library/film_context.cpp library/series_progress.cpp
-    library/linked_item.cpp library/cue_tracks.cpp
+    library/linked_item.cpp library/link_contents.cpp library/cue_tracks.cpp home/id_salt.cpp
     directory/edge_requests.cpp relay/browser_pairs.cpp runtime/edge_sessions.cpp
     runtime/source_table.cpp
     directory/avatar_machine.cpp directory/recent_view.cpp relay/relay_suspension.cpp
@@ -182,7 +182,7 @@ hearth_layer(machines FOLDER actors
     relay/parked_table.hpp home/home_parking.hpp home/closing_page.hpp
     client/path_choice.hpp home/door_machine.hpp
     client/lan_search.hpp home/lan_admission.hpp home/unconfirmed_accounts.hpp
-    home/dormancy.hpp link/handshake_pace.hpp
+    home/dormancy.hpp link/handshake_pace.hpp home/id_salt.hpp library/link_contents.hpp
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 

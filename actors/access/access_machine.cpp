@@ -74,6 +74,12 @@ class AccessMachine::Impl {
     if (!grants) {
       return grants.error();
     }
+    for (auto& grant : grants.value()) {
+      if (step.question.action == AccessAction::list || is_change(step.question)) {
+        grant.lost = step.context.lost_by(grant);
+      }
+      grant.contents.clear();
+    }
     return AccessShown{std::move(grants.value()), public_url_};
   }
 
@@ -179,14 +185,11 @@ class AccessMachine::Impl {
   /// Adds the person that the question names, or replaces their folders.
   Result<Grant> set_person(const AccessStep& step) {
     const auto& question = step.question;
-    for (const auto& id : question.folders) {
-      const auto item = step.context.find_item(id);
-      if (!item || item.value().kind != ItemKind::container ||
-          item.value().collection != Collection::folder) {
-        return Error{ErrorCode::folder_unknown, "a person can be limited only to folders"};
-      }
-    }
     const auto* known = find_person(question.person);
+    if (const auto checked = check_folders(question.folders, known, step.context.find_item);
+        !checked) {
+      return checked.error();
+    }
     if (known == nullptr &&
         log_.of({}, GrantKind::person).size() >= grants_max(GrantKind::person)) {
       return Error{ErrorCode::limit_reached, ""};
@@ -201,6 +204,11 @@ class AccessMachine::Impl {
     }
     person.person = person.name;
     person.folders = question.folders;
+    if (question.grant_kind != GrantKind::person && person.folders.empty()) {
+      // The name came with a login or a password, and a typo must not lift a limit.
+      person.folders =
+          similar_person(person.name, log_.of({}, GrantKind::person)).value_or(Grant{}).folders;
+    }
     step.appends.push_back(log_.record({{person}, {}}));
     return person;
   }
@@ -249,7 +257,9 @@ class AccessMachine::Impl {
       grant.expires_at_ms = grant.created_at_ms + std::int64_t{question.lifetime_s} * 1000;
     }
     const auto item = step.context.find_item(question.item);
-    return item ? point_at(item.value(), grant) : item.error();
+    auto pointed = item ? point_at(item.value(), grant) : item.error();
+    grant.contents = step.context.contents_for(grant);
+    return pointed;
   }
 
   /// Stores `grant` in one change with the removal of `replaced`, unless a retry finds it there.
@@ -465,9 +475,17 @@ bool AccessMachine::is_link(const GrantId& id) const {
   return grant != nullptr && grant->kind == GrantKind::link;
 }
 
-const std::vector<ItemId>* AccessMachine::folders_of(const std::string& person) const {
+GivenFolders<ItemId> AccessMachine::folders_of(const std::string& person) const {
   const auto* found = impl_->find_person(person);
-  return found == nullptr ? nullptr : &found->folders;
+  return found == nullptr ? GivenFolders<ItemId>{} : folders_given(*found);
+}
+
+void AccessMachine::note_contents(const AccessContext& context, Appends& appends) {
+  if (const auto change =
+          with_new_contents(impl_->log().of({}, GrantKind::link), context.contents_for);
+      !change.put.empty()) {
+    appends.push_back(impl_->log().record(change));
+  }
 }
 
 void AccessMachine::review(const AccessContext& context, Appends& appends) {

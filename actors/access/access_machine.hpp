@@ -46,6 +46,9 @@ struct AccessContext {
   std::function<Standing(const Grant&)> standing;
   std::function<Result<Item>(const ItemId&)> find_item;  ///< In the owner's library.
   bool is_disk_full = false;
+  /// The `Grant::contents` that a link should store now.
+  std::function<std::vector<ContentMark>(const Grant&)> contents_for = {};
+  std::function<std::vector<ItemId>(const Grant&)> lost_by = {};  ///< Gives `Grant::lost`.
 };
 
 /// AccessMachine decides on a home's logins, share links, app passwords and persons, and keeps them
@@ -72,8 +75,10 @@ class AccessMachine {
   /// Returns the grant if it holds now. Errors: `login_needed`, `item_gone`, `home_offline`.
   [[nodiscard]] Result<Grant> holding(const GrantId& id, const AccessContext& context) const;
   [[nodiscard]] bool is_link(const GrantId& id) const;
-  /// Returns the folders of a person, which are none if they see all, or null for a stranger.
-  [[nodiscard]] const std::vector<ItemId>* folders_of(const std::string& person) const;
+  /// A stranger was given nothing.
+  [[nodiscard]] GivenFolders<ItemId> folders_of(const std::string& person) const;
+  /// Brings the `contents` of all links up to date. Call it before the library changes.
+  void note_contents(const AccessContext& context, Appends& appends);
   /// Removes the grants that have ended, so that a new share or enrolment does not revive them.
   void review(const AccessContext& context, Appends& appends);
 

@@ -1,10 +1,13 @@
 #include "actors/access/grant_rules.hpp"
 
+#include "actors/library/search_rank.hpp"
+#include "actors/library/text_folding.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace hearth::home {
 
@@ -26,7 +29,7 @@ bool has_expired(const Grant& grant, WallTime time) {
 
 Result<void> point_at(const Item& item, Grant& link) {
   if (item.collection == Collection::view || item.collection == Collection::artist ||
-      item.collection == Collection::genre) {
+      item.collection == Collection::genre || item.collection == Collection::month) {
     return Error{ErrorCode::value_invalid, "a link leads to a file, folder, album or playlist"};
   }
   link.item = item.id;
@@ -36,6 +39,52 @@ Result<void> point_at(const Item& item, Grant& link) {
     link.name.pop_back();
   }
   return {};
+}
+
+AccessChanged with_new_contents(
+    std::vector<Grant> links,
+    const std::function<std::vector<ContentMark>(const Grant&)>& contents_for) {
+  AccessChanged change;
+  for (auto& link : links) {
+    if (auto contents = contents_for(link); contents != link.contents) {
+      link.contents = std::move(contents);
+      change.put.push_back(std::move(link));
+    }
+  }
+  return change;
+}
+
+/// The stored form of "everything" is an empty list. So a list never loses an id by itself.
+GivenFolders<ItemId> folders_given(const Grant& person) {
+  return {person.kind == GrantKind::person && person.folders.empty(), person.folders};
+}
+
+Result<void> check_folders(const std::vector<ItemId>& ids, const Grant* person,
+                           const std::function<Result<Item>(const ItemId&)>& find_item) {
+  for (const auto& id : ids) {
+    const auto item = find_item(id);
+    const bool is_folder = item && item.value().kind == ItemKind::container &&
+                           item.value().collection == Collection::folder;
+    if (!is_folder && (person == nullptr || std::ranges::count(person->folders, id) == 0)) {
+      return Error{ErrorCode::folder_unknown, "a person can be limited only to folders"};
+    }
+  }
+  return {};
+}
+
+std::optional<Grant> similar_person(std::string_view typed, const std::vector<Grant>& persons) {
+  constexpr std::size_t name_bytes_min = 3;  // Any two initials are one typo apart.
+  auto word = fold_letters(name_key(typed));
+  std::erase(word, ' ');
+  std::optional<Grant> found;
+  for (const auto& person : persons) {
+    const auto name = fold_letters(name_key(person.name));
+    if ((!found || folders_given(*found).is_everything) &&
+        std::max(word.size(), name.size()) >= name_bytes_min && is_within_one_typo(word, name)) {
+      found = person;
+    }
+  }
+  return found;
 }
 
 bool is_change(const ManageAccess& question) {

@@ -8,6 +8,10 @@
 
 #include <chrono>
 #include <cstddef>
+#include <functional>
+#include <optional>
+#include <string_view>
+#include <vector>
 
 namespace hearth::home {
 
@@ -19,8 +23,21 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
-/// Makes `link` a link to `item`. Error: `value_invalid` for a view, an artist or a genre.
+/// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
+/// Puts those of `links` for which `contents_for` gives other contents than they have.
+[[nodiscard]] AccessChanged with_new_contents(
+    std::vector<Grant> links,
+    const std::function<std::vector<ContentMark>(const Grant&)>& contents_for);
+[[nodiscard]] GivenFolders<ItemId> folders_given(const Grant& person);
+/// Each id must be a folder, or one that `person` has already, since it may come back. `person` is
+/// null if they are new. Error: `folder_unknown`.
+[[nodiscard]] Result<void> check_folders(
+    const std::vector<ItemId>& ids, const Grant* person,
+    const std::function<Result<Item>(const ItemId&)>& find_item);
+/// The person whose name differs from `typed` only by accents and one typo. A limited one wins.
+[[nodiscard]] std::optional<Grant> similar_person(std::string_view typed,
+                                                  const std::vector<Grant>& persons);
 /// Whether the question can add or remove a stored grant.
 [[nodiscard]] bool is_change(const ManageAccess& question);
 /// Whether the question concerns only links. An app password may ask nothing else.

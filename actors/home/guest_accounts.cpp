@@ -37,17 +37,22 @@ std::vector<AccountId> GuestAccounts::accounts() const {
   return accounts;
 }
 
-std::vector<FolderId> GuestAccounts::folders_of(const AccountId& account,
-                                                std::optional<WallTime> time) const {
-  std::vector<FolderId> folders;
+GivenFolders<FolderId> GuestAccounts::folders_of(const AccountId& account,
+                                                 std::optional<WallTime> time) const {
+  GivenFolders<FolderId> given;
   if (const auto followed = followed_.find(account); followed != followed_.end()) {
     for (const auto& share : followed->second.shares) {
       if (chain::is_live(share.granted, time)) {
-        folders.push_back(share.granted.folder);
+        // The signed chain writes the whole library as the folder zero.
+        if (share.granted.folder.is_zero()) {
+          given.is_everything = true;
+        } else {
+          given.some.push_back(share.granted.folder);
+        }
       }
     }
   }
-  return folders;
+  return given;
 }
 
 /// The one that has been due for longest goes first, or a few could keep all others waiting.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/home/trust_machine.hpp"
+#include "messages/home/access_messages.hpp"
 
 #include <cstddef>
 #include <cstdint>
@@ -42,8 +43,8 @@ class GuestAccounts {
   [[nodiscard]] bool empty() const { return followed_.empty(); }
   [[nodiscard]] std::vector<AccountId> accounts() const;
   /// What `account` may see. See `chain::is_live` for `time`.
-  [[nodiscard]] std::vector<FolderId> folders_of(const AccountId& account,
-                                                 std::optional<WallTime> time) const;
+  [[nodiscard]] GivenFolders<FolderId> folders_of(const AccountId& account,
+                                                  std::optional<WallTime> time) const;
 
   /// Returns nothing while `asked_at_once_max` questions are under way.
   [[nodiscard]] std::optional<AccountId> next_due(Instant now) const;

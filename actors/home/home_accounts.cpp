@@ -27,7 +27,9 @@ bool HomeMachine::is_trusted(const PublicKeys& keys, Instant now) const {
 
 /// Own devices, and guests as long as something is shared with them.
 bool HomeMachine::may_come_in(const NodeId& client, Instant now) const {
-  return has_heard(now) && (trust_.find(client) != nullptr || !folders_for(client, now).empty());
+  const auto given = folders_for(client, now);
+  return has_heard(now) &&
+         (trust_.find(client) != nullptr || given.is_everything || !given.some.empty());
 }
 
 std::optional<PublicKeys> HomeMachine::keys_of(const NodeId& client) const {
@@ -39,9 +41,9 @@ std::optional<PublicKeys> HomeMachine::keys_of(const NodeId& client) const {
 }
 
 /// What is shared with the account of `client`, if that is a guest's device.
-std::vector<FolderId> HomeMachine::folders_for(const NodeId& client, Instant now) const {
+GivenFolders<FolderId> HomeMachine::folders_for(const NodeId& client, Instant now) const {
   const auto guest = trust_.find_guest(client);
-  return guest ? guests_.folders_of(guest->account, time_.at(now)) : std::vector<FolderId>{};
+  return guest ? guests_.folders_of(guest->account, time_.at(now)) : GivenFolders<FolderId>{};
 }
 
 LibraryScope HomeMachine::scope_of(const NodeId& client, Instant now) const {

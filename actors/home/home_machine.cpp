@@ -3,6 +3,7 @@
 #include "actors/home/home_machine.hpp"
 
 #include "actors/home/closing_page.hpp"
+#include "actors/home/id_salt.hpp"
 #include "actors/runtime/placement.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/probe.hpp"
@@ -80,6 +81,11 @@ Result<void> HomeMachine::recover(const storage::LogReader& log) {
       return recovered;
     }
   }
+  const auto salt = read_id_salt(log);
+  if (!salt) {
+    return salt.error();
+  }
+  library_.set_id_salt(salt.value());
   return library_.recover(log);
 }
 
@@ -120,10 +126,22 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
     direct_.set(*addresses, effects.commands);
   } else if (const auto* opened = std::get_if<OpenDirect>(&input)) {
     on_direct(*opened, now, effects);
-  } else if (const auto moved = library_.take(input, clock_.now(), effects); !moved.empty()) {
-    cut_moved(moved, now, effects);
+  } else {
+    pass_to_library(input, now, effects);
   }
   return effects;
+}
+
+/// Links note their contents before a run can change them. A full disk puts the runs off.
+void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEffects& effects) {
+  const auto* disk = std::get_if<SetDiskFull>(&input);
+  if (disk != nullptr ? !disk->is_full
+                      : std::holds_alternative<ScanWalked>(input) && !library_.is_disk_full()) {
+    access_.note_contents(access_context(now), effects.appends);
+  }
+  if (const auto moved = library_.take(input, clock_.now(), effects); !moved.empty()) {
+    cut_moved(moved, now, effects);
+  }
 }
 
 HomeEffects HomeMachine::step(const TimerFired& /*input*/, Instant now) {

@@ -121,6 +121,7 @@ class HomeMachine {
   void ask(Purpose purpose, const NodeId& to, Envelope envelope, HomeEffects& effects);
   [[nodiscard]] bool is_pending(Purpose purpose, const NodeId& to) const;
   void take(const Answered& input, Instant now, HomeEffects& effects);
+  void pass_to_library(const HomeExternal& input, Instant now, HomeEffects& effects);
   void on_failed(const Pending& asked, ErrorCode why, Instant now, HomeEffects& effects);
   [[nodiscard]] bool is_idle(Instant now) const;
   void on_use(Instant now, HomeEffects& effects);
@@ -136,7 +137,7 @@ class HomeMachine {
   [[nodiscard]] bool has_heard(Instant now) const;
   [[nodiscard]] bool is_trusted(const PublicKeys& keys, Instant now) const;
   [[nodiscard]] std::optional<PublicKeys> keys_of(const NodeId& client) const;
-  [[nodiscard]] std::vector<FolderId> folders_for(const NodeId& client, Instant now) const;
+  [[nodiscard]] GivenFolders<FolderId> folders_for(const NodeId& client, Instant now) const;
   void ask_directory(Instant now, HomeEffects& effects);
   void on_page(const directory::ChainPage& page, const NodeId& from, Instant now,
                HomeEffects& effects);

@@ -94,6 +94,8 @@ struct ScanWalked {
   std::vector<std::string> unreadable;
   std::vector<std::string> ignored;  ///< The folders that the owner has excluded.
   bool is_emptied = false;  ///< The media folder has no media, and no deletion explains that.
+  /// Those `replaced` files in replaced folders that are no copies of what was there.
+  std::vector<ItemId> rewritten = {};
 };
 
 /// Some findings of a run. The machine answers each with `ContinueScan`, once durable, so that at
@@ -195,6 +197,7 @@ struct KnownFile {
   bool embedded_art = false;  ///< It has its own cover: folder covers do not matter.
   bool rejected = false;      ///< No prober could open it; all else is as for an item.
   bool is_video = false;
+  std::uint64_t fingerprint = 0;
 };
 
 /// Starts a run in one media folder, and ends the one that is under way there.

@@ -261,9 +261,13 @@ AccessContext HomeMachine::access_context(Instant now) const {
     const auto page = library_.linked(id).answer(ShowItem{id});
     return page ? Result<Item>(page.value().items.front()) : page.error();
   };
-  return {now, time_.at(now).value_or(clock_.now()),
-          [this, now](const Grant& grant) { return standing_of(grant, now); }, find_item,
-          library_.is_disk_full()};
+  return {now,
+          time_.at(now).value_or(clock_.now()),
+          [this, now](const Grant& grant) { return standing_of(grant, now); },
+          find_item,
+          library_.is_disk_full(),
+          [this](const Grant& link) { return library_.contents_for(link); },
+          [this](const Grant& grant) { return library_.lost_by(grant); }};
 }
 
 /// A grant made at the home itself depends on no directory, so the offline grace does not apply.
@@ -312,9 +316,8 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
 
 LibraryScope HomeMachine::scope_of(const AccessCaller& caller, Instant now) const {
   if (!caller.person.empty()) {
-    const auto* folders = access_.folders_of(caller.person);
-    if (folders == nullptr || !folders->empty()) {
-      return folders == nullptr ? LibraryScope() : library_.scope_of_items(*folders);
+    if (const auto given = access_.folders_of(caller.person); !given.is_everything) {
+      return library_.scope_of_items(given.some);
     }
   }
   return caller.device.is_zero() ? LibraryScope::all() : scope_of(caller.device, now);
@@ -369,8 +372,8 @@ Result<LibraryAnswer> HomeMachine::answer_caller(const AccessCaller& caller,
   if (const auto id = sole_id(question);
       caller.rights.is_owner() && scope.is_all() && access_.is_link(id)) {
     const auto link = access_.holding(id, access_context(now));
-    return link ? library_answer(library_.linked(link.value().item).answer(question))
-                : link.error();
+    const auto linked = link ? library_.open_link(link.value()) : link.error();
+    return linked ? library_answer(linked.value().answer(question)) : linked.error();
   }
   return library_.answer(question, {std::move(scope), caller.personal_account(), clock_.now()},
                          effects);
@@ -392,12 +395,13 @@ LibraryMachine::Found HomeMachine::locate(const Result<AccessCaller>& caller,
     return library_.find(request, scope);
   }
   const auto link = access_.holding(id, access_context(now));
-  if (!link) {
-    return refusal(link.error());
+  const auto linked = link ? library_.open_link(link.value()) : link.error();
+  if (!linked) {
+    return refusal(linked.error());
   }
   auto unnarrowed = request;
   unnarrowed.within.clear();
-  return library_.find(unnarrowed, library_.linked(link.value().item).scope_for(request.item));
+  return library_.find(unnarrowed, linked.value().scope_for(request.item));
 }
 
 ObjectRequests::Locate HomeMachine::object_locator(Instant now) const {

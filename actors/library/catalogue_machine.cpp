@@ -62,6 +62,11 @@ ItemVersion next_version(const std::optional<CatalogueEntry>& before, const Cata
   return item_version_of(after.item.id, after.item.size, after.mtime_ns, content);
 }
 
+/// Folders are forgotten last, because a forgotten id is given again and shares name these.
+std::tuple<bool, std::int64_t, ItemId> forgetting_order(const GoneItem& gone) {
+  return {gone.trace.content == 0, gone.added_at_ms, gone.item};
+}
+
 }  // namespace
 
 void sort_children_first(std::vector<Slot>& slots, const CatalogueStore& store) {
@@ -305,15 +310,15 @@ void CatalogueMachine::apply_one(const FileRejected& event) {
 void CatalogueMachine::remember_gone(const GoneItem& gone) {
   forget_gone(gone.item);
   store_.put_gone(gone);
-  gone_by_date_.emplace(gone.added_at_ms, gone.item);
+  gone_by_date_.insert(forgetting_order(gone));
   if (gone_by_date_.size() > gone_max) {
-    forget_gone(gone_by_date_.begin()->second);
+    forget_gone(std::get<ItemId>(*gone_by_date_.begin()));
   }
 }
 
-void CatalogueMachine::forget_gone(const ItemId& item) {
+void CatalogueMachine::forget_gone(ItemId item) {
   if (const auto gone = store_.gone().find(item); gone != store_.gone().end()) {
-    gone_by_date_.erase({gone->second.added_at_ms, gone->first});
+    gone_by_date_.erase(forgetting_order(gone->second));
     store_.erase_gone(gone->first);
   }
 }
@@ -399,7 +404,7 @@ std::vector<std::pair<ItemId, KnownFile>> CatalogueMachine::known(const ScanScop
                   paths_hash({&store_.text(entry.art_path), 1}),
                   entry.lists ? paths_hash(entry.lists->subtitle_paths) : 0, entry.probe_version,
                   entry.art_extension != TextId::empty && entry.art_path == TextId::empty, false,
-                  entry.kind == ItemKind::video});
+                  entry.kind == ItemKind::video, entry.fingerprint});
   }
   for (const auto& [id, file] : store_.rejected()) {
     if (is_rejected_in(scope, file)) {

@@ -12,6 +12,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -80,11 +81,11 @@ class CatalogueMachine {
   void apply_one(const ItemRemoved& event);
   void apply_one(const FileRejected& event);
   void remember_gone(const GoneItem& gone);
-  void forget_gone(const ItemId& item);
+  void forget_gone(ItemId item);
 
   std::vector<std::string> media_folders_;
   CatalogueStore store_;
-  std::set<std::pair<std::int64_t, ItemId>> gone_by_date_;
+  std::set<std::tuple<bool, std::int64_t, ItemId>> gone_by_date_;
 };
 
 /// Orders `slots` so that every folder comes after all that is in it.

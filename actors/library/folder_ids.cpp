@@ -44,9 +44,6 @@ const LibraryPlace* FolderIds::find(const FolderId& folder) const {
 LibraryScope FolderIds::scope_of(const std::vector<FolderId>& folders) const {
   std::vector<LibraryPlace> places;
   for (const auto& folder : folders) {
-    if (folder.is_zero()) {
-      return LibraryScope::all();
-    }
     if (const auto* place = find(folder)) {
       places.push_back(*place);
     }

@@ -1,6 +1,7 @@
 // LibraryMachine: what clients ask of it.
 
 #include "actors/library/library_machine.hpp"
+#include "actors/library/link_contents.hpp"
 #include "actors/library/linked_item.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
@@ -71,10 +72,42 @@ Result<LibraryAnswer> LibraryMachine::answer(const LibraryQuestion& question,
   return LibraryAnswer(shown());
 }
 
-LinkedItem LibraryMachine::linked(const ItemId& root) const {
+// ---- links ----
+
+LibraryView LibraryMachine::view_for_links() const {
   auto owner = personal_.view_for({LibraryScope::all()}, catalogue_);
   owner.set_account({}, owner.personal());
-  return {index_, owner, root};
+  return owner;
+}
+
+LinkedItem LibraryMachine::linked(const ItemId& root) const {
+  return {index_, view_for_links(), root};
+}
+
+Result<LinkedItem> LibraryMachine::open_link(const Grant& link) const {
+  const auto view = view_for_links();
+  if (names_another_item(link, index_.items(view)) ||
+      std::ranges::count(scan_.unsettled_folders(), link.item) != 0) {
+    return Error{ErrorCode::item_gone, "what this link was made for is gone"};
+  }
+  return LinkedItem(index_, view, link.item);
+}
+
+std::vector<ContentMark> LibraryMachine::contents_for(const Grant& link) const {
+  const auto view = view_for_links();
+  return contents_to_store(link, index_.items(view));
+}
+
+std::vector<ItemId> LibraryMachine::lost_by(const Grant& grant) const {
+  if (grant.kind == GrantKind::link) {
+    const auto view = view_for_links();
+    const auto items = index_.items(view);
+    const bool is_lost = !items.find(grant.item) || names_another_item(grant, items);
+    return is_lost ? std::vector{grant.item} : std::vector<ItemId>();
+  }
+  auto lost = grant.folders;
+  std::erase_if(lost, [this](const ItemId& id) { return has_folder(folders_.id_of(id)); });
+  return lost;
 }
 
 // ---- folders ----
@@ -97,8 +130,31 @@ Result<FolderFound> LibraryMachine::find_folder(const FindFolder& query,
                 : Result<FolderFound>(FolderFound{query.folder, path_of(*entry, view)});
 }
 
-/// By titles, as people see them.
+/// Nothing if `path` is in no media folder.
+std::optional<Result<ItemId>> LibraryMachine::folder_on_disk(const std::string& path) const {
+  const auto& store = catalogue_.store();
+  for (const auto& folder : catalogue_.media_folders()) {
+    const auto top = folder.ends_with('/') ? folder : folder + '/';
+    if (path != folder && !path.starts_with(top)) {
+      continue;
+    }
+    const auto slot = store.find(folder, path == folder ? "" : path.substr(top.size()));
+    if (slot != no_slot && store.at(slot).is_folder()) {
+      return Result<ItemId>(store.at(slot).id);
+    }
+    return Result<ItemId>(
+        path == folder && catalogue_.media_folders().size() == 1
+            ? Error{ErrorCode::value_invalid, "this folder is the whole library"}
+            : Error{ErrorCode::folder_unknown, "no folder with media has this path"});
+  }
+  return std::nullopt;
+}
+
+/// By its path on the home's disk, or else by titles, as people see them.
 Result<ItemId> LibraryMachine::walk(std::string_view path) const {
+  if (auto found = folder_on_disk(media_folder_named(std::string(path)))) {
+    return std::move(*found);
+  }
   ItemId at;
   while (!path.empty()) {
     const auto slash = path.find('/');

@@ -84,8 +84,11 @@ void LibraryMachine::step_scan(WallTime now, HomeEffects& effects,
   }
 }
 
-LibraryScope LibraryMachine::scope_of(const std::vector<FolderId>& folders) const {
-  auto settled = folders;
+LibraryScope LibraryMachine::scope_of(const GivenFolders<FolderId>& given) const {
+  if (given.is_everything) {
+    return LibraryScope::all();
+  }
+  auto settled = given.some;
   for (const auto& folder : scan_.unsettled_folders()) {
     std::erase(settled, folders_.id_of(folder));
   }
@@ -96,7 +99,7 @@ LibraryScope LibraryMachine::scope_of_items(const std::vector<ItemId>& folders) 
   std::vector<FolderId> ids(folders.size());
   std::ranges::transform(folders, ids.begin(),
                          [this](const auto& id) { return folders_.id_of(id); });
-  return scope_of(ids);
+  return scope_of({.some = std::move(ids)});
 }
 
 std::vector<ItemId> LibraryMachine::moved_out_of(const LibraryScope& scope,

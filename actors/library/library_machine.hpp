@@ -16,6 +16,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -40,6 +41,7 @@ class LibraryMachine {
 
   /// Errors: those of the log and of the codecs.
   [[nodiscard]] Result<void> recover(const storage::LogReader& log);
+  void set_id_salt(std::string salt) { scan_.set_salt(std::move(salt)); }
 
   /// Starts a run, or another one after that which goes on: it may be past what changed since.
   void start_scan(HomeEffects& effects);
@@ -55,7 +57,7 @@ class LibraryMachine {
   [[nodiscard]] HomeDescribed describe() const;
 
   /// What shares of these folders show now.
-  [[nodiscard]] LibraryScope scope_of(const std::vector<FolderId>& folders) const;
+  [[nodiscard]] LibraryScope scope_of(const GivenFolders<FolderId>& given) const;
   /// Likewise for folders that are named by their items.
   [[nodiscard]] LibraryScope scope_of_items(const std::vector<ItemId>& folders) const;
 
@@ -77,6 +79,13 @@ class LibraryMachine {
 
   /// The owner's item `root` as the holder of a link to it sees it. Valid until the next change.
   [[nodiscard]] LinkedItem linked(const ItemId& root) const;
+  /// Likewise for a stored link. Error: `item_gone` if its id has come to name something else.
+  [[nodiscard]] Result<LinkedItem> open_link(const Grant& link) const;
+  /// See link_contents.hpp.
+  [[nodiscard]] std::vector<ContentMark> contents_for(const Grant& link) const;
+  /// The item of a link, or the folders of a person, if they are gone. A missing drive loses none.
+  [[nodiscard]] std::vector<ItemId> lost_by(const Grant& grant) const;
+  [[nodiscard]] bool has_folder(const FolderId& id) const { return folders_.find(id) != nullptr; }
 
  private:
   [[nodiscard]] ScanShown shown() const { return scan_.shown(); }
@@ -87,6 +96,8 @@ class LibraryMachine {
                                       const StreamRequest& request);
   [[nodiscard]] Result<FolderFound> find_folder(const FindFolder& query,
                                                 const LibraryView& view) const;
+  [[nodiscard]] LibraryView view_for_links() const;
+  [[nodiscard]] std::optional<Result<ItemId>> folder_on_disk(const std::string& path) const;
   [[nodiscard]] Result<ItemId> walk(std::string_view path) const;
   [[nodiscard]] static std::string path_of(const CatalogueEntry& entry, const LibraryView& view);
 

@@ -61,6 +61,21 @@ bool relocate(const std::string& former, const std::string& folder,
   return true;
 }
 
+/// Extends `scope` to the folders on its way that have another inode now, because only all of
+/// their files tell whether they are still the same. Returns whether there were any.
+bool widen_to_replaced(const ScanWalked& walked, const CatalogueStore& store, ScanScope& scope) {
+  bool is_wider = false;
+  for (const auto& id : walked.replaced) {
+    const auto slot = store.find(id);
+    if (slot != no_slot && store.at(slot).is_folder() && store.at(slot).disk.key % 2 == 1 &&
+        store.text(store.at(slot).folder) == scope.folder && !scope.contains(store.path(slot))) {
+      scope.add(store.path(slot));
+      is_wider = true;
+    }
+  }
+  return is_wider;
+}
+
 constexpr auto not_scanned_yet = std::numeric_limits<std::int64_t>::max();
 
 /// When the oldest subfolder of a media folder was added, or zero if it has none.
@@ -279,6 +294,13 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
     return;
   }
   const auto& store = step.catalogue.store();
+  if (widen_to_replaced(walked, store, run.scope)) {
+    for (const auto& each : run.scope.paths) {
+      folder->pending.add(each);
+    }
+    end_run(*folder);
+    return;
+  }
   const bool had_absent = !walked.absent.empty();
   folder->missing.take(run.scope, walked, step.catalogue);
   moves_.begin(walked, store);
@@ -293,7 +315,7 @@ void LibraryScan::on(ScanWalked walked, ScanStep& step) {
 void LibraryScan::put(const Run& run, FileProbed probed, ScanStep& step) {
   const auto& store = step.catalogue.store();
   const auto write = counting_writer(step);
-  const auto id = moves_.identify(run.number, probed.file, store, write);
+  const auto id = moves_.identify(run.number, probed, store, write);
   if (!run.is_initial && store.find(id) == no_slot && !store.gone().contains(id)) {
     moves_.note_new(id, run.number, step.now);
   }

@@ -31,6 +31,7 @@ class LibraryScan {
   void request(ScanStep& step);
   /// Takes what the scanner says, or `SetMediaFolders`.
   void take(const HomeExternal& input, ScanStep& step);
+  void set_salt(std::string salt) { moves_.set_salt(std::move(salt)); }
 
   /// Whether a requested scan is under way.
   [[nodiscard]] bool is_awaited() const { return scans_begun_ > scans_finished_; }

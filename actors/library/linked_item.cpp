@@ -81,6 +81,7 @@ Result<ItemsPage> LinkedItem::redacted(Result<ItemsPage> page) const {
     item.context.album = {};
     item.context.artist = {};
     item.context.marks = {};
+    item.context.languages = {};
     auto& film = item.context.film;
     film.progress = {};
     for (auto* id : {&film.series, &film.season, &film.next, &film.poster, &film.backdrop}) {

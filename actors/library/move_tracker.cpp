@@ -21,12 +21,14 @@ bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
   return slot == no_slot || trace_of(store, slot) == item.trace;
 }
 
-ItemId unused_id(const FileSeen& file, const CatalogueStore& store) {
-  for (auto id = item_id_of(file.folder, file.path);; id = item_id_of(to_text(id), file.path)) {
+/// Only folders are salted. A link to a file checks its content, and a queue needs the former id.
+ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
+  const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
+  for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
     // An item that went without a trace is from before items could move, so it was at this place.
     const auto gone = store.gone().find(id);
     if (store.find(id) == no_slot &&
-        (gone == store.gone().end() || gone->second.trace.place == 0)) {
+        (gone == store.gone().end() || (gone->second.trace.place == 0 && !file.is_folder))) {
       return id;
     }
   }
@@ -41,6 +43,30 @@ bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed
     return !store.is_unavailable(child) && !std::ranges::binary_search(changed, store.at(child).id);
   });
   return 2 * kept > std::ssize(children);
+}
+
+/// Whether `found` is another folder than the one listed at its place. A replaced disk also has
+/// other inodes, but most of the files. Without stable inodes, a key tells nothing about this.
+bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
+                     const std::vector<ItemId>& missed, const CatalogueStore& store) {
+  if (!found.is_folder || listed.disk.key == 0 ||
+      (listed.disk.key % 2 == 0 && found.disk.key % 2 == 0)) {
+    return false;
+  }
+  std::size_t files = 0;
+  std::size_t kept = 0;
+  for (auto below = store.children(listed.id); !below.empty();) {
+    const auto& entry = store.at(below.back());
+    below.pop_back();
+    if (entry.is_folder()) {
+      const auto children = store.children(entry.id);
+      below.insert(below.end(), children.begin(), children.end());
+    } else if (!entry.is_cue_track()) {
+      ++files;
+      kept += std::ranges::binary_search(missed, entry.id) ? 0U : 1U;
+    }
+  }
+  return 2 * kept <= files;
 }
 
 /// Gives the copy the id and date of `original`, which is listed or gone.
@@ -90,7 +116,9 @@ struct MoveTracker::Match {
 };
 
 void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
-  auto& own = runs_[walked.run] = {{}, {}, walked.arrived, {}};
+  auto& own = runs_[walked.run] = {{}, {}, walked.arrived, {}, walked.absent};
+  own.missed.insert(own.missed.end(), walked.rewritten.begin(), walked.rewritten.end());
+  std::ranges::sort(own.missed);
   auto changed = walked.absent;
   changed.insert(changed.end(), walked.replaced.begin(), walked.replaced.end());
   std::sort(changed.begin(), changed.end());
@@ -185,7 +213,8 @@ void MoveTracker::match_departed(const ItemTrace& trace, const CatalogueStore& s
   }
 }
 
-void MoveTracker::match_gone(const ItemTrace& trace, const CatalogueStore& store, Match& best) {
+void MoveTracker::match_gone(const ItemTrace& trace, bool place_suffices,
+                             const CatalogueStore& store, Match& best) {
   if (!gone_) {
     std::vector<GoneItem> items;
     items.reserve(store.gone().size());
@@ -196,7 +225,7 @@ void MoveTracker::match_gone(const ItemTrace& trace, const CatalogueStore& store
     gone_.emplace(std::move(items));
   }
   gone_->visit_similar(trace, [&](const GoneItem& item, Likeness like) {
-    const bool is_back = like.place || (like.content && like.name);
+    const bool is_back = (like.place && place_suffices) || (like.content && like.name);
     if (best.would_take(like) && (like.key || (is_back && !has_arrived(item.trace.key))) &&
         store.gone().contains(item.item)) {
       best.take(item.item, like);
@@ -204,8 +233,9 @@ void MoveTracker::match_gone(const ItemTrace& trace, const CatalogueStore& store
   });
 }
 
-ItemId MoveTracker::identify(std::uint64_t run, const FileSeen& file, const CatalogueStore& store,
-                             const WriteEvent& write) {
+ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
+                             const CatalogueStore& store, const WriteEvent& write) {
+  const auto& file = probed.file;
   const auto occupant = store.find(file.folder, file.path);
   const bool is_alike = occupant != no_slot && store.at(occupant).is_folder() == file.is_folder;
   if (is_alike && store.at(occupant).disk.key == file.disk.key) {
@@ -221,7 +251,9 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileSeen& file, const Cata
   for (const auto& trace : traces) {
     match_departed(trace, store, best);
   }
-  const bool is_vacated = (is_alike || file.is_folder) && has_departed(traces.front());
+  const bool is_vacated =
+      ((is_alike || file.is_folder) && has_departed(traces.front())) ||
+      (is_alike && is_other_folder(file, store.at(occupant), runs_[run].missed, store));
   if (is_alike && !is_vacated) {
     // Editors save by renaming a temporary file over the original.
     const auto moved = best.likeness.key ? store.find(best.id) : no_slot;
@@ -231,14 +263,17 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileSeen& file, const Cata
     }
   }
   if (best.id.is_zero()) {
+    // A new folder or playlist under a deleted one's name must not inherit who may see it.
+    const bool place_suffices =
+        !file.is_folder && probed.item.collection != Collection::playlist_file;
     for (const auto& trace : traces) {
-      match_gone(trace, store, best);
+      match_gone(trace, place_suffices, store, best);
     }
   }
   // A share must never follow a guess.
   const bool is_guess =
       file.is_folder && best.is_tied && !best.likeness.place && file.disk.key % 2 == 0;
-  const auto id = best.id.is_zero() || is_guess ? unused_id(file, store) : best.id;
+  const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
   if (occupant != no_slot && store.at(occupant).id != id) {
     write(ItemRemoved{store.at(occupant).id});
   }

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -24,8 +25,8 @@ class MoveTracker {
  public:
   /// `walked.absent` must hold only items that really went, not those of a missing drive.
   void begin(const ScanWalked& walked, const CatalogueStore& store);
-  /// Returns the id for `file`, and removes the item that has to make room for it.
-  [[nodiscard]] ItemId identify(std::uint64_t run, const FileSeen& file,
+  /// Returns the id for a finding, and removes the item that has to make room for it.
+  [[nodiscard]] ItemId identify(std::uint64_t run, const FileProbed& probed,
                                 const CatalogueStore& store, const WriteEvent& write);
   /// Remembers a new item, which may be a copy whose original is about to be deleted.
   void note_new(const ItemId& id, std::uint64_t run, WallTime now);
@@ -37,6 +38,8 @@ class MoveTracker {
                                             bool scans_elsewhere, const CatalogueStore& store,
                                             const WriteEvent& write);
   void end(std::uint64_t run);
+  /// From now on, the ids of new folders also depend on `salt`. See id_salt.hpp.
+  void set_salt(std::string salt) { salt_ = std::move(salt); }
   /// Must be called when items were removed outside of a run.
   void refresh_gone() { gone_.reset(); }
 
@@ -52,6 +55,7 @@ class MoveTracker {
     Suspects replaced;
     std::vector<std::uint64_t> arrived;
     std::vector<ItemId> unsettled;
+    std::vector<ItemId> missed;  ///< The items whose content is no longer at their place, sorted.
 
     void take_arrived(const Suspects& suspects, const CatalogueStore& store);
   };
@@ -65,7 +69,8 @@ class MoveTracker {
   [[nodiscard]] bool has_departed(const ItemTrace& place) const;
   [[nodiscard]] bool is_newer(const StoredEntry& copy, const StoredEntry& original) const;
   void match_departed(const ItemTrace& trace, const CatalogueStore& store, Match& best) const;
-  void match_gone(const ItemTrace& trace, const CatalogueStore& store, Match& best);
+  void match_gone(const ItemTrace& trace, bool place_suffices, const CatalogueStore& store,
+                  Match& best);
   [[nodiscard]] Slot find_copy(Slot original, const TraceIndex& copies,
                                const CatalogueStore& store) const;
   void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
@@ -78,6 +83,7 @@ class MoveTracker {
   std::optional<TraceIndex> gone_;  ///< Built when it is first needed.
   std::map<ItemId, NewItem> run_by_new_item_;
   FolderCopies folder_copies_;
+  std::string salt_;
 };
 
 }  // namespace hearth::home

@@ -15,6 +15,8 @@ struct RankedTexts {
 
 /// Whether `word` fits a word of `text` in one of the forgiving ways.
 [[nodiscard]] bool resembles(std::string_view word, std::string_view text);
+/// Whether `word` is `text`, or its first words, with at most one typo. Both are folded.
+[[nodiscard]] bool is_within_one_typo(std::string_view word, std::string_view text);
 
 /// SearchRank judges how well the words of a query fit an item. Spaces in the item's texts may be
 /// left out of a word, and a word of four letters or more may have one typo.

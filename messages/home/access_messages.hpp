@@ -28,6 +28,21 @@ enum class GrantKind : std::uint8_t {
 
 inline constexpr std::size_t person_folders_max = 64;
 inline constexpr std::size_t shown_grants_max = 2000;
+inline constexpr std::size_t link_contents_max = 32;
+
+/// ContentMark recognises the content of a file. A value of zero is unknown, and matches nothing.
+struct ContentMark {
+  std::uint64_t fingerprint = 0;
+  std::uint32_t sound = 0;  ///< Retagging keeps it.
+  friend auto operator<=>(const ContentMark&, const ContentMark&) = default;
+};
+
+/// GivenFolders is how much of a library somebody was given. The default value is nothing.
+template <class Id>
+struct GivenFolders {
+  bool is_everything = false;
+  std::vector<Id> some = {};
+};
 
 /// Grant is the permission of somebody without a device key to use a home. Times are Unix time.
 struct Grant {
@@ -44,9 +59,13 @@ struct Grant {
   std::string secret = {};           ///< Only in answers. It is derived, and never stored.
   bool is_lan_only = false;          ///< It holds only at the home's address in its own network.
   std::string person = {};           ///< The name of the person whose it is. Empty: the account's.
-  std::vector<ItemId> folders = {};  ///< Of a person: the folders that they see. Empty: all.
+  std::vector<ItemId> folders = {};  ///< Of a person, as stored. Read it with `folders_given`.
   /// The login that created it, after the logins from which that one descends.
   std::vector<GrantId> creators = {};
+  /// Of a link, and never in answers: some of the files of its item. It needs one of them.
+  std::vector<ContentMark> contents = {};
+  /// Only in answers: the link's item, or those of the person's folders, that are gone.
+  std::vector<ItemId> lost = {};
   friend bool operator==(const Grant&, const Grant&) = default;
 };
 

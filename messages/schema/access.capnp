@@ -17,6 +17,11 @@ enum GrantKind {
   screen @6;
 }
 
+struct ContentMark {
+  fingerprint @0 :UInt64;
+  sound @1 :UInt32;
+}
+
 struct Grant {
   id @0 :Data $Codec.idOrEmpty("home::GrantId");
   kind @1 :GrantKind;
@@ -33,6 +38,8 @@ struct Grant {
   person @12 :Text $Codec.max("limits::name_bytes_max");
   folders @13 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max");
   creators @14 :List(Data) $Codec.id("home::GrantId") $Codec.max("home::shown_grants_max");
+  contents @15 :List(ContentMark) $Codec.max("home::link_contents_max") $Codec.omitEmpty;
+  lost @16 :List(Data) $Codec.id("ItemId") $Codec.max("home::person_folders_max") $Codec.omitEmpty;
 }
 
 enum AccessAction {

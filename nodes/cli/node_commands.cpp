@@ -8,6 +8,7 @@
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/json_text.hpp"
+#include "nodes/home/backup/restore.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
@@ -34,6 +35,10 @@ Result<seal::Identity> make(const std::filesystem::path& folder, const std::stri
     return init_node_folder(folder, role);
   }
   auto identity = role == "home" ? begin_home_anew(folder) : Error{ErrorCode::already_exists, ""};
+  // Its shares are in the account, and must not come to name other folders.
+  if (const auto salted = identity ? backup::draw_id_salt(folder) : Result<void>(); !salted) {
+    return salted.error();
+  }
   return !identity && identity.error().code == ErrorCode::already_exists
              ? Error{ErrorCode::already_exists, fmt::format("{} has keys already", folder.string())}
              : std::move(identity);

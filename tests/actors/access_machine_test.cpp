@@ -87,14 +87,20 @@ class Access : public ::testing::Test {
   const AccessCaller guest{
       .account = AccountId{{6}}, .device = NodeId{{7}}, .rights = {UserKind::guest}};
   std::map<NodeId, Standing> standings;
-  AccessContext context{Instant{1h}, test::noon,
+  AccessContext context{Instant{1h},
+                        test::noon,
                         [this](const Grant& grant) { return standings[grant.device]; },
                         [](const ItemId& id) {
                           Item item;
                           item.id = id;
                           item.title = "x" + std::string(254, 'y') + "é";
                           return Result<Item>(item);
-                        }};
+                        },
+                        false,
+                        [](const Grant&) {
+                          return std::vector<ContentMark>{{1, 2}};
+                        },
+                        [](const Grant&) { return std::vector<ItemId>(); }};
   test::Disk disk;
   AccessMachine machine{self};
   unsigned nonces = 0;
@@ -113,6 +119,29 @@ TEST_F(Access, AnInvitationAdmitsOneBrowserWithinTenMinutes) {
   EXPECT_EQ(code_of(ask(showing(first, AccessAction::redeem))), ErrorCode::login_needed);
   pass(1ms);
   EXPECT_EQ(code_of(ask(showing(second, AccessAction::redeem))), ErrorCode::login_needed);
+}
+
+TEST_F(Access, ALinkOfAnEarlierVersionGetsItsContentsOnce) {
+  GrantLog earlier(AccessMachine::stream);
+  disk.write(earlier.record({{{.id = GrantId{{1}}, .kind = GrantKind::link}}, {}}));
+  for (const auto changes : {1U, 0U}) {
+    restart();
+    AccessMachine::Appends appends;
+    machine.note_contents(context, appends);
+    EXPECT_EQ(appends.size(), changes);
+    write(appends);
+  }
+  EXPECT_EQ(machine.holding(GrantId{{1}}, context).value().contents.size(), 1U);
+}
+
+TEST(SimilarPerson, IsAtMostOneTypoAwayAndNeverAnotherNumber) {
+  const std::vector<Grant> persons{{.name = "Ben"}, {.name = "Kid 1"}, {.name = "A"}};
+  for (const auto* typed : {"Benn", "Bne", "Beń", "be", "Bem"}) {
+    EXPECT_EQ(similar_person(typed, persons).value_or(Grant{}).name, "Ben") << typed;
+  }
+  for (const auto* typed : {"Bernd", "Cleo", "Kid 2", "B"}) {
+    EXPECT_FALSE(similar_person(typed, persons)) << typed;
+  }
 }
 
 TEST_F(Access, AnAppPasswordWhoseUserNameIsTakenGetsAnother) {
@@ -425,8 +454,11 @@ TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
   auto with_person = record;
   with_person.put.push_back(
       {.id = GrantId{{9}}, .person = "Ben", .folders = {ItemId{{4}}}, .creators = {GrantId{{8}}}});
-  ASSERT_EQ(to_hex(encode(with_person)), to_hex(golden("access_changed.2.bin")));
   EXPECT_EQ(decode<AccessChanged>(golden("access_changed.2.bin")).value(), with_person);
+  auto with_contents = with_person;
+  with_contents.put.front().contents = {{10, 11}};
+  ASSERT_EQ(to_hex(encode(with_contents)), to_hex(golden("access_changed.3.bin")));
+  EXPECT_EQ(decode<AccessChanged>(golden("access_changed.3.bin")).value(), with_contents);
 }
 
 }  // namespace

@@ -168,20 +168,20 @@ TEST_F(GuestAccountsTest, ForgetsAnAccountWhoseSharesAreRevoked) {
 
 TEST_F(GuestAccountsTest, ShowsNothingToAnUnconfirmedAccount) {
   EXPECT_TRUE(guests.review(guest, shares, false, start));
-  EXPECT_THAT(guests.folders_of(guest, std::nullopt), IsEmpty());
+  EXPECT_THAT(guests.folders_of(guest, std::nullopt).some, IsEmpty());
 }
 
 TEST_F(GuestAccountsTest, ShowsNothingOnceTheGraceHasPassedSinceTheLastAnswer) {
   guests.heard(guest, start + 1min);
   EXPECT_FALSE(guests.review(guest, shares, true, start + 61min - 1ms));
   EXPECT_TRUE(guests.review(guest, shares, true, start + 61min));
-  EXPECT_THAT(guests.folders_of(guest, std::nullopt), IsEmpty());
+  EXPECT_THAT(guests.folders_of(guest, std::nullopt).some, IsEmpty());
 }
 
 TEST_F(GuestAccountsTest, HidesAnExpiredShareBeforeTheNextReview) {
   share_with(guest, 1000);
-  EXPECT_THAT(guests.folders_of(guest, WallTime{999ms}), ElementsAre(folder));
-  EXPECT_THAT(guests.folders_of(guest, WallTime{1000ms}), IsEmpty());
+  EXPECT_THAT(guests.folders_of(guest, WallTime{999ms}).some, ElementsAre(folder));
+  EXPECT_THAT(guests.folders_of(guest, WallTime{1000ms}).some, IsEmpty());
 }
 
 TEST_F(GuestAccountsTest, AsksAboutANewAccountAtOnceAndThenPeriodically) {

@@ -78,7 +78,7 @@ TEST_F(FolderIdsTest, AScopeIsOfFoldersThatAreThere) {
   const auto gone = ids.id_of(id_of("Gone"));
   EXPECT_EQ(ids.scope_of({rock, gone}), LibraryScope({{music, "Rock"}}));
   EXPECT_EQ(ids.scope_of({gone}), LibraryScope{});
-  EXPECT_EQ(ids.scope_of({rock, FolderId{}}), LibraryScope::all());
+  EXPECT_EQ(ids.scope_of({FolderId{}}), LibraryScope{});
   FolderIds later{seal::folder_key(secret_of(1))};
   later.restore(catalogue.machine);
   EXPECT_EQ(later.scope_of({rock}), LibraryScope({{music, "Rock"}}));

@@ -48,6 +48,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     player_test.py  # With player_rules.py as its library, and ../data/player_rules.json.
     fair_shares_test.py lan_test.py vpn_test.py computer_test.py
     backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
+    lost_access_test.py
     fleet_test.py  # With paired_household.py.
     conversion_test.py cue_test.py  # With the sites of content_test.py.
     small_objects_test.py stream_leak_test.py

@@ -104,8 +104,8 @@ void add_link_commands(CLI::App& app, Invocation& invocation) {
       ->required();
   create->add_option("--expires", links.flags().expires, "How long it works, such as 12h, 7d or 2w")
       ->capture_default_str();
-  links.add_ls_and_revoke("List the links that work", "End a link and whatever plays through it",
-                          "Its id, title or URL");
+  links.add_ls_and_revoke("List the links, and say which have lost their item",
+                          "End a link and whatever plays through it", "Its id, title or URL");
 }
 
 void add_app_password_commands(CLI::App& app, Invocation& invocation) {

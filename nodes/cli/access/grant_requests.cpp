@@ -10,6 +10,7 @@
 #include "nodes/common/support/typed_duration.hpp"
 
 #include <algorithm>
+#include <filesystem>
 #include <fmt/format.h>
 #include <iterator>
 #include <optional>
@@ -31,33 +32,78 @@ std::string grants_path(const GrantCall& call, const std::string& home) {
   return fmt::format("/homes/{}/{}", percent_encoded(home), call.noun.path);
 }
 
-/// Returns null for a person who is new.
-Result<Json> find_person(const GrantCall& call, const std::string& home, const std::string& name) {
-  const auto listed = call.api.get("/homes/" + home + "/persons");
+/// What the home knows of a typed name.
+struct PersonLookup {
+  bool is_known = false;
+  std::string similar;  ///< The name that may have been meant, if any.
+
+  [[nodiscard]] std::string offer() const {
+    return similar.empty() ? "" : fmt::format(" (did you mean \"{}\"?)", printable(similar));
+  }
+};
+
+Result<PersonLookup> find_person(const GrantCall& call, const std::string& home,
+                                 const std::string& name) {
+  const auto listed = call.api.get("/homes/" + home + "/persons?like=" + percent_encoded(name));
   if (!listed) {
     return listed.error();
   }
   const auto found = match_by_name(list_at(listed.value(), "persons").get<std::vector<Json>>(),
                                    name, [](const Json& each) { return text_at(each, "name"); });
-  return found.empty() ? Json() : found.front();
+  return PersonLookup{!found.empty(), text_at(listed.value(), "similar")};
 }
 
-/// A mistyped name makes a new person without the limits of the one who was meant, so say it.
+/// A script is never asked a question.
+bool can_ask_user(const GrantCall& call) {
+  return !call.options.json && ::isatty(STDIN_FILENO) == 1;
+}
+
+Result<void> confirm_new_person(const std::string& name, const PersonLookup& lookup) {
+  if (agrees(fmt::format("There is no person \"{}\"{}.\nAdd a new person who sees the whole "
+                         "library? [y/N] ",
+                         printable(name), lookup.offer()))) {
+    return {};
+  }
+  return Error{ErrorCode::not_found, "nobody was added: see `hearth person ls`"};
+}
+
+/// Tells a script's user what the person sees whom it has added.
+void mention_new_person(const GrantCall& call, const std::string& home, const std::string& name,
+                        const PersonLookup& lookup) {
+  const auto listed = call.api.get("/homes/" + home + "/persons");
+  const auto persons = listed ? list_at(listed.value(), "persons") : Json::array();
+  const bool is_limited = std::any_of(persons.begin(), persons.end(), [&](const Json& each) {
+    return text_at(each, "name") == name && !list_at(each, "folders").empty();
+  });
+  fmt::print(stderr, "{} is a new person{} and sees {}. See `hearth person limit --help`.\n",
+             printable(name), lookup.offer(),
+             is_limited ? "only the folders of " + printable(lookup.similar) : "the whole library");
+}
+
+/// A mistyped name would make a new person, so a user at a terminal confirms it first.
 Result<Json> post_for_person(const GrantCall& call, const std::string& home, const char* tail,
                              Json body) {
-  const auto& person = call.flags.person;
-  const auto known = person ? find_person(call, home, *person) : Json::object();
-  if (!known) {
-    return known.error();
+  if (!call.flags.person) {
+    return call.api.send("POST", grants_path(call, home) + tail, body);
   }
-  if (person) {
-    body["person"] = *person;
+  const auto& name = *call.flags.person;
+  auto lookup = find_person(call, home, name);
+  if (!lookup) {
+    return lookup.error();
   }
+  if (!lookup.value().is_known && check_new_name(trimmed_name(name)) && can_ask_user(call)) {
+    const auto agreed = confirm_new_person(name, lookup.value());
+    if (auto added = agreed ? call.api.send("POST", "/homes/" + home + "/persons", {{"name", name}})
+                            : agreed.error();
+        !added) {
+      return added;
+    }
+    lookup.value().is_known = true;
+  }
+  body["person"] = name;
   auto created = call.api.send("POST", grants_path(call, home) + tail, body);
-  if (created && known.value().is_null()) {
-    fmt::print(stderr,
-               "{} is a new person and sees the whole library. See `hearth person limit --help`.\n",
-               printable(text_at(created.value(), "person")));
+  if (created && !lookup.value().is_known) {
+    mention_new_person(call, home, text_at(created.value(), "person"), lookup.value());
   }
   return created;
 }
@@ -143,50 +189,56 @@ Json with_folder_paths(const GrantCall& call, const std::string& home, Json pers
   return person;
 }
 
-/// A path on the home's computer ends with the path in the library.
-Result<LocatedItem> find_folder(const GrantCall& call, const std::string& home, std::string typed) {
-  const auto listed = call.api.get("/homes");
-  if (!listed) {
-    return listed.error();
+/// Only the home knows where its media folders are, so it translates a path on its disk.
+Result<std::string> path_in_library(const ApiClient& api, const std::string& home,
+                                    const std::string& typed) {
+  if (!typed.starts_with('/') || typed.find_first_not_of('/') == std::string::npos) {
+    return typed;
   }
-  const auto locate = [&] {
-    return locate_folder(call.api, list_at(listed.value(), "homes"), home + ':' + typed);
+  const auto ask = [&](const std::filesystem::path& path) {
+    return api.get("/homes/" + home + "/folder?path=" + percent_encoded(path.string()));
   };
-  auto as_typed = locate();
-  while (!as_typed && typed.starts_with('/') && typed.find('/', 1) < typed.size() - 1) {
-    typed.erase(0, typed.find('/', 1));
-    if (auto found = locate()) {
-      return found;
-    }
+  auto found = ask(std::filesystem::path(typed).lexically_normal());
+  std::error_code failure;
+  if (const auto real = std::filesystem::canonical(typed, failure);
+      !found && found.error().code == ErrorCode::folder_unknown && !failure) {
+    found = ask(real);
   }
-  return as_typed;
+  if (!found && found.error().code == ErrorCode::folder_unknown) {
+    return Error{ErrorCode::item_unknown,
+                 fmt::format("the home has no folder \"{}\": a path on disk must lie in one of its "
+                             "media folders, and `hearth library ls -r` prints the others",
+                             typed)};
+  }
+  return found ? Result<std::string>(text_at(found.value(), "path")) : found.error();
 }
 
 Result<Json> set_person(const GrantCall& call, bool is_new) {
   const auto name = typed_words(call);
   const auto home = choose_home(call.api, call.options.home);
-  const auto known = home ? find_person(call, home.value(), name) : home.error();
-  if (!known) {
-    return known.error();
+  const auto lookup = home ? find_person(call, home.value(), name) : home.error();
+  if (!lookup) {
+    return lookup.error();
   }
-  if (known.value().is_null() != is_new) {
+  if (lookup.value().is_known == is_new) {
     return is_new ? Error{ErrorCode::name_taken,
                           fmt::format(
                               "there is a person \"{}\" already: see `hearth person limit --help`",
                               name)}
                   : Error{ErrorCode::not_found,
-                          fmt::format("there is no person \"{}\": see `hearth person ls`", name)};
+                          fmt::format("there is no person \"{}\"{}: see `hearth person ls`", name,
+                                      lookup.value().offer())};
   }
-  auto folders = Json::array();
-  for (const auto& typed : call.flags.folders) {
-    const auto found = find_folder(call, home.value(), typed);
-    if (!found) {
-      return found.error();
+  if (is_new && call.flags.folders.empty() && !lookup.value().similar.empty() &&
+      can_ask_user(call)) {
+    if (const auto agreed = confirm_new_person(name, lookup.value()); !agreed) {
+      return agreed.error();
     }
-    folders.push_back(found.value().item);
   }
-  auto person = call.api.send("POST", grants_path(call, home.value()),
-                              {{"name", name}, {"folders", folders}});
+  const auto folders = folder_ids(call.api, home.value(), call.flags.folders);
+  auto person = folders ? call.api.send("POST", grants_path(call, home.value()),
+                                        {{"name", name}, {"folders", folders.value()}})
+                        : folders;
   return person ? with_folder_paths(call, home.value(), std::move(person.value())) : person;
 }
 
@@ -219,10 +271,9 @@ Result<Json> revoke(const GrantCall& call, Json grant) {
                                : Json::array();
       !created.empty()) {
     with_created =
-        with_created ||
-        (!call.options.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1 &&
-         agrees(fmt::format("This {} has created:\n{}End these too? [y/N] ", call.noun.word,
-                            created_lines(created))));
+        with_created || (can_ask_user(call) && ::isatty(STDERR_FILENO) == 1 &&
+                         agrees(fmt::format("This {} has created:\n{}End these too? [y/N] ",
+                                            call.noun.word, created_lines(created))));
     grant[with_created ? "ended" : "created"] = created;
   }
   const auto path = grants_path(call, home) + '/' + percent_encoded(id);
@@ -235,6 +286,23 @@ Result<Json> revoke(const GrantCall& call, Json grant) {
 }
 
 }  // namespace
+
+Result<Json> folder_ids(const ApiClient& api, const std::string& home,
+                        const std::vector<std::string>& typed) {
+  const auto listed = api.get("/homes");
+  auto ids = Json::array();
+  for (const auto& each : typed) {
+    const auto path = listed ? path_in_library(api, home, each) : listed.error();
+    const auto found =
+        path ? locate_folder(api, list_at(listed.value(), "homes"), home + ':' + path.value())
+             : path.error();
+    if (!found) {
+      return found.error();
+    }
+    ids.push_back(found.value().item);
+  }
+  return ids;
+}
 
 Result<Json> add_person(const GrantCall& call) {
   return set_person(call, true);

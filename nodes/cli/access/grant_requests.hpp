@@ -46,6 +46,10 @@ struct GrantCall {
 [[nodiscard]] Result<Json> invite_browser(const GrantCall& call);
 [[nodiscard]] Result<Json> approve_code(const GrantCall& call);
 
+/// The item ids of folders that are typed as ids, paths in the library or paths on the home's disk.
+[[nodiscard]] Result<Json> folder_ids(const ApiClient& api, const std::string& home,
+                                      const std::vector<std::string>& typed);
+
 // These return persons with the `folderPaths` of their folders.
 [[nodiscard]] Result<Json> add_person(const GrantCall& call);
 [[nodiscard]] Result<Json> limit_person(const GrantCall& call);

@@ -77,8 +77,10 @@ std::string list_text(const GrantNoun& noun, const Json& grants) {
   std::string text;
   for (const auto& grant : grants) {
     if (grant.contains("url")) {
-      text += fmt::format("{}  expires {:<20}  {}\n  {}\n", shown_at(grant, "id"),
-                          time_at(grant, "expiresAt"), label_of(grant), shown_at(grant, "url"));
+      text += fmt::format("{}  expires {:<20}  {}{}\n  {}\n", shown_at(grant, "id"),
+                          time_at(grant, "expiresAt"), label_of(grant),
+                          flag_at(grant, "lost") ? " (shows nothing: its item is gone)" : "",
+                          shown_at(grant, "url"));
     } else {
       text += fmt::format("{}  last used {:<20}  {}{}\n", shown_at(grant, "id"),
                           time_at(grant, "lastUsedAt"), label_of(grant), user_note(grant));
@@ -104,6 +106,11 @@ std::string person_text(const GrantNoun& /*noun*/, const Json& person) {
   std::string folders;
   for (const auto& path : list_at(person, "folderPaths")) {
     folders += (folders.empty() ? "" : ", ") + printable(path.get<std::string>());
+  }
+  if (const auto lost = list_at(person, "lostFolders").size();
+      lost != 0 && lost == list_at(person, "folders").size()) {
+    return fmt::format("{} sees nothing, because each folder that they were given is gone.\n",
+                       label_of(person));
   }
   return fmt::format("{} sees {}.\n", label_of(person),
                      folders.empty() ? "the whole library" : "only " + folders);

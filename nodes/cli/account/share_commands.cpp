@@ -206,7 +206,12 @@ Result<void> list_shares(const AccountFlags& flags) {
     static_cast<void>(write_folder_names(data, names));  // It is only a cache.
   }
   for (auto& each : given) {
-    each.folder = names.at({each.share.granted.home, each.share.granted.folder});
+    const auto& granted = each.share.granted;
+    each.folder = names.at({granted.home, granted.folder});
+    each.is_lost = !granted.folder.is_zero() && each.folder.empty() &&
+                   std::ranges::any_of(homes, [&granted](const client::HomeView& home) {
+                     return home.home == granted.home && home.online;
+                   });
   }
   fmt::print("{}", flags.json ? to_json(given, homes, now_ms(), names) + "\n"
                               : to_table(given, homes, now_ms(), names));

@@ -6,6 +6,11 @@
 #include "nodes/home/backup/disk_guard.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/home_files.hpp"
+#include "nodes/home/backup/lost_access.hpp"
+#include "nodes/home/roles/home_folder.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace hearth::cli::doctor {
 
@@ -33,6 +38,17 @@ std::vector<Finding> examine_home_data(const std::string& data) {
   }
   if (const auto damage = backup::find_damage(folder)) {
     findings.push_back({"data", {Status::broken, damage->cause, damage->remedy}});
+  } else if (const auto lost = backup::lost_access(folder); lost && !lost.value().empty()) {
+    findings.push_back({"access",
+                        {Status::warning, fmt::format("{}", fmt::join(lost.value(), "; ")),
+                         backup::lost_access_remedy}});
+  }
+  if (is_first_run(folder)) {
+    findings.push_back({"setup",
+                        {Status::warning,
+                         "the first run was never finished, so each start prints a setup link that "
+                         "has all the owner's rights",
+                         "open that link, or run `hearth open`, and finish the setup"}});
   }
   return findings;
 }

@@ -154,6 +154,7 @@ std::string to_json(const GivenShare& given, std::int64_t now_ms) {
                       {"homeName", json_text(given.home)},
                       {"whole", json_bool(granted.folder.is_zero())},
                       {"folder", json_text_or_null(given.folder)},
+                      {"lost", json_bool(given.is_lost)},
                       {"expires", expiry_json(granted)},
                       {"ended", json_bool(is_over(granted, now_ms))}});
 }

@@ -31,9 +31,10 @@ struct SharePlace {
 /// One that this account grants.
 struct GivenShare {
   directory::Share share;
-  std::string home;     ///< Its name.
-  std::string grantee;  ///< Name of the account, as a directory says; empty: not known now.
-  std::string folder;   ///< Empty: not known now, or the whole library.
+  std::string home;      ///< Its name.
+  std::string grantee;   ///< Name of the account, as a directory says; empty: not known now.
+  std::string folder;    ///< Empty: not known now, or the whole library.
+  bool is_lost = false;  ///< Its home is online, and lacks the folder.
 };
 
 /// `now_ms` is Unix time.

@@ -28,6 +28,7 @@ struct AccountCall {
   const http::PathValues& values;
   const AccountPort& port;
   WallTime now;
+  const LostFolderCheck& has_lost_folder;  ///< Empty where no home can be asked.
 };
 
 struct AccountRoute {

@@ -79,7 +79,8 @@ Json share_json(const directory::Share& share, const std::string& grantee) {
   const auto& granted = share.granted;
   Json json{{"number", share.number},
             {"account", other_account_json(granted.grantee, grantee)},
-            {"home", to_text(granted.home)}};
+            {"home", to_text(granted.home)},
+            {"everything", granted.folder.is_zero()}};
   if (!granted.folder.is_zero()) {
     json["folder"] = to_text(granted.folder);
   }

@@ -5,8 +5,12 @@
 #include "messages/base/result.hpp"
 
 #include <functional>
+#include <future>
 
 namespace hearth::gateway {
+
+/// Asks the share's home, from any thread. The result is true if the home lacks the shared folder.
+using LostFolderCheck = std::function<std::future<bool>(const directory::ShareGranted&)>;
 
 /// How the API reaches the directories. A gateway may look at its account; what changes it is
 /// signed by the device of the person, if there is one on the same machine.

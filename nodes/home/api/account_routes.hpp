@@ -16,6 +16,7 @@ struct AccountContext {
   AccountThread& thread;
   const AccountPort& port;
   std::function<WallTime()> now;
+  LostFolderCheck has_lost_folder = {};
 };
 
 void add_account_routes(http::Router& router, const AccountContext& context);

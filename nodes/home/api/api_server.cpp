@@ -67,7 +67,8 @@ class ApiServer::Impl {
     const ApiContext context{library_, capabilities_, wall_now, {}, options_.lan_url};
     add_api_routes(router_, context);
     if (options_.account) {
-      add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now});
+      add_account_routes(router_, {account_.emplace(loop_), *options_.account, wall_now,
+                                   [this](const auto& share) { return has_lost_folder(share); }});
     }
     add_grant_routes(router_, context);
     add_media_routes(router_, loop_, context);
@@ -129,6 +130,18 @@ class ApiServer::Impl {
   }
 
  private:
+  std::future<bool> has_lost_folder(const directory::ShareGranted& share) {
+    const auto lost = std::make_shared<std::promise<bool>>();
+    auto answer = lost->get_future();
+    loop_.post([this, share, lost] {
+      library_.find_folder(
+          share.home, {{}, share.folder}, [lost](const Result<home::FolderFound>& found) {
+            lost->set_value(!found && found.error().code == ErrorCode::folder_unknown);
+          });
+    });
+    return answer;
+  }
+
   void handle(const http::ExchangePtr& exchange, const Access& access) {
     if (front_.handle_link_or_app(exchange)) {
       return;

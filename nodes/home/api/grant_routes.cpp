@@ -3,7 +3,6 @@
 #include "actors/access/credentials.hpp"
 #include "actors/access/grant_rules.hpp"
 #include "messages/base/names.hpp"
-#include "messages/base/text.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/home/api/item_json.hpp"
@@ -139,20 +138,19 @@ Result<void> read_name(const http::Request& request, home::ManageAccess& questio
   return named ? read_person(body.value(), "person", question) : named;
 }
 
-/// The route takes any body that does not speak of a person.
 Result<void> read_invitation(const http::Request& request, home::ManageAccess& question) {
   const auto body = json_body(request, {{"lan", JsonMember::Type::flag}, {"person"}});
   if (!body) {
-    return ascii_lower(request.body).find("person") == std::string::npos ? Result<void>()
-                                                                         : body.error();
+    return body.error();
   }
   question.in_lan = body.value().value("lan", false);
   return read_person(body.value(), "person", question);
 }
 
 Result<void> read_limits(const http::Request& request, home::ManageAccess& question) {
-  const auto body = json_body(
-      request, {{"name", JsonMember::Type::text, true}, {"folders", JsonMember::Type::texts}});
+  const auto body = json_body(request, {{"name", JsonMember::Type::text, true},
+                                        {"folders", JsonMember::Type::texts},
+                                        {"everything", JsonMember::Type::flag}});
   if (!body) {
     return body.error();
   }
@@ -162,6 +160,9 @@ Result<void> read_limits(const http::Request& request, home::ManageAccess& quest
       return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
     }
     question.folders.push_back(folder.value());
+  }
+  if (body.value().value("everything", question.folders.empty()) != question.folders.empty()) {
+    return Error{ErrorCode::value_invalid, "give either some folders, or everything as true"};
   }
   return read_person(body.value(), "name", question);
 }
@@ -217,6 +218,7 @@ struct GrantWriter {
   MediaUrls urls;  ///< Its origin is the home's public URL, or else `lan_url`, if there is one.
   home::GrantId current;
   std::string lan_url;
+  std::string like;  ///< A name, for which a list of persons offers a similar one.
 
   [[nodiscard]] const std::string& origin_for(const home::Grant& grant) const {
     return grant.is_lan_only && !lan_url.empty() ? lan_url : urls.origin;
@@ -235,6 +237,9 @@ struct GrantWriter {
     }
     json["item"] = to_text(link.item);
     json["title"] = link.name;
+    if (!link.lost.empty()) {
+      json["lost"] = true;
+    }
     return json;
   }
 
@@ -247,7 +252,12 @@ struct GrantWriter {
     } else if (grant.kind == GrantKind::login) {
       json.update({{"name", grant.name}, {"isCurrent", grant.id == current}});
     } else if (grant.kind == GrantKind::person) {
-      json.update({{"name", grant.name}, {"folders", ids_json(grant.folders)}});
+      json.update({{"name", grant.name},
+                   {"everything", home::folders_given(grant).is_everything},
+                   {"folders", ids_json(grant.folders)}});
+      if (!grant.lost.empty()) {
+        json["lostFolders"] = ids_json(grant.lost);
+      }
     } else {
       json.update({{"name", grant.name}, {"user", home::user_of(grant.id)}});
     }
@@ -279,7 +289,13 @@ struct GrantWriter {
       grants.push_back(grant_json(grant));
     }
     const auto* name = route.kind == GrantKind::app_password ? "appPasswords" : route.path;
-    return {{name, std::move(grants)}};
+    Json json{{name, std::move(grants)}};
+    if (const auto similar = route.kind == GrantKind::person && !like.empty()
+                                 ? home::similar_person(like, shown.grants)
+                                 : std::nullopt) {
+      json["similar"] = similar->name;
+    }
+    return json;
   }
 
   http::Response response_to(const home::AccessShown& shown) {
@@ -339,7 +355,9 @@ void add_grant_routes(http::Router& router, const ApiContext& context,
       }
       // The caller knows best under which name its network reaches the home.
       lan_url = request.is_lan && !lan_url.empty() ? origin_of(request) : lan_url;
-      GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url};
+      const auto query = http::Query::parse(request.query);
+      GrantWriter writer{route, urls_for(context, request, home.value()), current, lan_url,
+                         query ? query->find("like").value_or("") : ""};
       context.library.manage(
           home.value(), question.value(),
           [exchange, writer](const Result<home::AccessShown>& shown) mutable {

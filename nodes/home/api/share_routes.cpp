@@ -6,7 +6,9 @@
 
 #include <array>
 #include <charconv>
+#include <chrono>
 #include <map>
+#include <set>
 
 namespace hearth::gateway {
 
@@ -30,6 +32,29 @@ std::map<AccountId, std::string> grantees_of(const AccountCall& call,
   return names;
 }
 
+/// The numbers of the shares whose home says that their folder is gone. A slow home says nothing.
+std::set<std::uint64_t> lost_shares(const AccountCall& call,
+                                    const std::vector<directory::Share>& shares) {
+  std::map<std::uint64_t, std::future<bool>> asked;
+  for (const auto& share : shares) {
+    if (call.has_lost_folder && !share.granted.folder.is_zero()) {
+      asked.emplace(share.number, call.has_lost_folder(share.granted));
+    }
+  }
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(2);
+  std::set<std::uint64_t> lost;
+  for (auto& [number, answer] : asked) {
+    try {
+      if (answer.wait_until(deadline) == std::future_status::ready && answer.get()) {
+        lost.insert(number);
+      }
+    } catch (const std::future_error&) {
+      break;  // The gateway is stopping, and has dropped the question.
+    }
+  }
+  return lost;
+}
+
 http::Response list_shares(const AccountCall& call) {
   const auto page = page_arguments(call.request);
   const auto account = page ? look<client::DevicesListed>(call, client::ListDevices{})
@@ -39,9 +64,16 @@ http::Response list_shares(const AccountCall& call) {
   }
   const auto& shares = account.value().shares;  // in the order of their numbers
   auto names = grantees_of(call, shares);
+  const auto lost = lost_shares(call, shares);
+  const auto show = [&](const directory::Share& share) {
+    auto json = share_json(share, names[share.granted.grantee]);
+    if (lost.contains(share.number)) {
+      json["lost"] = true;
+    }
+    return json;
+  };
   return page_of(
-      "shares", shares, page.value(), [](const auto& share) { return key_of(share.number); },
-      [&names](const auto& share) { return share_json(share, names[share.granted.grantee]); });
+      "shares", shares, page.value(), [](const auto& share) { return key_of(share.number); }, show);
 }
 
 /// When the share that the body wants shall end, in Unix time; 0: never.

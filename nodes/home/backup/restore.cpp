@@ -1,7 +1,10 @@
 #include "nodes/home/backup/restore.hpp"
 
 #include "actors/access/grant_log.hpp"
+#include "actors/access/grant_rules.hpp"
+#include "actors/home/id_salt.hpp"
 #include "actors/home/unconfirmed_accounts.hpp"
+#include "messages/seal/random.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
@@ -9,6 +12,7 @@
 #include "nodes/common/support/time_text.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
+#include "nodes/home/backup/lost_access.hpp"
 #include "nodes/home/backup/replacement.hpp"
 #include "nodes/home/backup/restore_plan.hpp"
 #include "storage/key_codec.hpp"
@@ -16,6 +20,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 #include <sys/stat.h>
 #include <system_error>
 #include <unistd.h>
@@ -125,6 +130,9 @@ class Restoration {
     const auto staged = begin_replacement(wish_.data);
     auto done = staged ? build_log(staged.value(), folder_, plan_.kept, backup_) : staged.error();
     done = done ? guard_access(staged.value()) : done;
+    if (done && !plan_.current.contains(catalogue_stream)) {
+      done = draw_id_salt(staged.value());
+    }
     done = done ? stage_files(staged.value()) : done;
     folder_.log.reset();
     const auto aside = done ? commit_replacement(wish_.data, replaced_) : done.error();
@@ -133,6 +141,7 @@ class Restoration {
       return aside.error();
     }
     renew_mark(wish_.data);
+    tell_lost_access();
     if (!aside.value().empty()) {
       told_.push_back(fmt::format("What was replaced is in {}.", aside.value().string()));
     }
@@ -140,6 +149,23 @@ class Restoration {
   }
 
  private:
+  /// The restore is committed by now, so it cannot fail here.
+  void tell_lost_access() {
+    const auto lost = lost_access(wish_.data);
+    if (!lost) {
+      told_.push_back("Links, shares and persons could not be checked: " + lost.error().detail);
+    } else if (!lost.value().empty()) {
+      told_.emplace_back("The restored library lacks what these were given:");
+      for (const auto& clause : lost.value()) {
+        told_.push_back("  " + clause);
+      }
+      told_.emplace_back(
+          "Share such folders anew. A link to a file or an album works again if the next scan "
+          "finds "
+          "it unchanged. `hearth doctor` names what is still lost then.");
+    }
+  }
+
   /// Sees that nothing revoked comes back with a stream that may lack revocations.
   Result<void> guard_access(const fs::path& staged) {
     const auto opened = HomeLog::open(staged, storage::LogAccess::write);
@@ -171,9 +197,16 @@ class Restoration {
           "ones, or restore into an empty folder with --keep-access.",
           count));
     }
-    if (!plan_.current.contains(access_stream) && !grants.of({}, home::GrantKind::person).empty()) {
+    const auto persons = grants.of({}, home::GrantKind::person);
+    if (!plan_.current.contains(access_stream) && !persons.empty()) {
       told_.emplace_back(
           "Persons and their folders may be as they were earlier: see `hearth person ls`.");
+      for (const auto& person : persons) {
+        told_.push_back(fmt::format("  {} sees {}", person.name,
+                                    home::folders_given(person).is_everything
+                                        ? "the whole library"
+                                        : "the folders of then"));
+      }
     }
     if (done && trusted.value() > 0 && !plan_.current.contains(trust_stream)) {
       done = log.append(home::await_directory_after_restore());
@@ -190,6 +223,7 @@ class Restoration {
     }
     if (plan_.is_move) {
       adapt_to_new_folder(files);
+      guard_renderers(files);
       replaced_.insert(replaced_.end(), {"standalone", "first_run", "token", cli::joined_file,
                                          "invitation", "node_list_followed", backup_folder_file});
     } else {
@@ -226,6 +260,28 @@ class Restoration {
       }
     }
     return {};
+  }
+
+  /// The owner may have taken the renderers away from phones since the backup.
+  void guard_renderers(HomeFiles& files) {
+    const auto file = files.find("screens.json");
+    auto settings = file == files.end() ? nlohmann::json()
+                                        : nlohmann::json::parse(file->second, nullptr, false);
+    if (!settings.contains("phonesUseRenderers") || settings["phonesUseRenderers"] != true) {
+      return;
+    }
+    if (wish_.keeps_access) {
+      told_.emplace_back(
+          "Phones may play on the TVs and speakers of this network, as at the time of the backup. "
+          "`hearth screen phones off` ends that.");
+      return;
+    }
+    settings["phonesUseRenderers"] = false;
+    const auto text = settings.dump() + "\n";
+    file->second.assign(text.begin(), text.end());
+    told_.emplace_back(
+        "Phones may not play on the TVs and speakers of this network until you run `hearth screen "
+        "phones on`.");
   }
 
   void adapt_to_new_folder(HomeFiles& files) {
@@ -305,6 +361,12 @@ Result<std::optional<Backup>> backup_for(const RestoreWish& wish, const FolderSu
 
 }  // namespace
 
+Result<void> draw_id_salt(const fs::path& data) {
+  const auto opened = HomeLog::open(data, storage::LogAccess::write);
+  return opened ? opened.value()->append(home::store_id_salt(seal::random_id<ItemId>()))
+                : opened.error();
+}
+
 Result<Sentences> restore_home(const RestoreWish& wish) {
   const auto& data = wish.data;
   if (const auto fit = check_folder(data); !fit) {
@@ -345,20 +407,27 @@ Result<std::string> salvage_log(const fs::path& data) {
   const auto backup =
       has_catalogue ? std::nullopt : first_good_backup(backups_of(data), folder.home);
   const auto staged = begin_replacement(data);
-  const auto built =
-      staged ? build_log(staged.value(), folder, folder.intact, backup) : staged.error();
+  auto built = staged ? build_log(staged.value(), folder, folder.intact, backup) : staged.error();
+  if (built && !has_catalogue) {
+    built = draw_id_salt(staged.value());
+  }
   folder.log.reset();
   const auto aside = built ? commit_replacement(data, {"log"}) : built.error();
   if (!aside) {
     abandon_replacement(data);
     return aside.error();
   }
+  // The sentence is logged, so it has no titles.
+  const auto lost = lost_access(data);
   return fmt::format(
-      "the log was damaged and has been repaired, with all playlists, favourites and logins{}; "
+      "the log was damaged and has been repaired, with all playlists, favourites and logins{}{}; "
       "check the disk, and remove {} when all is well",
       has_catalogue ? ""
       : backup ? "; the catalogue is that of the backup of " + time_text(backup->header.made_at)
                : "; a scan rebuilds the catalogue",
+      lost && lost.value().empty()
+          ? ""
+          : "; `hearth doctor` names the links, shares and persons that have lost their item",
       aside.value().string());
 }
 

@@ -22,6 +22,10 @@ struct RestoreWish {
 /// `not_readable`, and those of `read_backup` and of writing.
 [[nodiscard]] Result<std::vector<std::string>> restore_home(const RestoreWish& wish);
 
+/// Keeps the stopped home in `data` from giving a folder an id that its catalogue has forgotten.
+/// Errors: those of the log.
+[[nodiscard]] Result<void> draw_id_salt(const std::filesystem::path& data);
+
 /// Replaces the damaged log of a stopped home if that loses nothing but what a scan rebuilds.
 /// Returns a sentence for the owner. Errors: `log_corrupt` if more would be lost, and those of
 /// `DataFolder::open` and of writing.

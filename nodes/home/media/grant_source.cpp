@@ -184,10 +184,10 @@ void GrantSource::ask(const NodeId& home, const home::LibraryQuestion& question,
   }
 }
 
-/// A link sees less than the source below.
+/// The cache below knows no scopes, so only the owner may read it.
 std::optional<home::Item> GrantSource::recall(const NodeId& home, const ItemId& item,
                                               Millis age_max) {
-  const bool may = opens(home) && grant_.kind != home::GrantKind::link;
+  const bool may = opens(home) && home::rights_of(grant_).is_owner() && (!gate_ || gate_(item));
   return may ? below_.recall(home, item, age_max) : std::nullopt;
 }
 

@@ -206,6 +206,10 @@ class Walk {
       const auto* known = look_up(item_id_of(root_, path));
       note_key(known, folder.disk.key);
       folder.is_known = known != nullptr;
+      // Substitute keys are even, and change with a folder's content.
+      folder.is_replaced = (parent != nullptr && parent->is_replaced) ||
+                           (known != nullptr && known->disk.key != folder.disk.key &&
+                            (known->disk.key % 2 == 1 || folder.disk.key % 2 == 1));
       folder.is_unchanged = known != nullptr && known->disk == folder.disk;
       has_content_ = has_content_ || (parent != nullptr && folder.is_unchanged);
     }
@@ -327,6 +331,9 @@ class Walk {
       found_.walked.layout.push_back(stable_hash(path, status.stx_size));
     }
     note_key(file.known, disk.key);
+    if (file.folder->is_replaced && is_rewritten(file, status)) {
+      found_.walked.rewritten.push_back(file.known->id);
+    }
     const auto fatal = context_.ledger.fatal.find(path);
     if (!S_ISREG(status.stx_mode)) {
       problem(path, "special");
@@ -349,6 +356,20 @@ class Walk {
       }
       found_.files.push_back(std::move(file));
     }
+  }
+
+  /// Whether a known file has other content now. It is read only if size and mtime leave a doubt.
+  [[nodiscard]] bool is_rewritten(const FoundFile& file, const Status& status) const {
+    const auto* known = file.known;
+    if (known == nullptr || known->rejected) {
+      return false;
+    }
+    if (known->size != status.stx_size || known->mtime_ns == time_ns(status.stx_mtime)) {
+      return known->size != status.stx_size;
+    }
+    const auto opened = open_media_file(root_, file.path(), file.folder->disk.is_linked);
+    const auto* media = std::get_if<MediaFile>(&opened);
+    return media != nullptr && fingerprint_of(*media) != known->fingerprint;
   }
 
   static bool is_unchanged(const FoundFile& file, const Status& status, const DiskState& disk) {

@@ -1,0 +1,29 @@
+#include "actors/home/id_salt.hpp"
+
+#include "actors/home/home_machine.hpp"
+
+namespace hearth::home {
+
+namespace {
+
+/// The row is in the stream of trust, because the catalogue's rows count only once it has entries.
+constexpr const char* id_salt_key = "id_salt";
+
+}  // namespace
+
+storage::Append store_id_salt(const ItemId& salt) {
+  const auto text = to_text(salt);
+  return {
+      HomeMachine::trust_stream, 0, {}, {{id_salt_key, Bytes(text.begin(), text.end())}}, {}, 0};
+}
+
+Result<std::string> read_id_salt(const storage::LogReader& log) {
+  const auto row = log.row(HomeMachine::trust_stream, id_salt_key);
+  if (!row) {
+    return row.error();
+  }
+  const auto bytes = row.value().value_or(Bytes());
+  return std::string(bytes.begin(), bytes.end());
+}
+
+}  // namespace hearth::home
