@@ -46,6 +46,7 @@ export function LinksPage() {
       key={link.id}
       title={link.title}
       about={facts(
+        link.lost && "Shows nothing, because its item is gone",
         lanOnlyNote(link),
         link.expiresAt ? `Until ${when(link.expiresAt)}` : "Does not expire",
       )}

@@ -3,13 +3,13 @@
 import { mdiEraser, mdiFolderOutline, mdiPlus } from "@mdi/js";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { get, send } from "../api/client";
+import { get, send, withQuery } from "../api/client";
 import { homePath } from "../api/library";
 import type { Person, Persons } from "../api/types";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
 import { can, home, homeId } from "../state/session";
-import { Button, Field, Form, Select } from "../ui/controls";
+import { Button, Check, Field, Form, Select } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
@@ -29,13 +29,28 @@ const nameKey = (name: string) =>
     .toUpperCase()
     .normalize();
 
+/** Whether a new person of this name is meant, and not one with a similar name. */
+async function isMeantAsNew(name: string): Promise<boolean> {
+  const { persons, similar } = await get<Persons>(withQuery(personsPath(), { like: name }));
+  // Adding a name again would replace that person's folders.
+  if (persons.some((other) => nameKey(other.name) === nameKey(name)))
+    throw new Error("There is a person of this name already. Choose another name.");
+  const text = `${similar} is in your family already. ${name} would be another person.`;
+  return !similar || confirm(`Did you mean ${similar}?`, text, `Add ${name}`);
+}
+
 function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: Person) => void }) {
   const [folders, setFolders] = useState(person?.folders ?? []);
+  const [everything, setEverything] = useState(person?.everything ?? true);
+  const choose = (chosen: string[], isEverything = false) => {
+    setFolders(chosen);
+    setEverything(isEverything);
+  };
   const save = async (name: string) => {
-    // Adding a name again would replace that person's folders.
-    if (!person && (await fetchPersons()).some((other) => nameKey(other.name) === nameKey(name)))
-      throw new Error("There is a person of this name already. Choose another name.");
-    onSaved(await send<Person>("POST", personsPath(), { name, folders }));
+    if (!everything && folders.length === 0)
+      throw new Error("Choose at least one folder, or the whole library.");
+    if (!person && !(await isMeantAsNew(name))) return;
+    onSaved(await send<Person>("POST", personsPath(), { name, everything, folders }));
   };
   return (
     <Dialog title={person ? `Folders of ${person.name}` : "New person"}>
@@ -44,11 +59,16 @@ function PersonDialog({ person, onSaved }: { person?: Person; onSaved: (saved: P
         onSubmit={(read) => save(person?.name ?? read("name"))}
       >
         {!person && <Field label="Name" name="name" required maxLength={64} />}
+        <Check
+          label="They see everything"
+          checked={everything}
+          onChange={(isOn) => choose([], isOn)}
+        />
         <FolderChoice
           home={homeId.value}
-          legend="Folders that they see. If you choose none, they see the whole library."
+          legend="Or they see only these folders"
           chosen={folders}
-          onChange={setFolders}
+          onChange={choose}
         />
       </Form>
     </Dialog>
@@ -99,7 +119,7 @@ export function useForWhom(): { person?: string; field?: VNode } {
 }
 
 function PersonEntry({ person, reload }: { person: Person; reload: () => void }) {
-  const { id, name, folders } = person;
+  const { id, name, folders, everything, lostFolders } = person;
   const paths = useLoad(
     () => Promise.all(folders.map((folder) => folderPath(homeId.value, folder))),
     folders.join(),
@@ -122,8 +142,12 @@ function PersonEntry({ person, reload }: { person: Person; reload: () => void })
     tell(`The data of ${name} is erased.`);
   };
   const some = paths.value?.join(", ") ?? "some folders";
+  const limit =
+    lostFolders?.length === folders.length
+      ? "Sees nothing, because each folder that they were given is gone"
+      : `Sees only ${some}`;
   return (
-    <Entry title={name} about={folders.length ? `Sees only ${some}` : "Sees the whole library"}>
+    <Entry title={name} about={everything ? "Sees the whole library" : limit}>
       <Button
         icon={mdiFolderOutline}
         label={`Choose the folders of ${name}`}

@@ -2,7 +2,7 @@
 
 import { get, send, withQuery } from "../api/client";
 import type { Change, Folder, OtherAccount, Share } from "../api/types";
-import { when } from "../lib/format";
+import { facts, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
 import { Avatar } from "../ui/avatar";
@@ -31,7 +31,10 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
     <Entry
       title={what}
       picture={<Avatar name={grantee} path={`/avatars/${account.id}`} />}
-      about={`With ${grantee}, ${expiresAt ? `until ${when(expiresAt)}` : "without an end"}`}
+      about={facts(
+        share.lost && "Shows nothing, because its folder is gone",
+        `With ${grantee}, ${expiresAt ? `until ${when(expiresAt)}` : "without an end"}`,
+      )}
     >
       {household.account.manages && (
         <Button label={`Revoke ${what} for ${grantee}`} onClick={revoke}>
