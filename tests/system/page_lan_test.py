@@ -8,7 +8,7 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, Cluster, free_port, wait_for
-from friends_lan import LAPTOP, LanTest, end
+from friends_lan import LAPTOP, LanTest, end, ip
 from page_test import login_link, run_steps
 from serve_test import Machine
 
@@ -36,6 +36,14 @@ class FirstRunTest(LanTest):
                                 until=r"another computer in this network, open (http://\S+)\n")
         with self.as_device():
             run_steps("remote_first_run", login=started.group(1))
+
+    def test_a_vpn_is_turned_on_in_the_settings(self):
+        ip("link add tailscale0 type veth peer name tailnet", "link set tailscale0 up",
+           "link set tailnet up", "addr add 100.101.102.103/32 dev tailscale0")
+        self.addCleanup(ip, "link del tailscale0")
+        started = self.pc.start("home", "--lan", "auto", "--media", self.pc.folder / "Records",
+                                until=r"Open (http://\S+)\n")
+        run_steps("vpn", login=started.group(1), url="http://100.101.102.103:24378")
 
 
 class VisitedPlaceTest(LanTest):
