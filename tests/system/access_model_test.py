@@ -34,7 +34,7 @@ class AccessModelTest(unittest.TestCase):
                     for _ in range(STEPS):
                         story.append(self.home.step())
                         self.check()
-                except AssertionError as failure:
+                except Exception as failure:
                     failure.add_note("\n".join(["After:", *story]))
                     raise
 

@@ -408,7 +408,7 @@ class Household:
 
     def restore(self):
         if not self.backups:
-            return None
+            return self.back_up()
         file, stored = self.pick(self.backups)
         flags = self.chance.choice([None, None, None, [], ["--keep-access"]])
         self.pc.stop()

@@ -92,16 +92,8 @@ class App(User):
         return f"http://home/rest/{name}?{self.base}&{urllib.parse.urlencode(parameters)}"
 
     def songs(self, name, **parameters):
-        answer = next(
-            (
-                value
-                for value in self.call(self.method(name, **parameters))[
-                    "subsonic-response"
-                ].values()
-                if isinstance(value, dict)
-            ),
-            {},
-        )
+        response = (self.call(self.method(name, **parameters)) or {}).get("subsonic-response", {})
+        answer = next((value for value in response.values() if isinstance(value, dict)), {})
         return [
             {**song, "kind": "audio"} for song in answer.get("song", [answer]) if "size" in song
         ]
