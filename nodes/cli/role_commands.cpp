@@ -36,7 +36,9 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
     node.admin_may_move = node.is_standalone && settings.origin("node.admin") == "default";
     auto lasting = flags;  // The home remembers these, and its page may change them.
     lasting.values.erase("home.media");
+    lasting.values.erase("home.media_roots");
     lasting.values.erase("home.lan");
+    lasting.values.erase("home.dlna");
     lasting.values.erase("home.backup_folder");
     options.value().is_behind_gateway = flags.ready_fd >= 0;
     options.value().service_flags = service_flags(lasting, settings);

@@ -62,7 +62,7 @@ Result<std::string> remembered_flags(const Settings& settings, const JoiningNode
     const bool is_given =
         setting.origin.starts_with("--") || setting.origin.find(joined_file) != std::string::npos;
     if (!is_given || name == "node.data" || name == "home.lan" || name == "home.backup_folder" ||
-        name.starts_with("log.")) {
+        name == "home.media_roots" || name.starts_with("log.")) {
       continue;
     }
     const bool is_media = name == "home.media";

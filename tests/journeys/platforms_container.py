@@ -124,6 +124,21 @@ def assert_confined(compose):
     assert re.search(r" /media \S+ ro,", mounts), mounts
 
 
+def look_after_home(work, phone):
+    phone("addFolder", "/media", "Films")
+    invitation = phone("addPerson", "Mia")
+    assert phone("backUp") == 1
+    assert phone("checkHealth") == "All is well."
+    with chromium(PHONE, work / "mia", STEPS, None) as mia:
+        mia("signIn", invitation)
+        assert mia("ask", "session")[1]["login"]["person"] == "Mia"
+        home = mia("ask", "homes")[1]["homes"][0]["id"]
+
+        def has_films():
+            assert mia("ask", f"homes/{home}/views/films")[1]["items"]
+        eventually(has_films)
+
+
 def use_container(work, media):
     with Compose(work / "nas", media) as compose, browsers(work, "first") as (desktop, phone):
         with step(f"Podman starts the Compose file as user {USER}, and its health check passes"):
@@ -133,7 +148,7 @@ def use_container(work, media):
         with step("A desktop opens the link in the log, and goes through the first run"):
             link = eventually(compose.setup_link)
             assert link.startswith(f"{ORIGIN}/login?token="), link
-            desktop("chooseFolder", link, "/media")
+            desktop("chooseFolder", link, "/media/Music")
             invitation = desktop("letPhonesIn")
             desktop("move", "Continue", "From anywhere")
             desktop("move", "Skip for now", "Keep it running")
@@ -143,12 +158,17 @@ def use_container(work, media):
             phone("signIn", invitation)
             logins = [login_of(desktop), login_of(phone)]
             assert desktop("play", "Dawn") > 1 and phone("play", "Noon") > 1
+        with step("The phone adds a second folder, a person and a backup, without a terminal"):
+            look_after_home(work, phone)
         with step("In a new container, both are still signed in and play"):
             compose.down()
             assert compose.up() != first
             assert [login_of(desktop), login_of(phone)] == logins
             assert desktop("play", "Sunrise") > 1 and phone("play", "Dawn") > 1
             assert not re.search(SETUP_LINK, compose.log())
+            folders = phone("ask", "manage/folders")[1]["folders"]
+            assert [each["path"] for each in folders] == ["/media/Music", "/media/Films"], folders
+            assert phone("backUp") == 2
 
 
 @step("A first run from another computer creates an account on a real server")
@@ -178,7 +198,7 @@ def main(work):
     for folder in ("/run", "/dev/shm", "/var/lib/cni", "/var/lib/containers"):
         run("mount", "--mkdir", "-t", "tmpfs", "tmpfs", folder)
     create_network()
-    media = shutil.copytree(Path(os.environ["HEARTH_MEDIA"]) / "Music", work / "Music")
+    media = shutil.copytree(Path(os.environ["HEARTH_MEDIA"]), work / "Media")
     run("chmod", "-R", "a+rX", media)
     use_container(work, media)
     create_account(work, media)

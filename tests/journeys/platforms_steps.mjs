@@ -1,6 +1,7 @@
 // What platforms_container.py does in Chromium. With the argument "desktop" it is not phone-sized.
 
 import { button, serveSteps, signIn } from "./chromium.mjs";
+import * as owner from "./owner_steps.mjs";
 
 const heading = (page, name) => page.getByRole("heading", { level: 1, name }).waitFor();
 const library = (page) => page.getByRole("navigation", { name: "Main" }).waitFor();
@@ -70,6 +71,7 @@ function ask(page, path) {
 
 await serveSteps(
   {
+    ...owner,
     signIn,
     chooseFolder,
     letPhonesIn,

@@ -37,6 +37,14 @@ class FirstRunTest(LanTest):
         with self.as_device():
             run_steps("remote_first_run", login=started.group(1))
 
+    def test_the_owner_looks_after_the_home_from_a_phone(self):
+        disk = self.pc.folder / "disk"
+        for name in ("Music", "Films"):
+            shutil.copytree(MEDIA / name, disk / name)
+        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                                until=r"Open (http://\S+)\n")
+        run_steps("manage", login=started.group(1), media=disk)
+
     def test_a_vpn_is_turned_on_in_the_settings(self):
         ip("link add tailscale0 type veth peer name tailnet", "link set tailscale0 up",
            "link set tailnet up", "addr add 100.101.102.103/32 dev tailscale0")

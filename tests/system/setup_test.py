@@ -222,9 +222,8 @@ class SetupTest(unittest.TestCase):
         self.assertEqual(page.get("setup")["folders"], [str(self.music)])
         self.pc.stop()
         page = self.start_home("--media", self.music)
-        self.assertEqual(page.get("setup")["foldersFixedBy"], "--media")
-        refused = page.call("PUT", "setup/folders", {"folders": ["~"]}, 409)
-        self.assertIn("--media", refused["detail"])
+        both = [str(self.music), str(MEDIA / "Films")]
+        self.assertEqual(page.call("PUT", "setup/folders", {"folders": both})["folders"], both)
         self.pc.stop()
         self.assertFalse(self.start_home().get("setup")["firstRun"])
 

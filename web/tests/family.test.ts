@@ -173,10 +173,10 @@ test("a new person is invited, sees only their folders, and manages nothing", as
   const offered = await mia.locator(".links .title").allTextContents();
   assert.deepEqual(offered, [
     "Playback and appearance",
-    "Connection",
-    "Screens",
     "Your data",
-    "Remote control",
+    "Connection",
+    "Help",
+    "Screens",
   ]);
   await inspect(mia, "person-settings");
   await go(mia, "#/settings/persons");

@@ -92,6 +92,8 @@ ExitCode run_doctor(const DoctorFlags& flags) {
                                {"gateway", [&] { return media.gateway(); }}});
   }
   steps.insert(steps.end(), {{"home", [&] { return media.home(flags.home); }},
+                             {"folders", [&] { return media.reported("folders"); }},
+                             {"dlna", [&] { return media.reported("dlna"); }},
                              {"listing", [&] { return media.listing(); }},
                              {"first-byte", [&] { return media.first_byte(); }}});
   if (!machine.is_standalone()) {

@@ -249,6 +249,25 @@ Verdict MediaSteps::home(std::string wanted) {
   return with_phones(presence_of(homes, home_, wanted.empty()), local);
 }
 
+Verdict MediaSteps::reported(std::string_view check) const {
+  Verdict verdict{Status::skipped, {}};
+  const auto* local = machine_.find("home");
+  if (local == nullptr || local->url.empty()) {
+    return verdict;
+  }
+  const auto connection = connection_to(*local);
+  const auto health =
+      connection ? ApiClient(connection.value()).get("/manage/health") : connection.error();
+  for (const auto& finding : health ? list_at(health.value(), "findings") : Json::array()) {
+    if (text_at(finding, "check") == check) {
+      const auto earlier = verdict.detail.empty() ? "" : verdict.detail + ", and ";
+      verdict = verdict_on(Status::warning, text_at(finding, "detail"));
+      verdict.detail.insert(0, earlier);
+    }
+  }
+  return verdict;
+}
+
 Verdict MediaSteps::listing() {
   constexpr int folders_max = 200;
   if (!access_) {

@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace hearth::cli::doctor {
 
@@ -22,6 +23,8 @@ class MediaSteps {
   [[nodiscard]] Verdict gateway();
   /// Chooses the home named `wanted`, or else that of this machine, or else one that is online.
   [[nodiscard]] Verdict home(std::string wanted);
+  /// What the home of this machine itself reports as `check`. No detail: nothing.
+  [[nodiscard]] Verdict reported(std::string_view check) const;
   [[nodiscard]] Verdict listing();
   [[nodiscard]] Verdict first_byte() const;
   /// The way of a browser to this machine's home, or on a server to the edges. The verdict has

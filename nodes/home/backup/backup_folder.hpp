@@ -13,6 +13,8 @@ namespace hearth::backup {
 
 inline constexpr const char* backup_folder_file = "backup_folder";
 inline constexpr std::size_t generations_kept = 7;
+/// Starts the name of a backup that the owner has asked for in the app.
+inline constexpr const char* manual_prefix = "manual-";
 
 /// The folder that new backups go to.
 [[nodiscard]] std::filesystem::path backup_folder(const std::filesystem::path& data);
@@ -40,7 +42,8 @@ struct ListedBackup {
 [[nodiscard]] std::optional<Backup> first_good_backup(const std::vector<ListedBackup>& listed,
                                                       const std::optional<NodeId>& home);
 
-/// Deletes the oldest daily backups beside `newest`, and what a crash has left of one.
+/// Deletes the oldest backups of the kind of `newest`, and what a crash has left of one. Daily and
+/// manual ones are counted apart, so that pressing a button cannot push the past week out.
 void prune_backups(const std::filesystem::path& newest, const NodeId& home);
 
 }  // namespace hearth::backup

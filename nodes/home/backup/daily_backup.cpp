@@ -52,16 +52,54 @@ std::string backup_problem(const Error& error) {
 DailyBackup::DailyBackup(fs::path data, fs::path chosen, const NodeId& id, StopSource& home,
                          const storage::RocksEventLog& log)
     : data_(std::move(data)),
-      chosen_(std::move(chosen)),
       id_(id),
       home_(home),
       log_(log),
+      chosen_(std::move(chosen)),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
 void DailyBackup::on_scan_finished() {
   const std::lock_guard lock(mutex_);
   has_scanned_ = true;
   changed_.notify_all();
+}
+
+void DailyBackup::back_up_now() {
+  const std::lock_guard lock(mutex_);
+  is_asked_ = true;
+  changed_.notify_all();
+}
+
+bool DailyBackup::is_running() const {
+  const std::lock_guard lock(mutex_);
+  return is_asked_ || overdue_at_ != Instant::max();
+}
+
+Result<void> DailyBackup::choose_folder(const fs::path& folder) {
+  auto done = choose_backup_folder(data_, folder, id_);
+  // The owner may have put a new disk in the place of the old one.
+  done = done && is_there(folder) ? make_folder(backup_folder(data_)) : done;
+  if (done) {
+    const std::lock_guard lock(mutex_);
+    chosen_.clear();
+    is_asked_ = true;
+    changed_.notify_all();
+  }
+  return done;
+}
+
+fs::path DailyBackup::pending_folder() const {
+  const std::lock_guard lock(mutex_);
+  return chosen_;
+}
+
+Result<void> DailyBackup::use_pending_folder() {
+  auto done = choose_backup_folder(data_, pending_folder(), id_);
+  if (done) {
+    const std::lock_guard lock(mutex_);
+    chosen_.clear();
+  }
+  return done;
 }
 
 HealthChecks DailyBackup::checks() const {
@@ -85,21 +123,22 @@ void DailyBackup::publish(Metrics& metrics) const {
 }
 
 void DailyBackup::run(const std::stop_token& stop) {
-  const auto chosen = choose_backup_folder(data_, chosen_, id_);
+  const auto chosen = use_pending_folder();
   note_outcome(chosen,
                chosen ? newest_backup_in(backup_folder(data_), id_).header->made_at : WallTime{});
   {
     std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, stop, scan_patience, [this] { return has_scanned_; });
+    changed_.wait_for(lock, stop, scan_patience, [this] { return has_scanned_ || is_asked_; });
   }
   auto retry_pause = clock_check_period;
   for (Millis rest{0}; pause(rest, stop);) {
     rest = clock_check_period;
-    if (std::chrono::abs(wall_now() - saved_at_) < backup_period) {
+    const auto is_manual = begin_if_due();
+    if (!is_manual) {
       continue;
     }
     const auto began = wall_now();
-    const auto outcome = back_up(stop);
+    const auto outcome = back_up(*is_manual, stop);
     const auto code = outcome ? ErrorCode::none : outcome.error().code;
     if (code == ErrorCode::log_corrupt || code == ErrorCode::log_lost) {
       home_.fail(outcome.error());
@@ -112,23 +151,30 @@ void DailyBackup::run(const std::stop_token& stop) {
 
 bool DailyBackup::pause(Millis time, const std::stop_token& stop) {
   std::unique_lock lock(mutex_);
-  changed_.wait_for(lock, stop, time, [] { return false; });
+  changed_.wait_for(lock, stop, time, [this] { return is_asked_; });
   return !stop.stop_requested();
 }
 
-Result<void> DailyBackup::back_up(const std::stop_token& stop) {
-  {
-    const std::lock_guard lock(mutex_);
-    overdue_at_ = steady_now() + std::chrono::hours(1);
+std::optional<bool> DailyBackup::begin_if_due() {
+  const std::lock_guard lock(mutex_);
+  // After a failure, a backup is due until one succeeds.
+  if (!is_asked_ && problem_.empty() && std::chrono::abs(wall_now() - saved_at_) < backup_period) {
+    return std::nullopt;
   }
-  auto ready = choose_backup_folder(data_, chosen_, id_);
+  overdue_at_ = steady_now() + std::chrono::hours(1);
+  return std::exchange(is_asked_, false);
+}
+
+Result<void> DailyBackup::back_up(bool is_manual, const std::stop_token& stop) {
+  auto ready = use_pending_folder();
   const auto folder = backup_folder(data_);
   ready = ready && folder == data_ / "backups" ? make_folder(folder) : ready;
   if (!ready || !is_there(folder)) {
     return ready ? Error{ErrorCode::not_found, "the folder " + folder.string() + " is missing"}
                  : ready;
   }
-  if (is_up_to_date(newest_backup_in(folder, id_).path, data_, log_.last_batch(), stop)) {
+  if (!is_manual &&
+      is_up_to_date(newest_backup_in(folder, id_).path, data_, log_.last_batch(), stop)) {
     logs::info("backup.unchanged", "the newest backup is intact and has all that the home has");
     return {};
   }
@@ -136,7 +182,8 @@ Result<void> DailyBackup::back_up(const std::stop_token& stop) {
     return Error{ErrorCode::disk_full, "the disk is full"};
   }
   const auto now = wall_now();
-  const auto file = folder / (time_for_name(now) + std::string(backup_suffix));
+  const auto file = folder / fmt::format("{}{}{}", is_manual ? manual_prefix : "",
+                                         time_for_name(now), backup_suffix);
   if (const auto made = create_backup(data_, file, now, stop, &log_); !made) {
     return made.error();
   }

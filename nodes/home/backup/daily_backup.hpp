@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <filesystem>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 
@@ -31,6 +32,15 @@ class DailyBackup final : public cli::HealthSource {
   /// The first backup waits for this call, but for at most ten minutes. Any thread.
   void on_scan_finished();
 
+  /// Makes a backup soon, even if nothing has changed. Any thread, as are the next three.
+  void back_up_now();
+  /// Whether a backup is being made, or has been asked for.
+  [[nodiscard]] bool is_running() const;
+  /// Replaces the backup folder, and backs up there. It blocks. Errors: `choose_backup_folder`'s.
+  [[nodiscard]] Result<void> choose_folder(const std::filesystem::path& folder);
+  /// The constructor's `chosen` for as long as it could not be used and has not been replaced.
+  [[nodiscard]] std::filesystem::path pending_folder() const;
+
   [[nodiscard]] HealthChecks checks() const override;
   void publish(Metrics& metrics) const override;
 
@@ -38,18 +48,23 @@ class DailyBackup final : public cli::HealthSource {
   void run(const std::stop_token& stop);
   /// Returns false if the thread is to end.
   bool pause(Millis time, const std::stop_token& stop);
-  [[nodiscard]] Result<void> back_up(const std::stop_token& stop);
+  [[nodiscard]] Result<void> use_pending_folder();
+  /// Marks a backup as running, and returns whether the owner has asked for it. Nothing: none is
+  /// due.
+  [[nodiscard]] std::optional<bool> begin_if_due();
+  [[nodiscard]] Result<void> back_up(bool is_manual, const std::stop_token& stop);
   void note_outcome(const Result<void>& outcome, WallTime saved_at);
 
   const std::filesystem::path data_;
-  const std::filesystem::path chosen_;
   const NodeId id_;
   StopSource& home_;
   const storage::RocksEventLog& log_;
 
   mutable std::mutex mutex_;
   std::condition_variable_any changed_;
+  std::filesystem::path chosen_;
   bool has_scanned_ = false;
+  bool is_asked_ = false;
   WallTime saved_at_{};  ///< When a backup last had all that the home had. Only the thread sets it.
   Instant overdue_at_ = Instant::max();  ///< Of the backup that is being made.
   std::string problem_;

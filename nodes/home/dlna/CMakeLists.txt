@@ -22,9 +22,9 @@ hearth_layer(node_dlna FOLDER nodes/home/dlna
     content_directory.cpp m3u_lists.cpp media_server.cpp media_transfers.cpp service_control.cpp
     subscriptions.cpp tag_update.cpp
     lan_listeners.cpp library_access.cpp timed_source.cpp
-    profile_check.cpp
+    permanent_server.cpp profile_check.cpp
   HEADERS glib_thread.hpp lan_interface.hpp media_server.hpp
-    profile_check.hpp
+    permanent_server.hpp profile_check.hpp
   INTERNAL
     content_directory.hpp device_profile.hpp device_request.hpp didl_writer.hpp embedded_files.hpp
     event_delivery.hpp home_list.hpp lan_listeners.hpp library_access.hpp m3u_lists.hpp

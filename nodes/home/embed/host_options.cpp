@@ -82,6 +82,7 @@ Result<cli::HomeOptions> HostOptions::resolve() const {
   auto options = cli::home_options_without_media(Settings(values_));
   if (options) {
     options.value().node.is_embedded = true;
+    options.value().lan.dlna_file.clear();  // The host's option decides, each time.
     options.value().node.is_standalone = is_standalone();
   }
   return options;

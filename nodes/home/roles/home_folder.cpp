@@ -21,6 +21,31 @@ namespace hearth::cli {
 
 namespace fs = std::filesystem;
 
+namespace {
+
+std::vector<fs::path> read_folder_list(const fs::path& file) {
+  constexpr std::size_t file_bytes_max = 1U << 20U;
+  std::vector<fs::path> folders;
+  if (const auto bytes = read_file(file, file_bytes_max)) {
+    std::istringstream text(std::string(bytes.value().begin(), bytes.value().end()));
+    for (std::string folder; std::getline(text, folder, '\0') && folder.starts_with('/');) {
+      folders.emplace_back(folder);
+    }
+  }
+  return folders;
+}
+
+Result<void> save_folder_list(const fs::path& file, const std::vector<fs::path>& folders) {
+  std::string text;
+  for (const auto& folder : folders) {
+    text += folder.string() + '\0';
+  }
+  return is_there(file) && read_folder_list(file) == folders ? Result<void>()
+                                                             : write_file(file, text, 0600);
+}
+
+}  // namespace
+
 Result<void> init_standalone_home(const fs::path& data) {
   if (const auto identity = init_node_folder(data, "home"); !identity) {
     return identity.error();
@@ -76,15 +101,7 @@ Result<void> remove_file(const fs::path& file) {
 }
 
 std::vector<fs::path> served_folders(const fs::path& data) {
-  constexpr std::size_t file_bytes_max = 1U << 20U;
-  std::vector<fs::path> folders;
-  if (const auto bytes = read_file(data / "media_folders", file_bytes_max)) {
-    std::istringstream text(std::string(bytes.value().begin(), bytes.value().end()));
-    for (std::string folder; std::getline(text, folder, '\0') && folder.starts_with('/');) {
-      folders.emplace_back(folder);
-    }
-  }
-  return folders;
+  return read_folder_list(data / "media_folders");
 }
 
 Result<std::vector<fs::path>> recover_served_folders(const fs::path& data) {
@@ -115,13 +132,34 @@ Result<std::vector<fs::path>> recover_served_folders(const fs::path& data) {
 }
 
 Result<void> save_served_folders(const fs::path& data, const std::vector<fs::path>& media) {
-  std::string text;
-  for (const auto& folder : media) {
-    text += folder.string() + '\0';
-  }
-  return is_there(data / "media_folders") && served_folders(data) == media
-             ? Result<void>()
-             : write_file(data / "media_folders", text, 0600);
+  return save_folder_list(data / "media_folders", media);
+}
+
+std::vector<fs::path> added_folders(const fs::path& data) {
+  auto added = read_folder_list(data / "added_folders");
+  // A restore or an older release may have dropped one since.
+  std::erase_if(added, [served = served_folders(data)](const fs::path& folder) {
+    return std::ranges::count(served, folder) == 0;
+  });
+  return added;
+}
+
+Result<void> note_added_folders(const fs::path& data, const std::vector<fs::path>& media) {
+  const auto served = served_folders(data);
+  const auto earlier = added_folders(data);
+  auto added = media;
+  std::erase_if(added, [&](const fs::path& folder) {
+    return std::ranges::count(served, folder) != 0 && std::ranges::count(earlier, folder) == 0;
+  });
+  return save_folder_list(data / "added_folders", added);
+}
+
+std::vector<fs::path> media_roots(const fs::path& data) {
+  return read_folder_list(data / "media_roots");
+}
+
+Result<void> save_media_roots(const fs::path& data, const std::vector<fs::path>& roots) {
+  return save_folder_list(data / "media_roots", roots);
 }
 
 Result<fs::path> checked_media_folder(const fs::path& folder, const fs::path& data) {

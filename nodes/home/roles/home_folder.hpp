@@ -2,6 +2,9 @@
 // What a home remembers in its data folder, beside its log and keys:
 //   standalone     an empty file, until the home joins a cluster
 //   media_folders  the media folders of the last start, each followed by a NUL byte
+//   added_folders  likewise, those of them that were added in the app after the first run
+//   media_roots    likewise, the folders below which an owner's login may add others
+//   dlna           "on" or "off", a space, and the interface of the DLNA server
 //   recovery-key.txt  the key of an account that the page created, until the person confirms it
 //   lan            the interface on which phones are served, or "off"
 //   api            while it runs: the URL and token of its API, in the format of a ready file
@@ -46,6 +49,16 @@ void end_standalone(const std::filesystem::path& data);
     const std::filesystem::path& data);
 [[nodiscard]] Result<void> save_served_folders(const std::filesystem::path& data,
                                                const std::vector<std::filesystem::path>& media);
+
+/// The served folders that were added in the app. They stay when `home.media` names others.
+[[nodiscard]] std::vector<std::filesystem::path> added_folders(const std::filesystem::path& data);
+/// Call it before the app's choice `media` is saved as the served folders.
+[[nodiscard]] Result<void> note_added_folders(const std::filesystem::path& data,
+                                              const std::vector<std::filesystem::path>& media);
+
+[[nodiscard]] std::vector<std::filesystem::path> media_roots(const std::filesystem::path& data);
+[[nodiscard]] Result<void> save_media_roots(const std::filesystem::path& data,
+                                            const std::vector<std::filesystem::path>& roots);
 
 /// `folder` as an absolute path without a trailing slash. A folder that the home already serves is
 /// not looked at, because its drive may be unplugged or hang. Errors: `not_found`.

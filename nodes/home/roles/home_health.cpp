@@ -1,5 +1,6 @@
 #include "nodes/home/roles/home_health.hpp"
 
+#include "actors/home/closing_page.hpp"
 #include "nodes/common/support/logging.hpp"
 
 #include <string>
@@ -41,6 +42,40 @@ std::string obstacle_text(const home::Reachability& state) {
 }
 
 }  // namespace
+
+void log_notice(const home::LibraryNotice& notice) {
+  using Kind = decltype(notice.kind);
+  if (notice.kind == Kind::folder_missing) {
+    logs::warning("library.folder_missing",
+                  "a folder is missing: its items are unavailable until it is back",
+                  {{"path", notice.folder.path}});
+  } else if (notice.kind == Kind::folder_back) {
+    logs::info("library.folder_back", "a missing folder is back", {{"path", notice.folder.path}});
+  }
+}
+
+std::string log_alarm(const Error& why) {
+  if (why.code == ErrorCode::account_closed) {
+    const auto* closed =
+        "the account was deleted: this home serves nobody any more; for another account remove its "
+        "data folder and pair it again";
+    logs::warning("account.closed", closed);
+    return closed;
+  }
+  if (why.detail == home::unverified_closing) {
+    auto told = why.detail +
+                ": it serves nobody until a directory says otherwise; see `hearth account show` on "
+                "a manager";
+    logs::error("account.alarm", told);
+    return told;
+  }
+  const auto* forked =
+      "the account's history cannot be trusted: nothing new is, those known are served; compare "
+      "`hearth account show` on your devices and tell the operator";
+  logs::error("account.alarm", forked,
+              {{"error", std::string(name_of(why.code))}, {"detail", why.detail}});
+  return forked;
+}
 
 void HomeHealth::take(const home::Reachability& state) {
   const std::lock_guard lock(mutex_);

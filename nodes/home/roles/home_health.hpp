@@ -1,11 +1,18 @@
 #pragma once
 
+#include "actors/home/home_ports.hpp"
 #include "actors/home/reachability.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 
 #include <mutex>
+#include <string>
 
 namespace hearth::cli {
+
+/// Logs that a media folder is missing or back.
+void log_notice(const home::LibraryNotice& notice);
+/// Logs the alarm, and returns its message.
+[[nodiscard]] std::string log_alarm(const Error& why);
 
 /// HomeHealth reports whether anybody can reach a home, and if not, why and what to do.
 class HomeHealth final : public HealthSource {

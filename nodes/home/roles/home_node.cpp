@@ -1,7 +1,6 @@
 #include "nodes/home/roles/home_node.hpp"
 
 #include "actors/access/credentials.hpp"
-#include "actors/home/closing_page.hpp"
 #include "actors/roles/watched_home.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/link/data_pool.hpp"
@@ -74,41 +73,6 @@ home::StreamServerOptions stream_options(const HomeOptions& options) {
   return streams;
 }
 
-void log_notice(const home::LibraryNotice& notice) {
-  using Kind = decltype(notice.kind);
-  if (notice.kind == Kind::folder_missing) {
-    logs::warning("library.folder_missing",
-                  "a folder is missing: its items are unavailable until it is back",
-                  {{"path", notice.folder.path}});
-  } else if (notice.kind == Kind::folder_back) {
-    logs::info("library.folder_back", "a missing folder is back", {{"path", notice.folder.path}});
-  }
-}
-
-/// Logs the alarm, and returns its message.
-std::string log_alarm(const Error& why) {
-  if (why.code == ErrorCode::account_closed) {
-    const auto* closed =
-        "the account was deleted: this home serves nobody any more; for another account remove its "
-        "data folder and pair it again";
-    logs::warning("account.closed", closed);
-    return closed;
-  }
-  if (why.detail == home::unverified_closing) {
-    auto told = why.detail +
-                ": it serves nobody until a directory says otherwise; see `hearth account show` on "
-                "a manager";
-    logs::error("account.alarm", told);
-    return told;
-  }
-  const auto* forked =
-      "the account's history cannot be trusted: nothing new is, those known are served; compare "
-      "`hearth account show` on your devices and tell the operator";
-  logs::error("account.alarm", forked,
-              {{"error", std::string(name_of(why.code))}, {"detail", why.detail}});
-  return forked;
-}
-
 }  // namespace
 
 class HomeNode::Impl {
@@ -174,6 +138,10 @@ class HomeNode::Impl {
     return saved;
   }
 
+  [[nodiscard]] std::filesystem::path pending_backup_folder() const {
+    return backups_ != nullptr ? backups_->pending_folder() : options_.backup_folder;
+  }
+
   std::optional<std::string> invite_first_phone() {
     const auto logins = manage({.action = home::AccessAction::list});
     if (!logins || std::ranges::any_of(logins.value().grants, &home::Grant::is_lan_only)) {
@@ -227,15 +195,19 @@ class HomeNode::Impl {
   /// Before the machine starts, so that a full disk is its first input.
   Result<void> guard_folder() {
     const auto& data = options_.node.data;
-    process_->watch(std::make_shared<backup::DiskGuard>(
+    const auto watch = [this](const std::shared_ptr<HealthSource>& source) {
+      process_->watch(source);
+      folder_health_.add(source);
+    };
+    watch(std::make_shared<backup::DiskGuard>(
         data / "log", options_.node.is_log_read_only,
         backup::DiskGuard::Ports{[this](bool is_full) { input_.post(home::SetDiskFull{is_full}); },
                                  observer_.has_room}));
-    process_->watch(std::make_shared<backup::CopyWatch>(data));
+    watch(std::make_shared<backup::CopyWatch>(data));
     const auto backups = std::make_shared<backup::DailyBackup>(data, options_.backup_folder,
                                                                address_.id, stop_, process_->log());
     backups_ = backups.get();
-    process_->watch(backups);
+    watch(backups);
     return {};
   }
 
@@ -310,17 +282,17 @@ class HomeNode::Impl {
       if (observer_.setup_token) {
         lan::add_lan_routes(router, *phones_);
       }
-      if (add_routes_) {
-        add_routes_(loop, router);
-      }
       auto added = add_lan(loop, source, router, capabilities);
       if (added) {
         screens_->start({loop, source, lan_->renderers(), address_.id}, router, options_.node.data,
                         [this](bool is_on) { https_->take_name(is_on); });
       }
+      if (added && add_routes_) {
+        add_owner_routes(router);
+      }
       return added;
     };
-    api.remote_play = &screens_->remote_play();
+    api.remote_play = &for_logins_;
     auto listening = gateway::ApiServer::listen(loop_, *source_, api);
     if (!listening && options_.http_may_move) {
       logs::info("home.http_moved", "the usual port of the page is taken, so a free one is used");
@@ -349,6 +321,15 @@ class HomeNode::Impl {
     loop_.start();
     loop_runs_ = true;
     return {};
+  }
+
+  void add_owner_routes(http::Router& local) {
+    const auto add = add_routes_(
+        {address_.id, loop_, *source_, *backups_, lan_->dlna_server(), folder_health_}, local);
+    for_logins_.add_login_routes = [this, add](http::Router& router, const home::Grant& login) {
+      screens_->remote_play().add_login_routes(router, login);
+      add(router);
+    };
   }
 
   /// The machine answers its first question when it has read the log. Returns the outcome of a home
@@ -435,6 +416,7 @@ class HomeNode::Impl {
 
   // Each of these may use those above it until it is destroyed.
   std::unique_ptr<NodeProcess> process_;
+  HealthMonitor folder_health_;  ///< Those checks of `process_` that concern its data folder.
   backup::DailyBackup* backups_ = nullptr;  ///< Owned by `process_`.
   ActorInput<home::HomeMachine> input_;
   std::optional<home::StreamServer> streams_;
@@ -445,6 +427,7 @@ class HomeNode::Impl {
   std::optional<home::Scanner> scanner_;
   std::unique_ptr<LanServices> lan_;
   std::unique_ptr<HomeScreens> screens_ = std::make_unique<HomeScreens>();
+  gateway::RemotePlay for_logins_ = screens_->remote_play();
   std::unique_ptr<gateway::ApiServer> api_;
   std::optional<lan::LanFront> phones_;
   std::optional<HomeHttps> https_;
@@ -463,6 +446,10 @@ Result<void> HomeNode::run() {
 
 std::optional<std::string> HomeNode::invite_first_phone() {
   return impl_->invite_first_phone();
+}
+
+std::filesystem::path HomeNode::pending_backup_folder() const {
+  return impl_->pending_backup_folder();
 }
 
 Result<void> HomeNode::set_media(const std::vector<std::filesystem::path>& media) {

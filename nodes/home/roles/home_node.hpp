@@ -5,6 +5,7 @@
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/support/stop_signals.hpp"
 #include "nodes/home/roles/home_settings.hpp"
+#include "nodes/home/setup/manage_routes.hpp"
 
 #include <cstdint>
 #include <filesystem>
@@ -47,14 +48,16 @@ struct HomeObserver {
   std::function<std::string()> setup_token;
   /// Called every second while the log is open only for reading and its disk has room again.
   std::function<void()> has_room = [] {};
+  /// Hears the outcome of `HomeRunner::restart_from`, before the home starts again.
+  std::function<void(const Result<std::vector<std::string>>&)> restored;
 };
 
 /// HomeNode is a whole home: its log, scanner, streams, API and link to a cluster, if it has one.
 /// A `HomeRunner` runs it. Several may live in one process.
 class HomeNode final {
  public:
-  /// Adds routes to the local API, before the loop runs.
-  using AddRoutes = std::function<void(http::EventLoop&, http::Router&)>;
+  /// Adds routes to the local API, before the loop runs. Returns what adds routes for a login.
+  using AddRoutes = std::function<setup::RouteAdder(const setup::RunningHome&, http::Router&)>;
 
   /// `stop` must outlive the node.
   HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer, AddRoutes add_routes = {});
@@ -70,6 +73,9 @@ class HomeNode final {
   /// Replaces and remembers the media folders of a home that is serving. Any thread.
   /// Errors: those of writing, and nothing has changed.
   [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
+
+  /// See `DailyBackup::pending_folder`.
+  [[nodiscard]] std::filesystem::path pending_backup_folder() const;
 
   /// Makes an invitation for the home's own network, unless a browser is signed in there, and
   /// returns its token. For a home that is serving, and not on its loop.

@@ -19,14 +19,13 @@ class HomeProcess final {
       : prints_link_(options.node.ready_fd < 0),  // A supervisor copies stdout into its log.
         setup_token_(is_set_up_from_elsewhere(options) ? to_text(seal::random_id<NodeId>()) : ""),
         runner_(options, signals, observer(),
-                [this](http::EventLoop& loop, http::Router& router) {
-                  setup::add_setup_routes(router, loop, setup_, setup::user_places());
+                [this](const setup::RunningHome& home, http::Router& router) {
+                  setup::add_setup_routes(router, home.loop, setup_, setup::user_places());
+                  auto add = setup::manage_routes(home, setup_);
+                  add(router);
+                  return add;
                 }),
-        setup_(setup_status(options),
-               setup_ports(
-                   options,
-                   [this](const setup::Folders& folders) { return runner_.set_media(folders); },
-                   [this] { runner_.restart_as_member(); })) {}
+        setup_(setup_status(options), setup_ports(options, runner_)) {}
 
   Result<void> run() { return runner_.run(); }
 
@@ -35,6 +34,10 @@ class HomeProcess final {
     HomeObserver told;
     told.serving = [this](const HomeAddress& home) { on_serving(home); };
     told.setup_token = [this] { return setup_token(); };
+    told.restored = [this](const Result<std::vector<std::string>>& report) {
+      const auto& options = runner_.options();
+      setup_.on_restored(report, options.media, media_roots(options.node.data));
+    };
     return told;
   }
 
@@ -42,6 +45,9 @@ class HomeProcess final {
     const auto& options = runner_.options();
     if (options.media_origin != "default") {  // If this fails, the page offers the setup again.
       static_cast<void>(end_first_run(options.node.data));
+    }
+    if (std::exchange(is_first_start_, false)) {
+      remember_media_roots(options);
     }
     if (prints_link_) {
       forget_replaced_folders(options);
@@ -59,6 +65,7 @@ class HomeProcess final {
   }
 
   bool prints_link_;
+  bool is_first_start_ = true;
   const std::string setup_token_;
   HomeRunner runner_;
   setup::HomeSetup setup_;  ///< Last, because its thread uses the others.

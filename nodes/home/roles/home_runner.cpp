@@ -3,6 +3,7 @@
 #include "nodes/common/support/logging.hpp"
 #include "nodes/common/support/time_text.hpp"
 #include "nodes/home/backup/restore.hpp"
+#include "nodes/home/roles/home_folder.hpp"
 
 #include <algorithm>
 #include <chrono>
@@ -38,8 +39,13 @@ Result<void> HomeRunner::run() {
     if (has_joined_.exchange(false)) {
       become_member();
     }
-    const std::lock_guard lock(ending_mutex_);
+    std::unique_lock lock(ending_mutex_);
     ending_.reset();
+    const auto file = std::exchange(restore_from_, {});
+    lock.unlock();
+    if (!file.empty()) {
+      restore(file);
+    }
   }
 }
 
@@ -56,9 +62,11 @@ Result<void> HomeRunner::run_node() {
   auto ended = node.emplace(options_, stop, std::move(observer), add_routes_).run();
   end_node(ended);  // A node that is stopped reports the end of its actors as a failure.
   const std::lock_guard lock(serving_mutex_);
-  options_.media = chosen_media_.value_or(options_.media);
+  options_.media = std::exchange(chosen_media_, std::nullopt).value_or(options_.media);
+  options_.backup_folder = node->pending_backup_folder();
   if (std::exchange(serving_, nullptr) != nullptr) {
-    options_.phones.recall();  // The page may have changed it.
+    options_.phones.recall();  // The page may have changed these two.
+    options_.lan.is_dlna_flag = false;
   }
   return ended;
 }
@@ -111,6 +119,26 @@ void HomeRunner::become_member() {
   node.node_list = node.data / "node_list";
 }
 
+void HomeRunner::restart_from(std::filesystem::path backup) {
+  const std::lock_guard lock(ending_mutex_);
+  restore_from_ = std::move(backup);
+}
+
+void HomeRunner::restore(const std::filesystem::path& file) {
+  const auto& data = options_.node.data;
+  const auto report = backup::restore_home({data, file});
+  if (report) {
+    logs::info("home.restored", "the home restarts from a backup");
+    // A home that has run elsewhere since takes its small files from the backup too.
+    options_.media = served_folders(data);
+    options_.phones.recall();
+    if (is_standalone_home(data)) {
+      options_.node.is_standalone = true;
+    }
+  }
+  observer_.restored(report);
+}
+
 Result<void> HomeRunner::set_media(const std::vector<std::filesystem::path>& media) {
   const std::lock_guard lock(serving_mutex_);
   auto done = serving_ != nullptr
@@ -152,6 +180,9 @@ std::optional<Result<void>> HomeRunner::ending() {
     end_node({});
   }
   const std::lock_guard lock(ending_mutex_);
+  if (!ending_ && !restore_from_.empty()) {
+    ending_ = Result<void>();
+  }
   return ending_;
 }
 

@@ -12,7 +12,7 @@ namespace hearth::cli {
 
 /// HomeRunner runs a home for `hearth home` and for libhearth-home. It starts a new `HomeNode` on
 /// the same ports when the home has joined a server, when its disk has filled up or has room again,
-/// and when it has repaired a damaged log. The observer hears `serving` each time.
+/// when it has repaired a damaged log, and after a restore. The observer hears `serving` each time.
 class HomeRunner final : private StopSource {
  public:
   /// `stop` must outlive the runner.
@@ -26,6 +26,8 @@ class HomeRunner final : private StopSource {
   [[nodiscard]] Result<void> set_media(const std::vector<std::filesystem::path>& media);
   /// Any thread.
   void restart_as_member() { has_joined_ = true; }
+  /// Stops the home, restores `backup`, tells the observer, and starts the home. Any thread.
+  void restart_from(std::filesystem::path backup);
 
   /// These two are for the observer's `serving`.
   [[nodiscard]] HomeNode& node() { return *serving_; }
@@ -44,6 +46,7 @@ class HomeRunner final : private StopSource {
   /// Prepares the next start after `error`, or returns the error that ends the home.
   [[nodiscard]] Result<void> recover_from(const Error& error);
   void become_member();
+  void restore(const std::filesystem::path& file);
 
   HomeOptions options_;
   StopSource& stop_;
@@ -57,6 +60,7 @@ class HomeRunner final : private StopSource {
 
   std::mutex ending_mutex_;
   std::optional<Result<void>> ending_;  ///< Of the current node.
+  std::filesystem::path restore_from_;  ///< Guarded by `ending_mutex_`. Empty: no restore is due.
   std::mutex serving_mutex_;            ///< Guards the rest.
   HomeNode* serving_ = nullptr;
   std::optional<std::vector<std::filesystem::path>> chosen_media_;

@@ -115,6 +115,30 @@ Result<void> read_library_settings(const Settings& settings, HomeOptions& option
   options.ffmpeg = settings.text("home.ffmpeg");
   if (const auto folder = absolute_path(settings.text("home.backup_folder"))) {
     options.backup_folder = folder.value();
+    options.backup_folder_origin = settings.origin("home.backup_folder");
+  }
+  return {};
+}
+
+Result<void> read_media_roots(const Settings& settings, HomeOptions& options) {
+  const auto remembered = media_roots(options.node.data);
+  options.media_roots_origin = settings.origin("home.media_roots");
+  if (options.media_roots_origin == "default") {
+    options.media_roots = remembered;
+  }
+  for (const auto& text : settings.list("home.media_roots")) {
+    const auto path = absolute_path(text);
+    if (!path) {
+      continue;  // An empty value stands for none.
+    }
+    const auto root = (path.value() / "").parent_path();
+    // A disk that is unplugged later must not keep the home from starting.
+    const bool is_new =
+        options.media_roots_origin.starts_with("--") && std::ranges::count(remembered, root) == 0;
+    if (std::error_code ignored; is_new && !std::filesystem::is_directory(root, ignored)) {
+      return setting_error(settings, "home.media_roots", "no such folder: " + text);
+    }
+    options.media_roots.push_back(root);
   }
   return {};
 }
@@ -145,6 +169,11 @@ Result<void> read_phone_settings(const Settings& settings, HomeOptions& options)
 
 }  // namespace
 
+std::string fixing_origin(const std::string& origin) {
+  const bool is_own_record = origin.find(joined_file) != std::string::npos;
+  return origin == "default" || origin.starts_with("--") || is_own_record ? "" : origin;
+}
+
 Schema home_schema() {
   auto schema = common_schema("home", "24380");
   const auto add = [&schema](const char* key, const char* flag, const std::string& fallback,
@@ -152,6 +181,13 @@ Schema home_schema() {
     return schema.emplace_back(Setting{"home", key, flag, false, {fallback}, help});
   };
   schema.push_back({"home", "media", "media", true, {}, "Folder of media files", /*is_path=*/true});
+  schema.push_back({"home",
+                    "media_roots",
+                    "media-root",
+                    true,
+                    {},
+                    "Folder below which the owner's phones may add media folders. It is remembered",
+                    /*is_path=*/true});
   add("name", "name", account::host_name(),
       "Its name when it joins an account; `hearth device rename` changes it later");
   add("offline_grace", "offline-grace", "24h",
@@ -203,8 +239,8 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
   options.media_origin = settings.origin("home.media");
   options.is_cluster_given = settings.origin("node.cluster") != "default" ||
                              settings.origin("node.node_list") != "default";
-  for (const auto read :
-       {read_account_settings, read_http_settings, read_library_settings, read_phone_settings}) {
+  for (const auto read : {read_account_settings, read_http_settings, read_library_settings,
+                          read_media_roots, read_phone_settings}) {
     if (const auto done = read(settings, options); !done) {
       return done.error();
     }
@@ -214,6 +250,9 @@ Result<HomeOptions> home_options_without_media(const Settings& settings) {
     return lan.error();
   }
   options.lan = lan.value();
+  options.lan.dlna_file = options.node.data / "dlna";
+  options.lan.dlna_fixed_by = fixing_origin(settings.origin("home.dlna"));
+  options.lan.is_dlna_flag = settings.origin("home.dlna").starts_with("--");
   const auto direct = home_direct_options(settings);
   if (!direct) {
     return direct.error();
@@ -246,6 +285,14 @@ Result<HomeOptions> home_options(const Settings& settings) {
   }
   if (settings.origin("home.media") == "default") {
     media = served_folders(data);
+  }
+  if (!fixing_origin(settings.origin("home.media")).empty()) {
+    options.value().fixed_media = media;
+  }
+  for (const auto& added : added_folders(data)) {
+    if (std::ranges::count(media, added) == 0) {
+      media.push_back(added);
+    }
   }
   if (media.empty() && (settings.origin("home.media") != "default" || !is_first_run(data))) {
     return setting_error(

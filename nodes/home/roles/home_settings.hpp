@@ -21,9 +21,13 @@ struct HomeOptions {
   std::vector<std::filesystem::path> media;  ///< Absolute.
   std::string name;                          ///< As its household sees it.
   Millis offline_grace{};  ///< How long it serves whom it knows without hearing a directory.
-  std::string media_origin = "default";  ///< Of the setting `home.media`.
-  bool is_cluster_given = false;         ///< A setting names the cluster's files.
-  std::string manager;                   ///< Folder of the person's device. Empty: the usual one.
+  std::string media_origin = "default";            ///< Of the setting `home.media`.
+  std::vector<std::filesystem::path> fixed_media;  ///< Those that a file or variable names.
+  std::vector<std::filesystem::path> media_roots;  ///< Absolute.
+  std::string media_roots_origin = "default";
+  std::string backup_folder_origin = "default";
+  bool is_cluster_given = false;  ///< A setting names the cluster's files.
+  std::string manager;            ///< Folder of the person's device. Empty: the usual one.
 
   seal::Endpoint http;
   bool http_may_move = false;           ///< If that port is taken, any free one will do.
@@ -47,7 +51,11 @@ struct HomeOptions {
 
 [[nodiscard]] Schema home_schema();
 
-/// Without `home.media`, the folders are those of the last start.
+/// `origin` if that is a file or variable, whose value the app cannot change. Otherwise empty.
+[[nodiscard]] std::string fixing_origin(const std::string& origin);
+
+/// Without `home.media`, the folders are those of the last start. With it, those that were added in
+/// the app stay.
 /// Errors: `value_invalid`; the detail names the value and where it comes from.
 [[nodiscard]] Result<HomeOptions> home_options(const Settings& settings);
 

@@ -15,12 +15,16 @@ Result<void> check_lan_options(const LanOptions& options) {
 }
 
 void add_lan_settings(Schema& schema, const std::string& role) {
-  schema.push_back({role,
-                    "dlna",
-                    "dlna",
-                    false,
-                    {""},
-                    "Show the media to every TV and radio on INTERFACE, or auto; default: off"});
+  schema.push_back(
+      {role,
+       "dlna",
+       "dlna",
+       false,
+       {""},
+       role == "home"
+           ? "Show the media to every TV and radio on INTERFACE, or auto; or off. It is "
+             "remembered; at first: off"
+           : "Show the media to every TV and radio on INTERFACE, or auto; default: off"});
   schema.push_back({role,
                     "dlna_profiles",
                     "dlna-profiles",

@@ -11,6 +11,10 @@ namespace hearth::cli {
 struct LanOptions {
   std::string dlna = {};  ///< An interface or "auto". Empty: no permanent DLNA server.
   std::filesystem::path dlna_profiles = {};  ///< Empty: only the built-in device profiles.
+  // Only a home remembers `dlna`. See `dlna::SettingSource`.
+  std::filesystem::path dlna_file = {};
+  std::string dlna_fixed_by = {};
+  bool is_dlna_flag = false;
 };
 
 /// Finds a mistyped interface or a broken profiles file before anything starts.

@@ -31,10 +31,12 @@ gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& start
                                          .identity = to_text(identity.id),
                                          .url_secret = dlna_url_secret(identity),
                                          .profiles_file = options.dlna_profiles};
-  return [&started, serving](http::EventLoop& loop, media::MediaSource& source,
-                             http::Router& router, const gateway::Capabilities& capabilities) {
+  const dlna::SettingSource setting{options.dlna_file, options.dlna_fixed_by, options.is_dlna_flag};
+  return [&started, serving, setting](http::EventLoop& loop, media::MediaSource& source,
+                                      http::Router& router,
+                                      const gateway::Capabilities& capabilities) {
     auto services = std::make_unique<LanServices>();
-    auto outcome = services->start(loop, source, serving);
+    auto outcome = services->start(loop, source, serving, setting);
     if (outcome) {
       visit::add_visit_routes(router, *services->visits_);
       renderer::add_renderer_routes(router, *services->renderers_, {.login = home::local_token()},
@@ -46,24 +48,22 @@ gateway::ApiExtension LanServices::extension(std::unique_ptr<LanServices>& start
 }
 
 Result<void> LanServices::start(http::EventLoop& loop, media::MediaSource& source,
-                                const dlna::MediaServerOptions& options) {
-  if (!options.interface.empty()) {
-    auto server = dlna::MediaServer::start(loop, glib_, source, options);
-    if (!server) {
-      return server.error();
-    }
-    server_ = std::move(server.value());
+                                const dlna::MediaServerOptions& options,
+                                const dlna::SettingSource& setting) {
+  server_.emplace(loop, glib_, source, options, [this] { return visits_->current() != nullptr; });
+  if (auto started = server_->start(setting); !started) {
+    return started;
   }
   renderers_ = std::make_unique<renderer::RendererService>(
       renderer::PlayerContext{loop, glib_, source, options.profiles_file});
   auto& renderers = *renderers_;
   auto& discovery = renderers.discovery();
-  const auto usual_interface = options.interface.empty() ? "auto" : options.interface;
+  const auto usual_interface = server_->server() == nullptr ? "auto" : server_->interface();
   discovery.use_interface(usual_interface);
 
   visit::VisitService::Options visiting;
   visiting.profiles_file = options.profiles_file;
-  visiting.permanent = server_.get();
+  visiting.permanent = [this] { return server_->server(); };
   // The search names the devices that wait, and spares the first `hearth play` its wait.
   visiting.on_started = [&discovery](const std::string& interface) {
     discovery.use_interface(interface);

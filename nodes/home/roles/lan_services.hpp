@@ -2,6 +2,7 @@
 
 #include "messages/seal/identity.hpp"
 #include "nodes/home/api/api_server.hpp"
+#include "nodes/home/dlna/permanent_server.hpp"
 #include "nodes/home/renderer/renderer_service.hpp"
 #include "nodes/home/roles/lan_options.hpp"
 #include "nodes/home/visit/visit_service.hpp"
@@ -19,19 +20,21 @@ namespace hearth::cli {
 class LanServices final {
  public:
   /// The extension starts the services and puts them into `started`. Devices show the permanent
-  /// server as `name`. Errors: as `dlna::MediaServer::start`.
+  /// server as `name`. Errors: as `PermanentServer::start`.
   [[nodiscard]] static gateway::ApiExtension extension(std::unique_ptr<LanServices>& started,
                                                        const LanOptions& options,
                                                        const seal::Identity& identity,
                                                        const std::string& name);
   [[nodiscard]] renderer::RendererService& renderers() { return *renderers_; }
+  [[nodiscard]] dlna::PermanentServer& dlna_server() { return *server_; }
 
  private:
   [[nodiscard]] Result<void> start(http::EventLoop& loop, media::MediaSource& source,
-                                   const dlna::MediaServerOptions& options);
+                                   const dlna::MediaServerOptions& options,
+                                   const dlna::SettingSource& setting);
 
   dlna::GlibThread glib_;
-  std::unique_ptr<dlna::MediaServer> server_;
+  std::optional<dlna::PermanentServer> server_;
   std::unique_ptr<renderer::RendererService> renderers_;
   std::optional<visit::VisitService> visits_;
 };

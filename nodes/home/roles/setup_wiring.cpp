@@ -29,12 +29,11 @@ std::string unconfirmed_key(const fs::path& data) {
 }
 
 /// Folders that `--join` remembered are the home's own record, which the page may replace.
-bool are_folders_remembered(const HomeOptions& options) {
-  return options.media_origin.find(joined_file) != std::string::npos;
-}
-
 Result<void> forget_remembered_folders(const fs::path& data) {
   constexpr std::size_t file_bytes_max = 1U << 20U;
+  if (!is_there(data / joined_file)) {
+    return {};
+  }
   const auto bytes = read_file(data / joined_file, file_bytes_max);
   if (!bytes) {
     return bytes.error();
@@ -113,15 +112,28 @@ void forget_replaced_folders(const HomeOptions& options) {
   }
 }
 
+void remember_media_roots(const HomeOptions& options) {
+  if (!options.media_roots_origin.starts_with("--")) {
+    return;
+  }
+  if (const auto saved = save_media_roots(options.node.data, options.media_roots); !saved) {
+    logs::warning("home.roots_not_remembered", "the next start will allow the earlier roots",
+                  {{"why", saved.error().detail}});
+  }
+}
+
 setup::SetupStatus setup_status(const HomeOptions& options) {
   const auto& data = options.node.data;
   const bool are_folders_given = options.media_origin != "default";
   setup::SetupStatus status;
   status.is_first_run = is_first_run(data) && !are_folders_given;
   status.folders = options.media;
-  if (are_folders_given && !are_folders_remembered(options)) {
-    status.folders_fixed_by = options.media_origin;
-  }
+  status.fixed_folders = options.fixed_media;
+  status.folders_fixed_by = fixing_origin(options.media_origin);
+  status.roots = options.media_roots;
+  status.roots_fixed_by = fixing_origin(options.media_roots_origin);
+  status.backup_folder_fixed_by = fixing_origin(options.backup_folder_origin);
+  status.data = data;
   status.autostart = setup::autostart_state();
   status.can_create_account = page_may_sign(options);
   if (!options.node.is_standalone || is_cluster_member(data)) {
@@ -131,21 +143,22 @@ setup::SetupStatus setup_status(const HomeOptions& options) {
   return status;
 }
 
-setup::SetupPorts setup_ports(const HomeOptions& options,
-                              std::function<Result<void>(const setup::Folders&)> set_media,
-                              std::function<void()> restart) {
+setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner) {
   const auto& data = options.node.data;
   setup::SetupPorts ports;
-  // The folders in use are also in `media_folders`, so a crash between the two steps loses nothing.
-  ports.set_folders = [data, is_remembered = are_folders_remembered(options),
-                       apply = std::move(set_media)](const setup::Folders& folders) {
-    const auto forgotten = is_remembered ? forget_remembered_folders(data) : Result<void>();
-    return forgotten ? apply(folders) : forgotten;
+  // The folders in use are also in `media_folders`, so a crash between the steps loses nothing.
+  ports.set_folders = [data, &runner](const setup::Folders& folders) {
+    auto done = forget_remembered_folders(data);
+    // The choice of the first run is what a later --media replaces.
+    done = done && !is_first_run(data) ? note_added_folders(data, folders) : done;
+    return done ? runner.set_media(folders) : done;
   };
+  ports.set_roots = [data](const setup::Folders& roots) { return save_media_roots(data, roots); };
+  ports.restore = [&runner](const fs::path& backup) { runner.restart_from(backup); };
   ports.join = [options](const auto& wish, const auto& show, const auto& stop) {
     return join_from_page(options, wish, show, stop);
   };
-  ports.restart = std::move(restart);
+  ports.restart = [&runner] { runner.restart_as_member(); };
   ports.erase_recovery_key = [data] { return remove_file(unconfirmed_key_file(data)); };
   ports.end_first_run = [data] { return end_first_run(data); };
   ports.set_autostart = [flags = options.service_flags](bool is_on) -> Result<setup::Autostart> {

@@ -1,22 +1,21 @@
 #pragma once
 // Connects the setup in the page to a home's data folder and to the servers.
 
-#include "nodes/home/roles/home_settings.hpp"
+#include "nodes/home/roles/home_runner.hpp"
 #include "nodes/home/setup/home_setup.hpp"
-
-#include <functional>
 
 namespace hearth::cli {
 
 /// Lets the folders of a start that is serving replace those that `--join` has remembered.
 void forget_replaced_folders(const HomeOptions& options);
 
+/// Lets the roots that a flag has named replace the remembered ones.
+void remember_media_roots(const HomeOptions& options);
+
 /// How far the setup had come when the home started.
 [[nodiscard]] setup::SetupStatus setup_status(const HomeOptions& options);
 
-/// `set_media` is that of the running `HomeNode`.
-[[nodiscard]] setup::SetupPorts setup_ports(
-    const HomeOptions& options, std::function<Result<void>(const setup::Folders&)> set_media,
-    std::function<void()> restart);
+/// `runner` outlives the ports.
+[[nodiscard]] setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner);
 
 }  // namespace hearth::cli

@@ -8,10 +8,11 @@
 #include <array>
 #include <climits>
 #include <fmt/format.h>
+#include <iterator>
 #include <optional>
 #include <sstream>
-#include <sys/stat.h>
 #include <strings.h>
+#include <sys/stat.h>
 #include <utility>
 
 namespace hearth::setup {
@@ -100,6 +101,74 @@ std::optional<std::string> value_in(std::string_view user_dirs, const std::strin
   return value;
 }
 
+Result<FolderListing> subfolders_of(const fs::path& folder) {
+  FolderListing listing{folder, {}};
+  if (folder.has_relative_path()) {
+    listing.parent = folder.parent_path();
+  }
+  std::error_code failed;
+  for (fs::directory_iterator entry(listing.path, failed), end; !failed && entry != end;
+       entry.increment(failed)) {
+    auto name = entry->path().filename().string();
+    std::error_code ignored;
+    if (name.starts_with('.') || !is_utf8(name) || !entry->is_directory(ignored)) {
+      continue;
+    }
+    if (listing.names.size() == listed_folders_max) {
+      listing.is_truncated = true;
+      break;
+    }
+    listing.names.push_back(std::move(name));
+  }
+  if (failed) {
+    return unusable(listing.path, failed);
+  }
+  std::sort(listing.names.begin(), listing.names.end(), [](const auto& left, const auto& right) {
+    const int order = ::strcasecmp(left.c_str(), right.c_str());
+    return order == 0 ? left < right : order < 0;
+  });
+  return listing;
+}
+
+/// `path` without symlinks, as far as it exists.
+fs::path real_path(const fs::path& path) {
+  std::error_code failed;
+  const auto real = fs::weakly_canonical(path, failed);
+  return resolved(failed ? path : real, "/");
+}
+
+/// Compares whole names, so /mnt2 is not within /mnt.
+bool is_within(const fs::path& inner, const fs::path& outer) {
+  return (inner / "").native().starts_with((outer / "").native());
+}
+
+bool is_below_real_roots(const fs::path& folder, const Folders& roots) {
+  return std::ranges::any_of(roots,
+                             [&](const auto& root) { return is_within(folder, real_path(root)); });
+}
+
+Error outside_roots() {
+  return {ErrorCode::not_allowed,
+          "this is outside the places that phones may use: allow it on the home's computer, under "
+          "Settings, Folders and scan"};
+}
+
+/// The readable folder that `typed` names, without symlinks.
+Result<fs::path> folder_below_roots(const std::string& typed, const Folders& roots) {
+  const auto path = typed_path(typed, user_places().home);
+  if (!path) {
+    return path.error();
+  }
+  // Resolved up to the part that exists, so that an error tells nothing of what is outside.
+  std::error_code failed;
+  const auto real = fs::weakly_canonical(path.value(), failed);
+  if (failed || !is_below_real_roots(real, roots)) {
+    return outside_roots();
+  }
+  const auto why = try_opening(real);
+  return why ? Result<fs::path>(unusable(path.value(), why)) : real;
+}
+
 }  // namespace
 
 UserPlaces user_places(const VariableLookup& lookup) {
@@ -139,18 +208,9 @@ Folders suggested_folders(const UserPlaces& user) {
 }
 
 Result<fs::path> typed_folder(const std::string& typed, const fs::path& home) {
-  if (unquoted(trimmed(typed)).empty() || typed.size() >= PATH_MAX) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("give a folder's path of 1 to {} bytes, like ~/Music", PATH_MAX - 1)};
-  }
-  const auto meant = readings(typed, home);
-  // A name that really ends in a space or a quote wins over its tidied form.
-  for (const auto& folder : {meant[1], meant[0], meant[2]}) {
-    if (!try_opening(folder)) {
-      return folder;
-    }
-  }
-  return unusable(meant[0], try_opening(meant[0]));
+  auto folder = typed_path(typed, home);
+  const auto why = folder ? try_opening(folder.value()) : std::error_code();
+  return why ? unusable(folder.value(), why) : folder;
 }
 
 Result<Folders> chosen_folders(const std::vector<std::string>& typed, const Folders& served,
@@ -181,32 +241,109 @@ std::string folder_text(const fs::path& folder) {
 
 Result<FolderListing> list_folders(const std::string& typed, const fs::path& home) {
   const auto folder = typed_folder(typed.empty() ? "~" : typed, home);
-  if (!folder) {
-    return folder.error();
+  return folder ? subfolders_of(folder.value()) : folder.error();
+}
+
+Result<fs::path> typed_path(const std::string& typed, const fs::path& home) {
+  if (unquoted(trimmed(typed)).empty() || typed.size() >= PATH_MAX) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("give a folder's path of 1 to {} bytes, like ~/Music", PATH_MAX - 1)};
   }
-  FolderListing listing{folder.value(), {}};
-  std::error_code failed;
-  for (fs::directory_iterator entry(listing.path, failed), end; !failed && entry != end;
-       entry.increment(failed)) {
-    auto name = entry->path().filename().string();
-    std::error_code ignored;
-    if (name.starts_with('.') || !is_utf8(name) || !entry->is_directory(ignored)) {
-      continue;
+  const auto meant = readings(typed, home);
+  if ((typed + meant[0].native()).find('\0') != std::string::npos) {
+    return Error{ErrorCode::value_invalid, "a path cannot hold a NUL character"};
+  }
+  // A name that really ends in a space or a quote wins over its tidied form.
+  for (const auto& path : {meant[1], meant[0], meant[2]}) {
+    if (std::error_code ignored; fs::exists(path, ignored)) {
+      return path;
     }
-    if (listing.names.size() == listed_folders_max) {
-      listing.is_truncated = true;
-      break;
-    }
-    listing.names.push_back(std::move(name));
   }
-  if (failed) {
-    return unusable(listing.path, failed);
+  return meant[0];
+}
+
+Result<void> check_media_folder(const fs::path& folder, const OwnFolders& own) {
+  const auto real = real_path(folder);
+  const auto backups = real_path(own.backups);
+  const bool is_data = is_within(real, real_path(own.data));
+  if (!is_data && !is_within(real, backups) && real != backups.parent_path()) {
+    return {};
   }
-  std::sort(listing.names.begin(), listing.names.end(), [](const auto& left, const auto& right) {
-    const int order = ::strcasecmp(left.c_str(), right.c_str());
-    return order == 0 ? left < right : order < 0;
-  });
+  return Error{ErrorCode::value_invalid,
+               fmt::format("{} is where Hearth keeps its {}: choose another folder",
+                           folder_text(folder), is_data ? "own data" : "backups")};
+}
+
+Result<fs::path> folder_for_backups(const std::string& typed, const fs::path& home,
+                                    const fs::path& data) {
+  auto folder = typed_path(typed, home);
+  if (folder && folder.value() != data / "backups" &&
+      is_within(real_path(folder.value()), real_path(data))) {
+    return Error{ErrorCode::value_invalid,
+                 "this is in the home's data folder: choose a folder on another disk"};
+  }
+  return folder;
+}
+
+Folders suggested_roots() {
+  Folders roots{"/media", "/mnt"};
+  std::erase_if(roots, [](const fs::path& root) { return !is_there(root); });
+  return roots;
+}
+
+bool is_below_roots(const fs::path& folder, const Folders& roots) {
+  return std::ranges::any_of(roots, [&](const auto& root) { return is_within(folder, root); }) ||
+         is_below_real_roots(folder, roots);
+}
+
+Result<FolderListing> list_below_roots(const std::string& typed, const Folders& roots,
+                                       const OwnFolders& own) {
+  if (typed.empty()) {
+    FolderListing listing;
+    std::ranges::transform(roots, std::back_inserter(listing.names), folder_text);
+    return listing;
+  }
+  const auto folder = folder_below_roots(typed, roots);
+  if (folder && (is_within(folder.value(), real_path(own.data)) ||
+                 is_within(folder.value(), real_path(own.backups)))) {
+    return check_media_folder(folder.value(), own).error();
+  }
+  auto listing = folder ? subfolders_of(folder.value()) : folder.error();
+  if (listing && !(listing.value().parent && is_below_real_roots(*listing.value().parent, roots))) {
+    listing.value().parent = fs::path();
+  }
   return listing;
+}
+
+Result<fs::path> folder_to_add(const std::string& typed, const Folders& roots,
+                               const OwnFolders& own, const Folders& served) {
+  auto folder = folder_below_roots(typed, roots);
+  if (const auto fit = folder ? check_media_folder(folder.value(), own) : folder.error(); !fit) {
+    return fit.error();
+  }
+  const auto name = folder_text(folder.value());
+  if (is_within(real_path(own.data), folder.value()) ||
+      is_within(real_path(own.backups), folder.value())) {
+    return Error{ErrorCode::value_invalid,
+                 name + " holds Hearth's own data or backups: choose a folder inside it"};
+  }
+  for (const auto& each : served) {
+    if (each != folder.value() && is_within(folder.value(), real_path(each))) {
+      return Error{
+          ErrorCode::value_invalid,
+          fmt::format("{} is in the library already, as part of {}", name, folder_text(each))};
+    }
+  }
+  return folder;
+}
+
+Result<fs::path> folder_to_remove(const std::string& text, const Folders& roots,
+                                  const Folders& served) {
+  const auto folder = std::ranges::find(served, text, folder_text);
+  if (folder == served.end()) {
+    return Error{ErrorCode::not_found, "this is none of the home's media folders"};
+  }
+  return is_below_roots(*folder, roots) ? Result(*folder) : outside_roots();
 }
 
 }  // namespace hearth::setup

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,10 +52,55 @@ struct FolderListing {
   std::filesystem::path path;
   std::vector<std::string> names;  ///< Sorted. Hidden names and those not in UTF-8 are left out.
   bool is_truncated = false;
+  std::optional<std::filesystem::path> parent = {};  ///< Empty path: the list of the roots.
 };
 
 /// The subfolders of `typed`, or of `home` if that is empty. Error: `value_invalid`.
 [[nodiscard]] Result<FolderListing> list_folders(const std::string& typed,
                                                  const std::filesystem::path& home);
+
+/// Like `typed_folder`, for a file or folder that need not exist. Error: `value_invalid`.
+[[nodiscard]] Result<std::filesystem::path> typed_path(const std::string& typed,
+                                                       const std::filesystem::path& home);
+
+/// Where a home keeps its data and its backups. Neither may become a media folder.
+struct OwnFolders {
+  std::filesystem::path data;
+  std::filesystem::path backups;
+};
+
+/// Error: `value_invalid` if `folder` is in one of `own`, or is the one chosen for backups.
+[[nodiscard]] Result<void> check_media_folder(const std::filesystem::path& folder,
+                                              const OwnFolders& own);
+
+/// `typed_path`, unless that is in the data folder. Error: `value_invalid`.
+[[nodiscard]] Result<std::filesystem::path> folder_for_backups(const std::string& typed,
+                                                               const std::filesystem::path& home,
+                                                               const std::filesystem::path& data);
+
+// The rest is for logins, which may use only what is below the `roots` once symlinks are resolved.
+// Anything else is `not_allowed`, whether it exists or not.
+
+/// Those of /media and /mnt that exist.
+[[nodiscard]] Folders suggested_roots();
+
+/// It does not look at `folder`, whose disk may be missing.
+[[nodiscard]] bool is_below_roots(const std::filesystem::path& folder, const Folders& roots);
+
+/// The subfolders of `typed`, or the roots if that is empty. Errors: also `value_invalid`.
+[[nodiscard]] Result<FolderListing> list_below_roots(const std::string& typed, const Folders& roots,
+                                                     const OwnFolders& own);
+
+/// The path of `typed` without symlinks. Errors: also `value_invalid`, as for a folder that holds
+/// one of `own`, or is in one of `served`.
+[[nodiscard]] Result<std::filesystem::path> folder_to_add(const std::string& typed,
+                                                          const Folders& roots,
+                                                          const OwnFolders& own,
+                                                          const Folders& served);
+
+/// The one of `served` whose `folder_text` is `text`. Errors: also `not_found`.
+[[nodiscard]] Result<std::filesystem::path> folder_to_remove(const std::string& text,
+                                                             const Folders& roots,
+                                                             const Folders& served);
 
 }  // namespace hearth::setup

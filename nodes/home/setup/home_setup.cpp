@@ -1,5 +1,7 @@
 #include "nodes/home/setup/home_setup.hpp"
 
+#include <algorithm>
+#include <fmt/format.h>
 #include <utility>
 
 namespace hearth::setup {
@@ -13,12 +15,61 @@ SetupStatus HomeSetup::status() const {
 }
 
 Result<void> HomeSetup::set_folders(const Folders& folders) {
+  const std::lock_guard changing(folders_mutex_);
   auto saved = ports_.set_folders(folders);
   if (saved) {
     const std::lock_guard lock(mutex_);
     status_.folders = folders;
   }
   return saved;
+}
+
+Result<void> HomeSetup::set_served(const std::filesystem::path& folder, bool is_served) {
+  const std::lock_guard changing(folders_mutex_);
+  auto folders = status().folders;
+  if (!is_served) {
+    std::erase(folders, folder);
+  } else if (std::ranges::count(folders, folder) == 0) {
+    folders.push_back(folder);
+  }
+  if (folders.empty() || (is_served && folders.size() > chosen_folders_max)) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("a home has 1 to {} folders: {} another one first", chosen_folders_max,
+                             is_served ? "remove" : "add")};
+  }
+  return set_folders(folders);
+}
+
+Result<void> HomeSetup::set_roots(const Folders& roots) {
+  auto saved = ports_.set_roots(roots);
+  if (saved) {
+    const std::lock_guard lock(mutex_);
+    status_.roots = roots;
+  }
+  return saved;
+}
+
+Result<void> HomeSetup::restore(const std::filesystem::path& backup) {
+  const std::lock_guard lock(mutex_);
+  if (status_.restore_state == RestoreState::working || status_.state == JoinState::working ||
+      status_.state == JoinState::pairing) {
+    return Error{ErrorCode::in_use, "the home is joining or being restored: wait for the result"};
+  }
+  status_.restore_state = RestoreState::working;
+  status_.restore_report.clear();
+  ports_.restore(backup);
+  return {};
+}
+
+void HomeSetup::on_restored(const Result<std::vector<std::string>>& report, Folders folders,
+                            Folders roots) {
+  const std::lock_guard lock(mutex_);
+  status_.restore_state = report ? RestoreState::done : RestoreState::failed;
+  status_.restore_report = report ? report.value() : std::vector{report.error().detail};
+  status_.folders = std::move(folders);
+  if (status_.roots_fixed_by.empty()) {
+    status_.roots = std::move(roots);
+  }
 }
 
 Result<void> HomeSetup::join(JoinWish wish) {

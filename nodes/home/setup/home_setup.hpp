@@ -12,6 +12,7 @@
 #include <stop_token>
 #include <string>
 #include <thread>
+#include <vector>
 
 namespace hearth::setup {
 
@@ -34,11 +35,19 @@ struct Joined {
 };
 
 enum class JoinState : std::uint8_t { idle, working, pairing, done, failed };
+enum class RestoreState : std::uint8_t { idle, working, done, failed };
 
 struct SetupStatus {
   bool is_first_run = false;
   Folders folders;
-  std::string folders_fixed_by;  ///< The flag, file or variable that sets them, if one does.
+  Folders fixed_folders;         ///< Those of `folders` that cannot be removed.
+  std::string folders_fixed_by;  ///< The file or variable that sets those, if one does.
+  Folders roots;                 ///< Below which an owner's login may add and remove folders.
+  std::string roots_fixed_by;
+  std::string backup_folder_fixed_by;
+  std::filesystem::path data;
+  RestoreState restore_state = RestoreState::idle;
+  std::vector<std::string> restore_report;  ///< What the last restore did, or why it failed.
   bool can_create_account = true;
   Autostart autostart = Autostart::unavailable;
   JoinState state = JoinState::idle;
@@ -52,6 +61,9 @@ struct SetupPorts {
   using ShowPairing = std::function<void(const Pairing&)>;
 
   std::function<Result<void>(const Folders&)> set_folders;
+  std::function<Result<void>(const Folders&)> set_roots;
+  /// Returns at once. The home stops, is restored, calls `HomeSetup::on_restored`, and starts.
+  std::function<void(const std::filesystem::path& backup)> restore;
   /// Returns soon after the stop request.
   std::function<Result<Joined>(const JoinWish&, const ShowPairing&, const std::stop_token&)> join;
   /// Restarts the home as a member, which then calls `HomeSetup::on_serving_as_member`.
@@ -72,8 +84,14 @@ class HomeSetup final {
 
   [[nodiscard]] SetupStatus status() const;
 
-  /// Precondition: the folders are not fixed.
+  /// Precondition: `folders` has the fixed ones.
   [[nodiscard]] Result<void> set_folders(const Folders& folders);
+  /// Adds or removes one folder. Errors: also `value_invalid` for the last one, or too many.
+  [[nodiscard]] Result<void> set_served(const std::filesystem::path& folder, bool is_served);
+  /// Precondition: the roots are not fixed.
+  [[nodiscard]] Result<void> set_roots(const Folders& roots);
+  /// Does not block. Errors: `in_use` during a restore or a join.
+  [[nodiscard]] Result<void> restore(const std::filesystem::path& backup);
   /// Starts the join on a thread of its own. Errors: `change_under_way`, `already_exists` (it has
   /// joined), `not_allowed` (no account may be created here).
   [[nodiscard]] Result<void> join(JoinWish wish);
@@ -85,12 +103,15 @@ class HomeSetup final {
   [[nodiscard]] Result<void> finish();
 
   void on_serving_as_member();
+  /// `folders` and `roots` are those that the data folder has now.
+  void on_restored(const Result<std::vector<std::string>>& report, Folders folders, Folders roots);
 
  private:
   void run_join(const JoinWish& wish, const std::stop_token& stop);
 
   SetupPorts ports_;
-  mutable std::mutex mutex_;  ///< Never held while waiting.
+  std::recursive_mutex folders_mutex_;  ///< Held during a change of the folders.
+  mutable std::mutex mutex_;            ///< Never held while waiting.
   SetupStatus status_;
   std::jthread join_;  ///< Last, because its thread uses the others.
 };

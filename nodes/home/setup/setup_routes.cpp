@@ -2,15 +2,13 @@
 
 #include "messages/base/names.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/http/uri.hpp"
 #include "nodes/common/support/time_text.hpp"
 #include "nodes/home/api/account_thread.hpp"
-#include "nodes/home/api/api.hpp"
 #include "nodes/home/api/json_body.hpp"
-#include "nodes/home/setup/disk_reader.hpp"
+#include "nodes/home/setup/folder_answers.hpp"
 
+#include <algorithm>
 #include <array>
-#include <fmt/format.h>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <utility>
@@ -21,17 +19,12 @@ namespace {
 using Json = nlohmann::ordered_json;
 using MemberType = gateway::JsonMember::Type;
 
-/// A disk that has spun down needs some seconds.
-constexpr Millis folder_patience{10'000};
 constexpr Millis suggestion_patience{500};
 
-Json folders_json(const Folders& folders) {
-  auto json = Json::array();
-  for (const auto& folder : folders) {
-    json.push_back(folder_text(folder));
-  }
-  return json;
-}
+struct Suggestions {
+  Folders folders;
+  Folders roots;
+};
 
 Json join_json(const SetupStatus& status) {
   constexpr std::array state_names{"idle", "working", "pairing", "done", "failed"};
@@ -53,12 +46,14 @@ Json join_json(const SetupStatus& status) {
   return json;
 }
 
-http::Response status_response(unsigned code, const SetupStatus& status, const Folders& suggested,
-                               bool is_remote) {
+http::Response status_response(unsigned code, const SetupStatus& status,
+                               const Suggestions& suggested, bool is_remote) {
   const bool has_joined = status.state == JoinState::done;
   Json json{{"firstRun", status.is_first_run},
             {"folders", folders_json(status.folders)},
-            {"suggestions", folders_json(suggested)},
+            {"suggestions", folders_json(suggested.folders)},
+            {"roots", folders_json(status.roots)},
+            {"rootSuggestions", folders_json(suggested.roots)},
             {"joined", has_joined},
             {"canCreateAccount", status.can_create_account},
             {"join", join_json(status)},
@@ -68,28 +63,15 @@ http::Response status_response(unsigned code, const SetupStatus& status, const F
   }
   if (!status.folders_fixed_by.empty()) {
     json["foldersFixedBy"] = status.folders_fixed_by;
+    json["fixedFolders"] = folders_json(status.fixed_folders);
+  }
+  if (!status.roots_fixed_by.empty()) {
+    json["rootsFixedBy"] = status.roots_fixed_by;
   }
   if (has_joined && !status.joined.account.empty()) {
     json["account"] = status.joined.account;
   }
-  auto response =
-      gateway::json_response(code, json.dump(-1, ' ', false, Json::error_handler_t::replace));
-  response.fields.set("cache-control", "no-store");
-  return response;
-}
-
-http::Response listing_response(const FolderListing& listing) {
-  Json json{{"path", folder_text(listing.path)}, {"folders", Json::array()}};
-  if (listing.path.has_relative_path()) {
-    json["parent"] = folder_text(listing.path.parent_path());
-  }
-  for (const auto& name : listing.names) {
-    json["folders"].push_back({{"name", name}, {"path", folder_text(listing.path / name)}});
-  }
-  if (listing.is_truncated) {
-    json["truncated"] = true;
-  }
-  return gateway::ok(json);
+  return fresh_json(json, code);
 }
 
 http::Response refusal(const Error& error) {
@@ -101,10 +83,24 @@ http::Response refusal(const Error& error) {
              : http::problem_of(error);
 }
 
-http::Response slow_disk() {
-  return http::problem_of(
-      {ErrorCode::timed_out,
-       "the disk does not answer: check its drive or network share, and try again"});
+/// Folders that are served already are not looked at, because their drives may be unplugged.
+Result<Folders> chosen_media(const std::vector<std::string>& typed, const SetupStatus& status,
+                             const std::filesystem::path& home) {
+  auto chosen = chosen_folders(typed, status.folders, home);
+  for (const auto& folder : chosen ? chosen.value() : Folders()) {
+    if (std::ranges::count(status.folders, folder) != 0) {
+      continue;
+    }
+    if (const auto fit = check_media_folder(folder, own_folders(status.data)); !fit) {
+      return fit.error();
+    }
+  }
+  return chosen;
+}
+
+Result<std::vector<std::string>> folders_in(const http::Request& request) {
+  const auto body = gateway::json_body(request, {{"folders", MemberType::texts, true}});
+  return body ? Result(body.value().at("folders").get<std::vector<std::string>>()) : body.error();
 }
 
 Result<JoinWish> wish_in(const http::Request& request) {
@@ -141,58 +137,64 @@ class SetupRoutes {
         changes_(loop) {}
 
   void show(const http::ExchangePtr& exchange) {
-    suggestions_.read<Folders>([user = user_] { return suggested_folders(user); },
-                               [this, exchange](const Folders* found) {
-                                 if (found != nullptr) {
-                                   suggested_ = *found;
-                                 }
-                                 exchange->respond(status_response(200, setup_.status(), suggested_,
-                                                                   exchange->request().is_lan));
-                               });
+    suggestions_.read<Suggestions>(
+        [user = user_] {
+          return Suggestions{suggested_folders(user), suggested_roots()};
+        },
+        [this, exchange](const Suggestions* found) {
+          if (found != nullptr) {
+            suggested_ = *found;
+          }
+          exchange->respond(
+              status_response(200, setup_.status(), suggested_, exchange->request().is_lan));
+        });
   }
 
   void browse(const http::ExchangePtr& exchange) {
-    const auto query = http::Query::parse(exchange->request().query);
-    if (!query) {
-      exchange->respond(refusal({ErrorCode::value_invalid, "the path is not percent-encoded"}));
-      return;
-    }
-    const auto path = query->find("path").value_or("");
-    folders_.read<Result<FolderListing>>(
-        [path, home = user_.home] { return list_folders(path, home); },
-        [exchange](const Result<FolderListing>* listed) {
-          exchange->respond(listed == nullptr ? slow_disk()
-                            : *listed         ? listing_response(listed->value())
-                                              : refusal(listed->error()));
-        });
+    read_disk<FolderListing>(
+        folders_, exchange,
+        [path = path_in_query(exchange->request()), home = user_.home] {
+          return path ? list_folders(path.value(), home) : path.error();
+        },
+        [exchange](const FolderListing& listing) { exchange->respond(listing_response(listing)); });
   }
 
   void choose(const http::ExchangePtr& exchange) {
     const auto status = setup_.status();
-    if (!status.folders_fixed_by.empty()) {
-      exchange->respond(http::problem(
-          409, "folders_fixed",
-          fmt::format("the folders are set by {}: change them there, or start the home without "
-                      "that setting to choose them here",
-                      status.folders_fixed_by)));
-      return;
-    }
-    const auto body =
-        gateway::json_body(exchange->request(), {{"folders", MemberType::texts, true}});
-    if (!body) {
-      exchange->respond(refusal(body.error()));
-      return;
-    }
-    folders_.read<Result<Folders>>(
-        [typed = body.value().at("folders").get<std::vector<std::string>>(),
-         served = status.folders,
-         home = user_.home] { return chosen_folders(typed, served, home); },
-        [this, exchange](const Result<Folders>* chosen) {
-          if (chosen == nullptr || !*chosen) {
-            exchange->respond(chosen == nullptr ? slow_disk() : refusal(chosen->error()));
-            return;
+    read_disk<Folders>(
+        folders_, exchange,
+        [typed = folders_in(exchange->request()), status, home = user_.home] {
+          return typed ? chosen_media(typed.value(), status, home) : typed.error();
+        },
+        [this, exchange, status](const Folders& chosen) {
+          const auto is_kept = [&](const auto& each) {
+            return std::ranges::count(chosen, each) != 0;
+          };
+          if (std::ranges::all_of(status.fixed_folders, is_kept)) {
+            change(exchange, [this, chosen] { return setup_.set_folders(chosen); });
+          } else {
+            exchange->respond(refuse_fixed("folders_fixed", status.folders_fixed_by));
           }
-          change(exchange, [this, wanted = chosen->value()] { return setup_.set_folders(wanted); });
+        });
+  }
+
+  void choose_roots(const http::ExchangePtr& exchange) {
+    const auto status = setup_.status();
+    if (!status.roots_fixed_by.empty()) {
+      exchange->respond(refuse_fixed("roots_fixed", status.roots_fixed_by));
+      return;
+    }
+    read_disk<Folders>(
+        folders_, exchange,
+        [typed = folders_in(exchange->request()), known = status.roots,
+         home = user_.home]() -> Result<Folders> {
+          if (!typed) {
+            return typed.error();
+          }
+          return typed.value().empty() ? Folders() : chosen_folders(typed.value(), known, home);
+        },
+        [this, exchange](const Folders& roots) {
+          change(exchange, [this, roots] { return setup_.set_roots(roots); });
         });
   }
 
@@ -243,7 +245,7 @@ class SetupRoutes {
 
   HomeSetup& setup_;
   UserPlaces user_;
-  Folders suggested_;  ///< As the disk last told them.
+  Suggestions suggested_;  ///< As the disk last told them.
   DiskReader folders_;
   DiskReader suggestions_;  ///< Apart, so that polling a hung disk leaves threads for browsing.
   gateway::AccountThread changes_;
@@ -265,6 +267,7 @@ void add_setup_routes(http::Router& router, http::EventLoop& loop, HomeSetup& se
   add("GET", "", &SetupRoutes::show);
   add("GET", "/browse", &SetupRoutes::browse);
   add("PUT", "/folders", &SetupRoutes::choose);
+  add("PUT", "/roots", &SetupRoutes::choose_roots);
   add("POST", "/join", &SetupRoutes::join);
   add("DELETE", "/join", &SetupRoutes::cancel_join);
   add("DELETE", "/recovery-key", &SetupRoutes::confirm_recovery_key);

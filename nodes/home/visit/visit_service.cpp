@@ -47,8 +47,8 @@ Result<dlna::LanInterface> VisitService::free_lan(const std::string& choice) {
     return Error{ErrorCode::in_use, "a visit is running: end it with `hearth visit end` first"};
   }
   auto lan = choose_lan(choice);
-  if (lan && options_.permanent != nullptr) {
-    for (const auto& served : options_.permanent->interfaces()) {
+  if (lan && options_.permanent() != nullptr) {
+    for (const auto& served : options_.permanent()->interfaces()) {
       if (served.interface.contains(lan.value().address)) {
         return Error{ErrorCode::in_use,
                      fmt::format("--dlna already shows everything to every device on {}: restart "
@@ -176,7 +176,7 @@ void VisitService::tick() {
 void VisitService::m3u_url(const NodeId& home, const ItemId& container,
                            const media::Reply<std::string>& reply) {
   const auto on_item = [this, home, container, reply](const Result<home::Item>& item) {
-    auto* server = visit_ ? visit_->server.get() : options_.permanent;
+    auto* server = visit_ ? visit_->server.get() : options_.permanent();
     if (server == nullptr) {
       reply(Error{
           ErrorCode::not_found,

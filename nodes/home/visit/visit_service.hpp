@@ -39,8 +39,8 @@ class VisitService final {
  public:
   struct Options {
     std::filesystem::path profiles_file = {};
-    /// The server of --dlna, if there is one. A visit on one of its interfaces is refused.
-    dlna::MediaServer* permanent = nullptr;
+    /// Returns the server of --dlna, or null. A visit on one of its interfaces is refused.
+    std::function<dlna::MediaServer*()> permanent;
     std::function<void(const std::string& interface)> on_started;
     std::function<void()> on_ended;
     /// The name that the device at an address announces. Empty if it is unknown.

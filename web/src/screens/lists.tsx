@@ -19,6 +19,7 @@ import { knownContents } from "../library/contents";
 import { Items, Shelf } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
+import { HomeAlerts } from "../settings/alerts";
 import { chosenHome } from "../state/preferences";
 import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
@@ -230,6 +231,7 @@ export function StartScreen() {
           This library is shared with you. You see what its owner has chosen.
         </p>
       )}
+      <HomeAlerts />
       {person && <p class="about">Signed in as {person}</p>}
       {isOutdated && (
         <Empty icon={mdiFolder}>

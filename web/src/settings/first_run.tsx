@@ -101,8 +101,8 @@ function AutostartStep(props: StepProps) {
       <Autostart {...props} />
       {props.setup.remote && (
         <p>
-          Finishing ends this setup link. After that, the folders, the account and these switches
-          can be changed only on the home's computer.
+          Finishing ends this setup link. After that, your phone looks after the home, but the
+          account and these switches can be changed only on the home's computer.
         </p>
       )}
       <Buttons {...props} next={props.setup.remote ? "Finish" : "Open the library"} />

@@ -9,19 +9,19 @@ import { Button, Check, Field, Form, verbatim } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Loaded } from "../ui/states";
 
-function Browser({ onChosen }: { onChosen: (path: string) => void }) {
+function Browser({ route, onChosen }: { route: string; onChosen: (path: string) => void }) {
   const [path, setPath] = useState("");
-  const directory = useLoad(() => get<FolderListing>(withQuery("/setup/browse", { path })), path);
+  const directory = useLoad(() => get<FolderListing>(withQuery(route, { path })), path);
   const content = ({ path, parent, folders, truncated }: FolderListing) => (
     <>
-      <p role="status">
-        <code>{path}</code>
-      </p>
-      <Button class="primary" onClick={() => onChosen(path)}>
-        Use this folder
-      </Button>
+      <p role="status">{path ? <code>{path}</code> : "Where is the folder?"}</p>
+      {path && (
+        <Button class="primary" onClick={() => onChosen(path)}>
+          Use this folder
+        </Button>
+      )}
       <div class="menu">
-        {parent && (
+        {parent !== undefined && (
           <Button icon={mdiArrowUp} onClick={() => setPath(parent)}>
             The folder above
           </Button>
@@ -45,6 +45,46 @@ function Browser({ onChosen }: { onChosen: (path: string) => void }) {
   );
 }
 
+/** Lets the person choose among the folders that `route` lists. Gives nothing if they cancel. */
+export async function pickFolder(route: string): Promise<string | undefined> {
+  let picked: string | undefined;
+  await openDialog((close) => (
+    <Browser
+      route={route}
+      onChosen={(path) => {
+        picked = path;
+        close();
+      }}
+    />
+  ));
+  return picked;
+}
+
+interface RootChoiceProps {
+  setup: Setup;
+  chosen: string[];
+  onChange: (chosen: string[]) => void;
+}
+
+export function RootChoice({ setup, chosen, onChange }: RootChoiceProps) {
+  const offered = new Set([...(setup.rootSuggestions ?? []), ...(setup.roots ?? [])]);
+  const tick = (root: string, isOn: boolean) =>
+    onChange([...chosen.filter((other) => other !== root), ...(isOn ? [root] : [])]);
+  return (
+    <>
+      {[...offered].map((root) => (
+        <Check
+          key={root}
+          label={`Let my phone add folders in ${root}`}
+          checked={chosen.includes(root)}
+          onChange={(isOn) => tick(root, isOn)}
+        />
+      ))}
+      <p class="about">Whoever has one of your signed-in phones could play all that is there.</p>
+    </>
+  );
+}
+
 export function Folders({
   setup,
   submit,
@@ -56,22 +96,24 @@ export function Folders({
 }) {
   const [offered, setOffered] = useState([...new Set([...setup.folders, ...setup.suggestions])]);
   const [chosen, setChosen] = useState(setup.folders.length ? setup.folders : setup.suggestions);
+  // The first run offers the usual places for disks, until some have been chosen.
+  const asksForRoots = setup.firstRun && !setup.rootsFixedBy;
+  const [roots, setRoots] = useState<string[]>();
+  const isUndecided = !setup.folders.length && !setup.roots?.length;
+  const chosenRoots = roots ?? (isUndecided ? setup.rootSuggestions : setup.roots) ?? [];
+  const fixed = setup.fixedFolders ?? [];
   const tick = (path: string, isOn: boolean) => {
     setOffered((all) => [...new Set([...all, path])]);
     setChosen((all) => [...all.filter((other) => other !== path), ...(isOn ? [path] : [])]);
   };
-  const browse = () =>
-    void openDialog((close) => (
-      <Browser
-        onChosen={(path) => {
-          tick(path, true);
-          close();
-        }}
-      />
-    ));
+  const browse = async () => {
+    const path = await pickFolder("/setup/browse");
+    if (path) tick(path, true);
+  };
   const save = async (typed: string, form: HTMLFormElement) => {
     const wanted = typed ? [...chosen, typed] : chosen;
     if (wanted.length === 0) throw new Error("Choose at least one folder.");
+    if (asksForRoots) await send("PUT", "/setup/roots", { folders: chosenRoots });
     const { folders } = await send<Setup>("PUT", "/setup/folders", { folders: wanted });
     folders.forEach((path) => tick(path, true));
     (form.elements.namedItem("path") as HTMLInputElement).value = "";
@@ -79,18 +121,26 @@ export function Folders({
   };
   return (
     <Form submit={submit} onSubmit={(read, form) => save(read("path"), form)}>
-      {offered.map((path) => (
-        <Check
-          key={path}
-          label={path}
-          checked={chosen.includes(path)}
-          onChange={(isOn) => tick(path, isOn)}
-        />
+      {fixed.map((path) => (
+        <p key={path} class="path">
+          {path} <span class="about">(set by {setup.foldersFixedBy})</span>
+        </p>
       ))}
+      {offered
+        .filter((path) => !fixed.includes(path))
+        .map((path) => (
+          <Check
+            key={path}
+            label={path}
+            checked={chosen.includes(path)}
+            onChange={(isOn) => tick(path, isOn)}
+          />
+        ))}
       <Button icon={mdiFolderPlusOutline} onClick={browse}>
         Add a folder …
       </Button>
       <Field label="Or type a folder's path" name="path" placeholder="/mnt/music" {...verbatim} />
+      {asksForRoots && <RootChoice setup={setup} chosen={chosenRoots} onChange={setRoots} />}
     </Form>
   );
 }

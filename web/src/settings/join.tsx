@@ -29,8 +29,8 @@ export function NeedsServer() {
       </p>
       <p>
         Ask somebody who runs one for an invitation. Or get your own from{" "}
-        <code>hearth serve --public HOST</code> on a machine with a public address, as the manual
-        explains in <code>docs/getting_started.md</code>.
+        <code>hearth serve --public HOST</code> on a machine with a public address. A VPN such as
+        Tailscale or WireGuard works without any server.
       </p>
     </>
   );

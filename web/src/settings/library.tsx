@@ -3,15 +3,15 @@
 import { mdiRefresh } from "@mdi/js";
 import { get, send } from "../api/client";
 import { homePath } from "../api/library";
-import type { Scan, Setup } from "../api/types";
+import type { Scan } from "../api/types";
 import { count } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
-import { can, homeId, loadHomes, revision } from "../state/session";
+import { homeId, loadHomes } from "../state/session";
 import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
-import { Folders } from "./folders";
+import { MediaFoldersPanels } from "./media_folders";
 
 const reasons: Record<string, string> = {
   broken: "Cannot be parsed, so it may be damaged",
@@ -54,33 +54,6 @@ function Skipped({ scan }: { scan: Scan }) {
   );
 }
 
-function FoldersPanel() {
-  const setup = useLoad(() => get<Setup>("/setup"));
-  const saved = () => {
-    tell("The folders are saved, and are being scanned.");
-    revision.value += 1;
-    void loadHomes();
-  };
-  const content = (value: Setup) =>
-    value.foldersFixedBy ? (
-      <>
-        <ul class="entries">
-          {value.folders.map((path) => (
-            <Entry key={path} title={path} />
-          ))}
-        </ul>
-        <p class="about">They are set by {value.foldersFixedBy}. Change them there.</p>
-      </>
-    ) : (
-      <Folders setup={value} submit="Save" onSaved={saved} />
-    );
-  return (
-    <Panel title="Media folders">
-      <Loaded of={setup}>{content}</Loaded>
-    </Panel>
-  );
-}
-
 export function LibraryPage() {
   const path = homePath(homeId.value);
   const scan = useLoad(() => get<Scan>(`${path}/scan`), path, 1500);
@@ -110,10 +83,10 @@ export function LibraryPage() {
   );
   return (
     <>
+      <MediaFoldersPanels />
       <Panel title="Scan">
         <Loaded of={scan}>{status}</Loaded>
       </Panel>
-      {can("setup") && <FoldersPanel />}
       {scan.value && <Skipped scan={scan.value} />}
     </>
   );

@@ -14,6 +14,7 @@ import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { FolderChoice, folderPath } from "./folder_choice";
+import { PersonInvitation } from "./person_invitation";
 
 const personsPath = () => `${homePath(homeId.value)}/persons`;
 const fetchPersons = async () => (await get<Persons>(personsPath())).persons;
@@ -163,6 +164,12 @@ function PersonEntry({ person, reload }: { person: Person; reload: () => void })
 
 function PersonList() {
   const persons = useLoad(fetchPersons);
+  const [added, setAdded] = useState<Person>();
+  const add = async () => {
+    const person = await editPerson();
+    if (person) persons.set([...(persons.value ?? []), person]);
+    setAdded(person);
+  };
   const content = (all: Person[]) => (
     <>
       {all.length > 0 && (
@@ -172,20 +179,25 @@ function PersonList() {
           ))}
         </ul>
       )}
-      <Button icon={mdiPlus} class="primary" onClick={() => editPerson().then(persons.reload)}>
+      <Button icon={mdiPlus} class="primary" onClick={add}>
         Add a person
       </Button>
     </>
   );
   return (
-    <Panel title="Your family">
-      <p>
-        Each person has their own playlists, favourites, history and queue, and manages nothing.
-        Sign in their phone under “Phones and browsers”, or give them a password under “Subsonic
-        apps”.
-      </p>
-      <Loaded of={persons}>{content}</Loaded>
-    </Panel>
+    <>
+      {added && persons.value?.some(({ id }) => id === added.id) && (
+        <PersonInvitation key={added.id} person={added.name} />
+      )}
+      <Panel title="Your family">
+        <p>
+          Each person has their own playlists, favourites, history and queue, and manages nothing.
+          Sign in further phones under “Phones and browsers”, or give them a password under
+          “Subsonic apps”.
+        </p>
+        <Loaded of={persons}>{content}</Loaded>
+      </Panel>
+    </>
   );
 }
 

@@ -4,9 +4,12 @@ import {
   mdiAccountCircle,
   mdiAccountGroup,
   mdiApps,
-  mdiCast,
+  mdiBackupRestore,
   mdiCellphone,
+  mdiDlna,
   mdiFolderSearch,
+  mdiHeartPulse,
+  mdiHelpCircleOutline,
   mdiLanConnect,
   mdiLinkVariant,
   mdiLogout,
@@ -22,15 +25,19 @@ import type { Ability } from "../api/types";
 import { Words } from "../library/items";
 import { MenuLink } from "../screens/lists";
 import { lastLogin } from "../state/preferences";
-import { can, canPlayOn, homeId, homes, signedIn } from "../state/session";
+import { can, homeId, homes, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Heading, Loading } from "../ui/states";
 import { AccountPage } from "./account";
 import { AutostartPage } from "./autostart";
+import { BackupsPage } from "./backups";
 import { ConnectionPage } from "./connection";
 import { DataPage } from "./data";
+import { DlnaPage } from "./dlna";
 import { AppsPage, LinksPage } from "./grants";
+import { HealthPage } from "./health";
+import { HelpPage } from "./help";
 import { LibraryPage } from "./library";
 import { PersonsPage } from "./persons";
 import { PhonePage } from "./phone";
@@ -48,108 +55,147 @@ interface SettingsPage {
   Page: FunctionComponent;
 }
 
-const pages: SettingsPage[] = [
-  {
-    name: "playback",
-    title: "Playback and appearance",
-    about: "Quality limit, theme, keys",
-    icon: mdiTune,
-    Page: PlaybackPage,
-  },
-  {
-    name: "connection",
-    title: "Connection",
-    about: "Direct or through a relay, and how fast",
-    icon: mdiLanConnect,
-    needsHome: true,
-    Page: ConnectionPage,
-  },
-  {
-    name: "screens",
-    title: "Screens",
-    about: "Play on the browser of any TV",
-    icon: mdiMonitor,
-    needs: ["screens"],
-    Page: ScreensPage,
-  },
-  {
-    name: "data",
-    title: "Your data",
-    about: "Export or import your playlists",
-    icon: mdiSwapVertical,
-    needsHome: true,
-    Page: DataPage,
-  },
-  {
-    name: "persons",
-    title: "Persons",
-    about: "A place for each family member",
-    icon: mdiAccountGroup,
-    needs: ["persons"],
-    needsHome: true,
-    Page: PersonsPage,
-  },
-  {
-    name: "phone",
-    title: "Phones and browsers",
-    about: "Sign one in, or revoke it",
-    icon: mdiCellphone,
-    needs: ["logins"],
-    needsHome: true,
-    Page: PhonePage,
-  },
-  {
-    name: "links",
-    title: "Share links",
-    about: "For people without an account",
-    icon: mdiLinkVariant,
-    needs: ["links"],
-    needsHome: true,
-    Page: LinksPage,
-  },
-  {
-    name: "apps",
-    title: "Subsonic apps",
-    about: "Passwords for offline play and the car",
-    icon: mdiApps,
-    needs: ["logins"],
-    needsHome: true,
-    Page: AppsPage,
-  },
-  {
-    name: "library",
-    title: "Folders and scan",
-    about: "Progress and skipped files",
-    icon: mdiFolderSearch,
-    needs: ["scan"],
-    needsHome: true,
-    Page: LibraryPage,
-  },
-  {
-    name: "autostart",
-    title: "Start with the computer",
-    about: "So that phones can always play",
-    icon: mdiPower,
-    needs: ["setup"],
-    Page: AutostartPage,
-  },
-  {
-    name: "visit",
-    title: "Visit",
-    about: "Let a friend's TV browse your library",
-    icon: mdiTelevision,
-    needs: ["visits"],
-    Page: VisitPage,
-  },
-  {
-    name: "account",
-    title: "Account",
-    about: "Devices, shares and usage",
-    icon: mdiAccountCircle,
-    needs: ["account", "setup"],
-    Page: AccountPage,
-  },
-];
+const groups: Record<string, SettingsPage[]> = {
+  You: [
+    {
+      name: "playback",
+      title: "Playback and appearance",
+      about: "Quality limit, theme, keys",
+      icon: mdiTune,
+      Page: PlaybackPage,
+    },
+    {
+      name: "data",
+      title: "Your data",
+      about: "Export or import your playlists",
+      icon: mdiSwapVertical,
+      needsHome: true,
+      Page: DataPage,
+    },
+    {
+      name: "connection",
+      title: "Connection",
+      about: "Direct or through a relay, and how fast",
+      icon: mdiLanConnect,
+      needsHome: true,
+      Page: ConnectionPage,
+    },
+    {
+      name: "apps",
+      title: "Subsonic apps",
+      about: "Passwords for offline play and the car",
+      icon: mdiApps,
+      needs: ["logins"],
+      needsHome: true,
+      Page: AppsPage,
+    },
+    {
+      name: "help",
+      title: "Help",
+      about: "Short answers to common questions",
+      icon: mdiHelpCircleOutline,
+      Page: HelpPage,
+    },
+  ],
+  Family: [
+    {
+      name: "persons",
+      title: "Persons",
+      about: "A place for each family member",
+      icon: mdiAccountGroup,
+      needs: ["persons"],
+      needsHome: true,
+      Page: PersonsPage,
+    },
+    {
+      name: "phone",
+      title: "Phones and browsers",
+      about: "Sign one in, or revoke it",
+      icon: mdiCellphone,
+      needs: ["logins"],
+      needsHome: true,
+      Page: PhonePage,
+    },
+    {
+      name: "links",
+      title: "Share links",
+      about: "For people without an account",
+      icon: mdiLinkVariant,
+      needs: ["links"],
+      needsHome: true,
+      Page: LinksPage,
+    },
+  ],
+  TVs: [
+    {
+      name: "screens",
+      title: "Screens",
+      about: "Play on the browser of any TV",
+      icon: mdiMonitor,
+      needs: ["screens"],
+      Page: ScreensPage,
+    },
+    {
+      name: "dlna",
+      title: "DLNA",
+      about: "Let TVs and radios browse the library",
+      icon: mdiDlna,
+      needs: ["manage"],
+      Page: DlnaPage,
+    },
+    {
+      name: "visit",
+      title: "Visit",
+      about: "Let a friend's TV browse your library",
+      icon: mdiTelevision,
+      needs: ["visits"],
+      Page: VisitPage,
+    },
+  ],
+  "This home": [
+    {
+      name: "library",
+      title: "Folders and scan",
+      about: "Add a disk, or see skipped files",
+      icon: mdiFolderSearch,
+      needs: ["scan"],
+      needsHome: true,
+      Page: LibraryPage,
+    },
+    {
+      name: "backups",
+      title: "Backups",
+      about: "Made daily, or now",
+      icon: mdiBackupRestore,
+      needs: ["manage"],
+      Page: BackupsPage,
+    },
+    {
+      name: "health",
+      title: "Health and version",
+      about: "Have the home check itself",
+      icon: mdiHeartPulse,
+      needs: ["manage"],
+      Page: HealthPage,
+    },
+    {
+      name: "autostart",
+      title: "Start with the computer",
+      about: "So that phones can always play",
+      icon: mdiPower,
+      needs: ["setup"],
+      Page: AutostartPage,
+    },
+    {
+      name: "account",
+      title: "Account",
+      about: "Devices, shares and usage",
+      icon: mdiAccountCircle,
+      needs: ["account", "setup"],
+      Page: AccountPage,
+    },
+  ],
+};
 
 const isOffered = ({ needs }: SettingsPage) => needs?.some(can) ?? true;
 
@@ -162,23 +208,30 @@ async function signOut(): Promise<void> {
   location.replace("/");
 }
 
+function Group({ title, pages }: { title: string; pages: SettingsPage[] }) {
+  if (pages.length === 0) return null;
+  return (
+    <section>
+      <h2>{title}</h2>
+      <ul class="links">
+        {pages.map((page) => (
+          <MenuLink key={page.name} href={`#/settings/${page.name}`} icon={page.icon}>
+            <Words title={page.title} about={page.about} />
+          </MenuLink>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
 function Menu() {
   const login = signedIn()?.login;
   return (
     <>
       <Heading title="Settings" isTop />
-      <ul class="links">
-        {pages.filter(isOffered).map(({ name, title, about, icon }) => (
-          <MenuLink key={name} href={`#/settings/${name}`} icon={icon}>
-            <Words title={title} about={about} />
-          </MenuLink>
-        ))}
-        {canPlayOn() && (
-          <MenuLink href="#/renderer/current" icon={mdiCast}>
-            <Words title="Remote control" about="For the TV or speaker in use" />
-          </MenuLink>
-        )}
-      </ul>
+      {Object.entries(groups).map(([title, pages]) => (
+        <Group key={title} title={title} pages={pages.filter(isOffered)} />
+      ))}
       {login && (
         <div class="buttons spaced">
           <span class="about">
@@ -201,7 +254,9 @@ function Content({ page }: { page: SettingsPage }) {
     const remedy =
       signedIn()?.kind === "person"
         ? "Ask the home's owner."
-        : "Open Hearth on the home's computer, or at a gateway.";
+        : page.needs?.includes("manage")
+          ? "The owner can, at the home's own address or on its computer."
+          : "Open Hearth on the home's computer, or at a gateway.";
     return <p>This login cannot do that. {remedy}</p>;
   }
   if (page.needsHome && !homeId.value)
@@ -210,7 +265,9 @@ function Content({ page }: { page: SettingsPage }) {
 }
 
 export function SettingsScreen(props: { page?: string }) {
-  const page = pages.find(({ name }) => name === props.page);
+  const page = Object.values(groups)
+    .flat()
+    .find(({ name }) => name === props.page);
   return (
     <div class="settings">
       {page && <Heading title={page.title} />}

@@ -333,10 +333,10 @@ TEST_F(GatewayApi, TheOpenApiDocumentHasEveryRouteAndNoOther) {
   const auto document = json("/api/v1/openapi.json");
   for (const auto& [path, methods] : document["paths"].items()) {
     // These have routers of their own, and the system tests ask for each of them.
-    const bool is_elsewhere = path.starts_with("/api/v1/session") ||
-                              path.starts_with("/api/v1/shared/") ||
-                              path.starts_with("/api/v1/setup") || path == "/api/v1/https" ||
-                              path == "/api/v1/lan" || path.starts_with("/api/v1/screen");
+    const bool is_elsewhere =
+        path.starts_with("/api/v1/session") || path.starts_with("/api/v1/shared/") ||
+        path.starts_with("/api/v1/manage/") || path.starts_with("/api/v1/setup") ||
+        path == "/api/v1/https" || path == "/api/v1/lan" || path.starts_with("/api/v1/screen");
     for (const auto& [method, operation] : methods.items()) {
       if (method != "parameters" && !is_elsewhere) {
         told.insert(method + " " + path);

@@ -1,0 +1,106 @@
+#include "nodes/home/dlna/permanent_server.hpp"
+
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/text_file.hpp"
+
+#include <chrono>
+#include <sstream>
+#include <utility>
+
+namespace hearth::dlna {
+
+PermanentServer::PermanentServer(http::EventLoop& loop, GlibThread& glib,
+                                 media::MediaSource& source, MediaServerOptions options,
+                                 std::function<bool()> has_visit)
+    : loop_(loop),
+      glib_(glib),
+      source_(source),
+      options_(std::move(options)),
+      has_visit_(std::move(has_visit)) {}
+
+Result<void> PermanentServer::start(SettingSource source) {
+  setting_ = std::move(source);
+  const auto given = std::exchange(options_.interface, "auto");
+  const bool is_recalled = setting_.fixed_by.empty() && recall();
+  if (is_recalled && !setting_.is_flag) {
+    open_when_possible();
+    if (is_on_ && !server_) {
+      logs::warning("dlna.waiting", problem());
+    }
+    return {};
+  }
+  is_on_ = !given.empty();
+  options_.interface = is_on_ ? given : options_.interface;
+  auto done = is_on_ ? open() : Result<void>();
+  done = done && setting_.is_flag ? remember(is_on_) : done;
+  return !done && done.error().code == ErrorCode::disk_full ? Result<void>() : done;
+}
+
+Result<void> PermanentServer::turn(bool is_on) {
+  if (is_on == is_on_) {
+    return {};
+  }
+  if (is_on && has_visit_()) {
+    return Error{ErrorCode::in_use, "a visit shows only some folders to TVs: end it first"};
+  }
+  if (is_on && !check_interface(options_.interface)) {
+    options_.interface = "auto";
+  }
+  auto done = is_on ? open() : Result<void>();
+  done = done ? remember(is_on) : done;
+  is_on_ = done ? is_on : is_on_;
+  if (!is_on_) {
+    timer_.reset();
+    server_.reset();
+  }
+  return done;
+}
+
+std::string PermanentServer::problem() const {
+  if (!is_on_ || (server_ && !server_->interfaces().empty())) {
+    return {};
+  }
+  return interface() == "auto"
+             ? "TVs cannot find the home, because its computer is in no local network: connect it"
+             : "TVs cannot find the home, because the interface " + interface() +
+                   " is not connected: connect it, or name another one with --dlna";
+}
+
+Result<void> PermanentServer::open() {
+  auto started = MediaServer::start(loop_, glib_, source_, options_);
+  if (!started) {
+    return started.error();
+  }
+  server_ = std::move(started.value());
+  return {};
+}
+
+void PermanentServer::open_when_possible() {
+  if (is_on_ && !open()) {
+    timer_ = loop_.after(std::chrono::seconds(5), [this] { open_when_possible(); });
+  }
+}
+
+/// The file keeps the interface while the server is off, so that the switch never widens it.
+bool PermanentServer::recall() {
+  constexpr std::size_t file_bytes_max = 1024;
+  const auto kept = read_trimmed_file(setting_.file, file_bytes_max);
+  std::string state;
+  std::string named;
+  std::istringstream(kept ? kept.value() : "") >> state >> named;
+  if (named.empty()) {
+    return false;
+  }
+  is_on_ = state == "on";
+  options_.interface = named;
+  return true;
+}
+
+Result<void> PermanentServer::remember(bool is_on) const {
+  return setting_.file.empty()
+             ? Result<void>()
+             : write_file(setting_.file, (is_on ? "on " : "off ") + interface() + '\n', 0600);
+}
+
+}  // namespace hearth::dlna

@@ -1,0 +1,139 @@
+#include "nodes/home/setup/health_routes.hpp"
+
+#include "nodes/common/sandbox/program_run.hpp"
+#include "nodes/common/support/companion_program.hpp"
+#include "nodes/common/support/version.hpp"
+#include "nodes/home/dlna/permanent_server.hpp"
+#include "nodes/home/media/media_source.hpp"
+#include "nodes/home/setup/folder_answers.hpp"
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <string_view>
+#include <utility>
+
+namespace hearth::setup {
+namespace {
+
+constexpr Millis doctor_patience{90'000};
+constexpr std::size_t doctor_requests_max = 64;
+
+struct HouseholdWords {
+  std::string_view check;  ///< The name of a health check, or of a step of `hearth doctor`.
+  std::string_view summary;
+};
+
+constexpr std::string_view server_is_away =
+    "The home cannot reach its server, so playing from elsewhere may fail. Check its internet "
+    "connection.";
+
+constexpr auto household_words = std::to_array<HouseholdWords>({
+    {"backup", "Backups are failing. Check that the backup disk is connected and has room."},
+    {"disk", "The home's computer has run out of space, so nothing new is saved. Make room on it."},
+    {"folders", "A disk with your media is missing. Connect it, and its files play again."},
+    {"original",
+     "The home runs from a copy of its data, so phones and links that you have revoked may work "
+     "again. Revoke them again."},
+    {"dlna", "TVs and radios cannot find the home. Check its network connection."},
+    {"kernel", "The system of the home's computer is too old to open media safely. Update it."},
+    {"node-list", "The server's certificate list needs renewing. Tell the server's operator."},
+    {"dns", server_is_away},
+    {"ports", server_is_away},
+    {"directory", server_is_away},
+    {"clock", "The clock of the home's computer, or that of its server, is wrong. Set it."},
+    {"device", "The home's computer cannot use its account."},
+    {"home", "A home cannot be reached from everywhere. Check its network connection."},
+    {"listing", "The library is empty. Add a folder with music, films or photos."},
+    {"first-byte", "The home cannot read its media. Check that its disks are connected."},
+    {"access", "A link, share or person has lost what it showed. Look through them under Family."},
+    {"browsers", "The home's public address does not answer. Tell the server's operator."},
+});
+
+nlohmann::ordered_json finding_json(const std::string& check, const std::string& detail) {
+  const auto words = std::ranges::find(household_words, check, &HouseholdWords::check);
+  const auto summary =
+      words == household_words.end() ? "Something needs attention at the home." : words->summary;
+  return {{"check", check}, {"summary", summary}, {"detail", detail}};
+}
+
+http::Response health_response(nlohmann::ordered_json findings) {
+  return fresh_json({{"version", cli::version}, {"findings", std::move(findings)}});
+}
+
+/// The doctor tests the home from outside, and some of its steps block, so it is a child process.
+http::Response doctor_response(const std::filesystem::path& data) {
+  constexpr std::size_t report_bytes_max = 1U << 20U;
+  const auto run =
+      sandbox::run_program({companion_program("hearth"), "doctor", "--json", "--data", data},
+                           sandbox::own_environment());
+  if (!run) {
+    return http::problem_of(run.error());
+  }
+  static_cast<void>(run.value().wait(doctor_patience));
+  const auto report = nlohmann::json::parse(
+      sandbox::last_bytes(run.value().output, report_bytes_max), nullptr, false);
+  if (!report.contains("steps")) {
+    return http::problem_of({ErrorCode::timed_out,
+                             "the check did not finish: try again, or run `hearth doctor` on the "
+                             "home's computer"});
+  }
+  auto findings = nlohmann::ordered_json::array();
+  for (const auto& step : report.at("steps")) {
+    if (const auto status = step.value("status", ""); status == "warning" || status == "broken") {
+      const auto has_remedy = step.contains("remedy") && step.at("remedy").is_string();
+      findings.push_back(finding_json(
+          step.value("step", ""),
+          step.value("detail", "") + (has_remedy ? ": " + step.value("remedy", "") : "")));
+    }
+  }
+  return health_response(std::move(findings));
+}
+
+}  // namespace
+
+HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup)
+    : home_(home), setup_(setup), doctor_(home.loop, doctor_patience + folder_patience) {}
+
+void HealthRoutes::show(const http::ExchangePtr& exchange) const {
+  auto known = nlohmann::ordered_json::array();
+  for (const auto& check : home_.health.checks()) {
+    for (const auto& problem : check.problems) {
+      known.push_back(finding_json(check.name, problem));
+    }
+  }
+  if (const auto problem = home_.dlna.problem(); !problem.empty()) {
+    known.push_back(finding_json("dlna", problem));
+  }
+  home_.library.show_scan(home_.id, [exchange, known](const Result<home::ScanShown>& scan) {
+    if (!scan) {
+      exchange->respond(http::problem_of(scan.error()));
+      return;
+    }
+    auto findings = known;
+    for (const auto& folder : scan.value().missing) {
+      findings.push_back(finding_json(
+          "folders", "the media folder " + folder.path +
+                         " is missing: connect its disk, or remove the folder in the settings"));
+    }
+    exchange->respond(health_response(std::move(findings)));
+  });
+}
+
+void HealthRoutes::run_doctor(const http::ExchangePtr& exchange) {
+  if (waiting_.size() >= doctor_requests_max) {
+    exchange->respond(http::problem_of({ErrorCode::overloaded, {}}));
+    return;
+  }
+  waiting_.push_back(exchange);
+  if (waiting_.size() == 1) {
+    doctor_.read<http::Response>([data = setup_.status().data] { return doctor_response(data); },
+                                 [this](const http::Response* response) {
+                                   for (const auto& each : std::exchange(waiting_, {})) {
+                                     each->respond(response != nullptr ? *response : slow_disk());
+                                   }
+                                 });
+  }
+}
+
+}  // namespace hearth::setup

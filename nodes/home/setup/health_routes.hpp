@@ -1,0 +1,28 @@
+#pragma once
+
+#include "nodes/home/setup/disk_reader.hpp"
+#include "nodes/home/setup/manage_routes.hpp"
+
+#include <vector>
+
+namespace hearth::setup {
+
+/// HealthRoutes tells an owner what is wrong with their home. It has no checks of its own: it
+/// shows those of the running home and of `hearth doctor`, each with a sentence for a household.
+class HealthRoutes final {
+ public:
+  HealthRoutes(const RunningHome& home, HomeSetup& setup);
+
+  /// What the home knows already. It touches no disk, so the app may ask at any time.
+  void show(const http::ExchangePtr& exchange) const;
+  /// Runs `hearth doctor`. Requests that come meanwhile get the same answer.
+  void run_doctor(const http::ExchangePtr& exchange);
+
+ private:
+  RunningHome home_;
+  HomeSetup& setup_;
+  DiskReader doctor_;
+  std::vector<http::ExchangePtr> waiting_;
+};
+
+}  // namespace hearth::setup

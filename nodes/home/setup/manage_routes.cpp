@@ -1,0 +1,165 @@
+#include "nodes/home/setup/manage_routes.hpp"
+
+#include "nodes/home/api/account_thread.hpp"
+#include "nodes/home/api/json_body.hpp"
+#include "nodes/home/dlna/permanent_server.hpp"
+#include "nodes/home/setup/backup_routes.hpp"
+#include "nodes/home/setup/folder_answers.hpp"
+#include "nodes/home/setup/health_routes.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+namespace hearth::setup {
+namespace {
+
+/// RootedFolderRoutes changes the media folders below the roots that were allowed at the PC.
+class RootedFolderRoutes {
+ public:
+  RootedFolderRoutes(http::EventLoop& loop, HomeSetup& setup)
+      : setup_(setup), disk_(loop, folder_patience), changes_(loop) {}
+
+  void show(const http::ExchangePtr& exchange) {
+    read_disk<http::Response>(
+        disk_, exchange, [status = setup_.status()] { return response_of(status); },
+        [exchange](const http::Response& response) { exchange->respond(response); });
+  }
+
+  void browse(const http::ExchangePtr& exchange) {
+    read_disk<FolderListing>(
+        disk_, exchange,
+        [path = path_in_query(exchange->request()), status = setup_.status()] {
+          return path ? list_below_roots(path.value(), status.roots, own_folders(status.data))
+                      : path.error();
+        },
+        [exchange](const FolderListing& listing) { exchange->respond(listing_response(listing)); });
+  }
+
+  void add(const http::ExchangePtr& exchange) {
+    const auto body =
+        gateway::json_body(exchange->request(), {{"path", gateway::JsonMember::Type::text, true}});
+    read_disk<std::filesystem::path>(
+        disk_, exchange,
+        [body, status = setup_.status()] {
+          return body ? folder_to_add(body.value().value("path", ""), status.roots,
+                                      own_folders(status.data), status.folders)
+                      : body.error();
+        },
+        [this, exchange](const std::filesystem::path& folder) { change(exchange, folder, true); });
+  }
+
+  void remove(const http::ExchangePtr& exchange) {
+    const auto status = setup_.status();
+    const auto path = path_in_query(exchange->request());
+    if (path && std::ranges::count(status.fixed_folders, path.value(), folder_text) != 0) {
+      exchange->respond(refuse_fixed("folders_fixed", status.folders_fixed_by));
+      return;
+    }
+    read_disk<std::filesystem::path>(
+        disk_, exchange,
+        [path, status] {
+          return path ? folder_to_remove(path.value(), status.roots, status.folders) : path.error();
+        },
+        [this, exchange](const std::filesystem::path& folder) { change(exchange, folder, false); });
+  }
+
+ private:
+  static http::Response response_of(const SetupStatus& status) {
+    auto folders = nlohmann::ordered_json::array();
+    for (const auto& folder : status.folders) {
+      const bool is_removable = status.folders.size() > 1 &&
+                                std::ranges::count(status.fixed_folders, folder) == 0 &&
+                                is_below_roots(folder, status.roots);
+      folders.push_back({{"path", folder_text(folder)}, {"removable", is_removable}});
+    }
+    return fresh_json({{"folders", std::move(folders)}, {"roots", folders_json(status.roots)}});
+  }
+
+  void change(const http::ExchangePtr& exchange, const std::filesystem::path& folder,
+              bool is_served) {
+    changes_.answer(exchange, [this, folder, is_served] {
+      const auto done = setup_.set_served(folder, is_served);
+      return done ? http::Response{204, {}, {}} : http::problem_of(done.error());
+    });
+  }
+
+  HomeSetup& setup_;
+  DiskReader disk_;
+  gateway::AccountThread changes_;
+};
+
+http::Response dlna_response(const dlna::PermanentServer& dlna) {
+  nlohmann::ordered_json json{{"enabled", dlna.is_on()}};
+  for (const auto& [name, text] :
+       {std::pair{"fixedBy", dlna.fixed_by()}, std::pair{"problem", dlna.problem()}}) {
+    if (!text.empty()) {
+      json[name] = text;
+    }
+  }
+  return fresh_json(json);
+}
+
+http::Response switch_dlna(dlna::PermanentServer& dlna, const http::Request& request) {
+  const auto body =
+      gateway::json_body(request, {{"enabled", gateway::JsonMember::Type::flag, true}});
+  if (!body) {
+    return http::problem_of(body.error());
+  }
+  const bool is_on = body.value().at("enabled").get<bool>();
+  if (is_on != dlna.is_on() && !dlna.fixed_by().empty()) {
+    return refuse_fixed("dlna_fixed", dlna.fixed_by());
+  }
+  const auto done = dlna.turn(is_on);
+  return done ? dlna_response(dlna) : http::problem_of(done.error());
+}
+
+struct ManageRoutes {
+  ManageRoutes(const RunningHome& home, HomeSetup& setup)
+      : dlna(home.dlna), health(home, setup), folders(home.loop, setup), backups(home, setup) {}
+
+  dlna::PermanentServer& dlna;
+  HealthRoutes health;
+  RootedFolderRoutes folders;
+  BackupRoutes backups;
+};
+
+void add_manage_routes(http::Router& router, const std::shared_ptr<ManageRoutes>& routes) {
+  const auto add = [&](const char* method, const std::string& path, auto part, auto answer) {
+    router.add({method, "/api/v1/manage" + path},
+               [routes, part, answer](const http::ExchangePtr& exchange, const auto& /*values*/) {
+                 std::invoke(answer, (*routes).*part, exchange);
+               });
+  };
+  add("GET", "/health", &ManageRoutes::health, &HealthRoutes::show);
+  add("POST", "/doctor", &ManageRoutes::health, &HealthRoutes::run_doctor);
+  add("GET", "/folders", &ManageRoutes::folders, &RootedFolderRoutes::show);
+  add("POST", "/folders", &ManageRoutes::folders, &RootedFolderRoutes::add);
+  add("DELETE", "/folders", &ManageRoutes::folders, &RootedFolderRoutes::remove);
+  add("GET", "/browse", &ManageRoutes::folders, &RootedFolderRoutes::browse);
+  add("GET", "/backups", &ManageRoutes::backups, &BackupRoutes::show);
+  add("POST", "/backups", &ManageRoutes::backups, &BackupRoutes::back_up);
+  add("PUT", "/backup-folder", &ManageRoutes::backups, &BackupRoutes::choose_folder);
+  add("GET", "/backup-file", &ManageRoutes::backups, &BackupRoutes::download);
+  add("GET", "/restore", &ManageRoutes::backups, &BackupRoutes::show_restore);
+  add("POST", "/restore", &ManageRoutes::backups, &BackupRoutes::restore);
+  router.add({"GET", "/api/v1/manage/dlna"},
+             [routes](const auto& exchange, const auto& /*values*/) {
+               exchange->respond(dlna_response(routes->dlna));
+             });
+  router.add({"PUT", "/api/v1/manage/dlna"},
+             [routes](const auto& exchange, const auto& /*values*/) {
+               exchange->respond(switch_dlna(routes->dlna, exchange->request()));
+             });
+}
+
+}  // namespace
+
+RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup) {
+  return [routes = std::make_shared<ManageRoutes>(home, setup)](http::Router& router) {
+    add_manage_routes(router, routes);
+  };
+}
+
+}  // namespace hearth::setup

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "nodes/common/http/event_loop.hpp"
+#include "nodes/common/http/router.hpp"
+#include "nodes/common/process/health_monitor.hpp"
+
+#include <functional>
+
+namespace hearth::backup {
+class DailyBackup;
+}
+namespace hearth::dlna {
+class PermanentServer;
+}
+namespace hearth::media {
+class MediaSource;
+}
+
+namespace hearth::setup {
+
+class HomeSetup;
+
+/// RunningHome names the parts of a home that its owner looks after. They outlive the routes.
+struct RunningHome {
+  NodeId id;
+  http::EventLoop& loop;
+  media::MediaSource& library;
+  backup::DailyBackup& backups;
+  dlna::PermanentServer& dlna;
+  const cli::HealthMonitor& health;  ///< Has the checks of its disk and its backups.
+};
+
+using RouteAdder = std::function<void(http::Router&)>;
+
+/// Returns what adds /api/v1/manage to a router: to the local one, and to that of each login.
+/// openapi.json says who may use each route. Destroy them all after the loop has stopped.
+[[nodiscard]] RouteAdder manage_routes(const RunningHome& home, HomeSetup& setup);
+
+}  // namespace hearth::setup

@@ -1,0 +1,34 @@
+// What is wrong with the home, for its owner.
+
+import { mdiAlertCircleOutline } from "@mdi/js";
+import { get } from "../api/client";
+import type { HomeHealth } from "../api/types";
+import { useLoad } from "../lib/use_load";
+import { can } from "../state/session";
+import { Icon } from "../ui/controls";
+
+const pageOfCheck: Record<string, string> = { backup: "backups", folders: "library", dlna: "dlna" };
+
+/** For the start screen. It shows nothing while all is well, or to anybody but an owner. */
+export function HomeAlerts() {
+  const isOwner = can("manage");
+  const health = useLoad(
+    async () => (isOwner ? get<HomeHealth>("/manage/health") : undefined),
+    `${isOwner}`,
+    15_000,
+  );
+  const summaries = new Map(health.value?.findings.map(({ check, summary }) => [check, summary]));
+  return (
+    <>
+      {[...summaries].map(([check, summary]) => (
+        <div key={check} class="failure" role="alert">
+          <Icon path={mdiAlertCircleOutline} />
+          <p>{summary}</p>
+          <a class="button" href={`#/settings/${pageOfCheck[check] ?? "health"}`}>
+            Details
+          </a>
+        </div>
+      ))}
+    </>
+  );
+}

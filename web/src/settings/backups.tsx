@@ -1,0 +1,198 @@
+// The home's backups. Only the page on its computer moves, downloads and restores them.
+
+import { mdiContentSaveOutline, mdiDownload, mdiFolderOutline } from "@mdi/js";
+import { useEffect, useState } from "preact/hooks";
+import { get, request, send, sentence, withQuery } from "../api/client";
+import type { Backups, Restore } from "../api/types";
+import { bytes, facts, when } from "../lib/format";
+import { saveText } from "../lib/save";
+import { useLoad, type Load } from "../lib/use_load";
+import { rereadMarks } from "../library/changes";
+import { tell } from "../state/notices";
+import { can } from "../state/session";
+import { Button, Field, Form, verbatim } from "../ui/controls";
+import { confirm } from "../ui/dialog";
+import { Entry, Panel } from "../ui/entry";
+import { Failure, Loaded, Loading } from "../ui/states";
+import { pickFolder } from "./folders";
+import { Finding } from "./health";
+
+const verifyPatienceMs = 300_000;
+
+async function download(path: string): Promise<void> {
+  const warning = "The file holds the home's keys, unencrypted. Keep it private.";
+  if (!(await confirm("Download this backup?", warning, "Download"))) return;
+  const answer = await request(withQuery("/manage/backup-file", { path }));
+  saveText(path.slice(path.lastIndexOf("/") + 1), "application/octet-stream", await answer.blob());
+}
+
+function Status({ backups }: { backups: Load<Backups> }) {
+  const [isAwaited, setAwaited] = useState(false);
+  const shown = backups.value;
+  useEffect(() => {
+    if (!isAwaited || !shown || shown.running) return;
+    if (!shown.problem) tell("The home is backed up.");
+    setAwaited(false);
+  }, [shown]);
+  const backUp = async () => {
+    await send("POST", "/manage/backups");
+    if (shown) backups.set({ ...shown, running: true });
+    setAwaited(true);
+  };
+  return (
+    <Panel title="Daily backup">
+      <p>
+        The home saves your family's playlists, favourites and settings once a day. Your music,
+        films and photos are not in a backup.
+      </p>
+      {shown?.problem && (
+        <Finding
+          summary="The last backup has failed. Check that the backup disk is connected and has room."
+          detail={shown.problem}
+        />
+      )}
+      {shown?.running && <Loading text="Backing up …" />}
+      <Button
+        icon={mdiContentSaveOutline}
+        class="primary"
+        disabled={shown?.running}
+        onClick={backUp}
+      >
+        Back up now
+      </Button>
+    </Panel>
+  );
+}
+
+function Folder({ shown, reload }: { shown: Backups; reload: () => void }) {
+  const choose = async (path: string) => {
+    await send("PUT", "/manage/backup-folder", { path });
+    tell("Backups go to that folder from now on.");
+    reload();
+  };
+  const browse = async () => {
+    const path = await pickFolder("/setup/browse");
+    if (path) await choose(path);
+  };
+  return (
+    <Panel title="Backup folder">
+      <p class="path">{shown.folder}</p>
+      {shown.isInDataFolder && (
+        <p>This is beside the home's own data, so one broken disk would lose both.</p>
+      )}
+      {shown.isFolderMissing && <Failure error="This folder is missing. Connect its disk." />}
+      {shown.folderFixedBy ? (
+        <p class="about">It is set by {shown.folderFixedBy}. Change it there.</p>
+      ) : !can("setup") ? (
+        <p class="about">
+          To choose another folder, or to download or restore a backup, open Hearth on the home's
+          computer.
+        </p>
+      ) : (
+        <Form submit="Back up there" onSubmit={(read) => choose(read("path"))}>
+          <Button icon={mdiFolderOutline} onClick={browse}>
+            Choose a folder …
+          </Button>
+          <Field
+            label="Or type the backup folder's path"
+            name="path"
+            placeholder="/mnt/usb/hearth"
+            required
+            {...verbatim}
+          />
+        </Form>
+      )}
+    </Panel>
+  );
+}
+
+function Outcome({ state, report = [] }: Restore) {
+  if (state === "working") return <Loading text="Restoring. The home starts again by itself …" />;
+  if (state === "failed")
+    return <Failure error={`Nothing was restored. ${sentence(report.join(" "))}`} />;
+  return (
+    <div role="status" class="report">
+      {report.map((line) => (
+        <p key={line}>{line}</p>
+      ))}
+    </div>
+  );
+}
+
+function Saved(props: Backups["backups"][number] & { restore: (path: string) => unknown }) {
+  const { path, madeAt, restore } = props;
+  const title = madeAt ? when(madeAt) : "A damaged backup";
+  const about = facts(bytes(props.bytes), /\/manual-[^/]*$/.test(path) && "made on request");
+  return (
+    <Entry title={title} about={about}>
+      {can("setup") && madeAt && (
+        <>
+          <Button icon={mdiDownload} label={`Download ${title}`} onClick={() => download(path)} />
+          <Button label={`Restore ${title}`} onClick={() => restore(path)}>
+            Restore
+          </Button>
+        </>
+      )}
+    </Entry>
+  );
+}
+
+export function BackupsPage() {
+  const backups = useLoad(() => get<Backups>("/manage/backups"), "", 2000);
+  // The home does not answer while it is restored, so a failed request keeps the last state.
+  const outcome = useLoad(
+    async () => (can("setup") ? get<Restore>("/manage/restore") : undefined),
+    "",
+    2000,
+  );
+  const state = outcome.value?.state ?? "idle";
+  useEffect(() => void (state === "done" && rereadMarks()), [state]);
+  const restore = async (path: string) => {
+    const effect =
+      "Everybody's playlists, favourites and history go back to that backup. " +
+      "Playback stops while the home restarts.";
+    if (!(await confirm("Restore this backup?", effect, "Restore"))) return;
+    const options = { method: "POST", body: { path }, patienceMs: verifyPatienceMs };
+    await request("/manage/restore", options);
+    outcome.set({ state: "working" });
+    scrollTo(0, 0);
+  };
+  const list = ({ backups: all }: Backups) =>
+    all.length ? (
+      <ul class="entries">
+        {all.map((one) => (
+          <Saved key={one.path} {...one} restore={restore} />
+        ))}
+      </ul>
+    ) : (
+      <p>There is no backup.</p>
+    );
+  return (
+    <>
+      {outcome.value && state !== "idle" && (
+        <Panel title="Last restore">
+          <Outcome {...outcome.value} />
+        </Panel>
+      )}
+      {state !== "working" && (
+        <>
+          <Status backups={backups} />
+          <Panel title="Saved backups">
+            <Loaded of={backups}>{list}</Loaded>
+            {can("setup") && (
+              <Form submit="Restore that file" onSubmit={(read) => restore(read("path"))}>
+                <Field
+                  label="Path of another backup on the home's computer"
+                  name="path"
+                  required
+                  {...verbatim}
+                />
+              </Form>
+            )}
+          </Panel>
+          {backups.value && <Folder shown={backups.value} reload={backups.reload} />}
+        </>
+      )}
+    </>
+  );
+}

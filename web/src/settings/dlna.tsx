@@ -1,0 +1,37 @@
+// The home's DLNA server, which TVs and radios browse with their own menus.
+
+import { get, send, sentence } from "../api/client";
+import type { DlnaStatus } from "../api/types";
+import { useLoad } from "../lib/use_load";
+import { Panel } from "../ui/entry";
+import { Failure, Loaded } from "../ui/states";
+import { Switch } from "../ui/switch";
+
+export function DlnaPage() {
+  const dlna = useLoad(() => get<DlnaStatus>("/manage/dlna"), "", 3000);
+  const turn = async (enabled: boolean) =>
+    dlna.set(await send<DlnaStatus>("PUT", "/manage/dlna", { enabled }));
+  const content = ({ enabled, fixedBy, problem }: DlnaStatus) => (
+    <>
+      {fixedBy ? (
+        <p>
+          This is {enabled ? "on" : "off"}, as set by {fixedBy}. Change it there.
+        </p>
+      ) : (
+        <Switch label="Show the library to TVs and radios (DLNA)" isOn={enabled} turn={turn} />
+      )}
+      {problem && <Failure error={sentence(problem)} />}
+    </>
+  );
+  return (
+    <Panel title="On the home's network">
+      <p>Many TVs, consoles and wifi radios list the home among their sources while this is on.</p>
+      <p>
+        <strong>DLNA has no login, and ignores persons' limits.</strong> Every device in the home's
+        network can then play the whole library, also those of children and guests.
+      </p>
+      <p class="about">A home in a container needs the host's network for this.</p>
+      <Loaded of={dlna}>{content}</Loaded>
+    </Panel>
+  );
+}

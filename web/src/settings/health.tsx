@@ -1,0 +1,53 @@
+// The home's version, and what `hearth doctor` finds.
+
+import { mdiRefresh } from "@mdi/js";
+import { useState } from "preact/hooks";
+import { get, request, sentence } from "../api/client";
+import type { HomeHealth } from "../api/types";
+import { useLoad } from "../lib/use_load";
+import { Button } from "../ui/controls";
+import { Panel } from "../ui/entry";
+import { Failure, Loaded, Loading } from "../ui/states";
+
+const doctorPatienceMs = 120_000;
+
+async function runDoctor(): Promise<HomeHealth> {
+  const answer = await request("/manage/doctor", { method: "POST", patienceMs: doctorPatienceMs });
+  return (await answer.json()) as HomeHealth;
+}
+
+export function Finding({ summary, detail }: { summary: string; detail: string }) {
+  return (
+    <>
+      <Failure error={summary} />
+      <details>
+        <summary>Technical details</summary>
+        <p class="about">{sentence(detail)}</p>
+      </details>
+    </>
+  );
+}
+
+export function HealthPage() {
+  const known = useLoad(() => get<HomeHealth>("/manage/health"));
+  const [round, setRound] = useState(0);
+  const { value, error } = useLoad(runDoctor, `${round}`);
+  return (
+    <>
+      <Panel title="Health">
+        {error !== undefined && <Failure error={error} />}
+        {!value && error === undefined && <Loading text="Checking the home …" />}
+        {value?.findings.length === 0 && <p role="status">All is well.</p>}
+        {value?.findings.map((finding) => (
+          <Finding key={finding.detail} {...finding} />
+        ))}
+        <Button icon={mdiRefresh} onClick={() => setRound(round + 1)}>
+          Check again
+        </Button>
+      </Panel>
+      <Panel title="Version">
+        <Loaded of={known}>{({ version }) => <p>This home runs Hearth {version}.</p>}</Loaded>
+      </Panel>
+    </>
+  );
+}

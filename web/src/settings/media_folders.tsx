@@ -1,0 +1,145 @@
+// Changing the media folders after the first run: any at the home's computer, and those below the
+// roots from an owner's phone.
+
+import { mdiFolderPlusOutline } from "@mdi/js";
+import { useState } from "preact/hooks";
+import { get, send, withQuery } from "../api/client";
+import { homePath } from "../api/library";
+import type { DlnaStatus, MediaFolders, Persons, Setup } from "../api/types";
+import { useLoad } from "../lib/use_load";
+import { tell } from "../state/notices";
+import { can, homeId, loadHomes, revision } from "../state/session";
+import { Button, Field, Form, verbatim } from "../ui/controls";
+import { confirm } from "../ui/dialog";
+import { Entry, Panel } from "../ui/entry";
+import { Loaded } from "../ui/states";
+import { Folders, pickFolder, RootChoice } from "./folders";
+
+function changed(text: string): void {
+  tell(text);
+  revision.value += 1;
+  void loadHomes();
+}
+
+async function whoSeesNewFolders(): Promise<string> {
+  const [{ persons }, dlna] = await Promise.all([
+    get<Persons>(`${homePath(homeId.value)}/persons`),
+    get<DlnaStatus>("/manage/dlna"),
+  ]);
+  const names = persons.filter(({ folders }) => folders.length === 0).map(({ name }) => name);
+  return (
+    `A new folder is seen by ${["you", ...names].join(", ")} and any friend with whom you share the whole home.` +
+    (dlna.enabled ? " DLNA is on, so every device in the home's network sees it too." : "")
+  );
+}
+
+function Roots({ setup, set }: { setup: Setup; set: (setup: Setup) => void }) {
+  const [chosen, setChosen] = useState(setup.roots ?? []);
+  const save = async (typed: string, form: HTMLFormElement) => {
+    const folders = typed ? [...chosen, typed] : chosen;
+    const saved = await send<Setup>("PUT", "/setup/roots", { folders });
+    (form.elements.namedItem("root") as HTMLInputElement).value = "";
+    setChosen(saved.roots ?? []);
+    set(saved);
+    tell("The places are saved.");
+  };
+  if (setup.rootsFixedBy) {
+    return (
+      <p>
+        {setup.roots?.join(", ") || "None"}, as set by {setup.rootsFixedBy}. Change them there.
+      </p>
+    );
+  }
+  return (
+    <Form submit="Allow these places" onSubmit={(read, form) => save(read("root"), form)}>
+      <RootChoice setup={setup} chosen={chosen} onChange={setChosen} />
+      <Field label="Another place" name="root" placeholder="/srv/media" {...verbatim} />
+    </Form>
+  );
+}
+
+function AtTheComputer() {
+  const setup = useLoad(() => get<Setup>("/setup"));
+  const audience = useLoad(whoSeesNewFolders);
+  const saved = () => changed("The folders are saved, and are being scanned.");
+  return (
+    <>
+      <Panel title="Media folders">
+        <p class="about">{audience.value}</p>
+        <Loaded of={setup}>
+          {(value) => <Folders setup={value} submit="Save" onSaved={saved} />}
+        </Loaded>
+      </Panel>
+      {setup.value && (
+        <Panel title="Places that phones may use">
+          <Roots setup={setup.value} set={setup.set} />
+        </Panel>
+      )}
+    </>
+  );
+}
+
+function AtAPhone() {
+  const listed = useLoad(() => get<MediaFolders>("/manage/folders"));
+  const add = async (path?: string) => {
+    if (!path || !(await confirm(`Add ${path}?`, await whoSeesNewFolders(), "Add"))) return;
+    await send("POST", "/manage/folders", { path });
+    changed("The folder is added, and is being scanned.");
+    listed.reload();
+  };
+  const remove = async (path: string) => {
+    const effect =
+      "Its files stay on the disk, but leave the library. Links to them stop working, and persons who are limited to it lose it.";
+    if (!(await confirm(`Remove ${path}?`, effect, "Remove"))) return;
+    await send("DELETE", withQuery("/manage/folders", { path }));
+    changed("The folder is removed from the library.");
+    listed.reload();
+  };
+  const content = ({ folders, roots }: MediaFolders) => (
+    <>
+      <ul class="entries">
+        {folders.map(({ path, removable }) => (
+          <Entry key={path} title={path}>
+            {removable && (
+              <Button label={`Remove ${path}`} onClick={() => remove(path)}>
+                Remove
+              </Button>
+            )}
+          </Entry>
+        ))}
+      </ul>
+      {roots.length > 0 && (
+        <Form submit="Add that path" onSubmit={(read) => add(read("path"))}>
+          <Button
+            icon={mdiFolderPlusOutline}
+            onClick={() => pickFolder("/manage/browse").then(add)}
+          >
+            Add a folder …
+          </Button>
+          <Field label="Or type a folder's path" name="path" required {...verbatim} />
+        </Form>
+      )}
+      <p class="about">
+        {roots.length > 0
+          ? `Here you can add and remove folders in ${roots.join(" and ")}. To allow other places,`
+          : "To add folders from here, allow a place first:"}{" "}
+        open this page on the home's computer.
+      </p>
+    </>
+  );
+  return (
+    <Panel title="Media folders">
+      <Loaded of={listed}>{content}</Loaded>
+    </Panel>
+  );
+}
+
+export function MediaFoldersPanels() {
+  if (can("setup")) return <AtTheComputer />;
+  if (can("manage")) return <AtAPhone />;
+  return (
+    <Panel title="Media folders">
+      <p>To change the folders, open the home's own address, or Hearth on its computer.</p>
+    </Panel>
+  );
+}

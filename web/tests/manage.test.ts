@@ -1,0 +1,108 @@
+// An owner looks after a home from a phone. `site.media` has the folders Music and Films.
+
+import assert from "node:assert/strict";
+import { readFileSync, renameSync } from "node:fs";
+import { test } from "node:test";
+import { addFolder, addPerson, backUp, checkHealth } from "../../tests/journeys/owner_steps.mjs";
+import { button, confirm, go, heading, inspect, open, phone, says, site } from "./browser";
+
+const pc = await open(site.login);
+const own = await open("about:blank", phone);
+
+async function signIn(page: typeof pc, link: string): Promise<void> {
+  await page.goto(link);
+  await button(page, "Sign in").click();
+  await page.getByRole("navigation", { name: "Main" }).waitFor();
+}
+
+test("the first run offers the usual roots, and the computer allows another", async () => {
+  await pc.getByLabel("type a folder's path").fill(`${site.media}/Music`);
+  await button(pc, "Continue").click();
+  await pc.getByLabel("Let phones on this wifi play").check();
+  await signIn(own, await pc.getByRole("textbox", { name: "Sign-in link" }).inputValue());
+  await button(pc, "Continue").click();
+  await heading(pc, "From anywhere");
+  await button(pc, "Skip for now").click();
+  await button(pc, "Open the library").click();
+  await pc.getByRole("navigation", { name: "Main" }).waitFor();
+  await go(pc, "#/settings/library");
+  const usual = pc.getByLabel("Let my phone add folders in /mnt", { exact: true });
+  assert.ok(await usual.isChecked());
+  await pc.getByLabel("Another place").fill(site.media);
+  await button(pc, "Allow these places").click();
+  await says(pc, "The places are saved.");
+  await inspect(pc, "folders-at-pc");
+});
+
+test("the phone adds a person, a second folder and a backup", async () => {
+  await go(own, "#/settings");
+  await heading(own, "Settings");
+  const groups = await own.getByRole("main").getByRole("heading", { level: 2 }).allInnerTexts();
+  assert.deepEqual(groups, ["You", "Family", "TVs", "This home"]);
+  await inspect(own, "settings-groups");
+  const invitation = await addPerson(own, "Mia");
+  await inspect(own, "person-code");
+  assert.match(await addFolder(own, site.media, "Films"), /you, Mia and/);
+  await inspect(own, "folders-at-phone");
+  assert.equal(await backUp(own), 1);
+  assert.equal(await button(own, /^(Restore|Download)/).count(), 0);
+  assert.equal(await checkHealth(own), "All is well.");
+  const mia = await open("about:blank", phone);
+  await signIn(mia, invitation);
+  await says(mia, "Signed in as Mia");
+  await says(mia, "Colours in Motion");
+  await mia.context().close();
+});
+
+test("the phone switches DLNA, and is warned", async () => {
+  await go(own, "#/settings/dlna");
+  await says(own, "ignores persons' limits");
+  const answered = own.waitForResponse((answer) => answer.request().method() === "PUT");
+  await own.getByLabel("Show the library to TVs").check();
+  assert.deepEqual(await (await answered).json(), { enabled: true });
+  await inspect(own, "dlna");
+});
+
+test("the computer chooses the backup folder, and downloads and restores a backup", async () => {
+  await go(pc, "#/settings/backups");
+  await pc.getByLabel("type the backup folder's path").fill(`${site.media}/Backups`);
+  await button(pc, "Back up there").click();
+  await pc.getByText("made on request").nth(1).waitFor();
+  const download = pc.waitForEvent("download");
+  await button(pc, /^Download ./)
+    .first()
+    .click();
+  await confirm(pc, "Download");
+  const folder = await pc.locator(".path").innerText();
+  const saved = await download;
+  assert.deepEqual(
+    readFileSync(await saved.path()),
+    readFileSync(`${folder}/${saved.suggestedFilename()}`),
+  );
+  await button(pc, /^Restore \d/)
+    .first()
+    .click();
+  await confirm(pc, "Restore");
+  await says(pc, "Logins, links and app passwords stay as they were.");
+  await inspect(pc, "backups");
+});
+
+test("a failing backup and a missing disk show on the owner's start screen", async () => {
+  for (const name of ["Backups", "Films"])
+    renameSync(`${site.media}/${name}`, `${site.media}/${name} unplugged`);
+  await go(own, "#/settings/backups");
+  await says(own, "This folder is missing.");
+  await button(own, "Back up now").click();
+  await says(own, "The last backup has failed.");
+  await go(own, "#/settings/library");
+  await button(own, "Scan again").click();
+  await says(own, "will play again when it is back");
+  await go(own, "#/");
+  await says(own, "Backups are failing.");
+  await says(own, "A disk with your media is missing.");
+  await inspect(own, "start-alerts");
+  assert.match(await checkHealth(own), /^Backups are failing/);
+  await inspect(own, "health");
+  await go(own, "#/settings/help");
+  await inspect(own, "help");
+});
