@@ -29,7 +29,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     health_test.py disk_test.py avatar_test.py suspension_test.py
     dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
     founding_test.py hostile_test.py library_test.py load_test.py membership_test.py
-    page_test.py page_account_test.py page_lan_test.py page_household_test.py
+    page_test.py page_account_test.py page_lan_test.py page_household_test.py page_outputs_test.py
     page_music_test.py  # With page_music_library.py as its music.
     renderer_test.py visit_test.py
     dlna_films_test.py renderer_habits_test.py  # With tv_site.py as their fixture.
@@ -82,7 +82,7 @@ set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
 set(pages system_page_test system_page_account_test system_page_lan_test system_page_music_test
-  system_page_household_test)
+  system_page_household_test system_page_outputs_test)
 set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
 # Chromium keeps a core busy, so one runs at a time, beside tests that wait.
 set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium COST 96 TIMEOUT 600)

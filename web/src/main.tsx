@@ -5,11 +5,14 @@ import { get } from "./api/client";
 import { linkSecret } from "./api/library";
 import type { Setup } from "./api/types";
 import { useLoad } from "./lib/use_load";
+import { keepOutputChosen } from "./player/choice";
+import { redirectFilms } from "./player/commands";
 import { connectMediaSession, film } from "./player/media_session";
 import { keepMixFilled } from "./player/mix";
 import * as player from "./player/player";
 import { queueOf } from "./player/queue";
 import { keepQueueAtHome } from "./player/saved_queue";
+import { connectSpaceBar } from "./player/space_bar";
 import { SharedPage } from "./screens/shared";
 import { LockedScreen, SignInScreen } from "./screens/sign_in";
 import { Shell } from "./shell";
@@ -75,15 +78,12 @@ function App() {
   return <SignInScreen secret={name === "signin" ? secret : undefined} />;
 }
 
-/** The space bar pauses and resumes, and "/" goes to the search. */
+/** "/" goes to the search. */
 function onKeyDown(event: KeyboardEvent): void {
   const target = event.target as HTMLElement;
   if (event.ctrlKey || event.metaKey || event.altKey || target.matches("input, select, video"))
     return;
-  if (event.key === " " && player.current.value && !film.value && !target.matches("button")) {
-    event.preventDefault();
-    player.toggle();
-  } else if (event.key === "/" && isSignedIn.value) {
+  if (event.key === "/" && isSignedIn.value) {
     event.preventDefault();
     go("#/search");
     document.querySelector<HTMLElement>("[type=search]")?.focus();
@@ -97,7 +97,10 @@ const playsWithLogin = computed(
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
 connectMediaSession();
+connectSpaceBar();
 keepMixFilled();
+redirectFilms();
+if (!linkSecret) keepOutputChosen();
 if (!linkSecret) keepQueueAtHome();
 render(
   <>

@@ -17,7 +17,6 @@ import { Icon } from "./ui/controls";
 import { Empty, Heading, lazy, Loading } from "./ui/states";
 
 const SettingsScreen = lazy(async () => (await import("./settings/settings")).SettingsScreen);
-const RendererScreen = lazy(async () => (await import("./screens/renderer")).RendererScreen);
 
 function NoHome() {
   if (!homes.value) return <Loading />;
@@ -39,7 +38,6 @@ function Screen() {
   if (name === "settings") return <SettingsScreen page={id} />;
   if (name === "pair") return <SettingsScreen page="account" />;
   if (name === "screens") return <SettingsScreen page="screens" />;
-  if (name === "renderer") return <RendererScreen id={id ?? "current"} />;
   if (!homeId.value) return <NoHome />;
   if (name === "" || name === "signin") return <StartScreen />;
   if (name === "music" || name === "library") return <MusicScreen />;

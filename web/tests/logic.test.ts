@@ -3,7 +3,6 @@ import { test } from "node:test";
 import { namesMonth } from "../src/lib/format";
 import { movementTitle, taggedDate, workAt } from "../src/lib/music";
 import { pathName, rate, roundTrip } from "../src/lib/path";
-import { isWatchedAt, resumePlace } from "../src/lib/progress";
 import { parseRoute } from "../src/lib/route";
 import {
   cellTop,
@@ -18,14 +17,21 @@ import { loudnessFactor } from "../src/player/loudness";
 import {
   following,
   insert,
+  matched,
   move,
+  moveBeside,
+  moveNext,
   queueOf,
-  remove,
+  removeAll,
   shuffle,
   shuffled,
   unshuffle,
+  type Entry,
   type Queue,
 } from "../src/player/queue";
+
+const remove = <T>(queue: Queue<T>, at: number) =>
+  removeAll(queue, queue.entries.slice(at, at + 1));
 
 /** A seeded linear congruential generator. */
 function randomFrom(seed: number): () => number {
@@ -76,6 +82,28 @@ test("removing the current entry passes on to the next, or at the end to the one
   assert.equal(currentOf(remove(queueOf([..."abc"], 1), 1))?.item, "c");
   assert.equal(currentOf(remove(queueOf([..."abc"], 2), 2))?.item, "b");
   assert.equal(currentOf(remove(queueOf(["a"]), 0)), undefined);
+});
+
+test("an edit that is made again on another person's queue means the same entries", () => {
+  const mine = queueOf([..."abcab"], 1);
+  const [, , c, a, b] = mine.entries as [
+    unknown,
+    unknown,
+    Entry<string>,
+    Entry<string>,
+    Entry<string>,
+  ];
+  const theirs = (items: string, index: number) => ({
+    entries: matched([...items], mine.entries, (item) => item),
+    index,
+  });
+  const text = (queue: Queue<string>) => `${itemsOf(queue).join("")} ${queue.index}`;
+  assert.equal(text(removeAll(theirs("xabcyab", 2), [c, a])), "xabyb 2");
+  assert.equal(text(removeAll(theirs("abab", 1), [c])), "abab 1");
+  assert.equal(text(moveBeside(theirs("xabcyab", 2), b, "before", c)), "xabbcya 2");
+  assert.equal(text(moveBeside(theirs("xabcyab", 2), c, "after", a)), "xabyacb 2");
+  assert.equal(text(moveNext(theirs("cxabab", 3), [c, b])), "xabcba 2");
+  assert.throws(() => moveBeside(theirs("abab", 1), c, "after", a), /changed elsewhere/);
 });
 
 test("the last entry is followed as the repeat mode says", () => {
@@ -177,13 +205,6 @@ test("dates are as exact as their tags, and only real works get a heading", () =
     [undefined, "Suite", "Suite"],
   );
   assert.deepEqual(tracks.map(movementTitle), ["A", "A", "A"]);
-});
-
-test("a film is continued only between its first minute and its credits", () => {
-  const places = (duration: number, all: number[]) => all.map((at) => resumePlace(at, duration));
-  assert.deepEqual(places(7200, [2, 59, 60, 6600, 6700]), [0, 0, 60, 6600, 0]);
-  assert.deepEqual(places(20, [2, 5, 19]), [0, 5, 0]);
-  assert.deepEqual([isWatchedAt(6700, 7200), isWatchedAt(10, 0)], [true, false]);
 });
 
 test("a cell is found behind the headers and the rows of earlier sections", () => {

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, find, go, heading, inspect, logIn, playback, plays, says } from "./browser";
+import type { Playback } from "../src/api/types";
+import { button, find, go, inspect, logIn, playback, plays, says, until } from "./browser";
 
 const page = await logIn();
 
@@ -14,13 +15,19 @@ test("a renderer takes over the queue, and is controlled from the page", async (
   await button(page, "Kitchen").waitFor();
   await inspect(page, "play-on");
   await button(page, "Kitchen").click();
-  await heading(page, "Kitchen");
-  await says(page, "Playing · 2 of 3");
-  assert.equal((await playback(page)).isPlaying, false);
-  await button(page.getByRole("main"), "Next").click();
-  await says(page, "Playing · 3 of 3");
-  await button(page.getByRole("main"), "Pause").click();
-  await says(page, "Paused · 3 of 3");
+  await button(page, "Playing on Kitchen").waitFor();
+  await until("this device is silent", async () => !(await playback(page)).isPlaying);
+  await button(page, /^Open the player/).click();
+  const player = page.getByRole("dialog", { name: "Now playing" });
+  await says(page, "2 of 3 tracks");
+  await button(player, "Next").click();
+  const paused = page.waitForResponse(/\/pause$/);
+  await player.locator(".toggle.is-playing").click();
+  assert.deepEqual(
+    await (await paused).json().then(({ state, index }: Playback) => [state, index]),
+    ["paused", 2],
+  );
+  await button(player, "Paused on Kitchen").waitFor();
   await inspect(page, "remote");
 });
 

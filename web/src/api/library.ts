@@ -2,7 +2,7 @@
 
 import { listed, monthName } from "../lib/format";
 import { get, withQuery, type Query } from "./client";
-import type { Item, Page } from "./types";
+import type { Item, ItemQueue, Page, Views } from "./types";
 
 /** Set on the page of a share link, where there is no login and nothing can be changed. */
 export const linkSecret = /^\/s\/([^/]+)/.exec(location.pathname)?.[1];
@@ -74,6 +74,38 @@ export async function fetchAll(listing: Listing, most = Infinity, offset = 0): P
     paging = { cursor: page.next };
   }
   return items;
+}
+
+const viewIds = new Map<string, string>();
+
+/** The id of the container or view that a list shows. A search or a mix has none. */
+async function idOf({
+  home,
+  view,
+  parent,
+  words,
+  like,
+  seed,
+}: Listing): Promise<string | undefined> {
+  if (!view || words || like || seed !== undefined) return parent;
+  if (!viewIds.has(view)) {
+    const { views } = await get<Views>(`${homePath(home)}/views`);
+    for (const { name, id } of views) viewIds.set(name, id);
+  }
+  return viewIds.get(view);
+}
+
+/** What Play on a list queues, and the index at which it starts. The home decides both. */
+export async function fetchQueue(
+  listing: Listing,
+  query: Query,
+): Promise<{ items: Item[]; index: number }> {
+  const { home, sort } = listing;
+  const id = await idOf(listing);
+  if (!id) return { items: await fetchAll(listing, Number(query.limit)), index: 0 };
+  const path = withQuery(`${homePath(home)}/items/${id}/queue`, { sort, ...query });
+  const { items, index } = await get<ItemQueue>(path);
+  return { items: items.map((item) => ({ ...item, home })), index };
 }
 
 /** Up to `most` files in a list and in the containers below it, in their order. */

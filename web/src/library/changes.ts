@@ -69,6 +69,17 @@ export function rereadWhenSaved(): void {
   void lastSaved.then(() => (revision.value += 1));
 }
 
+/** Whether playing up to `seconds` counts as a play. The home sets the threshold. */
+export function isPlayedAt({ playedFromMs = Infinity }: Item, seconds: number): boolean {
+  return seconds * 1000 >= playedFromMs;
+}
+
+/** The place to continue from after a stop at `seconds`, or 0. The home sets the threshold. */
+export function placeAt(item: Item, seconds: number): number {
+  const isBegun = seconds * 1000 >= (item.resumeFromMs ?? Infinity);
+  return isBegun && !isPlayedAt(item, seconds) ? seconds : 0;
+}
+
 // These two run in the background during playback, which reports a lost connection itself.
 
 export function countPlay(item: Item): void {

@@ -1,29 +1,18 @@
 // The dialogs behind an item's menu. They are fetched when one is first opened.
 
-import {
-  mdiCast,
-  mdiDownload,
-  mdiPlaylistMusic,
-  mdiPlus,
-  mdiRefresh,
-  mdiShareVariant,
-} from "@mdi/js";
+import { mdiDownload, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
 import { childrenOf, fetchAll, fetchFiles, homePath } from "../api/library";
-import type { Item, Link, PlaylistExport, Renderers } from "../api/types";
+import type { Item, Link, PlaylistExport } from "../api/types";
 import { bytes, count, length, listed, takenAt, when } from "../lib/format";
 import { creditsOf } from "../lib/music";
 import { reachOf } from "../lib/reach";
 import { saveText, saveUrl } from "../lib/save";
 import { useLoad } from "../lib/use_load";
-import * as player from "../player/player";
-import { saveQueue } from "../player/saved_queue";
-import { AddScreen } from "../settings/screens";
-import { complain, tell } from "../state/notices";
-import { go } from "../state/router";
-import { can, hrefOf } from "../state/session";
+import { tell } from "../state/notices";
+import { hrefOf } from "../state/session";
 import { Button, Field, Form, Icon, Select } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
@@ -242,57 +231,4 @@ export async function exportM3u({ home, id }: Item): Promise<void> {
   saveText(`${name}.m3u8`, "application/vnd.apple.mpegurl", m3u);
 }
 
-/** Without an item, the renderer takes over the queue where it stands. */
-function PlayOn({ item }: { item?: Item }) {
-  const found = useLoad(() => get<Renderers>("/renderers"));
-  const [isAdding, setAdding] = useState(false);
-  const play = async (id: string) => {
-    player.pause();
-    if (!item) await saveQueue();
-    const home = (item ?? player.current.value)?.home;
-    const body = { home, item: item?.id, resume: !item || item.kind === "video" };
-    await send("POST", `/renderers/${encodeURIComponent(id)}/play`, body);
-    go(`#/renderer/${encodeURIComponent(id)}`);
-  };
-  if (isAdding) {
-    return (
-      <Dialog title="Play on">
-        <AddScreen onAdded={({ id }) => play(id).catch(complain)} />
-      </Dialog>
-    );
-  }
-  return (
-    <Dialog title="Play on">
-      <Loaded of={found}>
-        {({ renderers }) => (
-          <div class="menu">
-            {renderers.length === 0 && can("renderers") && (
-              <p>No TV or speaker answered. It must be on, and in the same network as Hearth.</p>
-            )}
-            {renderers.map(({ id, name }) => (
-              <Button key={id} icon={mdiCast} onClick={() => play(id)}>
-                {name}
-              </Button>
-            ))}
-            {can("renderers") && (
-              <Button icon={mdiRefresh} onClick={found.reload}>
-                Search again
-              </Button>
-            )}
-          </div>
-        )}
-      </Loaded>
-      {can("screens") && (
-        <div class="menu">
-          <Button icon={mdiPlus} onClick={() => setAdding(true)}>
-            Add a screen
-          </Button>
-        </div>
-      )}
-    </Dialog>
-  );
-}
-
-export function playOn(item?: Item): void {
-  void openDialog(() => <PlayOn item={item} />);
-}
+export { playOn } from "../player/chooser";

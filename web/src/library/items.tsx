@@ -5,7 +5,7 @@ import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../lib/format";
 import { playFrom } from "../player/commands";
-import { current } from "../player/player";
+import { current } from "../player/output";
 import { attempt } from "../state/notices";
 import { useKeptScroll } from "../state/router";
 import { hrefOf } from "../state/session";

@@ -7,7 +7,7 @@ import { Words } from "../library/items";
 import { bookSpeed } from "../state/preferences";
 import { Button, Select } from "../ui/controls";
 import { rows, Virtual } from "../ui/virtual";
-import * as player from "./player";
+import * as player from "./output";
 
 const speeds = [0.75, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5].map((speed): [string, string] => [
   `${speed}`,
@@ -18,13 +18,15 @@ export function Speed(): JSX.Element {
   const leftS = (player.duration.value - player.position.value) / player.speed.value;
   return (
     <div class="now-more">
-      <Select
-        label="Speed"
-        options={speeds}
-        value={bookSpeed.value}
-        onChange={(speed) => (bookSpeed.value = speed)}
-        isCompact
-      />
+      {!player.isRemote.value && (
+        <Select
+          label="Speed"
+          options={speeds}
+          value={bookSpeed.value}
+          onChange={(speed) => (bookSpeed.value = speed)}
+          isCompact
+        />
+      )}
       {leftS > 0 && <span class="about">{length(leftS * 1000)} left</span>}
     </div>
   );

@@ -1,11 +1,16 @@
-// Turns what a person taps into a queue.
+// Turns what a person taps into a queue on the chosen output. The home says what an item queues.
 
-import { childrenOf, fetchAll, fetchFiles, fetchPage, type Listing } from "../api/library";
+import type { Query } from "../api/client";
+import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../api/library";
 import type { Item } from "../api/types";
 import { count } from "../lib/format";
-import { tell } from "../state/notices";
+import { parseRoute } from "../lib/route";
+import { complain, tell } from "../state/notices";
+import { homeId } from "../state/session";
+import { show } from "./choice";
 import { drawSongs } from "./mix";
-import * as player from "./player";
+import * as player from "./output";
+import { prepare } from "./player";
 import { insert, queueOf, shuffle, shuffled } from "./queue";
 
 /** The most tracks that one tap adds. Each costs about a kilobyte to fetch. */
@@ -13,57 +18,103 @@ const tracksMax = 2000;
 /** The most that a home keeps. */
 const queueMax = 10_000;
 const sampleSize = 100;
+const noMusic = "There is no music here that can be played now.";
 
-const isTrack = (item: Item) => item.kind === "audio" && item.available !== false;
+const isPresent = (item: Item) => item.available !== false && !item.missing;
+const isTrack = (item: Item) => item.kind === "audio" && isPresent(item);
 const isSong = (item: Item) => isTrack(item) && !item.audiobook;
+const isSlide = (item: Item) => ["image", "video"].includes(item.kind) && isPresent(item);
 
 /** Rises with every wish to play, so that a slow one does not replace a later one. */
 let wish = 0;
 
-async function tracksOf(listing: Listing, most = tracksMax, isWanted = isTrack): Promise<Item[]> {
-  const tracks = await fetchFiles(listing, most, isWanted);
-  if (tracks.length === 0) throw new Error("There is no music here that can be played now.");
-  if (tracks.length === tracksMax) tell(`The first ${count(tracksMax, "track")} are queued.`);
-  return tracks;
+/** The music in and below a list, and the index at which Play starts. */
+async function tracksOf(listing: Listing, query?: Query, isWanted = isTrack) {
+  const { items, index } = await fetchQueue(listing, { kind: "audio", limit: tracksMax, ...query });
+  const tracks = items.filter(isWanted);
+  if (tracks.length === 0) throw new Error(noMusic);
+  if (items.length === tracksMax) tell(`The queue takes ${count(tracksMax, "track")} of these.`);
+  return {
+    tracks,
+    index: Math.min(items.slice(0, index).filter(isWanted).length, tracks.length - 1),
+  };
 }
 
-/** Plays the track at once, and then puts its neighbours in the list around it. */
-export async function playFrom(listing: Listing, index: number, track: Item): Promise<void> {
-  // Wherever a book's file is found, the rest of the book follows it.
-  if (track.audiobook && track.albumId && !listing.parent) {
-    return playFrom(childrenOf({ home: track.home, id: track.albumId }), 0, track);
-  }
+/**
+ * Plays `first` among the entries that `neighbours` fetches. This device starts before they have
+ * come. Another output gets all in one order, because the phone may sleep after the tap.
+ */
+async function playAmong(first: Item, neighbours: () => Promise<[Item[], Item[]]>): Promise<void> {
   const mine = (wish += 1);
-  player.start(queueOf([track]));
-  const offset = Math.max(0, index - 100);
-  const items = await fetchAll(listing, listing.parent ? tracksMax : 500, offset);
-  const isSame = (item?: Item) => item?.id === track.id;
-  const at = isSame(items[index - offset]) ? index - offset : items.findIndex(isSame);
-  if (mine !== wish || at < 0) return;
-  const fits = listing.parent ? isTrack : isSong;
-  const [before, after] = [items.slice(0, at).filter(fits), items.slice(at + 1).filter(fits)];
-  player.edit((queue) => insert(insert(queue, before, "first"), after, "last"));
-}
-
-/** Plays all music in and below a list. `first` is its first entry, if that is known. */
-export async function playAll(listing: Listing, first?: Item): Promise<void> {
-  const mine = (wish += 1);
-  player.prepare();
-  const opening = first && isTrack(first) ? [first] : await tracksOf(listing, 1);
+  const output = player.output.value;
+  const startsAtOnce = !player.isRemote.value;
+  if (startsAtOnce) void output.start(queueOf([first]));
+  const [before, after] = await neighbours();
   if (mine !== wish) return;
-  player.start(queueOf(opening));
-  const rest = (await tracksOf(listing)).slice(1);
-  if (mine === wish) player.edit((queue) => insert(queue, rest, "last"));
+  if (startsAtOnce)
+    await player.edit((queue) => insert(insert(queue, before, "first"), after, "last"));
+  else await player.start(queueOf([...before, first, ...after], before.length));
 }
 
-export function playOne(track: Item): void {
-  wish += 1;
-  player.start(queueOf([track]));
+/** Plays `first` within what the home queues for `listing`. */
+function playInQueueOf(listing: Listing, first: Item): Promise<void> {
+  return playAmong(first, async () => {
+    const { tracks, index } = await tracksOf(listing, { from: first.id });
+    return [tracks.slice(0, index), tracks.slice(index + 1)];
+  });
 }
 
-export function playItems(tracks: Item[]): void {
+/** Plays an entry within its list. A photo or clip needs a TV. */
+export async function playFrom(listing: Listing, index: number, item: Item): Promise<void> {
+  if (item.audiobook && !listing.parent) return playOne(item);
+  const fits = item.kind !== "audio" ? isSlide : listing.parent ? isTrack : isSong;
+  const most = listing.parent || item.kind !== "audio" ? tracksMax : 500;
+  await playAmong(item, async () => {
+    const offset = Math.max(0, index - 100);
+    const items = await fetchAll(listing, most, offset);
+    const isSame = (one?: Item) => one?.id === item.id;
+    const at = isSame(items[index - offset]) ? index - offset : items.findIndex(isSame);
+    return at < 0 ? [[], []] : [items.slice(0, at).filter(fits), items.slice(at + 1).filter(fits)];
+  });
+}
+
+/** Has the chosen TV or speaker play an item. `more` goes into the body of the home's route. */
+export async function playRemotely({ home, id }: Pick<Item, "home" | "id">, more?: object) {
   wish += 1;
-  player.start(queueOf(tracks));
+  await player.remote.value?.play({ home, item: id, ...more });
+}
+
+/** Plays the music in and below a list. `first` is its first entry, if that is known. */
+export async function playAll(listing: Listing, first?: Item): Promise<void> {
+  const { home, parent, sort } = listing;
+  if (player.isRemote.value && parent && !sort) return playRemotely({ home, id: parent });
+  if (first && isSong(first)) return playInQueueOf(listing, first);
+  const mine = (wish += 1);
+  prepare();
+  // The first track may be on a drive that is not connected.
+  const { tracks, index } = await tracksOf(listing, { limit: 1 }).catch(() => tracksOf(listing));
+  if (mine === wish && tracks[index]) await playInQueueOf(listing, tracks[index]);
+}
+
+/** Plays a file or a container of any kind, from where it was left. */
+export async function playOne(item: Item): Promise<void> {
+  const isFile = item.kind !== "container";
+  if (player.isRemote.value) return playRemotely(item, isFile ? { resume: true } : undefined);
+  if (item.kind === "audio") return playInQueueOf(childrenOf(item), item);
+  const mine = (wish += 1);
+  prepare();
+  const first = isFile ? item : (await fetchQueue(childrenOf(item), { limit: 1 })).items[0];
+  if (mine !== wish || !first) return;
+  if (first.kind === "audio") await playInQueueOf(childrenOf(item), first);
+  else show(first);
+}
+
+/** Plays just these files. This device takes only the music among them. */
+export async function playItems(items: Item[]): Promise<void> {
+  const files = items.filter(player.isRemote.value ? isPresent : isTrack);
+  if (files.length === 0) throw new Error(noMusic);
+  wish += 1;
+  await player.start(queueOf(files));
 }
 
 /** Draws from the whole of a list that is too long to fetch. */
@@ -80,17 +131,17 @@ async function sample(listing: Listing, total: number): Promise<Item[]> {
 
 export async function shuffleAll(listing: Listing, total = 0): Promise<void> {
   const mine = (wish += 1);
-  player.prepare();
+  prepare();
   const drawn = total > tracksMax ? await sample(listing, total) : [];
-  const tracks = drawn.length > 0 ? drawn : await tracksOf(listing, tracksMax, isSong);
+  const tracks = drawn.length > 0 ? drawn : (await tracksOf(listing, {}, isSong)).tracks;
   const first = Math.floor(Math.random() * tracks.length);
-  if (mine === wish) player.start(shuffle(queueOf(tracks, first)));
+  if (mine === wish) await player.start(shuffle(queueOf(tracks, first)));
 }
 
 /** Starts an endless queue of songs that are like the item, or of any songs for an empty id. */
 export async function playMix(like: Pick<Item, "home" | "id"> | Item): Promise<void> {
   const mine = (wish += 1);
-  player.prepare();
+  prepare();
   const isOneSong = "kind" in like && like.kind === "audio";
   // The song that is playing goes on.
   if (isOneSong && player.isPlaying.value && player.current.value?.id === like.id) {
@@ -101,16 +152,31 @@ export async function playMix(like: Pick<Item, "home" | "id"> | Item): Promise<v
     }));
   }
   const songs = isOneSong ? [like] : await drawSongs(like, []);
-  if (songs.length === 0) throw new Error("There is no music here that can be played now.");
-  if (mine === wish) player.start({ ...queueOf(songs), isEndless: true });
+  if (songs.length === 0) throw new Error(noMusic);
+  if (mine === wish) await player.start({ ...queueOf(songs), isEndless: true });
 }
 
 export async function enqueue(what: Item | Item[], place: "next" | "last"): Promise<void> {
   const isFiles = Array.isArray(what) || what.kind === "audio";
-  const tracks = isFiles ? [what].flat() : await tracksOf(childrenOf(what));
-  if (player.queue.value.entries.length + tracks.length > queueMax) {
+  const tracks = isFiles ? [what].flat() : (await tracksOf(childrenOf(what))).tracks;
+  await player.edit((queue) => {
+    if (queue.entries.length + tracks.length <= queueMax) return insert(queue, tracks, place);
     throw new Error(`The queue holds at most ${count(queueMax, "track")}. Clear it first.`);
-  }
-  player.edit((queue) => insert(queue, tracks, place));
+  });
   tell(`${count(tracks.length, "track")} added to the queue.`);
+}
+
+/** While a TV is chosen, a link to the film player plays there. */
+export function redirectFilms(): void {
+  const onClick = (event: MouseEvent): void => {
+    const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#/watch/"]');
+    const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
+    if (!link || !player.isRemote.value || opensElsewhere) return;
+    event.preventDefault();
+    const { parts, query } = parseRoute(link.hash);
+    const item = { home: query.home ?? homeId.value, id: parts[1] ?? "" };
+    const place = query.from ? { positionMs: Math.round(+query.from * 1000) } : { resume: true };
+    playRemotely(item, place).catch(complain);
+  };
+  addEventListener("click", onClick);
 }

@@ -1,18 +1,11 @@
 // The player as people see it: a bar on every screen, which opens the full player with the queue.
 
 import {
-  mdiArrowDown,
-  mdiArrowUp,
-  mdiCast,
   mdiChevronDown,
-  mdiDotsVertical,
   mdiFastForward30,
-  mdiInfinity,
   mdiPause,
   mdiPlay,
   mdiPlaylistPlay,
-  mdiPlaylistPlus,
-  mdiPlaylistRemove,
   mdiRepeat,
   mdiRepeatOnce,
   mdiRewind30,
@@ -20,27 +13,26 @@ import {
   mdiSkipNext,
   mdiSkipPrevious,
   mdiTextLong,
-  mdiVolumeHigh,
 } from "@mdi/js";
-import { useEffect, useState } from "preact/hooks";
-import { linkSecret } from "../api/library";
+import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
-import { about, count, facts } from "../lib/format";
+import { about, facts } from "../lib/format";
 import { Cover } from "../library/cover";
 import { Words } from "../library/items";
-import { dialogs, FavouriteButton, MoreButton } from "../library/menu";
+import { FavouriteButton, MoreButton } from "../library/menu";
 import { Stars } from "../library/rating";
-import { showsLyrics, volume } from "../state/preferences";
-import { canPlayOn } from "../state/session";
-import { Button, Icon } from "../ui/controls";
-import { Dialog, openDialog, openMenu } from "../ui/dialog";
+import { attempt } from "../state/notices";
+import { showsLyrics } from "../state/preferences";
+import { Button } from "../ui/controls";
+import { Dialog, openDialog } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
-import { rows, Virtual } from "../ui/virtual";
 import { ChapterList, Speed } from "./book_controls";
 import { LyricsPanel } from "./lyrics";
 import { film } from "./media_session";
-import * as player from "./player";
-import { move, queueOf, remove, shuffle, unshuffle, type Queue } from "./queue";
+import * as player from "./output";
+import { OutputMark, PlayOnButton, SleepButton, TracksButton, Volume } from "./output_controls";
+import { shuffle, unshuffle, type Queue } from "./queue";
+import { QueueList } from "./queue_list";
 
 function statusOf(item: Item): string {
   if (player.state.value === "reconnecting") return "Connection lost. Trying again …";
@@ -49,6 +41,7 @@ function statusOf(item: Item): string {
 
 /** A book is too long for one bar, which therefore shows its chapter. */
 function Position() {
+  if (player.current.value?.kind === "image") return null;
   const chapter = player.current.value?.audiobook ? player.chapter.value : undefined;
   const { start = 0, end = player.duration.value } = chapter ?? {};
   return (
@@ -72,12 +65,14 @@ function Toggle() {
       icon={isPlaying.value ? mdiPause : mdiPlay}
       label={isPlaying.value ? "Pause" : "Resume"}
       class={`toggle is-${state.value}`}
+      disabled={state.value === "gone"}
       onClick={player.toggle}
     />
   );
 }
 
-function BookTransport() {
+/** For an audiobook or a film. */
+function LongTransport() {
   const { skip, jumpS, hasNext } = player;
   return (
     <div class="transport">
@@ -104,11 +99,12 @@ function BookTransport() {
 const shuffleSongs = (queue: Queue<Item>) => shuffle(queue, Math.random, (item) => item.audiobook);
 
 function Transport() {
-  if (player.current.value?.audiobook) return <BookTransport />;
+  const { audiobook, kind, resumeFromMs } = player.current.value ?? {};
+  if (audiobook || (kind === "video" && resumeFromMs !== undefined)) return <LongTransport />;
   const isShuffled = player.queue.value.unshuffled !== undefined;
   const { repeat } = player;
   const cycle = () =>
-    (repeat.value = ({ off: "all", all: "one", one: "off" } as const)[repeat.value]);
+    player.output.value.setRepeat(({ off: "all", all: "one", one: "off" } as const)[repeat.value]);
   return (
     <div class="transport">
       <Button
@@ -116,7 +112,7 @@ function Transport() {
         label="Shuffle the queue"
         class="extra"
         pressed={isShuffled}
-        onClick={() => player.edit(isShuffled ? unshuffle : shuffleSongs)}
+        onClick={attempt(() => player.edit(isShuffled ? unshuffle : shuffleSongs))}
       />
       <Button icon={mdiSkipPrevious} label="Previous" class="extra" onClick={player.previous} />
       <Toggle />
@@ -137,95 +133,10 @@ function Transport() {
   );
 }
 
-function PlayOnButton() {
-  const open = async () => (await dialogs()).playOn();
-  return canPlayOn() ? <Button icon={mdiCast} label="Play on …" onClick={open} /> : null;
-}
-
-function openEntryMenu(item: Item, at: number): void {
-  const { entries, index } = player.queue.value;
-  const moveTo = (to: number) => () => player.edit((queue) => move(queue, at, to));
-  openMenu(item.title, [
-    at !== index && {
-      text: "Play next",
-      icon: mdiPlaylistPlay,
-      run: moveTo(at < index ? index : index + 1),
-    },
-    at > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(at - 1) },
-    at + 1 < entries.length && { text: "Move down", icon: mdiArrowDown, run: moveTo(at + 1) },
-    {
-      text: "Remove from queue",
-      icon: mdiPlaylistRemove,
-      run: () => player.edit((queue) => remove(queue, at)),
-    },
-  ]);
-}
-
-function EndlessButton() {
-  const isEndless = !!player.queue.value.isEndless;
-  const turn = () => player.edit((queue) => ({ ...queue, isEndless: !isEndless }));
-  return (
-    <Button
-      icon={mdiInfinity}
-      label="Go on with similar songs"
-      pressed={isEndless}
-      onClick={turn}
-    />
-  );
-}
-
-function QueueList() {
-  const { entries, index } = player.queue.value;
-  // Of a long queue, what has been played would push what comes next out of sight.
-  const [skipped, setSkipped] = useState(Math.max(0, index - 3));
-  const first = Math.min(skipped, index);
-  const save = async () => {
-    const [head, ...rest] = entries.map(({ item }) => item);
-    if (head) (await dialogs()).addToPlaylist(head, rest);
-  };
-  const cell = (offset: number) => {
-    const at = first + offset;
-    const item = entries[at]?.item;
-    return (
-      item && (
-        <div class="row" aria-current={at === index || undefined}>
-          <button type="button" class="row-main" onClick={() => player.jump(at)}>
-            <Cover item={item} size={128} />
-            <Words title={item.title} about={about(item)} />
-          </button>
-          <Button
-            icon={mdiDotsVertical}
-            label={`Move or remove ${item.title}`}
-            onClick={() => openEntryMenu(item, at)}
-          />
-        </div>
-      )
-    );
-  };
-  return (
-    <section class="queue">
-      <div class="queue-head">
-        <div class="words">
-          <h2>Queue</h2>
-          <span class="about">
-            {index + 1} of {count(entries.length, "track")}
-          </span>
-        </div>
-        {!linkSecret && <EndlessButton />}
-        {!linkSecret && <Button icon={mdiPlaylistPlus} label="Save as a playlist" onClick={save} />}
-        <Button onClick={() => player.load(queueOf([]))}>Clear</Button>
-      </div>
-      {first > 0 && (
-        <Button onClick={() => setSkipped(0)}>Show {count(first, "earlier track")}</Button>
-      )}
-      <Virtual counts={[entries.length - first]} shape={rows} cell={cell} />
-    </section>
-  );
-}
-
 function FullPlayer({ close }: { close: () => void }) {
   const item = player.current.value;
   useEffect(() => void (item ?? close()), [item]);
+  useEffect(() => player.remote.value?.readVolume(), []);
   const isReading = showsLyrics.value === "yes";
   const turnLyrics = () => (showsLyrics.value = isReading ? "no" : "yes");
   return (
@@ -235,7 +146,10 @@ function FullPlayer({ close }: { close: () => void }) {
           <div class="now">
             <div class="now-bar">
               <Button icon={mdiChevronDown} label="Close the player" onClick={close} />
-              <span class="about">{player.isConverted.value && "Converted by the home"}</span>
+              <span class="about">
+                {player.output.value.isConverted.value && "Converted by the home"}
+              </span>
+              <TracksButton />
               {item.lyricsUrl && (
                 <Button
                   icon={mdiTextLong}
@@ -244,6 +158,7 @@ function FullPlayer({ close }: { close: () => void }) {
                   onClick={turnLyrics}
                 />
               )}
+              <SleepButton />
               <PlayOnButton />
               <MoreButton item={item} />
             </div>
@@ -259,6 +174,8 @@ function FullPlayer({ close }: { close: () => void }) {
             {item.audiobook ? <Speed /> : <Stars item={item} />}
             <Position />
             <Transport />
+            {player.isRemote.value && <Volume />}
+            <OutputMark />
           </div>
           <div class="queues">
             {!!item.chapters?.length && <ChapterList key={item.id} />}
@@ -270,30 +187,15 @@ function FullPlayer({ close }: { close: () => void }) {
   );
 }
 
-function Volume() {
-  return (
-    <label class="volume">
-      <Icon path={mdiVolumeHigh} />
-      <input
-        type="range"
-        aria-label="Volume"
-        max={1}
-        step={0.02}
-        value={volume.value}
-        style={{ "--filled": `${Number(volume.value) * 100}%` }}
-        onInput={(event) => (volume.value = event.currentTarget.value)}
-      />
-    </label>
-  );
-}
-
 export function PlayerBar() {
   const item = player.current.value;
-  if (!item || (film.value && !player.isPlaying.value)) return null;
+  if (film.value && !player.isPlaying.value) return null;
+  if (!item) return <OutputMark />;
   const open = () => void openDialog((close) => <FullPlayer close={close} />);
   return (
     <section class="player-bar" aria-label="Player">
       <Progress />
+      <OutputMark />
       <button type="button" class="row-main" onClick={open}>
         <span class="unseen">Open the player: </span>
         <Cover item={item} size={128} />
@@ -305,6 +207,7 @@ export function PlayerBar() {
       </div>
       <div class="bar-end">
         <FavouriteButton item={item} />
+        <TracksButton />
         <PlayOnButton />
         <Button icon={mdiPlaylistPlay} label="Show the queue" onClick={open} />
         <Volume />

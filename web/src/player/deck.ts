@@ -139,6 +139,11 @@ export class Deck {
     this.events.changed(this);
   }
 
+  /** Brings `position` up to this moment. */
+  readTime(): void {
+    if (this.state === "playing") this.onTime();
+  }
+
   private seekInElement(): boolean {
     if (this.audio.readyState === 0 || this.audio.error) return false;
     if (this.stream) return this.stream.seek(this.position);

@@ -5,8 +5,7 @@ import type Hls from "hls.js";
 import { ApiError, send } from "../api/client";
 import { homePath } from "../api/library";
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
-import { isWatchedAt, resumePlace } from "../lib/progress";
-import { countPlay, rereadWhenSaved, savePosition } from "../library/changes";
+import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
 import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
@@ -50,7 +49,7 @@ export class Film {
   private atLeast: PlaybackRequest["atLeast"];
   private savedAt: number;
   private hasPlace: boolean;
-  private isCounted = false;
+  private isCounted: boolean;
   private loadedAt = 0;
   private strikes = 0;
   private tries = 0;
@@ -71,6 +70,8 @@ export class Film {
       video.addEventListener(name, handle, { signal });
     this.savedAt = position;
     this.hasPlace = !!item.positionMs;
+    // Whoever has played it so far has counted it.
+    this.isCounted = isPlayedAt(item, position);
     on("loadedmetadata", () => !this.hls && this.position && (video.currentTime = this.position));
     on("timeupdate", () => this.onTime());
     on("play", () => (this.shouldPlay = true));
@@ -123,9 +124,8 @@ export class Film {
     return (this.item.durationMs ?? 0) / 1000 || video.duration || 0;
   }
 
-  /** Nobody continues a phone's short clip later. */
   private get keepsPlace(): boolean {
-    return !["clip", "motion"].includes(this.item.role ?? "") || this.duration > 300;
+    return this.item.resumeFromMs !== undefined;
   }
 
   private fetchPlan(): Promise<PlaybackPlan> {
@@ -274,11 +274,11 @@ export class Film {
   }
 
   private save(): void {
-    const { item, position, duration } = this;
+    const { item, position } = this;
     if (!this.keepsPlace || Math.abs(position - this.savedAt) < 1) return;
     this.savedAt = position;
-    const place = resumePlace(position, duration);
-    if (isWatchedAt(position, duration) && !this.isCounted) {
+    const place = placeAt(item, position);
+    if (isPlayedAt(item, position) && !this.isCounted) {
       this.isCounted = true;
       countPlay(item); // This clears the position.
     } else if (place > 0 || this.hasPlace) {

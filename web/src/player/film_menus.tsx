@@ -1,7 +1,7 @@
 // The player's menus: sound and subtitles, and the quality with the reasons for the home's plan.
 
 import { Fragment } from "preact";
-import { useId, useState } from "preact/hooks";
+import { useEffect, useId, useState } from "preact/hooks";
 import { send } from "../api/client";
 import { homePath, linkSecret } from "../api/library";
 import type { Item, Languages } from "../api/types";
@@ -9,9 +9,10 @@ import { soundName, subtitleName, subtitlesOf, type TrackName } from "../lib/fil
 import { complain } from "../state/notices";
 import { limitNamed, qualityNames } from "../state/preferences";
 import { Select } from "../ui/controls";
-import { Dialog } from "../ui/dialog";
+import { Dialog, openDialog } from "../ui/dialog";
 import type { Film } from "./film";
 import { video } from "./film_element";
+import { current, remote } from "./output";
 
 interface OptionsProps {
   legend: string;
@@ -48,22 +49,27 @@ function remember(item: Item, change: Languages): void {
   lastChange = lastChange.then(() => send("PUT", path, languages)).catch(complain);
 }
 
-export function TrackMenu({ film, item }: { film: Film; item: Item }) {
-  const [{ plan }, choices] = [film.status.value, film.choices.value];
+interface TracksProps {
+  item: Item;
+  /** Tracks count from 0. Subtitles that are off are -1. */
+  sound: number | undefined;
+  subtitle: number;
+  onSound: (at: number) => void;
+  onSubtitle: (at: number) => void;
+}
+
+function Tracks({ item, sound, subtitle, onSound, onSubtitle }: TracksProps) {
   const [sounds, subtitles] = [item.sounds ?? [], subtitlesOf(item)];
-  const planned = plan?.subtitles?.track ?? -1;
-  const isOff = choices.forcedOnly || subtitles[planned]?.forced;
-  const subtitle = choices.subtitle ?? (isOff ? -1 : planned);
   const chooseSound = (at: number) => {
     const { languageTag, commentary } = sounds[at] ?? {};
     if (languageTag && !commentary) remember(item, { sound: languageTag });
-    film.play({ sound: at });
+    onSound(at);
   };
   const chooseSubtitle = (at: number) => {
     const track = subtitles[at];
     if (!track || track.forced) remember(item, { subtitles: undefined });
     else if (track.languageTag) remember(item, { subtitles: track.languageTag });
-    film.play({ subtitle: track && at, forcedOnly: !track });
+    onSubtitle(at);
   };
   const off: TrackName = ["Off", subtitles.some((one) => one.forced) ? "Forced lines appear" : ""];
   return (
@@ -72,7 +78,7 @@ export function TrackMenu({ film, item }: { film: Film; item: Item }) {
         <Options
           legend="Sound"
           names={sounds.map(soundName)}
-          chosen={choices.sound ?? plan?.sound?.track}
+          chosen={sound}
           onChoose={chooseSound}
         />
       )}
@@ -89,6 +95,43 @@ export function TrackMenu({ film, item }: { film: Film; item: Item }) {
     </Dialog>
   );
 }
+
+export function TrackMenu({ film, item }: { film: Film; item: Item }) {
+  const [{ plan }, choices] = [film.status.value, film.choices.value];
+  const planned = plan?.subtitles?.track ?? -1;
+  const isOff = choices.forcedOnly || subtitlesOf(item)[planned]?.forced;
+  return (
+    <Tracks
+      item={item}
+      sound={choices.sound ?? plan?.sound?.track}
+      subtitle={choices.subtitle ?? (isOff ? -1 : planned)}
+      onSound={(sound) => film.play({ sound })}
+      onSubtitle={(at) => film.play({ subtitle: at < 0 ? undefined : at, forcedOnly: at < 0 })}
+    />
+  );
+}
+
+function RemoteTrackMenu() {
+  const [item, output] = [current.value, remote.value];
+  const playback = output?.playback.value;
+  const { soundNumber = 0, subtitleNumber = 0 } = playback ?? {};
+  // A TV needs seconds to change a track, and the choice shows meanwhile.
+  const [wish, setWish] = useState<{ sound?: number; subtitle?: number }>({});
+  useEffect(() => setWish({}), [item?.id, soundNumber, subtitleNumber, playback?.error]);
+  if (!item) return <Dialog title="Sound and subtitles">Nothing is playing.</Dialog>;
+  const onSound = (sound: number) => {
+    setWish({ ...wish, sound });
+    output?.chooseTracks({ sound: `${sound + 1}` });
+  };
+  const onSubtitle = (subtitle: number) => {
+    setWish({ ...wish, subtitle });
+    output?.chooseTracks({ subtitles: `${subtitle + 1 || "off"}` });
+  };
+  const chosen = { sound: Math.max(0, soundNumber - 1), subtitle: subtitleNumber - 1, ...wish };
+  return <Tracks item={item} {...chosen} onSound={onSound} onSubtitle={onSubtitle} />;
+}
+
+export const openRemoteTracks = (): void => void openDialog(() => <RemoteTrackMenu />);
 
 const actions = { keep: "Original", remux: "Copied", convert: "Converted" };
 const speeds = [0.5, 0.75, 1, 1.25, 1.5, 2].map((by): [string, string] => [`${by}`, `${by} ×`]);

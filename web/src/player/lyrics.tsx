@@ -7,7 +7,7 @@ import type { Item, Lyrics } from "../api/types";
 import { useLoad } from "../lib/use_load";
 import { Loaded } from "../ui/states";
 import { indexAt } from "./chapters";
-import * as player from "./player";
+import * as player from "./output";
 
 /** For so long after the person has scrolled, the text does not follow the music. */
 const readingMs = 4000;

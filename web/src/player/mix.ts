@@ -5,13 +5,14 @@ import { ApiError } from "../api/client";
 import { fetchAll, mixOf } from "../api/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
-import * as player from "./player";
-import { insert, remove, type Queue } from "./queue";
+import * as player from "./output";
+import { insert, removeAll, type Queue } from "./queue";
 
 const drawnSongs = 100;
-const addedSongs = 15;
+/** A TV gets more at a time, because it plays on while the phone sleeps. */
+const addedSongs = () => (player.isRemote.value ? drawnSongs : 15);
 /** More songs are fetched when only so many are left. */
-const songsLeftMin = 3;
+const songsLeftMin = () => (player.isRemote.value ? 50 : 3);
 const playedSongsMax = 500;
 
 /** Prefers similar songs that are not in `heard`, then any that are not, and then repeats. */
@@ -21,15 +22,14 @@ export async function drawSongs(like: Pick<Item, "home" | "id">, heard: Item[]):
   for (const id of [like.id, ""]) {
     songs = await fetchAll(mixOf({ home: like.home, id }), drawnSongs);
     const fresh = songs.filter((song) => !ids.has(song.id));
-    if (fresh.length > 0) return fresh.slice(0, addedSongs);
+    if (fresh.length > 0) return fresh.slice(0, addedSongs());
   }
-  return songs.slice(0, addedSongs);
+  return songs.slice(0, addedSongs());
 }
 
 function extended(queue: Queue<Item>, songs: Item[]): Queue<Item> {
-  let next = insert(queue, songs, "last");
-  while (next.index > playedSongsMax) next = remove(next, 0);
-  return next;
+  const old = queue.entries.slice(0, Math.max(0, queue.index - playedSongsMax));
+  return removeAll(insert(queue, songs, "last"), old);
 }
 
 let isDrawing = false;
@@ -44,16 +44,19 @@ async function extend({ entries }: Queue<Item>): Promise<void> {
     if (!(error instanceof ApiError && error.isPassing)) complain(error);
     return [];
   });
+  // A TV's queue may have been replaced by the time that the songs get there.
+  const isSameMix = (queue: Queue<Item>) => queue.isEndless && queue.entries.includes(last);
+  if (songs.length > 0 && isSameMix(player.queue.peek()))
+    await player
+      .edit((queue) => (isSameMix(queue) ? extended(queue, songs) : queue))
+      .catch(complain);
   isDrawing = false;
-  const now = player.queue.peek();
-  if (songs.length === 0 || !now.isEndless || !now.entries.includes(last)) return;
-  player.edit((queue) => extended(queue, songs));
 }
 
 export function keepMixFilled(): void {
   effect(() => {
     const queue = player.queue.value;
-    const isShort = queue.entries.length - queue.index <= songsLeftMin;
+    const isShort = queue.entries.length - queue.index <= songsLeftMin();
     if (queue.isEndless && isShort) untracked(() => void extend(queue));
   });
 }

@@ -1,36 +1,29 @@
-// The music player. It lives outside the screens, so it plays on while the person navigates.
+// This device as an output. It lives outside the screens, so music plays on while they change.
 // Of its two decks one plays. The other preloads the next track, unless the first can join it.
 
 import { batch, computed, effect, signal } from "@preact/signals";
 import { ApiError } from "../api/client";
 import type { Item } from "../api/types";
-import { countPlay, savePosition } from "../library/changes";
+import { countPlay, isPlayedAt, placeAt, savePosition } from "../library/changes";
 import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
-import { chaptersOf, indexAt } from "./chapters";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "./loudness";
+import type { Change, Output, Sleep } from "./output";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "./queue";
 
 export const queue = signal<Queue<Item>>(queueOf([]));
-export const repeat = signal<Repeat>("off");
+const repeat = signal<Repeat>("off");
 export const state = signal<DeckState>("paused");
 export const position = signal(0);
-export const duration = signal(0);
-export const isConverted = signal(false);
-/** Rises with every jump of the position. */
+const duration = signal(0);
+const isConverted = signal(false);
 export const seeks = signal(0);
+const sleep = signal<Sleep>(undefined);
 
 export const current = computed(() => queue.value.entries[queue.value.index]?.item);
 export const isPlaying = computed(() => state.value !== "paused");
-export const speed = computed(() => (current.value?.audiobook && Number(bookSpeed.value)) || 1);
-export const chapters = computed(() => chaptersOf(current.value));
-export const chapter = computed(
-  () => chapters.value[indexAt(current.value?.chapters ?? [], position.value)],
-);
-
-/** Audiobooks and podcasts keep a position of their own. */
-export const isLong = (item: Item) => item.audiobook || (item.durationMs ?? 0) > 20 * 60_000;
+const speed = computed(() => (current.value?.audiobook && Number(bookSpeed.value)) || 1);
 
 const failuresInRowMax = 5;
 let failuresInRow = 0;
@@ -55,15 +48,18 @@ const events: DeckEvents = {
     if (deck.state !== "playing" || !deck.item) return;
     failuresInRow = 0;
     hasSwapped = false;
-    if (!isLong(deck.item) && deck.position > Math.min(deck.duration / 2, 240)) count(deck.item);
+    if (isPlayedAt(deck.item, deck.position)) count(deck.item);
     preloadNext();
   },
   ended(deck) {
     if (deck !== active || !deck.item) return;
     count(deck.item);
     const index = following(queue.value, repeat.value);
+    const isAsleep = sleep.value === "track";
+    if (isAsleep) sleep.value = undefined;
     if (index === undefined) load({ ...queue.value, index: 0 }, 0);
-    else jump(index, 0);
+    else if (isAsleep) load({ ...queue.value, index });
+    else jump(index, index === queue.value.index ? 0 : undefined);
   },
   advanced() {
     const left = current.peek();
@@ -101,7 +97,19 @@ effect(() => {
   adjust();
 });
 
+// A browser may delay the timers of a hidden page, but not while it plays sound.
+effect(() => {
+  if (typeof sleep.value !== "number") return;
+  const timer = setTimeout(() => {
+    sleep.value = undefined;
+    pause();
+    document.querySelector("video")?.pause();
+  }, sleep.value - Date.now());
+  return () => clearTimeout(timer);
+});
+
 function upcoming(): Entry<Item> | undefined {
+  if (sleep.value === "track") return undefined;
   return queue.value.entries[following(queue.value, repeat.value) ?? -1];
 }
 
@@ -124,7 +132,9 @@ function adjust(): void {
 }
 
 function count(item: Item): void {
-  if (!isCounted) countPlay(item);
+  if (isCounted) return;
+  countPlay(item);
+  item.positionMs = undefined;
   isCounted = true;
 }
 
@@ -137,13 +147,14 @@ function swap(): void {
 }
 
 function startOf(item: Item): number {
-  return isLong(item) ? (item.positionMs ?? 0) / 1000 : 0;
+  return item.resumeFromMs === undefined ? 0 : (item.positionMs ?? 0) / 1000;
 }
 
 /** Waits until the playing track no longer needs the bandwidth, or the home's converter. */
 function preloadNext(): void {
   const entry = upcoming();
-  if (entry && active.canJoin(entry.item)) return entry === joined ? undefined : join(entry);
+  const joins = entry && startOf(entry.item) === 0 && active.canJoin(entry.item);
+  if (joins) return entry === joined ? undefined : join(entry);
   if (!entry || entry === preloaded || !maySwapDecks) return;
   const { buffered, currentTime } = active.audio;
   const ahead = buffered.length ? buffered.end(buffered.length - 1) - currentTime : 0;
@@ -154,22 +165,24 @@ function preloadNext(): void {
   spare.preload();
 }
 
-export function saveLongPosition(): void {
+export function savePlace(): void {
   const item = current.peek();
-  if (!item || !isLong(item) || isCounted || active.position < 1) return;
-  item.positionMs = active.position * 1000;
-  savePosition(item, active.position);
+  if (item?.resumeFromMs === undefined || isCounted || active.position < 1) return;
+  const place = placeAt(item, active.position);
+  if (place > 0 || item.positionMs) savePosition(item, place);
+  item.positionMs = place * 1000;
 }
 
 /** Takes `next` as the queue, paused at `seconds` of its current entry. */
 export function load(next: Queue<Item>, seconds?: number): void {
-  if (isPlaying.peek()) saveLongPosition();
+  if (isPlaying.peek()) savePlace();
   const entry = next.entries[next.index];
-  isCounted = false;
+  // Whoever has played it so far has counted it.
+  isCounted = !!entry && isPlayedAt(entry.item, seconds ?? 0);
   joined = undefined;
   batch(() => {
     queue.value = next;
-    if (entry && entry === preloaded && maySwapDecks) {
+    if (entry && entry === preloaded && maySwapDecks && !seconds) {
       swap();
       hasSwapped = true;
       events.changed(active);
@@ -187,12 +200,11 @@ export function start(next: Queue<Item>, seconds?: number): void {
   });
 }
 
-export function jump(index: number, seconds?: number): void {
+function jump(index: number, seconds?: number): void {
   start({ ...queue.value, index }, seconds);
 }
 
-/** Changes the queue. Playback is interrupted only if the current entry has gone. */
-export function edit(change: (last: Queue<Item>) => Queue<Item>): void {
+function edit(change: Change): void {
   const last = queue.value;
   const next = change(last);
   if (next.entries[next.index] === last.entries[last.index]) queue.value = next;
@@ -205,33 +217,25 @@ export function prepare(): void {
   if (!active.audio.getAttribute("src")) active.audio.load();
 }
 
-export const resume = () => active.play();
 export const pause = () => active.pause();
-export const toggle = () => (isPlaying.value ? pause() : resume());
 
-export function seek(seconds: number): void {
-  active.seek(seconds);
-  seeks.value += 1;
+/** The signal `position` is up to a quarter of a second behind this. */
+export function exactPosition(): number {
+  active.readTime();
+  return active.position;
 }
 
-/** Of an audiobook's jumps, in seconds. */
-export const jumpS = 30;
-
-export const skip = (seconds: number) => seek(active.position + seconds);
-
-const nextIndex = computed(() => following(queue.value, repeat.value === "off" ? "off" : "all"));
-const nextChapter = computed(() => chapters.value[(chapter.value?.index ?? -1) + 1]);
-export const hasNext = computed(() => !!nextChapter.value || nextIndex.value !== undefined);
-
-export function next(): void {
-  if (nextChapter.value) seek(nextChapter.value.start);
-  else if (nextIndex.value !== undefined) jump(nextIndex.value);
-}
-
-export function previous(): void {
-  const { index = 0, start = 0 } = chapter.value ?? {};
-  const earlier = chapters.value[index - 1];
-  if (active.position > start + 3) seek(start);
-  else if (earlier || queue.value.index === 0) seek(earlier?.start ?? 0);
-  else jump(queue.value.index - 1);
-}
+export const local: Output = {
+  ...{ queue, repeat, state, position, duration, speed, isConverted, seeks, sleep },
+  ...{ start, load, edit, pause },
+  volume: computed(() => Number(volume.value) || 0),
+  jump: (entry) => jump(queue.value.entries.indexOf(entry)),
+  resume: () => active.play(),
+  seek(seconds) {
+    active.seek(seconds);
+    seeks.value += 1;
+  },
+  setRepeat: (mode) => void (repeat.value = mode),
+  setVolume: (level) => void (volume.value = `${level}`),
+  setSleep: (when) => void (sleep.value = when),
+};

@@ -73,19 +73,54 @@ export function insert<T>(queue: Queue<T>, items: T[], place: "first" | "next" |
   return { ...reordered(queue, into(queue.entries)), unshuffled };
 }
 
-/** If the current entry is removed, the one after it takes over, or else the one before. */
-export function remove<T>(queue: Queue<T>, at: number): Queue<T> {
-  const stays = (entry: Entry<T>) => entry !== queue.entries[at];
-  const entries = queue.entries.filter(stays);
-  const index = Math.min(queue.index - (at < queue.index ? 1 : 0), entries.length - 1);
-  const unshuffled = queue.unshuffled?.filter(stays);
-  return { ...queue, entries, index: Math.max(index, 0), unshuffled };
-}
-
 export function move<T>(queue: Queue<T>, from: number, to: number): Queue<T> {
   const entries = [...queue.entries];
   entries.splice(Math.max(to, 0), 0, ...entries.splice(from, 1));
   return reordered(queue, entries);
+}
+
+/** The index of an entry, which another person may have removed from a TV's queue. */
+export function placeOf<T>({ entries }: Queue<T>, entry: Entry<T>): number {
+  const at = entries.indexOf(entry);
+  if (at < 0) throw new Error("The queue was changed elsewhere. Look at it again.");
+  return at;
+}
+
+/** If the current entry is removed, the next that stays takes over, or else the one before. */
+export function removeAll<T>(queue: Queue<T>, gone: Entry<T>[]): Queue<T> {
+  const unwanted = new Set(gone);
+  const stays = (entry: Entry<T>) => !unwanted.has(entry);
+  const entries = queue.entries.filter(stays);
+  const index = Math.min(
+    queue.entries.slice(0, queue.index).filter(stays).length,
+    entries.length - 1,
+  );
+  const unshuffled = queue.unshuffled?.filter(stays);
+  return { ...queue, entries, index: Math.max(index, 0), unshuffled };
+}
+
+export function moveBeside<T>(
+  queue: Queue<T>,
+  entry: Entry<T>,
+  side: "before" | "after",
+  other: Entry<T>,
+): Queue<T> {
+  const [from, at] = [placeOf(queue, entry), placeOf(queue, other)];
+  return move(queue, from, at + (side === "after" ? 1 : 0) - (from < at ? 1 : 0));
+}
+
+/** Puts `some` entries, in their order, right behind the current one. */
+export function moveNext<T>(queue: Queue<T>, some: Entry<T>[]): Queue<T> {
+  const moved = some.filter((entry) => placeOf(queue, entry) !== queue.index);
+  const { entries, index } = removeAll(queue, moved);
+  return reordered(queue, [...entries.slice(0, index + 1), ...moved, ...entries.slice(index + 1)]);
+}
+
+/** Entries for `items`. Those of `known` are used again, so that an edit can still name them. */
+export function matched<T>(items: T[], known: Entry<T>[], idOf: (item: T) => string): Entry<T>[] {
+  const unused = new Map<string, Entry<T>[]>(known.map(({ item }) => [idOf(item), []]));
+  for (const entry of known) unused.get(idOf(entry.item))?.push(entry);
+  return items.flatMap((item) => unused.get(idOf(item))?.shift() ?? entriesOf([item]));
 }
 
 /** The index that plays when the current entry has ended, if any. */

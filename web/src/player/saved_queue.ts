@@ -7,6 +7,7 @@ import { fetchAll, homePath } from "../api/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";
+import { isRemote } from "./output";
 import * as player from "./player";
 import { queueOf } from "./queue";
 
@@ -27,7 +28,7 @@ async function write(): Promise<void> {
   const idsAtHome = (some: typeof entries) =>
     some.filter(({ item }) => item.home === home).map(({ item }) => item.id);
   isUnsaved = false;
-  player.saveLongPosition();
+  player.savePlace();
   try {
     const saved = await send<Item>("PUT", `${homePath(home)}/queue`, {
       items: idsAtHome(entries),
@@ -42,7 +43,7 @@ async function write(): Promise<void> {
 }
 
 /** Saves go out one after the other, so that an older one cannot arrive last. */
-export function saveQueue(): Promise<void> {
+function saveQueue(): Promise<void> {
   clearTimeout(timer);
   const done = saving.then(write);
   saving = done.catch(() => {});
@@ -76,7 +77,7 @@ async function adopt(): Promise<void> {
   const before = player.queue.peek();
   const isIdle = () => !player.isPlaying.peek() && !isUnsaved && player.queue.peek() === before;
   await saving;
-  if (!home || !isIdle() || !isSignedIn.peek()) return;
+  if (!home || !isIdle() || !isSignedIn.peek() || isRemote.peek()) return;
   const saved = await get<Item>(`${homePath(home)}/queue`);
   if (saved.playedAt === knownChange) return;
   const items = await entriesOf({ ...saved, home });

@@ -10,7 +10,7 @@ import { useLoad } from "../lib/use_load";
 import { FirstRows, Items, Row } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { TrackEditor } from "../library/track_editor";
-import { playAll, playFrom, playMix } from "../player/commands";
+import { playAll, playMix } from "../player/commands";
 import { hrefOf } from "../state/session";
 import { Button } from "../ui/controls";
 import { Failure, Heading } from "../ui/states";
@@ -73,13 +73,10 @@ export function AlbumTracks({ album, list }: { album: Item; list: PagedList }): 
 export function BookButton({ list }: { list: PagedList }): JSX.Element {
   const tracks = entriesOf(list);
   useEffect(() => list.want(0, Math.max(0, tracks.length - 1)), [list, tracks.length]);
-  const begun = tracks.filter((one) => one?.positionMs);
-  const [track] = begun.sort((a, b) => (b?.playedAt ?? "").localeCompare(a?.playedAt ?? ""));
-  const play = (): Promise<void> =>
-    track ? playFrom(list.listing, tracks.indexOf(track), track) : playAll(list.listing, tracks[0]);
+  const isBegun = tracks.some((one) => one?.positionMs);
   return (
-    <Button icon={mdiPlay} class="primary" onClick={play}>
-      {track ? "Continue" : "Play"}
+    <Button icon={mdiPlay} class="primary" onClick={() => playAll(list.listing)}>
+      {isBegun ? "Continue" : "Play"}
     </Button>
   );
 }

@@ -2,6 +2,7 @@
 
 import {
   mdiCast,
+  mdiCastVariant,
   mdiCogOutline,
   mdiFastForward10,
   mdiFullscreen,
@@ -22,12 +23,15 @@ import { about } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { Cover } from "../library/cover";
 import { Words } from "../library/items";
+import { dialogs } from "../library/menu";
+import { disconnect } from "../player/choice";
+import { playRemotely } from "../player/commands";
 import type { Film } from "../player/film";
 import { video } from "../player/film_element";
 import { QualityMenu, TrackMenu } from "../player/film_menus";
 import { Trouble, useFilm } from "../player/film_stage";
-import { isRevisited, replace, route } from "../state/router";
-import { hrefOf, signedIn } from "../state/session";
+import { back, isRevisited, replace, route } from "../state/router";
+import { canPlayOn, hrefOf, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { openDialog } from "../ui/dialog";
 import { SeekBar } from "../ui/seek_bar";
@@ -150,6 +154,38 @@ function Controls({ film, item, next }: { film: Film; item: Item; next?: Item })
   );
 }
 
+/** The film goes on at the same place on a TV, with the tracks that the person has chosen. */
+async function moveToTv(film: Film, item: Item): Promise<void> {
+  const { sound, subtitle, forcedOnly } = film.choices.peek();
+  const wasPaused = video.paused;
+  video.pause();
+  try {
+    await playRemotely(item, {
+      positionMs: Math.round(Math.max(0, Math.min(film.position, film.duration - 1)) * 1000),
+      sound: sound === undefined ? undefined : `${sound + 1}`,
+      subtitles: forcedOnly ? "off" : subtitle === undefined ? undefined : `${subtitle + 1}`,
+    });
+  } catch (error) {
+    if (!wasPaused) togglePause();
+    disconnect();
+    throw error;
+  }
+  if (route.peek().parts[0] === "watch") back();
+}
+
+function CastButton({ film, item }: { film: Film; item: Item }) {
+  const hasReceivers = "remote" in video && !!signedIn()?.login;
+  const receivers = (close: () => void) =>
+    hasReceivers && (
+      <Button icon={mdiCastVariant} onClick={() => (close(), film.cast())}>
+        Chromecast or AirPlay
+      </Button>
+    );
+  const open = async () => (await dialogs()).playOn(() => moveToTv(film, item), receivers);
+  if (!canPlayOn() && !hasReceivers) return null;
+  return <Button icon={mdiCast} label="Play on …" onClick={open} />;
+}
+
 function UpNext({ next }: { next: Item }) {
   return (
     <section class="up-next" aria-label="Up next">
@@ -197,9 +233,7 @@ export function WatchScreen(props: { item: Item }) {
           <h1>{item.title}</h1>
           <span class="about">{about(item)}</span>
         </span>
-        {"remote" in video && signedIn()?.login && (
-          <Button icon={mdiCast} label="Chromecast or AirPlay" onClick={() => film.cast()} />
-        )}
+        <CastButton film={film} item={item} />
         {document.pictureInPictureEnabled && (
           <Button
             icon={mdiPictureInPictureBottomRight}

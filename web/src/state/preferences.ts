@@ -17,6 +17,8 @@ export const showsLyrics = preference("lyrics", "no");
 export const bookSpeed = preference("audiobook-speed", "1");
 export const quality = preference("quality", "original");
 export const limitsOnlyMobileData = preference("quality-on-mobile-data", "no");
+/** The TV or speaker that this browser plays on. See player/choice.ts. */
+export const chosenOutput = preference("output", "");
 export const chosenHome = preference("home", "");
 /** The kind of this browser's last login at the public origin. Signing out clears it. */
 export const lastLogin = preference("last-login", "");

@@ -1,0 +1,183 @@
+// Which output is chosen, and how playback moves from one to another.
+
+import { batch, effect, untracked } from "@preact/signals";
+import { get, withQuery } from "../api/client";
+import type { Item, Playback } from "../api/types";
+import { complain, tell } from "../state/notices";
+import { chosenOutput } from "../state/preferences";
+import { go, replace, route } from "../state/router";
+import { canPlayOn, hrefOf, isSignedIn, session } from "../state/session";
+import { unlockVideo } from "./film_element";
+import { current, isPlaying, output, remote, state, type Output } from "./output";
+import * as player from "./player";
+import { removeAll, type Queue } from "./queue";
+import { Remote, type Target } from "./remote";
+
+/** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
+const onlyHere = "here";
+/** No output sounds sooner after its order, so this device plays on for so long. */
+const leadMs = 200;
+
+function open(target: Target): Remote {
+  const opened: Remote = new Remote(target, () => {
+    if (remote.peek() !== opened) return;
+    use(undefined);
+    tell(`${target.name} is gone, so Hearth plays on this device.`);
+  });
+  return opened;
+}
+
+function use(next: Remote | undefined, choice = ""): void {
+  remote.peek()?.close();
+  remote.value = next;
+  const { id, name } = next?.target ?? {};
+  chosenOutput.value = next ? JSON.stringify({ id, name }) : choice;
+}
+
+/** What `source` plays at this moment, without the entries that `fits` refuses. */
+function snapshot(source: Output, fits: (item: Item) => boolean) {
+  if (source instanceof Remote) source.tick();
+  const whole = source.queue.peek();
+  const unfit = whole.entries.filter(({ item }) => item.missing || !fits(item));
+  const queue: Queue<Item> = removeAll(whole, unfit);
+  const isSame = queue.entries[queue.index] === whole.entries[whole.index];
+  const seconds = source === player.local ? player.exactPosition() : source.position.peek();
+  return { queue, seconds: isSame ? seconds : 0, isOn: source.state.peek() !== "paused" };
+}
+
+/** An output that is gone cannot be stopped, and need not be. */
+function release(source: Remote): void {
+  const isGone = source.state.peek() === "gone";
+  source.stop().catch((error: unknown) => isGone || complain(error));
+}
+
+function moveSleep(from: Output, to: Output): void {
+  const sleep = from.sleep.peek();
+  if (sleep) to.setSleep(sleep);
+  if (sleep) from.setSleep(undefined);
+}
+
+/** A film keeps the tracks that it has. */
+function tracksOf(source: Output): object | undefined {
+  const { soundNumber, subtitleNumber } =
+    (source instanceof Remote && source.playback.peek()) || {};
+  if (subtitleNumber === undefined) return undefined;
+  return {
+    sound: soundNumber ? `${soundNumber}` : undefined,
+    subtitles: `${subtitleNumber || "off"}`,
+  };
+}
+
+/** If the target does not play, the source goes on. */
+async function move(source: Output, target: Remote): Promise<void> {
+  const home = current.peek()?.home;
+  const { queue, seconds, isOn } = snapshot(source, (item) => item.home === home);
+  const wasPlaying = isPlaying.peek();
+  const hasLead = source === player.local && state.peek() === "playing";
+  const lead = hasLead && source.duration.peek() - seconds > 1 ? leadMs : 0;
+  const timer = wasPlaying ? setTimeout(() => source.pause(), lead) : undefined;
+  const more = { ...tracksOf(source), ...(!isOn && { paused: true }) };
+  target.setRepeat(source.repeat.peek());
+  const started = queue.entries.length > 0 && target.start(queue, seconds + lead / 1000, more);
+  use(target);
+  try {
+    await started;
+  } catch (error) {
+    clearTimeout(timer);
+    if (remote.peek() !== target) throw error;
+    use(source instanceof Remote ? open(source.target) : undefined);
+    if (wasPlaying) output.peek().resume();
+    throw error;
+  }
+  moveSleep(source, target);
+  if (source instanceof Remote) release(source);
+}
+
+async function isBusy({ id }: Target): Promise<boolean> {
+  const { state } = await get<Playback>(`/renderers/${encodeURIComponent(id)}?after=0`);
+  return state === "playing" || state === "starting";
+}
+
+/**
+ * Chooses a TV or speaker, and lets `play` play on it. Without `play`, playback moves there, unless
+ * the person has nothing playing and the output has: then this page only follows it.
+ */
+export async function playOn(target: Target, play?: () => unknown): Promise<void> {
+  const source = output.peek();
+  if (remote.peek()?.target.id !== target.id) {
+    const isIdle = state.peek() === "paused";
+    const moves = !play && current.peek() && !(isIdle && (await isBusy(target)));
+    if (moves) return move(source, open(target));
+    const isOwn = !(source instanceof Remote) || source.playback.peek()?.own;
+    if (isPlaying.peek() && isOwn) source.pause();
+    use(open(target));
+  }
+  await play?.();
+}
+
+/** Chooses this device, as `playOn` does. Call it in the tap, or iOS keeps silent. */
+export async function playHere(play?: () => unknown): Promise<void> {
+  const [source, item] = [remote.peek(), current.peek()];
+  if (!source) return void (await play?.());
+  const { queue, seconds, isOn } = snapshot(source, ({ kind }) => kind === "audio");
+  const moves = !play && item && !item.missing;
+  if (moves || (item && source.playback.peek()?.own)) release(source);
+  batch(() => {
+    use(undefined);
+    if (!moves || item.kind !== "audio") return;
+    player.local.setRepeat(source.repeat.peek());
+    (isOn ? player.start : player.load)(queue, seconds);
+  });
+  if (moves) moveSleep(source, player.local);
+  if (moves && item.kind !== "audio") show(item, source.position.peek());
+  await play?.();
+}
+
+/** Opens a film at `seconds`, or a photo, on this device. */
+export function show(item: Item, seconds?: number): void {
+  unlockVideo();
+  if (item.kind === "video") go(withQuery(hrefOf(item, "watch"), { from: seconds }));
+  else go(hrefOf(item));
+}
+
+/** Chooses this device, and lets the output play on. */
+export const disconnect = (): void => use(undefined, onlyHere);
+
+function storedTarget(): Target | undefined {
+  try {
+    const target = JSON.parse(chosenOutput.peek()) as Partial<Target> | null;
+    return target?.id && target.name ? { id: target.id, name: target.name } : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Follows the output `id`, if this login plays on it or the person has `asked` for it. */
+async function follow(id: string, isAsked: boolean): Promise<void> {
+  const found = await get<Playback>(`/renderers/${encodeURIComponent(id)}?after=0`);
+  const isInUse = found.own && ["starting", "playing", "paused"].includes(found.state);
+  if (isAsked || (isInUse && !remote.peek() && !isPlaying.peek())) use(open(found.renderer));
+}
+
+/** Restores the choice after a reload, and forgets it when the person signs out. */
+export function keepOutputChosen(): void {
+  let isRestored = false;
+  effect(() => {
+    if (session.value === undefined || isRestored === (isSignedIn.value && canPlayOn())) return;
+    isRestored = !isRestored;
+    untracked(() => {
+      const target = storedTarget();
+      if (!isRestored) use(undefined);
+      else if (target) use(open(target));
+      // The home refuses this if the login has not played anywhere.
+      else if (chosenOutput.peek() !== onlyHere) follow("current", false).catch(() => {});
+    });
+  });
+  // People have bookmarked the page of a remote control.
+  effect(() => {
+    const [name, id = "current"] = route.value.parts;
+    if (name !== "renderer" || !isSignedIn.value) return;
+    replace("#/");
+    follow(id, true).catch(() => {});
+  });
+}

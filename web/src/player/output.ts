@@ -1,0 +1,101 @@
+// The player as the rest of the app sees it. Its signals and commands are those of the chosen
+// output: this device (player.ts), or a TV or speaker that the home plays on (remote.ts).
+
+import { computed, signal, type ReadonlySignal } from "@preact/signals";
+import type { Item } from "../api/types";
+import { chaptersOf, indexAt } from "./chapters";
+import type { DeckState } from "./deck";
+import { local } from "./player";
+import { following, type Entry, type Queue, type Repeat } from "./queue";
+import type { Remote } from "./remote";
+
+/** When the sleep timer pauses: at a time as `Date.now()` counts it, or when the track ends. */
+export type Sleep = number | "track" | undefined;
+
+export type Change = (last: Queue<Item>) => Queue<Item>;
+
+/** Commands that return nothing show their own failures. Times are in seconds. */
+export interface Output {
+  queue: ReadonlySignal<Queue<Item>>;
+  repeat: ReadonlySignal<Repeat>;
+  state: ReadonlySignal<DeckState | "gone">;
+  position: ReadonlySignal<number>;
+  duration: ReadonlySignal<number>;
+  speed: ReadonlySignal<number>;
+  isConverted: ReadonlySignal<boolean>;
+  /** Rises with every jump of the position. */
+  seeks: ReadonlySignal<number>;
+  /** From 0 to 1, where it is known. */
+  volume: ReadonlySignal<number | undefined>;
+  sleep: ReadonlySignal<Sleep>;
+  /** Replaces the queue, and plays its current entry. */
+  start(queue: Queue<Item>, seconds?: number): void | Promise<void>;
+  /** As `start`, but paused. */
+  load(queue: Queue<Item>, seconds?: number): void | Promise<void>;
+  /**
+   * Changes the queue. Playback is interrupted only if the current entry has gone. `change` is
+   * called again if somebody else was faster, so it must name entries, and not their indices.
+   */
+  edit(change: Change): void | Promise<void>;
+  jump(entry: Entry<Item>): void;
+  resume(): void;
+  pause(): void;
+  seek(seconds: number): void;
+  setRepeat(repeat: Repeat): void;
+  setVolume(level: number): void;
+  setSleep(sleep: Sleep): void;
+}
+
+/** The chosen TV or speaker. Only choice.ts sets it. */
+export const remote = signal<Remote | undefined>(undefined);
+export const isRemote = computed(() => remote.value !== undefined);
+export const output = computed((): Output => remote.value ?? local);
+
+export const queue = computed(() => output.value.queue.value);
+export const repeat = computed(() => output.value.repeat.value);
+export const state = computed(() => output.value.state.value);
+export const position = computed(() => output.value.position.value);
+export const duration = computed(() => output.value.duration.value);
+export const speed = computed(() => output.value.speed.value);
+
+export const current = computed(() => queue.value.entries[queue.value.index]?.item);
+export const isPlaying = computed(() => state.value !== "paused" && state.value !== "gone");
+export const chapters = computed(() => chaptersOf(current.value));
+export const chapter = computed(
+  () => chapters.value[indexAt(current.value?.chapters ?? [], position.value)],
+);
+
+export const start = async (next: Queue<Item>): Promise<void> => output.value.start(next);
+export const edit = async (change: Change): Promise<void> => output.value.edit(change);
+export const resume = (): void => output.value.resume();
+export const pause = (): void => output.value.pause();
+export const toggle = (): void => (isPlaying.value ? pause() : resume());
+export const seek = (seconds: number): void => output.value.seek(seconds);
+
+/** Of the jumps in an audiobook or a film, in seconds. */
+export const jumpS = 30;
+
+export const skip = (seconds: number): void => seek(position.value + seconds);
+
+export function jump(index: number): void {
+  const entry = queue.value.entries[index];
+  if (entry) output.value.jump(entry);
+}
+
+const nextIndex = computed(() => following(queue.value, repeat.value === "off" ? "off" : "all"));
+const nextChapter = computed(() => chapters.value[(chapter.value?.index ?? -1) + 1]);
+export const hasNext = computed(() => !!nextChapter.value || nextIndex.value !== undefined);
+
+export function next(): void {
+  if (nextChapter.value) seek(nextChapter.value.start);
+  else if (nextIndex.value !== undefined) jump(nextIndex.value);
+}
+
+export function previous(): void {
+  const { index = 0, start = 0 } = chapter.value ?? {};
+  const earlier = chapters.value[index - 1];
+  if (current.value?.kind === "image") jump(queue.value.index - 1);
+  else if (position.value > start + 3) seek(start);
+  else if (earlier || queue.value.index === 0) seek(earlier?.start ?? 0);
+  else jump(queue.value.index - 1);
+}

@@ -1,0 +1,122 @@
+// The parts of the bar and the full player that are about the output.
+
+import {
+  mdiCast,
+  mdiCastConnected,
+  mdiCastOff,
+  mdiCloseCircleOutline,
+  mdiMusicNote,
+  mdiPowerSleep,
+  mdiSubtitlesOutline,
+  mdiTimerOutline,
+  mdiVolumeHigh,
+} from "@mdi/js";
+import type { JSX } from "preact";
+import { sentence } from "../api/client";
+import { count } from "../lib/format";
+import { dialogs } from "../library/menu";
+import { tell } from "../state/notices";
+import { canPlayOn } from "../state/session";
+import { Button, Icon } from "../ui/controls";
+import { openMenu } from "../ui/dialog";
+import { playHere } from "./choice";
+import { current, isPlaying, isRemote, output, remote, state, type Sleep } from "./output";
+
+const chooseOutput = async (): Promise<void> => (await dialogs()).playOn();
+
+export function PlayOnButton(): JSX.Element | null {
+  if (!canPlayOn()) return null;
+  const [icon, look] = isRemote.value ? [mdiCastConnected, "is-on"] : [mdiCast, ""];
+  return <Button icon={icon} label="Play on …" class={look} onClick={chooseOutput} />;
+}
+
+/** Says where it plays, unless that is here. If the output is gone, it offers this device. */
+export function OutputMark(): JSX.Element | null {
+  if (!remote.value) return null;
+  const { target, playback } = remote.value;
+  const { renderer: { name } = target, error, state: reported } = playback.value ?? {};
+  const isGone = state.value === "gone";
+  const verb = isPlaying.value ? "Playing on" : current.value ? "Paused on" : "Connected to";
+  const trouble = reported === "taken_over" ? "Another app has taken it over" : error;
+  return (
+    <div class={isGone ? "output-mark failed" : "output-mark"} role="status">
+      <Button icon={isGone ? mdiCastOff : mdiCastConnected} onClick={chooseOutput}>
+        {isGone ? `${name} is gone` : `${verb} ${name}`}
+      </Button>
+      {isGone && (
+        <Button class="primary" onClick={() => playHere()}>
+          {current.value ? "Continue here" : "Play here"}
+        </Button>
+      )}
+      {trouble && !isGone && <p>{sentence(trouble)}</p>}
+    </div>
+  );
+}
+
+/** Another output gets the volume when the thumb is let go. */
+export function Volume(): JSX.Element | null {
+  const level = output.value.volume.value;
+  if (level === undefined) return null;
+  const set = (event: JSX.TargetedEvent<HTMLInputElement>): void =>
+    output.value.setVolume(event.currentTarget.valueAsNumber);
+  const drag = (event: JSX.TargetedEvent<HTMLInputElement>): void => {
+    if (remote.value) remote.value.volume.value = event.currentTarget.valueAsNumber;
+    else set(event);
+  };
+  return (
+    <label class="volume">
+      <Icon path={mdiVolumeHigh} />
+      <input
+        type="range"
+        aria-label="Volume"
+        max={1}
+        step={0.02}
+        value={level}
+        style={{ "--filled": `${level * 100}%` }}
+        onInput={drag}
+        onChange={set}
+      />
+    </label>
+  );
+}
+
+/** The sound and subtitles of a film on a TV. */
+export function TracksButton(): JSX.Element | null {
+  if (current.value?.kind !== "video") return null;
+  const open = async (): Promise<void> => (await import("./film_menus")).openRemoteTracks();
+  return <Button icon={mdiSubtitlesOutline} label="Sound and subtitles" onClick={open} />;
+}
+
+const sleepMinutes = [5, 15, 30, 45, 60, 90];
+
+function describe(sleep: Sleep): string {
+  if (!sleep) return "The sleep timer is off.";
+  if (sleep === "track") return "It pauses when this has ended.";
+  return `It pauses in ${count(Math.max(1, Math.round((sleep - Date.now()) / 60_000)), "minute")}.`;
+}
+
+function openSleepMenu(): void {
+  const now = output.value.sleep.value;
+  const set = (sleep: Sleep): void => {
+    output.value.setSleep(sleep);
+    tell(describe(sleep));
+  };
+  openMenu(now ? `Sleep timer. ${describe(now)}` : "Sleep timer", [
+    ...sleepMinutes.map((minutes) => ({
+      text: count(minutes, "minute"),
+      icon: mdiTimerOutline,
+      run: () => set(Date.now() + minutes * 60_000),
+    })),
+    {
+      text: current.value?.kind === "audio" ? "End of this track" : "When this has ended",
+      icon: mdiMusicNote,
+      run: () => set("track"),
+    },
+    !!now && { text: "Turn off", icon: mdiCloseCircleOutline, run: () => set(undefined) },
+  ]);
+}
+
+export function SleepButton(): JSX.Element {
+  const isOn = !!output.value.sleep.value;
+  return <Button icon={mdiPowerSleep} label="Sleep timer" pressed={isOn} onClick={openSleepMenu} />;
+}

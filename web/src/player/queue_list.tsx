@@ -1,0 +1,139 @@
+// The queue in the full player.
+
+import {
+  mdiArrowDown,
+  mdiArrowUp,
+  mdiDotsVertical,
+  mdiInfinity,
+  mdiPlaylistPlay,
+  mdiPlaylistPlus,
+  mdiPlaylistRemove,
+} from "@mdi/js";
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import { linkSecret } from "../api/library";
+import type { Item } from "../api/types";
+import { about, count } from "../lib/format";
+import { Cover } from "../library/cover";
+import { Words } from "../library/items";
+import { dialogs } from "../library/menu";
+import { Button } from "../ui/controls";
+import { openMenu } from "../ui/dialog";
+import { EditableRow, RowEditor, type RowAction } from "../ui/row_editor";
+import { rows, Virtual } from "../ui/virtual";
+import * as player from "./output";
+import { moveBeside, moveNext, queueOf, removeAll, type Entry } from "./queue";
+
+type Entries = Entry<Item>[];
+
+const playNext = (some: Entries): Promise<void> => player.edit((queue) => moveNext(queue, some));
+const remove = (some: Entries): Promise<void> => player.edit((queue) => removeAll(queue, some));
+
+async function move(entries: Entries, from: number, to: number): Promise<void> {
+  const [entry, other] = [entries[from], entries[to]];
+  const side = to < from ? "before" : "after";
+  if (entry && other) await player.edit((queue) => moveBeside(queue, entry, side, other));
+}
+
+async function addToPlaylist(some: Entries): Promise<void> {
+  const [head, ...rest] = some.flatMap(({ item }) => (item.id ? item : []));
+  if (head) (await dialogs()).addToPlaylist(head, rest);
+}
+
+function openEntryMenu(entry: Entry<Item>, at: number): void {
+  const { entries, index } = player.queue.value;
+  const moveTo = (to: number) => () => move(entries, at, to);
+  openMenu(entry.item.title, [
+    at !== index && { text: "Play next", icon: mdiPlaylistPlay, run: () => playNext([entry]) },
+    at > 0 && { text: "Move up", icon: mdiArrowUp, run: moveTo(at - 1) },
+    at + 1 < entries.length && { text: "Move down", icon: mdiArrowDown, run: moveTo(at + 1) },
+    { text: "Remove from queue", icon: mdiPlaylistRemove, run: () => remove([entry]) },
+  ]);
+}
+
+function EndlessButton(): JSX.Element {
+  const isEndless = !!player.queue.value.isEndless;
+  const turn = (): Promise<void> => player.edit((queue) => ({ ...queue, isEndless: !isEndless }));
+  return (
+    <Button
+      icon={mdiInfinity}
+      label="Go on with similar songs"
+      pressed={isEndless}
+      onClick={turn}
+    />
+  );
+}
+
+/** `listed` are the entries that the selection's indices count. */
+function actionsOn(listed: Entries): RowAction[] {
+  const on = (run: (some: Entries) => unknown) => (indices: number[]) =>
+    run(indices.flatMap((index) => listed[index] ?? []));
+  const save = { text: "Add to playlist", icon: mdiPlaylistPlus, run: on(addToPlaylist) };
+  return [
+    { text: "Play next", icon: mdiPlaylistPlay, run: on(playNext) },
+    ...(linkSecret ? [] : [save]),
+    { text: "Remove from queue", icon: mdiPlaylistRemove, run: on(remove) },
+  ];
+}
+
+export function QueueList(): JSX.Element {
+  const { entries, index } = player.queue.value;
+  // Of a long queue, what has been played would push what comes next out of sight.
+  const [skipped, setSkipped] = useState(Math.max(0, index - 3));
+  const first = Math.min(skipped, index);
+  const listed = entries.slice(first);
+  const isMusic = !linkSecret && player.current.value?.kind === "audio";
+  const noun = player.current.value?.kind === "audio" ? "track" : "item";
+  const cell = (offset: number): JSX.Element | undefined => {
+    const [entry, at] = [listed[offset], first + offset];
+    return (
+      entry && (
+        <EditableRow index={offset} isCurrent={at === index}>
+          <button type="button" class="row-main" onClick={() => player.jump(at)}>
+            <Cover item={entry.item} size={128} />
+            <Words title={entry.item.title} about={about(entry.item)} />
+          </button>
+          <Button
+            icon={mdiDotsVertical}
+            label={`Move or remove ${entry.item.title}`}
+            onClick={() => openEntryMenu(entry, at)}
+          />
+        </EditableRow>
+      )
+    );
+  };
+  const itemAt = (offset: number): { id: string; title: string } | undefined =>
+    listed[offset] && { id: `${listed[offset].key}`, title: listed[offset].item.title };
+  return (
+    <section class="queue">
+      <div class="queue-head">
+        <div class="words">
+          <h2>Queue</h2>
+          <span class="about">
+            {index + 1} of {count(entries.length, noun)}
+          </span>
+        </div>
+        {isMusic && <EndlessButton />}
+        {isMusic && (
+          <Button
+            icon={mdiPlaylistPlus}
+            label="Save as a playlist"
+            onClick={() => addToPlaylist(entries)}
+          />
+        )}
+        <Button onClick={() => player.output.value.load(queueOf([]))}>Clear</Button>
+      </div>
+      {first > 0 && (
+        <Button onClick={() => setSkipped(0)}>Show {count(first, `earlier ${noun}`)}</Button>
+      )}
+      <RowEditor
+        total={listed.length}
+        itemAt={itemAt}
+        actions={actionsOn(listed)}
+        onMove={(from, to) => move(listed, from, to)}
+      >
+        <Virtual counts={[listed.length]} shape={rows} cell={cell} />
+      </RowEditor>
+    </section>
+  );
+}

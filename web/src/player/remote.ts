@@ -1,0 +1,268 @@
+// A TV or speaker as an output. The home plays on it and keeps its queue, so the phone may sleep.
+// This class sends the person's commands, and hears of every change by a long poll.
+
+import { batch, signal } from "@preact/signals";
+import { ApiError, get, request, send } from "../api/client";
+import type { Item, Playback, Renderer, Volume } from "../api/types";
+import { rereadWhenSaved } from "../library/changes";
+import { complain } from "../state/notices";
+import type { DeckState } from "./deck";
+import type { Change, Output, Sleep } from "./output";
+import { placeOf, type Entry, type Queue, type Repeat } from "./queue";
+import { fieldsOf, RemoteQueue } from "./remote_queue";
+
+export type Target = Pick<Renderer, "id" | "name">;
+
+/** The home answers a long poll after 5 s at the latest. */
+const pollPatienceMs = 9000;
+const retryMs = 2000;
+const tickMs = 250;
+
+const states: Partial<Record<Playback["state"], DeckState | "gone">> = {
+  starting: "loading",
+  playing: "playing",
+  gone: "gone",
+};
+
+const inMs = (seconds: number): number => Math.round(seconds * 1000);
+
+export class Remote implements Output {
+  /** The home's last report. */
+  readonly playback = signal<Playback | undefined>(undefined);
+  readonly repeat = signal<Repeat>("off");
+  readonly state = signal<DeckState | "gone">("paused");
+  readonly position = signal(0);
+  readonly duration = signal(0);
+  readonly speed = signal(1);
+  readonly isConverted = signal(false);
+  readonly seeks = signal(0);
+  readonly volume = signal<number | undefined>(undefined);
+  readonly sleep = signal<Sleep>(undefined);
+  readonly queue: Output["queue"];
+
+  private readonly path: string;
+  private readonly copy: RemoteQueue;
+  /** `position` was `seconds` at the time `at`. */
+  private clock = { seconds: 0, at: 0 };
+  private reportedAt = 0;
+  /** While commands are on their way, what they will do is shown, and not the reports. */
+  private orders = 0;
+  /** Rises when a poll is given up, so that its answer is dropped. */
+  private round = 0;
+  private timer: number | undefined;
+  private readonly ticker = window.setInterval(() => this.tick(), tickMs);
+  private readonly listeners = new AbortController();
+
+  /** `onUnknown` is called if the home has no such output, and has never reported on it. */
+  constructor(
+    readonly target: Target,
+    private readonly onUnknown: () => void,
+  ) {
+    this.path = `/renderers/${encodeURIComponent(target.id)}`;
+    this.copy = new RemoteQueue(this.path);
+    this.queue = this.copy.shown;
+    // A phone that has slept may hold a connection that neither delivers nor fails.
+    const wake = (): void => void (document.hidden || this.poll(0));
+    document.addEventListener("visibilitychange", wake, { signal: this.listeners.signal });
+    addEventListener("online", wake, { signal: this.listeners.signal });
+    void this.poll(0);
+  }
+
+  /** Stops following the output, which plays on. */
+  close(): void {
+    this.round += 1;
+    clearTimeout(this.timer);
+    clearInterval(this.ticker);
+    this.listeners.abort();
+  }
+
+  /** Brings `position` up to this moment. */
+  tick(): void {
+    const { seconds, at } = this.clock;
+    const elapsed = this.state.peek() === "playing" ? (Date.now() - at) / 1000 : 0;
+    this.position.value = Math.min(seconds + elapsed, this.duration.peek() || Infinity);
+  }
+
+  /** `wish` is the body of the home's route. It settles when the output sounds. */
+  async play(wish: object, next?: Queue<Item>, seconds = 0): Promise<void> {
+    const body = { repeat: this.repeat.peek(), ...wish };
+    const post = (): Promise<Playback> => send("POST", `${this.path}/play`, body);
+    if (next) this.duration.value = (next.entries[next.index]?.item.durationMs ?? 0) / 1000;
+    this.expect("paused" in wish ? "paused" : "loading", seconds);
+    await this.order(this.copy.replace(post, next));
+  }
+
+  async start(next: Queue<Item>, seconds?: number, more?: object): Promise<void> {
+    const item = next.entries[next.index]?.item;
+    const place = seconds === undefined ? { resume: true } : { positionMs: inMs(seconds) };
+    const isFromStart = seconds === undefined && item?.resumeFromMs === undefined;
+    const wish = { home: item?.home, ...fieldsOf(next), ...(!isFromStart && place), ...more };
+    await this.play(wish, next, seconds);
+  }
+
+  load(next: Queue<Item>, seconds?: number): Promise<void> {
+    return next.entries.length > 0 ? this.start(next, seconds, { paused: true }) : this.stop();
+  }
+
+  async edit(change: Change): Promise<void> {
+    // The answer tells whether the home has a queue to edit.
+    if (!this.playback.peek()) this.take(await get<Playback>(`${this.path}?after=0`));
+    const last = this.queue.peek();
+    await (last.entries.length > 0 ? this.order(this.copy.edit(change)) : this.load(change(last)));
+  }
+
+  jump(entry: Entry<Item>): void {
+    const go: Change = (queue) => ({ ...queue, index: placeOf(queue, entry) });
+    this.expect("loading", 0);
+    this.order(this.copy.edit(go, ({ index }) => ({ index }))).catch(complain);
+  }
+
+  resume(): void {
+    this.expect("loading");
+    this.tell("POST", "resume");
+  }
+
+  pause(): void {
+    this.expect("paused");
+    this.tell("POST", "pause");
+  }
+
+  seek(seconds: number): void {
+    // The home refuses a place at or past the end.
+    const place = Math.max(0, Math.min(seconds, (this.duration.peek() || Infinity) - 1));
+    this.expect(this.state.peek(), place);
+    this.tell("POST", "seek", { positionMs: inMs(place) });
+  }
+
+  /** Empties the queue. */
+  stop(): Promise<void> {
+    return this.order(send("POST", `${this.path}/stop`));
+  }
+
+  setRepeat(repeat: Repeat): void {
+    this.repeat.value = repeat;
+    if (this.queue.peek().entries.length === 0) return;
+    const same: Change = (queue) => queue;
+    this.order(this.copy.edit(same, () => ({ repeat }))).catch(complain);
+  }
+
+  setVolume(level: number): void {
+    this.volume.value = level;
+    send("PUT", `${this.path}/volume`, { volume: Math.round(level * 100) }).catch((error) => {
+      complain(error);
+      this.readVolume();
+    });
+  }
+
+  /** Some renderers cannot tell their volume, and then have no slider. */
+  readVolume(): void {
+    get<Volume>(`${this.path}/volume`).then(
+      ({ volume }) => (this.volume.value = volume / 100),
+      () => (this.volume.value = undefined),
+    );
+  }
+
+  setSleep(sleep: Sleep): void {
+    this.sleep.value = sleep;
+    const afterMs = typeof sleep === "number" ? Math.max(1, sleep - Date.now()) : undefined;
+    this.tell("PUT", "sleep", { afterMs, afterTrack: sleep === "track" || undefined });
+  }
+
+  /** Chooses a film's sound or subtitles by their numbers from 1, or "off". */
+  chooseTracks(wish: { sound?: string; subtitles?: string }): void {
+    this.tell("POST", "tracks", wish);
+  }
+
+  private tell(method: string, verb: string, body?: object): void {
+    this.order(send(method, `${this.path}/${verb}`, body)).catch(complain);
+  }
+
+  private async order(answer: Promise<Playback>): Promise<void> {
+    this.orders += 1;
+    try {
+      this.take(await answer);
+    } finally {
+      this.orders -= 1;
+      this.show();
+    }
+  }
+
+  private expect(state: DeckState | "gone", seconds?: number): void {
+    this.tick();
+    batch(() => {
+      this.clock = { seconds: seconds ?? this.position.peek(), at: Date.now() };
+      if (this.state.peek() !== "gone") this.state.value = state;
+      this.seeks.value += 1;
+      this.tick();
+    });
+  }
+
+  /** Answers overtake each other. One to a question `askedAt` after the last report is newer. */
+  private take(playback: Playback, askedAt = 0): void {
+    const last = this.playback.peek();
+    if (last && playback.version < last.version && askedAt < this.reportedAt) return;
+    this.reportedAt = Date.now();
+    this.playback.value = playback;
+    if (playback.state !== "gone" && (!last || last.state === "gone")) this.readVolume();
+    // Watched marks and places of films are on the screens.
+    const isLeft = last?.item?.id !== playback.item?.id || last?.state !== playback.state;
+    if (isLeft && last?.item?.kind === "video") rereadWhenSaved();
+    this.show();
+  }
+
+  private show(): void {
+    const playback = this.playback.peek();
+    if (!playback || (this.orders > 0 && playback.state !== "gone")) {
+      if (!playback && this.orders === 0) this.state.value = "paused";
+      return;
+    }
+    const { sleep, positionMs = 0, durationMs = 0 } = playback;
+    batch(() => {
+      this.copy.follow(playback);
+      this.state.value = states[playback.state] ?? "paused";
+      if (playback.length > 0) this.repeat.value = playback.repeat ?? "off";
+      this.duration.value = durationMs / 1000;
+      this.isConverted.value = !!playback.transcoded;
+      this.sleep.value = sleep?.afterTrack
+        ? "track"
+        : sleep?.afterMs && this.reportedAt + sleep.afterMs;
+      this.clock = { seconds: positionMs / 1000, at: this.reportedAt };
+      this.seeks.value += 1;
+      this.tick();
+    });
+  }
+
+  /** A hidden page asks only for the lock screen's sake. */
+  private get isWatched(): boolean {
+    const state = this.playback.peek()?.state ?? "";
+    return !document.hidden || ["starting", "playing", "paused"].includes(state);
+  }
+
+  private async poll(after: number): Promise<void> {
+    const [round, askedAt] = [(this.round += 1), Date.now()];
+    clearTimeout(this.timer);
+    try {
+      const answer = await request(`${this.path}?after=${after}`, { patienceMs: pollPatienceMs });
+      const playback = (await answer.json()) as Playback;
+      if (round !== this.round) return;
+      this.take(playback, askedAt);
+      if (this.isWatched) void this.poll(playback.version);
+    } catch (error) {
+      if (round !== this.round) return;
+      const isRefused = error instanceof ApiError && [400, 403, 404].includes(error.status);
+      if (isRefused) this.lose();
+      else if (this.state.peek() !== "paused") this.expect("reconnecting");
+      if (round === this.round && this.isWatched)
+        this.timer = window.setTimeout(() => void this.poll(0), retryMs);
+    }
+  }
+
+  /** The home has forgotten the output. What it played stays here, to be continued elsewhere. */
+  private lose(): void {
+    const last = this.playback.peek();
+    if (!last) return this.onUnknown();
+    this.tick();
+    this.playback.value = { ...last, state: "gone", positionMs: inMs(this.position.peek()) };
+    this.show();
+  }
+}

@@ -1,0 +1,211 @@
+// One player for this device and a screen. tests/system/page_outputs_test.py has the library.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Page } from "playwright-core";
+import { button, find, go, heading, inspect, logIn, open } from "./browser";
+import { playback, plays, says, site, until } from "./browser";
+
+const page = await logIn();
+const tv = await open(new URL("/tv", site.login).href);
+const bar = (on = page) => on.getByRole("region", { name: "Player" });
+const player = (on = page) => on.getByRole("dialog", { name: "Now playing" });
+const slider = (name: string) => bar().getByRole("slider", { name });
+const openPlayer = (on = page) => button(bar(on), /^Open the player/).click();
+const tvShows = (title: string) =>
+  tv.locator(`#photo[alt="${title}"]`).waitFor({ state: "attached" });
+const tvPlays = (seconds: number) => plays(tv, seconds, "#media");
+const isSilent = async (on: Page, selector?: string) => !(await playback(on, selector)).isPlaying;
+
+async function hasQueue(titles: string, on = page): Promise<void> {
+  const shown = player(on).locator(".queue .row .title");
+  await until(
+    `the queue is ${titles}`,
+    async () => (await shown.allTextContents()).join(" ") === titles,
+  );
+}
+
+async function playOn(name: string, from = bar()): Promise<void> {
+  await button(from, "Play on …").click();
+  await button(page.getByRole("dialog", { name: "Play on" }), name).click();
+}
+
+async function choose(entry: string, choice: string, on = page): Promise<void> {
+  await button(on, entry).click();
+  await button(on.getByRole("dialog").last(), choice).click();
+}
+
+test("the space bar pauses a track that was clicked, and does not start it again", async () => {
+  await find(page, "Harbour");
+  await button(page.getByRole("main"), /^Anchor/).click();
+  await plays(page);
+  await slider("Position").fill("60");
+  await plays(page, 60);
+  await page.getByRole("main").locator(".row-main").first().focus();
+  await page.keyboard.press("Space");
+  await until("it pauses", () => isSilent(page));
+  await slider("Position").focus();
+  await page.keyboard.press("Space");
+  assert.ok((await plays(page)).time >= 60);
+});
+
+test("a song moves to a screen at its place, and the bar drives it there", async () => {
+  await tv.locator("#code").waitFor();
+  await tv.keyboard.press("Enter");
+  await playOn("Add a screen");
+  await page.getByLabel("Code").fill(await tv.innerText("#code"));
+  await button(page, "Add the screen").click();
+  assert.ok((await tvPlays(0.1)).time >= 60);
+  await until("this device is silent", () => isSilent(page));
+  await button(bar(), "Playing on TV").waitFor();
+  await inspect(page, "output-bar");
+  await tv.keyboard.press("Enter");
+  await button(bar(), "Paused on TV").waitFor();
+  await button(bar(), "Resume").click();
+  await slider("Position").fill("101");
+  await tvPlays(101);
+  await slider("Volume").fill("0.5");
+  await until("it is quieter", () => tv.$eval("video", ({ volume }) => volume === 0.5));
+  await openPlayer();
+  await button(player(), "Lyrics").click();
+  await player().locator("[aria-current]", { hasText: "Far out" }).waitFor();
+  await button(player(), "Lyrics").click();
+  await inspect(page, "output-player");
+  await button(player(), "Play on …").click();
+  await inspect(page, "output-chooser");
+  await button(page, "Close").click();
+  await button(player(), "Close the player").click();
+});
+
+test("the queue is edited while the screen plays on, and a reload shows it", async () => {
+  await find(page, "Meadow");
+  await choose("More for Meadow", "Add to queue");
+  await says(page, "2 tracks added");
+  await page.reload();
+  await openPlayer();
+  await hasQueue("Anchor Buoy Crane Daisy Elder");
+  assert.equal(await page.evaluate(() => navigator.mediaSession.metadata?.title), "Anchor");
+  await button(player(), "Move Elder").press("ArrowUp");
+  await hasQueue("Anchor Buoy Crane Elder Daisy");
+  for (const name of ["Shuffle the queue", "Repeat"]) await button(player(), name).click();
+  const other = await logIn();
+  await openPlayer(other);
+  for (const name of ["Shuffle the queue", "Repeat"])
+    await player(other).getByRole("button", { name, pressed: true }).waitFor();
+  await button(player(other), "Shuffle the queue").click();
+  await player().getByRole("button", { name: "Shuffle the queue", pressed: false }).waitFor();
+  await hasQueue("Anchor Buoy Crane Elder Daisy");
+  assert.ok((await tvPlays(0.1)).time >= 101);
+  await other.context().close();
+});
+
+test("of two edits at once, the later is made again, or its person is told", async () => {
+  const other = await logIn();
+  await openPlayer(other);
+  const race = async (mine: () => Promise<void>, theirs: string): Promise<void> => {
+    let release = (): void => {};
+    const held = new Promise<void>((settle) => (release = settle));
+    await page.route("**/renderers/*/queue", (route) => held.then(() => route.continue()), {
+      times: 1,
+    });
+    await mine();
+    const saved = other.waitForResponse(
+      (answer) => answer.request().method() === "PUT" && answer.ok(),
+    );
+    await choose(`Move or remove ${theirs}`, "Remove from queue", other);
+    await saved;
+    release();
+  };
+  await race(() => choose("Move or remove Daisy", "Play next"), "Buoy");
+  for (const on of [page, other]) await hasQueue("Anchor Daisy Crane Elder", on);
+  await race(() => choose("Move or remove Elder", "Move up"), "Elder");
+  await says(page, "Your change was not made. The queue was changed elsewhere.");
+  await hasQueue("Anchor Daisy Crane");
+  await button(page, "Dismiss").click();
+  await other.context().close();
+});
+
+test("the sleep timer pauses either output, and the music comes back at its place", async () => {
+  const sleepsBefore = async (title: string): Promise<void> => {
+    await choose("Sleep timer", "End of this track");
+    await player().getByRole("slider", { name: "Position" }).fill("238");
+    await player().locator(".now-title", { hasText: title }).waitFor();
+    await button(player(), "Resume").waitFor();
+    await player().getByRole("button", { name: "Sleep timer", pressed: false }).waitFor();
+  };
+  await sleepsBefore("Daisy");
+  await button(player(), "Resume").click();
+  await tvShows("Daisy");
+  await tvPlays(0.1);
+  await player().getByRole("slider", { name: "Position" }).fill("30");
+  await tvPlays(30);
+  await playOn("This device", player());
+  assert.ok((await plays(page)).time >= 30);
+  await until("the screen is silent", () => isSilent(tv, "#media"));
+  await hasQueue("Anchor Daisy Crane");
+  await sleepsBefore("Crane");
+  assert.ok(await isSilent(page));
+});
+
+test("several tracks of the queue are removed at once", async () => {
+  await button(player(), "Select").click();
+  for (const name of ["Anchor", "Daisy"]) await player().getByRole("checkbox", { name }).click();
+  await inspect(page, "queue-selection");
+  await button(player(), "Remove from queue").click();
+  await hasQueue("Crane");
+  await button(player(), "Close the player").click();
+});
+
+test("a film moves to the screen, where every Play then goes, and back", async () => {
+  await go(page, "#/series");
+  await page.getByRole("link", { name: /Tide Tables/ }).click();
+  await page.getByRole("link", { name: "Play S1 E1" }).click();
+  await plays(page, 0.1, "video");
+  await page.locator(".watch").getByRole("slider", { name: "Position" }).fill("40");
+  await plays(page, 40, "video");
+  await page.mouse.move(200, 200);
+  await playOn("TV", page.locator(".watch"));
+  await heading(page, "Tide Tables");
+  assert.ok((await tvPlays(0.1)).time >= 40);
+  await button(bar(), "Sound and subtitles").click();
+  await page.getByRole("radio", { name: "English" }).check();
+  await tv.locator("track").waitFor({ state: "attached" });
+  await button(page, "Close").click();
+  await page.getByRole("link", { name: /Episode 3/ }).click();
+  await tvShows("Episode 3");
+  await tvPlays(0.1);
+  await slider("Position").fill("50");
+  await tvPlays(50);
+  await openPlayer();
+  await inspect(page, "output-film");
+  await playOn("This device", player());
+  await heading(page, "Episode 3");
+  assert.ok((await plays(page, 0.1, "video")).time >= 50);
+  await page.goBack();
+});
+
+test("a folder of photos plays on the screen, and the old address leads to the start", async () => {
+  await find(page, "Holiday");
+  await choose("More for Holiday", "Play on …");
+  await button(page.getByRole("dialog"), "TV").click();
+  await button(bar(), /^Open the player.*IMG_000/).waitFor();
+  await go(page, "#/renderer/current");
+  await page.waitForURL(/#\/$/);
+});
+
+test("a screen that vanishes is shown as gone, and this device goes on from its place", async () => {
+  await find(page, "Meadow");
+  await button(page.getByRole("main"), "Play").click();
+  await tvShows("Daisy");
+  await tvPlays(0.1);
+  await slider("Position").fill("90");
+  await tvPlays(92);
+  await tv.close();
+  await button(bar(), "TV is gone").waitFor();
+  await inspect(page, "output-gone");
+  await button(bar(), "Continue here").click();
+  const { time } = await plays(page);
+  assert.ok(time >= 90 && time < 120, `${time}`);
+  await openPlayer();
+  await hasQueue("Daisy Elder");
+});
