@@ -11,8 +11,10 @@ from browsers import chromium
 from edge_site import DOMAIN, Capture, EdgeSite, create_edge_network, pebble
 from ffmpeg_tools import make
 from machine import eventually, run, step
+from parts import run_parts
 from phone import BLUE, GREEN, PLANTED, RED, assert_colour
 from screen_hotel import PROXY, assert_laptop_plays, firewall, squid
+from screen_outputs import with_kodi, with_screen
 
 STEPS = Path(__file__).with_name("screen_steps.mjs")
 ALBUM, FILM, PHOTOS, TV = f"{PLANTED} Nights", f"{PLANTED} Ferry", f"{PLANTED} Bay", "Ben's TV"
@@ -94,21 +96,20 @@ class Journey:
     def watch(self, phone):
         phone("playOn", self.item(FILM), FILM, TV)
         assert_colour(self.shows(lambda state: state["seconds"] > 1)["colour"], RED)
-        phone("choose", "Subtitles", "English")
+        phone("chooseSubtitles", "English")
         self.shows(lambda state: state["lines"] == [f"{PLANTED} ahead"] and state["seconds"] > 4)
-        phone("tap", "Quieter")
-        phone("tap", "Pause")
-        self.shows(lambda state: state["isPaused"] and state["volume"] == 0.95)
+        phone("pauseAtVolume", 0.9)
+        self.shows(lambda state: state["isPaused"] and state["volume"] == 0.9)
         self.tv("picture", str(self.pictures / "tv-film.png"))
         phone("picture", str(self.pictures / "phone-remote.png"))
         self.tv("press", "Enter")
-        phone("sees", "Playing")
+        phone("sees", f"Playing on {TV}")
         for jumps in (1, 2, 3):
             self.tv("press", "ArrowRight")
             self.shows(lambda state, least=30 * jumps + 1: state["seconds"] > least)
         assert_colour(self.shows(lambda state: state["lines"] == ["Land"])["colour"], BLUE)
         self.tv("press", "Enter")
-        phone("sees", "Paused")
+        phone("sees", f"Paused on {TV}")
         phone("playOn", self.item("IMG_0001", "parent"), PHOTOS, TV)
         assert_colour(self.shows(lambda state: state["colour"][GREEN] > 128)["colour"], GREEN)
 
@@ -155,7 +156,7 @@ def use_laptop(site):
         eventually(lambda: run("grep", f"TCP_TUNNEL/200.*{DOMAIN}:443 ann", log))
 
 
-def main(work):
+def at_friend(work):
     began = time.monotonic()
     create_edge_network(work)
     with EdgeSite(work) as site, pebble(work / "ca") as (root, acme_flags):
@@ -182,4 +183,4 @@ def main(work):
 
 
 if __name__ == "__main__":
-    network.run_isolated(main)
+    run_parts({"friend": at_friend, "follow": with_screen, "kodi": with_kodi})
