@@ -62,6 +62,8 @@ async function loadImages(page, url, isCold, images) {
 
 let screen;
 
+const bar = (page) => page.getByRole("region", { name: "Player" });
+
 /** The screen has a browser context of its own, and so its own connection. */
 async function addScreen(page) {
   screen = await page.context().browser().newPage();
@@ -86,21 +88,89 @@ async function tapToEvent(page, target, type) {
 
 async function playAndPause(page, album) {
   await page.goto(new URL(`/#/item/${album}`, page.url()).href);
-  await button(page, /^More for Album/).first().tap();
+  await button(page, /^More for Album/)
+    .first()
+    .tap();
   await button(page, "Play on …").tap();
   const sound = await tapToEvent(page, button(page.getByRole("dialog"), "TV"), "playing");
   await page.waitForTimeout(2000);
-  const pause = await tapToEvent(page, button(page.getByRole("main"), "Pause"), "pause");
-  const roundTrip = await screen.evaluate(async () => {
+  const pause = await tapToEvent(page, button(bar(page), "Pause"), "pause");
+  return { sound, pause, roundTrip: await roundTrip() };
+}
+
+function roundTrip() {
+  return screen.evaluate(async () => {
     const began = performance.now();
     await fetch("/icon.svg", { cache: "no-store" });
     return performance.now() - began;
   });
-  return { sound, pause, roundTrip };
+}
+
+/** Notes in `window.noted` when the next media event `type` comes, and at which place. */
+function noteNext(type) {
+  window.noted = new Promise((resolve) => {
+    const note = ({ target }) =>
+      resolve({ at: performance.timeOrigin + performance.now(), ms: target.currentTime * 1000 });
+    addEventListener(type, note, { capture: true, once: true });
+  });
+}
+
+async function chooseOutput(page, name) {
+  await button(page, /^(Playing|Paused) on TV|^Play on …/)
+    .last()
+    .tap();
+  await button(page.getByRole("dialog", { name: "Play on" }), name).tap();
+}
+
+/** Plays an album on the phone, moves it to the screen, and pauses it with the TV's OK key. */
+async function moveAndPause(page, album) {
+  await chooseOutput(page, "This device");
+  await page.goto(new URL(`/#/item/${album}`, page.url()).href);
+  await button(page.getByRole("main"), "Play").tap();
+  await page.waitForTimeout(2000);
+  await button(page, /^Open the player/).tap();
+  // The middle of a song needs more of the file than its start.
+  const position = page.getByRole("dialog").getByRole("slider", { name: "Position" });
+  const middle = Math.floor((await position.getAttribute("max")) / 3);
+  await position.fill(`${middle}`);
+  await page.waitForFunction(
+    (s) => document.querySelector("[data-active]").currentTime > s,
+    middle,
+  );
+  await Promise.all([page.evaluate(noteNext, "pause"), screen.evaluate(noteNext, "playing")]);
+  await chooseOutput(page, "TV");
+  const [left, landed] = await Promise.all(
+    [page, screen].map((on) => on.evaluate(() => window.noted)),
+  );
+  await button(page, "Close the player").tap();
+  await page.waitForTimeout(2000);
+  await screen.evaluate(noteNext, "keydown");
+  await page.evaluate(() => {
+    const mark = document.querySelector(".player-bar .output-mark");
+    window.noted = new Promise((resolve) => {
+      const look = () =>
+        mark.textContent.includes("Paused") && resolve(performance.timeOrigin + performance.now());
+      new MutationObserver(look).observe(mark, {
+        subtree: true,
+        characterData: true,
+        childList: true,
+      });
+    });
+  });
+  await screen.keyboard.press("Enter");
+  const [shown, pressed] = await Promise.all(
+    [page, screen].map((on) => on.evaluate(() => window.noted)),
+  );
+  return {
+    silence: Math.max(0, landed.at - left.at),
+    miss: Math.abs(landed.ms - left.ms),
+    follow: shown - pressed.at,
+    roundTrip: await roundTrip(),
+  };
 }
 
 const steps = { firstLoad, listAlbums, cookie, tapToSound, loadImages };
-await serveSteps({ ...steps, signIn, addScreen, playAndPause }, [
+await serveSteps({ ...steps, signIn, addScreen, playAndPause, moveAndPause }, [
   "--enable-benchmarking",
   "--enable-net-benchmarking",
   `--host-resolver-rules=MAP *.hearth.localhost ${process.argv[2]}`,

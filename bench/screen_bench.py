@@ -25,6 +25,11 @@ def measure_screen(cluster: Any, browser: Callable[..., Any], rounds: int) -> No
     for name, metric in (("pause", "Pause on a screen, ms (a round trip)"),
                          ("sound", "Tap to sound on a screen, ms (a round trip)")):
         report(metric, [(each[name], each["roundTrip"]) for each in times])
+    moves = [browser("moveAndPause", albums.pop()["id"]) for _ in range(rounds)]
+    for name, metric in (("silence", "Silence in a move to a screen, ms (round trip)"),
+                         ("miss", "A moved song misses its place, ms (round trip)"),
+                         ("follow", "Pause at the TV to the phone, ms (round trip)")):
+        report(metric, [(each[name], each["roundTrip"]) for each in moves])
 
 
 def measure_tunnel(cluster: Any, film: Path, hosts: Path, rounds: int) -> None:
