@@ -28,10 +28,12 @@ services:
         bind:
           # A mistyped MEDIA must fail, and not start a home on a new, empty folder.
           create_host_path: false
+      # A further disk, which a phone can then add under Settings, Folders and scan:
+      # - /srv/films:/mnt/films:ro
     # DLNA and direct paths need the host's network: multicast does not cross a bridge, and a home
     # tells gateways the addresses of its own interfaces, so publishing port 24377 would not help.
-    # For those, replace `ports` and `environment` with `network_mode: host`, and add
-    # `--dlna, auto` to `command`.
+    # For those, replace `ports` and `environment` with `network_mode: host`, and switch DLNA on
+    # in the app's settings.
     ports:
       # IPv4 only: Docker's proxy would make IPv6 callers from the internet look like neighbours.
       - 0.0.0.0:24378:24378
