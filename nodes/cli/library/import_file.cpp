@@ -61,13 +61,15 @@ std::size_t count_entries(std::string_view list) {
 }
 
 Result<ImportCounts> count_import(const ImportMembers& file) {
-  const ImportCounts counts{count_children(file.playlists), count_children(file.marks)};
+  ImportCounts counts{count_children(file.playlists), count_children(file.marks)};
   std::size_t entries = 0;
   for (JsonChildren playlists(file.playlists); const auto playlist = playlists.next();) {
     entries += count_entries(playlist->value);
   }
+  const auto queued = count_entries(file.queue);
+  counts.items = counts.marks + entries + queued;
   if (counts.playlists > home::playlists_max || counts.marks > home::personal_items_max ||
-      entries > home::personal_items_max || count_entries(file.queue) > home::playlist_items_max) {
+      entries > home::personal_items_max || queued > home::playlist_items_max) {
     return Error{ErrorCode::value_invalid,
                  "a home keeps at most 250000 marks, 1000 playlists with 250000 entries, and a "
                  "queue of 10000: give a file with fewer"};
@@ -127,7 +129,8 @@ class PieceSender {
     std::size_t offset = 0;
     JsonChildren children(items);
     for (std::size_t place = 0; const auto item = children.next(); ++place) {
-      if (!run.empty() && run.size() + item->value.size() > import_run_bytes_max) {
+      if (place - offset == home::playlist_items_max ||
+          (!run.empty() && run.size() + item->value.size() > import_run_bytes_max)) {
         send(fmt::format("[{}]", std::exchange(run, {})), std::exchange(offset, place));
       }
       if (!fits(item->value.size())) {
@@ -192,8 +195,10 @@ Result<ImportCounts> send_in_pieces(std::string_view text,
   if (!counts) {
     return counts;
   }
-  const auto sent = text.size() <= import_run_bytes_max ? send(input::json_or_null<Json>(text))
-                                                        : PieceSender(file, send).send_all();
+  const bool fits_a_request =
+      text.size() <= import_run_bytes_max && counts.value().items <= home::playlist_items_max;
+  const auto sent =
+      fits_a_request ? send(input::json_or_null<Json>(text)) : PieceSender(file, send).send_all();
   return sent ? counts : sent.error();
 }
 

@@ -15,6 +15,7 @@ namespace hearth::cli {
 struct ImportCounts {
   std::size_t playlists = 0;
   std::size_t marks = 0;
+  std::size_t items = 0;  ///< The marks, and the entries of the playlists and of the queue.
 };
 
 /// Returns the file as valid JSON in UTF-8, in whatever encoding an editor has saved it.

@@ -164,6 +164,24 @@ home::Item read_item(MemberReader& in) {
   return item;
 }
 
+/// Counts the marks and the entries of a file, whatever its shape.
+std::size_t count_items(const FileJson& file) {
+  const auto size_of = [](const FileJson& object, const char* name) {
+    const auto list = object.find(name);
+    return list == object.end() ? 0 : list->size();
+  };
+  auto count = size_of(file, "marks");
+  if (const auto queue = file.find("queue"); queue != file.end()) {
+    count += size_of(*queue, "items");
+  }
+  if (const auto playlists = file.find("playlists"); playlists != file.end()) {
+    for (const auto& playlist : *playlists) {
+      count += size_of(playlist, "items");
+    }
+  }
+  return count;
+}
+
 /// Divides the list `name` among as many copies of `change` as it takes.
 void add_changes(MemberReader& in, const char* name, home::ChangePersonal change,
                  std::vector<home::ChangePersonal>& changes) {
@@ -220,6 +238,12 @@ Result<std::vector<home::ChangePersonal>> read_personal_file(std::string_view te
   if (!json.is_object() || !json.contains("format") || json["format"] != personal_file_format) {
     return Error{ErrorCode::value_invalid,
                  "this is not a file of Hearth's personal data: give one that an export wrote"};
+  }
+  // The home takes about 30 microseconds an item. No export has so many in one request.
+  if (count_items(json) > home::playlist_items_max) {
+    return Error{ErrorCode::value_invalid,
+                 "a request imports at most 10000 items: divide the file, as `hearth personal "
+                 "import` and the app do"};
   }
   std::string problem;
   MemberReader in(json, "", problem);

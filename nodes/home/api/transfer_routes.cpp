@@ -8,10 +8,12 @@
 #include "nodes/home/api/personal_file.hpp"
 #include "nodes/home/api/personal_routes.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <set>
 #include <utility>
 
@@ -75,8 +77,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   template <class Value>
   media::Reply<Value> unless_failed(std::function<void(const Value&)> next) {
     return [self = shared_from_this(), next = std::move(next)](const Result<Value>& answer) {
-      answer ? next(answer.value())
-             : self->exchange_->respond(http::problem_of(with_personal_limits(answer.error())));
+      answer ? next(answer.value()) : self->exchange_->respond(http::problem_of(answer.error()));
     };
   }
 
@@ -160,20 +161,48 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
                   }));
   }
 
-  void import_change(std::size_t index) {
-    if (index == changes_.size()) {
-      exchange_->respond(ok({{"missing", missing_}}));
+  /// Sends the changes from `first` on. Several playlists begin together, because they then share
+  /// a write to the disk. Any other change waits for those before it.
+  void import_change(std::size_t first) {
+    if (first == changes_.size()) {
+      exchange_->respond(ok({{"missing", std::move(missing_)}}));
       return;
     }
-    const auto next = [this, index](const home::ItemsPage& page) {
-      for (const auto& item : page.items) {
+    constexpr std::size_t together_max = 16;
+    const auto begins_playlist = [this](std::size_t at) {
+      return at < changes_.size() && changes_[at].offset == 0 &&
+             changes_[at].action == home::PersonalAction::import_playlist;
+    };
+    auto end = first + 1;
+    while (end - first < together_max && begins_playlist(first) && begins_playlist(end)) {
+      ++end;
+    }
+    answers_.assign(end - first, std::nullopt);
+    for (auto at = first; at < end; ++at) {
+      library_.record(
+          home_, std::move(changes_[at]),
+          [this, self = shared_from_this(), place = at - first, end](const auto& page) {
+            answers_[place] = page;
+            if (std::ranges::all_of(answers_, [](auto& each) { return each.has_value(); })) {
+              take_answers(end);
+            }
+          });
+    }
+  }
+
+  void take_answers(std::size_t next) {
+    for (const auto& page : std::exchange(answers_, {})) {
+      if (!page->ok()) {
+        exchange_->respond(http::problem_of(with_personal_limits(page->error())));
+        return;
+      }
+      for (const auto& item : page->value().items) {
         if (item.collection != home::Collection::view) {
           missing_.push_back(exported_json(item, false));
         }
       }
-      import_change(index + 1);
-    };
-    library_.record(home_, std::move(changes_[index]), unless_failed<home::ItemsPage>(next));
+    }
+    import_change(next);
   }
 
   media::MediaSource& library_;
@@ -183,6 +212,7 @@ class Transfer final : public std::enable_shared_from_this<Transfer> {
   std::vector<Item> playlists_;
   std::set<ItemId> written_;
   std::vector<home::ChangePersonal> changes_;
+  std::vector<std::optional<Result<home::ItemsPage>>> answers_;  ///< To the changes under way.
   TransferJson missing_ = TransferJson::array();
 };
 

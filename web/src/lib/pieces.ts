@@ -2,8 +2,9 @@
 
 import type { PersonalFile, PersonalItem } from "../api/types";
 
-/** A request may have 512 KiB. */
+/** A request may have 512 KiB and 10,000 items. */
 const pieceBytesMax = 400 * 1024;
+const pieceItemsMax = 10_000;
 
 const bytesOf = (value: unknown) => new TextEncoder().encode(JSON.stringify(value)).length;
 
@@ -14,7 +15,8 @@ function runsOf(items: PersonalItem[] = []): { items: PersonalItem[]; offset: nu
   let bytes = 0;
   items.forEach((item, offset) => {
     const size = bytesOf(item) + 1;
-    if ((bytes += size) > pieceBytesMax && run.items.length > 0) {
+    bytes += size;
+    if (run.items.length === pieceItemsMax || (bytes > pieceBytesMax && run.items.length > 0)) {
       runs.push((run = { items: [], offset }));
       bytes = size;
     }
@@ -25,8 +27,9 @@ function runsOf(items: PersonalItem[] = []): { items: PersonalItem[]; offset: nu
 
 /** Playlists go first, because a mark may be that of a playlist. */
 export function piecesOf(file: PersonalFile): PersonalFile[] {
-  if (bytesOf(file) <= pieceBytesMax) return [file];
   const { format, version, playlists = [], marks, queue, languages } = file;
+  const items = [marks, queue?.items, ...playlists.map((list) => list.items)].flat().length;
+  if (bytesOf(file) <= pieceBytesMax && items <= pieceItemsMax) return [file];
   return [
     ...playlists.flatMap((list) =>
       runsOf(list.items).map((run) => ({ playlists: [{ ...list, ...run }] })),
