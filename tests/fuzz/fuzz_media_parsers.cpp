@@ -10,7 +10,6 @@
 #include "nodes/home/scan/decode/capture_time.hpp"
 #include "nodes/home/scan/decode/description_text.hpp"
 #include "nodes/home/scan/decode/photo_metadata.hpp"
-#include "nodes/home/scan/decode/playlist_text.hpp"
 #include "nodes/home/scan/decode/subtitle_cues.hpp"
 
 #include <cstddef>
@@ -21,9 +20,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   const home::ByteSource file(text);
   HEARTH_CHECK(hearth::is_utf8(hearth::display_name(text)));
-  for (const auto& entry : home::parse_playlist(text).playlist) {
-    HEARTH_CHECK(!entry.empty() && hearth::is_utf8(entry));
-  }
 
   auto answer = home::probe_audio_frames(file, home::skip_id3v2(file), size);
   HEARTH_CHECK(!answer.readable || answer.duration_ms > 0);

@@ -1,23 +1,28 @@
 // Drives a fuzz target where there is no libFuzzer: the seeds as they are, then mutations of them.
+// A target with a limit spends half of its time on inputs that have grown by repetition.
 //
 //   <name>_fuzz [--seconds N] [--seed N] [FILE...]
 //
 // The same seed makes the same inputs in the same order. An input that ends the process is left in
 // the file fuzz_failure; naming files runs these alone.
 
+#include "cost_guard.hpp"
 #include <algorithm>
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
+#include <fcntl.h>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
+#include <optional>
 #include <random>
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <unistd.h>
 #include <vector>
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
@@ -27,6 +32,8 @@ extern "C" void __sanitizer_set_death_callback(void (*callback)()) __attribute__
 
 /// Separated by colons. CMake generates the definition for each target.
 extern const char* const seed_folders;
+/// Zero: the target has no limit, and no bounds on its cost.
+extern const unsigned input_limit_kib;
 
 namespace {
 
@@ -45,9 +52,9 @@ struct Options {
 Input current;  // What a crash leaves behind: a handler can reach nothing else.
 
 void keep_current() {
-  if (auto* file = std::fopen("fuzz_failure", "wb"); file != nullptr) {
-    std::fwrite(current.data(), 1, current.size(), file);
-    std::fclose(file);
+  if (const int file = ::creat("fuzz_failure", 0644); file >= 0) {
+    [[maybe_unused]] const auto written = ::write(file, current.data(), current.size());
+    ::close(file);
   }
 }
 
@@ -58,6 +65,10 @@ void on_abort(int) {
 
 void run(Input input) {
   current = std::move(input);
+  std::optional<hearth::fuzz::CostGuard> guard;
+  if (input_limit_kib != 0) {
+    guard.emplace(current.size());
+  }
   LLVMFuzzerTestOneInput(current.data(), current.size());
 }
 
@@ -92,6 +103,33 @@ class Mutator {
     for (auto left = 1 + below(mutations_max); left > 0; --left) {
       mutate(input);
     }
+    return input;
+  }
+
+  /// Repeats a piece of a seed or of a mutation, up to the limit or to a fraction of it.
+  Input next_grown(std::size_t limit_bytes) {
+    auto input = below(4) == 0 ? next() : any_seed();
+    if (input.empty()) {
+      input.push_back(any_byte());
+    }
+    // From one byte to its next occurrence is often a whole element, member, attribute or line.
+    const auto from = input.begin() + static_cast<std::ptrdiff_t>(below(input.size()));
+    const auto next_same = std::find(from + 1, input.end(), *from);
+    const auto short_end =
+        from + std::min(input.end() - from, static_cast<std::ptrdiff_t>(1 + below(8)));
+    const Input piece(from, below(4) == 0 ? short_end : next_same);
+    // A number in each copy makes distinct names.
+    const auto number_at = below(3) == 0 ? below(piece.size()) : piece.size();
+    const auto bytes = limit_bytes >> (below(2) == 0 ? 0 : below(8));
+    Input copies;
+    for (std::size_t count = 0; input.size() + copies.size() + piece.size() + 8 <= bytes; ++count) {
+      const auto number = number_at < piece.size() ? std::to_string(count) : std::string();
+      const auto cut = piece.begin() + static_cast<std::ptrdiff_t>(number_at);
+      copies.insert(copies.end(), piece.begin(), cut);
+      copies.insert(copies.end(), number.begin(), number.end());
+      copies.insert(copies.end(), cut, piece.end());
+    }
+    input.insert(from, copies.begin(), copies.end());
     return input;
   }
 
@@ -165,10 +203,17 @@ std::uint64_t run_mutations(const Options& options) {
   auto seeds = read_seeds();
   std::for_each(seeds.begin(), seeds.end(), [](const Input& seed) { run(seed); });
   std::uint64_t runs = seeds.size();
-  Mutator mutator(std::move(seeds), options.seed);
-  while (runs % runs_between_looks_at_the_clock != 0 || seconds_used() < options.seconds) {
+  const auto small_seconds = input_limit_kib == 0 ? options.seconds : options.seconds / 2;
+  Mutator mutator(seeds, options.seed);
+  while (runs % runs_between_looks_at_the_clock != 0 || seconds_used() < small_seconds) {
     run(mutator.next());
     ++runs;
+  }
+  // It has a generator of its own, so that its inputs do not depend on the machine's speed.
+  Mutator grower(std::move(seeds), options.seed);
+  const auto end = seconds_used() + options.seconds - small_seconds;
+  for (; input_limit_kib != 0 && seconds_used() < end; ++runs) {
+    run(grower.next_grown(std::size_t{input_limit_kib} << 10U));
   }
   return runs;
 }
