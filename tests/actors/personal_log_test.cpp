@@ -1,5 +1,7 @@
 #include "actors/library/personal_log.hpp"
 
+#include "actors/home/home_ports.hpp"
+#include "actors/library/personal_budget.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <gtest/gtest.h>
@@ -60,6 +62,44 @@ TEST(PersonalLog, AFullPlaylistRefusesMoreAndLosesNothing) {
   extend.items = {ItemId{{3}}};
   EXPECT_EQ(record(log, {{}, 2, extend}).error().code, ErrorCode::value_invalid);
   EXPECT_EQ(log.of({}).playlists().at(extend.item).items, create.items);
+}
+
+TEST(PersonalLog, AnErasureLeavesNoRecordOfTheData) {
+  PersonalLog log;
+  const AccountId person{{7}};
+  for (const auto& account : {AccountId{}, person}) {
+    ASSERT_TRUE(record(log, {account, 5, numbered_change(PersonalAction::create_playlist, 1)}));
+  }
+  log.add({.account = person, .change = {PersonalAction::unfavourite}, .erases = true});
+  const auto append = log.take_append();
+  EXPECT_EQ(append.trim_below, 4U);
+  const auto accounts = decode<PersonalSnapshot>(append.snapshot.value()).value().accounts;
+  EXPECT_FALSE(PersonalData(accounts.at(0)).is_empty());
+  EXPECT_TRUE(PersonalData(accounts.at(1)).is_empty());
+}
+
+TEST(PersonalBudget, DataThatWasStoredAboveItMayChangeButNotGrow) {
+  CatalogueStore known;
+  PersonalAccount stored;
+  CatalogueEntry missing;
+  missing.item.kind = ItemKind::audio;
+  missing.item.artist.assign(1024, 'a');
+  missing.item.album = missing.item.details.album_artist = missing.item.title = missing.item.artist;
+  for (unsigned number = 0; number < 17'000; ++number) {
+    missing.item.id = item_id_of("import", std::to_string(number));
+    known.put(missing);
+    stored.marks.push_back({missing.item.id, {1}});
+  }
+  const PersonalData data(stored);
+  PersonalBudget budget;
+  const auto allows = [&](const ChangePersonal& change) {
+    return budget.charge({}, added_bytes({.change = change}, data), data, known).ok();
+  };
+  EXPECT_FALSE(allows({PersonalAction::favourite, ItemId{{1}}}));
+  EXPECT_FALSE(allows({PersonalAction::create_playlist, {}, "New"}));
+  EXPECT_TRUE(allows({PersonalAction::count_play, missing.item.id}));
+  EXPECT_TRUE(allows({PersonalAction::unfavourite, missing.item.id}));
+  EXPECT_TRUE(allows({PersonalAction::set_queue, {}, {}, {missing.item.id}}));
 }
 
 TEST(PersonalLog, TheLastSnapshotAndTheRecordsAfterItGiveTheSameState) {

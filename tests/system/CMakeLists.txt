@@ -44,7 +44,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
     subsonic_library_test.py  # With subsonic_music.py as its library.
     manage_test.py  # With the browser of setup_test.py.
-    family_test.py recordings_test.py  # With family_site.py as their fixture.
+    bounds_test.py family_test.py recordings_test.py  # With family_site.py as their fixture.
     screen_test.py dormancy_test.py
     player_test.py  # With player_rules.py as its library, and ../data/player_rules.json.
     fair_shares_test.py lan_test.py vpn_test.py computer_test.py

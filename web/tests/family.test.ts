@@ -241,6 +241,16 @@ test("a person's folders are changed, and their name cannot be added twice", asy
   );
 });
 
+test("the owner erases a person's data", async () => {
+  assert.notDeepEqual(await viewOf(mia, "playlists"), []);
+  await go(pc, "#/settings/persons");
+  await button(pc, "Erase the data of Mia").click();
+  await inspect(pc, "person-erase");
+  await confirm(pc, "Erase");
+  await says(pc, "The data of Mia is erased.");
+  assert.deepEqual(await viewOf(mia, "playlists"), []);
+});
+
 test("a tab that is left open does not pass its queue to the next person", async () => {
   const first = await signIn(await open(await invite(pc, "Me")), "Laptop");
   await find(first, "Kapitel 10");

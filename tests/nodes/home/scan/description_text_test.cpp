@@ -41,6 +41,14 @@ TEST(NfoFile, MayHoldSeveralEpisodes) {
   EXPECT_EQ(both.details.film, (FilmFacts{VideoRole::episode, "", "", "Sea", 0, 0, 5, 6}));
 }
 
+TEST(NfoFile, KeepsItsTextAmongAttributesCommentsAndSections) {
+  const auto film = parse_nfo(
+      "<movie xmlns:a='b'><!-- <title>No</title> --><thumb url=\"a>b\" /><?skip this?>"
+      "<title lang=\"en\">1 < 2</title ><plot><![CDATA[<b> &amp; ]]>c</plot></movie>");
+  EXPECT_EQ(film.title, "1 < 2");
+  EXPECT_EQ(film.details.film.plot, "<b> &amp; c");
+}
+
 TEST(NfoFile, IsReadInAnyEncodingAndAsFarAsItGoes) {
   std::string wide = "\xFF\xFE";
   for (const char c : std::string("<tvshow><title>Am\xE9lie</title></tvshow>")) {
