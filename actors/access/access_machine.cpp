@@ -286,7 +286,8 @@ class AccessMachine::Impl {
 
   Result<Grant> create(const AccessStep& step) {
     auto grant = draft(step.question.grant_kind, step.caller, step);
-    auto filled = fill_in(step, grant);
+    auto filled = grant.kind == GrantKind::screen ? make_screen(step.question, list(step), grant)
+                                                  : fill_in(step, grant);
     filled = filled ? give_to_person(step, grant) : filled;
     const auto added = filled ? add(grant, step) : filled.error();
     return added ? with_secret(added.value()) : added;

@@ -14,14 +14,15 @@ namespace hearth::home {
 std::size_t grants_max(GrantKind kind) {
   switch (kind) {
     case GrantKind::link: return 1000;
-    case GrantKind::invitation: return 16;
+    case GrantKind::invitation:
+    case GrantKind::screen: return 16;
     default: return 100;
   }
 }
 
 bool has_expired(const Grant& grant, WallTime time) {
   const auto now_ms = time.time_since_epoch().count();
-  if (grant.kind == GrantKind::login) {
+  if (grant.kind == GrantKind::login || grant.kind == GrantKind::screen) {
     return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
   }
   return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;
@@ -85,6 +86,23 @@ std::optional<Grant> similar_person(std::string_view typed, const std::vector<Gr
     }
   }
   return found;
+}
+
+Result<void> make_screen(const ManageAccess& question, const std::vector<Grant>& others,
+                         Grant& screen) {
+  if (question.person.empty()) {
+    return Error{ErrorCode::value_invalid, "name the person whose folders the TV sees"};
+  }
+  screen.name = trimmed_name(question.name);
+  screen.is_lan_only = true;
+  const auto is_namesake = [&screen](const Grant& other) {
+    return other.id != screen.id && name_key(other.name) == name_key(screen.name);
+  };
+  if (std::ranges::any_of(others, is_namesake)) {
+    return Error{ErrorCode::name_taken,
+                 "the household has a TV of this name: choose another name, or remove that TV"};
+  }
+  return check_new_name(screen.name);
 }
 
 bool is_change(const ManageAccess& question) {

@@ -38,6 +38,9 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// The person whose name differs from `typed` only by accents and one typo. A limited one wins.
 [[nodiscard]] std::optional<Grant> similar_person(std::string_view typed,
                                                   const std::vector<Grant>& persons);
+/// Makes `screen` a TV of the household, beside `others`. Errors: `value_invalid`, `name_taken`.
+[[nodiscard]] Result<void> make_screen(const ManageAccess& question,
+                                       const std::vector<Grant>& others, Grant& screen);
 /// Whether the question can add or remove a stored grant.
 [[nodiscard]] bool is_change(const ManageAccess& question);
 /// Whether the question concerns only links. An app password may ask nothing else.

@@ -308,8 +308,9 @@ Result<AccessCaller> HomeMachine::caller_with(const GrantId& grant, Instant now)
   if (!held) {
     return held.error();
   }
-  if (held.value().kind != GrantKind::login && held.value().kind != GrantKind::app_password) {
-    return Error{ErrorCode::not_allowed, "only a login or an app password acts for an account"};
+  if (const auto kind = held.value().kind;
+      kind != GrantKind::login && kind != GrantKind::app_password && kind != GrantKind::screen) {
+    return Error{ErrorCode::not_allowed, "only a login, app password or TV acts for an account"};
   }
   return AccessCaller::of(held.value());
 }

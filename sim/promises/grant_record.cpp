@@ -51,7 +51,9 @@ Entitlement GrantRecord::entitlement(Scene& scene, Instant asked) const {
   if (entitlements.has_expired(grant.expires_at_ms, home->id(), asked)) {
     return {"it has expired"};
   }
-  if (grant.kind == home::GrantKind::login && asked > used_at + login_surely_idle) {
+  const bool ends_unused =
+      grant.kind == home::GrantKind::login || grant.kind == home::GrantKind::screen;
+  if (ends_unused && asked > used_at + login_surely_idle) {
     return {"it was not used for half a year"};
   }
   auto allowed = entitlements.of(issuer(), home->id(), asked);

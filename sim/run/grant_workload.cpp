@@ -32,7 +32,8 @@ ManageAccess proof_of(const GrantRecord& kept) {
 }
 
 bool acts_for_somebody(const GrantRecord& kept) {
-  return kept.grant.kind == GrantKind::login || kept.grant.kind == GrantKind::app_password;
+  return kept.grant.kind == GrantKind::login || kept.grant.kind == GrantKind::app_password ||
+         kept.grant.kind == GrantKind::screen;
 }
 
 bool is_an_accounts_login(const GrantRecord& kept) {
@@ -163,6 +164,12 @@ void GrantWorkload::create(GrantRecord* creator) {
   } else if (people_.scene().are_of_one_household(draft.issuer(), home.id()) &&
              random.chance(0.45)) {
     draft.person = &persons_.draw(home);
+  }
+  if (kind == GrantKind::app_password && draft.person != nullptr && kept_.size() % 3 != 0) {
+    // The household's TV, which is for the LAN wherever it was approved.
+    question.grant_kind = GrantKind::screen;
+    question.name = fmt::format("TV {}", kept_.size());
+    draft.is_lan_only = true;
   }
   if (kind == GrantKind::login) {
     return approve_browser(draft, in_lan);
@@ -301,7 +308,9 @@ void GrantWorkload::misuse(GrantRecord& kept) {
   const auto what = people_.random().below(6);
   if (kept.is_lan_only && people_.random().chance(0.3)) {
     question.in_lan = false;
-    manage(nullptr, home, question, expect_refusal(home, "a LAN-only grant from elsewhere"));
+    const auto* promise = kept.grant.kind == GrantKind::screen ? "P13" : "P3";
+    manage(nullptr, home, question,
+           expect_refusal(home, "a LAN-only grant from elsewhere", promise));
   } else if (kept.person != nullptr && acts_for_somebody(kept) && people_.random().chance(0.6)) {
     misuse_as_person(kept);
   } else if (what == 0) {
@@ -315,10 +324,10 @@ void GrantWorkload::misuse(GrantRecord& kept) {
   } else if (what < 4) {
     misuse_as_guest(kept);
   } else if (kept.grant.kind != GrantKind::login) {
-    // An app password manages no logins. A link or an invitation acts for no account at all.
-    const auto wish = kept.grant.kind == GrantKind::app_password
-                          ? home::LibraryQuestion(ManageAccess{})
-                          : people_.draw_question(home);
+    // An app password or a TV manages no logins. A link or an invitation acts for no account at
+    // all.
+    const auto wish = acts_for_somebody(kept) ? home::LibraryQuestion(ManageAccess{})
+                                              : people_.draw_question(home);
     home.home()->ask(wish, kept.grant.id, [this, &home](const auto& answer) {
       if (answer) {
         people_.scene().violate("P3", home.name(), "lets a grant act as a login");

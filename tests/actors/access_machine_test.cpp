@@ -312,6 +312,20 @@ TEST_F(Access, ALoginEndsAfterHalfAYearWithoutUse) {
   EXPECT_FALSE(ask(showing(forgotten)));
 }
 
+TEST_F(Access, TheHouseholdsTvOutlastsARestartInTheLanAndEndsWithoutUse) {
+  auto wish = creation(GrantKind::screen);
+  EXPECT_EQ(code_of(ask(wish)), ErrorCode::value_invalid) << "it would see all as the owner does";
+  wish.person = "Family";
+  EXPECT_EQ(code_of(ask(wish, guest)), ErrorCode::not_allowed);
+  auto proof = showing(ask(wish).value().grants.at(0));
+  restart();
+  EXPECT_EQ(code_of(ask(proof)), ErrorCode::login_needed);
+  proof.in_lan = true;
+  EXPECT_EQ(ask(proof).value().grants.at(0).person, "Family");
+  pass(login_idle_max);
+  EXPECT_EQ(code_of(ask(proof)), ErrorCode::login_needed);
+}
+
 TEST_F(Access, AFullAccountIsRefusedUntilALinkExpires) {
   const auto brief = create(GrantKind::link, {}, 60);
   for (std::size_t count = 1; count < grants_max(GrantKind::link); ++count) {

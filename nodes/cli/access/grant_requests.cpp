@@ -242,11 +242,13 @@ Result<Json> set_person(const GrantCall& call, bool is_new) {
   return person ? with_folder_paths(call, home.value(), std::move(person.value())) : person;
 }
 
-/// The logins, links and app passwords that descend from a login.
+/// The logins, links, app passwords and TVs that descend from a login.
 Json created_by(const GrantCall& call, const std::string& home, const std::string& login) {
   auto created = Json::array();
-  for (const auto& noun : {login_noun, link_noun, app_password_noun}) {
-    const auto listed = call.api.get(fmt::format("/homes/{}/{}", home, noun.path));
+  constexpr GrantNoun tv_noun{"TV", "screen", nullptr, "screens"};
+  for (const auto& noun : {login_noun, link_noun, app_password_noun, tv_noun}) {
+    const auto listed = call.api.get(
+        noun.path == nullptr ? "/screens" : fmt::format("/homes/{}/{}", home, noun.path));
     for (auto grant : listed ? list_at(listed.value(), noun.member) : Json::array()) {
       if (const auto creators = list_at(grant, "createdBy");
           std::count(creators.begin(), creators.end(), login) != 0) {

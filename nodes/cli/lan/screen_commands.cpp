@@ -1,4 +1,5 @@
 #include "messages/base/names.hpp"
+#include "nodes/cli/access/grant_requests.hpp"
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
@@ -19,6 +20,10 @@ struct ScreenFlags {
   std::string word;
   std::string name;
   std::string length = "4h";
+  bool is_household = false;
+  std::string person = "Family";
+  std::vector<std::string> folders;
+  bool has_all_folders = false;
 };
 
 using ScreenRequest = Result<Json> (*)(const ApiClient&, const ScreenFlags&);
@@ -41,6 +46,11 @@ Result<Json> ask_screens(ScreenFlags flags, ScreenRequest request) {
 }
 
 LanLines screen_line(const Json& screen) {
+  if (flag_at(screen, "household")) {
+    return {fmt::format("{:<20}  {:<6}  the household's TV, which browses as {}",
+                        text_at(screen, "name"), flag_at(screen, "online") ? "online" : "off",
+                        text_at(screen, "person"))};
+  }
   const auto login = text_at(screen, "login");
   return {fmt::format("{:<20}  {:<6}  until {}  {}", text_at(screen, "name"),
                       flag_at(screen, "online") ? "online" : "gone", text_at(screen, "expiresAt"),
@@ -56,7 +66,28 @@ LanLines screen_lines(const Json& answer) {
                        : lines;
 }
 
+Result<Json> approve_household_tv(const ApiClient& api, const ScreenFlags& flags) {
+  Json body{
+      {"code", flags.word}, {"name", flags.name}, {"household", true}, {"person", flags.person}};
+  if (flags.has_all_folders || !flags.folders.empty()) {
+    const auto home = choose_home(api, "");
+    auto folders = home ? folder_ids(api, home.value(), flags.folders) : home.error();
+    if (!folders) {
+      return folders;
+    }
+    body["folders"] = folders.value();
+  }
+  auto added = api.send("POST", "/screens", body);
+  if (!added && added.error().detail.ends_with("the folders that the TV sees")) {
+    return Error{added.error().code, added.error().detail + " with --folder or --all-folders"};
+  }
+  return added;
+}
+
 Result<Json> approve_screen(const ApiClient& api, const ScreenFlags& flags) {
+  if (flags.is_household) {
+    return approve_household_tv(api, flags);
+  }
   const auto seconds = duration_seconds("--for", flags.length);
   if (!seconds) {
     return seconds.error();
@@ -91,6 +122,25 @@ Result<Json> switch_setting(const ApiClient& api, const char* name, const std::s
                       : api.send("PUT", "/screen-settings", {{name, word == "on"}});
 }
 
+void add_approval_flags(CLI::App& approve, ScreenFlags& flags) {
+  approve.add_option("code", flags.word, "The code on the screen")->required();
+  approve.add_option("--name", flags.name, "Its name for `hearth play --on` [TV]");
+  auto* length = approve.add_option("--for", flags.length, "How long, up to 24h");
+  auto* household = approve.add_flag("--household", flags.is_household,
+                                     "Keep it as the household's own TV, which can browse");
+  length->capture_default_str()->excludes(household);
+  approve.add_option("--person", flags.person, "Whose folders and history that TV uses")
+      ->capture_default_str()
+      ->needs(household);
+  auto* folder = approve.add_option("--folder", flags.folders,
+                                    "A folder of that person, if they are new. Repeat it for more");
+  folder->allow_extra_args(false)->needs(household);
+  approve
+      .add_flag("--all-folders", flags.has_all_folders, "That new person sees the whole library")
+      ->needs(household)
+      ->excludes(folder);
+}
+
 }  // namespace
 
 void add_screen_commands(CLI::App& app, Invocation& invocation) {
@@ -111,15 +161,15 @@ void add_screen_commands(CLI::App& app, Invocation& invocation) {
   };
   add(
       "ls", "List the screens of all logins",
-      [](const auto& api, const auto& /*flags*/) { return api.get("/screens"); },
-      screen_lines);
+      [](const auto& api, const auto& /*flags*/) { return api.get("/screens"); }, screen_lines);
   auto* approve = add("approve", "Add the screen that shows a code", approve_screen, screen_line);
-  approve->add_option("code", flags->word, "The code on the screen")->required();
-  approve->add_option("--name", flags->name, "Its name for `hearth play --on` [TV]");
-  approve->add_option("--for", flags->length, "How long, up to 24h")->capture_default_str();
-  add("end", "End a screen and its streams", end_screens, [](const Json& answer) {
-    return LanLines{fmt::format("Screens ended: {}", list_at(answer, "screens").size())};
-  })->add_option("screen", flags->word, "Its name or id")->required();
+  add_approval_flags(*approve, *flags);
+  add("end", "End a screen and its streams, or remove the household's TV", end_screens,
+      [](const Json& answer) {
+        return LanLines{fmt::format("Screens ended: {}", list_at(answer, "screens").size())};
+      })
+      ->add_option("screen", flags->word, "Its name or id")
+      ->required();
 
   auto* address = add(
       "address", "Let DOMAIN/ACCOUNT lead to this home's screen page",

@@ -57,11 +57,11 @@ void ScreenDevice::send() {
   }
   const auto text = fmt::format(
       R"(data: {{"version":{},"name":{},"track":{},"next":{},"paused":{},"seeks":{},"seekMs":{},)"
-      R"("positionMs":{},"volume":{}}})"
+      R"("positionMs":{},"volume":{},"household":{}}})"
       "\n\n",
       version_, nlohmann::json(description_.name).dump(), track_ ? track_->offer.metadata : "null",
       next_ ? next_->offer.metadata : "null", is_paused_, seeks_, seek_target_.count(),
-      last_.seen.position.count(), volume_);
+      last_.seen.position.count(), volume_, browser_ && browser_->is_household);
   const auto exchange = listening_->exchange;
   exchange->write(Bytes(text.begin(), text.end()), [this, weak = std::weak_ptr(listening_)] {
     if (const auto listening = weak.lock()) {
@@ -123,8 +123,8 @@ void ScreenDevice::prepare(const renderer::Done& done) {
 void ScreenDevice::offer(const NodeId& home, const home::Item& item,
                          const renderer::TrackWishes& wishes, Millis from,
                          const media::Reply<dlna::Offer>& reply) {
-  const auto& track = offered_.emplace(
-      track_for(browser_.value_or(Browser{}), home, item, choices_for(item, wishes), from));
+  const auto& track =
+      offered_.emplace(track_for(browser_.value_or(Browser{}), home, item, wishes, from));
   offered_from_ = from;
   reply(dlna::Offer(track.offer));
 }

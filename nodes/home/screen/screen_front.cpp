@@ -9,11 +9,14 @@
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/media_routes.hpp"
 #include "nodes/home/api/page/static_files.hpp"
+#include "nodes/home/screen/household_tvs.hpp"
+#include "nodes/home/screen/tv_library.hpp"
 
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
 #include <utility>
+#include <vector>
 
 namespace hearth::screen {
 
@@ -23,27 +26,58 @@ http::Response screen_over() {
   return http::problem(403, "capability_invalid", "This screen or URL is over or was never given.");
 }
 
+home::Network network_of(const http::Request& request) {
+  if (!request.is_lan) {
+    return home::Network::outside;
+  }
+  return request.is_vpn ? home::Network::vpn : home::Network::home;
+}
+
 http::Response knock(ScreenService& screens, const http::Request& request) {
   const auto secret = draw_secret();
   const auto code = directory::draw_pairing_code();
   const auto peer = AddressRange::parse(request.peer);
   const auto waits =
       screens.policy().knock(key_of(secret), code, peer ? peer->source().address() : "",
-                             request.is_lan, http::EventLoop::now());
+                             network_of(request), http::EventLoop::now());
   return waits ? gateway::ok({{"secret", secret}, {"code", code}})
                : http::problem_of(waits.error());
 }
 
-Result<void> introduce(ScreenDevice& device, const http::Request& request) {
-  const auto told = gateway::playback_request(request);
-  if (told) {
-    device.introduce({gateway::origin_of(request), told.value().device});
+/// A browser without a token gets a code to show.
+void open_screen(ScreenService& screens, const http::ExchangePtr& exchange) {
+  const auto& request = exchange->request();
+  const auto body = gateway::json_body(request, {{"token"}});
+  if (!body || !body.value().contains("token")) {
+    exchange->respond(knock(screens, request));
+    return;
   }
-  return told ? Result<void>() : told.error();
+  const auto answer = [exchange](const Result<std::string>& secret) {
+    if (secret) {
+      exchange->mark_authenticated();
+      exchange->respond(gateway::ok({{"secret", secret.value()}}));
+    } else {
+      const bool is_over = secret.error().code == ErrorCode::login_needed;
+      exchange->respond(is_over ? screen_over() : http::problem_of(secret.error()));
+    }
+  };
+  sign_in_household_tv(screens, body.value().value("token", ""), network_of(request), answer);
+}
+
+http::Response introduce(const ScreenService::Parts& screen, bool is_household,
+                         const http::Request& request) {
+  const auto told = gateway::playback_request(request);
+  if (!told) {
+    return http::problem_of(told.error());
+  }
+  screen.device->introduce({gateway::origin_of(request), told.value().device, is_household});
+  return screen.new_token->empty() ? gateway::json_response(200, "{}")
+                                   : gateway::ok({{"token", *screen.new_token}});
 }
 
 /// The TV's own remote control moves within the queue, and no further.
-void obey(renderer::Player& player, const std::string& key, Millis target) {
+void obey(renderer::Player& player, bool is_household, const nlohmann::json& report) {
+  const auto key = report.value("key", "");
   const renderer::Done ignore = [](const Result<void>& /*done*/) {};
   if (key == "next") {
     player.next(ignore);
@@ -52,13 +86,16 @@ void obey(renderer::Player& player, const std::string& key, Millis target) {
   } else if (key == "stop") {
     player.halt(ignore);
   } else if (key == "seek") {
-    player.seek(target, ignore);
+    player.seek(Millis(report.value("targetMs", 0U)), ignore);
+  } else if (key == "tracks" && is_household) {
+    player.choose_tracks({report.value("sound", ""), report.value("subtitles", "")}, ignore);
   } else {
     player.poll_soon();
   }
 }
 
-Result<void> take_report(const ScreenService::Parts& screen, const http::Request& request) {
+Result<void> take_report(const ScreenService::Parts& screen, bool is_household,
+                         const http::Request& request) {
   using Type = gateway::JsonMember::Type;
   // The first four are in the order of `renderer::Transport`.
   constexpr auto states = std::to_array<std::string_view>(
@@ -68,7 +105,9 @@ Result<void> take_report(const ScreenService::Parts& screen, const http::Request
                                                  {"url"},
                                                  {"positionMs", Type::number},
                                                  {"key"},
-                                                 {"targetMs", Type::number}});
+                                                 {"targetMs", Type::number},
+                                                 {"sound"},
+                                                 {"subtitles"}});
   if (!body) {
     return body.error();
   }
@@ -84,28 +123,34 @@ Result<void> take_report(const ScreenService::Parts& screen, const http::Request
                         .position = Millis(json.value("positionMs", 0U)),
                         .has_error = state == "failed"},
                        state == "blocked"});
-  obey(*screen.player, json.value("key", ""), Millis(json.value("targetMs", 0U)));
+  obey(*screen.player, is_household, json);
   return {};
 }
 
-void answer_page(ScreenService& screens, const std::string& secret, const std::string& verb,
+/// `path` is the secret, a verb, and for the household's TV perhaps an item.
+void answer_page(ScreenService& screens, const std::vector<std::string>& path,
                  const http::ExchangePtr& exchange) {
   const auto& request = exchange->request();
-  const auto id = key_of(secret);
-  if (screens.policy().admit(id, request.is_lan) == nullptr) {
-    exchange->respond(screens.policy().is_waiting(id) ? gateway::json_response(202, "{}")
-                                                      : screen_over());
+  const auto key = key_of(path.front());
+  const auto* admitted = screens.policy().admit(key, network_of(request));
+  if (admitted == nullptr) {
+    exchange->respond(screens.policy().is_waiting(key) ? gateway::json_response(202, "{}")
+                                                       : screen_over());
     return;
   }
   exchange->mark_authenticated();
-  const auto screen = screens.parts_of(id);
-  if (request.method == "GET" && verb == "events") {
+  const auto screen = screens.parts_of(admitted->id);
+  const bool is_household = admitted->is_household();
+  const auto route = path.size() == 2 ? request.method + ' ' + path[1] : "";
+  if (route == "GET events") {
+    screen.new_token->clear();
     screen.device->listen(exchange);
-  } else if (request.method == "POST" && (verb == "abilities" || verb == "report")) {
-    const auto taken =
-        verb == "report" ? take_report(screen, request) : introduce(*screen.device, request);
+  } else if (route == "POST abilities") {
+    exchange->respond(introduce(screen, is_household, request));
+  } else if (route == "POST report") {
+    const auto taken = take_report(screen, is_household, request);
     exchange->respond(taken ? gateway::json_response(200, "{}") : http::problem_of(taken.error()));
-  } else {
+  } else if (!is_household || !handle_tv_library(screens, *admitted, path, exchange)) {
     exchange->respond(http::problem(404, "not_found", "There is nothing at this path."));
   }
 }
@@ -113,7 +158,7 @@ void answer_page(ScreenService& screens, const std::string& secret, const std::s
 void answer_player(ScreenService& screens, const gateway::MediaRequest& wanted,
                    const http::ExchangePtr& exchange) {
   const auto* screen = screens.policy().admit(key_of(wanted.capability), wanted.name.item,
-                                              exchange->request().is_lan);
+                                              network_of(exchange->request()));
   if (screen == nullptr) {
     exchange->respond(screen_over());
     return;
@@ -135,9 +180,11 @@ bool handle_screen(ScreenService& screens, const http::ExchangePtr& exchange) {
   // The keyboards of TVs begin words with a capital.
   if (const auto typed = ascii_lower(request.path.substr(0, screen_path.size() + 1));
       typed == "/tv" || typed == screen_path) {
-    exchange->respond(request.method == "POST"
-                          ? knock(screens, request)
-                          : page::html_response(200, std::string(page::html("/tv.html"))));
+    if (request.method == "POST") {
+      open_screen(screens, exchange);
+    } else {
+      exchange->respond(page::html_response(200, std::string(page::html("/tv.html"))));
+    }
     return true;
   }
   if (!request.path.starts_with(screen_path)) {
@@ -146,8 +193,8 @@ bool handle_screen(ScreenService& screens, const http::ExchangePtr& exchange) {
   const auto parts = split_at_any(request.path.substr(screen_path.size()), "/");
   if (const auto wanted = gateway::media_request(request, screen_path)) {
     answer_player(screens, *wanted, exchange);
-  } else if (parts.size() == 2) {
-    answer_page(screens, parts[0], parts[1], exchange);
+  } else if (parts.size() == 2 || parts.size() == 3) {
+    answer_page(screens, parts, exchange);
   } else {
     exchange->respond(screen_over());
   }

@@ -1,5 +1,6 @@
 #include "nodes/home/screen/screen_routes.hpp"
 
+#include "actors/access/grant_rules.hpp"
 #include "actors/access/rights.hpp"
 #include "messages/base/names.hpp"
 #include "messages/directory/pairing_code.hpp"
@@ -7,7 +8,9 @@
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/json_body.hpp"
+#include "nodes/home/screen/household_tvs.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <nlohmann/json.hpp>
 
@@ -35,37 +38,143 @@ bool may_see(const home::Grant& login, const home::Screen& screen) {
   return home::rights_of(login).kind == home::UserKind::local || screen.login.id == login.id;
 }
 
-Result<home::Screen> approve(ScreenService& screens, const home::Grant& login,
-                             const http::Request& request) {
-  const auto body = gateway::json_body(
-      request, {{"code", MemberType::text, true}, {"name"}, {"expiresInS", MemberType::number}});
-  if (!body) {
-    return body.error();
+nlohmann::ordered_json tv_json(ScreenService& screens, const home::Grant& tv) {
+  const bool is_running = screens.policy().find(tv.id) != nullptr;
+  const auto used_at_ms = std::max(tv.created_at_ms, tv.used_at_ms);
+  auto creators = nlohmann::ordered_json::array();
+  for (const auto& login : tv.creators) {
+    creators.push_back(to_text(login));
   }
-  const auto code = directory::read_pairing_code(body.value().value("code", ""));
+  return {{"id", to_text(tv.id)},
+          {"name", tv.name},
+          {"online", is_running && screens.parts_of(tv.id).device->is_online()},
+          {"expiresAt", gateway::time_text(used_at_ms + home::login_idle_max.count())},
+          {"household", true},
+          {"person", tv.person},
+          {"createdBy", creators}};
+}
+
+media::Reply<home::Grant> answering_with_tv(ScreenService& screens,
+                                            const http::ExchangePtr& exchange) {
+  return [&screens, exchange](const Result<home::Grant>& tv) {
+    exchange->respond(tv ? gateway::ok(tv_json(screens, tv.value()))
+                         : http::problem_of(tv.error()));
+  };
+}
+
+void list_screens(ScreenService& screens, const home::Grant& login,
+                  const http::ExchangePtr& exchange) {
+  const auto answer = [&screens, login, exchange](const Result<std::vector<home::Grant>>& tvs) {
+    if (!tvs) {
+      exchange->respond(http::problem_of(tvs.error()));
+      return;
+    }
+    auto shown = nlohmann::ordered_json::array();
+    for (const auto& tv : tvs.value()) {
+      shown.push_back(tv_json(screens, tv));
+    }
+    for (const auto& [id, screen] : screens.policy().screens()) {
+      if (may_see(login, screen) && !screen.is_household()) {
+        shown.push_back(screen_json(screens, screen));
+      }
+    }
+    exchange->respond(gateway::ok({{"screens", shown}}));
+  };
+  if (home::rights_of(login).is_household()) {
+    list_household_tvs(screens, answer);
+  } else {
+    answer(std::vector<home::Grant>());
+  }
+}
+
+/// Checks the body, and returns it with its code and name as the home keeps them.
+Result<nlohmann::json> read_approval(const http::Request& request) {
+  auto read = gateway::json_body(request, {{"code", MemberType::text, true},
+                                           {"name"},
+                                           {"expiresInS", MemberType::number},
+                                           {"household", MemberType::flag},
+                                           {"person"},
+                                           {"folders", MemberType::texts}});
+  if (!read) {
+    return read;
+  }
+  auto& body = read.value();
+  const auto code = directory::read_pairing_code(body.value("code", ""));
   if (!code) {
     return Error{ErrorCode::value_invalid,
                  "a code has six letters and digits, and never 0, 1, I or O: look at it again"};
   }
-  const Millis length = std::chrono::seconds(body.value().value("expiresInS", usual_length_s));
+  if (body.value("household", false) ? body.contains("expiresInS")
+                                     : body.contains("person") || body.contains("folders")) {
+    return Error{ErrorCode::value_invalid,
+                 "the household's TV has a person and folders, and any other screen has a time"};
+  }
+  const auto name = trimmed_name(body.value("name", ""));
+  body["code"] = *code;
+  body["name"] = name.empty() ? "TV" : name;
+  const auto named = check_new_name(body.value("name", ""));
+  return named ? read : named.error();
+}
+
+Result<TvWish> tv_wish_in(const nlohmann::json& body) {
+  TvWish wish{body.value("code", ""), body.value("name", ""),
+              trimmed_name(body.value("person", "Family")), std::nullopt};
+  if (body.contains("folders")) {
+    auto& folders = wish.folders.emplace();
+    for (const auto& text : body.value("folders", std::vector<std::string>())) {
+      const auto folder = ItemId::parse(text);
+      if (!folder || folders.size() == home::person_folders_max) {
+        return Error{ErrorCode::value_invalid, "folders takes the item ids of at most 64 folders"};
+      }
+      folders.push_back(*folder);
+    }
+  }
+  const auto named = check_new_name(wish.person);
+  return named ? Result<TvWish>(wish) : named.error();
+}
+
+Result<home::Screen> approve_for_hours(ScreenService& screens, const home::Grant& login,
+                                       const nlohmann::json& body) {
+  const Millis length = std::chrono::seconds(body.value("expiresInS", usual_length_s));
   if (length == Millis{0} || length > home::ScreenPolicy::length_max) {
     return Error{ErrorCode::value_invalid, "a screen lasts from a second to 24 hours"};
   }
-  auto name = trimmed_name(body.value().value("name", ""));
-  name = name.empty() ? "TV" : name;
-  const auto named = check_new_name(name);
-  return named ? screens.approve(*code, name, login, length) : named.error();
+  return screens.approve(body.value("code", ""), body.value("name", ""), login, length);
 }
 
-http::Response end(ScreenService& screens, const home::Grant& login, const std::string& typed) {
-  const auto id = home::ScreenKey::parse(typed);
-  const auto* screen = id ? screens.policy().admit(*id, true) : nullptr;
-  if (!id || screen == nullptr || !may_see(login, *screen)) {
-    return http::problem_of({ErrorCode::not_found, "no screen has this id: it may have ended"});
+void approve(ScreenService& screens, const home::Grant& login, const http::ExchangePtr& exchange) {
+  const auto body = read_approval(exchange->request());
+  if (!body || !body.value().value("household", false)) {
+    const auto screen = body ? approve_for_hours(screens, login, body.value()) : body.error();
+    exchange->respond(screen ? gateway::ok(screen_json(screens, screen.value()))
+                             : http::problem_of(screen.error()));
+  } else if (const auto wish = tv_wish_in(body.value())) {
+    add_household_tv(screens, login, wish.value(), answering_with_tv(screens, exchange));
+  } else {
+    exchange->respond(http::problem_of(wish.error()));
   }
-  auto response = gateway::ok(screen_json(screens, *screen));
-  screens.end(*id);
-  return response;
+}
+
+void end(ScreenService& screens, const home::Grant& login, const std::string& typed,
+         const http::ExchangePtr& exchange) {
+  const Error unknown{ErrorCode::not_found, "no screen has this id: it may have ended"};
+  const auto id = home::ScreenKey::parse(typed).value_or(home::ScreenKey{});
+  const auto* screen = screens.policy().find(id);
+  if (screen != nullptr && !screen->is_household() && may_see(login, *screen)) {
+    exchange->respond(gateway::ok(screen_json(screens, *screen)));
+    screens.end(id);
+  } else if (home::rights_of(login).is_owner()) {
+    remove_household_tv(
+        screens, login, id,
+        [unknown, answer = answering_with_tv(screens, exchange)](const Result<home::Grant>& tv) {
+          answer(!tv && tv.error().code == ErrorCode::not_found ? unknown : tv);
+        });
+  } else if (screen != nullptr && screen->takes_orders_from(login)) {
+    exchange->respond(
+        http::problem_of({ErrorCode::not_allowed, "only the owner removes the household's TV"}));
+  } else {
+    exchange->respond(http::problem_of(unknown));
+  }
 }
 
 Result<ScreenSettings> change(const SettingsPorts& ports, const http::Request& request) {
@@ -90,23 +199,15 @@ Result<ScreenSettings> change(const SettingsPorts& ports, const http::Request& r
 void add_screen_routes(http::Router& router, ScreenService& screens, const home::Grant& login) {
   router.add({"GET", "/api/v1/screens"},
              [&screens, login](const http::ExchangePtr& exchange, const auto& /*values*/) {
-               auto shown = nlohmann::ordered_json::array();
-               for (const auto& [id, screen] : screens.policy().screens()) {
-                 if (may_see(login, screen)) {
-                   shown.push_back(screen_json(screens, screen));
-                 }
-               }
-               exchange->respond(gateway::ok({{"screens", shown}}));
+               list_screens(screens, login, exchange);
              });
   router.add({"POST", "/api/v1/screens"},
              [&screens, login](const http::ExchangePtr& exchange, const auto& /*values*/) {
-               const auto screen = approve(screens, login, exchange->request());
-               exchange->respond(screen ? gateway::ok(screen_json(screens, screen.value()))
-                                        : http::problem_of(screen.error()));
+               approve(screens, login, exchange);
              });
   router.add({"DELETE", "/api/v1/screens/{id}"},
              [&screens, login](const http::ExchangePtr& exchange, const http::PathValues& values) {
-               exchange->respond(end(screens, login, values.at("id")));
+               end(screens, login, values.at("id"), exchange);
              });
 }
 

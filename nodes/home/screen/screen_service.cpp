@@ -1,8 +1,10 @@
 #include "nodes/home/screen/screen_service.hpp"
 
+#include "actors/access/credentials.hpp"
 #include "nodes/common/support/time_text.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 
 namespace hearth::screen {
@@ -20,7 +22,7 @@ class ScreenService::Running final : public renderer::ListenerSource,
   Running(ScreenService& service, const home::Screen& screen)
       : ListenerSource(service.context_.loop, service.context_.source,
                        [&service, id = screen.id](const ItemId& item) {
-                         const auto* found = service.policy().admit(id, true);
+                         const auto* found = service.policy().find(id);
                          return found != nullptr &&
                                 std::ranges::any_of(found->played,
                                                     [&](auto each) { return each.second == item; });
@@ -41,6 +43,9 @@ class ScreenService::Running final : public renderer::ListenerSource,
   renderer::Player player;
   /// The renderers' list has the player for as long as this is set.
   std::shared_ptr<renderer::Player> listed{&player, [](renderer::Player* /*not_owned*/) {}};
+  /// Asks the home whether the screen's grant still holds. The local token needs none.
+  std::optional<home::ManageAccess> check;
+  std::string new_token;
 };
 
 Result<home::Screen> ScreenService::approve(const std::string& code, const std::string& name,
@@ -57,13 +62,37 @@ Result<home::Screen> ScreenService::approve(const std::string& code, const std::
       {.name = name, .login = login, .ends_at = wall_now() + length, .deadline = now + length},
       now);
   if (screen) {
-    const auto running = std::make_shared<Running>(*this, screen.value());
-    running_.emplace(screen.value().id, running);
-    context_.renderers.add_screen(
-        running->listed, [id = login.id](const home::Grant& other) { return other.id == id; });
-    timer_ = context_.loop.after(Millis{0}, [this] { tick(); });
+    auto& running = run(screen.value());
+    if (!login.id.is_zero()) {
+      running.check = home::ManageAccess{.action = home::AccessAction::check, .grant = login.id};
+    }
   }
   return screen;
+}
+
+void ScreenService::sign_in(const home::ScreenKey& key, home::Grant grant, Token token) {
+  const auto text = home::token_of(grant);
+  const auto secret = std::exchange(grant.secret, {});
+  auto& running = run(policy().sign_in(key, grant, http::EventLoop::now()));
+  running.new_token = token == Token::is_new ? text : "";
+  // Unlike a check, this counts as a use, so a TV that is never switched off does not expire.
+  running.check = home::ManageAccess{.action = home::AccessAction::verify,
+                                     .grant_kind = home::GrantKind::screen,
+                                     .grant = grant.id,
+                                     .secret = secret,
+                                     .in_lan = true};
+}
+
+ScreenService::Running& ScreenService::run(const home::Screen& screen) {
+  auto& running = running_[screen.id];
+  if (!running) {
+    running = std::make_shared<Running>(*this, screen);
+    context_.renderers.add_screen(running->listed, [screen](const home::Grant& sender) {
+      return screen.takes_orders_from(sender);
+    });
+  }
+  timer_ = context_.loop.after(Millis{0}, [this] { tick(); });
+  return *running;
 }
 
 void ScreenService::end(const home::ScreenKey& id) {
@@ -78,7 +107,10 @@ home::ScreenPolicy& ScreenService::policy() {
 
 ScreenService::Parts ScreenService::parts_of(const home::ScreenKey& id) const {
   const auto& running = running_.at(id);
-  return {{running, &running->device}, {running, &running->player}, running};
+  return {{running, &running->device},
+          {running, &running->player},
+          running,
+          {running, &running->new_token}};
 }
 
 void ScreenService::follow_policy() {
@@ -98,12 +130,16 @@ void ScreenService::follow_policy() {
 void ScreenService::tick() {
   follow_policy();
   for (const auto& [id, screen] : policy_.screens()) {
-    running_.at(id)->device.beat();
-    const auto login = screen.login.id;
-    if (login.is_zero()) {
+    auto& running = *running_.at(id);
+    running.device.beat();
+    if (running.device.is_online()) {
+      policy_.renew(id, http::EventLoop::now());
+    }
+    if (!running.check) {
       continue;
     }
-    context_.source.manage(context_.home, {.action = home::AccessAction::check, .grant = login},
+    const auto login = screen.login.id;
+    context_.source.manage(context_.home, *running.check,
                            [this, login](const Result<home::AccessShown>& held) {
                              if (!held && held.error().code == ErrorCode::login_needed) {
                                policy_.end_with(login);

@@ -4,6 +4,7 @@
 #include "nodes/home/renderer/renderer_service.hpp"
 #include "nodes/home/screen/screen_device.hpp"
 
+#include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
@@ -27,13 +28,18 @@ class ScreenService final {
     std::shared_ptr<ScreenDevice> device;
     std::shared_ptr<renderer::Player> player;
     std::shared_ptr<media::MediaSource> source;  ///< Its streams end when they are not played.
+    /// What a new TV of the household is to keep. Clear it once its page has it.
+    std::shared_ptr<std::string> new_token;
   };
+  enum class Token : std::uint8_t { is_new, is_known };
 
   explicit ScreenService(const Context& context) : context_(context) {}
 
   /// Errors: those of `ScreenPolicy::approve`.
   [[nodiscard]] Result<home::Screen> approve(const std::string& code, const std::string& name,
                                              const home::Grant& login, Millis length);
+  /// Makes the browser with `key` the household's TV. `grant` holds, and has its secret.
+  void sign_in(const home::ScreenKey& key, home::Grant grant, Token token);
   void end(const home::ScreenKey& id);
 
   /// The policy, after it has ended what is over.
@@ -45,6 +51,8 @@ class ScreenService final {
  private:
   class Running;
 
+  /// Returns the device and player of `screen`, which are made if it has none.
+  Running& run(const home::Screen& screen);
   /// Stops the screens that the policy no longer has.
   void follow_policy();
   void tick();

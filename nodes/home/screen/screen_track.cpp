@@ -4,6 +4,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/playback_route.hpp"
+#include "nodes/home/renderer/playback_json.hpp"
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -72,7 +73,7 @@ home::ScreenKey key_of(std::string_view secret) {
 }
 
 Track track_for(const Browser& browser, const NodeId& home, const home::Item& item,
-                const media::PlaybackChoices& choices, Millis from) {
+                const renderer::TrackWishes& wishes, Millis from) {
   const gateway::Capabilities unused{{}};
   const gateway::MediaUrls urls{unused, browser.origin + "/tv", home, {}, draw_secret()};
   const auto picture = [&](unsigned pixels) {
@@ -87,10 +88,25 @@ Track track_for(const Browser& browser, const NodeId& home, const home::Item& it
   if (item.kind == home::ItemKind::image) {
     track.offer.url = picture(photo_pixels);
   } else {
-    track.offer = offer_of({browser, item, choices, from}, urls, json);
+    track.offer = offer_of({browser, item, choices_for(item, wishes), from}, urls, json);
   }
-  if (item.kind == home::ItemKind::audio && !item.art_extension.empty()) {
-    json["coverUrl"] = picture(cover_pixels);
+  if (item.kind == home::ItemKind::audio) {
+    auto described = gateway::item_json(item, urls);
+    for (const auto* name : {"lyricsUrl", "replayGain"}) {
+      if (described.contains(name)) {
+        json[name] = described[name];
+      }
+    }
+    json["inAlbum"] = wishes.is_within_album;
+    if (!item.art_extension.empty() || !item.context.picture.is_zero()) {
+      json["coverUrl"] = picture(cover_pixels);
+    }
+  }
+  if (item.details.film.role == home::VideoRole::clip) {
+    json["clip"] = true;
+  }
+  if (browser.is_household) {
+    renderer::add_track_names(json, item, track.offer);
   }
   json["url"] = track.offer.url;
   track.offer.metadata = json.dump(-1, ' ', false, TrackJson::error_handler_t::replace);

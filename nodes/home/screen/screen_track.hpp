@@ -3,6 +3,7 @@
 #include "actors/access/screen_policy.hpp"
 #include "nodes/home/api/playback_request.hpp"
 #include "nodes/home/dlna/media_server.hpp"
+#include "nodes/home/renderer/track_wishes.hpp"
 
 #include <string>
 #include <string_view>
@@ -20,6 +21,7 @@ inline constexpr std::string_view screen_path = "/tv/";
 struct Browser {
   std::string origin;  ///< At which it reaches the home.
   media::DeviceAbilities abilities;
+  bool is_household = false;  ///< It may browse, and choose sound and subtitles.
 };
 
 /// One item as it is played to a screen.
@@ -32,6 +34,6 @@ struct Track {
 
 /// Plans `item` for `browser`, with URLs that have a new secret.
 [[nodiscard]] Track track_for(const Browser& browser, const NodeId& home, const home::Item& item,
-                              const media::PlaybackChoices& choices, Millis from);
+                              const renderer::TrackWishes& wishes, Millis from);
 
 }  // namespace hearth::screen

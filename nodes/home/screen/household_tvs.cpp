@@ -1,0 +1,125 @@
+#include "nodes/home/screen/household_tvs.hpp"
+
+#include "actors/access/credentials.hpp"
+#include "messages/base/names.hpp"
+
+#include <algorithm>
+#include <fmt/format.h>
+#include <variant>
+
+namespace hearth::screen {
+
+namespace {
+
+using home::AccessAction;
+using home::GrantKind;
+using ShownGrants = Result<std::vector<home::Grant>>;
+
+/// Unlike `MediaSource::manage`, this keeps the question's nonce.
+void manage_as(ScreenService& screens, const home::GrantId& login,
+               const home::ManageAccess& question,
+               const media::Reply<std::vector<home::Grant>>& reply) {
+  const auto& context = screens.context();
+  context.source.ask_as(login, context.home, question,
+                        [reply](const Result<home::LibraryAnswer>& answer) {
+                          if (answer) {
+                            reply(std::get<home::AccessShown>(answer.value()).grants);
+                          } else {
+                            reply(answer.error());
+                          }
+                        });
+}
+
+/// A mistyped name must not open the whole library, nor a new TV change what somebody else sees.
+Result<void> check_tv_folders(const TvWish& wish, const std::vector<home::Grant>& persons) {
+  const auto known = std::ranges::find_if(persons, [&wish](const home::Grant& person) {
+    return name_key(person.name) == name_key(wish.person);
+  });
+  if (known == persons.end() && !wish.folders) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("there is no person \"{}\" yet: choose the folders that the TV sees",
+                             wish.person)};
+  }
+  if (known != persons.end() && wish.folders &&
+      !std::ranges::is_permutation(*wish.folders, known->folders)) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("\"{}\" has other folders: leave the folders out, change that "
+                             "person's, or name a new person",
+                             known->name)};
+  }
+  return {};
+}
+
+}  // namespace
+
+void add_household_tv(ScreenService& screens, const home::Grant& login, const TvWish& wish,
+                      const media::Reply<home::Grant>& reply) {
+  const auto key = screens.policy().find_household_tv(wish.code, login, http::EventLoop::now());
+  if (!key) {
+    reply(key.error());
+    return;
+  }
+  const auto on_stored = [&screens, key, reply](const ShownGrants& stored) {
+    if (stored) {
+      screens.sign_in(key.value(), stored.value().at(0), ScreenService::Token::is_new);
+    }
+    reply(stored ? Result<home::Grant>(stored.value().at(0)) : stored.error());
+  };
+  // With the browser's key as the nonce, two approvals of one code make one grant.
+  const home::ManageAccess create{.action = AccessAction::create,
+                                  .grant_kind = GrantKind::screen,
+                                  .name = wish.name,
+                                  .nonce = home::ChangeId{key.value().bytes},
+                                  .person = wish.person,
+                                  .folders = wish.folders.value_or(std::vector<ItemId>())};
+  manage_as(screens, login.id, {.action = AccessAction::list, .grant_kind = GrantKind::person},
+            [&screens, id = login.id, wish, create, on_stored](const ShownGrants& persons) {
+              const auto checked =
+                  persons ? check_tv_folders(wish, persons.value()) : persons.error();
+              if (checked) {
+                manage_as(screens, id, create, on_stored);
+              } else {
+                on_stored(checked.error());
+              }
+            });
+}
+
+void list_household_tvs(ScreenService& screens,
+                        const media::Reply<std::vector<home::Grant>>& reply) {
+  manage_as(screens, {}, {.action = AccessAction::list, .grant_kind = GrantKind::screen}, reply);
+}
+
+void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
+                         const media::Reply<home::Grant>& reply) {
+  manage_as(screens, login.id,
+            {.action = AccessAction::revoke, .grant_kind = GrantKind::screen, .grant = id},
+            [&screens, id, reply](const ShownGrants& ended) {
+              if (ended) {
+                screens.end(id);
+              }
+              reply(ended ? Result<home::Grant>(ended.value().at(0)) : ended.error());
+            });
+}
+
+void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
+                          const media::Reply<std::string>& reply) {
+  auto proof = home::question_for(GrantKind::screen, token);
+  if (!proof || from != home::Network::home) {
+    reply(Error{ErrorCode::login_needed, ""});
+    return;
+  }
+  proof->in_lan = true;
+  manage_as(screens, {}, *proof, [&screens, known = proof->secret, reply](const ShownGrants& held) {
+    if (!held) {
+      reply(held.error());
+      return;
+    }
+    auto grant = held.value().at(0);
+    grant.secret = known;
+    const auto secret = draw_secret();
+    screens.sign_in(key_of(secret), grant, ScreenService::Token::is_known);
+    reply(secret);
+  });
+}
+
+}  // namespace hearth::screen

@@ -1,0 +1,34 @@
+#pragma once
+// The household's own TVs. Each is a grant that the home stores, and a screen while it is on.
+
+#include "nodes/home/screen/screen_service.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace hearth::screen {
+
+struct TvWish {
+  std::string code;
+  std::string name;
+  std::string person;  ///< Whose folders and history the TV's remote control uses.
+  /// Of a person who is new, and empty for the whole library. One who exists keeps theirs.
+  std::optional<std::vector<ItemId>> folders;
+};
+
+/// Errors: those of `ScreenPolicy::find_household_tv` and of `ManageAccess`, and `value_invalid`
+/// if the folders are missing, or are not those that the person has.
+void add_household_tv(ScreenService& screens, const home::Grant& login, const TvWish& wish,
+                      const media::Reply<home::Grant>& reply);
+/// Also those that are off.
+void list_household_tvs(ScreenService& screens,
+                        const media::Reply<std::vector<home::Grant>>& reply);
+/// Errors: `not_found`, `not_allowed`.
+void remove_household_tv(ScreenService& screens, const home::Grant& login, const home::GrantId& id,
+                         const media::Reply<home::Grant>& reply);
+/// Trades a TV's token for the secret of a screen. Error: `login_needed` if it does not hold.
+void sign_in_household_tv(ScreenService& screens, const std::string& token, home::Network from,
+                          const media::Reply<std::string>& reply);
+
+}  // namespace hearth::screen

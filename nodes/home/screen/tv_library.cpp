@@ -1,0 +1,104 @@
+#include "nodes/home/screen/tv_library.hpp"
+
+#include "nodes/common/http/problem.hpp"
+#include "nodes/home/api/amended_exchange.hpp"
+#include "nodes/home/api/item_json.hpp"
+#include "nodes/home/api/library_arguments.hpp"
+#include "nodes/home/api/media_routes.hpp"
+#include "nodes/home/media/grant_source.hpp"
+#include "nodes/home/renderer/play_request.hpp"
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+namespace hearth::screen {
+
+namespace {
+
+/// Keeps the fields that the page shows, and points its pictures below the screen's own path. The
+/// URLs of files are left out, because the TV gets those only from its player.
+nlohmann::ordered_json tv_item_json(const home::Item& item, const NodeId& home,
+                                    const std::string& pictures_url) {
+  const gateway::Capabilities unused{{}};
+  auto json = gateway::item_json(item, {unused, "", home, {}, "-"});
+  for (const auto* name : {"mediaUrl", "artUrl", "zipUrl", "transcodeUrl", "hlsUrl", "lyricsUrl",
+                           "subtitles", "thumbnailUrl", "posterUrl", "backdropUrl"}) {
+    json.erase(name);
+  }
+  for (const auto& [name, id] : {std::pair("thumbnailUrl", item.context.picture),
+                                 {"posterUrl", item.context.film.poster},
+                                 {"backdropUrl", item.context.film.backdrop}}) {
+    if (!id.is_zero()) {
+      json[name] = pictures_url + to_text(id);
+    }
+  }
+  return json;
+}
+
+void list_for_tv(media::MediaSource& library, const NodeId& home, const std::string& pictures_url,
+                 const http::ExchangePtr& exchange) {
+  const auto answer = [home, pictures_url, exchange](const Result<home::ItemsPage>& page) {
+    if (!page) {
+      exchange->respond(http::problem_of(page.error()));
+      return;
+    }
+    nlohmann::ordered_json json{{"items", nlohmann::ordered_json::array()}};
+    for (const auto& item : page.value().items) {
+      json["items"].push_back(tv_item_json(item, home, pictures_url));
+    }
+    if (!page.value().next.empty()) {
+      json["next"] = page.value().next;
+    }
+    exchange->respond(gateway::ok(json));
+  };
+  if (const auto question = gateway::browse_question(exchange->request(), {})) {
+    library.browse(home, question.value(), answer);
+  } else {
+    answer(question.error());
+  }
+}
+
+}  // namespace
+
+bool handle_tv_library(ScreenService& screens, const home::Screen& tv,
+                       const std::vector<std::string>& path, const http::ExchangePtr& exchange) {
+  const auto& context = screens.context();
+  const auto& request = exchange->request();
+  const auto route = fmt::format("{} {}{}", request.method, path.at(1), path.size() > 2 ? "/" : "");
+  const auto id = ItemId::parse(path.back());
+  const auto library =
+      std::make_shared<media::GrantSource>(context.loop, context.source, context.home, tv.login);
+  const auto pictures_url =
+      fmt::format("{}{}{}/pictures/", gateway::origin_of(request), screen_path, path.front());
+  if (route == "GET items") {
+    list_for_tv(*library, context.home, pictures_url, exchange);
+  } else if (route == "GET items/" && id) {
+    library->show(
+        context.home, *id,
+        [home = context.home, pictures_url, exchange](const Result<home::Item>& item) {
+          exchange->respond(item ? gateway::ok(tv_item_json(item.value(), home, pictures_url))
+                                 : http::problem_of(item.error()));
+        });
+  } else if (route == "GET pictures/" && id) {
+    const auto keep_own = [](const http::Request& /*request*/, http::Response& response) {
+      response.fields.set("cross-origin-resource-policy", "same-origin");
+    };
+    gateway::serve_media_request(
+        context.loop, *library, {{}, {context.home, *id, home::StreamPart::art}, "thumbnail.jpg"},
+        std::make_shared<gateway::AmendedExchange>(exchange, library, keep_own));
+  } else if (route == "POST play") {
+    const auto answer = [exchange](const Result<void>& done) {
+      exchange->respond(done ? gateway::json_response(200, "{}") : http::problem_of(done.error()));
+    };
+    if (const auto wish = renderer::read_play_request(request, {context.home, tv.login})) {
+      screens.parts_of(tv.id).player->play(wish.value(), answer);
+    } else {
+      answer(wish.error());
+    }
+  } else {
+    return false;
+  }
+  return true;
+}
+
+}  // namespace hearth::screen
