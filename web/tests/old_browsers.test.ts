@@ -2,6 +2,7 @@
 
 import type { CompatData, Identifier } from "@mdn/browser-compat-data";
 import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { test } from "node:test";
 import ts from "typescript";
@@ -23,15 +24,21 @@ function since(owner: string, member?: string): number | undefined {
   return found && Math.min(...first);
 }
 
-/** Each built-in that `files` use, with the Chromium that brought it. */
+/** Each built-in in `files` and in what they use of others, with the Chromium that brought it. */
 function builtInsOf(files: string[]): Map<string, number> {
   const options = { allowJs: true, target: ts.ScriptTarget.ES2022, types: [], noEmit: true };
   const program = ts.createProgram(files, options);
   const checker = program.getTypeChecker();
   const used = new Map<string, number>();
+  const visited = new Set<ts.Node>();
   const visit = (node: ts.Node): void => {
-    const symbol = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+    if (visited.has(node)) return;
+    visited.add(node);
+    const named = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+    const isImport = named && named.flags & ts.SymbolFlags.Alias;
+    const symbol = isImport ? checker.getAliasedSymbol(named) : named;
     const home = symbol?.declarations?.[0];
+    if (home && !home.getSourceFile().isDeclarationFile) visit(home);
     if (symbol && home && program.isSourceFileDefaultLibrary(home.getSourceFile())) {
       const { parent } = node;
       // A member of a mixin is listed under the types that have it.
@@ -48,7 +55,7 @@ function builtInsOf(files: string[]): Map<string, number> {
     }
     if (!ts.isTypeNode(node)) ts.forEachChild(node, visit);
   };
-  for (const file of program.getSourceFiles()) if (!file.isDeclarationFile) visit(file);
+  for (const file of files) visit(program.getSourceFile(file) as ts.Node);
   return used;
 }
 
@@ -63,7 +70,9 @@ test("the check finds what Chromium 56 lacks in the app", () => {
 });
 
 test("the screen's page uses nothing that Chromium 56 lacks", () => {
-  const used = builtInsOf(["src/tv/main.ts", "node_modules/uqr/dist/index.mjs"]);
+  const page = readdirSync("src/tv").map((name) => `src/tv/${name}`);
+  const used = builtInsOf([...page, "node_modules/uqr/dist/index.mjs"]);
+  assert.ok(used.has("Date.toLocaleDateString"), "what it uses of the app is checked too");
   assert.ok(used.has("SourceBuffer.appendBuffer") && used.has("EventSource"));
   assert.deepEqual(tooNew(used), []);
 });

@@ -1,4 +1,4 @@
-// A Vite plugin that builds src/tv into one classic script for the browsers of TVs from 2018.
+// A Vite plugin that builds src/tv into classic scripts for the browsers of TVs from 2018.
 // esbuild rewrites newer syntax or fails, and tests/old_browsers.test.ts checks the APIs.
 
 import { buildSync } from "esbuild";
@@ -6,26 +6,31 @@ import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
 export const oldestChromium = 56;
-const pageBytesMax = 30_000;
+
+/** Every screen loads the first part, and the household's TV both, which is at most 60 kB. */
+const parts = [
+  { entry: "main", script: "tv.js", others: ["tv.html", "tv.css", "icon.svg"], bytesMax: 30_000 },
+  { entry: "browse", script: "tv-library.js", others: ["tv-library.css"], bytesMax: 30_000 },
+];
 
 export function tvPage(): Plugin {
   return {
     name: "hearth-tv",
     generateBundle() {
-      const { outputFiles } = buildSync({
-        entryPoints: ["src/tv/main.ts"],
-        target: `chrome${oldestChromium}`,
-        bundle: true,
-        minify: true,
-        write: false,
-      });
-      const source = outputFiles[0]?.contents ?? new Uint8Array();
-      const others = ["tv.html", "tv.css", "icon.svg"].map((name) =>
-        readFileSync(`public/${name}`),
-      );
-      const bytes = Buffer.concat([source, ...others]).length;
-      if (bytes > pageBytesMax) this.error(`/tv has ${bytes} bytes, and may have ${pageBytesMax}`);
-      this.emitFile({ type: "asset", fileName: "tv.js", source });
+      for (const { entry, script, others, bytesMax } of parts) {
+        const { outputFiles } = buildSync({
+          entryPoints: [`src/tv/${entry}.ts`],
+          target: `chrome${oldestChromium}`,
+          bundle: true,
+          minify: true,
+          write: false,
+        });
+        const source = outputFiles[0]?.contents ?? new Uint8Array();
+        const files = [source, ...others.map((name) => readFileSync(`public/${name}`))];
+        const bytes = Buffer.concat(files).length;
+        if (bytes > bytesMax) this.error(`${script} loads ${bytes} bytes of at most ${bytesMax}`);
+        this.emitFile({ type: "asset", fileName: script, source });
+      }
     },
   };
 }

@@ -2,7 +2,7 @@ import type { Home, Item } from "../api/types";
 
 export function clock(seconds: number): string {
   const whole = Math.max(0, Math.floor(seconds));
-  const two = (number: number) => String(number).padStart(2, "0");
+  const two = (number: number) => `0${number}`.slice(-2); // TVs lack padStart.
   const [hours, minutes] = [Math.floor(whole / 3600), Math.floor(whole / 60) % 60];
   return `${hours ? `${hours}:${two(minutes)}` : minutes}:${two(whole % 60)}`;
 }

@@ -19,12 +19,16 @@ function isInAlbum({ entries, unshuffled }: Queue<Tagged>, index: number): boole
   return entries.length === 1 || (!unshuffled && !!albumAt(index) && isBesideAlbum);
 }
 
-/** `levelling` is "auto", "track", "album" or "off". A missing gain is replaced by the other. */
-export function loudnessFactor(queue: Queue<Tagged>, index: number, levelling: string): number {
-  const tags = queue.entries[index]?.item.replayGain;
-  if (!tags || levelling === "off") return 1;
-  const track = factorOf(tags.trackGain, tags.trackPeak);
-  const album = factorOf(tags.albumGain, tags.albumPeak);
-  const isByAlbum = levelling === "auto" ? isInAlbum(queue, index) : levelling === "album";
+/** A missing gain is replaced by the other. */
+export function gainFactor(tags: Item["replayGain"], isByAlbum: boolean): number {
+  const track = factorOf(tags?.trackGain, tags?.trackPeak);
+  const album = factorOf(tags?.albumGain, tags?.albumPeak);
   return (isByAlbum ? (album ?? track) : (track ?? album)) ?? 1;
+}
+
+/** `levelling` is "auto", "track", "album" or "off". */
+export function loudnessFactor(queue: Queue<Tagged>, index: number, levelling: string): number {
+  if (levelling === "off") return 1;
+  const isByAlbum = levelling === "auto" ? isInAlbum(queue, index) : levelling === "album";
+  return gainFactor(queue.entries[index]?.item.replayGain, isByAlbum);
 }

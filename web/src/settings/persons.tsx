@@ -17,13 +17,13 @@ import { FolderChoice, folderPath } from "./folder_choice";
 import { PersonInvitation } from "./person_invitation";
 
 const personsPath = () => `${homePath(homeId.value)}/persons`;
-const fetchPersons = async () => (await get<Persons>(personsPath())).persons;
+export const fetchPersons = async () => (await get<Persons>(personsPath())).persons;
 
 /** A gateway also reaches the homes of other accounts, where it is a guest. */
 const hasPersons = () => can("persons") && !home.value?.owner;
 
 /** Like the home, this ignores case, composition, spacing and invisible characters. */
-const nameKey = (name: string) =>
+export const nameKey = (name: string) =>
   name
     .replace(/[\s\p{Default_Ignorable_Code_Point}]+/gu, (run) => (/\s/.test(run) ? " " : ""))
     .trim()

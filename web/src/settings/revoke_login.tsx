@@ -2,7 +2,7 @@
 
 import { get, send, withQuery } from "../api/client";
 import { homePath } from "../api/library";
-import type { AppPasswords, Links, Login, Logins } from "../api/types";
+import type { AppPasswords, Links, Login, Logins, Screens } from "../api/types";
 import { facts } from "../lib/format";
 import { personNote } from "../lib/reach";
 import { tell } from "../state/notices";
@@ -10,12 +10,13 @@ import { can, homeId } from "../state/session";
 import { confirm } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 
-/** The logins, links and app passwords that descend from the login with this id. */
+/** The logins, links, app passwords and TVs that descend from the login with this id. */
 async function createdBy(path: string, id: string) {
-  const [{ logins }, { links }, { appPasswords }] = await Promise.all([
+  const [{ logins }, { links }, { appPasswords }, { screens }] = await Promise.all([
     get<Logins>(`${path}/logins`),
     can("links") ? get<Links>(`${path}/links`) : { links: [] },
     get<AppPasswords>(`${path}/app-passwords`),
+    can("screens") ? get<Screens>("/screens") : { screens: [] },
   ]);
   return [
     ...logins.map((login) => ({
@@ -24,6 +25,7 @@ async function createdBy(path: string, id: string) {
     })),
     ...links.map((link) => ({ ...link, name: link.title, about: "Share link" })),
     ...appPasswords.map((app) => ({ ...app, about: facts("App password", personNote(app)) })),
+    ...screens.map((tv) => ({ ...tv, about: "The household's TV" })),
   ].filter((grant) => grant.createdBy?.includes(id));
 }
 

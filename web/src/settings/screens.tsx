@@ -1,21 +1,28 @@
-// Screens: the browsers of TVs and computers that this login has approved, and plays on.
+// Screens: the browsers of TVs and computers that this login plays on, and the household's TVs.
 
+import { useState } from "preact/hooks";
 import { get, send } from "../api/client";
 import type { Screen, Screens, ScreenSettings } from "../api/types";
 import { facts, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
 import { go, route } from "../state/router";
-import { signedIn } from "../state/session";
-import { Button, Field, Form, Select, verbatim } from "../ui/controls";
+import { can, homeId, signedIn } from "../state/session";
+import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
+import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
+import { FolderChoice } from "./folder_choice";
+import { fetchPersons, nameKey } from "./persons";
 
 const lengths = [4, 1, 12, 24].map((hours): [string, string] => [
   `${hours * 3600}`,
   hours === 1 ? "1 hour" : `${hours} hours`,
 ]);
+
+const always: [string, string] = ["always", "Always: it is our own TV"];
+const family = "Family";
 
 interface AddProps {
   /** From the QR code. */
@@ -23,9 +30,62 @@ interface AddProps {
   onAdded: (screen: Screen) => unknown;
 }
 
+/** Whose folders and history the household's TV uses. */
+function useViewer(isWanted: boolean) {
+  const persons = useLoad(async () => (isWanted ? fetchPersons() : undefined), `${isWanted}`);
+  const [person, setPerson] = useState(family);
+  const [{ folders, everything }, setChoice] = useState({
+    folders: [] as string[],
+    everything: false,
+  });
+  const choose = (chosen: string[], isAll = false) =>
+    setChoice({ folders: chosen, everything: isAll });
+  const names = persons.value?.map(({ name }) => name) ?? [];
+  const known = names.find((name) => nameKey(name) === nameKey(person));
+  const others = names.filter((name) => nameKey(name) !== nameKey(family));
+  const fields = () => (
+    <>
+      <Select
+        label="Its remote control browses as"
+        options={[family, ...others].map((name) => [name, name])}
+        value={person}
+        onChange={setPerson}
+      />
+      {known ? (
+        <p class="about">It sees the folders of {known}, which you can change under Family.</p>
+      ) : (
+        <>
+          <Check
+            label="Anybody at the TV sees everything"
+            checked={everything}
+            onChange={(isOn) => choose([], isOn)}
+          />
+          <FolderChoice
+            home={homeId.value}
+            legend="Or they see only these folders"
+            chosen={folders}
+            onChange={choose}
+          />
+        </>
+      )}
+    </>
+  );
+  const wish = {
+    person,
+    folders: !known && (everything || folders.length > 0) ? folders : undefined,
+  };
+  return { wish, field: <Loaded of={persons}>{fields}</Loaded> };
+}
+
 export function AddScreen({ code, onAdded }: AddProps) {
+  const [length, setLength] = useState(lengths[0]?.[0]);
+  const isHousehold = length === always[0];
+  const viewer = useViewer(isHousehold);
   const add = async (read: (name: string) => string) => {
-    const body = { code: read("code"), name: read("name"), expiresInS: Number(read("length")) };
+    const terms = isHousehold
+      ? { household: true, ...viewer.wish }
+      : { expiresInS: Number(length) };
+    const body = { code: read("code"), name: read("name"), ...terms };
     await onAdded(await send<Screen>("POST", "/screens", body));
   };
   const address = signedIn()?.login ? `${location.host}/tv` : "its address with /tv at the end";
@@ -35,7 +95,13 @@ export function AddScreen({ code, onAdded }: AddProps) {
       {!code && <p>In the TV's browser, open {address} or, if you have one, the short address.</p>}
       <Field label="Code" name="code" defaultValue={code} hint={hint} required {...verbatim} />
       <Field label="Name" name="name" defaultValue="TV" />
-      <Select label="For" name="length" options={lengths} />
+      <Select
+        label="For"
+        options={can("persons") ? [...lengths, always] : lengths}
+        value={length}
+        onChange={setLength}
+      />
+      {isHousehold && viewer.field}
     </Form>
   );
 }
@@ -66,6 +132,29 @@ function OwnersChoices() {
   );
 }
 
+function ScreenEntry({ screen, reload }: { screen: Screen; reload: () => void }) {
+  const { id, name, online, expiresAt, login, household, person } = screen;
+  const verb = household ? "Remove" : "End";
+  const end = async () => {
+    const effect = "It stops playing, and has to be approved again with a new code.";
+    if (household && !(await confirm(`Remove ${name}?`, effect, verb))) return;
+    await send("DELETE", `/screens/${id}`);
+    reload();
+  };
+  const about = household
+    ? facts(!online && "Off", "The household's TV", `Browses as ${person}`)
+    : facts(!online && "Gone", `Until ${when(expiresAt)}`, login);
+  return (
+    <Entry title={name} about={about}>
+      {(!household || can("persons")) && (
+        <Button label={`${verb} ${name}`} onClick={end}>
+          {verb}
+        </Button>
+      )}
+    </Entry>
+  );
+}
+
 export function ScreensPage() {
   const screens = useLoad(() => get<Screens>("/screens"), "", 2000);
   const [first, code] = route.value.parts;
@@ -73,19 +162,10 @@ export function ScreensPage() {
     tell(`${name} is added. Choose “Play on …” in the menu of an album, film or photo.`);
     go("#/");
   };
-  const end = (id: string) => send("DELETE", `/screens/${id}`).then(screens.reload);
   const list = (all: Screens) => (
     <ul class="entries">
-      {all.screens.map(({ id, name, online, expiresAt, login }) => (
-        <Entry
-          key={id}
-          title={name}
-          about={facts(!online && "Gone", `Until ${when(expiresAt)}`, login)}
-        >
-          <Button label={`End ${name}`} onClick={() => end(id)}>
-            End
-          </Button>
-        </Entry>
+      {all.screens.map((screen) => (
+        <ScreenEntry key={screen.id} screen={screen} reload={screens.reload} />
       ))}
     </ul>
   );

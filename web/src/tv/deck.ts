@@ -1,7 +1,10 @@
 // Plays what the home has ordered. There is one media element, because many TVs have one decoder.
 
+import { gainFactor } from "../player/loudness";
+import { loadLyrics } from "./lyrics";
 import type { Orders, State, Track } from "./protocol";
 import { feed } from "./segments";
+import { loadSubtitles } from "./subtitles";
 import { media, photo, showTrack } from "./view";
 
 const reloadsMax = 5;
@@ -10,6 +13,8 @@ export class Deck {
   track: Track | null = null;
   orders: Orders | undefined;
   private isPaused = false;
+  /** The track was ordered to begin paused, and cannot play yet. */
+  private isCueing = false;
   private fault: "failed" | "blocked" | undefined;
   /** In the element's time. It outlasts the element's own, which a reload resets. */
   private seconds = 0;
@@ -21,7 +26,8 @@ export class Deck {
   private finishedUrl = "";
 
   constructor(private readonly onChange: () => void) {
-    for (const name of ["playing", "pause", "waiting", "seeked"]) {
+    media.addEventListener("canplay", () => (this.isCueing = this.isCueing && media.seeking));
+    for (const name of ["playing", "pause", "waiting", "seeked", "canplay"]) {
       media.addEventListener(name, onChange);
     }
     media.addEventListener("loadedmetadata", () => {
@@ -51,7 +57,8 @@ export class Deck {
   get state(): State {
     if (!this.track) return "ended";
     if (this.fault) return this.fault;
-    if (this.isPaused) return "paused";
+    // Who starts it paused is told so only when a resume would sound at once.
+    if (this.isPaused && !this.isCueing) return "paused";
     if (this.track.kind === "image") return photo.complete ? "playing" : "loading";
     if (media.ended) return "ended";
     if (media.readyState < 3) return "loading";
@@ -63,18 +70,19 @@ export class Deck {
     this.orders = orders;
     const isBehind = orders.track?.url === this.finishedUrl;
     if (old?.version === orders.version) return;
-    media.volume = orders.volume / 100;
     this.isPaused = orders.paused;
     if (!old || (orders.track?.url !== this.track?.url && !isBehind)) {
       this.begin(orders.track, (old ? 0 : orders.positionMs) || (orders.track?.startMs ?? 0));
     } else if (orders.seeks !== old.seeks) {
       media.currentTime = this.seconds = orders.seekMs / 1000;
     }
+    this.level();
     this.setPaused(orders.paused);
   }
 
   setPaused(isPaused: boolean): void {
     this.isPaused = isPaused;
+    this.isCueing = this.isCueing && isPaused;
     if (this.fault === "blocked") this.fault = undefined;
     if (!this.track || this.track.kind === "image" || media.ended) return;
     if (isPaused) return media.pause();
@@ -90,28 +98,32 @@ export class Deck {
     this.seconds = startMs / 1000;
     this.usesSpare = false;
     this.reloads = 0;
+    this.isCueing = this.isPaused && track?.kind === "audio";
+    this.level();
+    this.load(); // It comes first, so that the sound is fetched before the cover.
     showTrack(this.orders?.name ?? "", track);
-    this.load();
+    void loadLyrics(track?.lyricsUrl);
+  }
+
+  private level(): void {
+    const factor = gainFactor(this.track?.replayGain, !!this.track?.inAlbum);
+    media.volume = Math.min(1, ((this.orders?.volume ?? 100) / 100) * factor);
   }
 
   private load(): void {
     const round = (this.round += 1);
     const { track } = this;
     this.fault = undefined;
-    media.textContent = "";
     media.removeAttribute("src");
     media.load();
-    photo.removeAttribute("src");
+    // In a slide show, a photo stays until the next one has arrived.
+    if (track?.kind !== "image") photo.removeAttribute("src");
+    loadSubtitles(track?.subtitlesUrl);
     if (!track) return;
     const url = (this.usesSpare && track.spareUrl) || track.url;
     if (track.kind === "image") photo.src = url;
     else if (url.indexOf(".m3u8") < 0 || !("MediaSource" in window)) media.src = url;
     else feed(media, url, this.seconds).catch(() => round === this.round && this.recover(false));
-    if (track.subtitlesUrl) {
-      const subtitles = media.appendChild(document.createElement("track"));
-      subtitles.src = track.subtitlesUrl;
-      subtitles.track.mode = "showing";
-    }
     this.setPaused(this.isPaused);
   }
 

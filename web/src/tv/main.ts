@@ -1,22 +1,33 @@
 // The page of a screen, at /tv. It is built for the browsers of TVs from 2018: see tools/tv.ts.
 
 import { Deck } from "./deck";
-import { pause, post, type Orders, type Wish } from "./protocol";
-import { media, showCode, showNotice, showProgress } from "./view";
+import { followLyrics } from "./lyrics";
+import { pause, post, type Library, type Orders, type Wish } from "./protocol";
+import { mendSubtitles } from "./subtitles";
+import { media, part, showCode, showNotice, showProgress } from "./view";
 
 const silenceMs = 6000;
 const jumpMs = 30_000;
+/** The arrows skip a clip up to this length, as they skip the photos around it. */
+const shortClipMs = 60_000;
 const noAnswer = "The home does not answer. This page keeps trying.";
 
 let secret = "";
+let token = stored("tv");
 let isApproved = false;
+let library: Library | undefined;
+const path = (verb: string) => `/tv/${secret}/${verb}`;
 const deck = new Deck(() => void report());
 
-/** A reload keeps the screen, and closing the browser forgets it. Some TVs have no storage. */
-function stored(value?: string): string {
+/**
+ * A reload keeps the "screen", and closing the browser forgets it. The household's TV also has a
+ * token, which lasts. Some TVs have no storage.
+ */
+function stored(name: "screen" | "tv", value?: string): string {
   try {
-    if (value !== undefined) sessionStorage.setItem("screen", value);
-    return sessionStorage.getItem("screen") ?? "";
+    const storage = name === "tv" ? localStorage : sessionStorage;
+    if (value !== undefined) storage.setItem(name, value);
+    return storage.getItem(name) ?? "";
   } catch {
     return "";
   }
@@ -44,46 +55,83 @@ function abilities() {
   };
 }
 
-/** Returns the status of the answer, or 0 if none came. */
-async function tell(verb: string, body: unknown): Promise<number> {
-  return post(`/tv/${secret}/${verb}`, body).then(
-    ({ status }) => status,
-    () => 0,
-  );
+interface Answer {
+  /** 0 if none came. */
+  status: number;
+  secret?: string;
+  code?: string;
+  token?: string;
+}
+
+async function tell(path: string, body?: unknown): Promise<Answer> {
+  try {
+    const answer = await post(path, body);
+    return { ...((await answer.json()) as object), status: answer.status };
+  } catch {
+    return { status: 0 };
+  }
 }
 
 async function report(wish?: Wish): Promise<void> {
   if (!isApproved) return;
   const { state, track, orders } = deck;
   showProgress(track, state, deck.positionMs);
+  if (orders?.household && !library) loadLibrary();
+  else if (orders?.household) library?.follow(track);
   showNotice(state === "blocked" ? "Press OK or click, so that this browser may play sound." : "");
   const told = { version: orders?.version ?? 0, state, url: track?.url, positionMs: deck.streamMs };
-  const status = await tell("report", { ...told, ...wish });
+  const { status } = await tell(path("report"), { ...told, ...wish });
   if (status === 403) isApproved = false;
   else if (status !== 200) showNotice(noAnswer);
 }
 
+/** Trades the token for a secret. Without one that holds, it asks for a code. */
+async function knock(): Promise<Answer> {
+  const known = token ? await tell("/tv", { token }) : undefined;
+  return known && known.status !== 403 ? known : tell("/tv");
+}
+
 /** Shows codes until a phone has approved one. */
 async function waitForApproval(): Promise<void> {
-  for (secret = stored(); ; await pause(1000)) {
-    const status = secret ? await tell("abilities", abilities()) : 403;
-    if (status === 200) return void stored(secret);
-    showNotice(status === 202 || status === 403 ? "" : noAnswer);
-    if (status !== 403) continue;
-    try {
-      const knocked = (await (await post("/tv")).json()) as { secret?: string; code: string };
-      secret = knocked.secret ?? "";
-      if (secret) showCode(knocked.code);
-    } catch {
-      showNotice(noAnswer);
+  for (secret = stored("screen"); ;) {
+    let answer = secret ? await tell(path("abilities"), abilities()) : { status: 403 };
+    if (answer.status === 200) {
+      if (answer.token) stored("tv", (token = answer.token));
+      return void stored("screen", secret);
     }
+    // A tab in the background leaves the household's TV to the one that is seen.
+    if (answer.status === 403 && !(token && document.hidden)) {
+      answer = await knock();
+      secret = answer.secret ?? "";
+      if (answer.code) showCode(answer.code);
+      else if (secret) continue;
+    }
+    showNotice([200, 202, 403].indexOf(answer.status) < 0 ? noAnswer : "");
+    await pause(1000);
   }
+}
+
+/** Only the household's TV fetches the library's files. After a failure, it tries again. */
+function loadLibrary(): void {
+  if (document.getElementById("library-script")) return;
+  const style = document.head.appendChild(document.createElement("link"));
+  const script = document.head.appendChild(document.createElement("script"));
+  script.id = "library-script";
+  style.onerror = script.onerror = () => [style, script].forEach((each) => each.remove());
+  style.onload = () => (script.src = "/tv-library.js");
+  script.onload = () => {
+    library = window.openLibrary?.({ path, ask: (wish) => void report(wish) });
+    void report();
+  };
+  style.rel = "stylesheet";
+  style.href = "/tv-library.css";
 }
 
 /** Carries out the home's orders until the screen has ended. They come at least every 2 s. */
 async function followOrders(): Promise<void> {
   for (isApproved = true; isApproved;) {
-    const events = new EventSource(`/tv/${secret}/events`);
+    const events = new EventSource(path("events"));
+    events.onopen = mendSubtitles;
     await new Promise((resolve) => {
       let timer = setTimeout(resolve, silenceMs);
       events.onerror = resolve;
@@ -97,6 +145,7 @@ async function followOrders(): Promise<void> {
     events.close();
     await Promise.all([report(), pause(300)]);
   }
+  library?.close();
   deck.orders = undefined;
   deck.begin(null);
   showProgress(null, "ended", 0);
@@ -104,18 +153,22 @@ async function followOrders(): Promise<void> {
 
 /** The media keys of TVs have only numbers: those of HbbTV, webOS and Tizen. */
 function onKey(code: number): boolean {
-  const isFilm = deck.track?.kind === "video";
-  const move = (isForward: boolean, jumps: boolean): Wish =>
-    jumps
-      ? { key: "seek", targetMs: Math.max(0, deck.positionMs + (isForward ? jumpMs : -jumpMs)) }
+  if (deck.state !== "blocked" && library?.onKey(code)) return true;
+  const { kind, clip, durationMs = 0 } = deck.track ?? {};
+  const isFilm = kind === "video" && !(clip && durationMs <= shortClipMs);
+  const move = (isForward: boolean, jumps: boolean): Wish => {
+    const targetMs = Math.max(0, deck.positionMs + (isForward ? jumpMs : -jumpMs));
+    return jumps && !(clip && targetMs >= durationMs)
+      ? { key: "seek", targetMs }
       : { key: isForward ? "next" : "previous" };
+  };
   const among = (...codes: number[]) => codes.indexOf(code) >= 0;
   let wish: Wish | undefined;
   if (deck.state === "blocked" || among(415)) deck.setPaused(false);
   else if (among(13, 32, 179, 10252)) deck.setPaused(deck.state !== "paused");
   else if (among(19)) deck.setPaused(true);
   else if (among(37, 39)) wish = move(code === 39, isFilm);
-  else if (among(412, 417)) wish = move(code === 417, deck.track?.kind !== "image");
+  else if (among(412, 417)) wish = move(code === 417, kind !== "image");
   else if (among(176, 177, 10232, 10233)) wish = move(among(176, 10233), false);
   else if (among(178, 413)) wish = { key: "stop" };
   else return false;
@@ -131,6 +184,9 @@ async function run(): Promise<void> {
 }
 
 addEventListener("keydown", (event) => onKey(event.keyCode) && event.preventDefault());
-addEventListener("click", () => onKey(13));
-setInterval(() => showProgress(deck.track, deck.state, deck.positionMs), 500);
+for (const id of ["stage", "notice"]) part(id).onclick = () => onKey(13);
+setInterval(() => {
+  showProgress(deck.track, deck.state, deck.positionMs);
+  followLyrics(deck.positionMs);
+}, 200);
 void run();

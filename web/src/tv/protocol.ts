@@ -1,12 +1,19 @@
 // What the home and a screen tell each other: docs/dev/formats/screens.md.
 
-export interface Track {
+import type { Item } from "../api/types";
+
+export interface Track extends Pick<Item, "replayGain"> {
   kind: "audio" | "video" | "image";
   url: string;
   /** A conversion, for a browser that fails with `url`. */
   spareUrl?: string;
   subtitlesUrl?: string;
   coverUrl?: string;
+  lyricsUrl?: string;
+  /** The song is heard among others of its album, so the album's gain applies. */
+  inAlbum?: boolean;
+  /** A video of the family's own, which stands among photos. */
+  clip?: boolean;
   title: string;
   artist: string;
   album: string;
@@ -15,11 +22,18 @@ export interface Track {
   startMs?: number;
   /** Where in the track a stream begins that cannot. */
   offsetMs?: number;
+  /** Only for the household's TV, and as in Playback of openapi.json. */
+  soundTracks?: string[];
+  soundNumber?: number;
+  subtitleTracks?: string[];
+  subtitleNumber?: number;
 }
 
 export interface Orders {
   version: number;
   name: string;
+  /** It is the household's TV, which may browse. */
+  household: boolean;
   track: Track | null;
   next: Track | null;
   paused: boolean;
@@ -35,8 +49,33 @@ export type State = "loading" | "playing" | "paused" | "ended" | "failed" | "blo
 
 /** What the TV's own remote control asks of the home. */
 export interface Wish {
-  key: "next" | "previous" | "stop" | "seek";
+  key: "next" | "previous" | "stop" | "seek" | "tracks";
   targetMs?: number;
+  /** For "tracks", which only the household's TV may ask. */
+  sound?: string;
+  subtitles?: string;
+}
+
+/** What the page gives the library's script, which only the household's TV loads. */
+export interface Screen {
+  /** Of one of the screen's requests. */
+  path(verb: string): string;
+  ask: (wish: Wish) => void;
+}
+
+export interface Library {
+  /** Returns whether it has used the key. */
+  onKey(code: number): boolean;
+  /** Call it with what the screen plays, after each of the home's orders. */
+  follow(track: Track | null): void;
+  /** The screen has ended, or the home has restarted. */
+  close(): void;
+}
+
+declare global {
+  interface Window {
+    openLibrary?: (screen: Screen) => Library;
+  }
 }
 
 export function post(path: string, body: unknown = {}): Promise<Response> {

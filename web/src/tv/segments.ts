@@ -15,7 +15,7 @@ interface Segment {
 }
 
 /** A home that restarts its connection, or is busy with conversions, is asked again. */
-async function load<T>(url: string, read: (answer: Response) => Promise<T>): Promise<T> {
+export async function load<T>(url: string, read: (answer: Response) => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     let status = 0;
     try {

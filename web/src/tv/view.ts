@@ -1,9 +1,10 @@
 // What a screen shows. All text from the home is set as text.
 
 import { encode } from "uqr";
+import { clock } from "../lib/format";
 import type { State, Track } from "./protocol";
 
-const part = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
+export const part = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;
 
 export const media = part<HTMLVideoElement>("media");
 export const photo = part<HTMLImageElement>("photo");
@@ -13,13 +14,18 @@ function fill(id: string, text: string): void {
   part(id).hidden = !text;
 }
 
+function showPicture(id: string, url: string): void {
+  const picture = part<HTMLImageElement>(id);
+  picture.hidden = !url;
+  picture.onerror = () => (picture.hidden = true);
+  if (url) picture.src = url;
+}
+
 function showCard(title: string, about: string, code = "", coverUrl = ""): void {
-  const cover = part<HTMLImageElement>("cover");
   part("card").hidden = false;
   part("qr").hidden = !code;
-  cover.hidden = !coverUrl;
-  cover.onerror = () => (cover.hidden = true);
-  if (coverUrl) cover.src = coverUrl;
+  showPicture("cover", coverUrl);
+  showPicture("glow", coverUrl.replace(/size=\d+/, "size=16"));
   fill("title", title);
   fill("code", code);
   fill("about", about);
@@ -50,19 +56,18 @@ export function showTrack(name: string, track: Track | null): void {
   photo.alt = track?.title ?? "";
 }
 
-function clock(ms: number): string {
-  const text = new Date(ms).toISOString().slice(11, 19);
-  return text.replace(/^00:0?|^0/, "");
-}
-
-/** A film shows its position only while it does not simply play. */
+/** A song always has the bar. A film or photo has it only while it does not simply play. */
 export function showProgress(track: Track | null, state: State, positionMs: number): void {
-  const isTimed = !!track && track.kind !== "image";
-  part("bar").hidden = !isTimed || (track.kind === "video" && state === "playing");
-  if (!isTimed) return;
+  const isSlide = track?.kind === "image" || track?.clip;
+  const isBusy = state === "playing" || state === "ended" || (isSlide && state === "loading");
+  part("bar").hidden = !track || (track.kind !== "audio" && !!isBusy);
+  if (!track) return;
   const word = state === "paused" ? "Paused  " : state === "loading" ? "Loading  " : "";
-  fill("time", word + clock(positionMs));
-  fill("length", clock(track.durationMs));
+  const isPhoto = track.kind === "image";
+  fill("caption", track.kind === "audio" ? "" : (isPhoto ? "Paused · " : "") + track.title);
+  part("progress").hidden = isPhoto;
+  fill("time", word + clock(positionMs / 1000));
+  fill("length", clock(track.durationMs / 1000));
   part("played").style.width = `${Math.min(100, (100 * positionMs) / (track.durationMs || 1))}%`;
 }
 

@@ -1,0 +1,80 @@
+// How an item looks in the library of the household's TV. All text from the home is set as text.
+
+import type { Item } from "../api/types";
+import { about, clock, episodeNumber, facts, length, monthName } from "../lib/format";
+import { make, type Cell } from "./rows";
+
+export const columns = { poster: 7, square: 6, wide: 5, song: 1 };
+export type Shape = keyof typeof columns;
+
+const isShow = ({ collection }: Item) => collection === "series" || collection === "season";
+
+export function shapeOf(items: Item[]): Shape {
+  if (items.every(({ kind }) => kind === "audio")) return "song";
+  if (items.every((item) => item.role === "film" || isShow(item))) return "poster";
+  return items.every(({ collection }) => collection === "album") ? "square" : "wide";
+}
+
+/** A camera's names for its files say nothing, so photos and clips go by their day. */
+export function titleOf(item: Item): string {
+  const { collection, role, title, takenAt, takenOffsetMinutes = 0 } = item;
+  if (collection === "month") return monthName(title);
+  if (!takenAt || role === "film" || !/\d{4}/.test(title) || /\s/.test(title)) return title;
+  const local = new Date(Date.parse(takenAt) + takenOffsetMinutes * 60_000);
+  const parts = { day: "numeric", month: "long", year: "numeric", timeZone: "UTC" } as const;
+  return local.toLocaleDateString(undefined, parts);
+}
+
+export function factsOf(item: Item): string {
+  const { kind, role, positionMs = 0, durationMs = 0 } = item;
+  const left =
+    positionMs > 0 && durationMs > positionMs && `${length(durationMs - positionMs)} left`;
+  return facts(
+    about(item),
+    role === "episode" && length(durationMs),
+    kind === "video" && item.genre?.replace(/\s*;\s*/g, ", "),
+    left,
+  );
+}
+
+export const sized = (url: string | undefined, pixels: number): string =>
+  url ? `${url}?size=${pixels}` : "";
+
+function markOf(item: Item): string {
+  if (isShow(item)) return `${item.unwatchedCount || "✓"}`;
+  if (item.role === "clip") return clock((item.durationMs ?? 0) / 1000);
+  return item.kind === "video" && item.playCount && !item.positionMs ? "✓" : "";
+}
+
+function song(item: Item): HTMLElement {
+  const element = make("button", "song");
+  make("span", "time", clock((item.durationMs ?? 0) / 1000), element);
+  make("span", "name", item.track ? `${item.track}.  ${item.title}` : item.title, element);
+  return element;
+}
+
+export function tile(item: Item, shape: Shape): Pick<Cell, "element" | "onNear"> {
+  if (shape === "song") return { element: song(item) };
+  const element = make("button", shape);
+  const frame = make("span", "picture", Array.from(titleOf(item))[0], element);
+  frame.setAttribute("aria-hidden", "true");
+  const picture = make("img", "", "", frame) as HTMLImageElement;
+  if (markOf(item)) make("span", "mark", markOf(item), frame);
+  if (item.positionMs && item.durationMs) {
+    make("span", "done", "", frame).style.width = `${(100 * item.positionMs) / item.durationMs}%`;
+  }
+  make("span", "name", facts(episodeNumber(item), titleOf(item)), element);
+  const { posterUrl, thumbnailUrl, backdropUrl } = item;
+  const wideUrl = item.role === "film" ? backdropUrl : undefined;
+  const url = (shape === "poster" ? posterUrl : wideUrl) ?? thumbnailUrl;
+  picture.alt = "";
+  picture.hidden = true;
+  picture.onload = () => (picture.hidden = false);
+  const onNear = (isNear: boolean) => {
+    if (isNear && url && !picture.src) picture.src = sized(url, shape === "poster" ? 480 : 320);
+    if (isNear) return;
+    picture.hidden = true;
+    picture.removeAttribute("src");
+  };
+  return { element, onNear };
+}

@@ -1,0 +1,176 @@
+// The page of a screen, as the household's TV. These steps start the home, since they restart it.
+
+import assert from "node:assert/strict";
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { dirname, join } from "node:path";
+import { after, test } from "node:test";
+import { button, inspect, open, plays, says, site, until } from "./browser";
+
+const program = process.env.HEARTH_PROGRAM ?? "";
+const work = dirname(site.data);
+const env = { PATH: process.env.PATH, HOME: work, XDG_RUNTIME_DIR: join(work, "run") };
+const address = "http://127.0.0.1:24378";
+
+const hearth = <T>(...words: string[]) =>
+  JSON.parse(execFileSync(program, [...words, "--json"], { env }).toString()) as T;
+
+async function startHome() {
+  const flags = ["--media", site.media, "--data", site.data, "--http", "127.0.0.1:0"];
+  const started = spawn(program, ["home", "--standalone", "--lan", "lo", ...flags], { env });
+  let printed = "";
+  for (const stream of [started.stdout, started.stderr]) {
+    stream.on("data", (text) => (printed += String(text)));
+  }
+  await until("the home is up", () => printed.includes("The home is up"));
+  return started;
+}
+
+let home = await startHome();
+const stopHome = () => Promise.all([once(home, "exit"), home.kill()]);
+after(stopHome);
+await until("the scan has ended", () => {
+  const { homes } = hearth<{ homes: { scan: { state: string; done: number } }[] }>("homes");
+  return homes[0]?.scan.state === "idle" && homes[0].scan.done > 0;
+});
+
+const tv = await open(`${address}/tv`, { width: 1280, height: 720 });
+const shows = (selector: string, text: string) => tv.locator(selector, { hasText: text }).waitFor();
+const status = () => hearth<{ state: string; length: number }>("renderer", "status", "--on", "Den");
+
+async function press(...keys: string[]): Promise<void> {
+  for (const key of keys) await tv.keyboard.press(key === "OK" ? "Enter" : `Arrow${key}`);
+}
+
+async function pressUntil(key: string, text: string): Promise<void> {
+  const hasFocus = async () => (await tv.locator(".focused:visible").innerText()).includes(text);
+  for (let presses = 0; !(await hasFocus()); presses += 1) {
+    assert.ok(presses < 10, `${key} does not lead to ${text}`);
+    await press(key);
+  }
+}
+
+/** Opens a tab, and goes to the tile with this title in its first row. */
+async function find(tab: string, title: string): Promise<void> {
+  await tv.locator("#library").waitFor();
+  await until("a tab has the focus", async () => {
+    await press("Up");
+    return tv.locator(".tabs .focused").isVisible();
+  });
+  await pressUntil("Left", "Home");
+  await pressUntil("Right", tab);
+  await tv.locator(".page button", { hasText: title }).first().waitFor();
+  await press("Down");
+  await pressUntil("Right", title);
+}
+
+async function stop(): Promise<void> {
+  await press("Up");
+  await pressUntil("Right", "Stop");
+  await press("OK");
+}
+
+test("the owner makes it the household's TV in the app", async () => {
+  await tv.locator("#code").waitFor();
+  const phone = await open(hearth<{ url: string }>("login", "invite").url);
+  await button(phone, "Sign in").click();
+  await phone.getByRole("navigation", { name: "Main" }).waitFor();
+  await phone.goto(`${address}/#/screens/${await tv.locator("#code").innerText()}`);
+  await phone.getByRole("textbox", { name: "Name" }).fill("Den");
+  await phone.getByLabel("For", { exact: true }).selectOption("always");
+  await phone.getByRole("checkbox", { name: "Open" }).check();
+  await inspect(phone, "add-household-tv");
+  await button(phone, "Add the screen").click();
+  await shows(".page h2", "New films");
+  await phone.goto(`${address}/#/settings/screens`);
+  await says(phone, "Browses as Family");
+  await inspect(phone, "household-tvs");
+  await phone.close();
+  assert.doesNotMatch(await tv.locator("#library").innerText(), /Diary/);
+});
+
+test("after the home and the TV have restarted, the arrow keys find a film", async () => {
+  await stopHome();
+  home = await startHome();
+  await tv.evaluate(() => sessionStorage.clear());
+  await tv.reload();
+  await shows(".page h2", "New films");
+  await find("Films", "Ferry");
+  await press("OK");
+  await plays(tv, 0.1, "#media");
+});
+
+test("subtitles are fetched again after a lost connection", async () => {
+  await tv.route(/subtitle\.vtt/, (route) => route.abort("connectionreset"), { times: 1 });
+  await press("Up", "Down");
+  await pressUntil("Right", "English");
+  await press("OK");
+  await shows("#subtitles i", "the second");
+});
+
+test("a pause reaches the home, and leaves the subtitles above the bar", async () => {
+  await plays(tv, 0.1, "#media");
+  await press("Right");
+  await plays(tv, 30, "#media");
+  await press("OK");
+  await until("the home knows of the pause", () => status().state === "paused");
+  const box = async (selector: string) =>
+    (await tv.locator(selector).boundingBox()) ?? assert.fail();
+  const [lines, bar] = [await box("#subtitles"), await box("#bar")];
+  assert.ok(
+    lines.height > 80 && lines.y + lines.height <= bar.y && bar.y + bar.height <= 0.95 * 720,
+  );
+});
+
+test("a film that was stopped can be continued", async () => {
+  await stop();
+  await find("Home", "Ferry");
+  await shows(".hero", "left");
+  await press("OK");
+  await plays(tv, 0.1, "#media").then(({ time }) => assert.ok(time > 29, `it is at ${time} s`));
+  await stop();
+});
+
+test("a series offers its next episode", async () => {
+  await find("Series", "Shore");
+  await press("OK");
+  await shows(".focused", "Play S1 E1");
+  await press("OK");
+  await plays(tv, 0.1, "#media");
+  assert.equal(status().length, 2);
+  await stop();
+});
+
+test("a song is levelled within its album, and has its cover and timed lyrics", async () => {
+  await find("Albums", "Nights");
+  await press("OK");
+  await shows(".focused", "Play");
+  await pressUntil("Down", "<b>Dusk</b>");
+  await press("OK");
+  await shows("#lines [aria-current]", "Early");
+  await plays(tv, 0.1, "#media");
+  const volume = await tv.locator("#media").evaluate((media: HTMLMediaElement) => media.volume);
+  assert.equal(volume.toFixed(2), "0.50");
+  await tv.waitForFunction(() => document.querySelector<HTMLImageElement>("#cover")?.naturalWidth);
+  hearth("renderer", "seek", "0:30", "--on", "Den");
+  await shows("#lines [aria-current]", "Late");
+  await stop();
+});
+
+test("photos and clips are one slide show", async () => {
+  await find("Photos", "August 2023");
+  await press("OK");
+  await shows(".focused", "Slide show");
+  await press("OK");
+  const first = await tv.locator("#photo[src]:visible").getAttribute("alt");
+  await press("Right");
+  await tv.locator(`#photo[src]:visible:not([alt="${first}"])`).waitFor();
+  assert.equal(status().length, 3);
+  await stop();
+});
+
+test("a TV that is removed shows a code again", async () => {
+  hearth("screen", "end", "Den");
+  await tv.locator("#code").waitFor();
+  assert.ok(await tv.locator("#library").isHidden());
+});
