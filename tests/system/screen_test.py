@@ -24,15 +24,16 @@ ABILITIES = {"mimes": ["video/mp4", "audio/flac"],
 class Page(contextlib.AbstractContextManager):
     """The page of a screen, which says that it has played half a second of whatever it gets."""
 
-    def __init__(self, site):
-        self.site, self.orders = site, {}
-        knocked = site.json("/tv", method="POST")
-        self.code, self.path = knocked["code"], f"/tv/{knocked['secret']}/"
+    def __init__(self, site, token=None):
+        self.site, self.orders, self.token = site, {}, token
+        knocked = site.json("/tv", method="POST", body=token and {"token": token})
+        self.code, self.path = knocked.get("code"), f"/tv/{knocked['secret']}/"
         self.thread = threading.Thread(target=self.follow)
         self.is_on = True
 
     def start(self):
-        self.site.json(self.path + "abilities", {}, "POST", ABILITIES)
+        told = self.site.json(self.path + "abilities", {}, "POST", ABILITIES)
+        self.token = told.get("token", self.token)
         self.thread.start()
 
     def follow(self):
