@@ -1,14 +1,16 @@
 """The web app with a household's library, which has only music at first."""
 
 import pathlib
+import re
 import shutil
 import tempfile
 import unittest
 
-from cluster import Cluster
+from cluster import wait_for
+from dlna_site import Home
 from ffmpeg_tools import make
 from page_music_library import song
-from page_test import login_link, run_steps
+from page_test import run_steps
 from prober_test import tiff, with_app1
 
 MOVEMENTS = ("I. Allegro con brio", "II. Andante con moto", "III. Scherzo", "IV. Allegro")
@@ -52,11 +54,12 @@ def make_pictures(later):
 class HouseholdTest(unittest.TestCase):
     def test_lists_playlists_and_slide_shows(self):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        cluster = Cluster([make_music(work / "Media")], regions="eu")
-        self.addCleanup(cluster.close)
-        cluster.start().scanned(LONG_LIST + 12)
-        run_steps("household", login=login_link(cluster), media=work / "Media",
-                  later=make_pictures(work / "Later"))
+        media = make_music(work / "Media")
+        home = self.enterContext(Home(work))
+        wait_for("the scan", lambda: home.run("library", "search", "Fifth")["items"]
+                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", 90, 0.5)
+        run_steps("household", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
+                  media=media, later=make_pictures(work / "Later"))
 
 
 if __name__ == "__main__":

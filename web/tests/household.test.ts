@@ -1,7 +1,20 @@
 import assert from "node:assert/strict";
 import { renameSync } from "node:fs";
 import { test } from "node:test";
-import { button, find, go, heading, inspect, logIn, plays, says, site, until } from "./browser";
+import type { Page } from "playwright-core";
+import {
+  button,
+  find,
+  go,
+  heading,
+  inspect,
+  logIn,
+  open,
+  plays,
+  says,
+  site,
+  until,
+} from "./browser";
 
 const page = await logIn({ width: 390, height: 800 });
 const main = page.getByRole("main");
@@ -222,4 +235,54 @@ test("a month is found by its name, and a photo's details have its date and came
   await details.getByText(/^1 August 2023.*09:30$/).waitFor();
   await details.getByText("Canon EOS R6", { exact: true }).waitFor();
   await inspect(page, "household-photo-details");
+});
+
+/** Starts a slide show, hurries its photos, and waits until it has shown `wanted` and stopped. */
+async function shows(shown: Page, wanted: string[]): Promise<void> {
+  await shown.clock.install();
+  await button(shown, "Slide show").click();
+  const viewer = shown.getByRole("dialog", { name: "Photo viewer" });
+  await button(viewer, "Pause the slide show").waitFor();
+  const seen = new Set<string | null>();
+  await until("the slide show has ended", async () => {
+    seen.add(await viewer.locator(".title").textContent());
+    if ((await viewer.locator("video").count()) === 0) await shown.clock.fastForward(1000);
+    return button(viewer, "Start the slide show").isVisible();
+  });
+  assert.deepEqual([...seen], wanted);
+}
+
+test("photos and clips play as one slide show, from a folder, a link and the timeline", async () => {
+  const holiday = ["1 Beach", "2 Waves", "3 Harbour"];
+  await find(page, "Holiday");
+  await button(main, "More for Holiday").click();
+  await button(page, "Share a link").click();
+  await button(page, "Create link").click();
+  const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
+  await page.keyboard.press("Escape");
+  await inspect(page, "household-holiday");
+  await shows(page, holiday);
+  await inspect(page, "household-slide-show");
+  await shows(await open(link), holiday);
+  const timeline = await logIn();
+  await go(timeline, "#/photos");
+  await button(timeline, "2 Waves, Clip, 0:02").waitFor();
+  await inspect(timeline, "household-timeline");
+  await shows(timeline, [...holiday].reverse().concat("Snow"));
+});
+
+test("the timeline plays on a screen", async () => {
+  const [phone, tv] = [await logIn(), await open(new URL("/tv", site.login).href)];
+  await tv.locator("#code").waitFor();
+  await tv.keyboard.press("Enter");
+  await go(phone, "#/photos");
+  await button(phone.getByRole("main"), "Play on …").click();
+  await button(phone, "Add a screen").click();
+  await phone.getByLabel("Code").fill(await tv.innerText("#code"));
+  await button(phone, "Add the screen").click();
+  await tv.locator('#photo[alt="3 Harbour"]').waitFor();
+  await button(phone, /^Open the player/).click();
+  await phone.locator(".queue .row", { hasText: "Snow" }).waitFor();
+  const queued = await phone.locator(".queue .row .title").allTextContents();
+  assert.deepEqual(queued, ["3 Harbour", "2 Waves", "1 Beach", "Snow"]);
 });

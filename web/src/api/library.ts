@@ -105,7 +105,7 @@ export async function fetchQueue(
   if (!id) return { items: await fetchAll(listing, Number(query.limit)), index: 0 };
   const path = withQuery(`${homePath(home)}/items/${id}/queue`, { sort, ...query });
   const { items, index } = await get<ItemQueue>(path);
-  return { items: items.map((item) => ({ ...item, home })), index };
+  return { items: items.map((item) => itemOf(home, item)), index };
 }
 
 /** Up to `most` files in a list and in the containers below it, in their order. */

@@ -9,11 +9,12 @@ import {
   mdiTrayPlus,
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { childrenOf, fetchFiles, linkSecret } from "../api/library";
+import { childrenOf, fetchQueue, linkSecret } from "../api/library";
 import type { Item } from "../api/types";
 import { enqueue, playItems } from "../player/commands";
 import { RowEditor, type RowAction } from "../ui/row_editor";
 import { isFavourite, toggleFavourite } from "./changes";
+import { isPlayable, knownContents, searchContents } from "./contents";
 import { dialogs } from "./menu";
 import type { PagedList } from "./paged_list";
 import { moveEntry, removeEntries } from "./playlist_edits";
@@ -22,14 +23,18 @@ const tracksMax = 2000;
 
 /** The tracks among `items`, and those in the albums and folders among them. */
 async function tracksAmong(items: Item[]): Promise<Item[]> {
-  const isTrack = (item: Item) => item.kind === "audio" && item.available !== false;
+  const isTrack = (item: Item) => item.kind === "audio" && isPlayable(item);
   const tracks: Item[] = [];
   for (const item of items) {
     const room = tracksMax - tracks.length;
     if (item.missing || room <= 0) continue;
     if (isTrack(item)) tracks.push(item);
-    if (item.kind === "container")
-      tracks.push(...(await fetchFiles(childrenOf(item), room, isTrack)));
+    if (item.kind !== "container") continue;
+    const { hasMusic } = knownContents(item) ?? (await searchContents(item));
+    if (hasMusic) {
+      const below = await fetchQueue(childrenOf(item), { kind: "audio", limit: room });
+      tracks.push(...below.items.filter(isTrack));
+    }
   }
   if (tracks.length === 0) throw new Error("None of these is music that can be played now.");
   return tracks;

@@ -14,18 +14,22 @@ import {
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { withQuery } from "../api/client";
-import { pictureUrl } from "../api/library";
+import { childrenOf, fetchQueue, pictureUrl } from "../api/library";
 import type { Item } from "../api/types";
-import { facts, takenAt } from "../lib/format";
+import { count, facts, takenAt } from "../lib/format";
+import { playItems, playOne } from "../player/commands";
 import { diagnose } from "../player/diagnosis";
 import { unlockVideo } from "../player/film_element";
+import { isRemote } from "../player/output";
+import { complain, tell } from "../state/notices";
+import { route } from "../state/router";
 import { Button } from "../ui/controls";
 import { Dialog, openDialog, useIsTopmost } from "../ui/dialog";
 import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
 import { FavouriteButton, MoreButton } from "./menu";
-import type { Sequence } from "./paged_list";
-import { useSlideShow } from "./slide_show";
+import { sequenceOf, type Sequence } from "./paged_list";
+import { isSlide, useSlideShow } from "./slide_show";
 import { useZoom, type Zoom } from "./zoom";
 
 const Clip = lazy(async () => (await import("../player/film_stage")).Clip);
@@ -219,13 +223,19 @@ function Viewer(props: ViewerProps) {
     startsAtOnce: props.isShow,
     next: () => step(1),
   });
+  const turnShow = async () => {
+    if (show.isOn || !isRemote.value) return show.toggle();
+    await sendSlides(list, index);
+    close();
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     const { key, ctrlKey, metaKey } = event;
     if (ctrlKey || metaKey) return;
-    if (key === " " && show.isOn) {
+    if (key === " " && (show.isOn || (event.target as Element).matches(".turn.middle"))) {
       event.preventDefault();
-      event.stopPropagation();
-      show.toggle();
+      turnShow().catch(complain);
+      // The next press then goes on with the show.
+      document.querySelector<HTMLElement>(".turn.middle")?.focus();
     }
     step({ ArrowLeft: -1, ArrowRight: 1, Home: -total, End: total }[key] ?? 0);
     const factor = { "+": 1.5, "=": 1.5, "-": 1 / 1.5 }[key];
@@ -262,7 +272,7 @@ function Viewer(props: ViewerProps) {
           label={show.isOn ? "Pause the slide show" : "Start the slide show"}
           class="turn middle"
           disabled={!show.isOn && index === total - 1}
-          onClick={show.toggle}
+          onClick={turnShow}
         />
       )}
     </Dialog>
@@ -288,4 +298,31 @@ export function openViewer(list: Sequence, first: number, isShow = false): void 
       close={close}
     />
   )).then(() => seen.index >= 0 && (lastSeen.value = seen));
+}
+
+/** The most photos and clips of a list that one tap sends to a TV. */
+const sentSlidesMax = 2000;
+
+/** Plays the list from `first` on the chosen TV. */
+async function sendSlides(list: Sequence, first: number): Promise<void> {
+  const items = await list.fetchFrom(first, sentSlidesMax);
+  await playItems(items.filter(isSlide));
+  if (first + items.length < (list.total ?? 0))
+    tell(`The next ${count(items.length, "photo")} are queued.`);
+}
+
+export async function playSlides(list: Sequence, first: number): Promise<void> {
+  if (isRemote.value) await sendSlides(list, first);
+  else openViewer(list, first, true);
+}
+
+/** The home says which files a slide show of the container has, as it does for a TV. */
+export async function playSlidesIn(container: Item): Promise<void> {
+  if (isRemote.value) return playOne(container);
+  unlockVideo();
+  const asked = route.value;
+  const { items } = await fetchQueue(childrenOf(container), { limit: 10_000 });
+  const slides = items.filter(isSlide);
+  if (slides.length === 0) throw new Error("There is no photo here that can be shown now.");
+  if (route.value === asked) openViewer(sequenceOf(slides), 0, true);
 }

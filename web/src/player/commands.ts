@@ -5,6 +5,9 @@ import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../ap
 import type { Item } from "../api/types";
 import { count } from "../lib/format";
 import { parseRoute } from "../lib/route";
+import { isPlayable } from "../library/contents";
+import { isSlide } from "../library/slide_show";
+import { playSlidesIn } from "../library/viewer";
 import { complain, tell } from "../state/notices";
 import { homeId } from "../state/session";
 import { show } from "./choice";
@@ -20,10 +23,8 @@ const queueMax = 10_000;
 const sampleSize = 100;
 const noMusic = "There is no music here that can be played now.";
 
-const isPresent = (item: Item) => item.available !== false && !item.missing;
-const isTrack = (item: Item) => item.kind === "audio" && isPresent(item);
+const isTrack = (item: Item) => item.kind === "audio" && isPlayable(item);
 const isSong = (item: Item) => isTrack(item) && !item.audiobook;
-const isSlide = (item: Item) => ["image", "video"].includes(item.kind) && isPresent(item);
 
 /** Rises with every wish to play, so that a slow one does not replace a later one. */
 let wish = 0;
@@ -106,12 +107,13 @@ export async function playOne(item: Item): Promise<void> {
   const first = isFile ? item : (await fetchQueue(childrenOf(item), { limit: 1 })).items[0];
   if (mine !== wish || !first) return;
   if (first.kind === "audio") await playInQueueOf(childrenOf(item), first);
+  else if (!isFile && (first.kind === "image" || first.role === "clip")) await playSlidesIn(item);
   else show(first);
 }
 
 /** Plays just these files. This device takes only the music among them. */
 export async function playItems(items: Item[]): Promise<void> {
-  const files = items.filter(player.isRemote.value ? isPresent : isTrack);
+  const files = items.filter(player.isRemote.value ? isPlayable : isTrack);
   if (files.length === 0) throw new Error(noMusic);
   wish += 1;
   await player.start(queueOf(files));

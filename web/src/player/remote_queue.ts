@@ -3,6 +3,7 @@
 
 import { signal } from "@preact/signals";
 import { ApiError, get, messageOf, send, withQuery } from "../api/client";
+import { itemOf } from "../api/library";
 import type { Item, Playback, PlaybackQueue } from "../api/types";
 import type { Change } from "./output";
 import { matched, queueOf, type Entry, type Queue } from "./queue";
@@ -45,7 +46,7 @@ export class RemoteQueue {
     const isAt = (at: number): boolean => shown.entries[at]?.item.id === (item?.id ?? "");
     if (length === 0) return this.adopt(queueOf([]), revision);
     if (isAt(index)) this.shown.value = { ...shown, index };
-    else if (!isAt(shown.index)) this.shown.value = queueOf([{ ...(item ?? hidden), home }]);
+    else if (!isAt(shown.index)) this.shown.value = queueOf([itemOf(home, item ?? hidden)]);
     // After a failure, the next report leads here again.
     this.inTurn(() => this.fetch()).then(
       () => this.report && this.report !== report && this.follow(this.report),
@@ -60,7 +61,7 @@ export class RemoteQueue {
       const playback = await play();
       const { item, home = "" } = playback;
       // An unknown revision has the queue fetched, which keeps the entries that it finds here.
-      this.adopt(next ?? queueOf([{ ...(item ?? hidden), home }]), undefined);
+      this.adopt(next ?? queueOf([itemOf(home, item ?? hidden)]), undefined);
       return playback;
     });
   }
@@ -113,7 +114,7 @@ export class RemoteQueue {
     const known = new Map(last.entries.map(({ item }) => [item.id, item]));
     const read = async (offset: number, limit: number): Promise<PlaybackQueue> => {
       const page = await get<PlaybackQueue>(withQuery(`${this.path}/queue`, { offset, limit }));
-      for (const item of page.items) known.set(item.id, { ...item, home: page.home ?? "" });
+      for (const item of page.items) known.set(item.id, itemOf(page.home ?? "", item));
       const withheld = page.ids.slice(offset, offset + limit).filter((id) => !known.has(id));
       for (const id of withheld) known.set(id, { ...hidden, id, home: page.home ?? "" });
       return page;

@@ -3,7 +3,8 @@
 import { film } from "./media_session";
 import { current, toggle } from "./output";
 
-const takesSpace = "input:not([type=range]), textarea, select, video, dialog.sheet *";
+const takesSpace =
+  "input:not([type=range]), textarea, select, video, [role=checkbox], dialog.sheet *";
 
 export function connectSpaceBar(): void {
   // A clicked button keeps the focus, but only somebody who went there by key means to press it.

@@ -1,6 +1,6 @@
 // The screen of one item: an album, artist, genre, playlist or folder, or a single file.
 
-import { mdiFolderOpenOutline, mdiPlay } from "@mdi/js";
+import { mdiFolderOpenOutline, mdiPlay, mdiPlayBoxMultiple } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../api/library";
@@ -20,7 +20,7 @@ import { Items, type Layout } from "../library/items";
 import { FavouriteButton, MoreButton } from "../library/menu";
 import { listOf, useList } from "../library/paged_list";
 import { Stars } from "../library/rating";
-import { Picture } from "../library/viewer";
+import { Picture, playSlidesIn } from "../library/viewer";
 import { playOne } from "../player/commands";
 import { route } from "../state/router";
 import { hrefOf, revision } from "../state/session";
@@ -141,6 +141,15 @@ function Container({ item }: { item: Item }) {
     <>
       <Hero item={item} contents={contents}>
         {canPlay && list.total !== 0 && <Buttons list={list} />}
+        {contents?.hasSlides && (
+          <Button
+            icon={mdiPlayBoxMultiple}
+            class={canPlay ? "" : "primary"}
+            onClick={() => playSlidesIn(item)}
+          >
+            Slide show
+          </Button>
+        )}
       </Hero>
       {["artist", "genre"].includes(item.collection ?? "") && !linkSecret && (
         <TopSongs item={item} />

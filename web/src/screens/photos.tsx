@@ -1,15 +1,16 @@
 // The timeline: photos and clips by month, the newest first.
 
-import { mdiImage, mdiPlayBoxMultiple } from "@mdi/js";
+import { mdiCast, mdiImage, mdiPlayBoxMultiple } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { childrenOf, fetchAll } from "../api/library";
 import type { Item } from "../api/types";
 import { useLoad } from "../lib/use_load";
 import { layouts, Tile } from "../library/items";
+import { dialogs } from "../library/menu";
 import { PagedList, type Sequence } from "../library/paged_list";
-import { lastSeenIn, openViewer } from "../library/viewer";
-import { homeId, revision } from "../state/session";
+import { lastSeenIn, playSlides } from "../library/viewer";
+import { canPlayOn, homeId, revision } from "../state/session";
 import { Button, Select } from "../ui/controls";
 import { Empty, Failure, Heading, Loaded } from "../ui/states";
 import { Virtual, type VirtualHandle } from "../ui/virtual";
@@ -77,6 +78,10 @@ function Months({ months }: { months: Item[] }) {
   const options = titles.map((title, at): [string, string] => [`${at}`, title]);
   const jump = (at: string) => at && handle.current?.scrollToSection(Number(at));
   const here = () => handle.current?.firstShown() ?? 0;
+  const playOn = async () => {
+    const first = here();
+    (await dialogs()).playOn(() => playSlides(timeline, first));
+  };
   const cell = (index: number) => {
     const item = timeline.at(index);
     return item ? (
@@ -91,8 +96,9 @@ function Months({ months }: { months: Item[] }) {
         <Button
           icon={mdiPlayBoxMultiple}
           label="Slide show"
-          onClick={() => openViewer(timeline, here(), true)}
+          onClick={() => playSlides(timeline, here())}
         />
+        {canPlayOn() && <Button icon={mdiCast} label="Play on …" onClick={playOn} />}
         <Select
           label="Go to a month"
           options={[["", "Go to …"], ...options]}
