@@ -185,6 +185,22 @@ class ManageTest(unittest.TestCase):
         self.assertEqual(self.folders(), [self.music, self.more])
         self.assertIn("/second/", self.back_up(phone)["folder"])
 
+    def test_a_joined_home_is_changed_checked_and_restored(self):
+        server = Machine(self.work / "server")
+        self.addCleanup(server.stop)
+        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        phone = self.start_with_phone("--join", invitation, "--account", "ann", "--dlna", "lo",
+                                      "--media", self.more)
+        phone.call("PUT", "manage/dlna", {"enabled": False})
+        phone.call("DELETE", at("folders", self.more), status=204)
+        self.start()
+        self.assertEqual((serves_dlna(), self.folders()), (False, [self.music]))
+        self.assertEqual(self.restore(self.back_up(phone)["backups"][0]["path"])["state"], "done")
+        wait_for("a clean check", lambda: not phone.call("POST", "manage/doctor")["findings"], 60, 1)
+        server.stop()
+        finding = phone.call("POST", "manage/doctor")["findings"][-1]
+        self.assertIn("cannot reach its server", finding["summary"])
+
     def test_backups_on_request_do_not_push_out_the_daily_one(self):
         phone = self.start_with_phone()
         daily = wait_for("the daily backup", lambda: self.backups()["backups"], 60)[0]["path"]

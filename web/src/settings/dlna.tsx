@@ -28,7 +28,7 @@ export function DlnaPage() {
       <p>Many TVs, consoles and wifi radios list the home among their sources while this is on.</p>
       <p>
         <strong>DLNA has no login, and ignores persons' limits.</strong> Every device in the home's
-        network can then play the whole library, also those of children and guests.
+        network can then play the whole library, even a child's tablet or a guest's phone.
       </p>
       <p class="about">A home in a container needs the host's network for this.</p>
       <Loaded of={dlna}>{content}</Loaded>

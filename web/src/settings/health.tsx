@@ -29,16 +29,21 @@ export function Finding({ summary, detail }: { summary: string; detail: string }
 }
 
 export function HealthPage() {
-  const known = useLoad(() => get<HomeHealth>("/manage/health"));
   const [round, setRound] = useState(0);
+  const known = useLoad(() => get<HomeHealth>("/manage/health"), `${round}`);
   const { value, error } = useLoad(runDoctor, `${round}`);
+  // The doctor stops at the first broken step, so it may not get to what the home knows already.
+  const unreached = known.value?.findings.filter(
+    ({ check }) => !value?.findings.some((found) => found.check === check),
+  );
+  const findings = [...(value?.findings ?? []), ...(unreached ?? [])];
   return (
     <>
       <Panel title="Health">
         {error !== undefined && <Failure error={error} />}
         {!value && error === undefined && <Loading text="Checking the home …" />}
-        {value?.findings.length === 0 && <p role="status">All is well.</p>}
-        {value?.findings.map((finding) => (
+        {value && findings.length === 0 && <p role="status">All is well.</p>}
+        {findings.map((finding) => (
           <Finding key={finding.detail} {...finding} />
         ))}
         <Button icon={mdiRefresh} onClick={() => setRound(round + 1)}>

@@ -26,7 +26,7 @@ async function whoSeesNewFolders(): Promise<string> {
     get<Persons>(`${homePath(homeId.value)}/persons`),
     get<DlnaStatus>("/manage/dlna"),
   ]);
-  const names = persons.filter(({ folders }) => folders.length === 0).map(({ name }) => name);
+  const names = persons.filter(({ everything }) => everything).map(({ name }) => name);
   return (
     `A new folder is seen by ${["you", ...names].join(", ")} and any friend with whom you share the whole home.` +
     (dlna.enabled ? " DLNA is on, so every device in the home's network sees it too." : "")
