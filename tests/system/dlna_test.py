@@ -224,6 +224,7 @@ def ip(command):
 
 class Lifecycle(DlnaTest):
     def test_it_is_off_until_asked_for(self):
+        (self.work / "data/dlna").unlink(missing_ok=True)  # Other tests have asked for it.
         with Home(self.work):
             self.assertIsNone(upnp.discover(patience=1))
 

@@ -196,7 +196,8 @@ class ManageTest(unittest.TestCase):
         self.start()
         self.assertEqual((serves_dlna(), self.folders()), (False, [self.music]))
         self.assertEqual(self.restore(self.back_up(phone)["backups"][0]["path"])["state"], "done")
-        wait_for("a clean check", lambda: not phone.call("POST", "manage/doctor")["findings"], 60, 1)
+        wait_for("a clean check", lambda: not phone.call("POST", "manage/doctor")["findings"],
+                 60, 1)
         server.stop()
         finding = phone.call("POST", "manage/doctor")["findings"][-1]
         self.assertIn("cannot reach its server", finding["summary"])
