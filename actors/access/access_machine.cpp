@@ -29,26 +29,6 @@ struct AccessStep {
   [[nodiscard]] std::int64_t now_ms() const { return context.time.time_since_epoch().count(); }
 };
 
-Error unknown_credential() {
-  return {ErrorCode::login_needed, "this credential is wrong, has expired or was revoked"};
-}
-
-Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
-  const auto standing = grant == nullptr ? Standing::ended : context.standing(*grant);
-  if (standing == Standing::ended) {
-    return unknown_credential();
-  }
-  if (has_expired(*grant, context.time)) {
-    return grant->kind == GrantKind::link ? Error{ErrorCode::item_gone, "this link has expired"}
-                                          : unknown_credential();
-  }
-  if (standing == Standing::unknown) {
-    return Error{ErrorCode::home_offline,
-                 "the home cannot reach its service to confirm this access: try again later"};
-  }
-  return *grant;
-}
-
 Result<Grants> only(const Result<Grant>& grant) {
   return grant ? Result<Grants>(Grants{grant.value()}) : grant.error();
 }

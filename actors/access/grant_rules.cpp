@@ -1,5 +1,6 @@
 #include "actors/access/grant_rules.hpp"
 
+#include "actors/access/access_machine.hpp"
 #include "actors/library/search_rank.hpp"
 #include "actors/library/text_folding.hpp"
 #include "messages/base/limits.hpp"
@@ -26,6 +27,26 @@ bool has_expired(const Grant& grant, WallTime time) {
     return now_ms - std::max(grant.created_at_ms, grant.used_at_ms) >= login_idle_max.count();
   }
   return grant.expires_at_ms != 0 && now_ms >= grant.expires_at_ms;
+}
+
+Error unknown_credential() {
+  return {ErrorCode::login_needed, "this credential is wrong, has expired or was revoked"};
+}
+
+Result<Grant> if_holding(const Grant* grant, const AccessContext& context) {
+  const auto standing = grant == nullptr ? Standing::ended : context.standing(*grant);
+  if (standing == Standing::ended) {
+    return unknown_credential();
+  }
+  if (has_expired(*grant, context.time)) {
+    return grant->kind == GrantKind::link ? Error{ErrorCode::item_gone, "this link has expired"}
+                                          : unknown_credential();
+  }
+  if (standing == Standing::unknown) {
+    return Error{ErrorCode::home_offline,
+                 "the home cannot reach its service to confirm this access: try again later"};
+  }
+  return *grant;
 }
 
 Result<void> point_at(const Item& item, Grant& link) {

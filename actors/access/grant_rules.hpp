@@ -15,6 +15,8 @@
 
 namespace hearth::home {
 
+struct AccessContext;
+
 inline constexpr Millis invitation_lifetime = std::chrono::minutes(10);  ///< Also of a code.
 inline constexpr Millis login_idle_max = std::chrono::hours(180 * 24);
 /// The use of a grant is written to the log at most this often.
@@ -23,6 +25,9 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 /// Returns how many grants of this kind an account may have.
 [[nodiscard]] std::size_t grants_max(GrantKind kind);
 [[nodiscard]] bool has_expired(const Grant& grant, WallTime time);
+[[nodiscard]] Error unknown_credential();
+/// Returns `grant`, which may be null, if it holds now. Errors: see `AccessMachine::holding`.
+[[nodiscard]] Result<Grant> if_holding(const Grant* grant, const AccessContext& context);
 /// Makes `link` a link to `item`. Error: `value_invalid` for a view, artist, genre or month.
 [[nodiscard]] Result<void> point_at(const Item& item, Grant& link);
 /// Puts those of `links` for which `contents_for` gives other contents than they have.
