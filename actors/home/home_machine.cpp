@@ -132,15 +132,24 @@ HomeEffects HomeMachine::step(const HomeExternal& input, Instant now) {
   return effects;
 }
 
-/// Links note their contents before a run can change them. A full disk puts the runs off.
 void HomeMachine::pass_to_library(const HomeExternal& input, Instant now, HomeEffects& effects) {
   const auto* disk = std::get_if<SetDiskFull>(&input);
-  if (disk != nullptr ? !disk->is_full
-                      : std::holds_alternative<ScanWalked>(input) && !library_.is_disk_full()) {
-    access_.note_contents(access_context(now), effects.appends);
+  const bool has_room = disk != nullptr ? !disk->is_full : !library_.is_disk_full();
+  // A link of an earlier version gets its contents before a run, or one that was put off, begins.
+  if (has_room && (disk != nullptr || std::holds_alternative<ScanWalked>(input))) {
+    auto context = access_context(now);
+    context.contents_for = [this](const Grant& link) {
+      return link.contents.empty() ? library_.contents_for(link) : link.contents;
+    };
+    access_.note_contents(context, effects.appends);
   }
   if (const auto moved = library_.take(input, clock_.now(), effects); !moved.empty()) {
     cut_moved(moved, now, effects);
+  }
+  // Until a scan ends, a deleted album may be listed as one with its namesake.
+  if (has_room && std::holds_alternative<ScanFinished>(input) &&
+      library_.describe().scan.state == ScanState::idle) {
+    access_.note_contents(access_context(now), effects.appends);
   }
 }
 

@@ -46,13 +46,15 @@ bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed
 }
 
 /// Whether `found` is another folder than the one listed at its place. A replaced disk also has
-/// other inodes, but most of the files. Without stable inodes, a key tells nothing about this.
+/// other inodes, but most of the files. Without stable inodes a key changes with every edit, so
+/// one file suffices there, even under another name.
 bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
-                     const std::vector<ItemId>& missed, const CatalogueStore& store) {
-  if (!found.is_folder || listed.disk.key == 0 ||
-      (listed.disk.key % 2 == 0 && found.disk.key % 2 == 0)) {
+                     const std::vector<ItemId>& missed, const std::vector<std::uint64_t>& arrived,
+                     const CatalogueStore& store) {
+  if (!found.is_folder || listed.disk.key == 0) {
     return false;
   }
+  const bool has_inode = listed.disk.key % 2 == 1 || found.disk.key % 2 == 1;
   std::size_t files = 0;
   std::size_t kept = 0;
   for (auto below = store.children(listed.id); !below.empty();) {
@@ -63,10 +65,12 @@ bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
       below.insert(below.end(), children.begin(), children.end());
     } else if (!entry.is_cue_track()) {
       ++files;
-      kept += std::ranges::binary_search(missed, entry.id) ? 0U : 1U;
+      const bool is_kept = !std::ranges::binary_search(missed, entry.id) ||
+                           (!has_inode && std::ranges::binary_search(arrived, entry.disk.key));
+      kept += is_kept ? 1U : 0U;
     }
   }
-  return 2 * kept <= files;
+  return has_inode ? 2 * kept <= files : kept == 0;
 }
 
 /// Gives the copy the id and date of `original`, which is listed or gone.
@@ -251,9 +255,9 @@ ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
   for (const auto& trace : traces) {
     match_departed(trace, store, best);
   }
-  const bool is_vacated =
-      ((is_alike || file.is_folder) && has_departed(traces.front())) ||
-      (is_alike && is_other_folder(file, store.at(occupant), runs_[run].missed, store));
+  const bool is_vacated = ((is_alike || file.is_folder) && has_departed(traces.front())) ||
+                          (is_alike && is_other_folder(file, store.at(occupant), runs_[run].missed,
+                                                       runs_[run].arrived, store));
   if (is_alike && !is_vacated) {
     // Editors save by renaming a temporary file over the original.
     const auto moved = best.likeness.key ? store.find(best.id) : no_slot;

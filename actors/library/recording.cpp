@@ -94,8 +94,7 @@ Evidence evidence_for(const Recording& lost, const Recording& found) {
     return Evidence::sound;
   }
   if (!have_like_lengths(lost, found) ||
-      (lost.taken_at_s && found.taken_at_s && lost.kind == ItemKind::image &&
-       lost.taken_at_s != found.taken_at_s)) {
+      (lost.kind == ItemKind::image && (!lost.taken_at_s || lost.taken_at_s != found.taken_at_s))) {
     return Evidence::none;
   }
   if (lost.is_tagged() && found.is_tagged()) {

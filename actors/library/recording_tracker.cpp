@@ -41,6 +41,13 @@ std::vector<ItemId> holders_of(Slot file, Collection collection, const LibraryIt
   return holders;
 }
 
+/// Scanners and cameras reuse names. A picture that follows a deleted one is no edit of it.
+bool is_next_picture(const Recording& deleted, const Recording& found) {
+  return found.kind == ItemKind::image && deleted.fingerprint != 0 &&
+         deleted.fingerprint != found.fingerprint && deleted.disk_key != found.disk_key &&
+         (!deleted.taken_at_s || deleted.taken_at_s != found.taken_at_s);
+}
+
 bool is_described_alike(const CatalogueStore& known, Slot before, const CatalogueStore& store,
                         Slot after) {
   const auto& one = known.at(before);
@@ -103,6 +110,11 @@ void RecordingTracker::relink_witnesses(const std::vector<Relink>& relinks) {
 
 void RecordingTracker::note(const CatalogueEvent& event, const CatalogueStore& store) {
   index_.reset();
+  // `review` must learn that the file was missing, even if that was before the last start.
+  if (const auto* added = std::get_if<ItemAdded>(&event);
+      added != nullptr && known_.store().find(added->entry.item.id) != no_slot) {
+    sought_[AccountId{}].insert(added->entry.item.id);
+  }
   const auto* changed = std::get_if<ItemChanged>(&event);
   const auto slot = changed != nullptr ? store.find(changed->entry.item.id) : no_slot;
   if (slot != no_slot && store.at(slot).is_folder()) {
@@ -141,11 +153,13 @@ std::vector<Relink> RecordingTracker::review(const CatalogueStore& store) {
   for (const auto slot : known.slots()) {
     const auto id = known.at(slot).id;
     const auto now = known.at(slot).is_folder() ? no_slot : store.find(id);
+    const bool was_missing = now != no_slot && sought_[AccountId{}].erase(id) != 0;
     if (now == no_slot || is_described_alike(known, slot, store, now)) {
       continue;
     }
     if (known.at(slot).version != store.at(now).version &&
-        is_replaced({known, slot}, {store, now})) {
+        (is_replaced({known, slot}, {store, now}) ||
+         (was_missing && is_next_picture({known, slot}, {store, now})))) {
       auto former = known.entry(slot);
       former.item.id = item_id_of(to_text(id), to_text(former.item.version));
       detached.push_back({id, former.item.id});

@@ -103,6 +103,24 @@ class LinksTest(AccessSite):
         playlist.write_text(f"{two}\n")
         self.assertFalse(self.shows(link))
 
+    def test_a_linked_playlist_does_not_show_the_next_picture_of_a_name(self):
+        scan = make_picture(self.music / "Letters/letter.jpg", "red")
+        self.start()
+        items = [self.pc.view("photos")[0]["id"]]
+        playlist = self.pc.call("POST", "playlists", {"name": "P", "items": items}, 201)
+        link = self.link(playlist["id"])
+        entries = f"/api/v1/shared/{link['url'].rsplit('/', 1)[1]}/items"
+        scan.rename(self.work / "binned.jpg")
+        self.rescan()
+        self.pc.stop()
+        make_picture(scan, "blue")
+        self.start()
+        self.assertEqual(json.loads(self.pc.at_public(entries)[2])["items"], [])
+        (self.work / "binned.jpg").rename(scan.with_name("back.jpg"))
+        self.rescan()
+        entry, = json.loads(self.pc.at_public(entries)[2])["items"]
+        self.assertEqual(entry["fileName"], "back.jpg")
+
     def test_a_month_cannot_be_linked(self):
         make_picture(self.music / "Holiday/beach.jpg", "red")
         self.start().call("POST", "links", {"item": self.pc.view("months")[0]["id"]}, 400)
@@ -219,6 +237,27 @@ class RestoreTest(AccessSite):
             self.pc.stop()
             self.pc.operate("backup", "restore", backup)
             self.start()
+
+    def test_a_restore_names_the_share_that_has_lost_its_folder(self):
+        joining = self.joining()
+        pc = self.pc.up(*joining, "--name", "Attic", "--media", self.music).scanned()
+        backup = pc.back_up()
+        make_song(self.music / "Kids/song.mp3", 300)
+        self.rescan()
+        self.home("bob").run("account", "create", "bob", *joining[:2],
+                             "--recovery-key-file", self.work / "bob.key")
+        wait_for("the share", lambda: pc.attempt("share", "create", "Attic:Kids", "--to", "bob",
+                                                 "--yes").returncode == 0, 60, 0.5)
+        share, = json.loads(pc.run("share", "ls", "--json"))["given"]
+        self.assertIs(share["lost"], False)
+        (self.music / "Kids").rename(self.work / "binned")
+        lost = f"share {share['number']} has lost its folder"
+        wait_for("the home to know the share", lambda: lost in pc.finding("access"), 60, 0.5)
+        self.assertIs(json.loads(pc.run("share", "ls", "--json"))["given"][0]["lost"], True)
+        (self.work / "binned").rename(self.music / "Kids")
+        pc.stop()
+        self.assertIn(lost, pc.operate("backup", "restore", backup))
+        self.assertIn(lost, pc.up().scanned().finding("access"))
 
     def test_a_repair_without_a_backup_moves_no_limit_and_keeps_links_to_files(self):
         for number in range(60):  # So many that the catalogue has blocks of its own.

@@ -15,6 +15,7 @@
 #include "nodes/home/backup/lost_access.hpp"
 #include "nodes/home/backup/replacement.hpp"
 #include "nodes/home/backup/restore_plan.hpp"
+#include "storage/input/bounded_json.hpp"
 #include "storage/key_codec.hpp"
 #include "storage/rocks_log_builder.hpp"
 
@@ -266,7 +267,8 @@ class Restoration {
   void guard_renderers(HomeFiles& files) {
     const auto file = files.find("screens.json");
     auto settings = file == files.end() ? nlohmann::json()
-                                        : nlohmann::json::parse(file->second, nullptr, false);
+                                        : input::json_or_null<nlohmann::json>(std::string(
+                                              file->second.begin(), file->second.end()));
     if (!settings.contains("phonesUseRenderers") || settings["phonesUseRenderers"] != true) {
       return;
     }

@@ -205,6 +205,20 @@ TEST(LibraryMoves, ABackupDoesNotTakeTheIdOfAFolderWithoutStableInodes) {
   EXPECT_EQ(library.item_at("/a/backup").id, item_id_of("/a", "backup"));
 }
 
+TEST(LibraryMoves, AFolderWithoutStableInodesIsKnownByAnyOfItsFiles) {
+  MovingLibrary library(1);
+  const auto scan_with = [&library, roots = library.disk](std::uint64_t key, const char* path,
+                                                          MovingLibrary::Node file) {
+    library.disk = roots;
+    library.disk.insert({{"/a/shared", {key, 0}}, {path, file}});
+    library.scan();
+    return library.item_at("/a/shared").id;
+  };
+  const auto first = scan_with(4, "/a/shared/x", {6, 1});
+  EXPECT_EQ(scan_with(8, "/a/shared/renamed", {6, 1}), first);
+  EXPECT_NE(scan_with(10, "/a/shared/other", {12, 2}), first);
+}
+
 TEST(LibraryMoves, MediaFoldersComeAndGoAtRunTime) {
   MovingLibrary library(1);
   library.disk.insert({{"/a/x", {5, 1}}, {"/b/y", {7, 2}}});
