@@ -286,7 +286,7 @@ TEST_F(Access, AnAppManagesLinksAndNothingElse) {
 }
 
 TEST_F(Access, AnAmendedLinkKeepsItsSecretAndGetsANewNameAndEnd) {
-  const auto link = create(GrantKind::link, {}, 10);
+  const auto link = create(GrantKind::link, at_home(), 10);
   ManageAccess change{AccessAction::amend, GrantKind::link, link.id, "For Ben", {}, 60};
   EXPECT_EQ(code_of(ask(change, guest)), ErrorCode::not_found);
   ASSERT_TRUE(ask(change));
@@ -327,7 +327,7 @@ TEST_F(Access, TheHouseholdsTvOutlastsARestartInTheLanAndEndsWithoutUse) {
 }
 
 TEST_F(Access, AFullAccountIsRefusedUntilALinkExpires) {
-  const auto brief = create(GrantKind::link, {}, 60);
+  const auto brief = create(GrantKind::link, at_home(), 60);
   for (std::size_t count = 1; count < grants_max(GrantKind::link); ++count) {
     create(GrantKind::link, laptop);
   }
