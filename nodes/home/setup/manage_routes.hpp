@@ -1,5 +1,6 @@
 #pragma once
 
+#include "messages/base/ids.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/process/health_monitor.hpp"
