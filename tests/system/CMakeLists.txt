@@ -39,7 +39,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     film_library_test.py
     music_tags_test.py  # With helpers of content_test.py, prober_test.py and subsonic_music.py.
     prober_test.py access_test.py audience_test.py edge_test.py setup_test.py site_test.py
-    access_model_test.py  # With model_household.py, model_media.py and model_users.py.
+    access_model_test.py  # With model_household.py, model_users.py and model_media.py as its parts.
     acme_test.py https_test.py  # With https_site.py as their fixture.
     subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
     subsonic_library_test.py  # With subsonic_music.py as its library.
