@@ -10,7 +10,8 @@
 # films_kodi.py with kodi_player.py as its Kodi.
 # kubernetes.py runs as root, with kubernetes_nodes.py as its nodes. service_phones.py is a further
 # part of service.py as well.
-# screen.py runs as root, with screen_steps.mjs, screen_outputs.py and screen_hotel.py as its parts.
+# screen.py runs as root, with screen_steps.mjs, screen_outputs.py and screen_hotel.py as its parts,
+# and with household_tv.py and household_tv_steps.mjs.
 # years.py runs as root, with years_servers.py as its three servers.
 # music.py runs as root, with strawberry.py, opensubsonic_check.py, music_playback.py and
 # music_steps.mjs. It and films.py listen through sound_card.py as their speaker.

@@ -44,5 +44,4 @@ def with_household_tv(work):
             tv("seesLibrary")
             assert tv("findFilm", FILM) == ["Anchor", FILM]
             tv("picture", str(pictures / "tv-library.png"))
-            tv("watch")
-            assert site.home.json("renderer", "status", "--on", "Den")["item"]["title"] == FILM
+            assert tv("watch") == FILM

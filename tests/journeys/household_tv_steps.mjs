@@ -38,6 +38,7 @@ async function findFilm(page, title) {
   return titles.allInnerTexts();
 }
 
+/** Returns the title of what plays. */
 async function watch(page) {
   await page.keyboard.press("Enter");
   await page.waitForFunction(() => {
@@ -45,6 +46,7 @@ async function watch(page) {
     return media.currentTime > 1 && media.webkitDecodedFrameCount > 0;
   });
   await page.locator("#library").waitFor({ state: "hidden" });
+  return page.locator("#caption").textContent();
 }
 
 await serveSteps(

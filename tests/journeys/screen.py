@@ -10,6 +10,7 @@ import network
 from browsers import chromium
 from edge_site import DOMAIN, Capture, EdgeSite, create_edge_network, pebble
 from ffmpeg_tools import make
+from household_tv import with_household_tv
 from machine import eventually, run, step
 from parts import run_parts
 from phone import BLUE, GREEN, PLANTED, RED, assert_colour
@@ -183,4 +184,5 @@ def at_friend(work):
 
 
 if __name__ == "__main__":
-    run_parts({"friend": at_friend, "follow": with_screen, "kodi": with_kodi})
+    run_parts({"friend": at_friend, "follow": with_screen, "kodi": with_kodi,
+               "household": with_household_tv})
