@@ -27,7 +27,10 @@ async function startHome() {
 }
 
 let home = await startHome();
-const stopHome = () => Promise.all([once(home, "exit"), home.kill()]);
+async function stopHome(): Promise<void> {
+  home.kill();
+  await once(home, "exit");
+}
 after(stopHome);
 await until("the scan has ended", () => {
   const { homes } = hearth<{ homes: { scan: { state: string; done: number } }[] }>("homes");

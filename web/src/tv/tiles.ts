@@ -32,9 +32,9 @@ export function factsOf(item: Item): string {
   return facts(
     about(item),
     role === "episode" && length(durationMs),
-    kind === "video" && item.genre?.replace(/\s*;\s*/g, ", "),
+    kind === "video" && item.genre,
     left,
-  );
+  ).replace(/; /g, ", ");
 }
 
 export const sized = (url: string | undefined, pixels: number): string =>

@@ -50,7 +50,12 @@ export function showCode(code: string): void {
 export function showTrack(name: string, track: Track | null): void {
   if (!track) showCard(name, "Choose “Play on …” on your phone.");
   else if (track.kind === "audio")
-    showCard(track.title, `${track.artist}\n${track.album}`.trim(), "", track.coverUrl);
+    showCard(
+      track.title,
+      `${track.artist.replace(/; /g, ", ")}\n${track.album}`.trim(),
+      "",
+      track.coverUrl,
+    );
   else part("card").hidden = true;
   photo.hidden = track?.kind !== "image";
   photo.alt = track?.title ?? "";
