@@ -173,6 +173,19 @@ class HouseholdTvTest(StreamTest):
         wish = {"code": waiting.code, "household": True, "person": "Ben"}
         self.assertEqual(self.public.status("/api/v1/screens", ben, "POST", wish), 403)
 
+    def test_its_keys_do_not_start_again_what_a_phone_has_played(self):
+        page, owner = self.add_tv(), self.sign_in()
+        player = f"/api/v1/renderers/{page.id}"
+        self.public.json(f"{player}/play", owner, "POST",
+                         {"home": self.home_id, "item": self.item("Diary")})
+        page.report(key="stop")
+        wait_for("the stop", lambda: not page.orders["track"])
+        for key in ("previous", "next", "seek", "tracks"):
+            page.report(key=key)
+        # The player does one thing after another, so the keys have had their turn by then.
+        self.public.json(f"{player}/volume", owner, "PUT", {"volume": 50})
+        self.assertEqual(self.public.json(player, owner)["state"], "stopped")
+
     def test_it_ends_when_it_or_its_person_is_removed(self):
         for command in (("screen", "end"), ("person", "remove")):
             page = self.add_tv()

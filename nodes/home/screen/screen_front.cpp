@@ -77,7 +77,8 @@ http::Response introduce(const ScreenService::Parts& screen, bool is_household,
 
 /// The TV's own remote control moves within the queue, and no further.
 void obey(renderer::Player& player, bool is_household, const nlohmann::json& report) {
-  const auto key = report.value("key", "");
+  // Whoever sits at the household's TV tomorrow must not replay what a phone has played today.
+  const auto key = is_household && !player.queue().is_loaded() ? "" : report.value("key", "");
   const renderer::Done ignore = [](const Result<void>& /*done*/) {};
   if (key == "next") {
     player.next(ignore);
