@@ -38,7 +38,7 @@ class Screen:
 
 
 class KodiRenderer:
-    name = kodi_player.NAME
+    name = f"{kodi_player.NAME} (tv)"  # Kodi adds the name of its host.
 
     def __init__(self, kodi):
         self.kodi, self.colour = kodi, kodi.colour
@@ -123,7 +123,7 @@ class Story:
         self.tv_plays(ALBUMS[SECOND][0], self.phone("lastSecond") - 1)
         self.phone("find", SERIES)
         for number in (1, 2):
-            self.phone("tap", f"Watched: Episode {number}")
+            self.phone("menu", f"Episode {number}", "Mark as watched")
         self.phone("follow", "Play S1 E3")
         self.tv_plays("Episode 3", 1)
         eventually(lambda: assert_colour(self.tv.colour(), RED))
