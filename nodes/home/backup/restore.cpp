@@ -266,9 +266,9 @@ class Restoration {
   /// The owner may have taken the renderers away from phones since the backup.
   void guard_renderers(HomeFiles& files) {
     const auto file = files.find("screens.json");
-    auto settings = file == files.end() ? nlohmann::json()
-                                        : input::json_or_null<nlohmann::json>(std::string(
-                                              file->second.begin(), file->second.end()));
+    auto settings = input::json_or_null<nlohmann::json>(
+        file == files.end() ? std::string()
+                            : std::string(file->second.begin(), file->second.end()));
     if (!settings.contains("phonesUseRenderers") || settings["phonesUseRenderers"] != true) {
       return;
     }
