@@ -186,6 +186,10 @@ hearth_layer(machines FOLDER actors
   PUBLIC hearth::messages hearth::storage
   PRIVATE PkgConfig::ICU_I18N)
 
+# Sanitizers and fuzzers have their own allocator, and a shared library leaves its host's alone.
+set(is_program "$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>")
+set(takes_our_allocator "${is_program},$<NOT:$<BOOL:$<TARGET_PROPERTY:HEARTH_OWN_MALLOC>>>")
+
 hearth_layer(actors FOLDER actors
   SOURCES
     link/link_shell.cpp replication/replicas.cpp roles/directory_roles.cpp roles/roles.cpp
@@ -195,8 +199,7 @@ hearth_layer(actors FOLDER actors
     link/wire.hpp replication/replicas.hpp roles/roles.hpp roles/watched_home.hpp
     runtime/caf_protocol.hpp runtime/log_writer.hpp runtime/machine_actor.hpp runtime/wiring.hpp
   PUBLIC hearth::machines CAF::core
-    # Sanitizers bring their own allocator, and a shared library must leave its host's alone.
-    $<$<AND:$<CONFIG:Release>,$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>>:PkgConfig::JEMALLOC>)
+    $<$<AND:$<CONFIG:Release>,${takes_our_allocator}>:PkgConfig::JEMALLOC>)
 
 add_subdirectory(edge)
 add_subdirectory(fleet)

@@ -49,6 +49,7 @@ function(hearth_fuzz name)
       CONTENT "extern const char* const seed_folders = \"$<JOIN:${ARG_SEEDS},:>\";
 extern const unsigned input_limit_kib = ${ARG_LIMIT_KIB};\n")
     target_sources(${program} PRIVATE "${seeds}" $<TARGET_OBJECTS:fuzz_driver>)
+    set_target_properties(${program} PROPERTIES HEARTH_OWN_MALLOC ON)  # In cost_guard.cpp.
     add_test(NAME fuzz_${name} COMMAND ${program} --seconds ${HEARTH_FUZZ_SECONDS})
   endif()
   set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz)

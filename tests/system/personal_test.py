@@ -118,6 +118,11 @@ class PersonalTest(unittest.TestCase):
         self.assertEqual(self.send("GET", "languages")["languages"], languages)
         self.assertEqual(ids(self.view("rated")), self.tracks[-1:])
 
+    def test_a_gateway_erases_a_persons_data(self):
+        self.send("POST", "persons/erase", {"name": "Ben"}, 404)
+        self.send("POST", "persons", {"name": "Ben"}, 201)
+        self.assertEqual(self.command("person", "erase", "ben"), {"name": "ben"})
+
     def test_a_search_forgives_a_typo_and_a_mix_follows_a_song(self):
         title = self.album["title"]
         found = self.command("library", "search", "--view", "albums", title[0] + title)
