@@ -81,7 +81,7 @@ class PlayerSite(ScreenSite):
     @classmethod
     def make_media(cls, media):
         shutil.copytree(made_library(), media)
-        return player_rules.FILES
+        return player_rules.FILES - 1  # DLNA does not list the trailer.
 
     @classmethod
     def setUpClass(cls):
@@ -148,7 +148,7 @@ class ItemQueueTest(PlayerSite):
             self.assertEqual(self.status(f"{items}/{self.ids['Tones']}/queue"), 404)
 
     def test_a_queue_is_narrowed_by_kind_and_limit(self):
-        queue = self.library(f"items/{self.ids['Music']}/queue?kind=audio&limit=2")
+        queue = self.library(f"items/{self.ids['Tones']}/queue?kind=audio&limit=2")
         self.assertEqual((len(queue["items"]), queue["truncated"]), (2, True))
         queue = self.library(f"items/{self.ids['Return']}/queue?limit=1")
         self.assertEqual((queue["items"][0]["title"], queue["index"]), ("Return", 0))
@@ -427,6 +427,21 @@ class RendererPlayerTest(OutputTests, PlayerSite):
         edit = {"revision": self.start("Tones")["revision"], "items": [self.ids["Podcast"]]}
         dan = self.sign_in_limited("Dan")
         self.assertEqual(self.status(self.path + "/queue", dan, "PUT", edit), 404)
+
+    def test_what_the_starter_of_a_queue_cannot_see_is_refused_and_not_skipped(self):
+        now = self.call("/play", "POST", self.sign_in_limited("Fay"), item=self.ids["Tones"],
+                        home=self.home_id)
+        items = [self.ids["One"], self.ids["Podcast"]]
+        self.assertEqual(self.refusal("/queue", "PUT", revision=now["revision"], items=items)[0],
+                         403)
+
+    def test_a_renderer_that_comes_back_at_another_port_is_followed(self):
+        self.start("Tones", index=1)
+        self.plugged_in.close()
+        self.follow_until("gone")
+        self.output = self.plugged_in.enter_context(Renderer("Den", mimes=["audio/flac"]))
+        self.follow_until("stopped")
+        self.assertEqual(self.call("/resume", "POST")["item"]["title"], "Two")
 
     def test_another_persons_play_replaces_the_queue_and_has_their_history(self):
         self.forget_progress()

@@ -28,7 +28,8 @@ std::string film_title(const ObjectId& id, const home::Item& item) {
   if (!film.edition.empty()) {
     title += fmt::format(" ({})", film.edition);
   }
-  return film.part == 0 ? title : fmt::format("{}, part {}", title, film.part);
+  const auto part = fmt::format(", part {}", film.part);
+  return film.part == 0 || item.title.ends_with(part) ? title : title + part;
 }
 
 }  // namespace

@@ -186,6 +186,10 @@ void PlayQueue::update_position(const Observation& seen, Instant now) {
   const bool runs = seen.transport == Transport::playing || seen.transport == Transport::paused;
   const bool is_stale =
       track_.follows_gaplessly && seen.position > now - track_.loaded_at + end_tolerance;
+  // Whatever clock a renderer shows for a photo, the slide's time is counted here.
+  if (current().kind == home::ItemKind::image) {
+    return;
+  }
   if (seen.position == Millis(0) || now < track_.settles_at || is_stale ||
       (!runs && state_ != PlayState::playing)) {
     return;

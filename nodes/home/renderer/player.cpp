@@ -137,6 +137,9 @@ void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& 
   const auto start = request.start.value_or(first == batch.index ? batch.start : Millis{});
   const auto begin = [this, list, track = batch.tracks[first], start, request, done] {
     remote_.withdraw();
+    if (listener().login.id != request.listener.login.id) {
+      sleep_ = {};
+    }
     source_.bind(request.listener);
     home_ = request.wish.home;
     wishes_ = request.wishes;

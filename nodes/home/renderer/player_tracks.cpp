@@ -253,7 +253,8 @@ void Player::enter(std::size_t index, const Described& item, std::optional<Milli
     recorder_.begin_track();
   }
   if (!item) {
-    skip(item.error(), done);
+    // The home's own words would name the id.
+    skip(is_outage(item) ? item.error() : Error{item.error().code, {}}, done);
   } else if (track.context.is_unavailable) {
     skip({ErrorCode::item_unavailable, {}}, done);
   } else if (track.kind == home::ItemKind::container) {

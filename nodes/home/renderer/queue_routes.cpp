@@ -35,8 +35,8 @@ struct Inspection : std::enable_shared_from_this<Inspection> {
   std::size_t open = 0;
   std::function<void(const Inspection&, const Result<void>&)> done;
 
-  Inspection(const Caller& caller, const Player& player)
-      : source(player.source().view_of({player.home_id(), caller.listener.login})),
+  Inspection(const Listener& listener, const Player& player)
+      : source(player.source().view_of({player.home_id(), listener.login})),
         home(player.home_id()) {}
 
   void run() {
@@ -110,6 +110,39 @@ void answer_edit(const Caller& caller, Player& player, const Result<void>& outco
   }
 }
 
+/// The queue plays in its starter's scope, which would skip what only the caller sees. The player
+/// is looked up each time, because a screen may end while the home answers.
+void carry_out_edit(const Caller& caller, RendererService& renderers, const std::string& output,
+                    std::uint32_t revision, const ListEdit& edit) {
+  const auto* player = renderers.known_player(caller.listener, output);
+  if (player == nullptr) {
+    caller.refuse(screen_has_ended());
+    return;
+  }
+  const auto inspection = std::make_shared<Inspection>(player->listener(), *player);
+  if (edit.ids && player->listener().login.id != caller.listener.login.id) {
+    inspection->unasked = {edit.ids->begin(), edit.ids->end()};
+    for (const auto& id : player->queue().list().ids) {
+      inspection->unasked.erase(id);
+    }
+  }
+  inspection->done = [&renderers, caller, output, revision, edit](const Inspection& seen,
+                                                                  const Result<void>& outcome) {
+    auto* still_there = renderers.known_player(caller.listener, output);
+    if (!outcome || still_there == nullptr) {
+      caller.refuse(outcome ? screen_has_ended() : outcome.error());
+    } else if (!seen.hidden.empty()) {
+      caller.refuse({ErrorCode::not_allowed,
+                     "whoever started this queue does not see that folder: use Play instead"});
+    } else {
+      still_there->edit(revision, edit, [caller, still_there](const Result<void>& edited) {
+        answer_edit(caller, *still_there, edited);
+      });
+    }
+  };
+  inspection->run();
+}
+
 }  // namespace
 
 void show_queue(Player& player, const Caller& caller) {
@@ -126,7 +159,7 @@ void show_queue(Player& player, const Caller& caller) {
   for (std::size_t at = offset.value(); at < list.ids.size() && page.size() < limit.value(); ++at) {
     page.push_back(list.ids[at]);
   }
-  const auto inspection = std::make_shared<Inspection>(caller, player);
+  const auto inspection = std::make_shared<Inspection>(caller.listener, player);
   inspection->to_describe = {page.begin(), page.end()};
   // No id is secret from the owner, which spares a gateway a question for each entry.
   const bool is_owner = home::rights_of(caller.listener.login).is_owner();
@@ -186,7 +219,7 @@ void change_queue(Player& player, const Caller& caller, RendererService& rendere
                                                       : stale_revision());
     return;
   }
-  const auto inspection = std::make_shared<Inspection>(caller, player);
+  const auto inspection = std::make_shared<Inspection>(caller.listener, player);
   const auto ids = edit.value().ids.value_or(std::vector<ItemId>{});
   inspection->unasked = {ids.begin(), ids.end()};
   const bool keeps_hidden = inspection->unasked.erase(ItemId{}) != 0;
@@ -200,14 +233,11 @@ void change_queue(Player& player, const Caller& caller, RendererService& rendere
   inspection->done = [&renderers, caller, edit, old, revision, id = player.renderer().id](
                          const Inspection& seen, const Result<void>& outcome) {
     const auto checked = outcome ? checked_edit(edit.value(), old, seen.hidden) : outcome.error();
-    auto* still_there = renderers.known_player(caller.listener, id);
-    if (!checked || still_there == nullptr) {
-      caller.refuse(checked ? screen_has_ended() : checked.error());
-      return;
+    if (checked) {
+      carry_out_edit(caller, renderers, id, revision, checked.value());
+    } else {
+      caller.refuse(checked.error());
     }
-    still_there->edit(revision, checked.value(), [caller, still_there](const Result<void>& edited) {
-      answer_edit(caller, *still_there, edited);
-    });
   };
   inspection->run();
 }

@@ -161,7 +161,7 @@ void RemoteControl::prepare(const Done& done) {
 void RemoteControl::reset_play_mode(const Done& done) {
   const Action get_mode{"GetTransportSettings", {}, {"PlayMode"}};
   control_.call(target_, get_mode, [this, done](const Result<Outputs>& mode) {
-    if (mode && mode.value()[0] == "NORMAL") {
+    if (mode ? mode.value()[0] == "NORMAL" : is_silence(mode)) {
       done({});
       return;
     }

@@ -21,10 +21,17 @@ namespace {
 
 using Type = gateway::JsonMember::Type;
 
+/// What an order needs of its output.
+enum class Needs : std::uint8_t {
+  device,
+  device_if_there,  ///< The device is searched for, but the order also holds without it.
+  player,
+};
+
 /// What a checked request does to its player.
 struct Order {
   std::function<void(Player&, const Caller&)> carry_out;
-  bool needs_device = true;  ///< Otherwise it is also for an output that has gone.
+  Needs needs = Needs::device;
 };
 using ReadOrder = std::function<Result<Order>(const Caller&)>;
 
@@ -57,7 +64,7 @@ Result<Order> read_status(RendererService& renderers, const Caller& asker) {
     }
     player.await_change(known, [&player, caller] { caller.answer(player); });
   };
-  return Order{await, false};
+  return Order{await, Needs::player};
 }
 
 Result<Order> read_play(const Caller& caller) {
@@ -183,16 +190,20 @@ void give_order(RendererService& renderers, const Caller& caller, const std::str
     caller.refuse(order.error());
     return;
   }
-  const auto carry_out = [caller, run = order.value().carry_out](const Result<Player*>& player) {
-    if (player) {
-      run(*player.value(), caller);
+  const auto carry_out = [&renderers, caller, typed,
+                          given = order.value()](const Result<Player*>& found) {
+    const bool has_gone = !found && found.error().code == ErrorCode::unreachable;
+    auto* absent = has_gone ? renderers.known_player(caller.listener, typed) : nullptr;
+    if (found || (absent != nullptr && given.needs != Needs::device)) {
+      given.carry_out(found ? *found.value() : *absent, caller);
+    } else if (absent != nullptr) {
+      caller.answer(*absent, found.error());
     } else {
-      caller.refuse(player.error());
+      caller.refuse(found.error());
     }
   };
-  auto* known =
-      order.value().needs_device ? nullptr : renderers.known_player(caller.listener, typed);
-  if (known != nullptr) {
+  auto* known = renderers.known_player(caller.listener, typed);
+  if (known != nullptr && order.value().needs == Needs::player) {
     carry_out(known);
   } else {
     renderers.find_player(caller.listener, typed, carry_out);
@@ -227,10 +238,10 @@ void add_renderer_routes(http::Router& router, RendererService& renderers, const
   add("POST", "/resume", always({resume_or_replay}));
   add("POST", "/next", always(order_to(&Player::next)));
   add("POST", "/previous", always(order_to(&Player::previous)));
-  add("POST", "/stop", always({order_to(&Player::stop).carry_out, false}));
+  add("POST", "/stop", always({order_to(&Player::stop).carry_out, Needs::device_if_there}));
   add("POST", "/seek", read_seek);
   add("POST", "/tracks", read_tracks);
-  add("GET", "/queue", always({show_queue, false}));
+  add("GET", "/queue", always({show_queue, Needs::player}));
   add("PUT", "/queue", always({change}));
   add("PUT", "/sleep", read_sleep);
   add("GET", "/volume", read_volume);
