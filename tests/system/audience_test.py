@@ -104,18 +104,31 @@ class AudienceTest(unittest.TestCase):
                 "revoked": User(revoked), "signed out": User("")}
 
     @classmethod
+    def screen(cls, **wish):
+        """Returns the secret of an approved screen, and the token that a household's TV keeps."""
+        knocked = json.loads(cls.send("lan", "", "POST", "/tv")[2])
+        cls.call("POST", "screens", {"code": knocked["code"], **wish})
+        answer = cls.send("lan", "", "POST", f"/tv/{knocked['secret']}/abilities", {"mimes": []})
+        return knocked["secret"], json.loads(answer[2]).get("token")
+
+    @classmethod
     def others(cls, login):
-        screen = json.loads(cls.send("lan", "", "POST", "/tv")[2])
-        cls.call("POST", "screens", {"code": screen["code"]})
+        tv_secret, tv_token = cls.screen(name="Sofa", household=True, person="Ben")
         signed = cls.call("POST", f"~/items/{cls.private}/playback",
                           {"mimes": ["audio/mpeg"], "forReceiver": True}, "public", login)["url"]
         link = cls.call("POST", "~/links", {"item": cls.kids})["url"]
+        password = cls.call("POST", "~/app-passwords", {"name": "Car"})["password"]
+        # Each of these opens something outside the API, so the walk tries nothing that is dead.
+        assert cls.send("lan", "", "GET", f"/tv/{tv_secret}/items")[0] == 200
+        assert cls.send("public", "", "GET", urllib.parse.urlsplit(signed).path)[0] == 200
+        ping = f"/rest/ping?v=1.16.1&c=test&apiKey={password}"
+        assert tv_token and b'"ok"' in cls.send("lan", "", "GET", ping)[2]
         return {"a link's guest": User(last_part(link), "link", list(cls.ports)),
-                "an app password": User(cls.call("POST", "~/app-passwords",
-                                                 {"name": "Car"})["password"]),
+                "an app password": User(password),
                 "an invitation": User(last_part(cls.call("POST", "~/logins/invitations")["url"])),
-                "a temporary screen": User(screen["secret"]),
-                "a signed URL": User(re.search(r"/cast/(\w+)", signed)[1])}
+                "a temporary screen": User(cls.screen()[0]),
+                "the household's TV": User(tv_token), "the page of that TV": User(tv_secret),
+                "a signed URL": User(re.search(r"/cast/media/(\w+)", signed)[1])}
 
     @classmethod
     def send(cls, address, secret, method, path, body=None):

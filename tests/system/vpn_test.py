@@ -106,8 +106,8 @@ class VpnTest(LanTest):
         self.addCleanup(connection.close)
         with self.namespace(where):
             connection.connect()
-        connection.request("POST" if body else "GET", f"{parts.path or '/'}?{parts.query}",
-                           body and json.dumps(body), {"Hearth-Page": "1", **headers})
+        connection.request("GET" if body is None else "POST", f"{parts.path or '/'}?{parts.query}",
+                           json.dumps(body) if body else None, {"Hearth-Page": "1", **headers})
         answer = connection.getresponse()
         return answer.status, answer.headers, answer.read()
 
@@ -200,6 +200,17 @@ class VpnTest(LanTest):
     def test_a_list_that_cannot_work_is_refused(self):
         for typed in ("auto,off", "eth7,eth8", "auto," + "x" * 300):
             self.assertIn("--lan", self.pc.operate("home", "--lan", typed, code=USAGE))
+
+    def test_the_households_tv_stays_on_the_wifi(self):
+        self.connect()
+        self.start("--lan", "auto,tailscale0")
+        knocked = json.loads(self.send(self.devices, f"{WIFI}/tv", {})[2])
+        self.pc.run("screen", "approve", knocked["code"], "--household", "--all-folders")
+        answer = self.send(self.devices, f"{WIFI}/tv/{knocked['secret']}/abilities", {"mimes": []})
+        wish = {"token": json.loads(answer[2])["token"]}
+        self.assertEqual([self.send(self.away, f"{origin}/tv", wish)[0] for origin in (VPN, WIFI)],
+                         [403, 403])
+        self.assertLess(self.send(self.devices, f"{WIFI}/tv", wish)[0], 300)
 
     def test_dlna_stays_on_the_wifi(self):
         self.connect()
