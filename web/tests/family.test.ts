@@ -5,7 +5,7 @@ import { readFileSync, renameSync, rmSync, statfsSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import type { Homes, Page as Listed, PersonalFile, Problem } from "../src/api/types";
+import type { Homes, Page as Listed, PersonalFile, Persons, Problem } from "../src/api/types";
 import {
   button,
   confirm,
@@ -239,6 +239,26 @@ test("a person's folders are changed, and their name cannot be added twice", asy
     [(await viewOf(mia, "tracks")).length, (await viewOf(mia, "films")).length],
     [0, 2],
   );
+});
+
+test("a name that is nearly another person's is confirmed first", async () => {
+  await button(pc, "Add a person").click();
+  await pc.getByLabel("Name", { exact: true }).fill("Benn");
+  await confirm(pc, "Add");
+  await says(pc, "Did you mean Ben?");
+  await inspect(pc, "person-similar");
+  await confirm(pc, "Cancel");
+  await pc.getByText("Did you mean Ben?").waitFor({ state: "hidden" });
+  await confirm(pc, "Close");
+  assert.equal((await ask<Persons>(pc, `${home}/persons`)).persons.length, 2);
+});
+
+test("clearing a person's last folder does not give them everything", async () => {
+  await button(pc, "Choose the folders of Mia").click();
+  await pc.getByRole("checkbox", { name: "Films" }).uncheck();
+  await confirm(pc, "Save");
+  await says(pc, "Choose at least one folder, or the whole library.");
+  await confirm(pc, "Close");
 });
 
 test("the owner erases a person's data", async () => {
