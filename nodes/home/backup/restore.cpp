@@ -203,10 +203,9 @@ class Restoration {
       told_.emplace_back(
           "Persons and their folders may be as they were earlier: see `hearth person ls`.");
       for (const auto& person : persons) {
-        told_.push_back(fmt::format("  {} sees {}", person.name,
-                                    home::folders_given(person).is_everything
-                                        ? "the whole library"
-                                        : "the folders of then"));
+        told_.push_back(fmt::format(
+            "  {} sees {}", person.name,
+            home::folders_given(person).is_everything ? "the whole library" : "only some folders"));
       }
     }
     if (done && trusted.value() > 0 && !plan_.current.contains(trust_stream)) {
