@@ -9,6 +9,8 @@ const library = (page) => page.getByRole("navigation", { name: "Main" }).waitFor
 async function chooseFolder(page, link, path) {
   await page.goto(link);
   await page.getByLabel("type a folder's path").fill(path);
+  // A container suggests all of /media, which would leave no second folder to add.
+  for (const box of await page.getByRole("checkbox", { name: /^\// }).all()) await box.uncheck();
   await button(page, "Continue").click();
   await heading(page, "Phones on this wifi");
 }
