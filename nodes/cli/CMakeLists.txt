@@ -13,8 +13,8 @@ hearth_layer(cli FOLDER nodes/cli
     lan/screen_commands.cpp
     lan/visit_commands.cpp library_access.cpp local_nodes.cpp node_commands.cpp node_status.cpp
     quota_command.cpp recovery/recover_command.cpp recovery/stopped_folder.cpp role_commands.cpp
-    autostart_commands.cpp role_flags.cpp backup/commands.cpp doctor/data_steps.cpp
-    doctor/browser_path.cpp
+    autostart_commands.cpp remembered_choices.cpp role_flags.cpp backup/commands.cpp
+    doctor/data_steps.cpp doctor/browser_path.cpp
     role_joining.cpp serve/server_commands.cpp service/commands.cpp store_lookup.cpp
     stress/command.cpp stress/find_target.cpp trust/node_entry.cpp trust/trust_commands.cpp
     up/drill_tasks.cpp up/edge_tasks.cpp up/up_commands.cpp version_command.cpp
@@ -24,7 +24,7 @@ hearth_layer(cli FOLDER nodes/cli
     doctor/machine_steps.hpp doctor/media_steps.hpp doctor/network_steps.hpp doctor/verdict.hpp
     events/commands.hpp export/export_text.hpp https/commands.hpp lan/commands.hpp
     lan/item_lookup.hpp lan/lan_command.hpp library_access.hpp local_nodes.hpp node_status.hpp
-    recovery/stopped_folder.hpp role_flags.hpp role_joining.hpp
+    recovery/stopped_folder.hpp remembered_choices.hpp role_flags.hpp role_joining.hpp
     service/commands.hpp store_lookup.hpp backup/commands.hpp doctor/data_steps.hpp
     stress/command.hpp stress/find_target.hpp trust/node_entry.hpp up/edge_tasks.hpp
     doctor/browser_path.hpp

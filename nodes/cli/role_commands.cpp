@@ -1,9 +1,11 @@
 #include "nodes/cli/command.hpp"
+#include "nodes/cli/remembered_choices.hpp"
 #include "nodes/cli/role_flags.hpp"
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/home/backup/damage.hpp"
+#include "nodes/home/roles/home_folder.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>
@@ -14,6 +16,7 @@
 #include <fmt/format.h>
 #include <map>
 #include <memory>
+#include <utility>
 
 namespace hearth::cli {
 namespace {
@@ -35,11 +38,9 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
     node.is_standalone = node.is_standalone || flags.join.standalone;
     node.admin_may_move = node.is_standalone && settings.origin("node.admin") == "default";
     auto lasting = flags;  // The home remembers these, and its page may change them.
-    lasting.values.erase("home.media");
-    lasting.values.erase("home.media_roots");
-    lasting.values.erase("home.lan");
-    lasting.values.erase("home.dlna");
-    lasting.values.erase("home.backup_folder");
+    for (const auto& choice : remembered_choices) {
+      lasting.values.erase(choice.setting);
+    }
     options.value().is_behind_gateway = flags.ready_fd >= 0;
     options.value().service_flags = service_flags(lasting, settings);
     if (flags.isolated && options.value().http_may_move) {
@@ -47,6 +48,17 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
     }
   }
   return options;
+}
+
+/// `given` are the settings before `without_overridden_flags`.
+void note_home_flags(const HomeOptions& options, const Settings& given) {
+  const auto& data = options.node.data;
+  // The start that follows reports a folder that is in use or cannot be made.
+  const bool is_ready =
+      is_there(data / "role") || (options.node.is_standalone && init_standalone_home(data));
+  if (is_ready && !is_in_use(data)) {
+    note_choice_flags(given, data);
+  }
 }
 
 /// Says how to get a permit, where an edge has keys but none.
@@ -65,7 +77,7 @@ Result<EdgeOptions> permitted_edge_options(const Settings& settings) {
 }
 
 Result<void> run_role(const std::string& role, const RoleFlags& flags, const Settings& settings,
-                      StopSignals& stop) {
+                      const Settings& given, StopSignals& stop) {
   if (auto started = logs::start(log_options(role, settings)); !started) {
     return started;
   }
@@ -79,7 +91,11 @@ Result<void> run_role(const std::string& role, const RoleFlags& flags, const Set
     return run_with(permitted_edge_options(settings), flags.ready_fd, stop, run_edge);
   }
   if (role == "home") {
-    return run_with(home_options_with(flags, settings), flags.ready_fd, stop, run_home);
+    auto options = home_options_with(flags, settings);
+    if (options) {
+      note_home_flags(options.value(), given);
+    }
+    return run_with(std::move(options), flags.ready_fd, stop, run_home);
   }
   return run_with(gateway_options(settings), flags.ready_fd, stop, run_gateway);
 }
@@ -88,17 +104,18 @@ Result<void> begin_role(const std::string& role, const RoleFlags& flags) {
   if (flags.isolated) {
     ::unsetenv(join_token_variable);
   }
-  const auto settings = settings_of(role, flags);
-  if (!settings) {
-    return settings.error();
+  const auto given = settings_of(role, flags);
+  if (!given) {
+    return given.error();
   }
+  const auto settings = role == "home" ? without_overridden_flags(given.value()) : given.value();
   if (role == "home" || role == "gateway") {
-    if (auto joined = join_role(role, settings.value(), flags.join); !joined) {
+    if (auto joined = join_role(role, settings, flags.join); !joined) {
       return joined;
     }
   }
   StopSignals stop;
-  auto ended = run_role(role, flags, settings.value(), stop);
+  auto ended = run_role(role, flags, settings, given.value(), stop);
   if (!ended && role == "home" && ended.error().detail.ends_with("in use by another process")) {
     return Error{
         ended.error().code,

@@ -109,6 +109,10 @@ class ManageTest(unittest.TestCase):
             phone.get(at("browse", path), 403)
         for path in (backups, own, backups.parent, self.disks / "none", "", f"{self.more}\0"):
             phone.call("POST", "manage/folders", {"path": str(path)}, 400)
+        # As a plain path, this leads outside. The answer must not tell what exists there.
+        detour = f"file://{self.disks}/{'x%2F' * 60}x/{'../' * 30}"
+        for name in ("disks2", "none"):
+            phone.get(at("browse", f"{detour}{self.work}/{name}"), 400)
         self.assertEqual(phone.get("manage/browse")["folders"][0]["path"], str(self.disks))
         self.assertEqual(phone.get(at("browse", self.disks))["parent"], "")
         self.page.call("PUT", "setup/roots", {"folders": ["/"]})
@@ -144,6 +148,43 @@ class ManageTest(unittest.TestCase):
         self.assertTrue(serves_dlna())
         self.start("--dlna", "off")
         self.assertEqual((self.pc.data / "dlna").read_text(), "off lo\n")
+
+    def test_a_repeated_flag_does_not_undo_a_later_choice(self):
+        flags = ("--lan", "lo", "--dlna", "lo", "--media", self.music, "--media", self.more,
+                 "--media-root", self.disks, "--backup-folder", self.work / "first")
+
+        def choices():
+            self.back_up(self.page)
+            return (self.page.get("lan")["enabled"], serves_dlna(), self.folders(),
+                    self.page.get("setup")["roots"],
+                    pathlib.Path(self.backups()["folder"]).parent.name)
+        self.start(*flags)
+        self.page.call("DELETE", at("folders", self.more), status=204)
+        self.page.call("PUT", "manage/dlna", {"enabled": False})
+        self.page.call("PUT", "lan", {"enabled": False})
+        self.page.call("PUT", "setup/roots", {"folders": []})
+        self.page.call("PUT", "manage/backup-folder", {"path": f"{self.work}/second"}, 204)
+        for _ in range(2):
+            self.start(*flags)
+            self.assertEqual(choices(), (False, False, [self.music], [], "second"))
+        self.start("--dlna", "127.0.0.1")
+        self.assertTrue(serves_dlna())
+        self.start(*flags)
+        self.assertEqual(choices(),
+                         (True, True, [self.music, self.more], [str(self.disks)], "first"))
+
+    def test_a_home_that_moves_keeps_its_choices_and_names_the_wide_ones(self):
+        phone = self.start_with_phone("--dlna", "lo")
+        phone.call("POST", "manage/folders", {"path": str(self.more)}, 204)
+        path, moved = self.back_up(phone)["backups"][0]["path"], self.work / "moved"
+        self.pc.stop()
+        told = self.pc.attempt("backup", "restore", path, "--data", moved).stdout
+        self.assertRegex(told, "(?s)DLNA shows the library.*places that were allowed")
+        self.assertFalse((moved / "api").exists())
+        self.pc.data = moved
+        self.start("--media", self.music)
+        self.assertEqual((serves_dlna(), self.folders(), self.page.get("setup")["roots"]),
+                         (True, [self.music, self.more], [str(self.disks)]))
 
     def test_a_remembered_interface_that_is_gone_does_not_stop_the_home(self):
         self.start_with_phone()
@@ -220,6 +261,8 @@ class ManageTest(unittest.TestCase):
         self.back_up(phone)
         self.assertEqual(phone.call("POST", "manage/doctor")["findings"], [])
         (self.work / "usb").rename(self.work / "unplugged")
+        for shown in (phone.get("manage/health"), phone.call("POST", "manage/doctor")):
+            self.assertEqual([each["check"] for each in shown["findings"]], ["backup-disk"])
         self.more.rename(self.work / "gone")
         self.assertIn("is missing", self.back_up(phone)["problem"])
         phone.send("POST", f"/api/v1/{self.home}/rescan")

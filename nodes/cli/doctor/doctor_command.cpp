@@ -93,6 +93,7 @@ ExitCode run_doctor(const DoctorFlags& flags) {
   }
   steps.insert(steps.end(), {{"home", [&] { return media.home(flags.home); }},
                              {"folders", [&] { return media.reported("folders"); }},
+                             {"backup-disk", [&] { return media.reported("backup-disk"); }},
                              {"dlna", [&] { return media.reported("dlna"); }},
                              {"listing", [&] { return media.listing(); }},
                              {"first-byte", [&] { return media.first_byte(); }}});

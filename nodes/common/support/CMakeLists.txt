@@ -7,7 +7,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     node_list_file.cpp order_socket.cpp ready_pipe.cpp resolver.cpp runtime_socket.cpp
     stop_signals.cpp time_text.cpp token_file.cpp terminal.cpp
     invitation.cpp journal.cpp
-    output_target.cpp quantity.cpp text_file.cpp toml_file.cpp
+    output_target.cpp quantity.cpp repeated_flag.cpp text_file.cpp toml_file.cpp
     node_list_expiry.cpp
     companion_program.cpp trusted_roots.cpp tunnel_routes.cpp
     process_metrics.cpp temporary_folder.cpp typed_duration.cpp
@@ -18,7 +18,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     node_list_file.hpp order_socket.hpp ready_pipe.hpp resolver.hpp runtime_socket.hpp
     stop_signals.hpp terminal.hpp time_text.hpp token_file.hpp unique_fd.hpp
     invitation.hpp journal.hpp
-    output_target.hpp quantity.hpp text_file.hpp toml_file.hpp
+    output_target.hpp quantity.hpp repeated_flag.hpp text_file.hpp toml_file.hpp
     health_check.hpp node_list_expiry.hpp worker_queue.hpp
     companion_program.hpp trusted_roots.hpp tunnel_routes.hpp
     process_metrics.hpp temporary_folder.hpp typed_duration.hpp version.hpp

@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/repeated_flag.hpp"
 #include "nodes/common/support/time_text.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/create_backup.hpp"
@@ -80,6 +81,7 @@ Result<void> DailyBackup::choose_folder(const fs::path& folder) {
   // The owner may have put a new disk in the place of the old one.
   done = done && is_there(folder) ? make_folder(backup_folder(data_)) : done;
   if (done) {
+    override_flag(data_ / backup_folder_file);
     const std::lock_guard lock(mutex_);
     chosen_.clear();
     is_asked_ = true;

@@ -21,12 +21,14 @@ namespace {
 namespace fs = std::filesystem;
 
 bool is_disposable(std::string_view part, bool is_at_top) {
-  constexpr std::array<std::string_view, 9> at_top{
-      "log", "cache", "backups", "mark", "copied", "admin", "space_probe", "restoring", "role"};
+  constexpr std::array<std::string_view, 10> at_top{"log",       "cache", "backups", "mark",
+                                                    "copied",    "admin", "api",     "space_probe",
+                                                    "restoring", "role"};
   // A recovery key waits in the folder only until its owner has stored it elsewhere.
   return part == "lock" || part.ends_with(".new") || part.ends_with(backup_suffix) ||
          part.starts_with("recovery-key") ||
-         (is_at_top && (std::ranges::count(at_top, part) != 0 || part.starts_with("replaced-")));
+         (is_at_top && (std::ranges::count(at_top, part) != 0 || part.starts_with("replaced-") ||
+                        part.ends_with(".flag")));
 }
 
 /// A file that this user may not read is not known to be damaged.

@@ -224,6 +224,7 @@ class Restoration {
     if (plan_.is_move) {
       adapt_to_new_folder(files);
       guard_renderers(files);
+      tell_wide_choices(files);
       replaced_.insert(replaced_.end(), {"standalone", "first_run", "token", cli::joined_file,
                                          "invitation", "node_list_followed", backup_folder_file});
     } else {
@@ -283,6 +284,24 @@ class Restoration {
     told_.emplace_back(
         "Phones may not play on the TVs and speakers of this network until you run `hearth screen "
         "phones on`.");
+  }
+
+  /// The owner may have taken these back since the backup.
+  void tell_wide_choices(const HomeFiles& files) {
+    const auto text_of = [&files](const char* name) {
+      const auto file = files.find(name);
+      return file == files.end() ? "" : std::string(file->second.begin(), file->second.end());
+    };
+    if (text_of("dlna").starts_with("on ")) {
+      told_.emplace_back(
+          "DLNA shows the library to every device in this network, as at the time of the backup. "
+          "Its switch in Settings, or --dlna off, ends that.");
+    }
+    if (!text_of("media_roots").empty()) {
+      told_.emplace_back(
+          "Your phones may add folders in the places that were allowed at the time of the backup: "
+          "see Settings, Folders and scan.");
+    }
   }
 
   void adapt_to_new_folder(HomeFiles& files) {

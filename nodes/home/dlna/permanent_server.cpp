@@ -2,6 +2,7 @@
 
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/repeated_flag.hpp"
 #include "nodes/common/support/text_file.hpp"
 
 #include <chrono>
@@ -49,7 +50,10 @@ Result<void> PermanentServer::turn(bool is_on) {
   }
   auto done = is_on ? open() : Result<void>();
   done = done ? remember(is_on) : done;
-  is_on_ = done ? is_on : is_on_;
+  if (done) {
+    is_on_ = is_on;
+    override_flag(setting_.file);
+  }
   if (!is_on_) {
     timer_.reset();
     server_.reset();

@@ -3,6 +3,7 @@
 #include "messages/base/address_range.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/repeated_flag.hpp"
 
 #include <algorithm>
 #include <array>
@@ -77,7 +78,9 @@ Result<void> LanFront::choose(const std::string& interfaces) {
   if (auto saved = write_file(choice_.file, interfaces + '\n', 0600); !saved) {
     return saved;
   }
-  choice_.interface = interfaces;
+  if (std::exchange(choice_.interface, interfaces) != interfaces) {
+    override_flag(choice_.file);
+  }
   if (choice_.is_on()) {
     last_interface_ = interfaces;
   }

@@ -5,6 +5,7 @@
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/repeated_flag.hpp"
 #include "nodes/home/roles/home_account.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/home_join.hpp"
@@ -148,12 +149,25 @@ setup::SetupPorts setup_ports(const HomeOptions& options, HomeRunner& runner) {
   setup::SetupPorts ports;
   // The folders in use are also in `media_folders`, so a crash between the steps loses nothing.
   ports.set_folders = [data, &runner](const setup::Folders& folders) {
+    const bool drops_one = std::ranges::any_of(served_folders(data), [&](const fs::path& folder) {
+      return std::ranges::count(folders, folder) == 0;
+    });
     auto done = forget_remembered_folders(data);
     // The choice of the first run is what a later --media replaces.
     done = done && !is_first_run(data) ? note_added_folders(data, folders) : done;
-    return done ? runner.set_media(folders) : done;
+    done = done ? runner.set_media(folders) : done;
+    if (done && drops_one) {  // Added folders stay beside those of the flag anyway.
+      override_flag(data / "media_folders");
+    }
+    return done;
   };
-  ports.set_roots = [data](const setup::Folders& roots) { return save_media_roots(data, roots); };
+  ports.set_roots = [data](const setup::Folders& roots) {
+    auto saved = save_media_roots(data, roots);
+    if (saved) {
+      override_flag(data / "media_roots");
+    }
+    return saved;
+  };
   ports.restore = [&runner](const fs::path& backup) { runner.restart_from(backup); };
   ports.join = [options](const auto& wish, const auto& show, const auto& stop) {
     return join_from_page(options, wish, show, stop);

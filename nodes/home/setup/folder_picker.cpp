@@ -153,9 +153,31 @@ Error outside_roots() {
           "Settings, Folders and scan"};
 }
 
+/// `typed_path`. If `roots` is given, no reading outside them is tried, because the answer would
+/// tell whether it exists.
+Result<fs::path> best_reading(const std::string& typed, const fs::path& home,
+                              const Folders* roots) {
+  if (unquoted(trimmed(typed)).empty() || typed.size() >= PATH_MAX) {
+    return Error{ErrorCode::value_invalid,
+                 fmt::format("give a folder's path of 1 to {} bytes, like ~/Music", PATH_MAX - 1)};
+  }
+  const auto meant = readings(typed, home);
+  if ((typed + meant[0].native()).find('\0') != std::string::npos) {
+    return Error{ErrorCode::value_invalid, "a path cannot hold a NUL character"};
+  }
+  // A name that really ends in a space or a quote wins over its tidied form.
+  for (const auto& path : {meant[1], meant[0], meant[2]}) {
+    const bool is_allowed = roots == nullptr || is_below_real_roots(real_path(path), *roots);
+    if (std::error_code ignored; is_allowed && fs::exists(path, ignored)) {
+      return path;
+    }
+  }
+  return meant[0];
+}
+
 /// The readable folder that `typed` names, without symlinks.
 Result<fs::path> folder_below_roots(const std::string& typed, const Folders& roots) {
-  const auto path = typed_path(typed, user_places().home);
+  const auto path = best_reading(typed, user_places().home, &roots);
   if (!path) {
     return path.error();
   }
@@ -245,21 +267,7 @@ Result<FolderListing> list_folders(const std::string& typed, const fs::path& hom
 }
 
 Result<fs::path> typed_path(const std::string& typed, const fs::path& home) {
-  if (unquoted(trimmed(typed)).empty() || typed.size() >= PATH_MAX) {
-    return Error{ErrorCode::value_invalid,
-                 fmt::format("give a folder's path of 1 to {} bytes, like ~/Music", PATH_MAX - 1)};
-  }
-  const auto meant = readings(typed, home);
-  if ((typed + meant[0].native()).find('\0') != std::string::npos) {
-    return Error{ErrorCode::value_invalid, "a path cannot hold a NUL character"};
-  }
-  // A name that really ends in a space or a quote wins over its tidied form.
-  for (const auto& path : {meant[1], meant[0], meant[2]}) {
-    if (std::error_code ignored; fs::exists(path, ignored)) {
-      return path;
-    }
-  }
-  return meant[0];
+  return best_reading(typed, home, nullptr);
 }
 
 Result<void> check_media_folder(const fs::path& folder, const OwnFolders& own) {

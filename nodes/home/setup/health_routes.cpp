@@ -2,7 +2,9 @@
 
 #include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/support/companion_program.hpp"
+#include "nodes/common/support/files.hpp"
 #include "nodes/common/support/version.hpp"
+#include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/dlna/permanent_server.hpp"
 #include "nodes/home/media/media_source.hpp"
 #include "nodes/home/setup/folder_answers.hpp"
@@ -16,6 +18,7 @@
 namespace hearth::setup {
 namespace {
 
+constexpr Millis backup_disk_patience{2000};
 constexpr Millis doctor_patience{90'000};
 constexpr std::size_t doctor_requests_max = 64;
 
@@ -30,6 +33,7 @@ constexpr std::string_view server_is_away =
 
 constexpr auto household_words = std::to_array<HouseholdWords>({
     {"backup", "Backups are failing. Check that the backup disk is connected and has room."},
+    {"backup-disk", "The disk for backups is missing. Connect it before the next backup is due."},
     {"disk", "The home's computer has run out of space, so nothing new is saved. Make room on it."},
     {"folders", "A disk with your media is missing. Connect it, and its files play again."},
     {"original",
@@ -42,6 +46,7 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
     {"dns", server_is_away},
     {"ports", server_is_away},
     {"directory", server_is_away},
+    {"data", "The home's own data is damaged. Restore a backup on its computer."},
     {"clock", "The clock of the home's computer, or that of its server, is wrong. Set it."},
     {"device", "The home's computer cannot use its account."},
     {"home", "A home cannot be reached from everywhere. Check its network connection."},
@@ -94,14 +99,36 @@ http::Response doctor_response(const std::filesystem::path& data) {
 }  // namespace
 
 HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup)
-    : home_(home), setup_(setup), doctor_(home.loop, doctor_patience + folder_patience) {}
+    : home_(home),
+      setup_(setup),
+      backup_disk_(home.loop, backup_disk_patience),
+      doctor_(home.loop, doctor_patience + folder_patience) {}
 
-void HealthRoutes::show(const http::ExchangePtr& exchange) const {
+void HealthRoutes::show(const http::ExchangePtr& exchange) {
+  backup_disk_.read<std::string>(
+      [data = setup_.status().data] {
+        const auto folder = backup::backup_folder(data);
+        return folder == data / "backups" || is_there(folder) ? std::string() : folder_text(folder);
+      },
+      [this, exchange](const std::string* missing) {
+        show_known(exchange, missing != nullptr ? *missing : "");
+      });
+}
+
+void HealthRoutes::show_known(const http::ExchangePtr& exchange,
+                              const std::string& missing_backups) const {
   auto known = nlohmann::ordered_json::array();
+  bool has_backup_failed = false;
   for (const auto& check : home_.health.checks()) {
     for (const auto& problem : check.problems) {
       known.push_back(finding_json(check.name, problem));
+      has_backup_failed = has_backup_failed || check.name == "backup";
     }
+  }
+  if (!missing_backups.empty() && !has_backup_failed) {
+    known.push_back(
+        finding_json("backup-disk", "the backup folder " + missing_backups +
+                                        " is missing: connect its disk, or choose another folder"));
   }
   if (const auto problem = home_.dlna.problem(); !problem.empty()) {
     known.push_back(finding_json("dlna", problem));

@@ -3,6 +3,7 @@
 #include "nodes/home/setup/disk_reader.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 
+#include <string>
 #include <vector>
 
 namespace hearth::setup {
@@ -13,14 +14,18 @@ class HealthRoutes final {
  public:
   HealthRoutes(const RunningHome& home, HomeSetup& setup);
 
-  /// What the home knows already. It touches no disk, so the app may ask at any time.
-  void show(const http::ExchangePtr& exchange) const;
+  /// What the home knows already, and whether its backup folder is there. It is quick, so the app
+  /// may ask at any time.
+  void show(const http::ExchangePtr& exchange);
   /// Runs `hearth doctor`. Requests that come meanwhile get the same answer.
   void run_doctor(const http::ExchangePtr& exchange);
 
  private:
+  void show_known(const http::ExchangePtr& exchange, const std::string& missing_backups) const;
+
   RunningHome home_;
   HomeSetup& setup_;
+  DiskReader backup_disk_;
   DiskReader doctor_;
   std::vector<http::ExchangePtr> waiting_;
 };

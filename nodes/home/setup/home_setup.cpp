@@ -81,6 +81,9 @@ Result<void> HomeSetup::join(JoinWish wish) {
     return Error{ErrorCode::change_under_way,
                  "this home is already joining: wait for the result, or cancel that"};
   }
+  if (status_.restore_state == RestoreState::working) {
+    return Error{ErrorCode::in_use, "the home is being restored: wait for the result"};
+  }
   if (wish.new_account && !status_.can_create_account) {
     return Error{ErrorCode::not_allowed,
                  "this page is served to a network without encryption, so it cannot create an "

@@ -93,7 +93,7 @@ class HomeSetup final {
   /// Does not block. Errors: `in_use` during a restore or a join.
   [[nodiscard]] Result<void> restore(const std::filesystem::path& backup);
   /// Starts the join on a thread of its own. Errors: `change_under_way`, `already_exists` (it has
-  /// joined), `not_allowed` (no account may be created here).
+  /// joined), `not_allowed` (no account may be created here), `in_use` (during a restore).
   [[nodiscard]] Result<void> join(JoinWish wish);
   /// A join that has got through by then stays.
   void cancel_join();

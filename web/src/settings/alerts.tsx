@@ -7,7 +7,12 @@ import { useLoad } from "../lib/use_load";
 import { can } from "../state/session";
 import { Icon } from "../ui/controls";
 
-const pageOfCheck: Record<string, string> = { backup: "backups", folders: "library", dlna: "dlna" };
+const pageOfCheck: Record<string, string> = {
+  backup: "backups",
+  "backup-disk": "backups",
+  folders: "library",
+  dlna: "dlna",
+};
 
 /** For the start screen. It shows nothing while all is well, or to anybody but an owner. */
 export function HomeAlerts() {

@@ -1,0 +1,53 @@
+#include "nodes/cli/remembered_choices.hpp"
+
+#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/repeated_flag.hpp"
+#include "nodes/common/support/terminal.hpp"
+
+#include <fmt/format.h>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace hearth::cli {
+namespace {
+
+/// Empty if the setting does not come from a flag. Folders are made absolute, because the same
+/// words name another one in another working folder.
+std::vector<std::string> values_of_flag(const Settings& settings, const std::string& name) {
+  if (!settings.origin(name).starts_with("--")) {
+    return {};
+  }
+  auto values = settings.list(name);
+  for (auto& value : values) {
+    if (const auto path = absolute_path(value); path && name != "home.lan" && name != "home.dlna") {
+      value = (path.value() / "").string();
+    }
+  }
+  return values;
+}
+
+}  // namespace
+
+Settings without_overridden_flags(const Settings& settings) {
+  const std::filesystem::path data = settings.text("node.data");
+  auto values = settings.all();
+  for (const auto& [name, file] : remembered_choices) {
+    if (is_flag_overridden(data / file, values_of_flag(settings, name))) {
+      write_stderr(
+          fmt::format("note: {0} is the same as at the last start, so your later choice in the app "
+                      "stays. Change it there, or start once without {0}.\n",
+                      settings.origin(name)));
+      values[name] = {{}, "default"};
+    }
+  }
+  return Settings(std::move(values));
+}
+
+void note_choice_flags(const Settings& settings, const std::filesystem::path& data) {
+  for (const auto& [name, file] : remembered_choices) {
+    note_flag(data / file, values_of_flag(settings, name));
+  }
+}
+
+}  // namespace hearth::cli
