@@ -14,11 +14,12 @@ import upnp
 from cluster import MEDIA, PROGRAM, media_files, sha256, wait_for
 from compat_family import FamilySite
 from compat_served import ServedSite
-from compat_site import GOLDEN, HOUSEHOLDS, ROLES, SERVERS, Site, corrected, known_part
+from compat_site import GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, Site, corrected, known_part
 from friends_lan import ip
 from home_api import download
 from host_program import running_example
 from machine import eventually, run
+from tv_site import ScriptedRenderer
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
 OLD_SOURCE = os.environ.get("HEARTH_OLD_SOURCE")
@@ -119,6 +120,32 @@ class MixedVersionsTest(unittest.TestCase):
             return False
 
         wait_for("the film of the new home", finds_the_film, 30, 0.3)
+
+    @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
+    def test_a_new_gateway_queues_an_old_homes_files_on_a_renderer(self):
+        site, content = self.play(old=["home"])
+        library = content["ann"]["library"]
+        token = (site.folder / "ann-gateway/token").read_text().strip()
+
+        def api(path, method="GET", **body):
+            request = urllib.request.Request(
+                f"http://{HTTP['ann-gateway']}/api/v1/{path}?interface=lo", method=method,
+                data=json.dumps(body).encode() if body else None,
+                headers={"Authorization": f"Bearer {token}"})
+            with urllib.request.urlopen(request, timeout=30) as answer:
+                return json.load(answer)
+
+        music = next(item["id"] for item in library["items"] if item["title"] == "Music")
+        songs = api(f"homes/{library['home']}/items/{music}/queue")["items"]
+        self.assertTrue(all("playedFromMs" in song for song in songs))
+        radio = self.enterContext(ScriptedRenderer("Radio"))
+        now = api("renderers/Radio/play", "POST", home=library["home"], item=music, repeat="all")
+        self.assertEqual((now["length"], radio.item.title), (len(songs), songs[0]["title"]))
+        api("renderers/Radio/pause", "POST")
+        api("renderers/Radio/queue", "PUT", revision=api("renderers/Radio/queue")["revision"],
+            items=[songs[-1]["id"]] * 2)
+        self.assertEqual([item["title"] for item in api("renderers/Radio/queue")["items"]],
+                         [songs[-1]["title"]] * 2)
 
     def test_an_old_gateway_plays_from_a_new_home(self):
         self.play(old=["gateway"])

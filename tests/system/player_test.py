@@ -53,8 +53,6 @@ class Renderer(ScriptedRenderer):
             self.clock = "0:00:01"
         elif action == "Seek":
             self.clock = given["Target"]
-        elif action == "Pause":
-            self.state = "PAUSED_PLAYBACK"
         elif action == "SetNextAVTransportURI":
             metadata = given["NextURIMetaData"]
             self.next_title = metadata and metadata.split("<dc:title>")[1].split("<")[0]

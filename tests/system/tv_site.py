@@ -91,6 +91,8 @@ class ScriptedRenderer(busy_tv.StandIn):
         elif action == "Play" and self.calls["Play"] > self.plays_to_ignore:
             self.body = upnp.request(self.uri).body if self.fetches else None
             self.state = "STOPPED" if "image" in self.item.kind else "PLAYING"
+        elif action == "Pause":
+            self.state = "PAUSED_PLAYBACK"
         elif action == "Stop":
             self.state = "STOPPED"
         elif action == "Seek":

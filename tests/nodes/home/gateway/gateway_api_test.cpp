@@ -173,7 +173,7 @@ TEST_F(GatewayApi, ShowsFieldsThatApplyAndNoOthers) {
   EXPECT_EQ(names(home_.items[1]),
             (std::set<std::string>{"id", "parent", "kind", "title", "artist", "album", "track",
                                    "durationMs", "size", "mime", "addedAt", "mediaUrl", "artUrl",
-                                   "artists"}));
+                                   "artists", "playedFromMs"}));
   const auto song = json(home_path("/items/" + to_text(home_.items[1].item.id)));
   EXPECT_TRUE(song["mediaUrl"].get<std::string>().ends_with(".flac"));
   EXPECT_TRUE(song["artUrl"].get<std::string>().ends_with(".png"));
