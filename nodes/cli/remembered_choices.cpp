@@ -20,7 +20,7 @@ std::vector<std::string> values_of_flag(const Settings& settings, const std::str
   }
   auto values = settings.list(name);
   for (auto& value : values) {
-    if (const auto path = absolute_path(value); path && name != "home.lan" && name != "home.dlna") {
+    if (const auto path = absolute_path(value); path && name != "home.dlna") {
       value = (path.value() / "").string();
     }
   }

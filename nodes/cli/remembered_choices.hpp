@@ -13,10 +13,11 @@ struct RememberedChoice {
   const char* file;  ///< In the data folder.
 };
 
+/// `--lan` is remembered too, but chooses at each start that has it. Scripts rely on that, and it
+/// may be the only way into a container.
 inline constexpr auto remembered_choices = std::to_array<RememberedChoice>({
     {"home.media", "media_folders"},
     {"home.media_roots", "media_roots"},
-    {"home.lan", "lan"},
     {"home.dlna", "dlna"},
     {"home.backup_folder", "backup_folder"},
 });

@@ -38,6 +38,7 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
     node.is_standalone = node.is_standalone || flags.join.standalone;
     node.admin_may_move = node.is_standalone && settings.origin("node.admin") == "default";
     auto lasting = flags;  // The home remembers these, and its page may change them.
+    lasting.values.erase("home.lan");
     for (const auto& choice : remembered_choices) {
       lasting.values.erase(choice.setting);
     }

@@ -149,7 +149,7 @@ class ManageTest(unittest.TestCase):
         self.start("--dlna", "off")
         self.assertEqual((self.pc.data / "dlna").read_text(), "off lo\n")
 
-    def test_a_repeated_flag_does_not_undo_a_later_choice(self):
+    def test_no_repeated_flag_but_lan_undoes_a_later_choice(self):
         flags = ("--lan", "lo", "--dlna", "lo", "--media", self.music, "--media", self.more,
                  "--media-root", self.disks, "--backup-folder", self.work / "first")
 
@@ -166,7 +166,7 @@ class ManageTest(unittest.TestCase):
         self.page.call("PUT", "manage/backup-folder", {"path": f"{self.work}/second"}, 204)
         for _ in range(2):
             self.start(*flags)
-            self.assertEqual(choices(), (False, False, [self.music], [], "second"))
+            self.assertEqual(choices(), (True, False, [self.music], [], "second"))
         self.start("--dlna", "127.0.0.1")
         self.assertTrue(serves_dlna())
         self.start(*flags)

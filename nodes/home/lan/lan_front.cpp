@@ -3,7 +3,6 @@
 #include "messages/base/address_range.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/repeated_flag.hpp"
 
 #include <algorithm>
 #include <array>
@@ -78,9 +77,7 @@ Result<void> LanFront::choose(const std::string& interfaces) {
   if (auto saved = write_file(choice_.file, interfaces + '\n', 0600); !saved) {
     return saved;
   }
-  if (std::exchange(choice_.interface, interfaces) != interfaces) {
-    override_flag(choice_.file);
-  }
+  choice_.interface = interfaces;
   if (choice_.is_on()) {
     last_interface_ = interfaces;
   }
