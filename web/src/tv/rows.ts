@@ -113,10 +113,11 @@ export class Rows {
     cell.onFocus?.();
   }
 
-  /** Of the rows above, as many stay in view as take up to a third of the height. */
+  /** The rows above stay in view if they take up to a third of the height, or if all below fit. */
   private scrollTo(row: HTMLElement): void {
-    const room = (this.element.parentElement?.offsetHeight ?? 0) / 3;
-    const first = this.rows.filter(({ element }) => row.offsetTop - element.offsetTop <= room)[0];
+    const room = this.element.parentElement?.offsetHeight ?? 0;
+    const least = Math.min(row.offsetTop - room / 3, this.element.offsetHeight - 0.92 * room);
+    const first = this.rows.filter(({ element }) => element.offsetTop >= least)[0];
     this.element.style.transform = `translateY(${-(first?.element.offsetTop ?? 0)}px)`;
   }
 
