@@ -49,7 +49,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
     player_test.py  # With player_rules.py as its library, and ../data/player_rules.json.
     fair_shares_test.py lan_test.py vpn_test.py computer_test.py
     backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
-    lost_access_test.py
+    lost_access_test.py household_tv_test.py
     fleet_test.py  # With paired_household.py.
     conversion_test.py cue_test.py  # With the sites of content_test.py.
     small_objects_test.py stream_leak_test.py
@@ -82,7 +82,7 @@ set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
 set(pages system_page_test system_page_account_test system_page_lan_test system_page_music_test
-  system_page_household_test system_page_outputs_test)
+  system_page_household_test system_page_outputs_test system_household_tv_test)
 set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
 # Chromium keeps a core busy, so one runs at a time, beside tests that wait.
 set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium COST 96 TIMEOUT 600)
