@@ -15,8 +15,10 @@ import { Remote, type Target } from "./remote";
 
 /** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
 const onlyHere = "here";
-/** No output sounds sooner after its order, so this device plays on for so long. */
-const leadMs = 200;
+/** A screen needs several round trips to find a place in a song. This device plays on meanwhile. */
+const cueMs = 1200;
+/** No output sounds sooner after its order. */
+const orderMs = 100;
 
 function open(target: Target): Remote {
   const opened: Remote = new Remote(target, () => {
@@ -73,12 +75,17 @@ async function move(source: Output, target: Remote): Promise<void> {
   const home = current.peek()?.home;
   const { queue, seconds, isOn } = snapshot(source, (item) => item.home === home);
   const wasPlaying = isPlaying.peek();
-  const hasLead = source === player.local && state.peek() === "playing";
-  const lead = hasLead && source.duration.peek() - seconds > 1 ? leadMs : 0;
-  const timer = wasPlaying ? setTimeout(() => source.pause(), lead) : undefined;
-  const more = { ...tracksOf(source), ...(!isOn && { paused: true }) };
+  const isHeardHere = source === player.local && state.peek() === "playing";
+  const cues =
+    isHeardHere && target.target.kind === "screen" && source.duration.peek() - seconds > 4;
+  const handOver = (): void => void (remote.peek() && source.pause());
+  const timer = cues ? setTimeout(handOver, cueMs) : undefined;
+  if (wasPlaying && !cues) source.pause();
   target.setRepeat(source.repeat.peek());
-  const started = queue.entries.length > 0 && target.start(queue, seconds + lead / 1000, more);
+  const started = cues
+    ? target.startLater(queue, seconds + (source.speed.peek() * cueMs) / 1000, cueMs - orderMs)
+    : queue.entries.length > 0 &&
+      target.start(queue, seconds, { ...tracksOf(source), ...(!isOn && { paused: true }) });
   use(target);
   try {
     await started;

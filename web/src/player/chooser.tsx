@@ -42,7 +42,7 @@ function Chooser({ play, close, children }: ChooserProps): JSX.Element {
   if (isAdding) {
     return (
       <Dialog title="Play on">
-        <AddScreen onAdded={pick} />
+        <AddScreen onAdded={({ id, name }) => pick({ id, name, kind: "screen" })} />
       </Dialog>
     );
   }

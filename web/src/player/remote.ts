@@ -11,7 +11,7 @@ import type { Change, Output, Sleep } from "./output";
 import { placeOf, type Entry, type Queue, type Repeat } from "./queue";
 import { fieldsOf, RemoteQueue } from "./remote_queue";
 
-export type Target = Pick<Renderer, "id" | "name">;
+export type Target = Pick<Renderer, "id" | "name"> & Partial<Pick<Renderer, "kind">>;
 
 /** The home answers a long poll after 5 s at the latest. */
 const pollPatienceMs = 9000;
@@ -98,6 +98,19 @@ export class Remote implements Output {
     const isFromStart = seconds === undefined && item?.resumeFromMs === undefined;
     const wish = { home: item?.home, ...fieldsOf(next), ...(!isFromStart && place), ...more };
     await this.play(wish, next, seconds);
+  }
+
+  /** Has the output fetch its place while it is paused, and resumes it after `delayMs`. */
+  async startLater(next: Queue<Item>, seconds: number, delayMs: number): Promise<void> {
+    const due = new Promise((go) => setTimeout(go, delayMs));
+    const cued = this.start(next, seconds, { paused: true });
+    this.expect("loading");
+    const resume = (): Promise<Playback> => {
+      // The person may have paused meanwhile, or have chosen another output.
+      const isWanted = this.state.peek() !== "paused" && !this.listeners.signal.aborted;
+      return isWanted ? send("POST", `${this.path}/resume`) : get(`${this.path}?after=0`);
+    };
+    await this.order(Promise.all([cued, due]).then(resume));
   }
 
   load(next: Queue<Item>, seconds?: number): Promise<void> {
