@@ -194,6 +194,12 @@ void GrantWorkload::keep(GrantRecord draft, const ManageAccess& asked, const hom
   draft.grant = grant;
   draft.linked = {false, {asked.item}};
   draft.used_at = people_.scene().now();
+  if (grant.kind == GrantKind::screen) {
+    auto proof = proof_of(draft);
+    proof.in_lan = false;
+    manage(nullptr, *draft.home, proof,
+           expect_refusal(*draft.home, "the token of the household's TV from elsewhere", "P13"));
+  }
   kept_.push_back(std::move(draft));
   people_.record().count("grants");
 }
@@ -308,9 +314,7 @@ void GrantWorkload::misuse(GrantRecord& kept) {
   const auto what = people_.random().below(6);
   if (kept.is_lan_only && people_.random().chance(0.3)) {
     question.in_lan = false;
-    const auto* promise = kept.grant.kind == GrantKind::screen ? "P13" : "P3";
-    manage(nullptr, home, question,
-           expect_refusal(home, "a LAN-only grant from elsewhere", promise));
+    manage(nullptr, home, question, expect_refusal(home, "a LAN-only grant from elsewhere"));
   } else if (kept.person != nullptr && acts_for_somebody(kept) && people_.random().chance(0.6)) {
     misuse_as_person(kept);
   } else if (what == 0) {
