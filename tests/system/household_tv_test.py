@@ -31,6 +31,7 @@ def make_library(media):
                                    "Open/Shore/Shore S01E01.mp4", "Open/Shore/Shore S01E02.mp4")):
         (media / name).parent.mkdir(exist_ok=True)
         (media / name).write_bytes(film.read_bytes() + f"\0\0\0\x0cfree{number:04}".encode())
+    (media / "Private/Diary (2020).en.srt").write_text("1\n00:00:00,000 --> 00:00:01,000\nHi\n")
     for number, title in enumerate(("Dawn", "<b>Dusk</b>"), 1):
         make(media / f"Open/Nights/{number}.flac", [f"sine={400 + number}:r=8000:d=100"],
              f"-metadata title={title} -metadata album=Nights -metadata track={number} "
@@ -50,12 +51,15 @@ class Address:
     def __init__(self, port, headers=None, source="127.0.0.1"):
         self.port, self.headers, self.source = port, headers or {}, source
 
-    def open(self, url, headers=None, method="GET", body=None):
+    def send(self, url, headers=None, method="GET", body=None):
         connection = http.client.HTTPConnection("127.0.0.1", self.port, 30, (self.source, 0))
         parts = urllib.parse.urlsplit(url)
         connection.request(method, f"{parts.path}?{parts.query}", body and json.dumps(body),
                            {"Connection": "close", **self.headers, **(headers or {})})
-        return connection.getresponse()
+        return connection
+
+    def open(self, *arguments, **more):
+        return self.send(*arguments, **more).getresponse()
 
     def status(self, *arguments):
         with self.open(*arguments) as answer:
@@ -176,15 +180,71 @@ class HouseholdTvTest(StreamTest):
     def test_its_keys_do_not_start_again_what_a_phone_has_played(self):
         page, owner = self.add_tv(), self.sign_in()
         player = f"/api/v1/renderers/{page.id}"
-        self.public.json(f"{player}/play", owner, "POST",
-                         {"home": self.home_id, "item": self.item("Diary")})
-        page.report(key="stop")
-        wait_for("the stop", lambda: not page.orders["track"])
+        self.play_from(owner, page, "Diary")
+        self.stop_by_key(page)
         for key in ("previous", "next", "seek", "tracks"):
             page.report(key=key)
         # The player does one thing after another, so the keys have had their turn by then.
         self.public.json(f"{player}/volume", owner, "PUT", {"volume": 50})
         self.assertEqual(self.public.json(player, owner)["state"], "stopped")
+
+    def sign_in_limited(self, name):
+        self.home.run("person", "add", name, "--folder", self.work / "Media/Open")
+        return self.sign_in("--person", name)
+
+    def play_from(self, phone, page, title, **more):
+        return self.public.json(f"/api/v1/renderers/{page.id}/play", phone, "POST",
+                                {"home": self.home_id, "item": self.item(title), **more})
+
+    def stop_by_key(self, page):
+        page.report(key="stop")
+        wait_for("the stop", lambda: not page.orders["track"])
+
+    def test_a_limited_person_cannot_start_again_what_the_owner_has_played(self):
+        page, owner, cleo = self.add_tv(), self.sign_in(), self.sign_in_limited("Cleo")
+        player = f"/api/v1/renderers/{page.id}"
+        for method, verb in (("POST", "resume"), ("POST", "previous"), ("POST", "seek"),
+                             ("POST", "tracks"), ("PUT", "queue")):
+            revision = self.play_from(owner, page, "Diary")["revision"]
+            self.stop_by_key(page)
+            body = {"seek": {"positionMs": 1000}, "tracks": {"subtitles": "off"},
+                    "queue": {"revision": revision, "index": 0}}.get(verb)
+            self.assertEqual(self.public.status(f"{player}/{verb}", cleo, method, body), 404, verb)
+        self.assertEqual(self.public.json(f"{player}/resume", owner, "POST")["item"]["title"],
+                         "Diary")
+
+    def test_whoever_resumes_a_stopped_queue_gets_its_history(self):
+        page, owner, dan = self.add_tv(), self.sign_in(), self.sign_in_limited("Dan")
+        player = f"/api/v1/renderers/{page.id}"
+        self.play_from(owner, page, "Anchor")
+        self.stop_by_key(page)
+        self.public.json(f"{player}/resume", dan, "POST")
+        self.public.json(f"{player}/seek", dan, "POST", {"positionMs": 95_000})
+        film = f"/api/v1/homes/{self.home_id}/items/{self.item('Anchor')}"
+        wait_for("the play", lambda: self.public.json(film, dan).get("playCount"))
+        self.assertNotIn("playCount", self.public.json(film, owner))
+
+    def test_no_refusal_describes_a_private_film(self):
+        page, owner, eve = self.add_tv(), self.sign_in(), self.sign_in_limited("Eve")
+        player = f"/api/v1/renderers/{page.id}"
+        self.play_from(owner, page, "Diary")
+        with self.public.open(f"{player}/tracks", eve, "POST", {"subtitles": "9"}) as answer:
+            self.assertEqual(json.load(answer)["detail"], 'what is to play has no subtitles "9"')
+        self.public.json(f"{player}/stop", owner, "POST")
+        with self.public.open(f"{player}/resume", eve, "POST") as answer:
+            self.assertEqual(answer.status, 404)
+            self.assertNotIn(self.item("Diary"), answer.read().decode())
+
+    def test_a_phone_that_follows_a_removed_tv_learns_where_it_was(self):
+        page, owner = self.add_tv(), self.sign_in()
+        player = f"/api/v1/renderers/{page.id}"
+        version = self.play_from(owner, page, "Ferry", paused=True)["version"]
+        waiting = self.public.send(f"{player}?after={version}", owner)
+        self.public.json(player, owner)  # By its answer, the home holds the request before it.
+        self.public.json(f"/api/v1/screens/{page.id}", owner, "DELETE")
+        with waiting.getresponse() as answer:
+            now = json.load(answer)
+        self.assertEqual((now["state"], now["item"]["title"], now["length"]), ("gone", "Ferry", 1))
 
     def test_it_ends_when_it_or_its_person_is_removed(self):
         for command in (("screen", "end"), ("person", "remove")):

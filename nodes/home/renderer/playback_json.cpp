@@ -115,8 +115,10 @@ void Caller::answer(Player& player, const Result<void>& outcome) const {
     return;
   }
   const auto& queue = player.queue();
+  const auto told =
+      outcome ? outcome : Error{outcome.error().code, text_for(listener, outcome.error().detail)};
   // The player may have ended before the home answers, so everything is copied.
-  const auto send = [asker = exchange, outcome, summary = summary_json(player, listener),
+  const auto send = [asker = exchange, told, summary = summary_json(player, listener),
                      describe = describer(player.home_id()), offer = player.offer(),
                      duration = queue.duration()](const Result<home::Item>& item) {
     auto json = summary;
@@ -127,7 +129,7 @@ void Caller::answer(Player& player, const Result<void>& outcome) const {
       json["durationMs"] = duration.count();
       add_track_names(json, item.value(), offer);
     }
-    asker->respond(playback_response(json, outcome));
+    asker->respond(playback_response(json, told));
   };
   if (queue.list().ids.empty()) {
     send(Error{ErrorCode::not_found, ""});

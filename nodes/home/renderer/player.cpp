@@ -106,9 +106,11 @@ void Player::play_items(const PlayRequest& request, const Done& done) {
     if (item && item.value().kind != home::ItemKind::container) {
       const auto start = pinned.wish.resumes == false ? Millis{} : media::start_of(item.value());
       replace_queue(pinned, {.tracks = {item.value()}, .is_last = true, .start = start}, done);
+    } else if (item) {
+      done(Error{ErrorCode::value_invalid, "items must be files: give a folder as item"});
     } else {
-      done(item ? Error{ErrorCode::value_invalid, "items must be files: give a folder as item"}
-                : item.error());
+      // The home's own words would name the id, which may be of a queue that somebody has stopped.
+      done(is_outage(item) ? item.error() : Error{item.error().code, {}});
     }
   };
   incoming_source_->show(request.wish.home, ids.at(index),
@@ -183,6 +185,16 @@ void Player::collect_more() {
     }
     collect_more();
   });
+}
+
+void Player::hand_over(const Listener& listener) {
+  const auto state = queue_.state();
+  const bool is_at_rest = state == PlayState::stopped || state == PlayState::finished ||
+                          state == PlayState::taken_over || state == PlayState::failed;
+  if (is_at_rest && listener.login.id != source_.listener().login.id) {
+    sleep_ = {};
+    source_.bind({home_, listener.login});
+  }
 }
 
 void Player::edit(std::uint32_t revision, const ListEdit& change, const Done& done) {
@@ -314,6 +326,13 @@ void Player::stop(const Done& done) {
       empty_queue();
     }
     done(stopped);
+  });
+}
+
+void Player::close() {
+  halt([this](const Result<void>& /*stopped*/) {
+    is_gone_ = true;
+    changes_.update("closed", position(), false);
   });
 }
 

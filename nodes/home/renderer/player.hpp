@@ -35,6 +35,9 @@ class Player final {
 
   /// Replaces the queue, whoever started it.
   void play(PlayRequest request, const Done& done);
+  /// Makes `listener` the starter of a queue that has stopped, finished or failed, so that nobody
+  /// plays it again in another's scope. One that plays or is paused stays with its starter.
+  void hand_over(const Listener& listener);
   /// Playing is interrupted only if another track becomes the current one.
   /// Errors: `item_changed` unless the queue has this revision, and those of `TrackList::edited`.
   void edit(std::uint32_t revision, const ListEdit& change, const Done& done);
@@ -48,6 +51,8 @@ class Player final {
   void halt(const Done& done);
   /// Like `halt`, but it empties the queue, so that no key of the device can go on with it.
   void stop(const Done& done);
+  /// The output has ended for good. Halts, and tells those who await a change that it has gone.
+  void close();
   void seek(Millis position, const Done& done);
   /// Changes the wishes that are not empty, and continues the current track with them.
   void choose_tracks(const TrackWishes& wishes, const Done& done);

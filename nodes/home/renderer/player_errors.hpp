@@ -35,7 +35,8 @@ template <class Value>
   return {why.code, "cannot play " + track + ": " + reason_in(why)};
 }
 
-/// Takes the title of `cannot_play` out of `text`, for somebody who may not see that track.
+/// Takes the title of `cannot_play` and the track names of `check_wishes` out of `text`, for
+/// somebody who may not see that item.
 [[nodiscard]] inline std::string without_title(std::string text) {
   constexpr std::string_view opening = "cannot play ";
   const auto begin = text.find(std::string(opening) + '"');
@@ -43,7 +44,7 @@ template <class Value>
     const auto quote = begin + opening.size();
     text.replace(quote, text.rfind("\": ") + 1 - quote, "a track");
   }
-  return text;
+  return text.substr(0, text.find(": choose from"));
 }
 
 }  // namespace hearth::renderer

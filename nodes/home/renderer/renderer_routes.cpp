@@ -39,6 +39,9 @@ using ReadOrder = std::function<Result<Order>(const Caller&)>;
 template <class Command, class... Arguments>
 Order order_to(Command command, const Arguments&... arguments) {
   return {[command, arguments...](Player& player, const Caller& caller) {
+    if (caller.exchange->request().method != "GET") {
+      player.hand_over(caller.listener);
+    }
     (player.*command)(arguments...,
                       [&player, caller](const Result<void>& done) { caller.answer(player, done); });
   }};
@@ -230,6 +233,7 @@ void add_renderer_routes(http::Router& router, RendererService& renderers, const
     return [order](const Caller& /*caller*/) { return order; };
   };
   const auto change = [&renderers](Player& player, const Caller& caller) {
+    player.hand_over(caller.listener);
     change_queue(player, caller, renderers);
   };
   add("GET", "", [&renderers](const Caller& caller) { return read_status(renderers, caller); });

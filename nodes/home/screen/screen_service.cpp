@@ -123,7 +123,7 @@ void ScreenService::follow_policy() {
     each = running_.erase(each);
     ended->listed.reset();
     ended->device.close();
-    ended->player.stop([](const Result<void>& /*stopped*/) {});  // This saves the position.
+    ended->player.close();  // This saves the position.
   }
 }
 
