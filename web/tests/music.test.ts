@@ -63,6 +63,21 @@ test("a joined track seeks beyond its buffer, also while the connection is lost"
   assert.ok(time < 310 && source.startsWith("blob:"), `${time} s of ${source}`);
 });
 
+test("the sleep timer pauses after a track to which the next is already joined", async () => {
+  await find(page, "Weather");
+  await button(main, "Play").click();
+  await until("it has begun again", async () => (await plays(page)).time < 19);
+  await isBufferedTo(39);
+  await openPlayer();
+  await button(player, "Sleep timer").click();
+  await button(page, "End of this track").click();
+  await slider(player).fill("19");
+  await isOn("Rain");
+  assert.equal((await playback(page)).isPlaying, false);
+  await player.getByRole("button", { name: "Sleep timer", pressed: false }).waitFor();
+  await closePlayer();
+});
+
 test("a track that cannot be split into frames plays from its URL", async () => {
   await page.route("**/media/**", (route) =>
     route.request().resourceType() === "fetch" ? route.fulfill({ body: "?" }) : route.fallback(),

@@ -93,7 +93,7 @@ let spare = new Deck(events);
 active.audio.dataset.active = "";
 effect(() => {
   if (joined && joined !== upcoming()) join(undefined);
-  void [repeat.value, queue.value, volume.value, levelling.value, speed.value];
+  void [repeat.value, queue.value, volume.value, levelling.value, speed.value, sleep.value];
   adjust();
 });
 
