@@ -48,6 +48,11 @@ def make_pictures(later):
         "<movie><title>Salt</title><genre>Drama</genre><genre>Mystery</genre></movie>")
     shutil.copy(film, film.with_name("Salt-trailer.mp4"))
     shutil.copy(film, later / "Films/The Glass Orchard (2019).mp4")
+    # The only song of this tree lies behind more folders than the app reads itself.
+    for number in range(1, 15):
+        (folder := later / f"Mixed/{number:02}").mkdir(parents=True)
+        (folder / f"Tides S01E{number:02}.mp4").write_bytes(film.read_bytes() + bytes(8 * number))
+    make(later / "Mixed/14/Memo.mp3", ["sine=d=0.3"])
     return later
 
 

@@ -209,6 +209,7 @@ test("a menu offers the queue only where there is music", async () => {
   await go(page, "#/folders");
   assert.ok((await choicesOf("Music")).includes("Play next"));
   await main.getByRole("link", { name: /^Later/ }).click();
+  assert.ok((await choicesOf("Mixed")).includes("Play next"));
   for (const folder of ["Photos", "Films"]) {
     const choices = await choicesOf(folder);
     assert.ok(choices.includes("Download"), folder);
@@ -285,4 +286,14 @@ test("the timeline plays on a screen", async () => {
   await phone.locator(".queue .row", { hasText: "Snow" }).waitFor();
   const queued = await phone.locator(".queue .row .title").allTextContents();
   assert.deepEqual(queued, ["3 Harbour", "2 Waves", "1 Beach", "Snow"]);
+  await button(phone, "Close the player").click();
+  const ordered = phone.waitForResponse(/\/renderers\/.*\/play$/);
+  await button(phone.getByRole("main"), /^2 Waves, Clip/).click();
+  assert.ok((await ordered).ok());
+  assert.equal(await phone.locator("video").count(), 0);
+  await find(phone, "Holiday");
+  await button(phone.getByRole("main"), "More for Holiday").click();
+  await button(phone.getByRole("dialog"), "Play on …").click();
+  await button(phone, "This device").click();
+  await button(phone, "Pause the slide show").waitFor();
 });

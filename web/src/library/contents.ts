@@ -1,6 +1,6 @@
 // Finds out what can be played in a container, so that nothing is offered that cannot work.
 
-import { childrenOf, fetchPage } from "../api/library";
+import { childrenOf, fetchPage, fetchQueue } from "../api/library";
 import type { Item } from "../api/types";
 
 export interface Contents {
@@ -10,6 +10,8 @@ export interface Contents {
 }
 
 const searchedFoldersMax = 12;
+/** The home may need long to find no music in a large tree of photos, and a menu waits for it. */
+const homePatienceMs = 1500;
 
 export const isPlayable = (item: Item) => !item.missing && item.available !== false;
 
@@ -32,11 +34,21 @@ export function knownContents(item: Item): Contents | undefined {
   return { hasMusic: hasMusic && isPlayable(item), hasSlides: collection === "month" };
 }
 
-/** Of a large tree only the beginning is read. It counts as music unless that has other files. */
+/** Whether the home finds music anywhere below the container in time. It refuses if there is none. */
+function homeFindsMusic(container: Item): Promise<boolean> {
+  const found = fetchQueue(childrenOf(container), { kind: "audio", limit: 1 }).then(
+    ({ items }) => items.some(isPlayable),
+    () => false,
+  );
+  return Promise.race([found, new Promise<false>((end) => setTimeout(end, homePatienceMs, false))]);
+}
+
+/** Of a large tree only the beginning is read. If that has other files, the home is asked. */
 export async function searchContents(container: Item, firstPage?: Item[]): Promise<Contents> {
   const waiting = [container];
   const surpluses: number[] = [];
   let hasOtherFiles = false;
+  let hasLongFolder = false;
   while (surpluses.length < searchedFoldersMax) {
     const folder = waiting.shift();
     if (!folder) break;
@@ -49,11 +61,13 @@ export async function searchContents(container: Item, firstPage?: Item[]): Promi
     hasOtherFiles ||= items.some((item) => item.kind !== "container" && !item.missing);
     // The order alternates, so that neither a wide tree nor a deep branch uses up the search.
     waiting.splice(surpluses.length % 2 === 1 ? 0 : waiting.length, 0, ...folders);
+    hasLongFolder ||= items.length >= 100;
     // Tracks may follow a whole page of missing entries.
     if (items.length >= 100 && items.every(({ missing }) => missing)) return unknownContents;
   }
   const hasSlides = surpluses.reduce((sum, one) => sum + one, 0) > 0;
-  return { hasMusic: waiting.length > 0 && !hasOtherFiles, hasSlides };
+  if (waiting.length === 0 && !hasLongFolder) return { hasMusic: false, hasSlides };
+  return { hasMusic: !hasOtherFiles || (await homeFindsMusic(container)), hasSlides };
 }
 
 /** If the search fails, Play is offered, and explains its own failure. */

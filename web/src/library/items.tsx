@@ -4,8 +4,8 @@ import { mdiHeart, mdiMotionPlayOutline, mdiPlayCircle, mdiVolumeHigh } from "@m
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
 import { about, clock } from "../lib/format";
-import { playFrom } from "../player/commands";
-import { current } from "../player/output";
+import { playFrom, playOne } from "../player/commands";
+import { current, isRemote } from "../player/output";
 import { attempt } from "../state/notices";
 import { useKeptScroll } from "../state/router";
 import { hrefOf } from "../state/session";
@@ -127,8 +127,12 @@ export function Tile({ item, list, index }: { item: Item; list: Sequence; index:
   }
   const time = item.kind === "video" && clock((item.durationMs ?? 0) / 1000);
   const name = time ? `${item.title}, Clip, ${time}` : label;
+  // The viewer would play a clip on this device.
+  const open = attempt(async () =>
+    time && isRemote.value ? playOne(item) : openViewer(list, index),
+  );
   return (
-    <button type="button" class="tile" aria-label={name} onClick={() => openViewer(list, index)}>
+    <button type="button" class="tile" aria-label={name} onClick={open}>
       {cover}
       {item.motionId && <Icon path={mdiMotionPlayOutline} />}
       {time && <span class="length">{time}</span>}

@@ -6,7 +6,6 @@ import type { Item } from "../api/types";
 import { count } from "../lib/format";
 import { parseRoute } from "../lib/route";
 import { isPlayable } from "../library/contents";
-import { isSlide } from "../library/slide_show";
 import { playSlidesIn } from "../library/viewer";
 import { complain, tell } from "../state/notices";
 import { homeId } from "../state/session";
@@ -65,11 +64,11 @@ function playInQueueOf(listing: Listing, first: Item): Promise<void> {
   });
 }
 
-/** Plays an entry within its list. A photo or clip needs a TV. */
+/** Plays a track within its list. */
 export async function playFrom(listing: Listing, index: number, item: Item): Promise<void> {
   if (item.audiobook && !listing.parent) return playOne(item);
-  const fits = item.kind !== "audio" ? isSlide : listing.parent ? isTrack : isSong;
-  const most = listing.parent || item.kind !== "audio" ? tracksMax : 500;
+  const fits = listing.parent ? isTrack : isSong;
+  const most = listing.parent ? tracksMax : 500;
   await playAmong(item, async () => {
     const offset = Math.max(0, index - 100);
     const items = await fetchAll(listing, most, offset);
