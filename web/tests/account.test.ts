@@ -61,6 +61,19 @@ test("a folder is shared with another account, and taken back", async () => {
   await says(page, "Nothing is shared.");
 });
 
+test("a blank folder shares nothing, and everything is a choice of its own", async () => {
+  await page.getByLabel("Name of the other account").fill("ben");
+  await button(page, "Share").click();
+  await says(page, "Name a folder, or choose Everything.");
+  await page.getByRole("checkbox", { name: "Everything" }).check();
+  await button(page, "Share").click();
+  await confirm(page, "Share");
+  await button(page, /^Revoke .*everything for ben$/).click();
+  await confirm(page, "Revoke");
+  await says(page, "The share is revoked. Confirmed by");
+  await says(page, "Nothing is shared.");
+});
+
 test("a second home is let in by its code, and can be chosen", async () => {
   await page.getByLabel("Code or link").fill(site.homeCode);
   await button(page, "Look it up").click();

@@ -1,12 +1,13 @@
 // Folders that the account shares with other accounts.
 
+import { useState } from "preact/hooks";
 import { get, send, withQuery } from "../api/client";
 import type { Change, Folder, OtherAccount, Share } from "../api/types";
 import { facts, when } from "../lib/format";
 import { useLoad } from "../lib/use_load";
 import { tell } from "../state/notices";
 import { Avatar } from "../ui/avatar";
-import { Button, Field, Form, Select, verbatim } from "../ui/controls";
+import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { deviceName, tellWithHomes, type PanelProps } from "./household";
@@ -47,8 +48,10 @@ function ShareEntry({ share, household, reload }: PanelProps & { share: Share })
 
 function NewShare({ household, reload }: PanelProps) {
   const homes = household.devices.filter(({ kind }) => kind === "home");
+  const [everything, setEverything] = useState(false);
   const share = async (read: (name: string) => string, form: HTMLFormElement) => {
     const [home, path, end] = [read("home"), read("folder"), read("end")];
+    if (!path && !everything) throw new Error("Name a folder, or choose Everything.");
     const account = await get<OtherAccount>(`/accounts/${encodeURIComponent(read("account"))}`);
     const folder = path ? (await findFolder(home, { path })).id : undefined;
     const title = `Share ${path || "all"} of ${deviceName(household, home)} with ${account.name}?`;
@@ -65,6 +68,7 @@ function NewShare({ household, reload }: PanelProps) {
       : undefined;
     await send("POST", "/shares", { home, account: account.id, folder, expiresAt });
     form.reset();
+    setEverything(false);
     tell(`${account.name} sees it now.`);
     reload();
   };
@@ -72,13 +76,16 @@ function NewShare({ household, reload }: PanelProps) {
   return (
     <Form submit="Share" onSubmit={share}>
       <Select label="Home" name="home" options={homes.map(({ id, name }) => [id, name])} />
-      <Field
-        label="Folder"
-        name="folder"
-        hint="Such as Music/Jazz. Leave it empty to share everything."
-        maxLength={4096}
-        {...verbatim}
-      />
+      <Check label="Everything" checked={everything} onChange={setEverything} />
+      {!everything && (
+        <Field
+          label="Folder"
+          name="folder"
+          hint="Such as Music/Jazz."
+          maxLength={4096}
+          {...verbatim}
+        />
+      )}
       <Field
         label="Name of the other account"
         name="account"
