@@ -24,7 +24,7 @@ import { send } from "../api/client";
 import type { Ability } from "../api/types";
 import { Words } from "../library/items";
 import { MenuLink } from "../screens/lists";
-import { lastLogin } from "../state/preferences";
+import { chosenOutput, lastLogin } from "../state/preferences";
 import { can, homeId, homes, signedIn } from "../state/session";
 import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
@@ -204,7 +204,7 @@ async function signOut(): Promise<void> {
   if (!(await confirm("Sign out?", "To come back, this browser needs a new code.", "Sign out")))
     return;
   await send("DELETE", "/session");
-  lastLogin.value = "";
+  lastLogin.value = chosenOutput.value = "";
   location.replace("/");
 }
 
