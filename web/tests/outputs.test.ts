@@ -193,6 +193,26 @@ test("a folder of photos plays on the screen, and the old address leads to the s
   await page.waitForURL(/#\/$/);
 });
 
+test("a phone that has missed a start adds to that queue, and does not replace it", async () => {
+  const other = await logIn();
+  await bar(other).waitFor();
+  await find(other, "Meadow");
+  await openPlayer();
+  await button(player(), "Clear").click();
+  await button(other, "Connected to TV").waitFor();
+  await find(page, "Harbour");
+  // Its next long poll is never answered, as on a connection that a sleep has broken.
+  await other.route("**/renderers/*?after=0", () => {}, { times: 1 });
+  await other.evaluate(() => dispatchEvent(new Event("online")));
+  await button(page.getByRole("main"), "Play").click();
+  await tvShows("Anchor");
+  await choose("More for Meadow", "Add to queue", other);
+  await openPlayer();
+  await hasQueue("Anchor Buoy Crane Daisy Elder");
+  await button(player(), "Close the player").click();
+  await other.context().close();
+});
+
 test("a screen that vanishes is shown as gone, and this device goes on from its place", async () => {
   await find(page, "Meadow");
   await button(page.getByRole("main"), "Play").click();

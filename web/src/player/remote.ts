@@ -118,8 +118,9 @@ export class Remote implements Output {
   }
 
   async edit(change: Change): Promise<void> {
-    // The answer tells whether the home has a queue to edit.
-    if (!this.playback.peek()) this.take(await get<Playback>(`${this.path}?after=0`));
+    // An empty queue is replaced, not edited. Somebody may have filled it since the last report.
+    if (this.queue.peek().entries.length === 0)
+      this.take(await get<Playback>(`${this.path}?after=0`));
     const last = this.queue.peek();
     await (last.entries.length > 0 ? this.order(this.copy.edit(change)) : this.load(change(last)));
   }
