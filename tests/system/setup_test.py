@@ -119,7 +119,9 @@ class SetupTest(unittest.TestCase):
         account = page.get("account")
         self.assertEqual((account["name"], account["manages"], account["device"]),
                          ("ann", True, home))
-        page.call("POST", "shares", {"home": home, "account": page.get("accounts/ben")["id"]})
+        share = {"home": home, "account": page.get("accounts/ben")["id"]}
+        page.call("POST", "shares", {**share, "everything": False}, 400)
+        page.call("POST", "shares", share)
         wait_for("the friend to see the share", lambda: track in friend.attempt(
             "library", "ls", "--view", "tracks", "--json").stdout, 60, 0.5)
         self.assertIn("ben", self.pc.run("share", "ls"))

@@ -3,6 +3,7 @@
 #include "nodes/common/support/time_text.hpp"
 #include "nodes/home/api/account_call.hpp"
 #include "nodes/home/api/account_json.hpp"
+#include "nodes/home/api/json_body.hpp"
 
 #include <array>
 #include <charconv>
@@ -88,7 +89,9 @@ Result<std::int64_t> end_in(const AccountCall& call, const nlohmann::json& body)
 }
 
 Result<directory::ShareGranted> share_in(const AccountCall& call) {
-  const auto body = body_of(call.request, {"home", "folder", "account", "expiresAt"});
+  const auto body = json_body(
+      call.request,
+      {{"home"}, {"folder"}, {"everything", JsonMember::Type::flag}, {"account"}, {"expiresAt"}});
   const auto end = body ? end_in(call, body.value()) : Result<std::int64_t>(body.error());
   if (!end) {
     return end.error();
@@ -99,6 +102,9 @@ Result<directory::ShareGranted> share_in(const AccountCall& call) {
   if (!home || !account || (!folder && body.value().contains("folder"))) {
     return Error{ErrorCode::value_invalid,
                  "home and account have to be ids, and so has folder, which may be left out"};
+  }
+  if (body.value().value("everything", !folder) == folder.has_value()) {
+    return Error{ErrorCode::value_invalid, "give either a folder, or everything as true"};
   }
   return directory::ShareGranted{*account, *home, folder.value_or(FolderId{}), end.value()};
 }
