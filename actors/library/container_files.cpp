@@ -6,6 +6,7 @@
 #include "actors/library/text_folding.hpp"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 
 namespace hearth::home {
@@ -66,10 +67,16 @@ Result<std::vector<ItemId>> expand_containers(const LibraryItems& items,
   std::vector<ItemId> files;
   ArtworkJudge artwork(store);
   std::size_t steps = 0;
+  // A list may be long to make and still be empty, as a playlist of missing items is.
+  std::map<ItemId, Refs> opened;
   const auto push_members = [&](const PendingRef& next) {
     const auto* holder = holder_for_members(items, next);
-    const auto list = open_list(items, {next.ref});
-    const auto& members = list.sorted();
+    const auto [at, is_new] = opened.try_emplace(items.id(next.ref));
+    auto& members = at->second;
+    if (is_new) {
+      const auto list = open_list(items, {next.ref});
+      members = list.sorted();
+    }
     std::for_each(members.rbegin(), members.rend(), [&](Ref ref) {
       if (!ref.is_entry() || !artwork.hides(store.at(ref.slot()))) {
         stack.push_back({ref, holder});

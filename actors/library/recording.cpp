@@ -22,14 +22,14 @@ constexpr std::array<std::string_view, 12> quality_words{"480p",   "576p",   "72
                                                          "2160p",  "bluray", "bdrip", "dvdrip",
                                                          "webrip", "webdl",  "hdtv",  "remux"};
 
+/// Each file is compared with all that share a key with it, and an import can make any number
+/// alike. This is more than one part of an import holds.
+constexpr std::size_t alike_imports_max = 256;
+
 /// Folds `text`, and drops its spaces and punctuation unless it has nothing else.
 std::string letters_of(std::string_view text) {
-  const auto folded = fold_letters(text);
-  auto letters = folded;
-  std::erase_if(letters, [](char c) {
-    return static_cast<unsigned char>(c) < 0x80 && (c < '0' || c > '9') && (c < 'a' || c > 'z');
-  });
-  return letters.empty() ? folded : letters;
+  auto letters = first_letters(text, SIZE_MAX);
+  return letters.empty() ? fold_letters(text) : letters;
 }
 
 std::string stem_of(const StoredEntry& entry) {
@@ -192,12 +192,14 @@ bool is_replaced(const Recording& before, const Recording& after) {
 std::vector<Slot> find_recordings(const std::vector<Recording>& wanted, const LibraryView& view,
                                   const std::vector<Slot>& candidates) {
   std::multimap<std::uint64_t, std::size_t> by_key;
+  std::map<std::uint64_t, std::size_t> imports_by_key;
   for (std::size_t i = 0; i < wanted.size(); ++i) {
     for (const auto key : lookup_keys(wanted[i])) {
-      by_key.emplace(key, i);
+      if (key != 0 && (!wanted[i].folder.empty() || ++imports_by_key[key] <= alike_imports_max)) {
+        by_key.emplace(key, i);
+      }
     }
   }
-  by_key.erase(0);
   std::vector<std::optional<Rank>> ranks(wanted.size());
   std::vector<Slot> best(wanted.size(), no_slot);
   const auto& store = view.store();

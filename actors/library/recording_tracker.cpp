@@ -4,9 +4,11 @@
 #include "actors/library/recording.hpp"
 #include "actors/library/scan_scope.hpp"
 #include "actors/library/tag_values.hpp"
+#include "actors/library/text_folding.hpp"
 
 #include <algorithm>
 #include <string>
+#include <unordered_set>
 #include <utility>
 
 namespace hearth::home {
@@ -68,6 +70,35 @@ CatalogueEntry entry_of_imported(const Item& imported, const AccountId& account)
       to_text(account) + to_text(imported.id),
       imported.title + '\n' + imported.artist + '\n' + imported.album + '\n' + entry.path);
   return entry;
+}
+
+/// An imported item can only be a file with its title or its recording id. Leaving out the others
+/// saves folding all their texts at each start and after each scan.
+std::vector<Slot> worth_seeking(const std::set<ItemId>& missing, const CatalogueStore& known,
+                                const CatalogueStore& store, const std::vector<Slot>& candidates) {
+  const auto start_of = [](std::string_view text) { return first_letters(text, 24); };
+  std::unordered_set<std::string> starts;
+  const auto is_imported = [&](const ItemId& id) {
+    return known.at(known.find(id)).folder == TextId::empty;
+  };
+  if (std::ranges::any_of(missing, is_imported)) {
+    for (const auto slot : candidates) {
+      if (store.is_used(slot)) {
+        starts.insert(start_of(store.at(slot).title()));
+        starts.insert(start_of(store.tag(slot, recording_id_tag)));
+      }
+    }
+  }
+  std::vector<Slot> slots;
+  for (const auto& id : missing) {
+    const auto slot = known.find(id);
+    const auto recording = known.tag(slot, recording_id_tag);
+    if (!is_imported(id) || starts.contains(start_of(known.at(slot).title())) ||
+        (!recording.empty() && starts.contains(start_of(recording)))) {
+      slots.push_back(slot);
+    }
+  }
+  return slots;
 }
 
 }  // namespace
@@ -174,15 +205,17 @@ std::vector<Relink> RecordingTracker::review(const CatalogueStore& store) {
 std::vector<Relink> RecordingTracker::find_files(const std::set<ItemId>& missing,
                                                  const LibraryItems& items,
                                                  const std::vector<Slot>& candidates) const {
+  const auto& known = known_.store();
+  const auto sought = worth_seeking(missing, known, items.store(), candidates);
   std::vector<Recording> wanted;
-  wanted.reserve(missing.size());
-  for (const auto& id : missing) {
-    wanted.emplace_back(known_.store(), known_.store().find(id));
+  wanted.reserve(sought.size());
+  for (const auto slot : sought) {
+    wanted.emplace_back(known, slot);
   }
   std::vector<Relink> relinks;
-  auto id = missing.begin();
+  auto lost = sought.begin();
   for (const auto slot : find_recordings(wanted, items.view(), candidates)) {
-    if (const auto from = *id++; slot != no_slot) {
+    if (const auto from = known.at(*lost++).id; slot != no_slot) {
       relinks.push_back({from, items.store().at(slot).id});
     }
   }

@@ -33,19 +33,27 @@ std::uint32_t leading_disc_number(std::string_view text) {
 std::vector<std::string_view> split_tag(std::string_view tag,
                                         std::initializer_list<std::string_view> separators) {
   const auto lower = ascii_lower(tag);
+  const auto bracket = tag.find('(');
   std::vector<std::string_view> values;
+  // Each separator's next place is kept, so that a tag of many values is searched only once.
+  std::vector<std::size_t> places(separators.size());
   for (std::size_t at = 0; at < tag.size();) {
     auto end = tag.size();
     auto next = end;
+    auto place = places.begin();
     for (const auto separator : separators) {
-      if (const auto found = lower.find(separator, at); found < end) {
+      auto& found = *place++;
+      if (found <= at) {
+        found = lower.find(separator, at);
+      }
+      if (found < end) {
         end = found;
         next = found + separator.size();
       }
     }
     auto value = tag.substr(at, end - at);
     // "A (feat. B)" leaves a closing parenthesis after B.
-    const bool is_bracketed = tag.find('(') < at && value.find('(') == std::string_view::npos;
+    const bool is_bracketed = bracket < at && value.find('(') == std::string_view::npos;
     value = trim_end(value, is_bracketed ? " )" : " ");
     if (!value.empty()) {
       values.push_back(value.substr(value.find_first_not_of(' ')));

@@ -116,6 +116,28 @@ std::string fold_letters(std::string_view text) {
   return folded;
 }
 
+std::string first_letters(std::string_view text, std::size_t bytes_max) {
+  std::string letters;
+  std::string folded;
+  while (!text.empty() && letters.size() < bytes_max) {
+    folded.clear();
+    if (static_cast<std::uint8_t>(text.front()) < 0x80) {
+      folded += fold_ascii(text.front());
+      text.remove_prefix(1);
+    } else {
+      text.remove_prefix(fold_first(text, folded));
+    }
+    for (const char c : folded) {
+      if (static_cast<std::uint8_t>(c) >= 0x80 || (c >= '0' && c <= '9') ||
+          (c >= 'a' && c <= 'z')) {
+        letters += c;
+      }
+    }
+  }
+  letters.resize(std::min(letters.size(), bytes_max));
+  return letters;
+}
+
 std::string caseless(std::string_view text) {
   const bool is_plain = is_printable_ascii(text) && !text.starts_with(' ') &&
                         !text.ends_with(' ') && text.find("  ") == std::string_view::npos;

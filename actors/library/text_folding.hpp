@@ -1,5 +1,6 @@
 #pragma once
 
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -9,6 +10,8 @@ namespace hearth::home {
 /// against hiragana. White space becomes ' ' and all punctuation becomes ASCII. Each code point is
 /// folded by itself, so a substring stays a substring. Bytes that are not UTF-8 are kept.
 [[nodiscard]] std::string fold_letters(std::string_view text);
+/// The first bytes of the folded text without its spaces and punctuation. The rest is not read.
+[[nodiscard]] std::string first_letters(std::string_view text, std::size_t bytes_max);
 
 /// `name_key` with a fast path for ASCII. Accents and punctuation stay significant.
 [[nodiscard]] std::string caseless(std::string_view text);

@@ -59,6 +59,11 @@ class BoundsTest(FamilySite):
         fields = pathlib.Path(f"/proc/{self.pc.process.pid}/stat").read_text().split()
         return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")
 
+    def cost_s(self, phone, path, body):
+        before = self.cpu_s()
+        self.assertIn(self.post(phone, path, body)[0], (200, 201))
+        return self.cpu_s() - before
+
     def peak_mib(self, *words):
         """Runs a command that must fail. Returns its error and its peak of memory."""
         with subprocess.Popen([PROGRAM, *map(str, words)], env=self.pc.environment, text=True,
@@ -82,6 +87,36 @@ class BoundsTest(FamilySite):
             self.assertEqual(self.post(ben, "personal", HEAD | members)[0], status)
             # An unoptimised build needs up to two seconds. A quadratic reader needs minutes.
             self.assertLess(self.cpu_s() - before, 10)
+
+    def test_a_list_of_playlists_of_missing_items_takes_little_processor_time(self):
+        self.start()
+        ben = self.phone("--person", "Ben")
+        # They are more than the home keeps opened.
+        for name in range(40):
+            lost = {"name": str(name), "items": [{"title": "Lost"}] * 2000}
+            self.assertEqual(self.post(ben, "personal", HEAD | {"playlists": [lost]})[0], 200)
+        lists = [each["id"] for each in ben.call("GET", f"{ben.home}/views/playlists")["items"]]
+        one, each = (self.cost_s(ben, "playlists", {"name": "All", "items": items})
+                     for items in (lists[:1] * 10_000, lists * 250))
+        self.assertLess(each, 2 * one + 1)
+
+    def test_a_tag_of_many_values_costs_little_more_than_one_of_its_size(self):
+        self.start()
+        ben = self.phone("--person", "Ben")
+        one, many = (self.cost_s(ben, "personal",
+                                 HEAD | {"marks": [{"title": "a", "artist": artist}] * 490})
+                     for artist in ("x" * 1000, "; " * 500))
+        self.assertLess(many, 2 * one + 1)
+
+    def test_a_new_file_is_compared_with_few_of_many_alike_imports(self):
+        self.start()
+        ben = self.phone("--person", "Ben")
+        alike = [{"title": "SO-FT!", "artist": "Ann", "path": f"{number}"} for number in range(300)]
+        self.post(ben, "personal", HEAD | {"playlists": [{"name": "Alike", "items": alike}]})
+        make_song(self.media / "Music/Soft.mp3", 500, title="Soft", artist="Ann")
+        self.rescan()
+        entries = titles(ben.call("GET", f"{ben.home}/personal")["playlists"][0]["items"])
+        self.assertEqual((entries.count("Soft"), entries.count("SO-FT!?")), (256, 44))
 
     def test_a_large_import_arrives_whole(self):
         self.start()
@@ -121,6 +156,7 @@ class BoundsTest(FamilySite):
                 break
         self.assertEqual((status, stored), (400, 13_200))
         self.assertIn("64 MiB", said)
+        self.start()
         more = HEAD | {"playlists": [{"name": "More", "items": heavy_items(stored, 100)}]}
         self.assertEqual(self.post(ben, "personal", more)[0], 400)
         self.assertEqual(self.post(ann, "personal", more)[0], 200)
