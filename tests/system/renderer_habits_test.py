@@ -46,6 +46,19 @@ class Habits(unittest.TestCase):
         self.renderer("Walled").fetches = False
         self.fails("Walled did not fetch it.*firewall", "play", "Anime")
 
+    def test_an_answer_beyond_the_limit_counts_as_none(self):
+        talker = self.renderer("Talker")
+        talker.volume = " " * 200_000 + "7"
+        self.assertEqual(self.hearth("renderer", "volume"), {"volume": 7})
+        talker.volume = " " * 300_000 + "7"
+        self.fails("Talker.*does not answer", "renderer", "volume")
+        talker.volume = 8
+        self.assertEqual(self.hearth("renderer", "volume"), {"volume": 8})
+
+    def test_a_renderer_with_too_long_a_description_is_not_found(self):
+        self.renderer("Wordy", "Box" + " " * 300_000)
+        self.fails("no renderer is called", "renderer", "volume")
+
     def test_a_play_that_was_ignored_is_repeated(self):
         self.renderer("Sleepy").plays_to_ignore = 1
         self.assertEqual(self.hearth("play", "Rip")["state"], "playing")

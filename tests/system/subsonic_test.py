@@ -88,6 +88,11 @@ class SubsonicTest(SubsonicSite):
         self.assertEqual(self.app.raw("noSuchMethod")[0], 404)
         self.assertRegex(self.app.raw("stream", id=UNKNOWN)[1]["content-type"], "^text/xml")
 
+    def test_a_request_that_marks_too_many_items_is_refused(self):
+        for method in ("star", "unstar", "scrobble"):
+            self.assertEqual(self.app.error(method, id=[UNKNOWN] * 4000), 70)
+            self.assertEqual(self.app.error(method, id=[UNKNOWN] * 4001), 0)
+
     def test_a_page_of_another_origin_can_be_an_app(self):
         status, head, _ = self.app.raw("ping", {"Origin": "https://app.example"})
         self.assertEqual((status, head["access-control-allow-origin"]), (200, "*"))

@@ -9,6 +9,7 @@
 #include <array>
 #include <fmt/format.h>
 #include <libgupnp/gupnp.h>
+#include <libsoup/soup.h>
 #include <list>
 #include <string_view>
 
@@ -20,6 +21,7 @@ using dlna::GObjectPtr;
 
 constexpr std::size_t label_bytes_max = 128;
 constexpr guint socket_timeout_s = 15;
+constexpr guint64 renderer_answer_bytes_max = guint64{256} << 10U;
 /// In the order of `Service`. They match later versions too.
 constexpr std::array service_types{"urn:schemas-upnp-org:service:AVTransport:1",
                                    "urn:schemas-upnp-org:service:RenderingControl:1",
@@ -45,9 +47,52 @@ std::string host_of(const char* url) {
   return is_http && g_uri_get_host(uri) != nullptr ? g_uri_get_host(uri) : "";
 }
 
+/// GUPnP reads a whole body into memory, and libsoup 3.2 neither limits nor signals its growth.
+/// So this source looks at the size between two reads, and closes the socket beyond the limit.
+struct AnswerWatch {
+  GSource source;
+  SoupMessage* message;  ///< It owns the watch.
+  GSocket* socket;
+};
+
+gboolean is_answer_too_large(GSource* source, gint* /*timeout*/) {
+  auto* metrics = soup_message_get_metrics(reinterpret_cast<AnswerWatch*>(source)->message);
+  return static_cast<gboolean>(soup_message_metrics_get_response_body_size(metrics) >
+                               renderer_answer_bytes_max);
+}
+
+gboolean cut_answer(GSource* source, GSourceFunc /*callback*/, void* /*data*/) {
+  g_socket_close(reinterpret_cast<AnswerWatch*>(source)->socket, nullptr);
+  return G_SOURCE_REMOVE;
+}
+
+void watch_answer(SoupMessage* message, GSocketClientEvent event, GIOStream* connection,
+                  void* /*data*/) {
+  if (event != G_SOCKET_CLIENT_CONNECTED) {
+    return;
+  }
+  static GSourceFuncs functions{
+      is_answer_too_large, nullptr, cut_answer, nullptr, nullptr, nullptr};
+  auto* source = g_source_new(&functions, sizeof(AnswerWatch));
+  auto* watch = reinterpret_cast<AnswerWatch*>(source);
+  watch->message = message;
+  watch->socket = g_socket_connection_get_socket(G_SOCKET_CONNECTION(connection));
+  g_object_ref(watch->socket);
+  g_source_set_priority(source, G_PRIORITY_HIGH);
+  g_source_attach(source, g_main_context_get_thread_default());
+  g_object_set_data_full(G_OBJECT(message), "hearth-answer-watch", source, [](void* owned) {
+    auto* ended = static_cast<AnswerWatch*>(owned);
+    g_source_destroy(&ended->source);
+    g_object_unref(ended->socket);
+    g_source_unref(&ended->source);
+  });
+}
+
 /// Renderers drop idle connections without notice, and a redirect could lead out of the LAN.
 void prepare_request(SoupSession* /*session*/, SoupMessage* message, void* /*data*/) {
   soup_message_add_flags(message, SOUP_MESSAGE_NO_REDIRECT);
+  soup_message_add_flags(message, SOUP_MESSAGE_COLLECT_METRICS);
+  g_signal_connect(message, "network-event", G_CALLBACK(watch_answer), nullptr);
   soup_message_headers_replace(soup_message_get_request_headers(message), "Connection", "close");
 }
 

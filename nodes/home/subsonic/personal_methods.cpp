@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <fmt/format.h>
 #include <memory>
 #include <utility>
 
@@ -18,6 +19,8 @@ using home::ChangePersonal;
 using home::PersonalAction;
 
 constexpr std::size_t player_name_bytes_max = 64;
+/// Each is a change of its own at the home. So many take about a third of a second.
+constexpr std::size_t marks_per_request_max = 4000;
 /// A song counts as playing for so long after its end, to allow for pauses.
 constexpr std::int64_t playing_grace_ms = 600'000;
 
@@ -32,6 +35,10 @@ void mark_items(const CallPtr& call, std::vector<home::LibraryQuestion> changes,
                 std::size_t required) {
   if (changes.empty()) {
     call->parameters().require("id");
+  } else if (changes.size() > marks_per_request_max) {
+    call->parameters().reject(
+        FailureCode::generic,
+        fmt::format("A request marks at most {} items: send fewer.", marks_per_request_max));
   }
   if (!call->check_parameters()) {
     return;
