@@ -16,7 +16,7 @@ import { Remote, type Target } from "./remote";
 /** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
 const onlyHere = "here";
 /** A screen needs several round trips to find a place in a song. This device plays on meanwhile. */
-const cueMs = 1200;
+const cueMs = 2000;
 /** No output sounds sooner after its order. */
 const orderMs = 100;
 
