@@ -46,7 +46,7 @@ struct Request {
   bool is_secure =
       false;            ///< The client speaks HTTPS, to this server or to a proxy in front of it.
   bool is_lan = false;  ///< It came to the home's address in its own network.
-  /// Only with `is_lan`: it came through a VPN or a published port, so its sender may be far away.
+  /// Only with `is_lan`: it came through a VPN, so its sender may be far away.
   bool is_vpn = false;
 };
 
