@@ -258,6 +258,25 @@ class OutputTests:
         self.assertEqual(set(statuses), {200, 409})
         self.assertEqual(self.call("/queue")["ids"], [self.ids["One"], self.ids[statuses[200]]])
 
+    def test_of_two_starts_on_one_empty_queue_the_later_is_refused(self):
+        self.start("Tones")
+        revision = self.call("/stop", "POST")["revision"]
+        self.start("Suite", revision=revision, paused=True)
+        status, problem = self.refusal("/play", home=self.home_id, item=self.ids["One"],
+                                       revision=revision)
+        self.assertEqual((status, problem["code"]), (409, "queue_changed"))
+        self.assertEqual(self.call("/queue")["ids"], [self.ids["Suite"]])
+
+    def saved_titles(self, phone=None):
+        return [item["title"] for item in self.library("views/queue", phone=phone)["items"]]
+
+    def test_a_slide_show_leaves_the_saved_queue_alone(self):
+        self.library("queue", "PUT", {"items": [self.ids["Suite"]]})
+        self.start("2023-08")
+        self.call("/next", "POST")
+        self.call("/stop", "POST")
+        self.assertEqual(self.saved_titles(), ["Suite"])
+
     def test_an_edit_from_before_the_track_changed_is_refused(self):
         revision = self.start("Tones")["revision"]
         self.call("/next", "POST")
@@ -420,6 +439,24 @@ class RendererPlayerTest(OutputTests, PlayerSite):
         self.assertEqual((queue["ids"], len(queue["items"])), (["", self.ids["One"]], 1))
         self.call("/queue", "PUT", ben, revision=queue["revision"], items=["", self.ids["Two"]])
         self.assertEqual(self.call("/queue")["ids"], [self.ids["Podcast"], self.ids["Two"]])
+
+    def test_what_another_person_adds_stays_out_of_the_starters_saved_queue(self):
+        gus = self.sign_in_limited("Gus")
+        now = self.call("/play", "POST", home=self.home_id, items=[self.ids["One"]])
+        self.call("/queue", "PUT", gus, revision=now["revision"],
+                  items=[self.ids["One"], self.ids["Two"]])
+        self.edit(["One", "Two", "Three"])
+        wait_for("the saved queue", lambda: self.saved_titles() == ["One", "Three"])
+
+    def test_a_queue_is_saved_without_the_entries_that_its_starter_has_lost(self):
+        hal = self.sign_in("--person", "Hal")
+        self.call("/play", "POST", hal, home=self.home_id,
+                  items=[self.ids[title] for title in ("Podcast", "One", "Two")], index=1)
+        self.home.run("person", "limit", "Hal", "--folder", "Music")
+        self.library("queue", "PUT", {"items": [self.ids["Suite"]]}, phone=hal)
+        self.call("/next", "POST", hal)
+        wait_for("the saved queue", lambda: self.saved_titles(hal) == ["One", "Two"])
+        self.assertNotIn("not saved", json.dumps(self.call(phone=hal)))
 
     def test_a_limited_person_adds_nothing_private_to_the_owners_queue(self):
         edit = {"revision": self.start("Tones")["revision"], "items": [self.ids["Podcast"]]}

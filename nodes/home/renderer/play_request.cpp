@@ -87,6 +87,7 @@ Result<PlayRequest> read_play_request(const http::Request& request, const Listen
                                                    {"items", Type::texts},
                                                    {"index", Type::number},
                                                    {"positionMs", Type::number},
+                                                   {"revision", Type::number},
                                                    {"from"},
                                                    {"day"},
                                                    {"resume", Type::flag},
@@ -112,6 +113,9 @@ Result<PlayRequest> read_play_request(const http::Request& request, const Listen
   PlayRequest play{listener, wish.value(), order.value()};
   if (body.contains("positionMs")) {
     play.start = Millis(body.value("positionMs", 0U));
+  }
+  if (body.contains("revision")) {
+    play.revision = body.value("revision", 0U);
   }
   play.wishes = {body.value("sound", ""), body.value("subtitles", "")};
   play.is_paused = body.value("paused", false);

@@ -7,6 +7,7 @@
 #include "nodes/home/renderer/track_list.hpp"
 #include "nodes/home/renderer/track_wishes.hpp"
 
+#include <cstdint>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 
@@ -19,6 +20,7 @@ struct PlayRequest {
   std::optional<Millis> start = {};
   TrackWishes wishes = {};
   bool is_paused = false;
+  std::optional<std::uint32_t> revision = {};  ///< If set, only this queue may be replaced.
 };
 
 /// Reads the body of POST /renderers/{renderer}/play. Without a member `home`, it takes the

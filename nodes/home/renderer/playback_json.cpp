@@ -110,6 +110,10 @@ void Caller::refuse(Error why) const {
 }
 
 void Caller::answer(Player& player, const Result<void>& outcome) const {
+  if (!outcome && is_stale_revision(outcome.error())) {
+    exchange->respond(http::problem(409, "queue_changed", outcome.error().detail));
+    return;
+  }
   if (!outcome && !player.is_gone()) {
     refuse(outcome.error());
     return;

@@ -72,6 +72,10 @@ void Player::play(PlayRequest request, const Done& done) {
     request.listener.home = request.wish.home;
   }
   commands_.submit(starts_.hold(done), [this, request](const Done& finish) {
+    if (request.revision && *request.revision != queue_.revision()) {
+      finish(stale_revision());
+      return;
+    }
     incoming_.reset();
     incoming_source_ = source_.view_of(request.listener);
     if (request.order.ids) {
@@ -147,6 +151,7 @@ void Player::replace_queue(const PlayRequest& request, const media::TrackBatch& 
     wishes_ = request.wishes;
     loads_paused_ = request.is_paused;
     queue_.reset(list.value());
+    recorder_.begin_queue();
     queue_.select(list.value().index, track, start);
     recorder_.begin_track();
     collector_ = std::exchange(incoming_, nullptr);
@@ -194,18 +199,25 @@ void Player::hand_over(const Listener& listener) {
   if (is_at_rest && listener.login.id != source_.listener().login.id) {
     sleep_ = {};
     source_.bind({home_, listener.login});
+    recorder_.begin_queue();
   }
 }
 
-void Player::edit(std::uint32_t revision, const ListEdit& change, const Done& done) {
-  submit_for_queue(done, [this, revision, change](const Done& finish) {
+void Player::edit(std::uint32_t revision, const ListEdit& change, const Listener& editor,
+                  const Done& done) {
+  submit_for_queue(done, [this, revision, change, login = editor.login](const Done& finish) {
     const auto& old = queue_.list();
     const auto list = revision == queue_.revision() ? old.edited(change, shuffle_seed())
                                                     : Result<TrackList>(stale_revision());
     const bool is_jump = change.index && !change.ids;
     if (!list) {
       finish(list.error());
-    } else if (list.value().ids.empty()) {
+      return;
+    }
+    const auto& starter = listener().login;
+    recorder_.note_edit(list.value(),
+                        login.account == starter.account && login.person == starter.person);
+    if (list.value().ids.empty()) {
       stop_as(PlayState::stopped, [this, finish](const Result<void>& stopped) {
         empty_queue();
         finish(stopped);

@@ -33,14 +33,15 @@ class Player final {
  public:
   Player(http::EventLoop& loop, ListenerSource& source, Device& device);
 
-  /// Replaces the queue, whoever started it.
+  /// Replaces the queue, whoever started it. Error: `item_changed` for a stale revision.
   void play(PlayRequest request, const Done& done);
   /// Makes `listener` the starter of a queue that has stopped, finished or failed, so that nobody
   /// plays it again in another's scope. One that plays or is paused stays with its starter.
   void hand_over(const Listener& listener);
   /// Playing is interrupted only if another track becomes the current one.
   /// Errors: `item_changed` unless the queue has this revision, and those of `TrackList::edited`.
-  void edit(std::uint32_t revision, const ListEdit& change, const Done& done);
+  void edit(std::uint32_t revision, const ListEdit& change, const Listener& editor,
+            const Done& done);
   void refresh(const Done& done);
   void pause(const Done& done);
   /// Also continues after a halt, a failure or a takeover.

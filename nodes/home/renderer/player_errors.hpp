@@ -21,6 +21,11 @@ template <class Value>
   return {ErrorCode::item_changed, "the queue has changed: fetch it, and make the change again"};
 }
 
+/// A file that changes while it is opened has the same error code.
+[[nodiscard]] inline bool is_stale_revision(const Error& error) {
+  return error.code == ErrorCode::item_changed && error.detail == stale_revision().detail;
+}
+
 [[nodiscard]] inline Error no_queue_on(const std::string& output) {
   return {ErrorCode::not_found, "Hearth plays nothing on " + output + ": use `hearth play`"};
 }

@@ -13,7 +13,53 @@ namespace {
 
 constexpr Millis position_step{10'000};
 
+bool is_unseen_item(const Error& error) {
+  return error.code == ErrorCode::item_unknown || error.code == ErrorCode::item_gone;
+}
+
+/// If the current entry is left out, the queue is saved at the start of the next, or else the
+/// first.
+home::ChangePersonal without_entries(const home::ChangePersonal& whole,
+                                     const std::set<ItemId>& left_out) {
+  auto change = whole;
+  change.items.clear();
+  for (std::size_t at = 0; at < whole.items.size(); ++at) {
+    const bool stays = !left_out.contains(whole.items[at]);
+    if (at == whole.index) {
+      change.index = static_cast<std::uint32_t>(change.items.size());
+      change.position_ms = stays ? whole.position_ms : 0;
+    }
+    if (stays) {
+      change.items.push_back(whole.items[at]);
+    }
+  }
+  if (change.index >= change.items.size()) {
+    change.index = 0;
+  }
+  return change;
+}
+
 }  // namespace
+
+void ProgressRecorder::begin_queue() {
+  left_out_.clear();
+  whole_queue_.reset();
+  problem_.clear();
+}
+
+void ProgressRecorder::note_edit(const TrackList& edited, bool is_by_starter) {
+  const std::set<ItemId> queued(queue_.list().ids.begin(), queue_.list().ids.end());
+  for (const auto& id : edited.ids) {
+    if (queued.contains(id)) {
+      continue;
+    }
+    if (is_by_starter) {
+      left_out_.erase(id);
+    } else {
+      left_out_.insert(id);
+    }
+  }
+}
 
 void ProgressRecorder::begin_track() {
   const auto& track = queue_.current();
@@ -27,13 +73,62 @@ void ProgressRecorder::begin_track() {
 }
 
 void ProgressRecorder::save_queue() {
+  const auto kind = queue_.current().kind;
+  if (kind == home::ItemKind::video || kind == home::ItemKind::image) {
+    return;
+  }
   home::ChangePersonal change{.action = home::PersonalAction::set_queue,
                               .items = queue_.list().ids};
   if (queue_.state() != PlayState::finished) {
     change.index = static_cast<std::uint32_t>(queue_.list().index);
     change.position_ms = static_cast<std::uint64_t>(queue_.position().count());
   }
-  record(change);
+  whole_queue_ = std::make_shared<home::ChangePersonal>(std::move(change));
+  send_queue(/*may_sift=*/true);
+}
+
+void ProgressRecorder::send_queue(bool may_sift) {
+  const auto change = without_entries(*whole_queue_, left_out_);
+  if (change.items.empty()) {
+    return;
+  }
+  const auto take = [this, may_sift,
+                     latest = std::weak_ptr(whole_queue_)](const Result<home::ItemsPage>& saved) {
+    if (latest.expired()) {
+      return;
+    }
+    if (may_sift && !saved && is_unseen_item(saved.error())) {
+      sift_queue(0);
+    } else {
+      note_outcome(saved);
+    }
+  };
+  source_.record(home_, change, take);
+}
+
+/// The home refuses a whole queue for one entry outside the starter's folders. This asks about each
+/// entry from `index` on, and then saves the rest.
+void ProgressRecorder::sift_queue(std::size_t index) {
+  if (index == whole_queue_->items.size()) {
+    send_queue(/*may_sift=*/false);
+    return;
+  }
+  const auto id = whole_queue_->items[index];
+  const auto take = [this, id, index,
+                     latest = std::weak_ptr(whole_queue_)](const Result<home::Item>& item) {
+    if (latest.expired()) {
+      return;
+    }
+    if (!item && !is_unseen_item(item.error())) {
+      note_outcome(item.error());
+      return;
+    }
+    if (!item) {
+      left_out_.insert(id);
+    }
+    sift_queue(index + 1);
+  };
+  source_.show(home_, id, take);
 }
 
 void ProgressRecorder::save_position() {
@@ -83,11 +178,13 @@ void ProgressRecorder::count_play() {
 }
 
 void ProgressRecorder::record(const home::ChangePersonal& change) {
-  source_.record(home_, change, [this](const Result<home::ItemsPage>& saved) {
-    problem_ =
-        saved ? ""
-              : "the position was not saved: " + std::string(explanation_of(saved.error().code));
-  });
+  source_.record(home_, change,
+                 [this](const Result<home::ItemsPage>& saved) { note_outcome(saved); });
+}
+
+void ProgressRecorder::note_outcome(const Result<home::ItemsPage>& saved) {
+  problem_ =
+      saved ? "" : "the position was not saved: " + std::string(explanation_of(saved.error().code));
 }
 
 }  // namespace hearth::renderer

@@ -3,6 +3,9 @@
 #include "nodes/home/media/media_source.hpp"
 #include "nodes/home/renderer/play_queue.hpp"
 
+#include <cstddef>
+#include <memory>
+#include <set>
 #include <string>
 
 namespace hearth::renderer {
@@ -14,8 +17,13 @@ class ProgressRecorder {
   ProgressRecorder(media::MediaSource& source, const NodeId& home, const PlayQueue& queue)
       : source_(source), home_(home), queue_(queue) {}
 
+  /// Call it when there is another queue, or the queue has another starter.
+  void begin_queue();
+  /// Call it before the queue takes the list `edited`. What other people add is not saved.
+  void note_edit(const TrackList& edited, bool is_by_starter);
   /// Call it when another track has become the current one, or the same one begins anew.
   void begin_track();
+  /// Saves nothing during a film or photo, because the saved queue is the person's music.
   void save_queue();
   /// Saves what the present position means for the track: a place, a play, or nothing.
   void save_position();
@@ -28,13 +36,20 @@ class ProgressRecorder {
   [[nodiscard]] const std::string& problem() const { return problem_; }
 
  private:
+  void send_queue(bool may_sift);
+  void sift_queue(std::size_t index);
   void save_if_moved_by(Millis step);
   void count_play();
   void record(const home::ChangePersonal& change);
+  void note_outcome(const Result<home::ItemsPage>& saved);
 
   media::MediaSource& source_;
   const NodeId& home_;
   const PlayQueue& queue_;
+  /// Entries that other people have added, or that the starter does not see.
+  std::set<ItemId> left_out_;
+  /// The last `set_queue`, with every entry. Replies about an earlier one find theirs expired.
+  std::shared_ptr<home::ChangePersonal> whole_queue_;
   Millis saved_position_{};
   bool has_place_ = false;
   bool is_counted_ = false;

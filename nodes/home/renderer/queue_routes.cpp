@@ -102,14 +102,6 @@ Result<ListEdit> checked_edit(ListEdit edit, const TrackList& old, const IdSet& 
   return edit;
 }
 
-void answer_edit(const Caller& caller, Player& player, const Result<void>& outcome) {
-  if (!outcome && outcome.error().code == ErrorCode::item_changed) {
-    caller.exchange->respond(http::problem(409, "queue_changed", outcome.error().detail));
-  } else {
-    caller.answer(player, outcome);
-  }
-}
-
 /// The queue plays in its starter's scope, which would skip what only the caller sees. The player
 /// is looked up each time, because a screen may end while the home answers.
 void carry_out_edit(const Caller& caller, RendererService& renderers, const std::string& output,
@@ -135,9 +127,10 @@ void carry_out_edit(const Caller& caller, RendererService& renderers, const std:
       caller.refuse({ErrorCode::not_allowed,
                      "whoever started this queue does not see that folder: use Play instead"});
     } else {
-      still_there->edit(revision, edit, [caller, still_there](const Result<void>& edited) {
-        answer_edit(caller, *still_there, edited);
-      });
+      still_there->edit(revision, edit, caller.listener,
+                        [caller, still_there](const Result<void>& edited) {
+                          caller.answer(*still_there, edited);
+                        });
     }
   };
   inspection->run();
@@ -214,9 +207,9 @@ void change_queue(Player& player, const Caller& caller, RendererService& rendere
   const auto revision = body.value().value("revision", 0U);
   const auto& old = player.queue().list();
   if (revision != player.queue().revision() || old.ids.empty()) {
-    answer_edit(caller, player,
-                revision == player.queue().revision() ? no_queue_on(player.renderer().name)
-                                                      : stale_revision());
+    caller.answer(player, revision == player.queue().revision()
+                              ? no_queue_on(player.renderer().name)
+                              : stale_revision());
     return;
   }
   const auto inspection = std::make_shared<Inspection>(caller.listener, player);
