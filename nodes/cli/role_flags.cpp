@@ -6,6 +6,7 @@
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace hearth::cli {
 
@@ -21,10 +22,8 @@ void add_setting_flags(CLI::App& command, const std::string& role, RoleFlags& fl
     }
     auto* option = command.add_option("--" + setting.flag, flags.values[setting.name()], help);
     option->expected(1);
-    if (setting.is_list) {
+    if (setting.is_list || setting.name() == "home.lan") {
       option->allow_extra_args(false)->multi_option_policy(CLI::MultiOptionPolicy::TakeAll);
-    } else if (setting.name() == "home.lan") {
-      option->allow_extra_args(false)->join(',');  // It is one text, as in earlier releases.
     }
   }
   command.add_option("--config", flags.config, "One more configuration file, above the others");
@@ -49,7 +48,10 @@ ConfigSources sources_with(const std::string& role, const RoleFlags& flags) {
     sources.files.emplace_back(flags.config);
   }
   for (const auto& [name, values] : flags.values) {
-    if (!values.empty()) {
+    if (!values.empty() && name == "home.lan") {
+      // It is one text, as in earlier releases.
+      sources.flags[name] = {fmt::format("{}", fmt::join(values, ","))};
+    } else if (!values.empty()) {
       sources.flags[name] = values;
     }
   }

@@ -197,6 +197,16 @@ class VpnTest(LanTest):
         self.assertEqual(status, {"enabled": True, "url": WIFI, "vpns": ["tailscale0"]})
         self.assertEqual(self.send(self.away, WIFI)[0], 403)
 
+    def test_the_vpn_is_remembered_while_the_address_is_off(self):
+        self.connect()
+        self.start("--lan", "auto,tailscale0")
+        self.page.call("PUT", "lan", {"enabled": False})
+        self.start()
+        self.assertEqual(self.page.call("PUT", "lan", {"enabled": True})["vpnUrl"], VPN)
+
+    def test_a_list_without_a_name_is_explained(self):
+        self.assertIn("give off, or interfaces", self.pc.operate("home", "--lan", ",", code=USAGE))
+
     def test_a_list_that_cannot_work_is_refused(self):
         for typed in ("auto,off", "eth7,eth8", "auto," + "x" * 300):
             self.assertIn("--lan", self.pc.operate("home", "--lan", typed, code=USAGE))

@@ -56,17 +56,46 @@ std::string url_host_of(const ServedAddress& served) {
   return served.is_ipv6() ? "[" + served.address + "]" : served.address;
 }
 
+/// Holds the interfaces that were chosen before "off".
+std::filesystem::path file_before_off(const LanChoice& choice) {
+  return choice.file.string() + "_last";
+}
+
+std::string interfaces_in(const std::filesystem::path& file, const std::string& otherwise) {
+  LanChoice kept;
+  kept.file = file;
+  kept.recall();
+  return kept.is_on() ? kept.interface : otherwise;
+}
+
+std::string last_interfaces_of(const LanChoice& choice) {
+  if (choice.is_on()) {
+    return choice.interface;
+  }
+  return interfaces_in(choice.file, interfaces_in(file_before_off(choice), "auto"));
+}
+
+Result<void> save_interfaces(const LanChoice& choice, const std::string& interfaces) {
+  const auto last = last_interfaces_of(choice);
+  if (interfaces == LanChoice::off && last != interfaces_in(file_before_off(choice), "auto")) {
+    if (auto saved = write_file(file_before_off(choice), last + '\n', 0600); !saved) {
+      return saved;
+    }
+  }
+  return write_file(choice.file, interfaces + '\n', 0600);
+}
+
 }  // namespace
 
 LanFront::LanFront(http::EventLoop& loop, LanChoice choice, Ports ports)
     : loop_(loop),
       choice_(std::move(choice)),
       ports_(std::move(ports)),
-      last_interface_(choice_.is_on() ? choice_.interface : "auto") {}
+      last_interface_(last_interfaces_of(choice_)) {}
 
 Result<void> LanFront::start() {
   const bool is_flag = choice_.is_given && choice_.fixed_by.empty();
-  auto saved = is_flag ? write_file(choice_.file, choice_.interface + '\n', 0600) : Result<void>();
+  auto saved = is_flag ? save_interfaces(choice_, choice_.interface) : Result<void>();
   if (saved) {
     follow_interfaces();
   }
@@ -74,7 +103,7 @@ Result<void> LanFront::start() {
 }
 
 Result<void> LanFront::choose(const std::string& interfaces) {
-  if (auto saved = write_file(choice_.file, interfaces + '\n', 0600); !saved) {
+  if (auto saved = save_interfaces(choice_, interfaces); !saved) {
     return saved;
   }
   choice_.interface = interfaces;
