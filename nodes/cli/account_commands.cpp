@@ -21,7 +21,8 @@ using Flags = std::shared_ptr<AccountFlags>;
 
 void add_places(CLI::App& command, AccountFlags& flags) {
   auto& places = flags.places;
-  command.add_option("--data", places.data, "Folder of this device's keys")
+  command
+      .add_option("--data", places.data, "Folder of this device's keys, or of a home that it added")
       ->envname("HEARTH_CLIENT_DATA");
   command.add_option("--cluster", places.cluster, "File with the cluster's name and root keys")
       ->envname("HEARTH_CLUSTER");

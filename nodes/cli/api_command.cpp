@@ -58,6 +58,7 @@ void add_gateway_choice(CLI::App& command, ConnectionOptions& connection) {
 CLI::App* add_api_command(CLI::App& parent, Invocation& invocation, const ApiCommand& command,
                           ApiAction action) {
   const auto flags = std::make_shared<ApiFlags>();
+  flags->connection.needs_running = command.needs_running;
   auto* added = parent.add_subcommand(command.name, command.help);
   add_connection(*added, *flags);
   if (command.takes_home) {

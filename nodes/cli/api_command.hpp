@@ -15,6 +15,7 @@ struct ApiCommand {
   bool takes_home = true;  ///< Whether it has the flag --home.
   /// Whether this call concerns the home's own addresses, which a gateway does not know.
   std::function<bool()> needs_home = {};
+  bool needs_running = false;  ///< As in `ConnectionOptions`.
 };
 
 using ApiAction = std::function<Result<void>(const ApiClient&, const LibraryOptions&)>;

@@ -13,7 +13,8 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
                                    const Environment& environment) {
   std::optional<Connection> local_home;
   if (!options.data.empty()) {
-    if (const auto role = role_of_folder(options.data); role && role.value() == "home") {
+    const auto role = role_of_folder(options.data);
+    if (role ? role.value() == "home" : options.needs_running) {
       auto home = find_connection(options, environment);
       if (!home) {
         return home.error();
@@ -27,7 +28,7 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
     places.data = environment("HEARTH_CLIENT_DATA");
     const auto folder =
         places.data.empty() ? account::usual_folder() : std::filesystem::path(places.data);
-    const bool has_device = is_there(folder / "identity");
+    const bool has_device = !options.needs_running && is_there(folder / "identity");
     if (found && (options.prefers_home || !found.value().is_joined_home || !has_device)) {
       return LibraryAccess{std::move(found.value()), nullptr};
     }
@@ -38,7 +39,11 @@ Result<LibraryAccess> open_library(const ConnectionOptions& options, account::Pl
     }
   }
   auto started = DeviceGateway::start(places);
-  if (!started && local_home && kind_of(started.error().code) == ErrorKind::transient) {
+  // A device whose account was made with --cluster does not know its cluster without that flag.
+  const bool lacks_cluster =
+      !started && started.error().code == ErrorCode::not_found && places.cluster.empty();
+  if (!started && local_home &&
+      (lacks_cluster || kind_of(started.error().code) == ErrorKind::transient)) {
     return LibraryAccess{std::move(*local_home), nullptr};
   }
   if (!started) {

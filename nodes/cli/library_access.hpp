@@ -18,7 +18,8 @@ struct LibraryAccess {
 /// Otherwise it uses the gateway that
 /// `find_connection` finds, and if none is named or running, the user's own device. The device
 /// sees all homes of the account, so a joined home is used only if the device is missing or
-/// offline. Errors: those of `find_connection` and `DeviceGateway::start`.
+/// offline, or with `options.needs_running`. Errors: those of `find_connection` and
+/// `DeviceGateway::start`.
 [[nodiscard]] Result<LibraryAccess> open_library(const ConnectionOptions& options,
                                                  account::Places places,
                                                  const Environment& environment);

@@ -104,6 +104,27 @@ class ComputerTest(unittest.TestCase):
             tracer.terminate()
         self.assertIn(str(share), calls.read_text())
 
+    def join(self):
+        server = Machine(self.work / "server")
+        self.addCleanup(server.stop)
+        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        self.start("--join", invitation, "--account", "ann", "--media", self.music)
+
+    def test_a_joined_home_without_a_gateway_takes_the_commands_for_outputs(self):
+        self.join()
+        for flags in ((), ("--data", self.pc.data)):
+            said = self.pc.attempt("renderer", "status", "--on", "Den", "--interface", "lo", *flags)
+            self.assertIn("Den", said.stderr)
+
+    def test_a_homes_folder_stands_for_the_device_that_manages_it(self):
+        self.join()
+        self.assertIn("ann", self.pc.run("account", "show", "--data", self.pc.data))
+
+    def test_a_homes_folder_without_a_manager_says_what_to_give(self):
+        self.start("--standalone", "--media", self.music)
+        self.assertIn("give --data the folder of such a device's keys",
+                      self.pc.attempt("device", "ls", "--data", self.pc.data).stderr)
+
     def test_a_joined_home_serves_the_folders_of_its_last_start(self):
         server = Machine(self.work / "server")
         self.addCleanup(server.stop)

@@ -34,7 +34,9 @@ CLI::App* add_lan_command(CLI::App& parent, Invocation& invocation, const ApiCom
     print_answer(options.out, answer.value(), options.json ? nullptr : describe);
     return {};
   };
-  return add_api_command(parent, invocation, command, action);
+  auto lasting = command;
+  lasting.needs_running = true;
+  return add_api_command(parent, invocation, lasting, action);
 }
 
 }  // namespace hearth::cli

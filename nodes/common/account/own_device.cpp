@@ -15,6 +15,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fmt/format.h>
+#include <system_error>
 #include <unistd.h>
 #include <utility>
 
@@ -45,8 +46,33 @@ Result<void> accept_invitation(const Places& places, const fs::path& data) {
   return same ? join_cluster(invitation.value(), data, places.stop) : same;
 }
 
+/// A home's data folder stands for the device that has enrolled that home on this machine.
+Result<fs::path> device_folder_for(const fs::path& given) {
+  if (const auto found = role_of_folder(given); !found || found.value() != "home") {
+    return given;
+  }
+  if (is_there(given / "manager" / "identity")) {
+    return given / "manager";
+  }
+  const char* chosen = std::getenv("HEARTH_CLIENT_DATA");
+  for (const auto& folder :
+       {chosen == nullptr ? usual_folder() : fs::path(chosen), usual_folder()}) {
+    // `enrol_local_node` has left this link.
+    if (std::error_code ignored; fs::equivalent(folder / "home", given, ignored)) {
+      return folder;
+    }
+  }
+  return Error{
+      ErrorCode::wrong_role,
+      fmt::format("{} holds the data of a home, and no device that manages its account was "
+                  "found: give --data the folder of such a device's keys (usually {}), or "
+                  "type this where the account was made. A standalone home has no account.",
+                  given.string(), usual_folder().string())};
+}
+
 Result<OwnDevice> open(const Places& places, bool make) {
-  const auto path = absolute_path(places.data.empty() ? usual_folder() : fs::path(places.data));
+  const auto given = absolute_path(places.data.empty() ? usual_folder() : fs::path(places.data));
+  const auto path = given ? device_folder_for(given.value()) : given;
   if (!path) {
     return path.error();
   }

@@ -21,8 +21,9 @@ struct ConnectionOptions {
   std::filesystem::path token_file;
   std::filesystem::path ready_file;
   std::string context;
-  std::string data;           ///< The data folder of a running home.
-  bool prefers_home = false;  ///< A running home is chosen before a running gateway.
+  std::string data;            ///< The data folder of a running home.
+  bool prefers_home = false;   ///< A running home is chosen before a running gateway.
+  bool needs_running = false;  ///< A device's keys cannot do it, because it outlasts the command.
 };
 
 /// A variable of the environment; empty where it is not set.
