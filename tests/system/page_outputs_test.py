@@ -32,6 +32,9 @@ def make_library(media):
         episode.with_suffix(".en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")
     for number, colour in enumerate(("lime", "yellow"), 1):
         make(media / f"Holiday/IMG_000{number}.jpg", [f"color={colour}"], "-frames 1")
+    make(media / "Outing/IMG_20230805_110000.jpg", ["color=navy"], "-frames 1")
+    make(media / "Outing/VID_20230805_120000.mp4", ["color=teal:s=160x90:r=5:d=120"],
+         "-preset ultrafast -g 5 -pix_fmt yuv420p -movflags faststart")
     return media
 
 

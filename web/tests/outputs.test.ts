@@ -213,6 +213,55 @@ test("a phone that has missed a start adds to that queue, and does not replace i
   await other.context().close();
 });
 
+test("of two phones that add to an empty queue at once, neither is lost", async () => {
+  const other = await logIn();
+  await bar(other).waitFor();
+  await find(other, "Meadow");
+  await openPlayer();
+  await button(player(), "Clear").click();
+  await button(other, "Connected to TV").waitFor();
+  await find(page, "Harbour");
+  let release = (): void => {};
+  const held = new Promise<void>((settle) => (release = settle));
+  await other.route("**/renderers/*/play", (route) => held.then(() => route.continue()), {
+    times: 1,
+  });
+  const asked = other.waitForRequest("**/renderers/*/play");
+  await choose("More for Meadow", "Add to queue", other);
+  await asked;
+  await choose("More for Harbour", "Add to queue");
+  await says(page, "3 tracks added");
+  release();
+  await openPlayer();
+  await hasQueue("Anchor Buoy Crane Daisy Elder");
+  await button(player(), "Close the player").click();
+  await other.context().close();
+});
+
+test("a second tab follows the choice of the first", async () => {
+  const first = await logIn();
+  await button(bar(first), /on TV$/).waitFor();
+  const second = await first.context().newPage();
+  await second.goto(first.url());
+  await button(bar(second), /on TV$/).waitFor();
+  const choice = await first.evaluate(() => localStorage.getItem("output") ?? "");
+  await first.evaluate(() => localStorage.setItem("output", "here"));
+  await button(bar(second), /on TV$/).waitFor({ state: "detached" });
+  await first.evaluate((chosen) => localStorage.setItem("output", chosen), choice);
+  await button(bar(second), /on TV$/).waitFor();
+  await first.context().close();
+});
+
+test("a clip that is swiped to waits to be played on the chosen screen", async () => {
+  await find(page, "Outing");
+  await button(page.getByRole("main"), /^IMG_2023/).click();
+  await button(page, "Next photo").click();
+  await button(page, "Play on TV").click();
+  await tvPlays(0.1);
+  assert.equal(await page.locator(".viewer video").count(), 0);
+  await button(page, "Close").click();
+});
+
 test("a screen that vanishes is shown as gone, and this device goes on from its place", async () => {
   await find(page, "Meadow");
   await button(page.getByRole("main"), "Play").click();

@@ -20,7 +20,7 @@ import { count, facts, takenAt } from "../lib/format";
 import { playItems, playOne } from "../player/commands";
 import { diagnose } from "../player/diagnosis";
 import { unlockVideo } from "../player/film_element";
-import { isRemote } from "../player/output";
+import { isRemote, remote } from "../player/output";
 import { complain, tell } from "../state/notices";
 import { route } from "../state/router";
 import { Button } from "../ui/controls";
@@ -130,10 +130,23 @@ function Photo({ item, zoom: { scale, x, y }, show }: SlideProps) {
   );
 }
 
+/** While a TV is chosen, a clip that the person swipes to must not sound from this device. */
+function ClipForOutput({ item, name }: { item: Item; name: string }) {
+  return (
+    <>
+      <Cover item={item} size={800} />
+      <Button icon={mdiPlay} class="live" onClick={() => playOne(item)}>
+        Play on {name}
+      </Button>
+    </>
+  );
+}
+
 function Slide({ item, zoom, show }: SlideProps) {
   if (item.missing) return <Failure error="This file is missing from the library." />;
   if (item.kind === "image") return <Photo item={item} zoom={zoom} show={show} />;
   if (item.kind !== "video") return <Cover item={item} size={800} />;
+  if (remote.value) return <ClipForOutput item={item} name={remote.value.target.name} />;
   return <Clip item={item} onEnded={show.onEnded} onFailed={show.onSettled} />;
 }
 

@@ -3,6 +3,7 @@
 import { batch, effect, untracked } from "@preact/signals";
 import { get, withQuery } from "../api/client";
 import type { Item, Playback } from "../api/types";
+import { stored } from "../lib/storage";
 import { complain, tell } from "../state/notices";
 import { chosenOutput } from "../state/preferences";
 import { go, replace, route } from "../state/router";
@@ -166,6 +167,16 @@ async function follow(id: string, isAsked: boolean): Promise<void> {
   if (isAsked || (isInUse && !remote.peek() && !isPlaying.peek())) use(open(found.renderer));
 }
 
+/** Takes the choice that another tab of this browser has made. */
+function followOtherTab(): void {
+  const choice = (chosenOutput.value = stored.get("output") ?? "");
+  const target = storedTarget();
+  if (target?.id === remote.peek()?.target.id) return;
+  // The bar is about to show the output, so nothing could pause this device any more.
+  if (!remote.peek() && isPlaying.peek()) player.pause();
+  use(target && open(target), choice);
+}
+
 /** Restores the choice after a reload, and forgets it when the person signs out. */
 export function keepOutputChosen(): void {
   let isRestored = false;
@@ -179,6 +190,9 @@ export function keepOutputChosen(): void {
       // The home refuses this if the login has not played anywhere.
       else if (chosenOutput.peek() !== onlyHere) follow("current", false).catch(() => {});
     });
+  });
+  addEventListener("storage", ({ key }) => {
+    if (key === "output" && isRestored) followOtherTab();
   });
   // People have bookmarked the page of a remote control.
   effect(() => {

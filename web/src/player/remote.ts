@@ -9,7 +9,7 @@ import { complain } from "../state/notices";
 import type { DeckState } from "./deck";
 import type { Change, Output, Sleep } from "./output";
 import { placeOf, type Entry, type Queue, type Repeat } from "./queue";
-import { fieldsOf, RemoteQueue } from "./remote_queue";
+import { fieldsOf, isStale, RemoteQueue, triesMax } from "./remote_queue";
 
 export type Target = Pick<Renderer, "id" | "name"> & Partial<Pick<Renderer, "kind">>;
 
@@ -118,11 +118,21 @@ export class Remote implements Output {
   }
 
   async edit(change: Change): Promise<void> {
-    // An empty queue is replaced, not edited. Somebody may have filled it since the last report.
-    if (this.queue.peek().entries.length === 0)
-      this.take(await get<Playback>(`${this.path}?after=0`));
-    const last = this.queue.peek();
-    await (last.entries.length > 0 ? this.order(this.copy.edit(change)) : this.load(change(last)));
+    // An empty queue is replaced, not edited. Somebody else may fill it at any moment.
+    const isEmpty = (): boolean => this.queue.peek().entries.length === 0;
+    for (let tries = 1; isEmpty(); tries += 1) {
+      const found = await get<Playback>(`${this.path}?after=0`);
+      this.take(found);
+      if (found.length > 0 || !isEmpty()) break;
+      const next = change(this.queue.peek());
+      if (next.entries.length === 0) return;
+      try {
+        return await this.start(next, undefined, { paused: true, revision: found.revision });
+      } catch (error) {
+        if (!isStale(error) || tries === triesMax) throw error;
+      }
+    }
+    await this.order(this.copy.edit(change));
   }
 
   jump(entry: Entry<Item>): void {

@@ -9,7 +9,10 @@ import type { Change } from "./output";
 import { matched, queueOf, type Entry, type Queue } from "./queue";
 
 const pageLength = 500;
-const triesMax = 6;
+export const triesMax = 6;
+
+export const isStale = (error: unknown): boolean =>
+  error instanceof ApiError && error.code === "queue_changed";
 
 /** Stands for an entry that was deleted, or that somebody with other folders has queued. */
 const hidden = { id: "", kind: "audio", title: "Not in your library", missing: true } as Item;
@@ -80,8 +83,7 @@ export class RemoteQueue {
           this.adopt(next, playback.revision);
           return playback;
         } catch (error) {
-          const isStale = error instanceof ApiError && error.code === "queue_changed";
-          if (!isStale || tries === triesMax) throw error;
+          if (!isStale(error) || tries === triesMax) throw error;
         }
         await this.fetch();
       }
