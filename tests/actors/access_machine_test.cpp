@@ -473,6 +473,10 @@ TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
   with_contents.put.front().contents = {{10, 11}};
   ASSERT_EQ(to_hex(encode(with_contents)), to_hex(golden("access_changed.3.bin")));
   EXPECT_EQ(decode<AccessChanged>(golden("access_changed.3.bin")).value(), with_contents);
+  auto with_screen = with_contents;
+  with_screen.put.back().kind = GrantKind::screen;
+  ASSERT_EQ(to_hex(encode(with_screen)), to_hex(golden("access_screen.bin")));
+  EXPECT_EQ(decode<AccessChanged>(golden("access_screen.bin")).value(), with_screen);
 }
 
 }  // namespace

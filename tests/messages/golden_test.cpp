@@ -129,6 +129,12 @@ TEST(Golden, PersonalDataHasTheBytesItAlwaysHad) {
   expect_golden("personal_snapshot", home::PersonalSnapshot{{account}});
 }
 
+TEST(Golden, AnErasureOfPersonalDataHasTheBytesItAlwaysHad) {
+  home::PersonalChanged record{AccountId{{1}}, 2, usual<home::ChangePersonal>()};
+  record.erases = true;
+  expect_golden("personal_erased", record);
+}
+
 TEST(Golden, ViewsAndRenditionsHaveTheBytesTheyAlwaysHad) {
   auto item = usual<home::Item>();
   item.collection = home::Collection::album;
