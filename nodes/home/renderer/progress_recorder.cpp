@@ -73,8 +73,8 @@ void ProgressRecorder::begin_track() {
 }
 
 void ProgressRecorder::save_queue() {
-  const auto kind = queue_.current().kind;
-  if (kind == home::ItemKind::video || kind == home::ItemKind::image) {
+  const auto& track = queue_.current();
+  if (track.kind != home::ItemKind::audio && !media::progress_rule(track).counts_plays()) {
     return;
   }
   home::ChangePersonal change{.action = home::PersonalAction::set_queue,
