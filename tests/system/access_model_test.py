@@ -1,6 +1,7 @@
 """Drives a real home through random steps, and compares what each user gets with a model.
 
-HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds.
+HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The four usual ones fail if a
+link does not check its file's content, or if a rebuilt catalogue gives out a folder's id again.
 """
 
 import json
@@ -23,7 +24,7 @@ class AccessModelTest(unittest.TestCase):
 
     def test_nobody_gets_more_than_they_were_given_and_nothing_is_lost_unreported(self):
         first = int(os.environ.get("HEARTH_SEED", "1"))
-        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", "2"))):
+        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", "4"))):
             with (
                 self.subTest(seed=seed),
                 tempfile.TemporaryDirectory(prefix="hearth-") as work,
