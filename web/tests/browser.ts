@@ -42,10 +42,10 @@ afterEach(() => assert.deepEqual(faults.splice(0), [], "script errors or policy 
 
 /** Takes the app from a folder that Vite has built, so that the C++ need not be built again. */
 async function serveFrom(context: BrowserContext, folder: string): Promise<void> {
-  const isOfApp = ({ pathname }: URL) => /^\/($|s\/[^/]+$|assets\/)/.test(pathname);
+  const isOfApp = ({ pathname }: URL) => /^\/($|s\/[^/]+$|assets\/|tv-library\.)/.test(pathname);
   await context.route(isOfApp, async (route) => {
     const { pathname } = new URL(route.request().url());
-    const path = join(folder, pathname.startsWith("/assets/") ? pathname : "index.html");
+    const path = join(folder, /^\/(assets|tv-)/.test(pathname) ? pathname : "index.html");
     await (existsSync(path) ? route.fulfill({ path }) : route.fallback());
   });
 }

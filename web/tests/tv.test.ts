@@ -81,6 +81,9 @@ test("the owner makes it the household's TV in the app", async () => {
   await phone.goto(`${address}/#/screens/${await tv.locator("#code").innerText()}`);
   await phone.getByRole("textbox", { name: "Name" }).fill("Den");
   await phone.getByLabel("For", { exact: true }).selectOption("always");
+  await phone.getByRole("checkbox", { name: "Open" }).waitFor();
+  await button(phone, "Add the screen").click();
+  await says(phone, "Choose the folders that the TV sees");
   await phone.getByRole("checkbox", { name: "Open" }).check();
   await inspect(phone, "add-household-tv");
   await button(phone, "Add the screen").click();
@@ -106,6 +109,7 @@ test("after the home and the TV have restarted, the arrow keys find a film", asy
 test("subtitles are fetched again after a lost connection", async () => {
   await tv.route(/subtitle\.vtt/, (route) => route.abort("connectionreset"), { times: 1 });
   await press("Up", "Down");
+  assert.doesNotMatch(await tv.innerText("#menu"), /Previous|Next/);
   await pressUntil("Right", "English");
   await press("OK");
   await shows("#subtitles i", "the second");
@@ -148,6 +152,11 @@ test("a song is levelled within its album, and has its cover and timed lyrics", 
   await find("Albums", "Nights");
   await press("OK");
   await shows(".focused", "Play");
+  await press("Left");
+  await shows(".focused", "Play");
+  await press("Up");
+  await shows(".hero h1", "Nights");
+  await press("Down");
   await pressUntil("Down", "<b>Dusk</b>");
   await press("OK");
   await shows("#lines [aria-current]", "Early");

@@ -1,6 +1,7 @@
 // The library of the household's TV: a second script of /tv, which only such a TV loads. The
 // arrow keys and OK reach everything, because many browsers keep the Back key for themselves.
 
+import type { Item } from "../api/types";
 import { Hero } from "./hero";
 import { menuFor } from "./menu";
 import { Pages, type Page, type PlayWish } from "./pages";
@@ -50,6 +51,8 @@ class TvLibrary implements Library {
   private track: Track | null | undefined;
   /** OK was pressed, so the next song that begins is shown. */
   private isStarting = false;
+  /** The title of the film that was last started here. The orders do not tell a queue's length. */
+  private film: string | undefined;
   /** Rises with every load, so that a late answer to an earlier one is dropped. */
   private round = 0;
 
@@ -57,7 +60,7 @@ class TvLibrary implements Library {
     [this.root.id, this.menuBox.id] = ["library", "menu"];
     const pages = new Pages({
       get: (verb) => read(fetch(screen.path(verb))),
-      play: (wish) => this.play(wish),
+      play: (wish, file) => this.play(wish, file),
       open: (page) => {
         this.isOnTabs = false;
         this.open([...this.stack, { page }]);
@@ -114,7 +117,8 @@ class TvLibrary implements Library {
       else if (isBack) this.back();
       else if (move) this.move(...move);
     } else if (this.track && move?.[0]) {
-      this.showMenu(menuFor(this.track, this.screen.ask, () => this.setOpen(true)));
+      const isAlone = this.track.kind === "video" && this.track.title === this.film;
+      this.showMenu(menuFor(this.track, isAlone, this.screen.ask, () => this.setOpen(true)));
     } else if (this.track && isBack) {
       if (this.track.kind === "audio") this.setOpen(true);
       else this.screen.ask({ key: "stop" });
@@ -178,7 +182,8 @@ class TvLibrary implements Library {
   private move(down: number, right: number): void {
     if (!this.isOnTabs) {
       // The left edge leads to the tabs too, which spares the way up through a long list.
-      this.isOnTabs = !this.rows?.move(down, right) && (down < 0 || right < 0);
+      const isOnButtons = this.stack.length > 1 && this.rows?.place[0] === 0;
+      this.isOnTabs = !this.rows?.move(down, right) && (down < 0 || (right < 0 && !isOnButtons));
     } else if (down > 0) {
       this.isOnTabs = false;
       this.tabs.select(0, this.placeAt);
@@ -222,7 +227,9 @@ class TvLibrary implements Library {
     if (rows?.length === 0) this.isOnTabs = true;
     const about =
       rows?.length === 0 ? "There is nothing here in the folders that this TV sees." : "";
-    if (this.isOnTabs || !rows) this.hero.say([(this.places[this.placeAt] as Place)[0], "", about]);
+    // An album or a series keeps its heading for as long as its page is open.
+    if (this.stack.length === 1 && (this.isOnTabs || !rows))
+      this.hero.say([(this.places[this.placeAt] as Place)[0], "", about]);
     this.tabs.show(this.isOnTabs);
     rows?.show(!this.isOnTabs);
     const more = rows && rows.length - rows.place[0] < rowsAhead && rows.more;
@@ -234,7 +241,8 @@ class TvLibrary implements Library {
     );
   }
 
-  private play(wish: PlayWish): void {
+  private play(wish: PlayWish, file?: Item): void {
+    this.film = file?.role === "film" ? file.title : undefined;
     this.isStarting = true;
     read(post(this.screen.path("play"), wish)).catch(({ message }: Error) => {
       this.isStarting = false;

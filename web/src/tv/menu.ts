@@ -3,14 +3,22 @@
 import type { Track, Wish } from "./protocol";
 import { pill, Rows } from "./rows";
 
-export function menuFor(track: Track, ask: (wish: Wish) => void, browse: () => void): Rows {
+export function menuFor(
+  track: Track,
+  isAlone: boolean,
+  ask: (wish: Wish) => void,
+  browse: () => void,
+): Rows {
   const rows = new Rows(false);
   const { soundTracks = [], soundNumber, subtitleTracks = [], subtitleNumber = 0 } = track;
+  const turns = [
+    pill("Previous", () => ask({ key: "previous" })),
+    pill("Next", () => ask({ key: "next" })),
+  ];
   rows.add([
     ...(track.kind === "audio" ? [pill("Library", browse)] : []),
     pill("Stop", () => ask({ key: "stop" })),
-    pill("Previous", () => ask({ key: "previous" })),
-    pill("Next", () => ask({ key: "next" })),
+    ...(isAlone ? [] : turns),
   ]);
   if (subtitleTracks.length > 0) {
     const choice = (name: string, at: number) =>

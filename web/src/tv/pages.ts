@@ -18,7 +18,8 @@ export interface PlayWish {
 
 export interface Actions {
   get<T>(verb: string): Promise<T>;
-  play(wish: PlayWish): void;
+  /** `file` is given if `wish` names one. */
+  play(wish: PlayWish, file?: Item): void;
   open(page: Page): void;
   back(): void;
   /** Shows the item's title, facts and plot above the rows. */
@@ -45,7 +46,7 @@ export class Pages {
     );
     const due = begun.concat(upNext.filter(({ id }) => !begun.some((item) => item.id === id)));
     const resume = (item: Item) =>
-      this.cell(item, "wide", () => this.actions.play({ item: item.id, resume: true }));
+      this.cell(item, "wide", () => this.actions.play({ item: item.id, resume: true }, item));
     rows.add(due.map(resume), { title: "Continue" });
     others.forEach((items, at) => {
       const cells = items.map((item) => this.cell(item, shapeOf(items), () => this.choose(item)));
@@ -76,7 +77,7 @@ export class Pages {
     return async (rows) => {
       const item = await this.item(id);
       const play = (text: string, resume: boolean) =>
-        pill(text, () => this.actions.play({ item: id, resume }));
+        pill(text, () => this.actions.play({ item: id, resume }, item));
       const place = clock((item.positionMs ?? 0) / 1000);
       const again = play("Play from the beginning", false);
       const resume = item.positionMs ? [play(`Continue at ${place}`, true)] : [];
@@ -123,7 +124,7 @@ export class Pages {
     const isFeature = item.kind === "video" && item.role !== "clip";
     if (item.kind === "container") this.actions.open(this.container(item.id));
     else if (isFeature && item.positionMs) this.actions.open(this.begun(item.id));
-    else if (isFeature || !parent) this.actions.play({ item: item.id });
+    else if (isFeature || !parent) this.actions.play({ item: item.id }, item);
     else this.actions.play({ item: parent.id, from: item.id });
   }
 }
