@@ -139,10 +139,13 @@ test("the sleep timer pauses either output, and the music comes back at its plac
   await tvPlays(0.1);
   await player().getByRole("slider", { name: "Position" }).fill("30");
   await tvPlays(30);
+  await choose("Sleep timer", "30 minutes");
   await playOn("This device", player());
   assert.ok((await plays(page)).time >= 30);
   await until("the screen is silent", () => isSilent(tv, "#media"));
   await hasQueue("Anchor Daisy Crane");
+  await player().getByRole("button", { name: "Sleep timer", pressed: true }).waitFor();
+  assert.deepEqual(await page.locator(".notice.failed").allInnerTexts(), []);
   await sleepsBefore("Crane");
   assert.ok(await isSilent(page));
 });
@@ -191,6 +194,20 @@ test("a folder of photos plays on the screen, and the old address leads to the s
   await button(bar(), /^Open the player.*IMG_000/).waitFor();
   await go(page, "#/renderer/current");
   await page.waitForURL(/#\/$/);
+});
+
+test("a slide show says that it is on the screen, and goes on when it is taken back", async () => {
+  await find(page, "Holiday");
+  await button(page, "Slide show").click();
+  await says(page, "The slide show has started on TV.");
+  await openPlayer();
+  await playOn("This device", player());
+  await button(page, "Pause the slide show").click();
+  await button(page, "Close").click();
+  await find(page, "Holiday");
+  await choose("More for Holiday", "Play on …");
+  await button(page.getByRole("dialog"), "TV").click();
+  await button(bar(), /^Open the player.*IMG_000/).waitFor();
 });
 
 test("a phone that has missed a start adds to that queue, and does not replace it", async () => {

@@ -320,8 +320,12 @@ const sentSlidesMax = 2000;
 async function sendSlides(list: Sequence, first: number): Promise<void> {
   const items = await list.fetchFrom(first, sentSlidesMax);
   await playItems(items.filter(isSlide));
-  if (first + items.length < (list.total ?? 0))
-    tell(`The next ${count(items.length, "photo")} are queued.`);
+  const isCut = first + items.length < (list.total ?? 0);
+  tellWhereShown(isCut ? ` The next ${count(items.length, "photo")} are queued.` : "");
+}
+
+function tellWhereShown(more = ""): void {
+  if (remote.value) tell(`The slide show has started on ${remote.value.target.name}.${more}`);
 }
 
 export async function playSlides(list: Sequence, first: number): Promise<void> {
@@ -331,7 +335,7 @@ export async function playSlides(list: Sequence, first: number): Promise<void> {
 
 /** The home says which files a slide show of the container has, as it does for a TV. */
 export async function playSlidesIn(container: Item): Promise<void> {
-  if (isRemote.value) return playOne(container);
+  if (isRemote.value) return playOne(container).then(() => tellWhereShown());
   unlockVideo();
   const asked = route.value;
   const { items } = await fetchQueue(childrenOf(container), { limit: 10_000 });

@@ -4,10 +4,14 @@ import { batch, effect, untracked } from "@preact/signals";
 import { get, withQuery } from "../api/client";
 import type { Item, Playback } from "../api/types";
 import { stored } from "../lib/storage";
+import { sequenceOf } from "../library/paged_list";
+import { isSlide } from "../library/slide_show";
+import { openViewer } from "../library/viewer";
 import { complain, tell } from "../state/notices";
 import { chosenOutput } from "../state/preferences";
 import { go, replace, route } from "../state/router";
 import { canPlayOn, hrefOf, isSignedIn, session } from "../state/session";
+import { closeDialogs } from "../ui/dialog";
 import { unlockVideo } from "./film_element";
 import { current, isPlaying, output, remote, state, type Output } from "./output";
 import * as player from "./player";
@@ -20,6 +24,8 @@ const onlyHere = "here";
 const cueMs = 2000;
 /** No output sounds sooner after its order. */
 const orderMs = 100;
+/** A clip up to this length starts again within its slide show. A longer one keeps its place. */
+const shortClipMs = 60_000;
 
 function open(target: Target): Remote {
   const opened: Remote = new Remote(target, () => {
@@ -54,10 +60,12 @@ function release(source: Remote): void {
   source.stop().catch((error: unknown) => isGone || complain(error));
 }
 
+/** The home ends the timer of an output that is released, and refuses one where nothing plays. */
 function moveSleep(from: Output, to: Output): void {
   const sleep = from.sleep.peek();
-  if (sleep) to.setSleep(sleep);
-  if (sleep) from.setSleep(undefined);
+  if (!sleep) return;
+  if (to === player.local || to.queue.peek().entries.length > 0) to.setSleep(sleep);
+  if (from === player.local) from.setSleep(undefined);
 }
 
 /** A film keeps the tracks that it has. */
@@ -137,8 +145,19 @@ export async function playHere(play?: () => unknown): Promise<void> {
     (isOn ? player.start : player.load)(queue, seconds);
   });
   if (moves) moveSleep(source, player.local);
-  if (moves && item.kind !== "audio") show(item, source.position.peek());
+  if (moves && item.kind !== "audio") continueShowing(source, item);
   await play?.();
+}
+
+/** Goes on here with the film or the slide show of `source`, whose current entry is `item`. */
+function continueShowing(source: Remote, item: Item): void {
+  const { queue, isOn } = snapshot(source, isSlide);
+  const slides = queue.entries.map((entry) => entry.item);
+  const isShortClip = item.role === "clip" && (item.durationMs ?? 0) <= shortClipMs;
+  const isShow = item.kind === "image" || (isShortClip && slides.length > 1);
+  closeDialogs();
+  if (isShow) openViewer(sequenceOf(slides), queue.index, isOn);
+  else show(item, source.position.peek());
 }
 
 /** Opens a film at `seconds`, or a photo, on this device. */
