@@ -198,13 +198,16 @@ for (const losses of [1, 3]) {
   });
 }
 
-test("damaged subtitles get a notice, which covers no button of the photo viewer", async () => {
+test("damaged subtitles get a notice, and a notice covers no button of the photo viewer", async () => {
   await page.route(/subtitle\.vtt/, (route) => route.fulfill({ body: "no subtitles" }));
   await chooseSubtitlesAgain();
   await says(page, "These subtitles could not be read");
   await page.unroute(/subtitle\.vtt/);
   await go(page, "#/photos");
   await button(page, "IMG_0002").click();
+  await page.route(/\/favourite/, (route) => route.abort(), { times: 1 });
+  await button(page.getByRole("dialog"), "Favourite").click();
+  await says(page, "Hearth does not answer");
   await inspect(page, "viewer-notice");
   await button(page, "Dismiss").click();
   await button(page, "Close").click();

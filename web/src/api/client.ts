@@ -59,8 +59,16 @@ export function unreachable(): ApiError {
   return new ApiError(message, 0);
 }
 
+/** The home words its advice for a terminal. */
+function forApp(text: string): string {
+  return text
+    .replace("use `hearth play`", "choose something to play")
+    .replace("name one of `hearth renderer ls` with --on", "choose one under “Play on …”")
+    .replace(/`(hearth [^`]*)`/g, "“$1”");
+}
+
 export function sentence(text: string): string {
-  const capital = text.replace(
+  const capital = forApp(text).replace(
     /^[a-z]+(?=[ ,:])/,
     (word) => word[0]?.toUpperCase() + word.slice(1),
   );
@@ -71,7 +79,9 @@ export async function problemOf(response: Response): Promise<ApiError> {
   const problem = (await response.json().catch(() => ({}))) as Partial<Problem>;
   const detail = problem.detail ?? `The server answered with error ${response.status}. Try again.`;
   const code = problem.code ?? "";
-  return new ApiError(remedies[code] ?? sentence(detail), response.status, code);
+  const text = remedies[code] ?? sentence(detail);
+  const where = text.includes("“hearth ") ? " Type commands on the computer that runs Hearth." : "";
+  return new ApiError(text + where, response.status, code);
 }
 
 export function messageOf(error: unknown): string {

@@ -1,4 +1,5 @@
-// Short messages about what a person has just done. Failures stay until they are dismissed.
+// Short messages about what a person has just done. Failures stay until they are dismissed, or
+// the person goes to another screen.
 
 import { signal } from "@preact/signals";
 import { messageOf } from "../api/client";
@@ -6,6 +7,14 @@ import { messageOf } from "../api/client";
 export const notice = signal<{ text: string; isFailure: boolean } | undefined>(undefined);
 
 let timer: number | undefined;
+let failedAt = 0;
+
+/** A failure as fresh as this has not been read, and may be the reason for leaving the screen. */
+const unreadMs = 1000;
+
+addEventListener("hashchange", () => {
+  if (notice.peek()?.isFailure && Date.now() - failedAt > unreadMs) notice.value = undefined;
+});
 
 export function tell(text: string): void {
   clearTimeout(timer);
@@ -15,6 +24,7 @@ export function tell(text: string): void {
 
 export function complain(error: unknown): void {
   clearTimeout(timer);
+  failedAt = Date.now();
   notice.value = { text: messageOf(error), isFailure: true };
 }
 
