@@ -96,7 +96,11 @@ test("a failing backup and a missing disk show on the owner's start screen", asy
   await says(own, "The last backup has failed.");
   await go(own, "#/settings/library");
   await button(own, "Scan again").click();
-  await says(own, "will play again when it is back");
+  await own
+    .getByRole("listitem")
+    .filter({ hasText: /Films.*Missing\..*when it is back/ })
+    .waitFor();
+  assert.equal(await own.getByText("Cannot be opened").count(), 0);
   await go(own, "#/");
   await says(own, "Backups are failing.");
   await says(own, "A disk with your media is missing.");

@@ -23,7 +23,8 @@ export function SharedPage() {
     return (
       <Solo title="This link does not work">
         <p>
-          It has expired, was revoked, or is incomplete. Ask the person who sent it for a new one.
+          It has expired, was revoked or is incomplete, or what it showed is gone. Ask the person
+          who sent it for a new one.
         </p>
       </Solo>
     );

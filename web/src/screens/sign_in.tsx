@@ -42,7 +42,7 @@ export function deviceName(): string {
 }
 
 export function NameField() {
-  const hint = "You will see it in the list of devices that are signed in.";
+  const hint = "The home's owner tells the signed-in devices apart by their names.";
   return (
     <Field
       label="Name of this device"

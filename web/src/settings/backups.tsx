@@ -106,14 +106,20 @@ function Folder({ shown, reload }: { shown: Backups; reload: () => void }) {
   );
 }
 
+/** The report gives times in UTC. Those in file names have no colons, and stay. */
+const withLocalTimes = (line: string) =>
+  line.replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ/g, (time) => when(time));
+
 function Outcome({ state, report = [] }: Restore) {
   if (state === "working") return <Loading text="Restoring. The home starts again by itself …" />;
   if (state === "failed")
-    return <Failure error={`Nothing was restored. ${sentence(report.join(" "))}`} />;
+    return (
+      <Failure error={`Nothing was restored. ${sentence(withLocalTimes(report.join(" ")))}`} />
+    );
   return (
     <div role="status" class="report">
       {report.map((line) => (
-        <p key={line}>{line}</p>
+        <p key={line}>{sentence(withLocalTimes(line))}</p>
       ))}
     </div>
   );
@@ -122,7 +128,11 @@ function Outcome({ state, report = [] }: Restore) {
 function Saved(props: Backups["backups"][number] & { restore: (path: string) => unknown }) {
   const { path, madeAt, restore } = props;
   const title = madeAt ? when(madeAt) : "A damaged backup";
-  const about = facts(bytes(props.bytes), /\/manual-[^/]*$/.test(path) && "made on request");
+  const about = facts(
+    bytes(props.bytes),
+    /\/manual-[^/]*$/.test(path) && "made on request",
+    `in ${path.slice(0, path.lastIndexOf("/")) || "/"}`,
+  );
   return (
     <Entry title={title} about={about}>
       {can("setup") && madeAt && (
@@ -148,8 +158,10 @@ export function BackupsPage() {
   const state = outcome.value?.state ?? "idle";
   useEffect(() => void (state === "done" && rereadMarks()), [state]);
   const restore = async (path: string) => {
+    const madeAt = backups.value?.backups.find((one) => one.path === path)?.madeAt;
     const effect =
-      "Everybody's playlists, favourites and history go back to that backup. " +
+      `Everybody's playlists, favourites and history go back to ${path}` +
+      (madeAt ? `, made on ${when(madeAt)}. ` : ". ") +
       "Playback stops while the home restarts.";
     if (!(await confirm("Restore this backup?", effect, "Restore"))) return;
     const options = { method: "POST", body: { path }, patienceMs: verifyPatienceMs };

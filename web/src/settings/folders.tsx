@@ -1,6 +1,7 @@
 // Choosing the home's media folders.
 
 import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline } from "@mdi/js";
+import { Fragment } from "preact";
 import { useState } from "preact/hooks";
 import { get, send, withQuery } from "../api/client";
 import type { FolderListing, Setup } from "../api/types";
@@ -8,6 +9,7 @@ import { useLoad } from "../lib/use_load";
 import { Button, Check, Field, Form, verbatim } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Loaded } from "../ui/states";
+import { MissingMark, OtherMissing, type Missing } from "./missing_folders";
 
 function Browser({ route, onChosen }: { route: string; onChosen: (path: string) => void }) {
   const [path, setPath] = useState("");
@@ -87,10 +89,12 @@ export function RootChoice({ setup, chosen, onChange }: RootChoiceProps) {
 
 export function Folders({
   setup,
+  missing = [],
   submit,
   onSaved,
 }: {
   setup: Setup;
+  missing?: Missing;
   submit: string;
   onSaved: () => void;
 }) {
@@ -124,18 +128,22 @@ export function Folders({
       {fixed.map((path) => (
         <p key={path} class="path">
           {path} <span class="about">(set by {setup.foldersFixedBy})</span>
+          <MissingMark missing={missing} path={path} />
         </p>
       ))}
       {offered
         .filter((path) => !fixed.includes(path))
         .map((path) => (
-          <Check
-            key={path}
-            label={path}
-            checked={chosen.includes(path)}
-            onChange={(isOn) => tick(path, isOn)}
-          />
+          <Fragment key={path}>
+            <Check
+              label={path}
+              checked={chosen.includes(path)}
+              onChange={(isOn) => tick(path, isOn)}
+            />
+            <MissingMark missing={missing} path={path} />
+          </Fragment>
         ))}
+      <OtherMissing missing={missing} rows={[...fixed, ...offered]} />
       <Button icon={mdiFolderPlusOutline} onClick={browse}>
         Add a folder …
       </Button>

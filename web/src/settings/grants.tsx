@@ -9,7 +9,7 @@ import { lanOnlyNote, personNote, reachOf } from "../lib/reach";
 import { useLoad } from "../lib/use_load";
 import { LinkDetails } from "../library/dialogs";
 import { tell } from "../state/notices";
-import { homeId, signedIn } from "../state/session";
+import { homeId, isAtLanAddress, signedIn } from "../state/session";
 import { Button, Field, Form } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
@@ -64,14 +64,21 @@ export function LinksPage() {
       />
     </Entry>
   );
+  const none = isAtLanAddress() ? "No links were made at this address." : "There are no links.";
   return (
     <Panel title="Links">
       <p>To make one, choose “Share a link” in the menu of an album, playlist, folder or file.</p>
       <Loaded of={links}>
         {({ links }) =>
-          links.length ? <ul class="entries">{links.map(entry)}</ul> : <p>There are no links.</p>
+          links.length ? <ul class="entries">{links.map(entry)}</ul> : <p>{none}</p>
         }
       </Loaded>
+      {isAtLanAddress() && (
+        <p class="about">
+          Links that were made elsewhere are not listed here. To see them all, open this page on the
+          home's computer.
+        </p>
+      )}
     </Panel>
   );
 }

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { get, request, sentence } from "../api/client";
 import type { HomeHealth } from "../api/types";
 import { useLoad } from "../lib/use_load";
+import { isAtLanAddress } from "../state/session";
 import { Button } from "../ui/controls";
 import { Panel } from "../ui/entry";
 import { Failure, Loaded, Loading } from "../ui/states";
@@ -14,6 +15,13 @@ const doctorPatienceMs = 120_000;
 async function runDoctor(): Promise<HomeHealth> {
   const answer = await request("/manage/doctor", { method: "POST", patienceMs: doctorPatienceMs });
   return (await answer.json()) as HomeHealth;
+}
+
+/** The home's summary of a finding, with what it cannot know of this browser. */
+export function summaryOf({ check, summary }: HomeHealth["findings"][number]): string {
+  return check === "access" && isAtLanAddress()
+    ? `${summary} Links that were not made at this address are listed on the home's computer.`
+    : summary;
 }
 
 export function Finding({ summary, detail }: { summary: string; detail: string }) {
@@ -44,7 +52,7 @@ export function HealthPage() {
         {!value && error === undefined && <Loading text="Checking the home …" />}
         {value && findings.length === 0 && <p role="status">All is well.</p>}
         {findings.map((finding) => (
-          <Finding key={finding.detail} {...finding} />
+          <Finding key={finding.detail} summary={summaryOf(finding)} detail={finding.detail} />
         ))}
         <Button icon={mdiRefresh} onClick={() => setRound(round + 1)}>
           Check again

@@ -30,7 +30,13 @@ const reasons: Record<string, string> = {
 const explained = (reason: string) => reasons[reason] ?? reason;
 
 function Skipped({ scan }: { scan: Scan }) {
-  const { skipped = [], problems, problemsLeftOut } = scan;
+  const { missing = [], problemsLeftOut } = scan;
+  // A missing folder is marked among the media folders. The home also reports it as skipped.
+  const problems = scan.problems.filter(({ path }) => !missing.some((one) => one.path === path));
+  const unopened = missing.filter(({ reason }) => reason === "unreadable").length;
+  const skipped = (scan.skipped ?? [])
+    .map((one) => (one.reason === "unreadable" ? { ...one, count: one.count - unopened } : one))
+    .filter((one) => one.count > 0);
   return (
     <Panel title="Skipped files">
       {skipped.length + problems.length === 0 ? (
@@ -63,7 +69,7 @@ export function LibraryPage() {
     scan.reload();
     await loadHomes();
   };
-  const status = ({ state, done, total, added, changed, removed, missing }: Scan) => (
+  const status = ({ state, done, total, added, changed, removed }: Scan) => (
     <>
       {state === "scanning" && <progress aria-label="Scan" value={done} max={total || 1} />}
       <p>
@@ -71,11 +77,6 @@ export function LibraryPage() {
         {state === "idle" &&
           ` The last scan added ${added.toLocaleString()}, changed ${changed.toLocaleString()} and removed ${removed.toLocaleString()}.`}
       </p>
-      {missing?.map(({ path, reason, items }) => (
-        <p key={path} class="problem">
-          {path}: {explained(reason)}. Its {count(items, "item")} will play again when it is back.
-        </p>
-      ))}
       <Button icon={mdiRefresh} onClick={rescan}>
         Scan again
       </Button>
@@ -83,7 +84,7 @@ export function LibraryPage() {
   );
   return (
     <>
-      <MediaFoldersPanels />
+      <MediaFoldersPanels missing={scan.value?.missing ?? []} />
       <Panel title="Scan">
         <Loaded of={scan}>{status}</Loaded>
       </Panel>

@@ -14,6 +14,7 @@ import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Folders, pickFolder, RootChoice } from "./folders";
+import { MissingMark, OtherMissing, type Missing } from "./missing_folders";
 
 function changed(text: string): void {
   tell(text);
@@ -58,7 +59,7 @@ function Roots({ setup, set }: { setup: Setup; set: (setup: Setup) => void }) {
   );
 }
 
-function AtTheComputer() {
+function AtTheComputer({ missing }: { missing: Missing }) {
   const setup = useLoad(() => get<Setup>("/setup"));
   const audience = useLoad(whoSeesNewFolders);
   const saved = () => changed("The folders are saved, and are being scanned.");
@@ -67,7 +68,7 @@ function AtTheComputer() {
       <Panel title="Media folders">
         <p class="about">{audience.value}</p>
         <Loaded of={setup}>
-          {(value) => <Folders setup={value} submit="Save" onSaved={saved} />}
+          {(value) => <Folders setup={value} missing={missing} submit="Save" onSaved={saved} />}
         </Loaded>
       </Panel>
       {setup.value && (
@@ -79,7 +80,7 @@ function AtTheComputer() {
   );
 }
 
-function AtAPhone() {
+function AtAPhone({ missing }: { missing: Missing }) {
   const listed = useLoad(() => get<MediaFolders>("/manage/folders"));
   const add = async (path?: string) => {
     if (!path || !(await confirm(`Add ${path}?`, await whoSeesNewFolders(), "Add"))) return;
@@ -99,7 +100,7 @@ function AtAPhone() {
     <>
       <ul class="entries">
         {folders.map(({ path, removable }) => (
-          <Entry key={path} title={path}>
+          <Entry key={path} title={path} about={<MissingMark missing={missing} path={path} />}>
             {removable && (
               <Button label={`Remove ${path}`} onClick={() => remove(path)}>
                 Remove
@@ -108,6 +109,7 @@ function AtAPhone() {
           </Entry>
         ))}
       </ul>
+      <OtherMissing missing={missing} rows={folders.map(({ path }) => path)} />
       {roots.length > 0 && (
         <Form submit="Add that path" onSubmit={(read) => add(read("path"))}>
           <Button
@@ -134,11 +136,12 @@ function AtAPhone() {
   );
 }
 
-export function MediaFoldersPanels() {
-  if (can("setup")) return <AtTheComputer />;
-  if (can("manage")) return <AtAPhone />;
+export function MediaFoldersPanels({ missing }: { missing: Missing }) {
+  if (can("setup")) return <AtTheComputer missing={missing} />;
+  if (can("manage")) return <AtAPhone missing={missing} />;
   return (
     <Panel title="Media folders">
+      <OtherMissing missing={missing} />
       <p>To change the folders, open the home's own address, or Hearth on its computer.</p>
     </Panel>
   );

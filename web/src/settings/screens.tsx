@@ -74,7 +74,8 @@ function useViewer(isWanted: boolean) {
     person,
     folders: !known && (everything || folders.length > 0) ? folders : undefined,
   };
-  return { wish, field: <Loaded of={persons}>{fields}</Loaded> };
+  const lacksFolders = !!persons.value && !known && !wish.folders;
+  return { wish, lacksFolders, field: <Loaded of={persons}>{fields}</Loaded> };
 }
 
 export function AddScreen({ code, onAdded }: AddProps) {
@@ -82,6 +83,8 @@ export function AddScreen({ code, onAdded }: AddProps) {
   const isHousehold = length === always[0];
   const viewer = useViewer(isHousehold);
   const add = async (read: (name: string) => string) => {
+    if (isHousehold && viewer.lacksFolders)
+      throw new Error("Choose the folders that the TV sees, or let it see everything.");
     const terms = isHousehold
       ? { household: true, ...viewer.wish }
       : { expiresInS: Number(length) };
@@ -89,7 +92,10 @@ export function AddScreen({ code, onAdded }: AddProps) {
     await onAdded(await send<Screen>("POST", "/screens", body));
   };
   const address = signedIn()?.login ? `${location.host}/tv` : "its address with /tv at the end";
-  const hint = "Approve only a code on a screen that you see. It gets what you play on it.";
+  const gets = isHousehold
+    ? "Anybody at it can browse and play the folders below, until you remove it."
+    : "It gets what you play on it.";
+  const hint = `Approve only a code on a screen that you see. ${gets}`;
   return (
     <Form submit="Add the screen" onSubmit={add}>
       {!code && <p>In the TV's browser, open {address} or, if you have one, the short address.</p>}

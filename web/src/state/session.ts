@@ -34,6 +34,10 @@ export function can(ability: Ability): boolean {
   return signedIn()?.can?.[ability] === true;
 }
 
+/** Such a browser is shown only the links that work in the home's network alone. */
+export const isAtLanAddress = (): boolean =>
+  location.protocol === "http:" && signedIn()?.role === "home" && signedIn()?.kind !== "local";
+
 export const canPlayOn = (): boolean => can("renderers") || can("screens");
 
 /** The address of a screen that shows one item. */

@@ -11,7 +11,7 @@ export function Panel({ title, children }: { title: string; children: ComponentC
 
 interface EntryProps {
   title: string;
-  about?: string;
+  about?: ComponentChildren;
   picture?: ComponentChildren;
   children?: ComponentChildren;
 }
