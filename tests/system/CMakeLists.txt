@@ -63,7 +63,7 @@ foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py
 endforeach()
 # The longest begin first. They mostly wait, so they are done beside tests that compute.
 foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network drill_outage edge acme
-    renderer player fleet offline_lan health stream_leak)
+    renderer player fleet offline_lan health stream_leak access_model)
   set_tests_properties(system_${stem}_test PROPERTIES COST 95 TIMEOUT 600)
 endforeach()
 foreach(stem IN ITEMS accounts start hostile library membership quorum_loss shares founding crash

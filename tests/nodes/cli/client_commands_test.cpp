@@ -291,19 +291,26 @@ TEST(FindConnection, TakesTheFirstThatNamesAGateway) {
                       : std::string{name_of(connection.error().code)};
   };
   EXPECT_EQ(found({}), "http://context:1 file");
-  EXPECT_EQ(found({.to = {}, .token_file = {}, .ready_file = {}, .context = "other"}),
+  EXPECT_EQ(found({.to = {}, .token_file = {}, .ready_file = {}, .context = "other", .data = {}}),
             "value_invalid");
   set["HEARTH_TO"] = "http://variable:1";
   set["HEARTH_TOKEN"] = "v";
   EXPECT_EQ(found({}), "http://variable:1 v");
-  EXPECT_EQ(found({.to = {}, .token_file = {}, .ready_file = ready, .context = {}}),
+  EXPECT_EQ(found({.to = {}, .token_file = {}, .ready_file = ready, .context = {}, .data = {}}),
             "http://ready:1 r");
-  EXPECT_EQ(found({.to = "http://flag:1", .token_file = {}, .ready_file = ready, .context = {}}),
+  EXPECT_EQ(found({.to = "http://flag:1",
+                   .token_file = {},
+                   .ready_file = ready,
+                   .context = {},
+                   .data = {}}),
             "http://flag:1 v");
-  EXPECT_EQ(
-      found({.to = "http://flag:1", .token_file = token_file, .ready_file = {}, .context = {}}),
-      "http://flag:1 file");
-  EXPECT_EQ(found({.to = "flag:1", .token_file = {}, .ready_file = {}, .context = {}}),
+  EXPECT_EQ(found({.to = "http://flag:1",
+                   .token_file = token_file,
+                   .ready_file = {},
+                   .context = {},
+                   .data = {}}),
+            "http://flag:1 file");
+  EXPECT_EQ(found({.to = "flag:1", .token_file = {}, .ready_file = {}, .context = {}, .data = {}}),
             "value_invalid");
 }
 
@@ -339,11 +346,12 @@ TEST_F(FindRunningGateway, AsksWhichOfSeveral) {
   ASSERT_FALSE(found);
   EXPECT_EQ(found.error().code, ErrorCode::value_invalid);
   EXPECT_NE(found.error().detail.find("--to: http://a:1, http://b:1"), std::string::npos);
-  const auto named = find({.to = "http://b:1/", .token_file = {}, .ready_file = {}, .context = {}});
+  const auto named =
+      find({.to = "http://b:1/", .token_file = {}, .ready_file = {}, .context = {}, .data = {}});
   ASSERT_TRUE(named);
   EXPECT_EQ(named.value().token, "of b");
   const auto foreign =
-      find({.to = "http://c:1", .token_file = {}, .ready_file = {}, .context = {}});
+      find({.to = "http://c:1", .token_file = {}, .ready_file = {}, .context = {}, .data = {}});
   ASSERT_TRUE(foreign);
   EXPECT_EQ(foreign.value().token, "") << "a token goes to its own gateway alone";
 }
