@@ -17,7 +17,8 @@ namespace asio = boost::asio;
 using ErrorCodeOf = boost::system::error_code;
 
 constexpr auto linger_time = 2s;
-constexpr std::size_t linger_bytes_max = 256U << 10U;
+/// More than the largest body, so that who sends one that is a little too large can read why.
+constexpr std::size_t linger_bytes_max = 1U << 20U;
 constexpr std::string_view interim = "HTTP/1.1 100 Continue\r\n\r\n";
 
 }  // namespace
