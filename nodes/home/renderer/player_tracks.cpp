@@ -30,12 +30,13 @@ void Player::poll(const Done& done) {
     if (!seen && queue_.is_loaded() && now - answered_at_ > silence_patience) {
       fail(seen.error());
     }
-    if (sleep_.at && now >= *sleep_.at) {
+    const bool is_bedtime = sleep_.at && now >= *sleep_.at;
+    if (is_bedtime) {
       sleep_ = {};
-      // A timer that ran out while nothing played must not pause what is being started.
-      if (queue_.is_loaded() && queue_.state() != PlayState::paused) {
-        pause([](const Result<void>& /*paused*/) {});
-      }
+    }
+    // A timer that ran out while nothing played must not pause what is being started.
+    if (is_bedtime && queue_.is_loaded() && queue_.state() != PlayState::paused) {
+      pause([](const Result<void>& /*paused*/) {});
     }
     if (!seen || !queue_.is_loaded()) {
       done(seen ? Result<void>() : seen.error());

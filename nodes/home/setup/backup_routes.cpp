@@ -58,7 +58,7 @@ bool refuses_setup_link(const http::ExchangePtr& exchange) {
 
 Result<fs::path> backup_to_restore(const std::string& typed, const SetupStatus& status,
                                    const NodeId& home) {
-  const auto file = typed_path(typed, user_places().home);
+  auto file = typed_path(typed, user_places().home);
   std::error_code ignored;
   if (file && !fs::is_regular_file(file.value(), ignored)) {
     return Error{ErrorCode::value_invalid,
@@ -145,18 +145,20 @@ void BackupRoutes::download(const http::ExchangePtr& exchange) {
   }
   const auto open = [path = path_in_query(exchange->request()),
                      data = setup_.status().data]() -> Result<Download> {
-    for (const auto& listed : backup::backups_of(data)) {
-      if (path && folder_text(listed.path) == path.value()) {
-        auto file = std::make_shared<UniqueFd>(::open(listed.path.c_str(), O_RDONLY | O_CLOEXEC));
-        struct stat status {};
-        if (!*file || ::fstat(file->get(), &status) != 0) {
-          return file_error(errno, listed.path, "cannot read");
-        }
-        return Download{std::move(file), folder_text(listed.path.filename()),
-                        static_cast<std::uint64_t>(status.st_size)};
-      }
+    const auto backups = backup::backups_of(data);
+    const auto listed = std::ranges::find_if(backups, [&path](const auto& each) {
+      return path && folder_text(each.path) == path.value();
+    });
+    if (listed == backups.end()) {
+      return Error{ErrorCode::not_found, "this is none of the home's backups: choose a listed one"};
     }
-    return Error{ErrorCode::not_found, "this is none of the home's backups: choose a listed one"};
+    auto file = std::make_shared<UniqueFd>(::open(listed->path.c_str(), O_RDONLY | O_CLOEXEC));
+    struct stat status {};
+    if (!*file || ::fstat(file->get(), &status) != 0) {
+      return file_error(errno, listed->path, "cannot read");
+    }
+    return Download{std::move(file), folder_text(listed->path.filename()),
+                    static_cast<std::uint64_t>(status.st_size)};
   };
   read_disk<Download>(disk_, exchange, open, [this, exchange](const Download& download) {
     http::Response head;
