@@ -42,13 +42,14 @@ GivenFolders<FolderId> GuestAccounts::folders_of(const AccountId& account,
   GivenFolders<FolderId> given;
   if (const auto followed = followed_.find(account); followed != followed_.end()) {
     for (const auto& share : followed->second.shares) {
-      if (chain::is_live(share.granted, time)) {
-        // The signed chain writes the whole library as the folder zero.
-        if (share.granted.folder.is_zero()) {
-          given.is_everything = true;
-        } else {
-          given.some.push_back(share.granted.folder);
-        }
+      if (!chain::is_live(share.granted, time)) {
+        continue;
+      }
+      // The signed chain writes the whole library as the folder zero.
+      if (share.granted.folder.is_zero()) {
+        given.is_everything = true;
+      } else {
+        given.some.push_back(share.granted.folder);
       }
     }
   }
