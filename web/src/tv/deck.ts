@@ -100,7 +100,7 @@ export class Deck {
     this.reloads = 0;
     this.isCueing = this.isPaused && track?.kind === "audio";
     this.level();
-    this.load(); // It comes first, so that the sound is fetched before the cover.
+    this.load();
     showTrack(this.orders?.name ?? "", track);
     void loadLyrics(track?.lyricsUrl);
   }

@@ -21,11 +21,28 @@ function showPicture(id: string, url: string): void {
   if (url) picture.src = url;
 }
 
+let awaitedCover = "";
+
+function showAwaitedCover(): void {
+  if (awaitedCover) showCover(awaitedCover);
+}
+
+function showCover(url: string): void {
+  awaitedCover = "";
+  showPicture("cover", url);
+  showPicture("glow", url.replace(/size=\d+/, "size=16"));
+}
+
+// A cover that is fetched beside a song's first bytes delays its sound by several round trips.
+for (const name of ["playing", "canplaythrough", "error"]) {
+  media.addEventListener(name, showAwaitedCover);
+}
+
 function showCard(title: string, about: string, code = "", coverUrl = ""): void {
   part("card").hidden = false;
   part("qr").hidden = !code;
-  showPicture("cover", coverUrl);
-  showPicture("glow", coverUrl.replace(/size=\d+/, "size=16"));
+  if (coverUrl) awaitedCover = coverUrl;
+  else showCover("");
   fill("title", title);
   fill("code", code);
   fill("about", about);
