@@ -205,9 +205,10 @@ test("damaged subtitles get a notice, and a notice covers no button of the photo
   await page.unroute(/subtitle\.vtt/);
   await go(page, "#/photos");
   await button(page, "IMG_0002").click();
-  await page.route(/\/favourite/, (route) => route.abort(), { times: 1 });
+  const refusal = { status: 507, json: { detail: "the disk is full" } };
+  await page.route(/\/favourite/, (route) => route.fulfill(refusal), { times: 1 });
   await button(page.getByRole("dialog"), "Favourite").click();
-  await says(page, "Hearth does not answer");
+  await says(page, "The disk is full");
   await inspect(page, "viewer-notice");
   await button(page, "Dismiss").click();
   await button(page, "Close").click();
