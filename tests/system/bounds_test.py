@@ -8,19 +8,11 @@ import subprocess
 import unittest
 import zlib
 
+from backup_site import crc32c
 from family_site import FamilySite, ffmpeg, make_song, titles
 from serve_test import NOT_FOUND, PROGRAM, USAGE
 
 HEAD = {"format": "hearth personal data", "version": 1}
-
-
-def crc32c(data, crc):
-    crc ^= 0xFFFFFFFF
-    for byte in data:
-        crc ^= byte
-        for _ in range(8):
-            crc = crc >> 1 ^ 0x82F63B78 * (crc & 1)
-    return crc ^ 0xFFFFFFFF
 
 
 def backup_of(*frames):
