@@ -140,8 +140,6 @@ def returning(homes: int) -> None:
                                      "--stream-rate", "1MB", "--for", "60s")
         time.sleep(5)
         assert cluster.process
-        for run in households.runs[2:]:
-            run.send_signal(signal.SIGSTOP)
         cluster.process.send_signal(signal.SIGSTOP)  # It would start the super-peer again.
         os.kill(cluster.one("super-peer", "eu")["pid"], signal.SIGKILL)
         began = time.monotonic()
