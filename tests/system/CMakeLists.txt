@@ -17,6 +17,13 @@ add_executable(account-writer account_writer.cpp)
 target_link_libraries(account-writer PRIVATE hearth::cli fmt::fmt)
 add_custom_target(system_tests DEPENDS account-writer hearth hearth-drill)
 
+# Every operator edits /etc/default/hearth. If a package changes it too, even in a comment, dpkg asks
+# which version to keep, and an unattended upgrade fails. This is the hash of the released file.
+add_test(NAME system_released_conffile
+  COMMAND "${CMAKE_COMMAND}" -E sha1sum "${CMAKE_SOURCE_DIR}/deploy/systemd/hearth.default")
+set_tests_properties(system_released_conffile PROPERTIES LABELS system
+  PASS_REGULAR_EXPRESSION "^68924e4d0180e3ec4502d57a02ab2cc460bd5c7f ")
+
 add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_library.sh" "${media}")
 set_tests_properties(system_demo_library PROPERTIES
   LABELS system FIXTURES_SETUP demo_library COST 100)
