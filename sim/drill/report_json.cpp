@@ -88,11 +88,12 @@ Json measured_of(const ObjectiveResult& result) {
 }
 
 Json json_of(const ObjectiveResult& result) {
+  const bool is_judged = result.objective && (result.predicted.runs() > 0 || !result.held);
   return {{"name", result.name},
           {"unit", name_of(result.unit)},
           {"side", name_of(result.side)},
           {"objective", json_of(result.objective)},
-          {"held", result.objective ? Json(result.held) : Json(nullptr)},
+          {"held", is_judged ? Json(result.held) : Json(nullptr)},
           {"failedRuns", result.failed_runs},
           {"predicted", json_of(result.predicted)},
           {"measured", measured_of(result)}};

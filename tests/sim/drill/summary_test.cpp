@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
 
@@ -143,6 +144,15 @@ TEST(Summary, JudgesTheLongestWait) {
   EXPECT_THAT(failures_of(input.drill, input.live[0]),
               ElementsAre("a user waited longer than the objective"));
   EXPECT_TRUE(is_at_worst_slow(input.drill, input.live[0]));
+}
+
+TEST(Summary, DoesNotSayThatAnUnmeasuredObjectiveHeld) {
+  auto input = runs_that_recover_after(9s);
+  input.drill.objectives.longest_wait = 1500ms;
+  const auto report = nlohmann::json::parse(to_json(make_report(input)));
+  const auto& wait = report.at("objectives").back();
+  ASSERT_EQ(wait.at("name"), "longest_wait");
+  EXPECT_TRUE(wait.at("held").is_null());
 }
 
 TEST(Summary, OrdersTheTimeline) {
