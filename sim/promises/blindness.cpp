@@ -2,7 +2,7 @@
 
 #include "sim/promises/checkers.hpp"
 
-#include <bitset>
+#include <array>
 #include <set>
 #include <string_view>
 
@@ -20,9 +20,9 @@ std::size_t pair_at(const std::uint8_t* bytes) {
 /// pairs of bytes at `pair_stride`, so only the surroundings of a pair that it has are searched.
 bool is_clear(BytesView bytes) {
   static const auto is_of_marker = [] {
-    std::bitset<1U << 16U> pairs;
+    std::array<bool, 1U << 16U> pairs{};
     for (std::size_t at = 0; at < pair_stride; ++at) {
-      pairs.set(pair_at(reinterpret_cast<const std::uint8_t*>(&plaintext_marker[at])));
+      pairs.at(pair_at(reinterpret_cast<const std::uint8_t*>(&plaintext_marker[at]))) = true;
     }
     return pairs;
   }();

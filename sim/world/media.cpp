@@ -31,6 +31,7 @@ void write_block(std::uint64_t inode, std::uint64_t number, std::uint8_t* to) {
   constexpr std::uint64_t factor = 0x9e3779b97f4a7c15;
   constexpr std::uint64_t words = block_bytes / sizeof(std::uint64_t);
   const auto first = (inode * 0x100000001b3 + number * words) * factor;
+#pragma GCC unroll 8
   for (std::uint64_t i = plaintext_marker.size() / sizeof first; i < words; ++i) {
     const auto word = first + i * factor;
     const auto filler = word ^ (word >> 32U);
