@@ -1,6 +1,7 @@
 #include "nodes/launch/server_edge.hpp"
 
 #include "messages/base/split.hpp"
+#include "messages/base/text.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/cluster/roles/edge_role.hpp"
 #include "nodes/common/link/socket.hpp"
@@ -87,7 +88,7 @@ Result<ServerEdge> edge_named_by(const ServeFlags& flags) {
   if (!flags.domain) {
     return remembered;
   }
-  if (*flags.domain == "off") {
+  if (ascii_lower(*flags.domain) == "off") {
     return ServerEdge{};
   }
   const auto before = remembered ? remembered.value() : ServerEdge{};

@@ -1,5 +1,6 @@
 #include "nodes/launch/server_setup_text.hpp"
 
+#include "messages/edge/tunnel.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/link/local_subnets.hpp"
 #include "nodes/common/support/endpoint_text.hpp"
@@ -32,9 +33,9 @@ std::string way_to_edge_text(const ServerEdge& edge) {
   const auto& [domain, port] = edge.service;
   if (!edge.proxies.empty() || is_loopback(edge.bound())) {
     return fmt::format(
-        "Let the proxy on port {} pass {} and the names below it to {}, by TLS server name and "
-        "{}.\n",
-        port, domain, to_text(edge.bound()),
+        "Let the proxy on port {} pass {}, the names below it and {}* to {}, by TLS server name "
+        "and {}.\n",
+        port, domain, edge::tunnel_label, to_text(edge.bound()),
         edge.proxies.empty() ? "without the PROXY protocol, or name it with --trusted-proxy"
                              : "with the PROXY protocol");
   }
