@@ -96,6 +96,37 @@ class AgreementTest(unittest.TestCase):
         wait_for("the lost server's host", lambda: f"directory {HOSTS[1]} (" in findings(), 60, 0.5)
         self.assertNotIn("site-", findings() + first.operate("cluster", "status"))
 
+    def test_a_mistaken_server_exports_the_settings_of_the_service(self):
+        store, exports, key = (self.work / name for name in ("store", "exports", "key"))
+        store.mkdir()
+        exports.mkdir()
+        self.start("--store", store)
+        self.checked(0)
+        first, _, mistaken = self.servers
+        cluster = mistaken.data / "cluster.toml"
+        cluster.write_text(cluster.read_text().replace("quota_bytes = 0", "quota_bytes = 7"))
+        self.restart(2, "--domain", TYPO, "--store", self.work / "stroe")
+        self.checked(3, 2)
+        self.assertIn(f"has the domain {TYPO}",
+                      mistaken.attempt("doctor", "--json", "--data", mistaken.data).stdout)
+        wait_for("the detour", (mistaken.data / "directory/service_store").exists)
+        first.run("cluster", "export-key", key)
+        mistaken.operate("cluster", "export", "--to", exports, "--key", f"{key}.pub")
+        for server in self.servers:
+            server.stop()
+
+        new = self.machine("new")
+        new.operate("cluster", "restore", "--from", exports, "--key", key, "--public",
+                    f"{HOSTS[2]}:21200", "--root", first.data / "root-1.key", "--cluster",
+                    first.data / "cluster.toml", "--yes-lose", next(exports.iterdir()).name)
+        self.assertEqual(new.start("serve", until=r"\*\.(\S+)\. ")[1], DOMAIN)
+        self.assertIn(f"127.0.0.1:{EDGE_PORT}", (new.data / "edge.toml").read_text())
+        self.assertIn(str(store), (new.data / "store.toml").read_text())
+        self.assertIn("quota_bytes = 0", (new.data / "cluster.toml").read_text())
+        new.stop()
+        new.start("serve", "--domain", "OFF", until="Hearth serves")
+        self.assertFalse((new.data / "edge.toml").exists())
+
     def test_one_server_changes_neither_store_nor_authorities(self):
         store = self.work / "store"
         store.mkdir()

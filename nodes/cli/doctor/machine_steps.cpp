@@ -1,7 +1,9 @@
 #include "nodes/cli/doctor/machine_steps.hpp"
 
 #include "nodes/cli/node_status.hpp"
+#include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/common/account/own_device.hpp"
+#include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/sandbox/kernel_check.hpp"
@@ -39,6 +41,21 @@ Result<std::vector<LocalNode>> nodes_to_examine(const std::filesystem::path& dat
     }
   }
   return found;
+}
+
+/// /readyz omits the servers that disagree with the service, so a healthy directory is asked too.
+std::vector<NodeProblem> problems_of_server(const LocalNode& node, const NodeStatus& status) {
+  if (node.role != "directory" || !status.problems.empty()) {
+    return status.problems;
+  }
+  const auto client = ClusterClient::find(node.data);
+  const auto lines = client ? client.value().problems() : client.error();
+  for (const auto& line : lines ? lines.value() : std::vector<std::string>()) {
+    if (!line.starts_with(OperatorSocket::warning_prefix)) {
+      return {{"service", line}};
+    }
+  }
+  return {};
 }
 
 /// A standalone home is examined if it is all that there is, or if nothing of a cluster runs and it
@@ -166,7 +183,7 @@ Verdict MachineSteps::cluster() const {
     if (!status) {
       return {Status::broken, status.error().detail, "check the data folder's owner and modes"};
     }
-    auto problems = status.value().problems;
+    auto problems = problems_of_server(node, status.value());
     std::stable_partition(problems.begin(), problems.end(), [](const auto& problem) {
       const auto& [name, text] = problem;
       return name == "quorum";

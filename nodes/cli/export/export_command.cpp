@@ -9,6 +9,7 @@
 #include "nodes/cluster/admin/last_export.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
+#include "nodes/cluster/roles/service_files.hpp"
 #include "nodes/common/process/log_copy.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/store/open_store.hpp"
@@ -192,7 +193,9 @@ Result<void> export_server_files(const Exporter& exporter, WallTime time) {
   if (!server) {
     return {};
   }
-  const auto files = exports::read_server_files(*server);
+  // A lone server's files are the service's settings, even before its directory has recorded them.
+  const bool is_alone = servers_of(exporter.nodes.list).size() == 1;
+  const auto files = is_alone ? exports::read_server_files(*server) : agreed_server_files(*server);
   return files ? exports::save_server_files(*exporter.folder, files.value(), exporter.identity,
                                             exporter.key, time)
                : files.error();

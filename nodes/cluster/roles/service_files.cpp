@@ -4,13 +4,16 @@
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/cluster/roles/service_store.hpp"
+#include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/support/data_folder.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/toml_file.hpp"
 
 #include <algorithm>
 #include <condition_variable>
 #include <mutex>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
@@ -50,6 +53,31 @@ directory::ServiceRecord stored_service_record(const std::filesystem::path& data
                   {{"cause", record.error().detail}});
   }
   return record ? record.value() : directory::ServiceRecord{};
+}
+
+Result<exports::ServerFiles> agreed_server_files(const std::filesystem::path& server) {
+  auto files = exports::read_server_files(server);
+  if (!files) {
+    return files;
+  }
+  const auto overrule = [&]<class Value>(const char* name, const char* key, const Value& agreed) {
+    auto table = read_toml_file(server / name, service_record_bytes_max);
+    auto* own = table ? table.value().at_path(key).template as<Value>() : nullptr;
+    if (own != nullptr && std::exchange(own->get(), agreed) != agreed) {
+      files.value()[name] = (std::ostringstream() << table.value() << '\n').str();
+    }
+  };
+  const directory::ServiceView service(stored_service_record(server / "directory"));
+  if (const auto edges = service.record().edges; !edges.domain.empty()) {
+    overrule(exports::saved_edge, "domain", edges.domain + ":" + std::to_string(edges.port));
+  }
+  if (const auto quota = service.quota_bytes()) {
+    overrule("cluster.toml", "cluster.quota_bytes", static_cast<std::int64_t>(*quota));
+  }
+  if (is_there(server / "directory" / service_store_file)) {
+    files.value()[exports::saved_store] = store_settings_text(service.record().settings.store.text);
+  }
+  return files;
 }
 
 ServiceFiles::ServiceFiles(const NodeId& self, std::filesystem::path data, std::string store)

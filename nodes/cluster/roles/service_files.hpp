@@ -1,6 +1,7 @@
 #pragma once
 
 #include "actors/directory/service_view.hpp"
+#include "messages/base/result.hpp"
 
 #include <filesystem>
 #include <map>
@@ -12,6 +13,11 @@ namespace hearth::cli {
 
 /// What the directory in `data` has stored. It is empty if there is none, or it cannot be read.
 [[nodiscard]] directory::ServiceRecord stored_service_record(const std::filesystem::path& data);
+
+/// The files of the `hearth serve` in `server` by name, with the service's settings wherever its
+/// own disagree, so that a restore does not spread one server's mistake. Errors: those of reading.
+[[nodiscard]] Result<std::map<std::string, std::string>> agreed_server_files(
+    const std::filesystem::path& server);
 
 /// ServiceFiles does the blocking work for a directory's `ServiceView`, on threads of its own. It
 /// stores the record in the file `service`, identifies the store, points the server to the

@@ -63,6 +63,11 @@ Result<std::string> shared_store_location(const std::filesystem::path& data,
   return opened ? Result<std::string>(opened.value()->location()) : opened.error();
 }
 
+std::string store_settings_text(const std::string& location) {
+  // A JSON string is also a TOML string.
+  return "[store]\nlocation = " + json_text(location) + "\n";
+}
+
 Result<void> remember_store(const std::filesystem::path& data, const std::string& location) {
   const auto file = data / store_settings_file;
   std::error_code error;
@@ -74,8 +79,7 @@ Result<void> remember_store(const std::filesystem::path& data, const std::string
   if (!is_utf8(location)) {
     return Error{ErrorCode::value_invalid, "--store: the path is not UTF-8: choose another folder"};
   }
-  // A JSON string is also a TOML string.
-  return write_file(file, "[store]\nlocation = " + json_text(location) + "\n", 0644);
+  return write_file(file, store_settings_text(location), 0644);
 }
 
 }  // namespace hearth::cli

@@ -20,6 +20,9 @@ namespace hearth::cli {
 [[nodiscard]] Result<std::string> shared_store_location(const std::filesystem::path& data,
                                                         const std::string& flag);
 
+/// The content of a store.toml that names `location`, which must be UTF-8.
+[[nodiscard]] std::string store_settings_text(const std::string& location);
+
 /// Writes store.toml in `data`, or removes it if `location` is the default.
 [[nodiscard]] Result<void> remember_store(const std::filesystem::path& data,
                                           const std::string& location);
