@@ -109,7 +109,7 @@ std::string features_of(const Resource& resource, std::string_view name) {
   const bool seeks_by_byte = !media::is_transcoded(format);
   const bool seeks_by_time = !seeks_by_byte && resource.duration_ms != 0;
   return concatenate(
-      name.empty() ? "" : concatenate("DLNA.ORG_PN=", name, ";"),
+      name.empty() ? "" : "DLNA.ORG_PN=", name, name.empty() ? "" : ";",
       "DLNA.ORG_OP=", seeks_by_time ? "1" : "0", seeks_by_byte ? "1" : "0",
       ";DLNA.ORG_CI=", format == home::RenditionFormat::original ? "0" : "1",
       ";DLNA.ORG_FLAGS=", resource.is_streamed ? streaming_flags : interactive_flags);
