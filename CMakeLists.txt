@@ -36,6 +36,8 @@ target_compile_options(hearth_warnings INTERFACE
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
   target_compile_options(hearth_warnings INTERFACE
     -Wno-error -Wno-array-bounds -Wno-stringop-overflow -Wno-dangling-reference)
+elseif(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64")
+  target_compile_options(hearth_warnings INTERFACE -Wno-error)
 endif()
 
 find_program(HEARTH_LLD ld.lld)
