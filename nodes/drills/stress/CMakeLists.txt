@@ -12,6 +12,6 @@ hearth_layer(node_stress FOLDER nodes/drills/stress
   HEADERS stress_run.hpp
   INTERNAL
     account_setup.hpp households.hpp light_client.hpp light_home.hpp load.hpp load_context.hpp
-    node_host.hpp track_set.hpp
+    crowd_multiplexer.hpp node_host.hpp track_set.hpp
   PUBLIC hearth::node_stress_report hearth::node_link
   PRIVATE hearth::node_gateway hearth::node_home hearth::node_process fmt::fmt)

@@ -8,6 +8,7 @@
 #include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/system_clock.hpp"
+#include "nodes/drills/stress/crowd_multiplexer.hpp"
 #include "storage/memory_event_log.hpp"
 
 #include <utility>
@@ -62,7 +63,7 @@ struct NodeHost::State {
   cli::SystemClock clock;
   std::vector<std::shared_ptr<Connector>> connectors;
   cli::SystemConfig config;
-  caf::actor_system system{config};
+  caf::actor_system system{config.load<caf::io::middleman, CrowdMultiplexer>()};
   ActorThreadCommits commits{system};
 };
 

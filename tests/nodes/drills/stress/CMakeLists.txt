@@ -1,5 +1,6 @@
 hearth_test(nodes_stress
   SOURCES
     nodes/drills/stress/measurements_test.cpp nodes/drills/stress/plan_test.cpp
-    nodes/drills/stress/player_test.cpp
-  LINKS hearth::node_stress_report)
+    nodes/drills/stress/player_test.cpp nodes/drills/stress/crowd_multiplexer_test.cpp
+  LINKS hearth::node_stress_report hearth::node_link)
+target_include_directories(nodes_stress_tests PRIVATE "${CMAKE_SOURCE_DIR}")
