@@ -17,8 +17,8 @@ add_executable(account-writer account_writer.cpp)
 target_link_libraries(account-writer PRIVATE hearth::cli fmt::fmt)
 add_custom_target(system_tests DEPENDS account-writer hearth hearth-drill)
 
-# Every operator edits /etc/default/hearth. If a package changes it too, even in a comment, dpkg asks
-# which version to keep, and an unattended upgrade fails. This is the hash of the released file.
+# Every operator edits /etc/default/hearth. If a package changes it too, even in a comment, dpkg
+# asks which version to keep, and an unattended upgrade fails. This is the released file's hash.
 add_test(NAME system_released_conffile
   COMMAND "${CMAKE_COMMAND}" -E sha1sum "${CMAKE_SOURCE_DIR}/deploy/systemd/hearth.default")
 set_tests_properties(system_released_conffile PROPERTIES LABELS system
