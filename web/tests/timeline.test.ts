@@ -61,3 +61,8 @@ test("a film plays on after its picture has ended", async () => {
   await seek(27);
   await passes(28);
 });
+
+test("a clip of one segment ends", async () => {
+  await play("Brief");
+  await page.waitForFunction(() => document.querySelector("video")?.ended);
+});

@@ -30,6 +30,8 @@ export interface FilmStatus {
 const silenceMs = 20_000;
 const starvedSecondsMax = 4;
 const firstSegmentSecondsMax = 10;
+/** MAX_START_GAP_JUMP of hls.js. */
+const lateStartSeconds = 2;
 const firstPictureMs = 3000;
 const isChromium = navigator.userAgent.includes("Chrome/");
 
@@ -265,6 +267,12 @@ export class Film {
       hls.startLevel = levels.length - 1;
       // One slow segment must not make the home encode a picture that it can copy.
       if (plan.picture?.action !== "convert") hls.loadLevel = levels.length - 1;
+    });
+    // hls.js takes a later chunk of the first segment for a late start, and marks that segment as
+    // a gap. A film without another segment would then never end.
+    hls.on(Library.Events.BUFFER_APPENDING, (_, { frag }) => {
+      const { startPTS = Infinity, partial } = frag.elementaryStreams.video ?? {};
+      if (startPTS <= lateStartSeconds && !partial) frag.gap = false;
     });
     hls.on(Library.Events.ERROR, (_, { fatal, frag, type }) => {
       if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
