@@ -48,6 +48,8 @@ void join_parts(const CatalogueStore& store, const FilmVersion& parts, Item& ite
     picture.key_frame_gap_ms = std::min(gap_ms, picture.key_frame_gap_ms) == 0
                                    ? 0
                                    : std::max(gap_ms, picture.key_frame_gap_ms);
+    picture.key_frame_search_ms =
+        std::max(picture.key_frame_search_ms, part.lists->picture.key_frame_search_ms);
     picture.peak_kbps = std::max(picture.peak_kbps, part.lists->picture.peak_kbps);
     picture.own_peak_kbps = std::max(picture.own_peak_kbps, part.lists->picture.own_peak_kbps);
     picture.has_closed_gops = picture.has_closed_gops && part.lists->picture.has_closed_gops;

@@ -6,6 +6,7 @@ from films_app import VIDEO, App
 from machine import eventually, step
 
 KNOWN = ("LateSound", "Jump", "Still", "ShortSound", "ShortPicture", "OpenGop")
+STILLS_AMONG_B_FRAMES = (16, 32, 141)
 
 # Notes the time and the number of each frame that is shown, and each failure of the decoder.
 WATCH = f"""(() => {{
@@ -38,7 +39,7 @@ def most_awkward():
     for film in sorted(map(film_of, range(1, 301)), key=lambda film: -film.awkwardness):
         if len(chosen) < 10 and sum(each.container == film.container for each in chosen) < 3:
             chosen.append(film)
-    return chosen + [CASES[name] for name in KNOWN]
+    return chosen + [CASES[name] for name in KNOWN] + [*map(film_of, STILLS_AMONG_B_FRAMES)]
 
 
 def passes(app, start, end):
@@ -65,8 +66,9 @@ def play(app, item, film):
     shown = [(time, film.times.get(number)) for time, number in app.browser.evaluate("shown")
              if number >= FIRST_NUMBER]
     for time, due in shown:
-        # Where the film has no picture, the frame before or after that place may stand in.
-        is_still = any(start - NEAR_S < time < end + NEAR_S for start, end in film.no_picture)
+        # Where the film has no picture, the frame before stands in, or else its first one.
+        is_still = due is not None and (due < time or due == min(film.times.values())) and any(
+            start - NEAR_S < time < end + NEAR_S for start, end in film.no_picture)
         assert due is not None and (is_still or abs(time - due) < NEAR_S), (
             f"at {time} s it shows the frame of {due} s")
     assert max(due for _, due in shown) > max(film.times.values()) - 1, f"it ends on {shown[-1]}"

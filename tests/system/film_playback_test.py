@@ -66,7 +66,13 @@ def make_library(folder, work):
          "-preset ultrafast -g 50 -c:a ac3")
     (folder / "piped.mkv").write_bytes(
         output_of(["ffmpeg", "-i", work / "long.mkv", "-c", "copy", "-f", "matroska", "-"]))
-    return 9
+    for name, frames in (("slides.mkv", "not(mod(n,80))"), ("talk.mp4", "not(between(n,40,79))"),
+                         ("lesson - cd1.mkv", "1"), ("lesson - cd2.mkv", "not(between(n,40,79))")):
+        make(folder / name, [f"testsrc2=s=64x36:r=10:d=17,select='{frames}'"],
+             "-preset ultrafast -fps_mode passthrough -force_key_frames 4,8,12,16")
+    make(folder / "slow.mkv", ["color=s=64x36:r=2:d=17"], "-bf 5 -b_strategy 0")
+    make(folder / "show.mkv", ["testsrc2=s=64x36:r=1/9:d=18"], "-g 1")
+    return 15
 
 
 def frame_sums(framecrc):
@@ -133,6 +139,15 @@ class FilmPlaybackTest(unittest.TestCase):
     def assert_even(self, times, period_s):
         for one, other in itertools.pairwise(times):
             self.assertAlmostEqual(other - one, period_s, delta=0.0021, msg=f"at {one} s")
+
+    def test_still_pictures_are_repeated_and_slow_ones_are_copied(self):
+        for name in ("slides", "show", "talk", "lesson - cd1", "slow"):
+            with self.subTest(name):
+                plan = self.plan(name, BROWSER, atLeast="remux")
+                self.assertEqual(plan["picture"]["action"] == "remux", name == "slow")
+                times = sorted(probe(self.whole(plan["url"]))["video"]["times"])
+                self.assertLess(max(b - a for a, b in itertools.pairwise(times)), 0.51)
+                self.assertGreater(times[-1] - times[0], 15.9)
 
     def test_hls_copies_every_frame_and_plays_the_default_sound(self):
         for name in ("two", "twin"):

@@ -130,6 +130,7 @@ for (const row of rules.queues.filter((one) => !isSlideShow(one))) {
     const { time } = await plays(page, 0, isFilm ? "video" : undefined);
     assert.ok(time >= positionS && time < positionS + 20, `${time} s`);
     if (isFilm) {
+      await plays(page, positionS + 1, "video");
       for (const [at, title] of titles.slice(index).entries()) {
         const url = page.url();
         if (at > 0) await button(page.locator(".watch"), "Next").dispatchEvent("click");

@@ -13,6 +13,9 @@ namespace hearth::media {
 
 namespace {
 
+/// Where the prober stops reading, up to 16 B-frames are missing. They must not count as a still.
+constexpr std::uint32_t copied_frame_ms_max = 750;
+
 /// FilmPlanner first tries the original file, and otherwise plans a stream, track by track.
 class FilmPlanner {
  public:
@@ -140,7 +143,14 @@ class FilmPlanner {
     if (codec == "h264" && is_unusual && limits.profiles.empty()) {
       return "Few players decode this profile of H.264.";
     }
-    return std::string(obstacle_to_copy(film_, rendition));
+    // Browsers skip a copy's still picture or stall at it, in MPEG-TS and in fragmented MP4.
+    // A home can make that copy, and does when an older gateway asks for it.
+    const auto obstacle = obstacle_to_copy(film_, rendition);
+    if (obstacle.empty() && is_hls(rendition.format) &&
+        details_.picture.key_frame_search_ms > copied_frame_ms_max) {
+      return "It has still pictures, whose frames must be repeated.";
+    }
+    return std::string(obstacle);
   }
 
   void limit_picture(home::Rendition& rendition) const {

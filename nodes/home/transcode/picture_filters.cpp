@@ -61,7 +61,9 @@ std::string deinterlace_filters(const media::Encoding& encoding, double start_s)
 /// 0.25 s or more after it. A frame's time is an even number of microseconds, and a tick's is odd.
 /// `fps` gets odd times too, because it would lose a last frame that lies exactly on a tick.
 /// For the same reason, the picture's end must not come before its last field.
+/// The last frame may last as long as the gap between two key frames.
 std::string repeat_filters(const home::Item& film) {
+  const auto& picture = film.details.picture;
   const auto end = film.duration_ms == 0
                        ? ""
                        : fmt::format(",trim=end={}ms", film.duration_ms + timeline_start_ms);
@@ -71,7 +73,7 @@ std::string repeat_filters(const home::Item& film) {
       ",fps=10:round=down:eof_action=pass,tpad=stop_mode=clone:stop_duration={}ms"
       ",settb=AVTB,setpts=PTS+100001{}[ticks]"
       ";[frames][ticks]interleave,select='if(mod(pts,2),gte(t,ld(0)+0.25),1+0*st(0,t))'",
-      film.details.picture.ends_early ? film.duration_ms : usual_padding_ms, end);
+      picture.ends_early ? film.duration_ms : usual_padding_ms + picture.key_frame_gap_ms, end);
 }
 
 /// Frames are dropped by their distance, so a variable rate keeps its slow parts whole.

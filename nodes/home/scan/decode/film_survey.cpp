@@ -6,6 +6,7 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -25,6 +26,35 @@ constexpr std::int64_t unnoticed_hole_ms = 30;
 constexpr std::int64_t padded_ms = 2000;
 constexpr std::int64_t no_time_ms = std::numeric_limits<std::int64_t>::max() / 4;
 
+/// FrameDistance finds the longest time between two frames, which come in the order of decoding.
+class FrameDistance {
+ public:
+  void see(std::int64_t time_ms) {
+    constexpr std::size_t reordered_max = 32;
+    times_ms_.insert(time_ms);
+    measure_until(reordered_max);
+  }
+
+  /// The next frame does not follow those that were seen.
+  void finish() {
+    measure_until(1);
+    times_ms_.clear();
+  }
+
+  [[nodiscard]] std::int64_t longest_ms() const { return longest_ms_; }
+
+ private:
+  void measure_until(std::size_t left) {
+    while (times_ms_.size() > left) {
+      const auto first_ms = *times_ms_.begin();
+      longest_ms_ = std::max(longest_ms_, *times_ms_.erase(times_ms_.begin()) - first_ms);
+    }
+  }
+
+  std::set<std::int64_t> times_ms_;
+  std::int64_t longest_ms_ = 0;
+};
+
 /// What has been seen of one track.
 struct TrackTimes {
   std::int64_t first_ms = no_time_ms;
@@ -34,6 +64,7 @@ struct TrackTimes {
   std::int64_t key_distance_ms = 0;
   std::optional<std::int64_t> next_ms = {};  ///< Unset after a seek, like the next one.
   std::optional<std::int64_t> key_ms = {};
+  FrameDistance frames = {};  ///< Not of MP4.
 
   void see(std::int64_t time_ms, std::int64_t length_ms, bool is_key) {
     first_ms = std::min(first_ms, time_ms);
@@ -71,6 +102,7 @@ bool read_times(AvInput& film, std::int64_t bytes_max, std::int64_t enough_ms, F
   const AvPtr<AVPacket> packet(av_packet_alloc());
   for (auto& [index, track] : times.tracks) {
     track.next_ms = track.key_ms = std::nullopt;
+    track.frames.finish();
   }
   // Empty packets count too, so that the loop is bounded.
   for (std::int64_t bytes = 0; bytes <= bytes_max; bytes += packet->size + 8) {
@@ -91,6 +123,7 @@ bool read_times(AvInput& film, std::int64_t bytes_max, std::int64_t enough_ms, F
     auto& track = found->second;
     track.see(bounded_time_ms(time, base), bounded_time_ms(packet->duration, base),
               (packet->flags & AV_PKT_FLAG_KEY) != 0);
+    track.frames.see(bounded_time_ms(time, base));
     if (track.end_ms - track.first_ms > enough_ms) {
       break;
     }
@@ -135,7 +168,8 @@ FilmTimes times_of(AvInput& film, bool may_seek) {
     times.has_end = av_seek_frame(&context, -1, near_end, AVSEEK_FLAG_BACKWARD) >= 0 &&
                     read_times(film, survey_tail_bytes_max, no_time_ms, times);
   }
-  for (const auto& [index, track] : times.tracks) {
+  for (auto& [index, track] : times.tracks) {
+    track.frames.finish();
     times.first_ms = std::min(times.first_ms, track.first_ms);
     times.end_ms = std::max(times.end_ms, track.end_ms);
   }
@@ -162,13 +196,13 @@ void note_gaps(const AvInput& film, const AvInput& stretch, const FilmTimes& tim
     const auto& stream = *stretch.get()->streams[index];
     if (stream.codecpar->codec_type == AVMEDIA_TYPE_VIDEO) {
       picture.ends_early |= missing_ms(track) > padded_ms;
-      // Of MP4, the distance is that of any two frames, which tells of a still picture.
+      // With an index, the distance is that of any two frames, which tells of a still picture.
       const bool is_mp4 = has_format(film, "mov");
       const auto last_ms =
           times.has_end && track.key_ms && !is_mp4 ? times.end_ms - *track.key_ms : 0;
-      picture.key_frame_search_ms = std::max(
-          picture.key_frame_search_ms,
-          may_be_copied && !is_mp4 ? 0 : as_stored_ms(std::max(track.key_distance_ms, last_ms)));
+      const auto seen_ms = may_be_copied && !is_mp4 ? track.frames.longest_ms()
+                                                    : std::max(track.key_distance_ms, last_ms);
+      picture.key_frame_search_ms = std::max(picture.key_frame_search_ms, as_stored_ms(seen_ms));
       continue;
     }
     for (auto& sound : details.sounds) {
