@@ -72,7 +72,10 @@ def make_library(folder, work):
              "-preset ultrafast -fps_mode passthrough -force_key_frames 4,8,12,16")
     make(folder / "slow.mkv", ["color=s=64x36:r=2:d=17"], "-bf 5 -b_strategy 0")
     make(folder / "show.mkv", ["testsrc2=s=64x36:r=1/9:d=18"], "-g 1")
-    return 15
+    # The sound makes it larger than 16 MiB, so the prober reads only its ends.
+    make(folder / "large.mkv", ["testsrc2=s=64x36:r=24000/1001:d=40", "sine=d=40:r=48000"],
+         "-x264-params bframes=16:b-adapt=0:open-gop=1:scenecut=0:keyint=100 -c:a pcm_s16le -ac 6")
+    return 16
 
 
 def frame_sums(framecrc):
@@ -148,6 +151,10 @@ class FilmPlaybackTest(unittest.TestCase):
                 times = sorted(probe(self.whole(plan["url"]))["video"]["times"])
                 self.assertLess(max(b - a for a, b in itertools.pairwise(times)), 0.51)
                 self.assertGreater(times[-1] - times[0], 15.9)
+
+    def test_what_the_prober_skips_of_a_large_file_is_no_still_picture(self):
+        self.assertGreater(self.items["large"]["size"], 16 << 20)
+        self.assertEqual(self.plan("large", BROWSER)["picture"]["action"], "remux")
 
     def test_hls_copies_every_frame_and_plays_the_default_sound(self):
         for name in ("two", "twin"):
