@@ -13,7 +13,8 @@ namespace hearth::media {
 
 namespace {
 
-/// Where the prober stops reading, up to 16 B-frames are missing. They must not count as a still.
+/// A frame that lasts longer is a still picture. The limit exceeds 17 frames of a cinema film,
+/// because up to 16 B-frames are missing where the prober stops reading.
 constexpr std::uint32_t copied_frame_ms_max = 750;
 
 /// FilmPlanner first tries the original file, and otherwise plans a stream, track by track.
@@ -144,7 +145,7 @@ class FilmPlanner {
       return "Few players decode this profile of H.264.";
     }
     // Browsers skip a copy's still picture or stall at it, in MPEG-TS and in fragmented MP4.
-    // A home can make that copy, and does when an older gateway asks for it.
+    // This is not part of `obstacle_to_copy`, because older gateways still ask for such a copy.
     const auto obstacle = obstacle_to_copy(film_, rendition);
     if (obstacle.empty() && is_hls(rendition.format) &&
         details_.picture.key_frame_search_ms > copied_frame_ms_max) {

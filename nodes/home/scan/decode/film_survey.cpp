@@ -35,7 +35,7 @@ class FrameDistance {
     measure_until(reordered_max);
   }
 
-  /// The next frame does not follow those that were seen.
+  /// Measures the remaining frames. Call it at a seek and at the end.
   void finish() {
     measure_until(1);
     times_ms_.clear();
@@ -64,7 +64,7 @@ struct TrackTimes {
   std::int64_t key_distance_ms = 0;
   std::optional<std::int64_t> next_ms = {};  ///< Unset after a seek, like the next one.
   std::optional<std::int64_t> key_ms = {};
-  FrameDistance frames = {};  ///< Not of MP4.
+  FrameDistance frames = {};  ///< Unused for MP4, of which only the index is read.
 
   void see(std::int64_t time_ms, std::int64_t length_ms, bool is_key) {
     first_ms = std::min(first_ms, time_ms);
