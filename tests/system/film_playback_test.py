@@ -2,6 +2,7 @@
 
 import itertools
 import json
+import random
 import re
 import tempfile
 import unittest
@@ -24,6 +25,17 @@ FRAME_SUMS = "-an -fps_mode passthrough -f framecrc"
 BARS = ("color=white:s=160x90:d=1,drawbox=x=80:c=red:t=fill,format=gbrp,"
         "zscale=tin=bt709:pin=bt709:t={0}:p=bt2020:m=bt2020nc:r=tv:npl=203,format=yuv420p10le")
 HDR_TAGS = "-color_primaries bt2020 -colorspace bt2020nc -color_trc {0}"
+SUBTITLED = {"silent.mkv": "-an -c:s copy", "lossless.mkv": "-c:a truehd -c:s copy",
+             "dvd.mkv": "-c:a ac3 -c:s dvdsub", "bluray.m2ts": "-c:a dca -c:s copy"}
+
+
+def quick_cues(seed):
+    """Cues for six seconds, with the short pauses of a dialogue."""
+    dice, start_s = random.Random(seed), 0.5
+    while start_s < 4.5:
+        end_s = start_s + dice.uniform(0.4, 1)
+        yield start_s, end_s
+        start_s = end_s + dice.choice((0.002, 0.02, 0.083, 0.4, 0.8))
 
 
 def srt(*cues):
@@ -51,6 +63,12 @@ def make_library(folder, work):
          "-g 50 -c:a dca -ac 6 -strict -2")
     remux("-map 0 -map 1 -c copy -disposition:s forced", work / "disc.mkv",
           write_pgs(work / "lines.sup", [(1, 7)]), folder / "disc.mkv")
+    for name, codecs in SUBTITLED.items():
+        output_of(["ffmpeg", "-v", "error", "-i", work / "disc.mkv",
+                   *["-fix_sub_duration"] * ("dvdsub" in codecs),
+                   "-i", write_pgs(work / "quick.sup", quick_cues(name)),
+                   *f"-map 0 -map 1 -t 6 -c:v copy -ac 2 -strict -2 {codecs}".split(),
+                   folder / name])
     make(folder / "pq.mp4", [BARS.format("smpte2084")],
          "-c:v libx265 -preset ultrafast -x265-params log-level=none "
          + HDR_TAGS.format("smpte2084"))
@@ -75,7 +93,7 @@ def make_library(folder, work):
     # The sound makes it larger than 16 MiB, so the prober reads only its ends.
     make(folder / "large.mkv", ["testsrc2=s=64x36:r=24000/1001:d=40", "sine=d=40:r=48000"],
          "-x264-params bframes=16:b-adapt=0:open-gop=1:scenecut=0:keyint=100 -c:a pcm_s16le -ac 6")
-    return 16
+    return 16 + len(SUBTITLED)
 
 
 def frame_sums(framecrc):
@@ -88,6 +106,11 @@ def colours(data, columns, rows):
                           "-pix_fmt rgb24 -f rawvideo")
     cells = [tuple(pixels[at:at + 3]) for at in range(0, len(pixels), 3)]
     return [cells[at:at + columns * rows] for at in range(0, len(cells), columns * rows)]
+
+
+def shown(data):
+    """For each frame, whether it has the bar of `write_pgs`."""
+    return [cells[27][0] > 200 for cells in colours(data, 8, 4)]
 
 
 class FilmPlaybackTest(unittest.TestCase):
@@ -256,9 +279,6 @@ class FilmPlaybackTest(unittest.TestCase):
         self.assertLess(top[0] + 200, bottom[0])
 
     def test_forced_picture_subtitles_are_drawn_in_also_after_a_seek(self):
-        def shown(data):
-            return [cells[27][0] > 200 for cells in colours(data, 8, 4)]
-
         plan = self.plan("disc", BROWSER)
         self.assertEqual((plan["subtitles"]["action"], plan["picture"]["action"]),
                          ("convert", "convert"))
@@ -266,6 +286,19 @@ class FilmPlaybackTest(unittest.TestCase):
         self.assertEqual(frames, [25 <= frame < 175 for frame in range(300)])
         frames = shown(self.get(self.items["disc"]["transcodeUrl"] + "?startMs=5000&lengthMs=3000"))
         self.assertEqual(frames, [frame < 50 for frame in range(75)])
+
+    def test_picture_subtitles_are_on_time_however_many_packets_the_sound_has(self):
+        for name in SUBTITLED:
+            with self.subTest(name):
+                url = self.items[Path(name).stem]["transcodeUrl"]
+                frames = shown(self.get(url + "?burn=0&startMs=1000&lengthMs=4800"))
+                self.assertEqual(len(frames), 120)
+                cues = list(quick_cues(name))
+                for number, is_shown in enumerate(frames):
+                    time_s = 1 + number / 25
+                    # A change may wait for 0.1 s and one packet of sound.
+                    if not any(-0.01 < time_s - edge < 0.14 for cue in cues for edge in cue):
+                        self.assertEqual(is_shown, any(a < time_s < b for a, b in cues), time_s)
 
     def test_a_stream_and_its_subtitles_agree_after_a_seek(self):
         film = self.items["two"]

@@ -87,19 +87,30 @@ std::string rate_filter(const media::Encoding& encoding) {
                                    : (1 - 0.5 / encoding.frame_step) * 1000 / rate_mhz);
 }
 
+/// FFmpeg repeats the subtitles' canvas for each packet of sound, which TrueHD has 1,200 times a
+/// second, and each would be scaled. Of such a steady run, ten a second are kept from the start on.
+/// So are the few that come right after another, as a change of the subtitles does. Any other
+/// change is seen with the next repetition that is kept.
+std::string canvas_rate_filter(double start_s) {
+  return fmt::format(
+      "select='st(0,if(lt(t-prev_t,0.1),ld(0)+1));st(1,if(lt(t-prev_t,0.0015),ld(1)+1))"
+      ";lt(ld(0),16)+between(ld(1),1,8)+gte(t,max(prev_selected_t+0.1,{:.3f}))'",
+      start_s - 0.1);
+}
+
 /// A disc's subtitles keep their canvas when the film's black bars are cropped, so the canvas is
 /// fitted into the picture. It has square pixels, unless it is the film's own frame or a TV's.
 std::string subtitle_filters(const home::Item& film, const media::Encoding& encoding, int input,
-                             std::uint32_t track) {
+                             std::uint32_t track, double start_s) {
   const auto shape = fmt::format(
       "if(eq(iw,{0})*eq(ih,{1}),{2}/{3},"
       "if(between(iw,704,720)*(eq(ih,480)+eq(ih,576)),if(gt({2},1.5*{3}),16/9,4/3),iw/ih))",
       film.width, film.height, encoding.width, encoding.height);
   return fmt::format(
-      "[film];[{0}:{1}]scale=w='min({2},{3}*{4})':h='min({3},{2}/{4})'[lines]"
+      "[film];[{0}:{1}]{5},scale=w='min({2},{3}*{4})':h='min({3},{2}/{4})'[lines]"
       ";[film][lines]overlay=x=(W-w)/2:y=(H-h)/2:eof_action=pass",
       input, stream_specifier(film, film.details.picture_subtitles.at(track).stream),
-      encoding.width, encoding.height, shape);
+      encoding.width, encoding.height, shape, canvas_rate_filter(start_s));
 }
 
 }  // namespace
@@ -116,7 +127,7 @@ std::string picture_filter_options(const home::Item& film, const home::Rendition
                            scale_filter(encoding), is_hdr ? tone_map_filters(picture.transfer) : "",
                            repeat_filters(film));
   if (rendition.burnt_subtitle) {
-    graph += subtitle_filters(film, encoding, subtitle_input, *rendition.burnt_subtitle);
+    graph += subtitle_filters(film, encoding, subtitle_input, *rendition.burnt_subtitle, start_s);
   }
   return fmt::format(
       " -filter_complex {},trim=start={:.3f}[picture] -map [picture] -pix_fmt yuv420p{}", graph,
