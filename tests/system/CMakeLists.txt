@@ -25,8 +25,7 @@ set_tests_properties(system_released_conffile PROPERTIES LABELS system
   PASS_REGULAR_EXPRESSION "^68924e4d0180e3ec4502d57a02ab2cc460bd5c7f ")
 
 add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_library.sh" "${media}")
-set_tests_properties(system_demo_library PROPERTIES
-  LABELS system FIXTURES_SETUP demo_library COST 100)
+set_tests_properties(system_demo_library PROPERTIES LABELS system FIXTURES_SETUP demo_library)
 
 foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py serve_test.py
     accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
@@ -108,5 +107,7 @@ set(pages system_page_import_test
   system_page_household_test system_page_outputs_test system_household_tv_test
   system_page_evening_test system_page_outside_test system_page_timeline_test)
 set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
-# Chromium keeps a core busy, so one runs at a time, beside tests that wait.
-set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium COST 96 TIMEOUT 600)
+# Chromium keeps more than a core busy, so one runs at a time and counts as three tests. ctest never
+# saves up free places, so the fixtures begin first and hand theirs on.
+set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium PROCESSORS 3 COST 96 TIMEOUT 600)
+set_tests_properties(system_demo_library system_web_tools PROPERTIES PROCESSORS 3 COST 100)
