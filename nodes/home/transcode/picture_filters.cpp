@@ -89,12 +89,13 @@ std::string rate_filter(const media::Encoding& encoding) {
 
 /// FFmpeg repeats the subtitles' canvas for each packet of sound, which TrueHD has 1,200 times a
 /// second, and each would be scaled. Of such a steady run, ten a second are kept from the start on.
-/// So are the few that come right after another, as a change of the subtitles does. Any other
-/// change is seen with the next repetition that is kept.
+/// So are those that come right after another, as a change of the subtitles does, unless most do.
+/// Any other change is seen with the next repetition that is kept.
 std::string canvas_rate_filter(double start_s) {
   return fmt::format(
-      "select='st(0,if(lt(t-prev_t,0.1),ld(0)+1));st(1,if(lt(t-prev_t,0.0015),ld(1)+1))"
-      ";lt(ld(0),16)+between(ld(1),1,8)+gte(t,max(prev_selected_t+0.1,{:.3f}))'",
+      "select='st(0,if(lt(t-prev_t,0.1),ld(0)+1))"
+      ";st(1,if(st(2,lt(t-prev_t,0.0015)),ld(1)+1,max(ld(1)-5,0)))"
+      ";lt(ld(0),16)+ld(2)*lte(ld(1),8)+gte(t,max(prev_selected_t+0.1,{:.3f}))'",
       start_s - 0.1);
 }
 
