@@ -87,16 +87,23 @@ std::string rate_filter(const media::Encoding& encoding) {
                                    : (1 - 0.5 / encoding.frame_step) * 1000 / rate_mhz);
 }
 
-/// FFmpeg repeats the subtitles' canvas for each packet of sound, which TrueHD has 1,200 times a
-/// second, and each would be scaled. Of such a steady run, ten a second are kept from the start on.
-/// So are those that come right after another, as a change of the subtitles does, unless most do.
-/// Any other change is seen with the next repetition that is kept.
+/// Drops most repetitions of the subtitles' canvas, because scaling them is expensive. FFmpeg makes
+/// one for each packet of sound, and TrueHD has 1,200 packets a second. If a canvas with a new line
+/// is dropped, the next repetition that is kept shows that line.
 std::string canvas_rate_filter(double start_s) {
-  return fmt::format(
-      "select='st(0,if(lt(t-prev_t,0.1),ld(0)+1))"
-      ";st(1,if(st(2,lt(t-prev_t,0.0015)),ld(1)+1,max(ld(1)-5,0)))"
-      ";lt(ld(0),16)+ld(2)*lte(ld(1),8)+gte(t,max(prev_selected_t+0.1,{:.3f}))'",
-      start_s - 0.1);
+  // Variable 0 counts the canvases since the last pause of 0.1 s. Fewer than 16 may all be changes,
+  // as in a film without sound, where no repetition would follow.
+  const auto* count_run = "st(0,if(lt(t-prev_t,0.1),ld(0)+1))";
+  const auto* is_short_run = "lt(ld(0),16)";
+  // A change usually comes within 1.5 ms of a repetition (variable 2), but so do TrueHD's packets.
+  // Variable 1 counts such canvases, and each longer step subtracts the 5 packets of a PGS change.
+  // So only dense sound keeps the count above 8.
+  const auto* count_close = "st(1,if(st(2,lt(t-prev_t,0.0015)),ld(1)+1,max(ld(1)-5,0)))";
+  const auto* is_likely_change = "ld(2)*lte(ld(1),8)";
+  // Ten repetitions a second are kept, from just before the first frame that is shown.
+  const auto is_due = fmt::format("gte(t,max(prev_selected_t+0.1,{:.3f}))", start_s - 0.1);
+  return fmt::format("select='{};{};{}+{}+{}'", count_run, count_close, is_short_run,
+                     is_likely_change, is_due);
 }
 
 /// A disc's subtitles keep their canvas when the film's black bars are cropped, so the canvas is
