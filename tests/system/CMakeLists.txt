@@ -108,6 +108,6 @@ set(pages system_page_import_test
   system_page_evening_test system_page_outside_test system_page_timeline_test)
 set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
 # Chromium keeps more than a core busy, so one runs at a time and counts as three tests. ctest never
-# saves up free places, so the fixtures begin first and hand theirs on.
+# waits for three job slots to be free, so each fixture takes three and frees them all at once.
 set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium PROCESSORS 3 COST 96 TIMEOUT 600)
 set_tests_properties(system_demo_library system_web_tools PROPERTIES PROCESSORS 3 COST 100)

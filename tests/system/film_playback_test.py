@@ -63,6 +63,7 @@ def make_library(folder, work):
          "-g 50 -c:a dca -ac 6 -strict -2")
     remux("-map 0 -map 1 -c copy -disposition:s forced", work / "disc.mkv",
           write_pgs(work / "lines.sup", [(1, 7)]), folder / "disc.mkv")
+    # A DVD subtitle needs a duration, which PGS lacks and -fix_sub_duration supplies.
     for name, codecs in SUBTITLED.items():
         output_of(["ffmpeg", "-v", "error", "-i", work / "disc.mkv",
                    *["-fix_sub_duration"] * ("dvdsub" in codecs),
