@@ -1,12 +1,12 @@
 // LibraryMachine: what clients ask of it.
 
-#include "actors/library/kept_pictures.hpp"
+#include "actors/library/films/kept_pictures.hpp"
+#include "actors/library/films/whole_film.hpp"
 #include "actors/library/library_machine.hpp"
-#include "actors/library/link_contents.hpp"
-#include "actors/library/linked_item.hpp"
-#include "actors/library/motion_photos.hpp"
-#include "actors/library/playlist_lists.hpp"
-#include "actors/library/whole_film.hpp"
+#include "actors/library/personal/playlist_lists.hpp"
+#include "actors/library/photos/motion_photos.hpp"
+#include "actors/library/views/link_contents.hpp"
+#include "actors/library/views/linked_item.hpp"
 #include "messages/base/limits.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/probe.hpp"

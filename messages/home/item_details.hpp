@@ -50,7 +50,7 @@ struct Subtitle {
 };
 
 /// Text tags by name, such as "composer". No name or value is empty. The names are in
-/// actors/library/text_tags.hpp, and others are passed on unchanged.
+/// actors/library/music/text_tags.hpp, and others are passed on unchanged.
 using TextTags = std::map<std::string, std::string, std::less<>>;
 
 /// A chapter of an audio file or a video. It ends where the next one starts.
@@ -139,7 +139,7 @@ struct PersonalMarks {
 /// What a caller is told about a playlist or the queue, beyond its entries.
 struct PlaylistFacts {
   std::string comment = {};
-  std::string rules = {};  ///< Of a smart playlist, as JSON: actors/library/smart_rules.hpp.
+  std::string rules = {};  ///< Of a smart playlist, as JSON: actors/library/personal/smart_rules.hpp.
   /// The person whose foreign playlist it is, or nothing for the home's owner. Of the queue: the
   /// app that saved it.
   std::string author = {};

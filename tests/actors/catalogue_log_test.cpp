@@ -1,4 +1,4 @@
-#include "actors/library/catalogue_log.hpp"
+#include "actors/library/catalogue/catalogue_log.hpp"
 
 #include "messages/envelope/codec.hpp"
 #include "tests/support/stored_library.hpp"

@@ -1,6 +1,6 @@
 // What a home remembers of its library, by what its scanner finds.
 
-#include "actors/library/catalogue_machine.hpp"
+#include "actors/library/catalogue/catalogue_machine.hpp"
 
 #include "messages/envelope/codec.hpp"
 #include "tests/support/catalogue_samples.hpp"

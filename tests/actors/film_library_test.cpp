@@ -1,6 +1,6 @@
-#include "actors/library/linked_item.hpp"
-#include "actors/library/tag_values.hpp"
-#include "actors/library/video_roles.hpp"
+#include "actors/library/films/video_roles.hpp"
+#include "actors/library/music/tag_values.hpp"
+#include "actors/library/views/linked_item.hpp"
 #include "messages/envelope/codec.hpp"
 #include "tests/support/stored_library.hpp"
 

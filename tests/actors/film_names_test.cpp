@@ -1,5 +1,5 @@
-#include "actors/library/capture_dates.hpp"
-#include "actors/library/video_roles.hpp"
+#include "actors/library/films/video_roles.hpp"
+#include "actors/library/photos/capture_dates.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "actors/library/index_file.hpp"
+#include "actors/library/catalogue/index_file.hpp"
 
-#include "actors/library/index_image.hpp"
+#include "actors/library/catalogue/index_image.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
-#include "actors/library/container_files.hpp"
-#include "actors/library/linked_item.hpp"
-#include "actors/library/music_tags.hpp"
-#include "actors/library/tag_values.hpp"
+#include "actors/library/music/music_tags.hpp"
+#include "actors/library/music/tag_values.hpp"
+#include "actors/library/views/container_files.hpp"
+#include "actors/library/views/linked_item.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "actors/library/tag_values.hpp"
+#include "actors/library/music/tag_values.hpp"
 #include "tests/support/stored_library.hpp"
 
 #include <gtest/gtest.h>

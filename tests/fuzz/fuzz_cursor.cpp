@@ -1,9 +1,9 @@
 // Any bytes as a cursor, as a query and as a file name.
 
-#include "actors/library/catalogue_order.hpp"
-#include "actors/library/list_key.hpp"
-#include "actors/library/search_index.hpp"
-#include "actors/library/tag_values.hpp"
+#include "actors/library/music/tag_values.hpp"
+#include "actors/library/views/catalogue_order.hpp"
+#include "actors/library/views/list_key.hpp"
+#include "actors/library/views/search_index.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/text.hpp"
 

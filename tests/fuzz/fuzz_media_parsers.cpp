@@ -1,8 +1,8 @@
 // Any bytes as the input of the parsers that the prober does not take from a library.
 
-#include "actors/library/artwork.hpp"
-#include "actors/library/capture_dates.hpp"
-#include "actors/library/video_roles.hpp"
+#include "actors/library/catalogue/artwork.hpp"
+#include "actors/library/films/video_roles.hpp"
+#include "actors/library/photos/capture_dates.hpp"
 #include "messages/base/check.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"

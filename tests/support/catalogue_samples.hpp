@@ -1,8 +1,8 @@
 #pragma once
 // Findings of a scanner, for tests of the catalogue.
 
-#include "actors/library/catalogue_index.hpp"
-#include "actors/library/catalogue_machine.hpp"
+#include "actors/library/catalogue/catalogue_machine.hpp"
+#include "actors/library/views/catalogue_index.hpp"
 
 #include <string>
 

@@ -1,7 +1,7 @@
 #pragma once
 // A home around a scanner: takes its findings into a catalogue, as the home machine does.
 
-#include "actors/library/library_scan.hpp"
+#include "actors/library/catalogue/library_scan.hpp"
 #include "nodes/home/scan/scanner.hpp"
 
 #include <gtest/gtest.h>

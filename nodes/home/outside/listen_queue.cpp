@@ -1,6 +1,6 @@
 #include "nodes/home/outside/listen_queue.hpp"
 
-#include "actors/library/name_pattern.hpp"
+#include "actors/library/films/name_pattern.hpp"
 #include "nodes/common/support/files.hpp"
 #include "nodes/common/support/text_file.hpp"
 #include "nodes/common/support/unique_fd.hpp"

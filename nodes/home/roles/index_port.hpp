@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/index_file.hpp"
+#include "actors/library/catalogue/index_file.hpp"
 
 #include <filesystem>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "actors/library/scan_scope.hpp"
+#include "actors/library/catalogue/scan_scope.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/common/support/unique_fd.hpp"
 

@@ -1,7 +1,7 @@
 // Album lists, song lists, stars and search.
 
-#include "actors/library/tag_values.hpp"
-#include "actors/library/text_folding.hpp"
+#include "actors/library/music/tag_values.hpp"
+#include "actors/library/views/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/text.hpp"

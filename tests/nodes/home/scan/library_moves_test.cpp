@@ -1,4 +1,4 @@
-#include "actors/library/library_scan.hpp"
+#include "actors/library/catalogue/library_scan.hpp"
 #include "messages/envelope/codec.hpp"
 
 #include <gtest/gtest.h>

@@ -1,0 +1,229 @@
+#include "actors/library/catalogue/catalogue_log.hpp"
+
+#include "messages/envelope/codec.hpp"
+#include "storage/crc32c.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <utility>
+
+namespace hearth::home {
+
+namespace {
+
+/// The snapshot that says that the rows are valid. Its length is no multiple of 8, so a version
+/// that expects a Cap'n Proto message there refuses to start.
+constexpr std::string_view rows_marker = "hearth catalogue rows 1";
+constexpr std::string_view any_rows_marker = "hearth catalogue ";
+static_assert(rows_marker.size() % 8 != 0);
+
+using CatalogueRows = std::map<std::string, std::optional<Bytes>>;
+
+std::string key_with(std::string_view prefix, const ItemId& id) {
+  std::string key(prefix);
+  key.append(reinterpret_cast<const char*>(id.bytes.data()), ItemId::size);
+  return key;
+}
+
+/// A folder's files are neighbours, which makes loading them much faster.
+std::string entry_row_key(const ItemId& parent, const ItemId& id) {
+  return key_with(key_with("e", parent), id);
+}
+
+CatalogueRows changed_rows(const CatalogueStore& store, const StoreChanges& changes) {
+  CatalogueRows rows;
+  for (const auto& [parent, id] : changes.vacated) {
+    rows.try_emplace(entry_row_key(parent, id));
+  }
+  for (const auto slot : changes.slots) {
+    if (store.is_used(slot) && !store.at(slot).is_cue_track()) {
+      CatalogueSnapshot part;
+      part.entries.push_back(store.entry(slot));
+      rows[entry_row_key(store.at(slot).parent, store.at(slot).id)] = encode(part);
+    }
+  }
+  const auto add = [&rows](const char* prefix, const auto& ids, const auto& table, auto list) {
+    for (const auto& id : ids) {
+      auto& value = rows[key_with(prefix, id)];
+      if (const auto found = table.find(id); found != table.end()) {
+        CatalogueSnapshot part;
+        (part.*list).push_back(found->second);
+        value = encode(part);
+      }
+    }
+  };
+  add("g", changes.gone, store.gone(), &CatalogueSnapshot::gone);
+  add("r", changes.rejected, store.rejected(), &CatalogueSnapshot::rejected);
+  return rows;
+}
+
+Result<void> restore_part(BytesView bytes, CatalogueMachine& catalogue) {
+  const auto part = decode<CatalogueSnapshot>(bytes);
+  if (!part) {
+    return part.error();
+  }
+  catalogue.restore(part.value());
+  return {};
+}
+
+/// Whether `store` has exactly the items that have rows. Reading them also checks them for damage.
+bool agrees_with_rows(const storage::LogReader& log, const CatalogueStore& store) {
+  auto lacking = store.gone().size() + store.rejected().size();
+  for (const auto slot : store.slots()) {
+    lacking += store.at(slot).is_cue_track() ? 0U : 1U;
+  }
+  bool agrees = true;
+  const auto read = log.rows(CatalogueLog::stream, "", [&](std::string_view key, BytesView) {
+    ItemId id;
+    std::ranges::copy(key.substr(key.size() - std::min(key.size(), ItemId::size)),
+                      id.bytes.begin());
+    const auto slot = store.find(id);
+    agrees = agrees && (key.starts_with('g') ? store.gone().contains(id)
+                        : key.starts_with('r')
+                            ? store.rejected().contains(id)
+                            : slot != no_slot && key == entry_row_key(store.at(slot).parent, id));
+    --lacking;
+    return Result<void>();
+  });
+  return read && agrees && lacking == 0;
+}
+
+}  // namespace
+
+Result<void> CatalogueLog::recover(const storage::LogReader& log, CatalogueMachine& catalogue) {
+  const auto last = log.last_sequence(stream);
+  auto found = log.snapshot(stream);
+  if (!last || !found) {
+    return last ? found.error() : last.error();
+  }
+  sequence_ = last.value();
+  const auto snapshot = std::move(found.value()).value_or(storage::Snapshot{});
+  const std::string_view marker(reinterpret_cast<const char*>(snapshot.state.data()),
+                                snapshot.state.size());
+  Result<void> recovered;
+  if (marker == rows_marker) {
+    marker_at_ = snapshot.sequence;
+    recovered = log.rows(stream, "", [&](std::string_view, BytesView value) {
+      return restore_part(value, catalogue);
+    });
+    // A log that was repaired may lack its last record. Its position is then not known.
+    static_cast<void>(log.replay(stream, sequence_ - 1, [this](auto number, BytesView record) {
+      position_ = {number, storage::crc32c(record)};
+      return Result<void>();
+    }));
+  } else if (marker.starts_with(any_rows_marker)) {
+    return Error{ErrorCode::format_newer, "a later version of Hearth stored this library: upgrade"};
+  } else {
+    recovered = recover_without_rows(log, snapshot, catalogue);
+  }
+  static_cast<void>(catalogue.take_changes());
+  return recovered;
+}
+
+bool CatalogueLog::catch_up(const storage::LogReader& log, const Position& position,
+                            CatalogueMachine& catalogue) {
+  const auto marker = log.snapshot(stream);
+  if (position.sequence == 0 || !marker || !marker.value() ||
+      marker.value()->state != Bytes(rows_marker.begin(), rows_marker.end())) {
+    return false;
+  }
+  Position reached;
+  const auto take = [&](storage::Sequence number, BytesView record) -> Result<void> {
+    reached = {number, storage::crc32c(record)};
+    if (number == position.sequence) {
+      return reached == position ? Result<void>()
+                                 : Error{ErrorCode::log_corrupt, "another history"};
+    }
+    const auto event = decode<CatalogueEvent>(record);
+    if (!event) {
+      return event.error();
+    }
+    catalogue.apply(event.value());
+    return {};
+  };
+  // Reading the rows of a large catalogue would double the start. The daily backup and compactions
+  // find damage in them, and a repair removes the saved index.
+  constexpr std::size_t compared_entries_max = 20'000;
+  const auto& store = catalogue.store();
+  if (!log.replay(stream, position.sequence - 1, take) || reached.sequence == 0 ||
+      (store.size() <= compared_entries_max && !agrees_with_rows(log, store))) {
+    return false;
+  }
+  position_ = reached;
+  sequence_ = reached.sequence;
+  marker_at_ = marker.value()->sequence;
+  return true;
+}
+
+Result<void> CatalogueLog::recover_without_rows(const storage::LogReader& log,
+                                                const storage::Snapshot& snapshot,
+                                                CatalogueMachine& catalogue) {
+  if (snapshot.sequence != 0) {
+    if (auto restored = restore_part(snapshot.state, catalogue); !restored) {
+      return restored;
+    }
+  }
+  auto replayed = log.replay(stream, snapshot.sequence, [&](auto, BytesView bytes) -> Result<void> {
+    const auto event = decode<CatalogueEvent>(bytes);
+    if (!event) {
+      return event.error();
+    }
+    catalogue.apply(event.value());
+    return {};
+  });
+  if (!replayed) {
+    return replayed;
+  }
+  return log.rows(stream, "", [this](std::string_view key, BytesView) {
+    leftovers_.emplace(key);
+    return Result<void>();
+  });
+}
+
+storage::Append CatalogueLog::record(const std::vector<CatalogueEvent>& events,
+                                     const CatalogueStore& store, const StoreChanges& changes) {
+  storage::Append append;
+  append.stream = stream;
+  for (const auto& event : events) {
+    append.records.push_back(encode(event));
+  }
+  if (marker_at_ == 0) {
+    write_all_rows(store, append);
+  } else {
+    for (auto& [key, value] : changed_rows(store, changes)) {
+      append.rows.push_back({key, std::move(value)});
+    }
+  }
+  const auto first = sequence_ + 1;
+  sequence_ += events.size();
+  position_ = {sequence_, storage::crc32c(append.records.back())};
+  if (marker_at_ == 0 || sequence_ - marker_at_ >= trim_after_) {
+    append.snapshot = Bytes(rows_marker.begin(), rows_marker.end());
+    append.trim_below = first;
+    marker_at_ = sequence_;
+  }
+  return append;
+}
+
+/// Staged rows bypass the log's write buffers. They count only once the marker is durable.
+void CatalogueLog::write_all_rows(const CatalogueStore& store, storage::Append& append) {
+  StoreChanges all;
+  all.slots = store.slots();
+  for (const auto& [id, gone] : store.gone()) {
+    all.gone.push_back(id);
+  }
+  for (const auto& [id, rejected] : store.rejected()) {
+    all.rejected.push_back(id);
+  }
+  for (auto& [key, value] : changed_rows(store, all)) {
+    leftovers_.erase(key);
+    append.staged.push_back({key, std::move(value)});
+  }
+  for (const auto& key : std::exchange(leftovers_, {})) {
+    append.rows.push_back({key, std::nullopt});
+  }
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,56 @@
+#pragma once
+
+#include "actors/library/catalogue/catalogue_machine.hpp"
+#include "actors/library/catalogue/catalogue_store.hpp"
+#include "storage/event_log.hpp"
+
+#include <cstdint>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace hearth::home {
+
+/// CatalogueLog persists the stream "catalogue". Each append carries its events and the projection
+/// rows that they changed, so a restart reads only rows and old events can be trimmed. A log that
+/// has a whole-catalogue snapshot or no rows is converted by its next append. The stored form is
+/// in docs/dev/formats/catalogue_rows.md.
+class CatalogueLog {
+ public:
+  static constexpr storage::StreamId stream{1};
+
+  /// A place in the log's history. A log that was restored and then went on has other records.
+  struct Position {
+    storage::Sequence sequence = 0;  ///< Zero: it is not known.
+    std::uint32_t record_checksum = 0;
+    friend bool operator==(const Position&, const Position&) = default;
+  };
+
+  /// The log is trimmed after every `trim_after` events.
+  explicit CatalogueLog(std::uint64_t trim_after) : trim_after_(trim_after) {}
+
+  /// Fills an empty `catalogue`. Errors: those of the log and of the codecs, `format_newer`.
+  [[nodiscard]] Result<void> recover(const storage::LogReader& log, CatalogueMachine& catalogue);
+  /// As `recover`, for a `catalogue` that stands at `position`: applies the later events, and
+  /// leaves their changes in it. False: the log does not lead from there to its rows, or is
+  /// damaged.
+  [[nodiscard]] bool catch_up(const storage::LogReader& log, const Position& position,
+                              CatalogueMachine& catalogue);
+  [[nodiscard]] Position position() const { return position_; }
+  /// Precondition: `events` is not empty, and applying it to `store` made `changes`.
+  [[nodiscard]] storage::Append record(const std::vector<CatalogueEvent>& events,
+                                       const CatalogueStore& store, const StoreChanges& changes);
+
+ private:
+  Result<void> recover_without_rows(const storage::LogReader& log,
+                                    const storage::Snapshot& snapshot, CatalogueMachine& catalogue);
+  void write_all_rows(const CatalogueStore& store, storage::Append& append);
+
+  std::uint64_t trim_after_;
+  storage::Sequence sequence_ = 0;
+  Position position_;
+  storage::Sequence marker_at_ = 0;  ///< Zero: the log has no valid rows yet.
+  std::set<std::string> leftovers_;  ///< The row keys that an interrupted conversion wrote.
+};
+
+}  // namespace hearth::home

@@ -1,0 +1,402 @@
+#include "actors/library/catalogue/move_tracker.hpp"
+
+#include <algorithm>
+#include <chrono>
+
+namespace hearth::home {
+
+namespace {
+
+/// A copy takes over from an original that is deleted within this time.
+constexpr Millis copy_window = std::chrono::hours(1);
+constexpr std::size_t new_items_max = 50'000;
+
+GoneItem traced_item(const CatalogueStore& store, Slot slot) {
+  return {store.at(slot).id, store.at(slot).added_at_ms, trace_of(store, slot)};
+}
+
+/// Whether the item has not moved since it was traced. It may have been removed to make room.
+bool is_unclaimed(const GoneItem& item, const CatalogueStore& store) {
+  const auto slot = store.find(item.item);
+  return slot == no_slot || trace_of(store, slot) == item.trace;
+}
+
+/// Only folders are salted. A link to a file checks its content, and a queue needs the former id.
+ItemId unused_id(const FileSeen& file, const std::string& salt, const CatalogueStore& store) {
+  const auto first = item_id_of(file.is_folder ? salt + file.folder : file.folder, file.path);
+  for (auto id = first;; id = item_id_of(to_text(id), file.path)) {
+    // An item that went without a trace is from before items could move, so it was at this place.
+    const auto gone = store.gone().find(id);
+    if (store.find(id) == no_slot &&
+        (gone == store.gone().end() || (gone->second.trace.place == 0 && !file.is_folder))) {
+      return id;
+    }
+  }
+}
+
+/// Whether most of a folder's children are where they were. `changed` is sorted.
+bool keeps_its_children(const ItemId& folder, const std::vector<ItemId>& changed,
+                        const CatalogueStore& store) {
+  auto children = store.children(folder);
+  std::erase_if(children, [&](Slot child) { return store.at(child).is_cue_track(); });
+  const auto kept = std::ranges::count_if(children, [&](Slot child) {
+    return !store.is_unavailable(child) && !std::ranges::binary_search(changed, store.at(child).id);
+  });
+  return 2 * kept > std::ssize(children);
+}
+
+/// Whether `found` is another folder than the one listed at its place. A replaced disk also has
+/// other inodes, but most of the files. Without stable inodes a key changes with every edit, so
+/// one file suffices there, even under another name.
+bool is_other_folder(const FileSeen& found, const StoredEntry& listed,
+                     const std::vector<ItemId>& missed, const std::vector<std::uint64_t>& arrived,
+                     const CatalogueStore& store) {
+  if (!found.is_folder || listed.disk.key == 0) {
+    return false;
+  }
+  const bool has_inode = listed.disk.key % 2 == 1 || found.disk.key % 2 == 1;
+  std::size_t files = 0;
+  std::size_t kept = 0;
+  for (auto below = store.children(listed.id); !below.empty();) {
+    const auto& entry = store.at(below.back());
+    below.pop_back();
+    if (entry.is_folder()) {
+      const auto children = store.children(entry.id);
+      below.insert(below.end(), children.begin(), children.end());
+    } else if (!entry.is_cue_track()) {
+      ++files;
+      const bool is_kept = !std::ranges::binary_search(missed, entry.id) ||
+                           (!has_inode && std::ranges::binary_search(arrived, entry.disk.key));
+      kept += is_kept ? 1U : 0U;
+    }
+  }
+  return has_inode ? 2 * kept <= files : kept == 0;
+}
+
+/// Gives the copy the id and date of `original`, which is listed or gone.
+void replace_copy(const GoneItem& original, Slot copy, const CatalogueStore& store,
+                  const WriteEvent& write) {
+  const auto id = original.item;
+  auto entry = store.entry(copy);
+  const auto copy_id = std::exchange(entry.item.id, id);
+  entry.item.added_at_ms = original.added_at_ms;
+  write(ItemRemoved{copy_id});
+  if (const auto listed = store.find(id); listed == no_slot) {
+    write(ItemAdded{std::move(entry)});
+  } else {
+    const auto& before = store.at(listed);
+    if (entry.fingerprint == before.fingerprint && entry.mtime_ns == before.mtime_ns) {
+      entry.item.version = before.version;
+    }
+    write(ItemChanged{std::move(entry)});
+  }
+  auto children = store.children(copy_id);
+  std::erase_if(children, [&](Slot child) { return store.at(child).is_cue_track(); });
+  for (const auto slot : children) {
+    auto child = store.entry(slot);
+    child.item.parent = id;
+    write(ItemChanged{std::move(child)});
+  }
+}
+
+}  // namespace
+
+/// The best candidate so far. The first of equally good ones wins.
+struct MoveTracker::Match {
+  ItemId id;
+  Likeness likeness;
+  bool is_tied = false;
+
+  [[nodiscard]] bool would_take(Likeness other) const {
+    return other > likeness || (other == likeness && !is_tied);
+  }
+  void take(const ItemId& candidate, Likeness other) {
+    if (other > likeness) {
+      *this = {candidate, other, false};
+    } else if (candidate != id) {
+      is_tied = true;
+    }
+  }
+};
+
+void MoveTracker::begin(const ScanWalked& walked, const CatalogueStore& store) {
+  auto& own = runs_[walked.run] = {{}, {}, walked.arrived, {}, walked.absent};
+  own.missed.insert(own.missed.end(), walked.rewritten.begin(), walked.rewritten.end());
+  std::ranges::sort(own.missed);
+  auto changed = walked.replaced.empty() ? std::vector<ItemId>() : own.missed;
+  changed.insert(changed.end(), walked.replaced.begin(), walked.replaced.end());
+  std::sort(changed.begin(), changed.end());
+  for (const auto& id : walked.replaced) {
+    // A folder's substitute key changes with its content, and a backup of it has the former one.
+    if (const auto slot = store.find(id);
+        slot != no_slot &&
+        (store.at(slot).disk.key % 2 == 1 || !keeps_its_children(id, changed, store))) {
+      own.replaced.emplace_back(id, store.at(slot).disk.key);
+    }
+  }
+  std::vector<GoneItem> absent;
+  absent.reserve(walked.absent.size());
+  for (const auto& id : walked.absent) {
+    absent.push_back(traced_item(store, store.find(id)));
+  }
+  own.departed.emplace_back(std::move(absent));
+
+  // A replaced or unavailable item has moved only if its key turns up elsewhere.
+  for (auto& [number, run] : runs_) {
+    if (number != walked.run) {
+      run.take_arrived(own.replaced, store);
+    }
+    own.take_arrived(run.replaced, store);
+  }
+  Suspects unavailable;
+  for (const auto slot : store.has_unavailable() ? store.slots() : std::vector<Slot>()) {
+    if (store.is_unavailable(slot) && !store.at(slot).is_cue_track()) {
+      unavailable.emplace_back(store.at(slot).id, store.at(slot).disk.key);
+    }
+  }
+  for (auto& [number, run] : runs_) {
+    run.take_arrived(unavailable, store);
+  }
+}
+
+void MoveTracker::Run::take_arrived(const Suspects& suspects, const CatalogueStore& store) {
+  std::vector<GoneItem> moved;
+  for (const auto& [id, key] : suspects) {
+    const auto slot = std::ranges::binary_search(arrived, key) ? store.find(id) : no_slot;
+    if (slot != no_slot && store.at(slot).disk.key == key) {
+      moved.push_back(traced_item(store, slot));
+    }
+  }
+  if (!moved.empty()) {
+    departed.emplace_back(std::move(moved));
+  }
+}
+
+void MoveTracker::end(std::uint64_t run) {
+  runs_.erase(run);
+  refresh_gone();
+}
+
+bool MoveTracker::has_arrived(std::uint64_t key) const {
+  return std::ranges::any_of(runs_, [key](const auto& run) {
+    return std::ranges::binary_search(run.second.arrived, key);
+  });
+}
+
+bool MoveTracker::has_departed(const ItemTrace& place) const {
+  bool found = false;
+  for (const auto& [number, run] : runs_) {
+    for (const auto& index : run.departed) {
+      index.visit_similar(place,
+                          [&](const GoneItem&, Likeness like) { found = found || like.place; });
+    }
+  }
+  return found;
+}
+
+bool MoveTracker::is_newer(const StoredEntry& copy, const StoredEntry& original) const {
+  const auto later = run_by_new_item_.find(copy.id);
+  const auto earlier = run_by_new_item_.find(original.id);
+  return later != run_by_new_item_.end() && original.added_at_ms <= later->second.found_at_ms &&
+         (earlier == run_by_new_item_.end() || earlier->second.run < later->second.run);
+}
+
+void MoveTracker::match_departed(const ItemTrace& trace, const CatalogueStore& store,
+                                 Match& best) const {
+  const TraceIndex::Visit consider = [&](const GoneItem& item, Likeness like) {
+    // A copy must not take the id of a file that has itself been found elsewhere.
+    if (best.would_take(like) && (like.key || (like.content && !has_arrived(item.trace.key))) &&
+        is_unclaimed(item, store)) {
+      best.take(item.item, like);
+    }
+  };
+  for (const auto& [number, run] : runs_) {
+    for (const auto& index : run.departed) {
+      index.visit_similar(trace, consider);
+    }
+  }
+}
+
+void MoveTracker::match_gone(const ItemTrace& trace, bool place_suffices,
+                             const CatalogueStore& store, Match& best) {
+  if (!gone_) {
+    std::vector<GoneItem> items;
+    items.reserve(store.gone().size());
+    for (const auto& [id, item] : store.gone()) {
+      items.push_back(item);
+    }
+    std::ranges::stable_sort(items, {}, &GoneItem::added_at_ms);
+    gone_.emplace(std::move(items));
+  }
+  gone_->visit_similar(trace, [&](const GoneItem& item, Likeness like) {
+    const bool is_back = (like.place && place_suffices) || (like.content && like.name);
+    if (best.would_take(like) && (like.key || (is_back && !has_arrived(item.trace.key))) &&
+        store.gone().contains(item.item)) {
+      best.take(item.item, like);
+    }
+  });
+}
+
+ItemId MoveTracker::identify(std::uint64_t run, const FileProbed& probed,
+                             const CatalogueStore& store, const WriteEvent& write) {
+  const auto& file = probed.file;
+  const auto occupant = store.find(file.folder, file.path);
+  const bool is_alike = occupant != no_slot && store.at(occupant).is_folder() == file.is_folder;
+  if (is_alike && store.at(occupant).disk.key == file.disk.key) {
+    return store.at(occupant).id;
+  }
+  // Entries of earlier versions have no fingerprint, and are known by size and mtime.
+  std::vector traces{trace_at(file.folder, file.path, file.disk.key,
+                              file.is_folder ? 0 : stable_hash(file.size, file.mtime_ns))};
+  if (file.fingerprint != 0) {
+    traces.push_back(trace_at(file.folder, file.path, file.disk.key, file.fingerprint));
+  }
+  Match best;
+  if (!probed.moved_from.is_zero()) {
+    best.take(probed.moved_from, {.key = true, .content = true});
+  }
+  for (const auto& trace : traces) {
+    match_departed(trace, store, best);
+  }
+  const bool is_vacated = ((is_alike || file.is_folder) && has_departed(traces.front())) ||
+                          (is_alike && is_other_folder(file, store.at(occupant), runs_[run].missed,
+                                                       runs_[run].arrived, store));
+  if (is_alike && !is_vacated) {
+    // Editors save by renaming a temporary file over the original.
+    const auto moved = best.likeness.key ? store.find(best.id) : no_slot;
+    if (!best.likeness.key ||
+        (moved != no_slot && !file.is_folder && is_newer(store.at(moved), store.at(occupant)))) {
+      return store.at(occupant).id;
+    }
+  }
+  if (best.id.is_zero()) {
+    // A new folder or playlist under a deleted one's name must not inherit who may see it.
+    const bool place_suffices =
+        !file.is_folder && probed.item.collection != Collection::playlist_file;
+    for (const auto& trace : traces) {
+      match_gone(trace, place_suffices, store, best);
+    }
+  }
+  // A share must never follow a guess.
+  const bool is_guess =
+      file.is_folder && best.is_tied && !best.likeness.place && file.disk.key % 2 == 0;
+  const auto id = best.id.is_zero() || is_guess ? unused_id(file, salt_, store) : best.id;
+  if (occupant != no_slot && store.at(occupant).id != id) {
+    write(ItemRemoved{store.at(occupant).id});
+  }
+  if (file.is_folder && (is_vacated || occupant != no_slot)) {
+    runs_[run].unsettled.push_back(id);
+  }
+  const auto parent = store.find(file.folder, split_path(file.path).first);
+  if (parent != no_slot) {
+    note_move(id, file.disk.key, store.at(parent).id, store);
+  }
+  return id;
+}
+
+void MoveTracker::note_new(const ItemId& id, std::uint64_t run, WallTime now) {
+  if (run_by_new_item_.size() < new_items_max) {
+    run_by_new_item_.emplace(id, NewItem{run, now.time_since_epoch().count()});
+  }
+}
+
+void MoveTracker::note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
+                            const CatalogueStore& store) {
+  if (run_by_new_item_.contains(new_parent)) {
+    folder_copies_.note_move(id, new_key, new_parent, store);
+  }
+}
+
+std::vector<Slot> MoveTracker::unclaimed(std::uint64_t run, const CatalogueStore& store) const {
+  std::vector<Slot> slots;
+  if (const auto found = runs_.find(run); found != runs_.end() && !found->second.departed.empty()) {
+    for (const auto& item : found->second.departed.front().items()) {
+      if (const auto slot = store.find(item.item); slot != no_slot && is_unclaimed(item, store)) {
+        slots.push_back(slot);
+      }
+    }
+  }
+  return slots;
+}
+
+Slot MoveTracker::find_copy(Slot original, const TraceIndex& copies,
+                            const CatalogueStore& store) const {
+  const auto& entry = store.at(original);
+  const auto trace = trace_of(store, original);
+  const bool has_moved = has_arrived(trace.key);  // Another run is about to claim it.
+  Match best;
+  copies.visit_similar(trace, [&](const GoneItem& item, Likeness like) {
+    const auto copy = best.would_take(like) ? store.find(item.item) : no_slot;
+    if (copy == no_slot || !is_newer(store.at(copy), entry)) {
+      return;
+    }
+    if ((like.key && trace.key % 2 == 1) ||
+        (like.content && !has_moved && (like.name || store.at(copy).mtime_ns == entry.mtime_ns))) {
+      best.take(item.item, like);
+    }
+  });
+  return best.id.is_zero() ? folder_copies_.copy_of(entry.id, trace, store) : store.find(best.id);
+}
+
+void MoveTracker::take_over(const GoneItem& original, Slot copy, const CatalogueStore& store,
+                            const WriteEvent& write) {
+  note_move(original.item, store.at(copy).disk.key, store.at(copy).parent, store);
+  replace_copy(original, copy, store, write);
+}
+
+/// A folder that was moved to another disk may be gone before the scan has listed its copy.
+void MoveTracker::revive_folders(const CatalogueStore& store, const WriteEvent& write) {
+  for (const auto& folder : folder_copies_.awaited(store)) {
+    if (const auto copy = folder_copies_.copy_of(folder.item, folder.trace, store);
+        copy != no_slot) {
+      take_over(folder, copy, store, write);
+    }
+  }
+}
+
+std::vector<Slot> MoveTracker::hand_over(std::vector<Slot> deleted, WallTime now,
+                                         bool scans_elsewhere, const CatalogueStore& store,
+                                         const WriteEvent& write) {
+  const auto oldest_ms = (now - copy_window).time_since_epoch().count();
+  std::erase_if(run_by_new_item_, [&](const auto& item) {
+    const auto slot = store.find(item.first);
+    return slot == no_slot || item.second.found_at_ms < oldest_ms;
+  });
+  std::sort(deleted.begin(), deleted.end());
+  const auto may_take_over = [&](const ItemId& id) {
+    return run_by_new_item_.contains(id) && !std::ranges::binary_search(deleted, store.find(id));
+  };
+  folder_copies_.prune(now - copy_window, may_take_over, store);
+  revive_folders(store, write);
+  if (deleted.empty() || (run_by_new_item_.empty() && !scans_elsewhere)) {
+    return deleted;
+  }
+  std::vector<GoneItem> recent;
+  for (const auto& [id, run] : run_by_new_item_) {
+    if (store.find(id) != no_slot && may_take_over(id)) {
+      recent.push_back(traced_item(store, store.find(id)));
+    }
+  }
+  const TraceIndex copies(std::move(recent));
+  sort_children_first(deleted, store);
+  std::vector<Slot> left;
+  for (const auto original : deleted) {
+    if (const auto copy = find_copy(original, copies, store); copy == no_slot) {
+      left.push_back(original);
+      folder_copies_.note_deleted(store.at(original), now, scans_elsewhere);
+    } else {
+      take_over(traced_item(store, original), copy, store, write);
+    }
+  }
+  return left;
+}
+
+std::vector<ItemId> MoveTracker::unsettled_folders() const {
+  std::vector<ItemId> folders;
+  for (const auto& [number, run] : runs_) {
+    folders.insert(folders.end(), run.unsettled.begin(), run.unsettled.end());
+  }
+  return folders;
+}
+
+}  // namespace hearth::home

@@ -1,0 +1,90 @@
+#pragma once
+
+#include "actors/library/catalogue/catalogue_machine.hpp"
+#include "actors/library/catalogue/folder_copies.hpp"
+#include "actors/library/catalogue/item_trace.hpp"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// Applies an event to the catalogue at once, and has it logged.
+using WriteEvent = std::function<void(const CatalogueEvent&)>;
+
+/// MoveTracker decides which item a file or folder is, by the rules in
+/// docs/dev/formats/catalogue.md. For each run call `begin`, then `identify` for each finding, then
+/// `hand_over` for what is still `unclaimed`, then `end`. Runs in several media folders may
+/// overlap. Its state is not stored.
+class MoveTracker {
+ public:
+  /// `walked.absent` must hold only items that really went, not those of a missing drive.
+  void begin(const ScanWalked& walked, const CatalogueStore& store);
+  /// Returns the id for a finding, and removes the item that has to make room for it.
+  [[nodiscard]] ItemId identify(std::uint64_t run, const FileProbed& probed,
+                                const CatalogueStore& store, const WriteEvent& write);
+  /// Remembers a new item, which may be a copy whose original is about to be deleted.
+  void note_new(const ItemId& id, std::uint64_t run, WallTime now);
+  /// The absent items of `run` that were found nowhere else.
+  [[nodiscard]] std::vector<Slot> unclaimed(std::uint64_t run, const CatalogueStore& store) const;
+  /// Gives the ids of `deleted` items to their recent copies. Returns those that had none. If the
+  /// home `scans_elsewhere`, a later call may still find the copy of a folder.
+  [[nodiscard]] std::vector<Slot> hand_over(std::vector<Slot> deleted, WallTime now,
+                                            bool scans_elsewhere, const CatalogueStore& store,
+                                            const WriteEvent& write);
+  void end(std::uint64_t run);
+  /// Whether a current run has met the file with this `DiskState::key` at a new place.
+  [[nodiscard]] bool has_arrived(std::uint64_t key) const;
+  /// From now on, the ids of new folders also depend on `salt`. See id_salt.hpp.
+  void set_salt(std::string salt) { salt_ = std::move(salt); }
+  /// Must be called when items were removed outside of a run.
+  void refresh_gone() { gone_.reset(); }
+
+  /// The folders that have taken the place of another whose content may still be listed there.
+  /// Their shares must show nothing until the run ends.
+  [[nodiscard]] std::vector<ItemId> unsettled_folders() const;
+
+ private:
+  /// Items that may have moved, each with its `DiskState::key`.
+  using Suspects = std::vector<std::pair<ItemId, std::uint64_t>>;
+  struct Run {
+    std::vector<TraceIndex> departed;  ///< The absent items, then those whose key arrived here.
+    Suspects replaced;
+    std::vector<std::uint64_t> arrived;
+    std::vector<ItemId> unsettled;
+    std::vector<ItemId> missed;  ///< The items whose content is no longer at their place, sorted.
+
+    void take_arrived(const Suspects& suspects, const CatalogueStore& store);
+  };
+  struct NewItem {
+    std::uint64_t run = 0;
+    std::int64_t found_at_ms = 0;
+  };
+  struct Match;
+
+  [[nodiscard]] bool has_departed(const ItemTrace& place) const;
+  [[nodiscard]] bool is_newer(const StoredEntry& copy, const StoredEntry& original) const;
+  void match_departed(const ItemTrace& trace, const CatalogueStore& store, Match& best) const;
+  void match_gone(const ItemTrace& trace, bool place_suffices, const CatalogueStore& store,
+                  Match& best);
+  [[nodiscard]] Slot find_copy(Slot original, const TraceIndex& copies,
+                               const CatalogueStore& store) const;
+  void note_move(const ItemId& id, std::uint64_t new_key, const ItemId& new_parent,
+                 const CatalogueStore& store);
+  void take_over(const GoneItem& original, Slot copy, const CatalogueStore& store,
+                 const WriteEvent& write);
+  void revive_folders(const CatalogueStore& store, const WriteEvent& write);
+
+  std::map<std::uint64_t, Run> runs_;
+  std::optional<TraceIndex> gone_;  ///< Built when it is first needed.
+  std::map<ItemId, NewItem> run_by_new_item_;
+  FolderCopies folder_copies_;
+  std::string salt_;
+};
+
+}  // namespace hearth::home
