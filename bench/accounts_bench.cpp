@@ -11,9 +11,9 @@
 #include "actors/directory/group_order.hpp"
 #include "nodes/cluster/admin/stopped_directory.hpp"
 #include "nodes/common/process/actor_system.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 
 #include "bench/accounts_bench_fill.hpp"
 #include "bench/directory_bench_links.hpp"

@@ -18,9 +18,9 @@
 #include "messages/seal/random.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/common/process/actor_system.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/launch/cluster_plan.hpp"
 
 #include "bench/directory_bench_accounts.hpp"

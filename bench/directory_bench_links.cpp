@@ -3,7 +3,7 @@
 #include "actors/runtime/wiring.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/tcp_link.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <caf/scoped_actor.hpp>
 

@@ -3,7 +3,7 @@
 //
 //   event_log_bench [FOLDER]    a new folder below FOLDER is used and removed; default: here
 
-#include "nodes/common/support/commit_thread.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <rocksdb/db.h>

@@ -1,7 +1,7 @@
 #include "nodes/cli/command.hpp"
 #include "nodes/cli/role_flags.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "nodes/home/roles/home_settings.hpp"
 #include "nodes/home/setup/autostart.hpp"
 

@@ -10,10 +10,10 @@
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
 #include "nodes/common/process/operator_socket.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/launch/disk_reserve.hpp"
 
 #include <CLI/Config.hpp>

@@ -1,6 +1,6 @@
 #include "nodes/cli/cluster_text.hpp"
 
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

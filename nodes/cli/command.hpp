@@ -3,7 +3,7 @@
 // its exit code behind.
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <CLI/App.hpp>
 #include <string>

@@ -1,6 +1,6 @@
 #include "nodes/cli/command.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>

@@ -2,8 +2,8 @@
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

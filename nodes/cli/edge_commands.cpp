@@ -4,8 +4,8 @@
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <CLI/CLI.hpp>
 #include <fmt/format.h>

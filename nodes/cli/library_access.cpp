@@ -1,7 +1,7 @@
 #include "nodes/cli/library_access.hpp"
 
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <filesystem>
 #include <optional>

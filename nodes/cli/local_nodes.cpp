@@ -3,8 +3,8 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/launch/role_settings.hpp"
 

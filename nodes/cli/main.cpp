@@ -11,7 +11,7 @@
 #include "nodes/cli/outside_commands.hpp"
 #include "nodes/cli/service/commands.hpp"
 #include "nodes/cli/stress/command.hpp"
-#include "nodes/common/support/version.hpp"
+#include "nodes/common/support/program/version.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -6,8 +6,8 @@
 #include "nodes/cluster/admin/nodes_file.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 #include "nodes/home/backup/restore.hpp"
 #include "nodes/launch/role_settings.hpp"
 

@@ -3,11 +3,11 @@
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/client/http_transfer.hpp"
 #include "nodes/common/process/drain_socket.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>

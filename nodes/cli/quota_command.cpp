@@ -5,7 +5,7 @@
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/common/account/usage_text.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -1,8 +1,8 @@
 #include "nodes/cli/remembered_choices.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/repeated_flag.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/config/repeated_flag.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <fmt/format.h>
 #include <string>

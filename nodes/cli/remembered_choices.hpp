@@ -1,7 +1,7 @@
 #pragma once
 // The settings of a home that it remembers, and that the app may change.
 
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <array>
 #include <filesystem>

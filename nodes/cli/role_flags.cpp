@@ -1,6 +1,6 @@
 #include "nodes/cli/role_flags.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <CLI/Config.hpp>

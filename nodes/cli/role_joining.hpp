@@ -2,7 +2,7 @@
 // What `hearth home` and `hearth gateway` do before their first start: join a cluster and an
 // account.
 
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <optional>
 #include <string>

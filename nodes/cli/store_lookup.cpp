@@ -6,8 +6,8 @@
 #include "nodes/cluster/roles/store_settings.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/store/open_store.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include "messages/base/limits.hpp"
 #include "nodes/cli/command.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/version.hpp"
+#include "nodes/common/support/program/version.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -3,7 +3,7 @@
 // stderr and its ready line read through pipes.
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <string>
 #include <sys/types.h>

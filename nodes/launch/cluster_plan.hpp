@@ -6,7 +6,7 @@
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/common/account/enrolment.hpp"
-#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/launch/options.hpp"
 
 #include <filesystem>

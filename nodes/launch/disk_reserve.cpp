@@ -1,6 +1,6 @@
 #include "nodes/launch/disk_reserve.hpp"
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
 #include <cstdint>

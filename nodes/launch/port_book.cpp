@@ -1,10 +1,10 @@
 #include "nodes/launch/port_book.hpp"
 
 #include "messages/seal/random.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/toml_file.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <arpa/inet.h>
 #include <cerrno>

@@ -1,8 +1,8 @@
 #include "nodes/launch/ready_file.hpp"
 
 #include "messages/base/check.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/version.hpp"
+#include "nodes/common/support/program/version.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

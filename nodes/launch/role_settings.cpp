@@ -9,8 +9,8 @@
 #include "nodes/cluster/site/site_routes.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/account/page_signer.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/home/roles/api_login.hpp"
 
 #include <string>

@@ -5,8 +5,8 @@
 #include "nodes/cluster/roles/edge_role.hpp"
 #include "nodes/cluster/roles/roles.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/config.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/config/config.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/roles/home_settings.hpp"
 #include "nodes/home/roles/roles.hpp"
 

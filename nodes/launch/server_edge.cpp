@@ -6,9 +6,9 @@
 #include "nodes/cluster/roles/edge_role.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -3,8 +3,8 @@
 #include "messages/edge/tunnel.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/link/local_subnets.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/public_address.hpp"
+#include "nodes/common/support/network/public_address.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #include "nodes/launch/status_text.hpp"
 
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/version.hpp"
+#include "nodes/common/support/program/version.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <nlohmann/json.hpp>
 

@@ -3,9 +3,9 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/member_change.hpp"
 #include "nodes/cluster/roles/roles.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <system_error>
 #include <utility>

@@ -1,8 +1,8 @@
 #include "nodes/launch/supervisor.hpp"
 
 #include "messages/base/check.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -10,9 +10,9 @@
 // With `orders` it also breaks what it keeps running, as a drill says. Every order ends by itself.
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/order_socket.hpp"
-#include "nodes/common/support/ready_pipe.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
+#include "nodes/common/support/program/ready_pipe.hpp"
 #include "nodes/launch/back_off.hpp"
 #include "nodes/launch/child.hpp"
 #include "nodes/launch/cluster_plan.hpp"

@@ -1,7 +1,7 @@
 // The part of the supervisor that obeys a drill.
 
 #include "nodes/cluster/roles/roles.hpp"
-#include "nodes/common/support/exit_code.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 #include "nodes/launch/order.hpp"
 #include "nodes/launch/status_text.hpp"
 #include "nodes/launch/supervisor.hpp"

@@ -2,10 +2,10 @@
 
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/ready_pipe.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/program/ready_pipe.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/tls_tools.hpp"
 
 #include <csignal>

@@ -1,8 +1,8 @@
 #include "nodes/launch/tls_tools.hpp"
 
 #include "nodes/common/client/http_transfer.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <fmt/format.h>
 #include <memory>

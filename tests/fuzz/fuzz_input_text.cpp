@@ -3,7 +3,7 @@
 #include "messages/base/check.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/quantity.hpp"
+#include "nodes/common/support/text/quantity.hpp"
 #include "storage/input/toml_text.hpp"
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 #include "messages/base/check.hpp"
 #include "messages/link/list_download.hpp"
 #include "nodes/cluster/admin/server_entry.hpp"
-#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/config/invitation.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace hearth;

@@ -4,7 +4,7 @@
 
 #include "actors/link/data_preface.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -3,7 +3,7 @@
 #include "nodes/cli/access/grant_requests.hpp"
 #include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/api_command.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -6,8 +6,8 @@
 #include "nodes/cli/access/grant_text.hpp"
 #include "nodes/cli/https/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -2,7 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/account/qr_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <fmt/format.h>
 #include <string_view>

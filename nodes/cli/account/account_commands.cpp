@@ -13,9 +13,9 @@
 #include "nodes/common/account/login_file.hpp"
 #include "nodes/common/account/questions.hpp"
 #include "nodes/common/account/usage_text.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <fmt/format.h>
 #include <optional>

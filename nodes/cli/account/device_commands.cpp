@@ -7,8 +7,8 @@
 #include "nodes/common/account/other_devices.hpp"
 #include "nodes/common/account/questions.hpp"
 #include "nodes/common/account/revocation.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

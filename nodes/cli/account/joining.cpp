@@ -2,8 +2,8 @@
 
 #include "messages/seal/key_words.hpp"
 #include "nodes/common/account/qr_text.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <chrono>
 #include <fmt/format.h>

@@ -4,10 +4,10 @@
 #include "nodes/common/account/closing.hpp"
 #include "nodes/common/account/export_text.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>

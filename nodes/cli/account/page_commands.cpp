@@ -8,9 +8,9 @@
 #include "nodes/cli/account/secret_input.hpp"
 #include "nodes/common/account/login_file.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,8 +1,8 @@
 #include "nodes/cli/account/page_text.hpp"
 
 #include "messages/seal/key_words.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <fmt/format.h>
 

@@ -9,9 +9,9 @@
 #include "nodes/common/account/device_name.hpp"
 #include "nodes/common/account/device_text.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <cstdio>
 #include <fmt/format.h>

@@ -6,8 +6,8 @@
 #include "nodes/common/account/device_name.hpp"
 #include "nodes/common/account/device_text.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <fmt/format.h>
 #include <vector>

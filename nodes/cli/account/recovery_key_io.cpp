@@ -2,8 +2,8 @@
 
 #include "messages/seal/recovery_key.hpp"
 #include "nodes/cli/account/secret_input.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <filesystem>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "nodes/cli/account/secret_input.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <csignal>
 #include <fmt/format.h>

@@ -8,10 +8,10 @@
 #include "nodes/common/account/questions.hpp"
 #include "nodes/common/account/revocation.hpp"
 #include "nodes/common/account/share_text.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -9,8 +9,8 @@
 #include "nodes/common/link/local_subnets.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/short_node.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/public_address.hpp"
+#include "nodes/common/support/network/public_address.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -4,8 +4,8 @@
 #include "nodes/cli/doctor/machine_steps.hpp"
 #include "nodes/cli/doctor/media_steps.hpp"
 #include "nodes/cli/doctor/network_steps.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <CLI/CLI.hpp>
 #include <array>

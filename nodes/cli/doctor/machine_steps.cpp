@@ -8,9 +8,9 @@
 #include "nodes/common/process/system_clock.hpp"
 #include "nodes/common/sandbox/kernel_check.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_expiry.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/node_list_expiry.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/launch/disk_reserve.hpp"
 
 #include <algorithm>

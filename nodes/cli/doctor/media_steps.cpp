@@ -7,7 +7,7 @@
 #include "nodes/common/account/questions.hpp"
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/client/http_transfer.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <cstdlib>

@@ -8,10 +8,10 @@
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/process/short_node.hpp"
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/public_address.hpp"
-#include "nodes/common/support/resolver.hpp"
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/network/public_address.hpp"
+#include "nodes/common/support/network/resolver.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/cli/doctor/verdict.hpp"
-#include "nodes/common/support/address.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <optional>
 #include <string>

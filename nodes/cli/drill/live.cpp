@@ -1,7 +1,7 @@
 #include "nodes/cli/drill/live.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "nodes/drills/live/deployed_cluster.hpp"
 #include "nodes/drills/live/deployed_plan.hpp"
 #include "nodes/drills/live/live_run.hpp"

@@ -6,9 +6,9 @@
 #include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/cluster/query/duckdb_query.hpp"
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

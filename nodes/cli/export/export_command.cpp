@@ -13,11 +13,11 @@
 #include "nodes/common/process/log_copy.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/store/open_store.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

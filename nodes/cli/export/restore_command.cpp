@@ -8,10 +8,10 @@
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

@@ -6,7 +6,7 @@
 #include "nodes/cli/doctor/browser_path.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

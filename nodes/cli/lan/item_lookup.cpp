@@ -3,7 +3,7 @@
 #include "messages/base/ids.hpp"
 #include "messages/base/names.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <filesystem>

@@ -1,7 +1,7 @@
 #include "nodes/cli/lan/lan_command.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <fmt/format.h>
 #include <utility>

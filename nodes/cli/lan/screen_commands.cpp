@@ -3,7 +3,7 @@
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
 #include "nodes/cli/up/edge_tasks.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

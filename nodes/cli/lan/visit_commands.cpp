@@ -1,7 +1,7 @@
 #include "nodes/cli/lan/commands.hpp"
 #include "nodes/cli/lan/item_lookup.hpp"
 #include "nodes/cli/lan/lan_command.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

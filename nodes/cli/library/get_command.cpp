@@ -3,9 +3,9 @@
 #include "messages/base/text.hpp"
 #include "nodes/cli/library/output_file.hpp"
 #include "nodes/common/client/http_transfer.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <cerrno>

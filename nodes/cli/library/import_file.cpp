@@ -4,7 +4,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/home/personal_events.hpp"
 #include "nodes/common/import/itunes_library.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>

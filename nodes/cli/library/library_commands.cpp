@@ -4,7 +4,7 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,12 +2,12 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/runtime_socket.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/runtime_socket.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <array>
 #include <cstring>

@@ -1,7 +1,7 @@
 #include "nodes/cli/library/output_file.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/output_target.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/output_target.hpp"
 
 #include <algorithm>
 #include <cerrno>

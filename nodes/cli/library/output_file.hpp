@@ -2,14 +2,14 @@
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <filesystem>
 
 namespace hearth::cli {
 
 /// A file that appears under its name only when it is whole: until then it is NAME.part.
-/// Errors: as in nodes/common/support/files.hpp.
+/// Errors: as in nodes/common/support/files/files.hpp.
 class OutputFile {
  public:
   /// Whether `create` would make sense. Errors: `value_invalid` for a folder.

@@ -6,7 +6,7 @@
 #include "nodes/cli/library/output_file.hpp"
 #include "nodes/common/client/outside_client.hpp"
 #include "nodes/common/import/subsonic_export.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <filesystem>

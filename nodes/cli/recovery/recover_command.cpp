@@ -5,9 +5,9 @@
 #include "nodes/cluster/admin/recovery_plan.hpp"
 #include "nodes/cluster/admin/recovery_text.hpp"
 #include "nodes/cluster/admin/stopped_directory.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

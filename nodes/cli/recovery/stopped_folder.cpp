@@ -1,8 +1,8 @@
 #include "nodes/cli/recovery/stopped_folder.hpp"
 
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <fmt/format.h>

@@ -4,9 +4,9 @@
 #include "nodes/cluster/admin/server_change.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 #include "nodes/launch/role_settings.hpp"
 #include "nodes/launch/serve.hpp"
 

@@ -5,9 +5,9 @@
 #include "nodes/cluster/publish/apt_publisher.hpp"
 #include "nodes/cluster/publish/gdnsd_config.hpp"
 #include "nodes/common/store/open_store.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

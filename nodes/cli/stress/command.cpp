@@ -1,10 +1,10 @@
 #include "nodes/cli/stress/command.hpp"
 
 #include "nodes/cli/stress/find_target.hpp"
-#include "nodes/common/support/descriptors.hpp"
-#include "nodes/common/support/quantity.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
+#include "nodes/common/support/text/quantity.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

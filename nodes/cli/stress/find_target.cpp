@@ -4,8 +4,8 @@
 #include "nodes/cli/local_nodes.hpp"
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/drills/stress/server_watch.hpp"
 
 #include <fmt/format.h>

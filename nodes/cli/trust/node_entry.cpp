@@ -1,8 +1,8 @@
 #include "nodes/cli/trust/node_entry.hpp"
 
 #include "nodes/common/account/own_device.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/launch/role_settings.hpp"
 
 #include <algorithm>

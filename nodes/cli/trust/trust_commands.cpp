@@ -8,12 +8,12 @@
 #include "nodes/cluster/admin/nodes_file.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/invitation.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/invitation.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>

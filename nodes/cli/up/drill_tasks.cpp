@@ -1,9 +1,9 @@
 // What drills leave to processes of their own: `hearth up` and `hearth-drill` start them.
 
 #include "nodes/cli/command.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/drills/live/account_prober.hpp"
 #include "nodes/launch/succession.hpp"
 

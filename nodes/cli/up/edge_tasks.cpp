@@ -2,9 +2,9 @@
 
 #include "nodes/common/client/api_client.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/launch/port_book.hpp"
 #include "nodes/launch/test_ca.hpp"
 #include "nodes/launch/tls_tools.hpp"

@@ -2,9 +2,9 @@
 
 #include "messages/base/text.hpp"
 #include "messages/seal/edge_permit.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <algorithm>
 #include <charconv>

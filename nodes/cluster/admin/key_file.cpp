@@ -1,7 +1,7 @@
 #include "nodes/cluster/admin/key_file.hpp"
 
 #include "messages/seal/digest.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <fmt/format.h>
 

@@ -1,8 +1,8 @@
 #include "nodes/cluster/admin/last_export.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <fmt/format.h>
 #include <sstream>

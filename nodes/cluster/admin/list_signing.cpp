@@ -1,9 +1,9 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <cctype>

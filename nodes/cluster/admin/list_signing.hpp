@@ -5,7 +5,7 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/cluster_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
 
 #include <array>
 #include <chrono>

@@ -2,7 +2,7 @@
 // A node list as people and programs read it.
 
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/node_list_expiry.hpp"
+#include "nodes/common/support/config/node_list_expiry.hpp"
 
 #include <chrono>
 #include <string>

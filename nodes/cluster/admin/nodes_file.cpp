@@ -2,8 +2,8 @@
 
 #include "messages/base/limits.hpp"
 #include "messages/base/nearest_key.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -5,7 +5,7 @@
 #include "actors/replication/quorum_recovery.hpp"
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/cluster_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
 
 #include <optional>
 #include <string>

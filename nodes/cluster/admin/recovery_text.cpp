@@ -1,8 +1,8 @@
 #include "nodes/cluster/admin/recovery_text.hpp"
 
 #include "actors/replication/group_health.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

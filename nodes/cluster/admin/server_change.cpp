@@ -1,8 +1,8 @@
 #include "nodes/cluster/admin/server_change.hpp"
 
 #include "nodes/cluster/admin/member_change.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <chrono>
 #include <fmt/format.h>

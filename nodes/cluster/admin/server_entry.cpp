@@ -1,7 +1,7 @@
 #include "nodes/cluster/admin/server_entry.hpp"
 
 #include "messages/seal/digest.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <cctype>

@@ -4,9 +4,9 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/cluster/admin/server_folder.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/config/invitation.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <array>

@@ -4,8 +4,8 @@
 #include "nodes/cluster/admin/list_signing.hpp"
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <fmt/format.h>
 #include <poll.h>

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "nodes/cluster/admin/server_entry.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/invitation.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/invitation.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
 
 #include <filesystem>
 #include <optional>

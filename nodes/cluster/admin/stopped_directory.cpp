@@ -1,8 +1,8 @@
 #include "nodes/cluster/admin/stopped_directory.hpp"
 
 #include "actors/replication/group_store.hpp"
-#include "nodes/common/support/commit_thread.hpp"
-#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <future>

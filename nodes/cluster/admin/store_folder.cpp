@@ -2,9 +2,9 @@
 
 #include "messages/base/little_endian.hpp"
 #include "nodes/common/store/open_store.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/temporary_folder.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/temporary_folder.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -8,8 +8,8 @@
 #include "messages/seal/node_list.hpp"
 #include "nodes/cluster/admin/store_plan.hpp"
 #include "nodes/common/store/object_store.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <filesystem>
 #include <memory>

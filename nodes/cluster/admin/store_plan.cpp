@@ -1,7 +1,7 @@
 #include "nodes/cluster/admin/store_plan.hpp"
 
 #include "messages/base/ids.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <charconv>

@@ -2,7 +2,7 @@
 
 #include "actors/edge/edge_engine_machine.hpp"
 #include "nodes/cluster/relay/splice_engine.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstddef>
 #include <functional>

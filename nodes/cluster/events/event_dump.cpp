@@ -1,7 +1,7 @@
 #include "nodes/cluster/events/event_dump.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 
 #include "actors/events/event_object.hpp"
 #include "nodes/cluster/events/gzip.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <chrono>
 #include <utility>

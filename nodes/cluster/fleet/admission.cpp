@@ -2,8 +2,8 @@
 
 #include "actors/fleet/fleet_machine.hpp"
 #include "nodes/cluster/fleet/join_tokens.hpp"
-#include "nodes/common/support/file_watch.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/files/file_watch.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <array>
 #include <memory>

@@ -5,7 +5,7 @@
 #include "nodes/cluster/fleet/join_tokens.hpp"
 #include "nodes/common/link/list_fetch.hpp"
 #include "nodes/common/process/short_node.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <condition_variable>
 #include <fmt/format.h>

@@ -3,7 +3,7 @@
 #include "actors/fleet/join_machine.hpp"
 #include "nodes/cluster/fleet/fleet_options.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
 
 #include <stop_token>
 

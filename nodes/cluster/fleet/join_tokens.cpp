@@ -1,7 +1,7 @@
 #include "nodes/cluster/fleet/join_tokens.hpp"
 
 #include "messages/seal/join_token.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

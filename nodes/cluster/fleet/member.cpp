@@ -1,8 +1,8 @@
 #include "nodes/cluster/fleet/member.hpp"
 
 #include "nodes/common/process/drain_socket.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <atomic>

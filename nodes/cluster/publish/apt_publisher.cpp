@@ -2,7 +2,7 @@
 
 #include "nodes/cluster/publish/tool_folder.hpp"
 #include "nodes/common/store/sha256.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -5,10 +5,10 @@
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/http/text.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/public_address.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/network/address.hpp"
+#include "nodes/common/support/network/public_address.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/temporary_folder.hpp"
+#include "nodes/common/support/files/temporary_folder.hpp"
 
 #include <string>
 #include <utility>

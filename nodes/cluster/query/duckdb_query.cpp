@@ -3,8 +3,8 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 
 #include <algorithm>
 #include <array>

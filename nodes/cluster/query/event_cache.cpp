@@ -2,7 +2,7 @@
 
 #include "actors/events/event_object.hpp"
 #include "nodes/cluster/events/gzip.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <atomic>
 #include <cerrno>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/store/object_store.hpp"
-#include "nodes/common/support/temporary_folder.hpp"
+#include "nodes/common/support/files/temporary_folder.hpp"
 
 #include <cstdint>
 #include <filesystem>

@@ -5,7 +5,7 @@
 // (fs.pipe-user-pages-soft), and slow readers keep theirs: so few are big. One thread.
 
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstddef>
 #include <optional>

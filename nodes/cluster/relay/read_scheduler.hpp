@@ -2,7 +2,7 @@
 
 #include "nodes/cluster/relay/read_batcher.hpp"
 #include "nodes/cluster/relay/splice_pump.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <optional>

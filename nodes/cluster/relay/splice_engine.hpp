@@ -10,7 +10,7 @@
 #include "actors/relay/share_limits.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/cluster/relay/pipe_pool.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <atomic>
 #include <cstddef>

@@ -7,7 +7,7 @@
 #include "nodes/cluster/relay/splice_engine.hpp"
 #include "nodes/cluster/relay/splice_pump.hpp"
 #include "nodes/cluster/relay/splice_thread.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <memory>

@@ -6,7 +6,7 @@
 #include "actors/relay/relay_ports.hpp"
 #include "nodes/cluster/relay/flow_window.hpp"
 #include "nodes/cluster/relay/pipe_pool.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstddef>
 #include <cstdint>

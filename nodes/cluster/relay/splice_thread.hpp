@@ -3,7 +3,7 @@
 #include "actors/relay/splice_rules.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/cluster/relay/splice_engine.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <functional>
 #include <memory>

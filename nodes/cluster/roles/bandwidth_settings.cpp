@@ -4,7 +4,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/process/server_room.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/quantity.hpp"
+#include "nodes/common/support/text/quantity.hpp"
 
 #include <string>
 

@@ -2,7 +2,7 @@
 // The keys that limit a super-peer's homes and bandwidth.
 
 #include "actors/relay/share_limits.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 namespace hearth::cli {
 

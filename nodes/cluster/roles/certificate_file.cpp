@@ -1,9 +1,9 @@
 #include "nodes/cluster/roles/certificate_file.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/time_text.hpp"
-#include "nodes/common/support/toml_file.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <sstream>
 #include <string>

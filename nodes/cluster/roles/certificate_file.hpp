@@ -2,7 +2,7 @@
 
 #include "actors/directory/service_view.hpp"
 #include "nodes/common/process/health_monitor.hpp"
-#include "nodes/common/support/file_watch.hpp"
+#include "nodes/common/support/files/file_watch.hpp"
 
 #include <filesystem>
 #include <memory>

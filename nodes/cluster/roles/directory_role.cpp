@@ -14,7 +14,7 @@
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/password_workers.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>

@@ -11,9 +11,9 @@
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tunnel_server.hpp"
 #include "nodes/common/process/node_process.hpp"
-#include "nodes/common/support/descriptors.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,8 +1,8 @@
 #include "nodes/cluster/roles/event_settings.hpp"
 
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/quantity.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/quantity.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <chrono>
 

@@ -2,7 +2,7 @@
 // The section `events` of directories, super-peers and edges.
 
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,6 @@
 #include "nodes/cluster/roles/export_health.hpp"
 
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <chrono>
 #include <utility>

@@ -3,8 +3,8 @@
 #include "messages/base/limits.hpp"
 #include "nodes/cluster/admin/edge_domain.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <algorithm>
 #include <cstdlib>

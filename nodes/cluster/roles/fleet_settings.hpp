@@ -2,7 +2,7 @@
 // The keys about join tokens, of directories, super-peers and edges.
 
 #include "nodes/cluster/fleet/fleet_options.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 #include "nodes/cluster/roles/replica_health.hpp"
 
 #include "actors/replication/group_health.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

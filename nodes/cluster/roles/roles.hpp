@@ -7,7 +7,7 @@
 #include "messages/seal/node_list.hpp"
 #include "nodes/cluster/fleet/fleet_options.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 
 #include <vector>
 

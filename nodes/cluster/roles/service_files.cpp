@@ -5,10 +5,10 @@
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/cluster/roles/service_store.hpp"
 #include "nodes/cluster/roles/store_settings.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <condition_variable>

@@ -4,7 +4,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/common/store/open_store.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <mutex>
 #include <system_error>

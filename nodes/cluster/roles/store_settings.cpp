@@ -4,8 +4,8 @@
 #include "nodes/cluster/roles/service_store.hpp"
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/store/open_store.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <memory>
 #include <system_error>

@@ -2,7 +2,7 @@
 // The setting `store.location` of directories, super-peers, edges, `hearth serve` and `hearth up`.
 
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <filesystem>
 #include <string>

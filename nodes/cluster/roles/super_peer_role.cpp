@@ -10,8 +10,8 @@
 #include "nodes/common/process/drain_socket.hpp"
 #include "nodes/common/process/node_process.hpp"
 #include "nodes/common/process/server_room.hpp"
-#include "nodes/common/support/descriptors.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
 
 #include <algorithm>
 #include <chrono>

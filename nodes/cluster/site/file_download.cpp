@@ -3,7 +3,7 @@
 #include "nodes/common/http/byte_range.hpp"
 #include "nodes/common/http/conditions.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
 #include <fcntl.h>

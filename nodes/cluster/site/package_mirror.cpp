@@ -1,7 +1,7 @@
 #include "nodes/cluster/site/package_mirror.hpp"
 
 #include "nodes/common/store/sha256.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <fmt/format.h>
 #include <set>

@@ -2,7 +2,7 @@
 
 #include "nodes/cluster/site/site_routes.hpp"
 #include "nodes/common/http/public_server.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <condition_variable>
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "nodes/cluster/site/site_page.hpp"
 
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <fmt/format.h>
 #include <utility>

@@ -7,7 +7,7 @@
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/account/pairing_wait.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <chrono>
 #include <condition_variable>

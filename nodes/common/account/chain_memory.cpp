@@ -1,7 +1,7 @@
 #include "nodes/common/account/chain_memory.hpp"
 
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <fmt/format.h>
 #include <optional>

@@ -2,8 +2,8 @@
 
 #include "messages/base/limits.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <chrono>
 #include <fmt/format.h>

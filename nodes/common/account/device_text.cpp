@@ -3,9 +3,9 @@
 #include "messages/base/names.hpp"
 #include "messages/seal/identity.hpp"
 #include "messages/seal/key_words.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -6,8 +6,8 @@
 #include "nodes/common/account/device_text.hpp"
 #include "nodes/common/account/share_text.hpp"
 #include "nodes/common/account/usage_text.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>

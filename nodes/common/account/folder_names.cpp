@@ -1,7 +1,7 @@
 #include "nodes/common/account/folder_names.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <cstddef>
 #include <iomanip>

@@ -1,7 +1,7 @@
 #include "nodes/common/account/joined_cluster.hpp"
 
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <fmt/format.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/config/invitation.hpp"
 
 #include <filesystem>
 #include <stop_token>

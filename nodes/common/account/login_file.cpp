@@ -1,6 +1,6 @@
 #include "nodes/common/account/login_file.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <fmt/format.h>
 #include <sstream>

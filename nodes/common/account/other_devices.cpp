@@ -1,7 +1,7 @@
 #include "nodes/common/account/other_devices.hpp"
 
 #include "actors/chain/account_chain.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

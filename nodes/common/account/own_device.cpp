@@ -5,9 +5,9 @@
 #include "nodes/common/account/chain_memory.hpp"
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <array>

@@ -6,7 +6,7 @@
 #include "messages/seal/identity.hpp"
 #include "messages/seal/node_list.hpp"
 #include "nodes/common/account/directory_session.hpp"
-#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 
 #include <filesystem>
 #include <memory>

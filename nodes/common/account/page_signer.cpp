@@ -2,7 +2,7 @@
 
 #include "nodes/common/account/chain_memory.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 namespace hearth::cli::account {
 

@@ -1,8 +1,8 @@
 #include "nodes/common/account/questions.hpp"
 
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/node_list_expiry.hpp"
+#include "nodes/common/support/config/node_list_expiry.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 
 #include <fmt/format.h>
 #include <mutex>

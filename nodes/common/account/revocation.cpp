@@ -2,8 +2,8 @@
 
 #include "messages/seal/identity.hpp"
 #include "nodes/common/account/homes_session.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -3,10 +3,10 @@
 #include "messages/base/names.hpp"
 #include "messages/seal/key_words.hpp"
 #include "nodes/common/account/device_text.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/time_text.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/time_text.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

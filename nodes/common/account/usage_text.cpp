@@ -1,7 +1,7 @@
 #include "nodes/common/account/usage_text.hpp"
 
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/quantity.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/quantity.hpp"
 
 #include <array>
 #include <fmt/format.h>

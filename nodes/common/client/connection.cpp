@@ -2,10 +2,10 @@
 
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/runtime_socket.hpp"
-#include "nodes/common/support/text_file.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/network/runtime_socket.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <fmt/format.h>

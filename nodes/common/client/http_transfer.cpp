@@ -1,7 +1,7 @@
 #include "nodes/common/client/http_transfer.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/common/support/trusted_roots.hpp"
+#include "nodes/common/support/network/trusted_roots.hpp"
 
 #include <algorithm>
 #include <array>

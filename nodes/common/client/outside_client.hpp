@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 
 namespace hearth::cli {
 

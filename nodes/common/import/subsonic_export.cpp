@@ -6,7 +6,7 @@
 #include "messages/seal/md5.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/import/playlist_parts.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>

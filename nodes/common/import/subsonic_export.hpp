@@ -2,7 +2,7 @@
 // Reads one user's plays, ratings, favourites and playlists from any Subsonic server.
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 
 #include <nlohmann/json_fwd.hpp>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/address.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <cstddef>
 #include <string>

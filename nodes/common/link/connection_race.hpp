@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/base/types.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/resolver.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/resolver.hpp"
 
 #include <cstdint>
 #include <functional>

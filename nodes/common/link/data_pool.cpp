@@ -3,7 +3,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/data_socket.hpp"
-#include "nodes/common/support/metrics.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "actors/link/data_pool_machine.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <chrono>
 #include <functional>

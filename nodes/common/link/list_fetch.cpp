@@ -3,8 +3,8 @@
 #include "messages/link/list_download.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/link/connector.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,9 +2,9 @@
 // Downloads of the node list from a control port, for machines that have no link to carry it:
 // those that join, commands, and nodes whose list names no server that still exists.
 
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/invitation.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/invitation.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
 
 #include <filesystem>
 #include <optional>

@@ -3,7 +3,7 @@
 #include "actors/runtime/placement.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/socket.hpp"
-#include "nodes/common/support/resolver.hpp"
+#include "nodes/common/support/network/resolver.hpp"
 
 #include <chrono>
 #include <condition_variable>

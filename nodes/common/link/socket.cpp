@@ -1,7 +1,7 @@
 #include "nodes/common/link/socket.hpp"
 
 #include "messages/base/address_range.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <array>
 #include <cerrno>

@@ -3,8 +3,8 @@
 
 #include "messages/base/result.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <cstdint>
 #include <string>

@@ -1,6 +1,6 @@
 #include "nodes/common/link/socket_setup.hpp"
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cerrno>
 #include <cstring>

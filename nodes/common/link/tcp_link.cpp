@@ -1,8 +1,8 @@
 #include "nodes/common/link/tcp_link.hpp"
 
 #include "nodes/common/link/tcp_wire.hpp"
-#include "nodes/common/support/descriptors.hpp"
-#include "nodes/common/support/worker_queue.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
+#include "nodes/common/support/program/worker_queue.hpp"
 
 #include <caf/actor_cast.hpp>
 #include <caf/actor_system.hpp>

@@ -5,7 +5,7 @@
 #include "actors/link/link_machine.hpp"
 #include "actors/link/link_maker.hpp"
 #include "actors/runtime/clock.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <caf/fwd.hpp>
 

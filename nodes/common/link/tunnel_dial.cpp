@@ -4,8 +4,8 @@
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/tunnel_pump.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/read_until.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "nodes/common/support/tunnel_routes.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
 
 namespace hearth {
 

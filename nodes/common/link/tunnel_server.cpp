@@ -5,7 +5,7 @@
 #include "nodes/common/link/connector.hpp"
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tunnel_pump.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/read_until.hpp>

@@ -1,7 +1,7 @@
 #include "nodes/common/process/avatar_workers.hpp"
 
 #include "messages/directory/avatar_messages.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <cstdint>
 #include <optional>

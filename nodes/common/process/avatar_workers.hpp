@@ -2,7 +2,7 @@
 
 #include "actors/directory/avatar_port.hpp"
 #include "nodes/common/store/object_store.hpp"
-#include "nodes/common/support/worker_queue.hpp"
+#include "nodes/common/support/program/worker_queue.hpp"
 
 #include <atomic>
 #include <functional>

@@ -2,7 +2,7 @@
 
 #include "actors/edge/edge_finder.hpp"
 #include "actors/runtime/wiring.hpp"
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
 
 #include <filesystem>
 #include <memory>

@@ -1,6 +1,6 @@
 #include "nodes/common/process/health_monitor.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <utility>
 

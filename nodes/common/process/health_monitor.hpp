@@ -1,8 +1,8 @@
 #pragma once
 
 #include "messages/base/types.hpp"
-#include "nodes/common/support/health_check.hpp"
-#include "nodes/common/support/metrics.hpp"
+#include "nodes/common/support/monitoring/health_check.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
 
 #include <map>
 #include <memory>

@@ -1,8 +1,8 @@
 #include "nodes/common/process/link_health.hpp"
 
 #include "actors/link/link_self.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/node_list_expiry.hpp"
+#include "nodes/common/support/config/node_list_expiry.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <chrono>

@@ -3,10 +3,10 @@
 #include "messages/envelope/codec.hpp"
 #include "messages/replication/operator_messages.hpp"
 #include "nodes/common/process/operator_socket.hpp"
-#include "nodes/common/support/commit_thread.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <string>

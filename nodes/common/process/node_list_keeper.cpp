@@ -2,8 +2,8 @@
 
 #include "actors/link/link_self.hpp"
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

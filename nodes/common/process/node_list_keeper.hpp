@@ -3,9 +3,9 @@
 #include "actors/link/link_counters.hpp"
 #include "actors/runtime/clock.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/file_watch.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/file_watch.hpp"
 
 #include <future>
 #include <optional>

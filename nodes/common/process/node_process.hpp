@@ -11,9 +11,9 @@
 #include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/health_monitor.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/metrics.hpp"
-#include "nodes/common/support/stop_signals.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 
 #include <cstdint>
 #include <functional>

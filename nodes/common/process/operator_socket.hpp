@@ -3,7 +3,7 @@
 #include "actors/replication/operator_desk.hpp"
 #include "messages/base/result.hpp"
 #include "nodes/common/process/order_desk.hpp"
-#include "nodes/common/support/health_check.hpp"
+#include "nodes/common/support/monitoring/health_check.hpp"
 
 #include <filesystem>
 #include <functional>

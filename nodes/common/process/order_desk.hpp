@@ -4,8 +4,8 @@
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/order_socket.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 
 #include <condition_variable>
 #include <cstdint>

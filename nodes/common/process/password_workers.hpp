@@ -3,7 +3,7 @@
 // there are processors, so that a flood of them leaves the other half to everything else.
 
 #include "actors/directory/password_port.hpp"
-#include "nodes/common/support/worker_queue.hpp"
+#include "nodes/common/support/program/worker_queue.hpp"
 
 #include <cstddef>
 #include <functional>

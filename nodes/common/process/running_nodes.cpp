@@ -1,7 +1,7 @@
 #include "nodes/common/process/running_nodes.hpp"
 
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/runtime_socket.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/network/runtime_socket.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <cstdlib>

@@ -1,8 +1,8 @@
 #include "nodes/common/process/runtime_door.hpp"
 
 #include "nodes/common/process/order_desk.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <unistd.h>
 #include <utility>

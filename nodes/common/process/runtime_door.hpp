@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "nodes/common/process/running_nodes.hpp"
-#include "nodes/common/support/runtime_socket.hpp"
+#include "nodes/common/support/network/runtime_socket.hpp"
 
 #include <memory>
 #include <string>

@@ -2,7 +2,7 @@
 
 #include "actors/link/link_limits.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
-#include "nodes/common/support/descriptors.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
 
 #include <algorithm>
 #include <fstream>

@@ -4,8 +4,8 @@
 #include "nodes/common/link/tcp_link.hpp"
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/commit_thread.hpp"
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
 #include "storage/memory_event_log.hpp"
 
 #include <caf/scoped_actor.hpp>

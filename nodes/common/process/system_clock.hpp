@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/runtime/clock.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 namespace hearth::cli {
 

@@ -1,6 +1,6 @@
 #include "nodes/common/sandbox/find_program.hpp"
 
-#include "nodes/common/support/companion_program.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
 
 #include <cstdlib>
 #include <filesystem>

@@ -2,7 +2,7 @@
 
 #include "nodes/common/sandbox/program_run.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
-#include "nodes/common/support/companion_program.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
 
 #include <cerrno>
 #include <fcntl.h>

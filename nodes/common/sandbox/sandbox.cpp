@@ -1,7 +1,7 @@
 #include "nodes/common/sandbox/sandbox.hpp"
 
 #include "nodes/common/sandbox/syscall_filter.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
 #include <array>

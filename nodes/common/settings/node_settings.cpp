@@ -3,9 +3,9 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/http/host_check.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/network/address.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <fmt/format.h>
 #include <unistd.h>

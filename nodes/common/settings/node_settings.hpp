@@ -2,7 +2,7 @@
 // The settings that all roles have.
 
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <string>
 #include <string_view>

@@ -4,8 +4,8 @@
 #include "nodes/common/store/container_credentials.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/text_file.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // bytes. Writers take turns by a lock. Readers need none.
 
 #include "nodes/common/store/backend.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,7 +1,7 @@
 #include "nodes/common/store/open_store.hpp"
 
 #include "nodes/common/store/s3_backend.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 namespace hearth::store {
 

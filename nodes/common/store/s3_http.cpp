@@ -2,7 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/store/s3_xml.hpp"
-#include "nodes/common/support/trusted_roots.hpp"
+#include "nodes/common/support/network/trusted_roots.hpp"
 
 #include <algorithm>
 #include <curl/curl.h>

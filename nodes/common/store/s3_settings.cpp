@@ -3,7 +3,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/store/object_store.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -2,7 +2,7 @@
 
 #include "messages/base/fixed_bytes.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "storage/input/nesting.hpp"
 
 #include <algorithm>

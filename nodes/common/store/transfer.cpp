@@ -1,7 +1,7 @@
 #include "nodes/common/store/transfer.hpp"
 
 #include "messages/seal/random.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <cerrno>

@@ -1,27 +1,32 @@
 # What every process needs: files, configuration, logs, metrics, signals.
 hearth_layer(node_support FOLDER nodes/common/support
   SOURCES
-    account_line.cpp
-    address.cpp cluster_file.cpp config.cpp data_folder.cpp descriptors.cpp endpoint_text.cpp
-    exit_code.cpp file_watch.cpp files.cpp json_text.cpp logging.cpp metrics.cpp
-    node_list_file.cpp order_socket.cpp ready_pipe.cpp resolver.cpp runtime_socket.cpp
-    stop_signals.cpp time_text.cpp token_file.cpp terminal.cpp
-    invitation.cpp journal.cpp
-    output_target.cpp quantity.cpp repeated_flag.cpp text_file.cpp toml_file.cpp
-    node_list_expiry.cpp public_address.cpp
-    companion_program.cpp trusted_roots.cpp tunnel_routes.cpp
-    process_metrics.cpp temporary_folder.cpp typed_duration.cpp
+    config/cluster_file.cpp config/config.cpp config/invitation.cpp config/node_list_expiry.cpp
+    config/node_list_file.cpp config/repeated_flag.cpp config/toml_file.cpp
+    files/data_folder.cpp files/file_watch.cpp files/files.cpp files/output_target.cpp
+    files/temporary_folder.cpp files/text_file.cpp files/token_file.cpp
+    monitoring/journal.cpp monitoring/logging.cpp monitoring/metrics.cpp
+    monitoring/process_metrics.cpp
+    network/address.cpp network/order_socket.cpp network/public_address.cpp network/resolver.cpp
+    network/runtime_socket.cpp network/trusted_roots.cpp network/tunnel_routes.cpp
+    program/companion_program.cpp program/descriptors.cpp program/exit_code.cpp
+    program/ready_pipe.cpp program/stop_signals.cpp
+    text/account_line.cpp text/endpoint_text.cpp text/json_text.cpp text/quantity.cpp
+    text/terminal.cpp text/time_text.cpp text/typed_duration.cpp
   HEADERS
-    account_line.hpp
-    address.hpp cluster_file.hpp config.hpp data_folder.hpp descriptors.hpp endpoint_text.hpp
-    exit_code.hpp file_watch.hpp files.hpp json_text.hpp logging.hpp metrics.hpp
-    node_list_file.hpp order_socket.hpp ready_pipe.hpp resolver.hpp runtime_socket.hpp
-    stop_signals.hpp terminal.hpp time_text.hpp token_file.hpp unique_fd.hpp
-    invitation.hpp journal.hpp public_address.hpp
-    output_target.hpp quantity.hpp repeated_flag.hpp text_file.hpp toml_file.hpp
-    health_check.hpp outside_port.hpp node_list_expiry.hpp worker_queue.hpp
-    companion_program.hpp trusted_roots.hpp tunnel_routes.hpp
-    process_metrics.hpp temporary_folder.hpp typed_duration.hpp version.hpp
+    config/cluster_file.hpp config/config.hpp config/invitation.hpp config/node_list_expiry.hpp
+    config/node_list_file.hpp config/repeated_flag.hpp config/toml_file.hpp
+    files/data_folder.hpp files/file_watch.hpp files/files.hpp files/output_target.hpp
+    files/temporary_folder.hpp files/text_file.hpp files/token_file.hpp files/unique_fd.hpp
+    monitoring/health_check.hpp monitoring/journal.hpp monitoring/logging.hpp monitoring/metrics.hpp
+    monitoring/process_metrics.hpp
+    network/address.hpp network/order_socket.hpp network/outside_port.hpp network/public_address.hpp
+    network/resolver.hpp network/runtime_socket.hpp network/trusted_roots.hpp
+    network/tunnel_routes.hpp
+    program/companion_program.hpp program/descriptors.hpp program/exit_code.hpp
+    program/ready_pipe.hpp program/stop_signals.hpp program/version.hpp program/worker_queue.hpp
+    text/account_line.hpp text/endpoint_text.hpp text/json_text.hpp text/quantity.hpp
+    text/terminal.hpp text/time_text.hpp text/typed_duration.hpp
   PUBLIC hearth::input_bounds hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)
@@ -29,14 +34,14 @@ target_compile_definitions(hearth_node_support PUBLIC "HEARTH_VERSION=\"${PROJEC
 
 # Apart, because it is the one part that speaks HTTP.
 hearth_layer(node_admin FOLDER nodes/common/support
-  SOURCES admin_server.cpp
-  HEADERS admin_server.hpp
+  SOURCES monitoring/admin_server.cpp
+  HEADERS monitoring/admin_server.hpp
   PUBLIC hearth::node_support
   PRIVATE hearth::node_http)
 
 # Apart, because it needs nothing of the above.
 hearth_layer(node_storage FOLDER nodes/common/support
-  SOURCES commit_thread.cpp daily_purge.cpp
-  HEADERS burst_watch.hpp commit_thread.hpp daily_purge.hpp
+  SOURCES files/commit_thread.cpp files/daily_purge.cpp
+  HEADERS files/burst_watch.hpp files/commit_thread.hpp files/daily_purge.hpp
   PUBLIC hearth::storage
   PRIVATE Threads::Threads)

@@ -3,7 +3,7 @@
 // be so: P1 and P2, as in the simulator.
 
 #include "messages/base/types.hpp"
-#include "nodes/common/support/account_line.hpp"
+#include "nodes/common/support/text/account_line.hpp"
 #include "sim/drill/outcome.hpp"
 #include "sim/drill/probe_meter.hpp"
 

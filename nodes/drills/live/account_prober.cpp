@@ -11,8 +11,8 @@
 #include "nodes/common/process/actor_input.hpp"
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/system_clock.hpp"
-#include "nodes/common/support/invitation.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/invitation.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <caf/send.hpp>
 

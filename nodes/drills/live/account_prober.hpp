@@ -6,7 +6,7 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/account_line.hpp"
+#include "nodes/common/support/text/account_line.hpp"
 
 #include <cstddef>
 #include <cstdint>

@@ -2,7 +2,7 @@
 
 #include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
-#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/config/invitation.hpp"
 
 #include <algorithm>
 #include <array>

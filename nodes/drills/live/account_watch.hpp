@@ -4,7 +4,7 @@
 
 #include "messages/base/result.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/drills/live/account_history.hpp"
 
 #include <atomic>

@@ -1,7 +1,7 @@
 #include "nodes/drills/live/browser_dial.hpp"
 
 #include "nodes/common/client/http_transfer.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "sim/drill/browser_habits.hpp"
 
 #include <algorithm>

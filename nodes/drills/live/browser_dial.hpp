@@ -3,7 +3,7 @@
 // instead wait for a silent address for half of its time limit.
 
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <string>

@@ -3,7 +3,7 @@
 #include "messages/base/outside_text.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/drills/live/server_command.hpp"
 #include "storage/input/bounded_json.hpp"
 

@@ -2,8 +2,8 @@
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/user_folders.hpp"
-#include "nodes/common/support/text_file.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 #include "sim/drill/nodes.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "actors/replication/group_health.hpp"
 #include "messages/envelope/codec.hpp"
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>

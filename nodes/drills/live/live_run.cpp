@@ -1,6 +1,6 @@
 #include "nodes/drills/live/live_run.hpp"
 
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/drills/live/account_watch.hpp"
 #include "nodes/drills/live/live_driver.hpp"
 #include "nodes/drills/live/live_record.hpp"

@@ -2,7 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/drills/live/browser_dial.hpp"
 #include "sim/drill/browser_habits.hpp"
 

@@ -4,7 +4,7 @@
 // own netem is missing from many kernels.
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "nodes/drills/network/host.hpp"
 
 #include <cstdint>

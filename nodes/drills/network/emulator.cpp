@@ -1,6 +1,6 @@
 #include "nodes/drills/network/emulator.hpp"
 
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/drills/network/network_order.hpp"
 
 #include <algorithm>

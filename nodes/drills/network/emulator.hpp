@@ -2,7 +2,7 @@
 // Carries packets between hosts, late, never or twice, as its orders say. It never ends; whoever
 // runs it gives it a process.
 
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "nodes/drills/network/ways.hpp"
 
 #include <string>

@@ -4,7 +4,7 @@
 // however these end.
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <string>

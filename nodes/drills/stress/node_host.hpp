@@ -5,7 +5,7 @@
 #include "actors/home/home_ports.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/address.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <functional>
 #include <memory>

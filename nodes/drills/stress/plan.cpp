@@ -1,7 +1,7 @@
 #include "nodes/drills/stress/plan.hpp"
 
 #include "nodes/common/link/socket.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

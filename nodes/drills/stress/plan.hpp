@@ -3,7 +3,7 @@
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
 #include "messages/seal/node_list.hpp"
-#include "nodes/common/support/address.hpp"
+#include "nodes/common/support/network/address.hpp"
 
 #include <cstddef>
 #include <cstdint>

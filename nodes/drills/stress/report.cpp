@@ -1,6 +1,6 @@
 #include "nodes/drills/stress/report.hpp"
 
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <array>
 #include <fmt/format.h>

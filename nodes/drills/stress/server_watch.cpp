@@ -2,8 +2,8 @@
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/client/http_transfer.hpp"
-#include "nodes/common/support/process_metrics.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/monitoring/process_metrics.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 
 #include <condition_variable>
 #include <fmt/format.h>

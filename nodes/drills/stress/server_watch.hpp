@@ -2,7 +2,7 @@
 
 #include "messages/base/result.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/metrics.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
 #include "nodes/drills/stress/report.hpp"
 
 #include <stop_token>

@@ -1,7 +1,7 @@
 #include "nodes/drills/stress/stress_run.hpp"
 
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/descriptors.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
 #include "nodes/drills/stress/load.hpp"
 #include "nodes/drills/stress/server_watch.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "messages/seal/sign_up.hpp"
 #include "nodes/common/link/list_fetch.hpp"
-#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 #include "nodes/drills/stress/plan.hpp"
 #include "nodes/drills/stress/report.hpp"
 

@@ -1,7 +1,7 @@
 #include "nodes/drills/stress/track_set.hpp"
 
 #include "messages/seal/random.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/scan/media_file.hpp"
 
 #include <algorithm>

@@ -24,7 +24,7 @@ class TrackSet {
   TrackSet& operator=(const TrackSet&) = delete;
   ~TrackSet();
 
-  /// Errors: those of nodes/common/support/files.hpp.
+  /// Errors: those of nodes/common/support/files/files.hpp.
   [[nodiscard]] Result<void> write(std::uint64_t bytes_each);
 
   [[nodiscard]] std::string folder() const { return folder_.string(); }

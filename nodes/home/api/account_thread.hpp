@@ -4,7 +4,7 @@
 
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/exchange.hpp"
-#include "nodes/common/support/worker_queue.hpp"
+#include "nodes/common/support/program/worker_queue.hpp"
 
 #include <cstddef>
 #include <functional>

@@ -3,7 +3,7 @@
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
 #include "nodes/common/http/router.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/access.hpp"
 #include "nodes/home/api/account_routes.hpp"
 #include "nodes/home/api/api.hpp"

@@ -1,7 +1,7 @@
 // /api/v1/account/avatar and /api/v1/avatars/{account}: the pictures of accounts.
 
 #include "messages/directory/avatar_image.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/api/account_call.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
 

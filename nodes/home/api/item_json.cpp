@@ -2,8 +2,8 @@
 
 #include "messages/base/text.hpp"
 #include "messages/home/views.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/film_json.hpp"
 #include "nodes/home/api/music_json.hpp"
 #include "nodes/home/api/playback_route.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/api/path_route.hpp"
 
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
 
 #include <nlohmann/json.hpp>
 #include <utility>

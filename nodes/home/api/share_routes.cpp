@@ -1,6 +1,6 @@
 // /api/v1/shares: what the account shares with others.
 
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/account_call.hpp"
 #include "nodes/home/api/account_json.hpp"
 #include "nodes/home/api/json_body.hpp"

@@ -5,7 +5,7 @@
 #include "messages/base/names.hpp"
 #include "messages/home/views.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 #include "nodes/home/api/personal_file.hpp"

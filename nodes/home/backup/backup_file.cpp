@@ -3,8 +3,8 @@
 #include "messages/base/limits.hpp"
 #include "messages/base/little_endian.hpp"
 #include "messages/seal/identity.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "storage/crc32c.hpp"
 
 #include <algorithm>

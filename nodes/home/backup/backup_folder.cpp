@@ -1,7 +1,7 @@
 #include "nodes/home/backup/backup_folder.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <chrono>

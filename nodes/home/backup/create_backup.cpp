@@ -1,6 +1,6 @@
 #include "nodes/home/backup/create_backup.hpp"
 
-#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/home_log.hpp"
 

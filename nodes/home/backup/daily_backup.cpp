@@ -1,9 +1,9 @@
 #include "nodes/home/backup/daily_backup.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/repeated_flag.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/repeated_flag.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/create_backup.hpp"
 #include "nodes/home/backup/disk_guard.hpp"

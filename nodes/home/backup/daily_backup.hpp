@@ -2,7 +2,7 @@
 
 #include "messages/base/ids.hpp"
 #include "nodes/common/process/health_monitor.hpp"
-#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 
 #include <condition_variable>
 #include <filesystem>

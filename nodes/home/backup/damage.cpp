@@ -1,8 +1,8 @@
 #include "nodes/home/backup/damage.hpp"
 
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
 #include "nodes/home/backup/replacement.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/process/health_monitor.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <atomic>
 #include <filesystem>

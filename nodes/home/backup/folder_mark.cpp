@@ -1,8 +1,8 @@
 #include "nodes/home/backup/folder_mark.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/home_files.hpp"
 
 #include <cstdint>

@@ -1,13 +1,13 @@
 #include "nodes/home/backup/home_files.hpp"
 
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
-#include "nodes/common/support/text_file.hpp"
-#include "nodes/common/support/time_text.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <array>

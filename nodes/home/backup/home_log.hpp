@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/commit_thread.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <filesystem>

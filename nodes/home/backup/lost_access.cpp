@@ -6,8 +6,8 @@
 #include "actors/library/library_machine.hpp"
 #include "messages/envelope/codec.hpp"
 #include "messages/seal/folder_id.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/home_log.hpp"
 
 #include <fmt/format.h>

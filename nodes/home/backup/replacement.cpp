@@ -1,7 +1,7 @@
 #include "nodes/home/backup/replacement.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/home_files.hpp"
 
 #include <cerrno>

@@ -1,7 +1,7 @@
 #include "nodes/home/backup/restore_plan.hpp"
 
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
 
 #include <utility>

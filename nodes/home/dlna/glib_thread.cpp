@@ -1,6 +1,6 @@
 #include "nodes/home/dlna/glib_thread.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <array>
 #include <csignal>

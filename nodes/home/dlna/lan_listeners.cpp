@@ -1,6 +1,6 @@
 #include "nodes/home/dlna/lan_listeners.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/dlna/soap.hpp"
 
 #include <algorithm>

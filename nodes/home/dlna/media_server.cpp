@@ -2,7 +2,7 @@
 
 #include "messages/base/text.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/dlna/didl_writer.hpp"
 #include "nodes/home/dlna/embedded_files.hpp"
 #include "nodes/home/dlna/lan_listeners.hpp"

@@ -1,9 +1,9 @@
 #include "nodes/home/dlna/permanent_server.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/repeated_flag.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/config/repeated_flag.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <chrono>
 #include <sstream>

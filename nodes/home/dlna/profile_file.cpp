@@ -1,7 +1,7 @@
 #include "nodes/home/dlna/profile_file.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/common/support/toml_file.hpp"
+#include "nodes/common/support/config/toml_file.hpp"
 #include "nodes/home/dlna/embedded_files.hpp"
 #include "nodes/home/dlna/resource.hpp"
 #include "nodes/home/dlna/wire_text.hpp"

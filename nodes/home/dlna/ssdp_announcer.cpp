@@ -1,6 +1,6 @@
 #include "nodes/home/dlna/ssdp_announcer.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/dlna/services.hpp"
 
 #include <fmt/format.h>

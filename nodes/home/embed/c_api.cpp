@@ -1,6 +1,6 @@
 // The functions of hearth/home.h. They check pointers, convert types and let no exception out.
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/embed/embedded_home.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 

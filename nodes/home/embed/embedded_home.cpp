@@ -1,6 +1,6 @@
 #include "nodes/home/embed/embedded_home.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/embed/host_boundary.hpp"
 #include "nodes/home/roles/home_account.hpp"

@@ -1,9 +1,9 @@
 #include "nodes/home/embed/host_boundary.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <array>
 #include <csignal>

@@ -3,7 +3,7 @@
 #include "messages/base/nearest_key.hpp"
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

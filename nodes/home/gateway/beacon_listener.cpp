@@ -1,7 +1,7 @@
 #include "nodes/home/gateway/beacon_listener.hpp"
 
 #include "nodes/common/link/local_subnets.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <fcntl.h>

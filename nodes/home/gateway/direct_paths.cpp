@@ -2,7 +2,7 @@
 
 #include "messages/base/limits.hpp"
 #include "nodes/common/link/local_subnets.hpp"
-#include "nodes/common/support/metrics.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
 #include "nodes/home/api/path_route.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/tls_certificate.hpp"
-#include "nodes/common/support/metrics.hpp"
+#include "nodes/common/support/monitoring/metrics.hpp"
 #include "nodes/home/https/challenge_forwarder.hpp"
 #include "nodes/home/https/lego_run.hpp"
 #include "nodes/home/https/stored_state.hpp"

@@ -5,7 +5,7 @@
 #include "messages/edge/certificate_policy.hpp"
 #include "messages/edge/home_name.hpp"
 #include "nodes/common/http/event_loop.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <functional>
 #include <memory>

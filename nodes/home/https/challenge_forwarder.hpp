@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/event_loop.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <deque>

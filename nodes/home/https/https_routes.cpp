@@ -1,7 +1,7 @@
 #include "nodes/home/https/https_routes.hpp"
 
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/json_body.hpp"
 

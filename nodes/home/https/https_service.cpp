@@ -1,7 +1,7 @@
 #include "nodes/home/https/https_service.hpp"
 
-#include "nodes/common/support/descriptors.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/descriptors.hpp"
 
 #include <algorithm>
 #include <utility>

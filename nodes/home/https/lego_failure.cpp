@@ -2,7 +2,7 @@
 
 #include "messages/base/outside_text.hpp"
 #include "nodes/common/http/text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "nodes/home/https/own_certificate.hpp"
 
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <fmt/format.h>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/tls_certificate.hpp"
-#include "nodes/common/support/file_watch.hpp"
+#include "nodes/common/support/files/file_watch.hpp"
 #include "nodes/home/https/https_options.hpp"
 
 #include <memory>

@@ -1,7 +1,7 @@
 #include "nodes/home/https/stored_state.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <nlohmann/json.hpp>
 

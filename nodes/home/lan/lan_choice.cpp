@@ -1,6 +1,6 @@
 #include "nodes/home/lan/lan_choice.hpp"
 
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/vpn.hpp"
 

@@ -1,8 +1,8 @@
 #include "nodes/home/lan/lan_front.hpp"
 
 #include "messages/base/address_range.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,6 @@
 #include "nodes/home/lan/vpn.hpp"
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "nodes/home/local/blocking_pool.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <chrono>
 #include <condition_variable>

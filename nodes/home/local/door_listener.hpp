@@ -1,7 +1,7 @@
 #pragma once
 
 #include "actors/home/door_machine.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <functional>

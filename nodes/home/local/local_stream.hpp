@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/event_loop.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/local/content_opener.hpp"
 #include "nodes/home/local/mailbox.hpp"
 #include "nodes/home/media/media_source.hpp"

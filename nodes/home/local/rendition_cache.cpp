@@ -1,8 +1,8 @@
 #include "nodes/home/local/rendition_cache.hpp"
 
 #include "messages/seal/digest.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <algorithm>
 #include <fcntl.h>

@@ -2,7 +2,7 @@
 
 #include "nodes/common/http/all_at_once.hpp"
 #include "nodes/common/link/socket.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/post.hpp>

@@ -4,7 +4,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/local/content_opener.hpp"
 
 #include <cstdint>

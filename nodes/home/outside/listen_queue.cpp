@@ -1,9 +1,9 @@
 #include "nodes/home/outside/listen_queue.hpp"
 
 #include "actors/library/films/name_pattern.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <cerrno>

@@ -3,9 +3,9 @@
 #include "actors/library/films/name_pattern.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 #include "storage/input/bounded_json.hpp"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 #include "nodes/home/outside/listen_queue.hpp"
 #include "nodes/home/outside/retry_pause.hpp"
 

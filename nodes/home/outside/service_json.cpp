@@ -1,8 +1,8 @@
 #include "nodes/home/outside/service_json.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>

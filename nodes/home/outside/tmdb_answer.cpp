@@ -4,8 +4,8 @@
 #include "actors/library/views/text_folding.hpp"
 #include "messages/base/text.hpp"
 #include "messages/seal/random.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/outside/tmdb_nfo.hpp"
 
 #include <chrono>

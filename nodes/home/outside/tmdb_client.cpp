@@ -2,7 +2,7 @@
 
 #include "actors/library/films/name_pattern.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <condition_variable>

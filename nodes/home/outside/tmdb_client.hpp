@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 #include "nodes/home/outside/service_json.hpp"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "nodes/common/http/router.hpp"
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 #include "nodes/home/media/media_source.hpp"
 #include "nodes/home/scan/film_lookup.hpp"
 

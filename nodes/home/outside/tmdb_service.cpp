@@ -1,7 +1,7 @@
 #include "nodes/home/outside/tmdb_service.hpp"
 
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <utility>
 

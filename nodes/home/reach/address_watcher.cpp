@@ -1,7 +1,7 @@
 #include "nodes/home/reach/address_watcher.hpp"
 
 #include "nodes/common/link/local_subnets.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <condition_variable>
 #include <mutex>

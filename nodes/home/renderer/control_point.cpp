@@ -2,7 +2,7 @@
 
 #include "messages/base/names.hpp"
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/renderer/upnp_faults.hpp"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #include "nodes/home/renderer/playback_json.hpp"
 
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/api.hpp"
 #include "nodes/home/api/item_json.hpp"
 #include "nodes/home/media/film_versions.hpp"

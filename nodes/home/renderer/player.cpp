@@ -1,7 +1,7 @@
 #include "nodes/home/renderer/player.hpp"
 
 #include "messages/seal/random.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/renderer/clock_text.hpp"

@@ -1,6 +1,6 @@
 #include "nodes/home/renderer/progress_recorder.hpp"
 
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/media/progress_rule.hpp"
 
 #include <chrono>

@@ -1,9 +1,9 @@
 #include "nodes/home/roles/api_login.hpp"
 
 #include "messages/seal/digest.hpp"
-#include "nodes/common/support/address.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
-#include "nodes/common/support/journal.hpp"
+#include "nodes/common/support/monitoring/journal.hpp"
+#include "nodes/common/support/network/address.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

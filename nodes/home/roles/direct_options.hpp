@@ -2,7 +2,7 @@
 // What the owner of a home or gateway allows of direct paths (docs/paths.md).
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <cstdint>
 #include <string_view>

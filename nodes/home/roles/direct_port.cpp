@@ -1,7 +1,7 @@
 #include "nodes/home/roles/direct_port.hpp"
 
 #include "nodes/common/process/node_process.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <string>
 #include <utility>

@@ -4,7 +4,7 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/account/page_signer.hpp"
 #include "nodes/common/account/questions.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/home/roles/api_login.hpp"
 
 #include <algorithm>

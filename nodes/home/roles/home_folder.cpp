@@ -4,10 +4,10 @@
 #include "actors/library/catalogue/catalogue_log.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/commit_thread.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 #include "storage/rocks_event_log.hpp"
 
 #include <algorithm>

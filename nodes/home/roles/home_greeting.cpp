@@ -2,8 +2,8 @@
 
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/account/qr_text.hpp"
-#include "nodes/common/support/journal.hpp"
-#include "nodes/common/support/terminal.hpp"
+#include "nodes/common/support/monitoring/journal.hpp"
+#include "nodes/common/support/text/terminal.hpp"
 #include "nodes/home/roles/api_login.hpp"
 
 #include <fmt/format.h>

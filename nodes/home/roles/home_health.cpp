@@ -1,7 +1,7 @@
 #include "nodes/home/roles/home_health.hpp"
 
 #include "actors/home/closing_page.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 
 #include <string>
 #include <utility>

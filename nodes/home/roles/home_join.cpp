@@ -7,8 +7,8 @@
 #include "nodes/common/account/device_name.hpp"
 #include "nodes/common/account/joined_cluster.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 
 namespace hearth::cli {

@@ -3,7 +3,7 @@
 
 #include "messages/base/result.hpp"
 #include "nodes/common/account/account_entry.hpp"
-#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/config/invitation.hpp"
 
 #include <filesystem>
 #include <functional>

@@ -3,7 +3,7 @@
 #include "actors/home/home_ports.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
-#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 #include "nodes/home/roles/home_settings.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/roles/home_outside.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/local/local_source.hpp"
 #include "nodes/home/outside/scrobble_routes.hpp"

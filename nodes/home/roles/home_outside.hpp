@@ -3,7 +3,7 @@
 #include "actors/home/home_ports.hpp"
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 
 #include <filesystem>
 #include <memory>

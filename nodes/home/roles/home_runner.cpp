@@ -1,7 +1,7 @@
 #include "nodes/home/roles/home_runner.hpp"
 
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/backup/restore.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 

@@ -6,9 +6,9 @@
 #include "nodes/common/account/own_device.hpp"
 #include "nodes/common/http/host_check.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/quantity.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/quantity.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 #include "nodes/home/roles/home_folder.hpp"
 #include "nodes/home/roles/https_settings.hpp"
 

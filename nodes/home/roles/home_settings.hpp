@@ -2,7 +2,7 @@
 // The settings of a home, which are the same for `hearth home` and for the C library.
 
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 #include "nodes/home/https/https_options.hpp"
 #include "nodes/home/lan/lan_choice.hpp"
 #include "nodes/home/roles/direct_options.hpp"

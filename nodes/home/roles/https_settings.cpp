@@ -5,7 +5,7 @@
 #include "nodes/common/http/public_url.hpp"
 #include "nodes/common/http/text.hpp"
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/endpoint_text.hpp"
+#include "nodes/common/support/text/endpoint_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 #pragma once
 // The settings of a home's public HTTPS server. docs/https.md explains them.
 
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 #include "nodes/home/https/https_options.hpp"
 
 namespace hearth::cli {

@@ -1,7 +1,7 @@
 #include "nodes/home/roles/index_port.hpp"
 
 #include "messages/base/fixed_bytes.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 
 #include <cstring>
 #include <fstream>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include <filesystem>
 #include <string>

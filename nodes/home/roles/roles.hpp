@@ -13,8 +13,8 @@
 #include "messages/seal/node_list.hpp"
 #include "nodes/common/account/page_signer.hpp"
 #include "nodes/common/process/node_options.hpp"
-#include "nodes/common/support/outside_port.hpp"
-#include "nodes/common/support/stop_signals.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
+#include "nodes/common/support/program/stop_signals.hpp"
 #include "nodes/home/roles/home_settings.hpp"
 #include "nodes/home/roles/lan_options.hpp"
 

@@ -1,6 +1,6 @@
 #include "nodes/home/scan/folder_scanner.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/scan/drive_watcher.hpp"
 #include "nodes/home/scan/scan_report.hpp"
 #include "nodes/home/scan/scan_run.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/scan/scanner.hpp"
 
 #include <atomic>

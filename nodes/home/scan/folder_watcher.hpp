@@ -2,7 +2,7 @@
 
 #include "actors/library/catalogue/scan_scope.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <map>

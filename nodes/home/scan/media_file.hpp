@@ -2,7 +2,7 @@
 // Opening media by place, and only what is a regular file under its media folder: no link on the
 // way, no waiting for a FIFO, no device.
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <cstdint>
 #include <string>

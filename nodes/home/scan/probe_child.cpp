@@ -7,7 +7,7 @@
 
 #include "messages/base/little_endian.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/scan/decode/description_text.hpp"
 #include "nodes/home/scan/decode/key_frame_index.hpp"
 #include "nodes/home/scan/decode/pixels.hpp"

@@ -4,7 +4,7 @@
 
 #include "actors/home/home_ports.hpp"
 #include "messages/base/types.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/scan/folder_walk.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
 

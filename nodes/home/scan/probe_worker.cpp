@@ -1,7 +1,7 @@
 #include "nodes/home/scan/probe_worker.hpp"
 
-#include "nodes/common/support/companion_program.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/home/scan/probe_socket.hpp"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 #include "nodes/home/scan/scan_report.hpp"
 
-#include "nodes/common/support/exit_code.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

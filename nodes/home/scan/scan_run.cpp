@@ -3,7 +3,7 @@
 #include "actors/library/catalogue/catalogue_store.hpp"
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/limits.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/scan/cue_files.hpp"
 #include "nodes/home/scan/song_files.hpp"
 

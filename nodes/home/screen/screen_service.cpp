@@ -1,7 +1,7 @@
 #include "nodes/home/screen/screen_service.hpp"
 
 #include "actors/access/credentials.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <optional>

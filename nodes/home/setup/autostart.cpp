@@ -3,9 +3,9 @@
 #include "messages/base/user_folders.hpp"
 #include "nodes/common/sandbox/find_program.hpp"
 #include "nodes/common/sandbox/program_run.hpp"
-#include "nodes/common/support/companion_program.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/home/setup/embedded_files.hpp"
 
 #include <algorithm>

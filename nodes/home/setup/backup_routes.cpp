@@ -1,7 +1,7 @@
 #include "nodes/home/setup/backup_routes.hpp"
 
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/backup/daily_backup.hpp"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/setup/disk_reader.hpp"
 #include "nodes/home/setup/manage_routes.hpp"

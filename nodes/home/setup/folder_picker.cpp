@@ -1,8 +1,8 @@
 #include "nodes/home/setup/folder_picker.hpp"
 
 #include "messages/base/text.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/json_text.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/json_text.hpp"
 
 #include <algorithm>
 #include <array>

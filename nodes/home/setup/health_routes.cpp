@@ -1,9 +1,9 @@
 #include "nodes/home/setup/health_routes.hpp"
 
 #include "nodes/common/sandbox/program_run.hpp"
-#include "nodes/common/support/companion_program.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/version.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/companion_program.hpp"
+#include "nodes/common/support/program/version.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
 #include "nodes/home/dlna/permanent_server.hpp"
 #include "nodes/home/media/media_source.hpp"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/result.hpp"
-#include "nodes/common/support/invitation.hpp"
+#include "nodes/common/support/config/invitation.hpp"
 #include "nodes/home/setup/autostart.hpp"
 #include "nodes/home/setup/folder_picker.hpp"
 

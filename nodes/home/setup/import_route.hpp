@@ -1,6 +1,6 @@
 #pragma once
 
-#include "nodes/common/support/worker_queue.hpp"
+#include "nodes/common/support/program/worker_queue.hpp"
 #include "nodes/home/setup/manage_routes.hpp"
 
 #include <memory>

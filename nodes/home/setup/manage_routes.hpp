@@ -4,7 +4,7 @@
 #include "nodes/common/http/event_loop.hpp"
 #include "nodes/common/http/router.hpp"
 #include "nodes/common/process/health_monitor.hpp"
-#include "nodes/common/support/outside_port.hpp"
+#include "nodes/common/support/network/outside_port.hpp"
 
 #include <functional>
 

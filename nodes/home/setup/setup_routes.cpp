@@ -2,7 +2,7 @@
 
 #include "messages/base/names.hpp"
 #include "nodes/common/http/problem.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/api/account_thread.hpp"
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/setup/folder_answers.hpp"

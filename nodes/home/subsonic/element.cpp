@@ -2,8 +2,8 @@
 
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
-#include "nodes/common/support/json_text.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/json_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 #include "nodes/home/transcode/job_table.hpp"
 
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/media/encoding.hpp"
 #include "nodes/home/media/film_encoding.hpp"
 #include "nodes/home/transcode/ffmpeg_command.hpp"

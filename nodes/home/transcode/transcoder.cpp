@@ -1,7 +1,7 @@
 #include "nodes/home/transcode/transcoder.hpp"
 
 #include "nodes/common/sandbox/sandbox.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/transcode/job_table.hpp"
 
 #include <utility>

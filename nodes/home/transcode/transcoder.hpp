@@ -5,7 +5,7 @@
 #include "messages/base/types.hpp"
 #include "messages/home/home_messages.hpp"
 #include "messages/home/rendition.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/transcode/music_command.hpp"
 
 #include <cstddef>

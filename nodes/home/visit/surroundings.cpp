@@ -1,7 +1,7 @@
 #include "nodes/home/visit/surroundings.hpp"
 
-#include "nodes/common/support/time_text.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -1,7 +1,7 @@
 #include "nodes/home/visit/visit_service.hpp"
 
 #include "messages/base/outside_text.hpp"
-#include "nodes/common/support/logging.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/home/media/reply_deadline.hpp"
 #include "nodes/home/visit/surroundings.hpp"
 

@@ -3,8 +3,8 @@
 #include "nodes/cli/library/get_command.hpp"
 #include "nodes/cli/library/library_commands.hpp"
 #include "nodes/common/client/api_client.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/runtime_socket.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/network/runtime_socket.hpp"
 #include "tests/nodes/home/gateway/gateway_fixture.hpp"
 #include "tests/support/temp_folder.hpp"
 

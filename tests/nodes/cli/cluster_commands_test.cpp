@@ -6,7 +6,7 @@
 #include "nodes/cluster/admin/member_change.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
 #include "nodes/common/process/operator_socket.hpp"
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -2,7 +2,7 @@
 
 #include "nodes/cli/library/output_file.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/log_helpers.hpp"
 #include "tests/support/temp_folder.hpp"
 

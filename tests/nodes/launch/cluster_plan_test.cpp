@@ -1,9 +1,9 @@
 #include "nodes/launch/cluster_plan.hpp"
 
 #include "nodes/cluster/admin/list_signing.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "nodes/launch/port_book.hpp"
 #include "nodes/launch/role_settings.hpp"
 #include "nodes/launch/succession.hpp"

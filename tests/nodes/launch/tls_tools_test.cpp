@@ -1,8 +1,8 @@
 #include "nodes/launch/tls_tools.hpp"
 
 #include "nodes/common/http/public_server.hpp"
-#include "nodes/common/support/temporary_folder.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/files/temporary_folder.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <gtest/gtest.h>
 

@@ -3,7 +3,7 @@
 #include "nodes/cluster/admin/key_file.hpp"
 #include "nodes/cluster/admin/store_folder.hpp"
 #include "nodes/cluster/admin/store_plan.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/export_samples.hpp"
 #include "tests/support/log_helpers.hpp"
 #include "tests/support/temp_folder.hpp"

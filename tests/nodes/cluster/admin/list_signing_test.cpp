@@ -3,9 +3,9 @@
 #include "nodes/cli/trust/node_entry.hpp"
 #include "nodes/cluster/admin/node_list_text.hpp"
 #include "nodes/cluster/roles/roles.hpp"
-#include "nodes/common/support/data_folder.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 #include "nodes/cluster/admin/nodes_file.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 
 #include "nodes/cli/account/page_text.hpp"
 #include "nodes/common/account/login_file.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

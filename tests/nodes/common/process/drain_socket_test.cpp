@@ -1,7 +1,7 @@
 #include "nodes/common/process/drain_socket.hpp"
 
 #include "nodes/cli/node_status.hpp"
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "actors/home/reachability.hpp"
 #include "nodes/cluster/roles/replica_health.hpp"
 #include "nodes/common/process/health_monitor.hpp"
-#include "nodes/common/support/node_list_expiry.hpp"
+#include "nodes/common/support/config/node_list_expiry.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/home_bench.hpp"
 

@@ -2,7 +2,7 @@
 // HEARTH_TEST_STORE, which tests/service/store_test.py sets for its SeaweedFS.
 
 #include "messages/seal/random.hpp"
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/nodes/common/store/store_testing.hpp"
 #include "tests/support/temp_folder.hpp"
 

@@ -1,8 +1,8 @@
 // The stored form of a folder (docs/dev/formats/store.md), and damage to it.
 
 #include "nodes/common/store/sha256.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "tests/nodes/common/store/store_testing.hpp"
 #include "tests/support/temp_folder.hpp"
 

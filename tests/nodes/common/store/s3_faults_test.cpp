@@ -1,7 +1,7 @@
 // What a real S3 service does seldom, played by a scripted one.
 
 #include "nodes/common/store/sha256.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "tests/nodes/common/store/scripted_s3.hpp"
 #include "tests/nodes/common/store/store_testing.hpp"
 

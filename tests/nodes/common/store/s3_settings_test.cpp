@@ -2,7 +2,7 @@
 
 #include "nodes/common/store/s3_settings.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/nodes/common/store/store_testing.hpp"
 #include "tests/support/temp_folder.hpp"
 

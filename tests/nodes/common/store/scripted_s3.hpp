@@ -1,7 +1,7 @@
 #pragma once
 
 #include "messages/base/check.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <arpa/inet.h>
 #include <array>

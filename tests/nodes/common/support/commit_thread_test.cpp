@@ -1,6 +1,6 @@
 // Real threads; every wait is for something that must happen.
 
-#include "nodes/common/support/commit_thread.hpp"
+#include "nodes/common/support/files/commit_thread.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "nodes/common/support/config.hpp"
+#include "nodes/common/support/config/config.hpp"
 
 #include "tests/support/temp_folder.hpp"
 

@@ -1,8 +1,8 @@
 // Real threads; every wait is for something that must happen.
 
-#include "nodes/common/support/daily_purge.hpp"
+#include "nodes/common/support/files/daily_purge.hpp"
 
-#include "nodes/common/support/burst_watch.hpp"
+#include "nodes/common/support/files/burst_watch.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
-#include "nodes/common/support/data_folder.hpp"
+#include "nodes/common/support/files/data_folder.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,9 +1,9 @@
 // Files that people name, for reading and for writing.
 
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/output_target.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/output_target.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -5,10 +5,10 @@
 #include "messages/base/user_folders.hpp"
 #include "messages/directory/pairing_code.hpp"
 #include "messages/seal/recovery_key.hpp"
-#include "nodes/common/support/logging.hpp"
-#include "nodes/common/support/quantity.hpp"
-#include "nodes/common/support/terminal.hpp"
-#include "nodes/common/support/typed_duration.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+#include "nodes/common/support/text/quantity.hpp"
+#include "nodes/common/support/text/terminal.hpp"
+#include "nodes/common/support/text/typed_duration.hpp"
 #include "storage/input/toml_text.hpp"
 
 #include <gtest/gtest.h>

@@ -1,8 +1,8 @@
-#include "nodes/common/support/node_list_file.hpp"
+#include "nodes/common/support/config/node_list_file.hpp"
 
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 
 #include "tests/support/temp_folder.hpp"
 

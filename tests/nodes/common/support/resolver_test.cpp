@@ -1,6 +1,6 @@
 // Names that are looked up in the background.
 
-#include "nodes/common/support/resolver.hpp"
+#include "nodes/common/support/network/resolver.hpp"
 
 #include <gtest/gtest.h>
 

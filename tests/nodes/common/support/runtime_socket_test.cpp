@@ -1,6 +1,6 @@
-#include "nodes/common/support/runtime_socket.hpp"
+#include "nodes/common/support/network/runtime_socket.hpp"
 
-#include "nodes/common/support/files.hpp"
+#include "nodes/common/support/files/files.hpp"
 #include "tests/support/temp_folder.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "nodes/common/support/tunnel_routes.hpp"
+#include "nodes/common/support/network/tunnel_routes.hpp"
 
 #include <gtest/gtest.h>
 

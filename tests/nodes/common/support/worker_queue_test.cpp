@@ -1,4 +1,4 @@
-#include "nodes/common/support/worker_queue.hpp"
+#include "nodes/common/support/program/worker_queue.hpp"
 
 #include <gtest/gtest.h>
 

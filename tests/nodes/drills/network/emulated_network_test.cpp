@@ -2,7 +2,7 @@
 
 #include "nodes/drills/network/emulated_network.hpp"
 
-#include "nodes/common/support/order_socket.hpp"
+#include "nodes/common/support/network/order_socket.hpp"
 #include "nodes/drills/network/network_order.hpp"
 #include "tests/support/temp_folder.hpp"
 

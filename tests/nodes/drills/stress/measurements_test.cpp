@@ -1,5 +1,5 @@
-#include "nodes/common/support/process_metrics.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/monitoring/process_metrics.hpp"
 #include "nodes/drills/stress/latency.hpp"
 #include "nodes/drills/stress/resource_series.hpp"
 

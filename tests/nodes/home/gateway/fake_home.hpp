@@ -4,7 +4,7 @@
 // request.
 
 #include "actors/client/client_ports.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <atomic>
 #include <cstdint>

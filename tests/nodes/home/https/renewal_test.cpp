@@ -1,6 +1,6 @@
 // When a certificate is ordered, what lego's failures mean, and what is remembered.
 
-#include "nodes/common/support/time_text.hpp"
+#include "nodes/common/support/text/time_text.hpp"
 #include "nodes/home/https/lego_failure.hpp"
 #include "nodes/home/https/stored_state.hpp"
 

@@ -2,7 +2,7 @@
 // tested with real clients in tests/system/https_test.py.
 
 #include "nodes/common/http/public_server.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 
 #include <gtest/gtest.h>
 

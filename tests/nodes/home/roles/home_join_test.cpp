@@ -1,10 +1,10 @@
 #include "nodes/home/roles/home_join.hpp"
 
 #include "nodes/common/settings/node_settings.hpp"
-#include "nodes/common/support/cluster_file.hpp"
-#include "nodes/common/support/files.hpp"
-#include "nodes/common/support/temporary_folder.hpp"
-#include "nodes/common/support/text_file.hpp"
+#include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/files/temporary_folder.hpp"
+#include "nodes/common/support/files/text_file.hpp"
 
 #include <gtest/gtest.h>
 

@@ -2,7 +2,7 @@
 
 #include "messages/envelope/codec.hpp"
 #include "messages/home/catalogue_events.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/scan/media_type.hpp"
 #include "nodes/home/scan/probe_answer.hpp"
 #include "nodes/home/scan/probe_worker.hpp"

@@ -3,7 +3,7 @@
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
 #include "nodes/home/scan/decode/playlist_text.hpp"
 #include "nodes/home/scan/decode/subtitle_cues.hpp"

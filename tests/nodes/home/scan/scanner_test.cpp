@@ -2,7 +2,7 @@
 
 #include "nodes/home/scan/scanner.hpp"
 
-#include "nodes/common/support/unique_fd.hpp"
+#include "nodes/common/support/files/unique_fd.hpp"
 #include "tests/support/capabilities.hpp"
 #include "tests/support/media_samples.hpp"
 #include "tests/support/scan_driver.hpp"
