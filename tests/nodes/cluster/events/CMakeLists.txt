@@ -1,6 +1,6 @@
 hearth_test(nodes_events
   SOURCES
-    actors/event_spool_test.cpp nodes/cluster/events/event_objects_test.cpp
+    actors/runtime/event_spool_test.cpp nodes/cluster/events/event_objects_test.cpp
     nodes/cluster/query/result_text_test.cpp nodes/cluster/events/stream_events_test.cpp
     support/golden_file.cpp
   LINKS hearth::node_query)

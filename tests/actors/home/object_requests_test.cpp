@@ -1,6 +1,6 @@
 // Small objects at the home: who gets them, and how many at a time.
 
-#include "tests/actors/home_guests_fixture.hpp"
+#include "tests/actors/home/home_guests_fixture.hpp"
 
 #include <vector>
 

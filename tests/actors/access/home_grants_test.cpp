@@ -1,7 +1,7 @@
 // What logins and links see of a home's library, and when they end.
 
 #include "messages/home/views.hpp"
-#include "tests/actors/home_guests_fixture.hpp"
+#include "tests/actors/home/home_guests_fixture.hpp"
 
 namespace hearth::home::guests {
 namespace {

@@ -1,6 +1,6 @@
 // A home whose history of an account may lack revocations, across restarts.
 
-#include "tests/actors/home_guests_fixture.hpp"
+#include "tests/actors/home/home_guests_fixture.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // A home and the devices of other accounts: whom it lets in, what they see, when that ends.
 
-#include "tests/actors/home_guests_fixture.hpp"
+#include "tests/actors/home/home_guests_fixture.hpp"
 
 namespace hearth::home::guests {
 namespace {

@@ -1,6 +1,6 @@
 // A home that nobody uses leaves its directories, and asks them again before it lets anybody in.
 
-#include "tests/actors/home_guests_fixture.hpp"
+#include "tests/actors/home/home_guests_fixture.hpp"
 
 namespace hearth::home::guests {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "actors/home/door_machine.hpp"
 #include "actors/link/prelude.hpp"
-#include "tests/actors/home_guests_fixture.hpp"
+#include "tests/actors/home/home_guests_fixture.hpp"
 
 #include <gtest/gtest.h>
 
