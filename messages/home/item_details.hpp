@@ -139,7 +139,7 @@ struct PersonalMarks {
 /// What a caller is told about a playlist or the queue, beyond its entries.
 struct PlaylistFacts {
   std::string comment = {};
-  std::string rules = {};  ///< Of a smart playlist, as JSON: actors/library/personal/smart_rules.hpp.
+  std::string rules = {};  ///< Of a smart playlist, as the JSON that smart_rules.hpp reads.
   /// The person whose foreign playlist it is, or nothing for the home's owner. Of the queue: the
   /// app that saved it.
   std::string author = {};

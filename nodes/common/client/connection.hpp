@@ -33,7 +33,7 @@ using Environment = std::function<std::string(const char* name)>;
 /// Otherwise the gateway is that of --to, else of --ready-file, else HEARTH_TO, else of the
 /// context: the one named, or the one that `$XDG_CONFIG_HOME/hearth/client.toml` says is current.
 /// Where none of them is given it is the one gateway of this user that runs here
-/// (nodes/common/support/network/runtime_socket.hpp). If no gateway runs, it is the one home of this user
+/// (support/network/runtime_socket.hpp). If no gateway runs, it is the one home of this user
 /// that does. The token is that of --token-file, else the one that came with the gateway, else
 /// HEARTH_TOKEN, else that of the gateway of this user with that URL. Asking a socket may block for
 /// 2 s.

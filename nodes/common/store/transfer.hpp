@@ -44,7 +44,7 @@ class Source {
   Source() = default;
   /// `bytes` outlives the source.
   explicit Source(BytesView bytes) : memory_(bytes), size_(bytes.size()) {}
-  /// Errors: those of nodes/common/support/files/files.hpp. It never waits for the writer of a FIFO.
+  /// Errors: those of support/files/files.hpp. It never waits for the writer of a FIFO.
   [[nodiscard]] static Result<Source> open(const std::filesystem::path& file);
 
   [[nodiscard]] std::uint64_t size() const { return size_; }
@@ -78,7 +78,7 @@ class Sink {
   Sink& operator=(const Sink&) = delete;
   ~Sink();
 
-  /// Errors: `limit_reached`, and those of nodes/common/support/files/files.hpp.
+  /// Errors: `limit_reached`, and those of support/files/files.hpp.
   [[nodiscard]] Result<void> write(BytesView bytes);
   /// Forgets all that was written.
   [[nodiscard]] Result<void> restart();

@@ -15,7 +15,7 @@ struct OutputTarget {
   UniqueFd stream;
 };
 
-/// Errors: as in nodes/common/support/files/files.hpp; `value_invalid` for a link of another user than
+/// Errors: as in files.hpp; `value_invalid` for a link of another user than
 /// root.
 [[nodiscard]] Result<OutputTarget> find_output_target(std::filesystem::path path);
 

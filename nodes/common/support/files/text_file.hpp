@@ -1,5 +1,5 @@
 #pragma once
-// Text files as people save them. Errors: those of `read_file` in nodes/common/support/files/files.hpp.
+// Text files as people save them. Errors: those of `read_file` in files.hpp.
 
 #include "messages/base/result.hpp"
 
