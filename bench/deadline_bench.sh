@@ -11,7 +11,7 @@ build="${HEARTH_BUILD:-$tests/../build/release}"
 export HEARTH_PROGRAM="$build/hearth" HEARTH_MEDIA="$build/demo-media" PYTHONDONTWRITEBYTECODE=1
 export PYTHONPATH="$tests/system"
 "$tests/../deploy/demo_library.sh" "$HEARTH_MEDIA" >&2
-mapfile -t files < <(grep -lE '\b(timed|measured)\("' "$tests"/{system,journeys}/*_test.py)
+mapfile -t files < <(grep -rlE --include='*_test.py' '\b(timed|measured)\("' "$tests")
 
 for _ in $(seq "${1:-3}"); do
   for file in "${files[@]}"; do

@@ -19,9 +19,9 @@ import time
 import urllib.parse
 from collections.abc import Iterator
 
-import upnp
 from cluster import Cluster, padded_film, wait_for
-from dlna_site import Home, scanned_server, write_flat_folder
+from outputs import upnp
+from outputs.dlna_site import Home, scanned_server, write_flat_folder
 
 TRACKS = 1000
 FILM_MIB = 256

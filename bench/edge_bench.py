@@ -32,8 +32,8 @@ from browsers import chromium, started
 from cluster import EdgeCluster, padded_film
 from dlna_bench import report
 from ffmpeg_tools import make
+from library.catalogue.prober_test import id3v2
 from machine import eventually, run
-from prober_test import id3v2
 from screen_bench import measure_screen, measure_tunnel
 from two_lans import on_host
 

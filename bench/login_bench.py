@@ -12,8 +12,8 @@ import sys
 import tempfile
 import time
 
-from accounts_test import AUTH, Person
 from cluster import MEDIA, Cluster
+from directory.accounts_test import AUTH, Person
 
 NAMES = 3
 TRIES = 10  # Of each name: no more are let through in ten minutes.

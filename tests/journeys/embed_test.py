@@ -15,11 +15,11 @@ import wave
 from pathlib import Path
 
 import host_program as c
-import upnp
 from cluster import timed
 from home_api import OPENER, download
 from household import MEDIA, TRACK, digest, fetch
 from machine import Machine, eventually, run
+from outputs import upnp
 
 FILMS = MEDIA / "Films"
 

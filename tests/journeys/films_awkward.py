@@ -1,8 +1,8 @@
 """Plays the generator's most awkward films to their ends in the app, with seeks."""
 
-from awkward_check import NEAR_S
-from awkward_films import BARS, CASES, FIRST_NUMBER, film_of
 from films_app import VIDEO, App
+from library.films.awkward_check import NEAR_S
+from library.films.awkward_films import BARS, CASES, FIRST_NUMBER, film_of
 from machine import eventually, step
 
 KNOWN = ("LateSound", "Jump", "Still", "ShortSound", "ShortPicture", "OpenGop")

@@ -2,8 +2,8 @@
 its own colour, so that what a player puts out tells the track and the place."""
 
 from ffmpeg_tools import make, output_of
-from picture_subtitles import write_pgs
-from prober_test import heic_from, tiff, with_app1
+from library.catalogue.prober_test import heic_from, tiff, with_app1
+from library.films.picture_subtitles import write_pgs
 
 SERIES, FILM, HDR_FILM, HEAVY_FILM = "Harbour Lights", "Red Desert", "Northern Sun", "Long Haul"
 DISC_FILM = "Stone Bridge"

@@ -9,7 +9,7 @@ import urllib.request
 
 from cluster import wait_for
 from ffmpeg_tools import output_of
-from friends_lan import end
+from outputs.friends_lan import end
 
 NAME, PORT = "Kodi", 8080
 SETTINGS = {"services.devicename": NAME, "services.upnp": "true", "services.upnprenderer": "true",

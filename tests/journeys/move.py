@@ -12,12 +12,12 @@ import urllib.parse
 import urllib.request
 
 import network
+from access.family_site import make_song, titles
 from cluster import wait_for
-from family_site import make_song, titles
-from itunes_library import library_xml, location
+from library.personal.itunes_library import library_xml, location
 from machine import step
 from move_outside import use_outside_services
-from serve_test import Machine
+from servers.serve_test import Machine
 
 SUPYSONIC = "http://127.0.0.1:5722"
 PASSWORD = "pä ss&word"

@@ -11,15 +11,15 @@ from pathlib import Path
 import music_playback
 import network
 import strawberry
-import subsonic_music as music
 from home_api import HomeApi, download
+from library.music import subsonic_music as music
 from machine import AS_USER, SOURCE, Machine, eventually, run, step
 
 DESCRIPTION_REPOSITORY = "https://github.com/opensubsonic/open-subsonic-api"
 DESCRIPTION_COMMIT = "4c1819fb8dbd4390864f950942a7aa8f78732fe6"
 DESCRIPTION = (Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") /
                f"hearth/opensubsonic-{DESCRIPTION_COMMIT[:7]}")
-CLIENTS = SOURCE / "tests/system/subsonic_clients"
+CLIENTS = SOURCE / "tests/system/library/music/subsonic_clients"
 
 
 def fetch_description():
@@ -130,7 +130,7 @@ def check_description(work):
     with step(title):
         answers = work / "answers"
         for name in ("subsonic_test.py", "subsonic_library_test.py"):
-            run(sys.executable, "-B", SOURCE / "tests/system" / name,
+            run(sys.executable, "-B", SOURCE / "tests/system/library/music" / name,
                 env={**os.environ, "HEARTH_SUBSONIC_ANSWERS": str(answers)})
         checked = run("/usr/bin/python3", "-B", Path(__file__).with_name("opensubsonic_check.py"),
                       DESCRIPTION / "openapi", answers)

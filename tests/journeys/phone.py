@@ -14,8 +14,8 @@ from browsers import chromium, firefox
 from edge_site import Capture, EdgeSite, create_edge_network, pebble
 from ffmpeg_tools import make
 from home_api import HomeApi, download
+from library.catalogue.prober_test import heic_from, tiff
 from machine import eventually, run, step
-from prober_test import heic_from, tiff
 from two_lans import on_host
 
 STEPS = Path(__file__).with_name("phone_steps.mjs")

@@ -7,12 +7,12 @@ from pathlib import Path
 
 import host_program
 import network
-import upnp
 from built_files import tarball
 from debian_root import SUITES, DebianRoot
 from edge_site import ADDRESSES, DOMAIN, create_edge_network, pebble
 from home_api import HomeApi, download
 from machine import Machine, eventually, run, step
+from outputs import upnp
 from tree_check import LOGIN_LINK, TreeCheck, make_library
 from two_lans import on_host
 

@@ -9,9 +9,9 @@ import network
 from browsers import chromium
 from home_api import HomeApi
 from machine import eventually, step
-from page_outputs_test import ALBUMS, EPISODE_S, SERIES, make_library
 from phone import BLUE, RED, assert_colour
 from two_lans import FRIENDS_LAN, Site, create_network, on_host
+from web.page_outputs_test import ALBUMS, EPISODE_S, SERIES, make_library
 
 STEPS = Path(__file__).with_name("screen_steps.mjs")
 FIRST, SECOND = ALBUMS

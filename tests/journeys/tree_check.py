@@ -7,8 +7,8 @@ from pathlib import PurePosixPath
 
 from ffmpeg_tools import decode, make, pitch_of, probe, samples_of
 from home_api import OPENER, download
+from library.catalogue.prober_test import heic_from, tiff
 from machine import eventually
-from prober_test import heic_from, tiff
 
 LOGIN_LINK = r"Open (http://127\S+)\s"
 GLIBC = r"(ld-linux.*|lib(c|m|mvec|dl|rt|pthread|resolv))\.so\.\d"

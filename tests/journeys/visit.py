@@ -5,9 +5,9 @@ from urllib.parse import urljoin, urlsplit
 
 import network
 import players
-import upnp
 from ffmpeg_tools import make, pitch_of, probe, samples_of
 from machine import eventually, step
+from outputs import upnp
 from two_lans import FRIENDS_LAN, HOME_NAME, Site, create_network, on_host
 
 SERVER, RENDERER = "Ann", "Kitchen"

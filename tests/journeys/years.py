@@ -11,8 +11,8 @@ import shutil
 import subprocess
 
 import network
-from backup_site import amid_rows, flip_text
-from family_site import ffmpeg, retag, titles
+from access.family_site import ffmpeg, retag, titles
+from home.backup_site import amid_rows, flip_text
 from household import DATA, MEDIA
 from machine import eventually, run, step
 from years_servers import Servers

@@ -11,9 +11,9 @@ from pathlib import Path
 
 from chart_cluster import Operator, Region
 from cluster import wait_for
-from paired_household import Household
 from pods import CHART, Image, Lan
 from seaweed import Seaweed
+from servers.paired_household import Household
 
 FAULT = ("sh", "/etc/hearth/fault.sh")
 

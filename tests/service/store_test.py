@@ -7,9 +7,9 @@ import subprocess
 import tempfile
 import unittest
 
-import export_test
-from avatar_test import AVATAR, photo
 from cluster import MEDIA, PROGRAM, Cluster, wait_for
+from directory import export_test
+from directory.avatar_test import AVATAR, photo
 from people import AUTH, NOT_FOUND, UNREACHABLE, USAGE
 from seaweed import ACCESS_KEY, SECRET_KEY, Seaweed
 

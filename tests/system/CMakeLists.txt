@@ -1,18 +1,10 @@
-# system: real processes, seen from outside; cluster.py starts them, people.py types what persons
-# do. Each other file is one test of the label `system`, except compat_site.py, which the
-# compatibility tests share, compat_write.py, and compat_versions.py, which `./dev compat` runs.
-# compat_served.py extends compat_site.py with a server, an edge, personal data and grants.
-# compat_family.py extends that with persons, ratings and watched marks.
-# friends_lan.py lays out the network for the tests of visits and renderers.
-# busy_tv.py puts a TV that refuses actions in front of a real renderer.
-# paired_household.py runs a home and a gateway.
-# clocks.py puts the clocks of a test's processes forward.
-# prober_client.py talks to hearth-prober directly, and upnp.py is a UPnP control point.
+# system: real processes, seen from outside. cluster.py starts them, and people.py types what
+# persons do. Each *_test.py in the folders below is one test of the label `system`.
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(media "${CMAKE_BINARY_DIR}/demo-media")
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${media}" PYTHONDONTWRITEBYTECODE=1
-  "HEARTH_ACCOUNT_WRITER=$<TARGET_FILE:account-writer>")
+  "PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR}" "HEARTH_ACCOUNT_WRITER=$<TARGET_FILE:account-writer>")
 add_executable(account-writer account_writer.cpp)
 target_link_libraries(account-writer PRIVATE hearth::cli fmt::fmt)
 add_custom_target(system_tests DEPENDS account-writer hearth hearth-drill)
@@ -27,49 +19,8 @@ set_tests_properties(system_released_conffile PROPERTIES LABELS system
 add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_library.sh" "${media}")
 set_tests_properties(system_demo_library PROPERTIES LABELS system FIXTURES_SETUP demo_library)
 
-foreach(file IN ITEMS compat_test.py lint_test.py skips_test.py personal_test.py serve_test.py
-    accounts_test.py crash_test.py descriptors_test.py drill_directories_test.py
-    film_timeline_test.py server_machine_test.py
-    transcode_test.py  # with ffmpeg_tools.py
-    film_playback_test.py  # with picture_subtitles.py
-    awkward_test.py  # With awkward_films.py as its generator, and awkward_check.py as its judge.
-    awkward_cases_test.py
-    film_truth_test.py
-    drill_network_test.py drill_test.py events_test.py export_test.py input_test.py tour_test.py
-    health_test.py disk_test.py avatar_test.py suspension_test.py
-    dlna_test.py dlna_profiles_test.py dlna_transfer_test.py  # They share dlna_site.py and upnp.py.
-    founding_test.py hostile_test.py library_test.py load_test.py membership_test.py
-    page_test.py page_account_test.py page_lan_test.py page_household_test.py page_outputs_test.py
-    page_timeline_test.py
-    page_music_test.py  # With page_music_library.py as its music.
-    renderer_test.py visit_test.py
-    dlna_films_test.py renderer_habits_test.py  # With tv_site.py as their fixture.
-    drill_inventory_test.py drill_outage_test.py
-    addresses_test.py home_commands_test.py login_link_test.py content_test.py
-    stress_test.py parking_test.py direct_test.py offline_lan_test.py
-    film_cards_test.py film_files_test.py page_versions_test.py
-    film_library_test.py
-    evening_test.py page_evening_test.py  # With evening_library.py as their files.
-    music_tags_test.py  # With helpers of content_test.py, prober_test.py and subsonic_music.py.
-    prober_test.py access_test.py audience_test.py edge_test.py setup_test.py site_test.py
-    access_model_test.py  # With model_household.py, model_users.py and model_media.py as its parts.
-    acme_test.py https_test.py  # With https_site.py as their fixture.
-    subsonic_test.py subsonic_clients_test.py  # With subsonic_site.py as their fixture.
-    subsonic_library_test.py  # With subsonic_music.py as its library.
-    manage_test.py  # With the browser of setup_test.py.
-    bounds_test.py family_test.py recordings_test.py  # With family_site.py as their fixture.
-    import_test.py playlists_test.py page_import_test.py  # With itunes_library.py as their input.
-    screen_test.py dormancy_test.py agreement_test.py short_address_test.py
-    tmdb_test.py scrobble_test.py  # With outside_site.py and outside_services.py as their fixture.
-    page_outside_test.py
-    player_test.py  # With player_rules.py as its library, and ../data/player_rules.json.
-    fair_shares_test.py lan_test.py vpn_test.py computer_test.py
-    backup_test.py damage_test.py full_disk_test.py  # With backup_site.py as their fixture.
-    lost_access_test.py household_tv_test.py
-    fleet_test.py  # With paired_household.py.
-    conversion_test.py cue_test.py moves_test.py  # With the sites of content_test.py.
-    small_objects_test.py stream_leak_test.py
-    privacy_test.py quorum_loss_test.py range_test.py secrets_test.py shares_test.py start_test.py)
+file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" *_test.py)
+foreach(file IN LISTS files)
   cmake_path(GET file STEM stem)
   # With -v, unittest prints the names and reasons that .ci/skips.py lists.
   add_test(NAME system_${stem} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
@@ -95,7 +46,7 @@ endforeach()
 # tests have no network, so a fixture installs the one from npm. listener.mjs belongs to the music
 # journey, and http2_get.mjs sends a long URL.
 add_test(NAME system_subsonic_npm COMMAND npm ci --ignore-scripts --no-audit --no-fund
-  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/subsonic_clients")
+  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}/library/music/subsonic_clients")
 set_tests_properties(system_subsonic_npm PROPERTIES LABELS system FIXTURES_SETUP subsonic_npm)
 set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED subsonic_npm)
 # The tools of the browser tests, likewise installed by a fixture.

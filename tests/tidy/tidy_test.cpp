@@ -272,8 +272,7 @@ TEST(Tidy, NoFileIsDead) {
   const auto words = words_of_cmake();
   const auto included = included_paths();
   for (const auto& file : sources()) {
-    const bool built = file.is_cpp() || file.path.ends_with(".capnp");
-    if (built || (file.is_test() && file.path.ends_with(".py"))) {
+    if (file.is_cpp() || file.path.ends_with(".capnp")) {
       EXPECT_TRUE(is_listed(file.path, words) || (file.is_test() && included.contains(file.path)))
           << file.path << " is in no CMake list";
     }

@@ -1,4 +1,4 @@
-// Debian's Chromium on the real programs that tests/system/page_*test.py have started.
+// Debian's Chromium on the real programs that tests/system/web/page_*test.py have started.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

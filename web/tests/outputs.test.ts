@@ -1,4 +1,4 @@
-// One player for this device and a screen. tests/system/page_outputs_test.py has the library.
+// One player for this device and a screen. tests/system/web/page_outputs_test.py has the library.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
 // The limits of a public server, with small numbers and on adopted sockets. TLS and HTTP/2 are
-// tested with real clients in tests/system/https_test.py.
+// tested with real clients in tests/system/home/https_test.py.
 
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"

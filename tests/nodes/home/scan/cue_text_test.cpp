@@ -1,4 +1,4 @@
-// tests/system/cue_test.py has the encodings, and what a player gets.
+// tests/system/library/music/cue_test.py has the encodings, and what a player gets.
 
 #include "nodes/home/scan/cue_text.hpp"
 

@@ -1,4 +1,4 @@
-// The prober's text parsers and protocol. tests/system/prober_test.py covers whole files.
+// The prober's text parsers and protocol. tests/system/library/catalogue/prober_test.py covers whole files.
 
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"

@@ -1,4 +1,4 @@
-// The transcoder with the real FFmpeg. tests/system/transcode_test.py checks what it encodes.
+// The transcoder with the real FFmpeg. tests/system/library/films/transcode_test.py checks what it encodes.
 
 #include "nodes/home/transcode/transcoder.hpp"
 

@@ -1,0 +1,135 @@
+"""Drives a real home through random steps, and compares what each user gets with a model.
+
+HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The four usual ones fail if a
+link does not check its file's content, or if a rebuilt catalogue gives out a folder's id again.
+"""
+
+import json
+import os
+import pathlib
+import random
+import re
+import tempfile
+import unittest
+
+from access.model_household import PERSONS, Household
+from access.model_media import BALLAST
+from access.model_users import App, Screen
+
+STEPS = 30
+
+
+class AccessModelTest(unittest.TestCase):
+    maxDiff = None
+
+    def test_nobody_gets_more_than_they_were_given_and_nothing_is_lost_unreported(self):
+        first = int(os.environ.get("HEARTH_SEED", "1"))
+        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", "4"))):
+            with (
+                self.subTest(seed=seed),
+                tempfile.TemporaryDirectory(prefix="hearth-") as work,
+                Household(pathlib.Path(work), seed) as self.home,
+            ):
+                self.chance, story = random.Random(seed), []
+                try:
+                    for _ in range(STEPS):
+                        story.append(self.home.step())
+                        self.check()
+                except Exception as failure:
+                    failure.add_note("\n".join(["After:", *story]))
+                    raise
+
+    def check(self):
+        self.check_library()
+        for user in self.home.users:
+            self.check_user(user)
+        for person in (None, *PERSONS):
+            if user := self.home.login_of(person) if person else self.home.owner:
+                self.check_lists(user, person)
+
+    def check_library(self):
+        """The owner sees the disk as it is. That tells which node each id stands for now."""
+        media = self.home.media
+        self.files = {len(node.content): node for node in media.nodes if node.content}
+        on_disk = {
+            tuple(each.name for each in node.line()[-2::-1]): node
+            for node in media.present()
+            if node.parent and node.parent.name != BALLAST
+        }
+        listed = {
+            (*item["path"], item.get("fileName", item["title"])): item
+            for item in self.home.owner.tree()
+        }
+        self.assertEqual(
+            {path: item["size"] for path, item in listed.items() if "size" in item},
+            {path: len(node.content) for path, node in on_disk.items() if node.content},
+        )
+        self.home.ids = {on_disk[path]: item["id"] for path, item in listed.items()}
+        self.folders = {id_: node for node, id_ in self.home.ids.items() if not node.content}
+        self.home.nodes |= {id_: node for node, id_ in self.home.ids.items()}
+
+    def nodes_in(self, items):
+        """The files and folders that these items show, or whose titles they give away."""
+        named = re.findall(r"mark(\d{3})", json.dumps(items))
+        return (
+            {self.files[item["size"]] for item in items if "size" in item}
+            | {self.folders[item["id"]] for item in items if item.get("id") in self.folders}
+            | {self.home.media.nodes[int(number)] for number in named}
+        )
+
+    def check_user(self, user):
+        allowed = self.home.allowed(user.grant)
+        denied = [id_ for id_, node in self.home.nodes.items() if node not in allowed]
+        browsed = self.nodes_in(user.tree())
+        asked = self.nodes_in(user.others(self.chance.sample(denied, min(len(denied), 3))))
+        self.assertEqual((browsed | asked) - allowed, set(), f"{user} lists these")
+        for url in user.urls.values():
+            status, body = user.send(url)
+            if status == 200 and (node := self.files.get(len(body))) and node.content == body:
+                self.assertIn(node, allowed, f"{user} fetches it")
+        if not isinstance(user, Screen):
+            self.check_nothing_is_withheld(user, browsed)
+
+    def check_nothing_is_withheld(self, user, browsed):
+        """Showing nothing is safe, but the owner must know."""
+
+        def withheld(lost):
+            return {
+                node
+                for node in self.home.allowed(user.grant, without=lost) - browsed
+                if node in self.home.ids
+                and (node.is_song if isinstance(user, App) else node.content)
+            }
+
+        if withheld(set()):
+            self.assertEqual(
+                withheld(self.home.reported_lost(user.grant)),
+                set(),
+                f"{user} lacks these, and the owner is not told",
+            )
+
+    def check_lists(self, user, person):
+        shown = {
+            each["title"]: user.page(f"items?parent={each['id']}")
+            for each in user.page("views/playlists")
+        }
+        shown["favourites"] = user.page("views/favourites")
+        kept = {
+            name: set(songs)
+            for (owner, name), songs in self.home.now.lists.items()
+            if owner == person
+        }
+        self.assertEqual(shown.keys() - {"favourites"}, kept.keys() - {"favourites"}, user)
+        # The owner is shown the songs that are missing too.
+        visible = self.nodes_in(user.tree()) if person else set(self.home.media.nodes)
+        for name, items in shown.items():
+            songs = kept.get(name, set())
+            found = self.nodes_in([{"title": item["title"]} for item in items])
+            self.assertEqual((songs & visible) - found, set(), f"{user} has lost these from {name}")
+            self.assertEqual(found - songs, set(), f"{user} has gained these in {name}")
+            playable = self.nodes_in([item for item in items if not item.get("missing")])
+            self.assertEqual(playable, songs & visible & set(self.home.ids), f"{name} of {user}")
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,229 @@
+"""Walks every operation of openapi.json as every kind of user, at every address."""
+
+import collections
+import http.client
+import json
+import pathlib
+import re
+import shutil
+import tempfile
+import unittest
+import urllib.parse
+
+from access.family_site import make_song
+from cluster import free_port, wait_for
+from servers.serve_test import Machine
+
+KINDS = {"local", "owner", "person", "guest", "screen", "link", "anybody"}
+HOST = "attic.test"
+# What is answered before a route's handler runs. Any other answer is the handler's.
+REFUSALS = re.compile(rb'"status":(401|405)|nothing at this path|This link is incomplete|'
+                      rb'this login may not do that|too_many_attempts')
+# They take no body that could be spoiled, and would end the walk.
+FINAL = {("POST", "/api/v1/devices/revoke-others"), ("POST", "/api/v1/setup/finish")}
+
+# `kind` holds at `addresses`. Elsewhere the user is a stranger.
+User = collections.namedtuple("User", "secret kind addresses sees_all",
+                              defaults=("anybody", (), False))
+
+
+def last_part(url):
+    return url.rsplit("/", 1)[1]
+
+
+class AudienceTest(unittest.TestCase):
+    """Ann has a home and a gateway, and shares the folder Kids with Bob."""
+
+    @classmethod
+    def machine(cls, name):
+        machine = Machine(cls.work / name)
+        cls.addClassCleanup(machine.stop)
+        return machine
+
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-audience-"))
+        cls.addClassCleanup(shutil.rmtree, cls.work, ignore_errors=True)
+        make_song(cls.work / "media/Kids/Rhyme.mp3", 300)
+        make_song(cls.work / "media/Private/Diary.mp3", 400)
+        server, pc, laptop, bob = map(cls.machine, ("server", "pc", "laptop", "bob"))
+        join = ["--join", server.start("serve", "--public", "localhost:21000",
+                                       until=r"hearth://\S+")[0]]
+        cls.ports = {name: free_port() for name in ("home", "public", "gateway")}
+        at = {name: f"127.0.0.1:{port}" for name, port in cls.ports.items()}
+        pc.start("home", *join, "--account", "ann", "--name", "Attic", "--admin", "127.0.0.1:0",
+                 "--media", cls.work / "media", "--http", at["home"], "--lan", "lo",
+                 "--public-url", f"https://{HOST}", "--public-listen", at["public"],
+                 until="node.ready")
+        code = laptop.start("gateway", *join, "--admin", "127.0.0.1:0", "--http", at["gateway"],
+                            until=r"code +(\S+)")[1]
+        pc.run("pair", code, "--yes")
+        laptop.said("node.ready")
+        cls.token = (pc.data / "token").read_text().strip()
+        cls.ports["lan"] = urllib.parse.urlsplit(cls.call("GET", "lan")["url"]).port
+        cls.home = cls.call("GET", "homes")["homes"][0]["id"]
+        cls.private, cls.kids = cls.find("Diary")["id"], cls.find("Rhyme")["parent"]
+        bob.run("account", "create", "bob", "--recovery-key-file", "key", *join)
+        pc.run("share", "create", "Attic:Kids", "--to", "bob", "--yes")
+        wait_for("the share", lambda: bob.attempt("login", "ls").returncode == 0, pause=0.5)
+        wait_for("the gateway", lambda: laptop.attempt("library", "ls").returncode == 0, pause=0.5)
+        cls.users = {
+            "the home's token": User(cls.token, "local", ["home"], True),
+            "the gateway's token": User((laptop.data / "token").read_text().strip(), "local",
+                                        ["gateway"], True),
+            **cls.logins(json.loads(bob.run("login", "invite", "--json")))}
+        cls.users.update(cls.others(cls.users["the owner's login"].secret))
+        cls.operations = {
+            (method.upper(), path): operation
+            for path, methods in cls.call("GET", "openapi.json")["paths"].items()
+            for method, operation in methods.items() if method != "parameters"}
+
+    @classmethod
+    def find(cls, title):
+        return wait_for(title, lambda: cls.call("GET", f"~/search?q={title}")["items"])[0]
+
+    @classmethod
+    def sign_in(cls, invitation):
+        head = cls.send("public", "", "POST", "/api/v1/session",
+                        {"invitation": last_part(invitation["url"])})[1]
+        return re.search(r"=(\w+);", head["set-cookie"])[1]
+
+    @classmethod
+    def logins(cls, friends_invitation):
+        def login(**wish):
+            return cls.sign_in(cls.call("POST", "~/logins/invitations", wish))
+
+        cls.call("POST", "~/persons", {"name": "Ben", "folders": [cls.kids]})
+        cls.call("POST", "~/persons", {"name": "Cy"})
+        revoked, both = login(), ["lan", "public"]
+        cls.call("DELETE", "session", address="public", secret=revoked)
+        return {"the owner's login": User(login(), "owner", both, True),
+                "a person with everything": User(login(person="Cy"), "person", both, True),
+                "a limited person": User(login(person="Ben"), "person", both),
+                "a friend": User(cls.sign_in(friends_invitation), "guest", both),
+                "revoked": User(revoked), "signed out": User("")}
+
+    @classmethod
+    def screen(cls, **wish):
+        """Returns the secret of an approved screen, and the token that a household's TV keeps."""
+        knocked = json.loads(cls.send("lan", "", "POST", "/tv")[2])
+        cls.call("POST", "screens", {"code": knocked["code"], **wish})
+        answer = cls.send("lan", "", "POST", f"/tv/{knocked['secret']}/abilities", {"mimes": []})
+        return knocked["secret"], json.loads(answer[2]).get("token")
+
+    @classmethod
+    def others(cls, login):
+        tv_secret, tv_token = cls.screen(name="Sofa", household=True, person="Ben")
+        signed = cls.call("POST", f"~/items/{cls.private}/playback",
+                          {"mimes": ["audio/mpeg"], "forReceiver": True}, "public", login)["url"]
+        link = cls.call("POST", "~/links", {"item": cls.kids})["url"]
+        password = cls.call("POST", "~/app-passwords", {"name": "Car"})["password"]
+        # Each of these opens something outside the API, so the walk tries nothing that is dead.
+        assert cls.send("lan", "", "GET", f"/tv/{tv_secret}/items")[0] == 200
+        assert cls.send("public", "", "GET", urllib.parse.urlsplit(signed).path)[0] == 200
+        ping = f"/rest/ping?v=1.16.1&c=test&apiKey={password}"
+        assert tv_token and b'"ok"' in cls.send("lan", "", "GET", ping)[2]
+        return {"a link's guest": User(last_part(link), "link", list(cls.ports)),
+                "an app password": User(password),
+                "an invitation": User(last_part(cls.call("POST", "~/logins/invitations")["url"])),
+                "a temporary screen": User(cls.screen()[0]),
+                "the household's TV": User(tv_token), "the page of that TV": User(tv_secret),
+                "a signed URL": User(re.search(r"/cast/media/(\w+)", signed)[1])}
+
+    @classmethod
+    def send(cls, address, secret, method, path, body=None):
+        """Shows `secret` in every way in which the API takes a credential."""
+        headers = {"Hearth-Page": "1", "Content-Type": "application/json"}
+        if address == "public":
+            headers["Host"] = HOST
+        if secret:
+            names = ("__Host-hearth", f"hearth-lan-{cls.ports[address]}")
+            headers["Cookie"] = "; ".join(f"{name}={secret}" for name in names)
+            headers["Authorization"] = f"Bearer {secret}"
+        connection = http.client.HTTPConnection("127.0.0.1", cls.ports[address], timeout=60)
+        try:
+            connection.request(method, path, None if body is None else json.dumps(body), headers)
+            answer = connection.getresponse()
+            return answer.status, answer.headers, answer.read()
+        finally:
+            connection.close()
+
+    @classmethod
+    def call(cls, method, path, body=None, address="home", secret=None):
+        if path.startswith("~"):
+            path = f"homes/{cls.home}{path[1:]}"
+        status, _, text = cls.send(address, secret or cls.token, method, f"/api/v1/{path}", body)
+        assert status < 300, (path, status, text)
+        return json.loads(text or "null")
+
+    def try_operation(self, address, user, method, path):
+        """Returns the answer's body. No operation takes the list that is sent as the body."""
+        values = {"home": self.home, "item": self.private, "view": "tracks",
+                  "secret": user.secret or "x"}
+        target = re.sub(r"\{(\w+)\}", lambda name: values.get(name[1], "x"), path)
+        return self.send(address, user.secret, method, target, None if method == "GET" else [])[2]
+
+    def test_every_operation_states_its_audience(self):
+        for key, operation in self.operations.items():
+            with self.subTest(key):
+                audience = set(operation.get("x-audience", []))
+                self.assertTrue(audience and audience <= KINDS, audience)
+                if operation.get("security") == []:
+                    self.assertIn(audience, ({"anybody"}, {"link"}))
+
+    def test_an_operation_serves_its_audience_and_nobody_else(self):
+        for (method, path), operation in self.operations.items():
+            audience = operation["x-audience"]
+            if audience == ["anybody"]:
+                continue
+            with self.subTest(f"{method} {path}"):
+                served = set()
+                for name, user in self.users.items():
+                    for address in self.ports:
+                        is_meant = user.kind in audience and address in user.addresses
+                        if is_meant and (method, path) in FINAL:
+                            served.add(name)
+                            continue
+                        body = self.try_operation(address, user, method, path)
+                        if not REFUSALS.search(body):
+                            self.assertTrue(is_meant, (name, address, body))
+                            served.add(name)
+                        self.assertTrue(user.sees_all or b"Diary" not in body, (name, address))
+                # A home has some routes that a gateway lacks, and the reverse.
+                self.assertEqual({self.users[name].kind for name in served}, set(audience))
+
+    def test_what_anybody_may_ask_tells_a_stranger_nothing(self):
+        for (method, path), operation in self.operations.items():
+            if operation["x-audience"] == ["anybody"]:
+                for address in self.ports:
+                    body = self.try_operation(address, self.users["revoked"], method, path)
+                    self.assertNotRegex(body, rb'Attic|Diary|"signedIn":true', (path, address))
+
+    def test_the_session_can_what_is_served(self):
+        self.call("PUT", "screen-settings", {"phonesUseRenderers": True})
+        self.addCleanup(self.call, "PUT", "screen-settings", {"phonesUseRenderers": False})
+        for name, user in self.users.items():
+            for address in user.addresses if user.kind != "link" else []:
+                session = self.call("GET", "session", None, address, user.secret)
+                served = {
+                    operation["x-can"]: not REFUSALS.search(self.try_operation(address, user, *key))
+                    for key, operation in self.operations.items() if "x-can" in operation}
+                # A friend lists renderers only to find their own screens.
+                served["renderers"] &= user.kind != "guest"
+                self.assertEqual((session["kind"], session["can"]), (user.kind, served), name)
+
+    def test_the_flags_of_earlier_releases_keep_their_values(self):
+        flags = {"account", "renderers", "screens", "visits", "setup", "https", "lan", "logins",
+                 "persons", "links", "scan"}
+        owners = {"screens", "logins", "persons", "links", "scan"}
+        for name, expected in {"the home's token": flags, "the owner's login": owners,
+                               "the gateway's token": flags - {"screens", "setup", "https", "lan"},
+                               "a limited person": {"screens"},
+                               "a friend": {"screens", "logins"}}.items():
+            user = self.users[name]
+            can = self.call("GET", "session", None, user.addresses[0], user.secret)["can"]
+            self.assertEqual({flag for flag in flags if can[flag]}, expected, name)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,1 @@
+"""Accounts, and the directories that replicate them."""

@@ -1,0 +1,110 @@
+"""Homes that nobody uses leave their directory, and still let the right people in."""
+
+import json
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+from clocks import Clocks
+from cluster import MEDIA, free_port, timed, wait_for
+from home.https_site import plain_request
+from servers.serve_test import Machine
+
+HOST = "music.example.org"
+UNUSED_AFTER_S = 60
+ANY_PORTS = ("--admin", "127.0.0.1:0", "--http", "127.0.0.1:0")
+
+
+class Household:
+    """A home behind a proxy, and a phone whose login stems from the household's gateway."""
+
+    def __init__(self, test, name, invitation):
+        self.port = free_port()
+        self.home, self.gateway = test.machine(name), test.machine(f"{name}-gateway")
+        self.home.start("home", *ANY_PORTS, "--join", invitation, "--account", name, "--media",
+                        MEDIA / "Music", "--public-url", f"https://{HOST}", "--public-listen",
+                        f"127.0.0.1:{self.port}", until="node.ready")
+        code = self.gateway.start("gateway", *ANY_PORTS, "--join", invitation,
+                                  until=r"code +(\S+)")[1]
+        self.home.run("pair", code, "--yes")
+        self.gateway.said("node.ready")
+        self.gateway_id = json.loads(self.gateway.operate("node", "status", "--json"))["id"]
+        link = wait_for("an invitation", lambda: self.gateway.attempt(
+            "login", "invite", "--json").stdout, 30, 0.5)
+        self.headers = {"Host": HOST, "Hearth-Page": "1", "Origin": f"https://{HOST}",
+                        "Content-Type": "application/json"}
+        wish = {"invitation": json.loads(link)["url"].rsplit("/", 1)[1], "name": "Phone"}
+        status, head, text = plain_request(self.port, "/api/v1/session", self.headers, "POST",
+                                           json.dumps(wish))
+        assert status == 200, text
+        self.headers["Cookie"] = head["set-cookie"].split(";")[0]
+
+    def phone_status(self):
+        return plain_request(self.port, "/api/v1/homes", self.headers)[0]
+
+    def connections(self):
+        listed = subprocess.check_output(["ss", "-Htnp", "state", "established"], text=True)
+        return listed.count(f"pid={self.home.process.pid},")
+
+
+class DormancyTest(unittest.TestCase):
+    """The households were used and have become dormant. No two tests wake the same one."""
+
+    @classmethod
+    def machine(cls, name):
+        machine = Machine(cls.work / name)
+        machine.environment.update(cls.clocks.environment)
+        cls.addClassCleanup(machine.stop)
+        return machine
+
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.clocks = Clocks(cls.work)
+        cls.server = cls.machine("server")
+        invitation = cls.server.start("serve", "--public", f"127.0.0.1:{free_port()}",
+                                      until=r"hearth://\S+").group()
+        cls.ann, cls.ben, cls.cay, cls.dee = households = [
+            Household(cls, name, invitation) for name in ("ann", "ben", "cay", "dee")]
+        for each in households:
+            assert each.phone_status() == 200
+            each.gateway.stop()
+        cls.clocks.hurry(UNUSED_AFTER_S)
+        wait_for("dormant homes", lambda: all(each.connections() == 1 for each in households),
+                 150 - UNUSED_AFTER_S, 0.5)
+
+    def test_a_dormant_home_is_healthy(self):
+        self.assertTrue(json.loads(self.dee.home.operate("node", "status", "--json"))["healthy"])
+        self.assertEqual(self.dee.connections(), 1)
+
+    def test_a_phone_wakes_the_home(self):
+        self.assertEqual(self.ann.connections(), 1)
+        self.assertEqual(self.ann.phone_status(), 200)
+        self.assertEqual(self.ann.connections(), 2)
+
+    def test_a_gateway_is_served(self):
+        self.assertEqual(self.ben.connections(), 1)
+        self.ben.gateway.start("gateway", *ANY_PORTS, until="node.ready")
+        self.assertIn("Tones", self.ben.gateway.run("library", "search", "tones"))
+
+    def test_a_change_of_the_account_wakes_the_home(self):
+        cay = self.cay
+        self.assertEqual(cay.connections(), 1)
+        # This command does not talk to the home, which by itself would call after most of an hour.
+        cay.home.run("device", "rename", cay.gateway_id, "Laptop")
+        with timed("dormancy.wake_s", 5):
+            wait_for("the home's call to the directory", lambda: cay.connections() == 2)
+        cay.home.run("device", "revoke", cay.gateway_id)
+        with timed("dormancy.refusal_s", 10):
+            wait_for("the phone's refusal", lambda: cay.phone_status() == 401, pause=0.5)
+
+    def test_without_a_server_a_known_phone_gets_in(self):
+        """It ends the server, and its name makes it the last test."""
+        self.assertEqual(self.dee.connections(), 1)
+        self.server.stop()
+        self.assertEqual(self.dee.phone_status(), 200)
+
+
+if __name__ == "__main__":
+    unittest.main()

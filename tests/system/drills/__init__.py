@@ -1,0 +1,1 @@
+"""Drills and stress runs on real processes."""

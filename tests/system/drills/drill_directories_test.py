@@ -1,0 +1,95 @@
+"""Directories die under commands that change accounts: nothing that was acknowledged is lost."""
+
+import json
+import unittest
+
+from cluster import MEDIA, Cluster, measured, wait_for
+from drills.drill_test import LiveTest, drill_text
+
+
+class FailoverTest(LiveTest):
+    """The drill drills/failover.toml."""
+
+    options = ["--drills"]
+    regions = "eu,us,ap"
+
+    def play(self, name):
+        code, out, err = self.run_to_end(
+            f"hearth drill run {name}.toml --on ~/rehearsal --yes --json --seeds 2")
+        self.assertEqual(code, 0, out[:2000] + err)
+        run, = json.loads(out)["live"]
+        self.assertEqual(run["verdict"], "held", run["failures"])
+        self.assertEqual((run["lostEvents"], run["violations"]), ([], []))
+        self.assertEqual(run["notMeasured"], ["presence_staleness"])
+        self.assertGreater(run["counters"]["account commands"], 20)
+        measured("failover.command_delay_s", run["commandsDelayMs"] / 1000, 10)
+        self.assertTrue(self.all_serve())
+
+    def id_of(self, name):
+        processes = self.cluster.order({"order": "status"})["processes"]
+        return next(process["id"] for process in processes if process["name"] == name)
+
+    def voters(self):
+        """Of all groups."""
+        ended = self.cluster.run("cluster", "status", "--json")
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        return {each["id"] for each in json.loads(ended.stdout)["directories"] if each["votes"]}
+
+    def test_a_directory_is_replaced(self):
+        lost = self.id_of("directory-ap")
+        before = wait_for("all to vote", lambda: len(self.voters()) == 3 and self.voters())
+        renewed = self.cluster.order({"order": "renew", "process": "directory-ap"})
+        self.assertEqual(renewed, {"ok": True})
+        wait_for("another node to take its place", self.all_serve, 120)
+        self.assertEqual(self.voters(), before - {lost} | {self.id_of("directory-ap")})
+
+    def test_a_leader_is_killed(self):
+        self.play("failover")
+        self.assertRegex(self.cluster.log(), "directory-.. is down by order of a drill")
+
+    def test_a_region_is_lost(self):
+        leader = 'fault = "process.kill"\nleads = 0\n'
+        text = drill_text("failover")
+        self.assertIn(leader, text)
+        (self.cluster.work / "region.toml").write_text(
+            text.replace(leader, 'fault = "region.kill"\nregion = "us"\n'))
+        self.play("region")
+        self.assertIn("super-peer-us is down by order of a drill", self.cluster.log())
+
+
+class TwoInARegionTest(unittest.TestCase):
+
+    def setUp(self):
+        self.cluster = Cluster([MEDIA], regions="eu,us",
+                               options=["--drills", "--directories", "2"]).start()
+
+    def tearDown(self):
+        self.cluster.close()
+
+    def leader(self):
+        """Of the first group: id and region; nothing while nobody leads."""
+        ended = self.cluster.run("cluster", "status", "--json")
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        status = json.loads(ended.stdout)
+        leader = status["groups"][0]["leader"]
+        return next(((each["id"], each["region"]) for each in status["directories"]
+                     if each["id"] == leader), None)
+
+    def test_the_lead_stays_in_the_region(self):
+        processes = self.cluster.order({"order": "status"})["processes"]
+        old = next(process["id"] for process in processes if process["name"] == "directory-eu")
+        # Whoever was elected at the start hands over to the first one of the first region.
+        wait_for("the first directory to lead", lambda: self.leader() == (old, "eu"), 30)
+        killed = self.cluster.order(
+            {"order": "kill", "process": "directory-eu", "for_ms": 60_000})
+        self.assertEqual(killed, {"ok": True})
+
+        def successor():
+            leader = self.leader()
+            return leader if leader and leader[0] != old and leader[1] == "eu" else None
+
+        wait_for("the other directory of the region to lead", successor, 30)
+
+
+if __name__ == "__main__":
+    unittest.main()

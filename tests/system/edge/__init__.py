@@ -1,0 +1,1 @@
+"""The edge, through which browsers reach a home."""

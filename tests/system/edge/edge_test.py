@@ -1,0 +1,359 @@
+"""The edge in real processes: `hearth up --edge`, `hearth serve --domain` and `hearth edge`."""
+
+import contextlib
+import json
+import os
+import pathlib
+import resource
+import shutil
+import signal
+import socket
+import ssl
+import subprocess
+import tempfile
+import unittest
+import urllib.parse
+
+from clocks import Clocks
+from cluster import (MEDIA, PROGRAM, EdgeCluster, alive, free_port, https_connection, padded_film,
+                     wait_for)
+from servers.serve_test import CONFLICT, NOT_FOUND, USAGE, Machine
+
+FILM_MIB = 8
+ALERT, HANDSHAKE = 21, 22
+STRANGER = "127.0.0.2"
+
+
+def client_hello(name):
+    """The first flight of OpenSSL's client."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    outgoing = ssl.MemoryBIO()
+    with contextlib.suppress(ssl.SSLWantReadError):
+        context.wrap_bio(ssl.MemoryBIO(), outgoing, server_hostname=name).do_handshake()
+    return outgoing.read()
+
+
+def in_records(hello, size):
+    """The same handshake message, cut into TLS records of `size` bytes."""
+    parts = [hello[at:at + size] for at in range(5, len(hello), size)]
+    return [hello[:3] + len(part).to_bytes(2, "big") + part for part in parts]
+
+
+def connect(address, source=STRANGER):
+    host, port = address.rsplit(":", 1)
+    link = socket.create_connection((host, int(port)), 15, (source, 0))
+    link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    return link
+
+
+def first_answer(address, *segments):
+    """The type of the first TLS record that comes back, or None if the connection ends."""
+    with connect(address) as link, contextlib.suppress(ConnectionError):
+        for segment in segments[:-1]:
+            link.sendall(segment)
+            link.settimeout(0.02)  # Lets the edge read this segment alone.
+            with contextlib.suppress(TimeoutError):
+                return next(iter(link.recv(1)), None)
+        link.settimeout(15)
+        link.sendall(segments[-1])
+        return next(iter(link.recv(1)), None)
+    return None
+
+
+class EdgeTest(unittest.TestCase):
+    """Starts one `hearth up --edge` for the tests of a class."""
+
+    @classmethod
+    def setUpClass(cls):
+        folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+        cls.film = padded_film(folder / "Big.mp4", FILM_MIB).read_bytes()
+        cls.cluster = EdgeCluster([folder], options=["--drills"])
+        cls.clocks = Clocks(cls.cluster.work)
+        cls.cluster.environment.update(cls.clocks.environment)
+        cls.addClassCleanup(cls.cluster.close)
+        cls.cluster.start().scanned(1)
+        cls.address = cls.cluster.edge["address"]
+        cls.name = urllib.parse.urlsplit(cls.cluster.edge["url"]).hostname
+        cls.browser = cls.cluster.sign_in()
+
+    def film_url(self):
+        item = f"homes/{self.cluster.home()['id']}/items/{self.cluster.media_items()[0]['id']}"
+        status, _, body = self.cluster.https("/api/v1/" + item, self.browser)
+        self.assertEqual(status, 200, body)
+        return json.loads(body)["mediaUrl"]
+
+    def plays(self, url):
+        with contextlib.suppress(OSError):
+            return self.cluster.https(url, self.browser)[2] == self.film
+        return False
+
+    @contextlib.contextmanager
+    def down(self, *names):
+        def states():
+            processes = self.cluster.order({"order": "status"})["processes"]
+            return {each["name"]: each["state"] for each in processes}
+
+        before = self.cluster.ready
+        for name in names:
+            answer = self.cluster.order({"order": "kill", "process": name, "for_ms": 120_000})
+            self.assertNotIn("error", answer)
+        pids = [each["pid"] for each in before["processes"]
+                if pathlib.Path(each["data"]).name in names]
+        wait_for("their end", lambda: not any(map(alive, pids)))
+        try:
+            yield
+        finally:
+            self.cluster.order({"order": "heal"})
+            wait_for("the new ready file", lambda: self.cluster.ready != before, 60)
+            self.assertEqual(set(states().values()), {"serving"})
+
+
+class HelloTest(EdgeTest):
+    def test_the_ready_file_names_the_edge_and_two_super_peers(self):
+        roles = [each["role"] for each in self.cluster.ready["processes"]]
+        self.assertEqual(roles, ["directory", "super-peer", "super-peer", "edge", "home",
+                                 "gateway"])
+        self.assertEqual(self.cluster.one("edge")["listen"], [self.address])
+        self.assertIn(self.cluster.edge["url"], self.cluster.log())
+        fetched = subprocess.run(["curl", "-sSf", "--noproxy", "*", "--cacert",
+                                  self.cluster.edge["ca"], "-b", self.browser["Cookie"],
+                                  self.film_url()],
+                                 capture_output=True, check=True)
+        self.assertTrue(fetched.stdout == self.film)
+
+    def test_a_hello_may_come_in_several_segments_and_records(self):
+        hello = client_hello(self.name.upper())
+        cuts = (0, 1, 4, 9, 100, len(hello) - 1, len(hello))
+        segments = [hello[begin:end] for begin, end in zip(cuts, cuts[1:], strict=False)]
+        self.assertEqual(first_answer(self.address, *segments), HANDSHAKE)
+        self.assertEqual(first_answer(self.address, *in_records(hello, 50)), HANDSHAKE)
+
+    def test_garbage_and_wrong_names_are_refused(self):
+        domain = self.name.split(".", 1)[1]
+        names = (None, domain, "example.net", f"{'a' * 26}.{domain}", f"www.{self.name}")
+        for name in names:
+            self.assertEqual(first_answer(self.address, client_hello(name)), ALERT, name)
+        for sent in (b"\xff" * 70_000, b"\x16\x03\x01\xff\xff" + bytes(70_000)):
+            self.assertIn(first_answer(self.address, sent), (ALERT, None), sent[:9])
+        with connect(self.address) as link:
+            link.sendall(f"GET / HTTP/1.1\r\nHost: {self.name}\r\n\r\n".encode())
+            self.assertRegex(link.recv(1000), b"^HTTP/1.. 400 ")
+        self.assertTrue(self.plays(self.film_url()))
+
+    def test_idle_connections_do_not_starve_a_listener(self):
+        url = self.film_url()
+        _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
+        with contextlib.ExitStack() as flood:
+            playing = flood.enter_context(contextlib.closing(https_connection(**self.cluster.edge)))
+            playing.request("GET", url.removeprefix(self.cluster.edge["url"]), None, self.browser)
+            stream = playing.getresponse()
+            begin = stream.read(1000)
+            hello = client_hello(self.name)
+            for number in range(min(3000, most - 100)):
+                with contextlib.suppress(ConnectionError):
+                    link = flood.enter_context(connect(self.address, f"127.0.1.{number % 20 + 1}"))
+                    link.sendall(hello if number % 7 == 0 else hello[:number % 50])
+            self.assertTrue(begin + stream.read() == self.film)
+            self.assertTrue(self.plays(url))
+
+
+class FailureTest(EdgeTest):
+    def test_a_new_connection_goes_through_the_super_peer_that_is_left(self):
+        url = self.film_url()
+        for name in ("super-peer-eu", "super-peer2-eu"):
+            wait_for("both attachments", lambda: self.cluster.metrics(
+                self.cluster.one("home"))["hearth_home_attachments"] == 2, 30)
+            with self.down(name):
+                self.assertTrue(self.plays(url), name)
+
+    def test_a_known_home_plays_while_all_directories_are_down(self):
+        url = self.film_url()
+        with self.down("directory-eu"):
+            self.assertTrue(self.plays(url))
+
+    def test_an_offline_home_is_refused_and_plays_when_it_is_back(self):
+        url = self.film_url()
+        with self.down("home"):
+            self.assertIn(first_answer(self.address, client_hello(self.name)), (ALERT, None))
+        self.assertTrue(self.plays(url))
+
+    def test_a_connection_waits_while_its_home_restarts(self):
+        with connect(self.address) as link:
+            with self.down("home"):
+                link.sendall(client_hello(self.name))
+            self.assertEqual(link.recv(1)[0], HANDSHAKE)
+
+    def test_a_killed_edge_is_restarted(self):
+        url, killed = self.film_url(), self.cluster.one("edge")["pid"]
+        os.kill(killed, signal.SIGKILL)
+        wait_for("another edge", lambda: self.cluster.one("edge")["pid"] != killed, 60)
+        self.assertTrue(self.plays(url))
+
+    def test_url_root_and_login_outlive_a_restart_of_everything(self):
+        edge, root = self.cluster.edge, pathlib.Path(self.cluster.edge["ca"]).read_text()
+        self.cluster.stop()
+        self.cluster.start()
+        self.assertEqual((self.cluster.edge, pathlib.Path(edge["ca"]).read_text()), (edge, root))
+        self.assertTrue(self.plays(self.film_url()))
+
+        self.cluster.stop()
+        pathlib.Path(edge["ca"]).unlink()
+        self.cluster.start()
+        self.assertNotEqual(pathlib.Path(edge["ca"]).read_text(), root)
+        self.assertTrue(self.plays(self.film_url()))
+
+
+class QuotaTest(EdgeTest):
+    def quota(self, *limit):
+        ended = self.cluster.run("cluster", "quota", "demo", *limit, "--json", "--data",
+                                 self.cluster.one("directory", "eu")["data"])
+        self.assertEqual(ended.returncode, 0, ended.stderr)
+        return json.loads(ended.stdout)
+
+    def test_only_signed_in_traffic_is_charged_and_limited(self):
+        url, fetched = self.film_url(), 0
+        while fetched < len(self.film) // 2:
+            with contextlib.closing(https_connection(**self.cluster.edge, source=STRANGER)) as link:
+                for _ in range(300):
+                    link.request("GET", "/")
+                    page = link.getresponse()
+                    self.assertEqual(page.status, 200)
+                    fetched += len(page.read())
+        self.assertTrue(self.plays(url))
+        self.clocks.hurry_until("the bill", lambda: self.quota()["toPlayers"] >= len(self.film), 60)
+        self.assertLess(self.quota()["toPlayers"], len(self.film) * 1.1)
+
+        self.assertTrue(self.quota("1MB")["usedUp"])
+        self.clocks.hurry_until("the refusal", lambda: not self.plays(url), 60)
+        self.quota("none")
+        self.clocks.hurry_until("the film", lambda: self.plays(url), 60)
+
+
+class CommandsTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-"))
+        self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
+        self.server = self.machine("server")
+        self.port = free_port()
+
+    def machine(self, name):
+        machine = Machine(self.work / name)
+        self.addCleanup(machine.stop)
+        return machine
+
+    def serve(self, *flags):
+        self.server.stop()
+        return json.loads(self.server.start("serve", "--json", *flags, until=r"(?m)^\{.*\n")[0])
+
+    def wait_until_healthy(self, machine):
+        def status():
+            found = json.loads(machine.operate("node", "status", "--json"))
+            return found["healthy"] and found
+        return wait_for("health", status, 30, 0.2)
+
+    def test_a_server_gains_remembers_and_loses_its_edge(self):
+        self.assertIsNone(self.serve("--public", "127.0.0.1:21000")["edge"])
+        edge = self.serve("--domain", " https://*.Homes.Example.NET./", "--edge-port", self.port)
+        self.assertEqual(edge["edge"], {
+            "domain": "homes.example.net", "port": self.port, "listen": f"[::]:{self.port}",
+            "dns": "*.homes.example.net.  A  127.0.0.1"})
+        self.assertEqual((self.server.data / "edge.toml").read_text(),
+                         f'domain = "homes.example.net:{self.port}"\nlisten = ""\n')
+        self.assertEqual(self.serve(), edge)
+        nodes = self.wait_until_healthy(self.server)["nodes"]
+        self.assertEqual([each["role"] for each in nodes], ["directory", "super-peer", "edge"])
+        self.assertIn(first_answer(f"127.0.0.1:{self.port}", client_hello("example.net")),
+                      (ALERT, None))
+        self.assertEqual(self.serve("--domain", "other.example")["edge"]["port"], self.port)
+
+        for flags in (["--domain", "off"], []):
+            self.assertIsNone(self.serve(*flags)["edge"])
+            self.assertRaises(ConnectionRefusedError, connect, f"127.0.0.1:{self.port}")
+        self.assertEqual(len(self.wait_until_healthy(self.server)["nodes"]), 2)
+
+    def start_ca(self):
+        """Runs the CA of `hearth up --edge`. Returns its root's path and a home's flags for it."""
+        ca, port = self.machine("ca"), free_port()
+        ca.data.mkdir(parents=True)
+        subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-noenc", "-subj",
+                        "/CN=a", "-addext", "subjectAltName=DNS:localhost,IP:127.0.0.1", "-keyout",
+                        "server.key", "-out", "server.pem"], cwd=ca.data, capture_output=True,
+                       check=True)
+        ca.start("test-ca", "--acme", port, "--management", free_port(), "--dns", free_port(),
+                 "--edge-host", "127.0.0.1", "--edge-port", self.port, "--ready-fd", 1,
+                 until="ready")
+        return ca.data / "current_root.pem", ("--acme-directory", f"https://127.0.0.1:{port}/dir",
+                                              "--acme-ca", ca.data / "server.pem")
+
+    def test_a_running_home_gets_its_name_when_the_server_gains_a_domain(self):
+        def ready():
+            status = json.loads(home.attempt("https", "status", "--json").stdout)
+            return status["state"] == "ready" and status
+
+        invitation = self.serve("--public", "127.0.0.1:21000")["invitation"]
+        root, acme = self.start_ca()
+        home = self.machine("home")
+        home.start("home", "--join", invitation, "--account", "ann", "--media", MEDIA, "--admin",
+                   "127.0.0.1:0", "--https", *acme, until="node.ready")
+        self.serve("--domain", f"homes.hearth.test:{self.port}")
+        url = wait_for("the certificate", ready, 90, 0.5)["url"]
+        self.assertRegex(url, rf"^https://[a-z2-7]{{26}}\.homes\.hearth\.test:{self.port}$")
+        self.assertTrue(json.loads(home.run("login", "invite", "--json"))["url"].startswith(url))
+        with contextlib.closing(https_connection(url, f"127.0.0.1:{self.port}", root)) as browser:
+            browser.request("GET", "/")
+            self.assertEqual(browser.getresponse().status, 200)
+
+    def test_an_edge_is_permitted_by_hand_while_the_server_runs(self):
+        self.serve("--public", "127.0.0.1:21000")
+        edge = self.machine("edge")
+        identity = json.loads(edge.operate("node", "init", "--role", "edge", "--json"))["id"]
+        (edge.folder / "edge.toml").write_text(
+            f'[node]\nadmin = "127.0.0.1:0"\ncluster = "{self.server.data}/cluster.toml"\n'
+            f'node_list = "{self.server.data}/node_list"\n'
+            f'[edge]\nlisten = ["127.0.0.1:{self.port}"]\n')
+        self.assertEqual(edge.run("config", "check", "edge", "--file", "edge.toml"), "ok")
+        flags = ("edge", "--config", edge.folder / "edge.toml")
+        self.assertIn(f"permit-edge {identity}", edge.operate(*flags, code=NOT_FOUND))
+
+        permit = ("cluster", "permit-edge", "--domain", "homes.example.net", "--out")
+        self.assertIn("64 hex", self.server.operate(*permit, "a", identity[1:], code=USAGE))
+        self.assertIn("not a permit", self.server.operate(*permit, edge.data / "identity",
+                                                          identity, code=CONFLICT))
+        self.server.operate(*permit, edge.data / "permit", "0" * 63 + "1")
+        self.assertIn("another edge", edge.attempt(*flags, "--data", edge.data).stderr)
+        self.server.run(*permit, edge.data / "permit", identity)
+        edge.start(*flags, until="node.ready")
+        self.assertEqual(self.wait_until_healthy(edge)["role"], "edge")
+
+    def test_mistakes_name_their_remedy_and_found_nothing(self):
+        serve = ("serve", "--public", "127.0.0.1:21000")
+        for domain, words in (("", "DNS name"), ("192.0.2.1", "DNS name"), ("a b.net", "DNS name"),
+                              ("a.net/b", "DNS name"), ("a.net:0", "65535"),
+                              ("a.net:70000", "65535"), ("bücher.example", "xn--"),
+                              ("a" * 40 + ".net", "at most 37")):
+            self.assertIn(words, self.server.operate(*serve, "--domain", domain, code=USAGE))
+        self.assertIn("--domain", self.server.operate(*serve, "--edge-port", 1, code=USAGE))
+        with socket.create_server(("127.0.0.1", self.port)):
+            self.assertIn("stop the program", self.server.operate(
+                *serve, "--domain", f"a.net:{self.port}", code=CONFLICT))
+        self.assertFalse((self.server.data / "cluster.toml").exists())
+        self.server.environment["PATH"] = str(self.work)
+        self.assertIn("apt install pebble lego", self.server.operate(
+            "up", "--edge", "--media", self.work, code=NOT_FOUND))
+
+    def test_a_port_that_is_not_permitted_names_the_capability(self):
+        first_free = pathlib.Path("/proc/sys/net/ipv4/ip_unprivileged_port_start").read_text()
+        if int(first_free) <= 443:
+            self.skipTest("everybody may listen on port 443 here")
+        dropped = ["--inh-caps=-all", *(["--bounding-set=-net_bind_service"] * (os.geteuid() == 0))]
+        ended = subprocess.run(["setpriv", *dropped, PROGRAM, "serve", "--public", "127.0.0.1",
+                                "--domain", "a.net", "--data", self.server.data],
+                               env=self.server.environment, capture_output=True, text=True,
+                               timeout=30, check=False)
+        self.assertRegex(ended.stderr, ":443: Permission denied.*CAP_NET_BIND_SERVICE")
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

@@ -1,0 +1,1 @@
+"""Running a home: its first run, addresses, certificates, settings and backups."""

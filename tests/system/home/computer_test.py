@@ -1,0 +1,176 @@
+"""A home on people's own computers: old kernels, sleeping disks, and starting at boot."""
+
+import ctypes
+import errno
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+from clocks import Clocks
+from cluster import MEDIA, PROGRAM, timed, wait_for
+from home.setup_test import LINK, Browser
+from servers.serve_test import Machine
+
+NOT_FOUND = 3
+SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
+SWEEP_PERIOD_S = 30
+
+
+def forbid(call, error):
+    """Makes a system call fail in this process and its children, as on a kernel that lacks it."""
+    seccomp = ctypes.CDLL("libseccomp.so.2")
+    seccomp.seccomp_init.restype = ctypes.c_void_p
+    rules = ctypes.c_void_p(seccomp.seccomp_init(SECCOMP_ALLOW))
+    number = seccomp.seccomp_syscall_resolve_name(call.encode())
+    assert seccomp.seccomp_rule_add(rules, SECCOMP_ERRNO | error, number, 0) == 0
+    assert seccomp.seccomp_load(rules) == 0
+
+
+class ComputerTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+        self.pc = Machine(self.work / "pc")
+        self.addCleanup(self.pc.stop)
+        self.song = min(MEDIA.rglob("*.mp3"))
+        self.music = self.folder("Music")
+
+    def folder(self, name):
+        (self.work / name).mkdir()
+        shutil.copy(self.song, self.work / name)
+        return self.work / name
+
+    def start(self, *flags):
+        self.pc.stop()
+        return Browser(self.pc.start("home", *flags, until=LINK)[1])
+
+    def mount(self, *command):
+        if "HEARTH_OWN_MOUNTS" not in os.environ:
+            self.skipTest("it needs a mount namespace of its own")
+        subprocess.run(command, check=True)
+        self.addCleanup(subprocess.run, ["umount", "--lazy", command[-1]], check=True)
+
+    def test_a_missing_kernel_feature_is_named(self):
+        def without(*words):
+            return subprocess.run(
+                [PROGRAM, *words, "--data", self.pc.data], env=self.pc.environment, text=True,
+                capture_output=True, timeout=30, check=False,
+                preexec_fn=lambda: forbid(call, error))
+
+        self.start("--standalone", "--media", self.music)
+        self.pc.said(f"Its data folder is {self.pc.data}")
+        self.pc.stop()
+        for call, error, name in (("openat2", errno.ENOSYS, "openat2"),
+                                  ("pidfd_open", errno.ENOSYS, "pidfd"),
+                                  ("pidfd_send_signal", errno.EPERM, "pidfd"),
+                                  ("seccomp", errno.ENOSYS, "seccomp"),
+                                  ("seccomp", errno.EINVAL, "seccomp"),
+                                  ("prctl", errno.EPERM, "sandbox")):
+            with self.subTest(call=call, error=error):
+                home = without("home")
+                self.assertEqual(home.returncode, NOT_FOUND)
+                self.assertRegex(home.stderr, f"{name}.*cannot open media safely.*Linux 5.6")
+                report = json.loads(without("doctor", "--json").stdout)
+                self.assertEqual(report["broken"], "kernel")
+                self.assertIn(name, report["steps"][0]["detail"])
+
+    def test_an_idle_home_leaves_a_network_mount_alone_and_looks_when_it_is_used(self):
+        share = self.work / "share"
+        share.mkdir()
+        self.mount("bindfs", self.music, share)
+        page = self.start("--standalone", "--media", share)
+        wait_for("the scan", lambda: page.items("view=tracks"), 30)
+        clocks = Clocks(self.work)
+        self.pc.environment.update(clocks.environment)
+        page = self.start()
+        home = page.get("homes")["homes"][0]["id"]
+        wait_for("the walk", lambda: page.get(f"homes/{home}/scan")["state"] == "idle", 30)
+        calls = self.work / "calls"
+        with subprocess.Popen(["strace", "-fy", "-o", calls, "-p", str(self.pc.process.pid), "-e",
+                               "trace=%file,%stat,getdents64,write,pwrite64,fsync,fdatasync"],
+                              stderr=subprocess.PIPE) as tracer:
+            self.assertIn(b"attached", tracer.stderr.readline())
+            shutil.copy(max(MEDIA.rglob("*.mp3")), self.music)
+            clocks.hurry(SWEEP_PERIOD_S)
+            time.sleep(3)  # The scanner reads the clock once a second.
+            self.assertNotIn(str(self.work), calls.read_text())
+            with timed("scan.sweep_after_use_s", 10):
+                wait_for("the sweep", lambda: len(page.items("view=tracks")) == 2)
+            tracer.terminate()
+        self.assertIn(str(share), calls.read_text())
+
+    def join(self):
+        server = Machine(self.work / "server")
+        self.addCleanup(server.stop)
+        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        self.start("--join", invitation, "--account", "ann", "--media", self.music)
+
+    def test_a_joined_home_without_a_gateway_takes_the_commands_for_outputs(self):
+        self.join()
+        for flags in ((), ("--data", self.pc.data)):
+            said = self.pc.attempt("renderer", "status", "--on", "Den", "--interface", "lo", *flags)
+            self.assertIn("Den", said.stderr)
+
+    def test_a_homes_folder_stands_for_the_device_that_manages_it(self):
+        self.join()
+        self.assertIn("ann", self.pc.run("account", "show", "--data", self.pc.data))
+
+    def test_a_homes_folder_without_a_manager_says_what_to_give(self):
+        self.start("--standalone", "--media", self.music)
+        self.assertIn("give --data the folder of such a device's keys",
+                      self.pc.attempt("device", "ls", "--data", self.pc.data).stderr)
+
+    def test_a_joined_home_serves_the_folders_of_its_last_start(self):
+        server = Machine(self.work / "server")
+        self.addCleanup(server.stop)
+        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        self.start("--join", invitation, "--account", "ann", "--media", self.music)
+        more = self.folder("More")
+        self.start("--media", self.music, "--media", more)
+        self.assertEqual(self.start().get("setup")["folders"], [str(self.music), str(more)])
+        self.start("--join", invitation, "--media", self.music)
+        self.pc.said(f"{more} is no longer served")
+        moved = self.music.rename(self.work / "Moved")
+        self.start("--media", moved)
+        self.assertEqual(self.start().get("setup")["folders"], [str(moved)])
+
+    def test_autostart_writes_a_unit_that_systemd_accepts(self):
+        self.mount("mount", "-t", "tmpfs", "tmpfs", "/run")
+        self.pc.data = self.work / 'a "b" 100% $HOME'
+        page = self.start("--standalone", "--media", self.music, "--follow-symlinks")
+        self.assertEqual(page.get("setup")["autostart"], "unavailable")
+        self.assertIn("@reboot", self.pc.operate("autostart", "on", code=NOT_FOUND))
+
+        pathlib.Path("/run/systemd/system").mkdir(parents=True)
+        self.mount("mount", "-t", "tmpfs", "tmpfs", "/etc/systemd/system")
+        unit = pathlib.Path("/etc/systemd/system/hearth-home.service")
+        self.assertEqual(page.call("PUT", "setup/autostart", {"enabled": True})["autostart"], "on")
+        enabled = subprocess.check_output(["systemctl", "--root=/", "is-enabled", unit.name])
+        self.assertEqual(enabled, b"enabled\n")
+        read = subprocess.run(["systemd-analyze", "verify", "--man=no", unit], text=True,
+                              env={**os.environ, "SYSTEMD_LOG_LEVEL": "debug"}, check=True,
+                              capture_output=True).stdout
+        self.assertIn(rf' home --data "{self.work}/a \"b\" 100% \$\$HOME" --follow-symlinks=true'
+                      "\n", read)
+        self.pc.environment["https_proxy"] = 'http://ann:p$a"ss@proxy:3128'
+        self.assertIn("keeps the present values of https_proxy", self.pc.operate("autostart", "on"))
+        kept = unit.with_suffix(".env")
+        self.assertIn(f"\nEnvironmentFile={kept}\n", unit.read_text())
+        self.assertEqual(kept.read_text(), 'https_proxy="http://ann:p\\$a\\"ss@proxy:3128"\n')
+        self.assertEqual(kept.stat().st_mode & 0o777, 0o600)
+        self.pc.run("autostart", "off")
+        self.assertEqual([path for path in unit.parent.rglob("*") if not path.is_dir()], [])
+        unit.write_text("[Unit]\n")
+        self.assertIn("not written by Hearth", self.pc.operate("autostart", "on", code=4))
+
+
+if __name__ == "__main__":
+    if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
+        os.environ["HEARTH_OWN_MOUNTS"] = "1"
+        os.execvp("unshare", ["unshare", "--mount", sys.executable, *sys.argv])
+    unittest.main()

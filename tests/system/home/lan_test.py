@@ -1,0 +1,230 @@
+"""Phones and other computers in the home's own network: --lan, and a first run from elsewhere."""
+
+import http.client
+import json
+import re
+import shutil
+import socket
+import unittest
+import urllib.parse
+
+from cluster import MEDIA, wait_for
+from home.https_site import plain_request
+from home.setup_test import LINK, Browser
+from outputs.friends_lan import LAPTOP, LanTest, ip
+from servers.serve_test import USAGE, Machine
+
+PORT = 24378
+ORIGIN = f"http://{LAPTOP}:{PORT}"
+PUBLIC_PORT = 21443
+ELSEWHERE = "192.168.9.9"
+INVITATION = r"/#/signin/(\w+)"
+
+
+class Phone:
+    """A browser among the LAN's devices."""
+
+    def __init__(self, source=""):
+        self.source, self.cookie = source, ""
+
+    def send(self, method, url, body=None, **headers):
+        parts = urllib.parse.urlsplit(url)
+        connection = http.client.HTTPConnection(LAPTOP, parts.port or PORT, 30, (self.source, 0))
+        try:
+            with PhonesTest.as_device():
+                connection.connect()
+            connection.request(
+                method, f"{parts.path}?{parts.query}", body and json.dumps(body),
+                {"Cookie": self.cookie, "Hearth-Page": "1", "Content-Type": "application/json",
+                 **headers})
+            answer = connection.getresponse()
+            return answer.status, answer.headers, answer.read()
+        finally:
+            connection.close()
+
+    def call(self, method, path, body=None):
+        status, _, text = self.send(method, f"/api/v1/{path}", body)
+        assert status < 300, (path, status, text)
+        return json.loads(text)
+
+    def sign_in(self, url):
+        status, head, text = self.send("POST", "/api/v1/session",
+                                       {"invitation": re.search(INVITATION, url)[1]})
+        assert status == 200, text
+        self.cookie = head["set-cookie"].split(";")[0]
+        self.home = "homes/" + self.call("GET", "homes")["homes"][0]["id"]
+        return head
+
+    def track(self):
+        return wait_for("the scan",
+                        lambda: self.call("GET", f"{self.home}/items?view=tracks")["items"], 30)[0]
+
+
+class RemoteBrowser(Browser):
+    def send(self, *arguments, **named):
+        with PhonesTest.as_device():
+            return super().send(*arguments, **named)
+
+
+def is_open(address=LAPTOP):
+    with socket.socket() as probe:
+        return probe.connect_ex((address, PORT)) == 0
+
+
+class PhonesTest(LanTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        ip(f"route add {ELSEWHERE} dev wlan0")
+        with cls.as_device():
+            ip(f"addr add {ELSEWHERE}/32 dev eth0")
+
+    def setUp(self):
+        self.pc = self.machine("pc")
+        self.music = self.pc.folder / "Music"
+        self.music.mkdir()
+        self.song = min(MEDIA.rglob("*.mp3"))
+        shutil.copy(self.song, self.music)
+
+    def machine(self, name):
+        machine = Machine(self.work / f"{self._testMethodName[-20:]}-{name}")
+        self.addCleanup(machine.stop)
+        return machine
+
+    def start(self, *flags, until="data folder is"):
+        self.pc.stop()
+        return self.pc.start("home", *flags, until=until)
+
+    def ask(self, *words):
+        return json.loads(self.pc.run(*words, "--json"))
+
+    def signed_in(self, *flags):
+        phone = Phone()
+        head = phone.sign_in(self.start("--lan", "auto", "--media", self.music, *flags,
+                                        until=re.escape(ORIGIN) + INVITATION)[0])
+        self.assertNotIn("Secure", head["set-cookie"])
+        self.assertIsNone(head["strict-transport-security"])
+        return phone
+
+    def test_one_command_lets_a_phone_play_and_the_choice_lasts(self):
+        phone = self.signed_in()
+        track = phone.track()
+        self.assertTrue(track["mediaUrl"].startswith(ORIGIN))
+        self.assertEqual(Phone().send("GET", track["mediaUrl"])[0], 401)
+        self.start()
+        self.assertEqual(phone.send("GET", track["mediaUrl"])[2], self.song.read_bytes())
+        self.assertNotRegex((self.pc.folder / "log").read_text(), INVITATION)
+        link = self.ask("link", "create", track["id"])
+        self.assertTrue(link["url"].startswith(ORIGIN))
+        self.assertEqual(Phone().send("GET", link["mediaUrl"])[2], self.song.read_bytes())
+        app = self.ask("app-password", "create", "Player")
+        ping = f"{app['url']}/rest/ping?u={app['user']}&p={app['password']}&v=1.16.1&c=t"
+        self.assertIn(b'status="ok"', Phone().send("GET", ping)[2])
+        Phone().sign_in(self.ask("login", "invite")["url"])
+        self.start("--lan", "off")
+        self.start()
+        self.assertFalse(is_open())
+
+    def test_it_is_off_until_asked_for(self):
+        page = Browser(self.start("--standalone", "--media", self.music, until=LINK)[1])
+        self.assertFalse(is_open())
+        self.assertIn("--lan", self.pc.run("login", "invite", "--lan", code=1))
+        self.assertEqual(page.call("PUT", "lan", {"enabled": True}),
+                         {"enabled": True, "url": ORIGIN})
+        self.start()
+        self.assertEqual((is_open(), is_open("127.0.0.1")), (True, False))
+        self.pc.stop()
+        self.assertIn("wlan0", self.pc.operate("home", "--lan", "wlan9", code=USAGE))
+        self.assertIn("--lan", self.pc.operate("home", "--http", "0.0.0.0:24470", code=USAGE))
+
+    def test_other_networks_hosts_pages_and_the_local_token_are_refused(self):
+        phone = self.signed_in()
+        self.assertEqual(Phone(ELSEWHERE).send("GET", "/")[0], 403)
+        self.assertEqual(phone.send("GET", "/", Host=f"nas.local:{PORT}")[0], 200)
+        self.assertEqual(phone.send("GET", "/", Host=f"rebound.example:{PORT}")[0], 421)
+        self.assertEqual(phone.send("GET", "/api/v1/homes", Origin=f"http://{LAPTOP}:80")[0], 403)
+        token = (self.pc.data / "token").read_text()
+        self.assertEqual(Phone().send("GET", f"/login?token={token}")[0], 401)
+        self.assertEqual(
+            Phone().send("GET", "/api/v1/homes", Authorization=f"Bearer {token}")[0], 401)
+        for path in ("setup", "lan", "https", "account"):
+            self.assertEqual(phone.send("GET", f"/api/v1/{path}")[0], 404)
+        self.start("--lan-host", "nas.example:8080", until="at http://nas.example:8080,")
+        self.assertEqual(Phone(ELSEWHERE).send("GET", "/", Host="nas.example:8080")[0], 200)
+
+    def test_a_login_of_the_lan_opens_nothing_at_the_public_address(self):
+        def at_public(path, cookie="", body=None):
+            headers = {"Host": "music.example", "Cookie": f"__Host-hearth={cookie}",
+                       "Hearth-Page": "1", "Content-Type": "application/json"}
+            return plain_request(PUBLIC_PORT, urllib.parse.urlsplit(path).path, headers,
+                                 "POST" if body else "GET", body and json.dumps(body))
+
+        def redeem(invitation):
+            token = re.search(INVITATION, invitation["url"])[1]
+            return at_public("/api/v1/session", body={"invitation": token})
+
+        phone = self.signed_in("--https", "--public-url", "https://music.example",
+                               "--public-listen", f"127.0.0.1:{PUBLIC_PORT}")
+        cookie = re.search(r"=(\w+);", redeem(self.ask("login", "invite"))[1]["set-cookie"])[1]
+        self.assertEqual(at_public("/api/v1/homes", cookie)[0], 200)
+        self.assertEqual(at_public("/api/v1/homes", phone.cookie.split("=")[1])[0], 401)
+        for invitation in (phone.call("POST", f"{phone.home}/logins/invitations", {}),
+                           self.ask("login", "invite", "--lan")):
+            self.assertEqual(redeem(invitation)[0], 401)
+            self.assertTrue(invitation["url"].startswith(ORIGIN))
+            Phone().sign_in(invitation["url"])
+        track = phone.track()["id"]
+        self.assertEqual(at_public(self.ask("link", "create", track)["mediaUrl"])[0], 200)
+        own = phone.call("POST", f"{phone.home}/links", {"item": track})
+        self.assertEqual(at_public(own["mediaUrl"])[0], 404)
+        self.assertEqual(Phone().send("GET", own["mediaUrl"])[0], 200)
+        self.assertEqual([each["id"] for each in phone.call("GET", f"{phone.home}/links")["links"]],
+                         [own["id"]])
+
+    def test_a_home_without_a_screen_is_set_up_from_another_computer(self):
+        server = self.machine("server")
+        invitation = server.start("serve", "--public", "localhost:21000", until=r"hearth://\S+")[0]
+        link = self.start("--standalone", until=re.escape(ORIGIN) + r"/login\S+")[0]
+        for path in ("/", "/api/v1/setup", "/rest/ping"):
+            self.assertEqual(Phone().send("GET", path)[0], 503)
+        self.assertEqual(Phone().send("GET", "/login?token=" + "0" * 64)[0], 401)
+        page = RemoteBrowser(link)
+        self.assertTrue(page.call("PUT", "setup/folders", {"folders": ["~/Music"]})["remote"])
+        page.call("PUT", "lan", {"enabled": True})
+        self.assertIn("recoveryKey", page.join(invitation=invitation, account="ann"))
+        self.assertEqual(page.get("account")["name"], "ann")
+        page.call("POST", "setup/finish")
+        page.get("setup", 401)
+        self.assertEqual(Phone().send("GET", link)[0], 401)
+
+        phone = Phone()
+        phone.sign_in(self.ask("login", "invite")["url"])
+        server.stop()
+        self.start()
+        self.assertEqual(phone.send("GET", phone.track()["mediaUrl"])[2], self.song.read_bytes())
+
+    def test_the_port_of_a_first_run_closes_with_it_and_a_screen_needs_none(self):
+        self.pc.environment["DISPLAY"] = ":0"
+        self.start("--standalone")
+        self.assertFalse(is_open())
+        del self.pc.environment["DISPLAY"]
+        page = RemoteBrowser(self.start(until=re.escape(ORIGIN) + r"/login\S+")[0])
+        page.call("PUT", "setup/folders", {"folders": ["~/Music"]})
+        page.call("POST", "setup/finish")
+        wait_for("the port to close", lambda: not is_open())
+
+    def test_the_address_follows_the_interface(self):
+        page = Browser(self.start("--lan", "wlan0", "--media", self.music, until=LINK)[1])
+        restore = ("link set wlan0 up", f"route replace {ELSEWHERE} dev wlan0")
+        self.addCleanup(ip, *restore)
+        ip("link set wlan0 down")
+        wait_for("the problem", lambda: "problem" in page.get("lan"))
+        self.assertIn("phones cannot reach it", self.pc.attempt("doctor").stdout)
+        ip(*restore)
+        wait_for("the address", lambda: page.get("lan").get("url") == ORIGIN)
+        self.assertEqual(Phone().send("GET", "/")[0], 200)
+        self.assertIn(f"phones reach it at {ORIGIN}", self.pc.run("doctor"))
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,248 @@
+"""The first run in a browser: /api/v1/setup, and the account routes at a home."""
+
+import http.client
+import json
+import os
+import pathlib
+import pty
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+import urllib.parse
+
+from cluster import MEDIA, PROGRAM, wait_for
+from servers.serve_test import USAGE, Machine
+
+LINK = r"Open (http://\S+)\n"
+
+
+class Browser:
+    """Follows the login link once, and from then on shows only the cookie and the page key."""
+
+    def __init__(self, link):
+        address = urllib.parse.urlsplit(link)
+        self.host, self.headers = address.netloc, {}
+        answer, page = self.send("GET", f"{address.path}?{address.query}")
+        self.headers = {"Cookie": answer.getheader("set-cookie").split(";")[0],
+                        "Hearth-Page-Key": re.search(r"[0-9a-f]{64}", page).group()}
+
+    def send(self, method, path, body=None, headers=None):
+        connection = http.client.HTTPConnection(self.host, timeout=60)
+        try:
+            connection.request(method, path, None if body is None else json.dumps(body),
+                               {**self.headers, "Content-Type": "application/json",
+                                **(headers or {})})
+            answer = connection.getresponse()
+            return answer, answer.read().decode()
+        finally:
+            connection.close()
+
+    def call(self, method, path, body=None, status=200, headers=None):
+        answer, text = self.send(method, f"/api/v1/{path}", body, headers)
+        assert answer.status == status, f"{method} {path}: {answer.status} {text}"
+        return json.loads(text or "null")
+
+    def get(self, path, status=200):
+        return self.call("GET", path, status=status)
+
+    def wait_for_join(self, *states):
+        def reached():
+            try:
+                join = self.get("setup")["join"]
+            except (OSError, http.client.HTTPException):  # The home restarts.
+                return None
+            return join["state"] in states and join
+        return wait_for(f"the join to be {states}", reached, 60, 0.1)
+
+    def join(self, **body):
+        self.call("POST", "setup/join", body, 202)
+        return self.wait_for_join("done", "failed", "pairing")
+
+    def items(self, query):
+        home = self.get("homes")["homes"][0]["id"]
+        return self.get(f"homes/{home}/items?{query}")["items"]
+
+
+class SetupTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+        self.pc = self.machine("pc")
+        self.music = self.pc.folder / "My Music"
+        self.music.mkdir()
+        shutil.copy(min(MEDIA.rglob("*.mp3")), self.music)
+
+    def machine(self, name):
+        machine = Machine(self.work / name)
+        self.addCleanup(machine.stop)
+        return machine
+
+    def serve(self):
+        self.server = self.machine("server")
+        return self.server.start("serve", "--public", "localhost:21000",
+                                 until=r"hearth://\S+").group()
+
+    def start_home(self, *flags, machine=None):
+        started = (machine or self.pc).start("home", "--admin", "127.0.0.1:0", *flags, until=LINK)
+        return Browser(started.group(1))
+
+    def test_from_an_empty_folder_to_a_share(self):
+        invitation = self.serve()
+        friend = self.machine("ben")
+        friend.run("account", "create", "ben", "--join", invitation, "--recovery-key-file", "key")
+        (self.pc.folder / ".config").mkdir()
+        (self.pc.folder / ".config/user-dirs.dirs").write_text('XDG_MUSIC_DIR="$HOME/My Music"\n')
+        page = self.start_home("--standalone")
+        setup = page.get("setup")
+        self.assertEqual((setup["firstRun"], setup["joined"], setup["folders"]), (True, False, []))
+        wait_for("suggestions", lambda: page.get("setup")["suggestions"] == [str(self.music)])
+        page.get("account", 404)
+        page.call("POST", "setup/finish", status=400)
+        self.assertEqual(page.get("setup/browse")["folders"][0],
+                         {"name": "My Music", "path": str(self.music)})
+        chosen = page.call("PUT", "setup/folders", {"folders": [' "~/My Music/" ']})
+        self.assertEqual(chosen["folders"], [str(self.music)])
+        track = wait_for("the scan", lambda: page.items("view=tracks"), 30)[0]["id"]
+        home = page.get("homes")["homes"][0]["id"]
+        page.send("PUT", f"/api/v1/homes/{home}/items/{track}/favourite")
+
+        taken = page.join(invitation=invitation, account="ben")
+        self.assertEqual(taken["problemCode"], "name_taken")
+        self.assertNotIn("recoveryKey", taken)
+        key = page.join(invitation=f" <{invitation}>\n", account=" ann ")["recoveryKey"]
+        self.assertEqual(page.get("setup")["account"], "ann")
+        self.assertEqual([item["id"] for item in page.items("view=favourites")], [track])
+        refused = page.call("POST", "setup/join", {"invitation": invitation}, 409)
+        self.assertEqual(refused["code"], "already_joined")
+
+        account = page.get("account")
+        self.assertEqual((account["name"], account["manages"], account["device"]),
+                         ("ann", True, home))
+        share = {"home": home, "account": page.get("accounts/ben")["id"]}
+        page.call("POST", "shares", {**share, "everything": False}, 400)
+        page.call("POST", "shares", share)
+        wait_for("the friend to see the share", lambda: track in friend.attempt(
+            "library", "ls", "--view", "tracks", "--json").stdout, 60, 0.5)
+        self.assertIn("ben", self.pc.run("share", "ls"))
+        log = (self.pc.folder / "log").read_text()
+        self.assertEqual(len(re.findall(LINK, log)), 1)
+        for secret in (key, invitation):
+            self.assertNotIn(secret, log)
+
+        self.pc.stop()
+        self.assertEqual(self.pc.process.returncode, 0)
+        self.start_home()
+        self.assertEqual(page.get("setup")["join"], {"state": "done", "recoveryKey": key})
+        self.assertEqual(page.call("DELETE", "setup/recovery-key")["join"], {"state": "done"})
+        self.assertFalse(page.call("POST", "setup/finish")["firstRun"])
+        self.pc.stop()
+        self.start_home()
+        setup = page.get("setup")
+        self.assertEqual((setup["firstRun"], setup["folders"], setup["join"]),
+                         (False, [str(self.music)], {"state": "done"}))
+        self.assertEqual(len(page.get("shares")["shares"]), 1)
+
+        rescuer = self.machine("rescuer")
+        (rescuer.folder / "key").write_text(key)
+        rescuer.run("account", "recover", "--join", invitation, "--recovery-key-file", "key")
+
+    def test_a_second_home_pairs_at_the_page_of_the_first(self):
+        invitation = self.serve()
+        first = self.start_home("--join", invitation, "--account", "ann", "--media", self.music)
+        self.assertFalse(first.get("setup")["firstRun"])
+        second = self.start_home("--standalone", "--name", "Attic", machine=self.machine("attic"))
+        second.join(invitation=invitation)
+        refused = second.call("POST", "setup/join", {"invitation": invitation}, 409)
+        self.assertEqual(refused["code"], "join_under_way")
+        self.assertEqual(second.call("DELETE", "setup/join")["join"], {"state": "idle"})
+
+        offer = second.join(invitation=invitation)
+        answer, shown = first.send("GET", f"/api/v1/pairings/{offer['code']}")
+        self.assertIn(offer["words"], shown)
+        first.call("POST", f"pairings/{offer['code']}/approve",
+                   headers={"If-Match": answer.getheader("etag")})
+        self.assertEqual(second.wait_for_join("done", "failed"), {"state": "done"})
+        self.assertIn("Attic", [device["name"] for device in first.get("devices")["devices"]])
+        self.assertIn("hearth pair --new", second.get("account", 403)["detail"])
+
+        # The page's choice replaces the folders that --join remembered.
+        self.pc.stop()
+        self.start_home()
+        first.call("PUT", "setup/folders", {"folders": [str(MEDIA / "Films")]})
+        self.pc.stop()
+        self.start_home()
+        self.assertEqual(first.get("setup")["folders"], [str(MEDIA / "Films")])
+
+    def test_a_page_never_uses_the_device_of_another_account(self):
+        invitation = self.serve()
+        self.start_home("--join", invitation, "--account", "ann", "--media", self.music)
+        self.pc.stop()
+        ben = self.machine("ben")
+        ben.run("account", "create", "ben", "--join", invitation, "--recovery-key-file", "key")
+        page = self.start_home("--manager", ben.folder / ".local/share/hearth/client")
+        page.get("devices", 403)
+        page.call("POST", "account/delete", {"name": "ben"}, 403)
+        self.pc.stop()
+        self.start_home("--http-host", "nas.example").get("account", 404)
+
+    def test_a_failed_join_says_why_and_can_be_repeated(self):
+        old = self.serve()
+        invitation = self.server.operate("invite", "--replace")
+        page = self.start_home("--standalone", "--media", self.music)
+        for body in ({}, {"invitation": "/etc/hostname"},
+                     {"invitation": invitation, "account": " "},
+                     {"invitation": invitation, "acount": "ann"}):
+            page.call("POST", "setup/join", body, 400)
+        refused = page.call("POST", "setup/join", {"invitation": "hello"}, 400)
+        self.assertIn("does not start with hearth://", refused["detail"])
+        self.assertIn("was replaced", page.join(invitation=old, account="ann")["problem"])
+        self.server.stop()
+        self.assertEqual(page.join(invitation=invitation, account="ann")["problemCode"],
+                         "unreachable")
+        wait_for("the library", lambda: page.items("view=tracks"), 30)
+        self.server.start("serve", until="Hearth serves")
+        self.assertIn("recoveryKey", page.join(invitation=invitation, account="ann"))
+
+    def test_the_account_that_this_pc_manages_takes_the_home(self):
+        invitation = self.serve()
+        self.pc.run("account", "create", "ann", "--join", invitation, "--recovery-key-file", "key")
+        page = self.start_home("--standalone")
+        self.assertIn("already manages", page.join(invitation=invitation, account="bob")["problem"])
+        self.assertEqual(page.join(invitation=invitation, account="ann"), {"state": "done"})
+
+    def test_bad_folders_change_nothing(self):
+        page = self.start_home("--standalone")
+        page.call("PUT", "setup/folders", {"folders": ["My Music"]})
+        refused = page.call("PUT", "setup/folders", {"folders": ["~", "~/Musik"]}, 400)
+        self.assertIn(f"{self.pc.folder}/Musik does not exist", refused["detail"])
+        for folders in ([], [""], ["log"], "My Music"):
+            page.call("PUT", "setup/folders", {"folders": folders}, 400)
+        page.get("setup/browse?path=Musik", 400)
+        self.assertNotIn("parent", page.get("setup/browse?path=/"))
+        page.call("GET", "setup/browse", status=401, headers={"Hearth-Page-Key": "0"})
+        self.assertEqual(page.get("setup")["folders"], [str(self.music)])
+        self.pc.stop()
+        page = self.start_home("--media", self.music)
+        both = [str(self.music), str(MEDIA / "Films")]
+        self.assertEqual(page.call("PUT", "setup/folders", {"folders": both})["folders"], both)
+        self.pc.stop()
+        self.assertFalse(self.start_home().get("setup")["firstRun"])
+
+    def test_plain_hearth_home_starts_the_setup_only_at_a_terminal(self):
+        self.pc.operate("home", code=USAGE)
+        self.assertFalse(self.pc.data.exists())
+        screen, terminal = pty.openpty()
+        self.pc.process = subprocess.Popen(
+            [PROGRAM, "home", "--data", self.pc.data], env=self.pc.environment, stdin=terminal,
+            stdout=terminal, stderr=subprocess.DEVNULL)
+        os.close(terminal)
+        with open(screen) as lines:
+            page = Browser(re.search(LINK, lines.readline()).group(1))
+            self.assertTrue(page.get("setup")["firstRun"])
+            self.pc.stop()
+        self.assertTrue(self.start_home().get("setup")["firstRun"])  # As the systemd unit does.
+
+
+if __name__ == "__main__":
+    unittest.main()

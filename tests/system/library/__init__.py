@@ -1,0 +1,1 @@
+"""The library, in the subjects of actors/library."""

@@ -1,0 +1,1 @@
+"""Scanning: what a home finds on its disks, and how it follows changes."""

@@ -1,0 +1,126 @@
+"""HLS segments come from one process, and fit together when they come from several."""
+
+import collections
+import concurrent.futures
+import itertools
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from ffmpeg_tools import decode, make, output_of, probe
+from library.films.awkward_films import CASES, Film
+from library.films.awkward_test import APPLE, AwkwardSite
+
+# With fewer references, a decoder's own stand-ins for the missing frames often suffice.
+OPEN_GOPS = {"Cabac": "ref=6:weightp=2", "Cavlc": "cabac=0:slices=2"}
+SUMS = "-an -fps_mode passthrough -f framecrc"
+
+
+def sums_of(data):
+    return [line.split()[-1] for line in decode(data, SUMS).decode().splitlines() if line[0] != "#"]
+
+
+class TimelineTest(AwkwardSite):
+    films = (Film("Plain", length=44), CASES["OpenGop"])
+
+    @classmethod
+    def make_media(cls, media):
+        count = super().make_media(media)
+        for name, options in OPEN_GOPS.items():
+            make(media / f"{name}.mkv", ["testsrc2=s=96x64:d=16", "sine=d=16:r=48000"],
+                 "-c:a ac3 -x264-params bframes=5:b-adapt=0:open-gop=1:scenecut=0:keyint=52:"
+                 + options)
+        with tempfile.TemporaryDirectory(prefix="hearth-") as work:
+            # Its output is far larger than a pipe, so its process is still there between requests.
+            clip = make(Path(work, "clip.mkv"), ["color=s=160x90:d=2,noise=alls=99:allf=t"],
+                        "-preset ultrafast -b:v 2500k")
+            output_of(["ffmpeg", "-stream_loop", "29", "-i", clip, "-c", "copy",
+                       media / "Heavy.mkv"])
+            # The first part is large enough to be sampled, and the second has other channels.
+            parts = [output_of(["ffmpeg", "-stream_loop", "-1", "-i", clip, "-f", "lavfi", "-i",
+                                "sine=r=48000", "-t", seconds, "-c:v", "copy", "-c:a", "ac3", "-ac",
+                                channels, "-output_ts_offset", start, "-f", "mpegts", "-"])
+                     for seconds, channels, start in (("58", "2", "1000"), ("6", "2", "1320"),
+                                                      ("6", "6", "20"))]
+        (media / "Recording.ts").write_bytes(b"".join(parts))
+        cls.media = media
+        return count + len(OPEN_GOPS) + 2
+
+    def segments(self, name, player=None, container="mkv"):
+        item = self.find(Film(name, container))
+        url = item["hlsUrl"]
+        if player:
+            url = self.json(f"{self.api}/items/{item['id']}/playback", self.phone, "POST",
+                            player)["url"]
+        header, _, urls = self.playlist(url)
+        return header, urls
+
+    def processes(self):
+        """Those that read the heavy film."""
+        found = set()
+        for input_link in Path("/proc").glob("[0-9]*/fd/0"):
+            try:
+                if input_link.readlink() == self.media / "Heavy.mkv":
+                    found.add(input_link.parts[2])
+            except OSError:
+                continue
+        return found
+
+    def test_one_process_makes_the_segments_until_a_seek(self):
+        _, urls = self.segments("Heavy")
+        self.get(urls[0])
+        (first,) = self.processes()
+        for url in urls[1:3]:
+            self.get(url)
+        self.assertEqual(self.processes(), {first})
+        self.get(urls[5])
+        (second,) = self.processes()
+        self.assertNotEqual(second, first)
+
+    def test_segments_that_are_asked_for_at_once_are_whole(self):
+        _, urls = self.segments("Plain")
+        with concurrent.futures.ThreadPoolExecutor(3) as pool:
+            film = b"".join(pool.map(self.get, urls))
+        self.assertEqual(sums_of(film), sums_of(self.paths[self.films[0]].read_bytes()))
+
+    def test_continuity_counters_run_on_through_segments_of_different_processes(self):
+        _, urls = self.segments("Plain")
+        film = b"".join([self.get(url) for url in reversed(urls)][::-1])
+        counters = collections.defaultdict(list)
+        for at in range(0, len(film), 188):
+            counters[int.from_bytes(film[at + 1:at + 3]) & 0x1FFF].append(film[at + 3] & 15)
+        self.assertEqual(len(counters), 4)
+        for pid, values in counters.items():
+            self.assertEqual(values, [number % 16 for number in range(len(values))], pid)
+
+    def test_only_closed_gops_are_called_independent(self):
+        for film, expected in zip(self.films, (True, False), strict=True):
+            with self.subTest(film.name):
+                self.assertEqual(b"INDEPENDENT" in self.get(self.find(film)["hlsUrl"]), expected)
+
+    def test_a_strict_decoder_begins_in_an_open_gop(self):
+        for name, player in itertools.product(OPEN_GOPS, (None, APPLE)):
+            with self.subTest(name=name, is_mp4=bool(player)):
+                header, urls = self.segments(name, player)
+                sought = self.get(urls[1])
+                ended = subprocess.run("ffmpeg -v error -err_detect explode -i - -f null -".split(),
+                                       input=header + sought, capture_output=True, check=True)
+                self.assertNotIn(b"Error while decoding", ended.stderr)
+                rest = b"".join(map(self.get, urls[2:]))
+                self.assertEqual(sums_of(header + self.get(urls[0]) + sought + rest),
+                                 sums_of((self.media / f"{name}.mkv").read_bytes()))
+
+    def test_a_large_recording_has_its_true_length_and_plays_through_a_change_of_channels(self):
+        self.assertGreater((self.media / "Recording.ts").stat().st_size, 17 << 20)
+        self.assertAlmostEqual(self.find(Film("Recording", "ts"))["durationMs"], 70_000, delta=200)
+        _, urls = self.segments("Recording", container="ts")
+        found = probe(b"".join(map(self.get, urls[-4:])))
+        self.assertAlmostEqual(len(found["video"]["times"]), 14 * 25, delta=3)
+        times = found["audio"]["times"]
+        self.assertAlmostEqual(len(times) * 1024 / 48000, 14, delta=0.2)
+        self.assertEqual(times, sorted(set(times)))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

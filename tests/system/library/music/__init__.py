@@ -1,0 +1,1 @@
+"""Tags, disc images, converted sound and the Subsonic API."""

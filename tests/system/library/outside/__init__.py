@@ -1,0 +1,1 @@
+"""Outside services, with stand-ins for them."""

@@ -1,0 +1,1 @@
+"""Marks, playlists, imports and their limits."""

@@ -1,0 +1,1 @@
+"""Screens, DLNA devices and visits."""

@@ -1,0 +1,291 @@
+"""The household's own TV: first with a script as its browser, and then in Chromium."""
+
+import contextlib
+import http.client
+import json
+import pathlib
+import subprocess
+import tempfile
+import unittest
+import urllib.parse
+
+from access.access_test import PAGE, StreamTest, token_in
+from cluster import PROGRAM, free_port, padded_film, wait_for
+from ffmpeg_tools import make
+from outputs import upnp
+from outputs.dlna_site import Home
+from outputs.screen_test import Page
+from outputs.tv_site import H264
+from web.page_test import run_steps
+
+LAN_PORT = 24378
+TAILSCALE_PEER = "100.64.0.9"
+PUBLIC = "https://attic.test"
+
+
+def make_library(media):
+    film = make(media / "Open/Films/Ferry (2019).mp4", ["testsrc=s=160x90:r=2:d=100"], H264)
+    (media / "Open/Films/Ferry (2019).en.srt").write_text(
+        "1\n00:00:00,000 --> 00:01:40,000\nThe first line,\nand <i>the second</i>.\n")
+    for number, name in enumerate(("Open/Films/Anchor (2001).mp4", "Private/Diary (2020).mp4",
+                                   "Open/Shore/Shore S01E01.mp4", "Open/Shore/Shore S01E02.mp4")):
+        (media / name).parent.mkdir(exist_ok=True)
+        (media / name).write_bytes(film.read_bytes() + f"\0\0\0\x0cfree{number:04}".encode())
+    (media / "Private/Diary (2020).en.srt").write_text("1\n00:00:00,000 --> 00:00:01,000\nHi\n")
+    for number, title in enumerate(("Dawn", "<b>Dusk</b>"), 1):
+        make(media / f"Open/Nights/{number}.flac", [f"sine={400 + number}:r=8000:d=100"],
+             f"-metadata title={title} -metadata album=Nights -metadata track={number} "
+             "-metadata REPLAYGAIN_TRACK_GAIN=-12 -metadata REPLAYGAIN_ALBUM_GAIN=-6")
+    (media / "Open/Nights/2.lrc").write_text("[00:00.00]Early\n[00:29.00]Late\n[01:30.00]Last\n")
+    make(media / "Open/Nights/cover.jpg", ["testsrc=s=64x64"], "-frames 1")
+    for second, colour in ((1, "red"), (3, "blue")):
+        make(media / f"Open/Trip/IMG_20230805_12000{second}.jpg", [f"color={colour}:s=64x48"],
+             "-frames 1")
+    make(media / "Open/Trip/VID_20230805_120002.mp4", ["color=lime:s=64x48:r=5:d=1"], H264)
+    return media
+
+
+class Address:
+    """Requests to the home's LAN address, or through a proxy to its public one."""
+
+    def __init__(self, port, headers=None, source="127.0.0.1"):
+        self.port, self.headers, self.source = port, headers or {}, source
+
+    def send(self, url, headers=None, method="GET", body=None):
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, 30, (self.source, 0))
+        parts = urllib.parse.urlsplit(url)
+        connection.request(method, f"{parts.path}?{parts.query}", body and json.dumps(body),
+                           {"Connection": "close", **self.headers, **(headers or {})})
+        return connection
+
+    def open(self, *arguments, **more):
+        return self.send(*arguments, **more).getresponse()
+
+    def status(self, *arguments):
+        with self.open(*arguments) as answer:
+            return answer.status
+
+    def json(self, *arguments, **more):
+        with self.open(*arguments, **more) as answer:
+            body = json.loads(answer.read())
+        assert answer.status < 300, body
+        return body
+
+
+@unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
+class HouseholdTvTest(StreamTest):
+    @classmethod
+    def setUpClass(cls):
+        cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        padded_film(make_library(cls.work / "Media") / "Open/Films/Big (1988).mp4", 64)
+        port = free_port()
+        # A home in a container sees a peer from Tailscale like this.
+        subprocess.run(["ip", "address", "add", TAILSCALE_PEER, "dev", "lo", "scope", "link"],
+                       check=True)
+        cls.flags = ("--lan", "127.0.0.1", "--lan-host", "127.0.0.1", "--public-url", PUBLIC,
+                     "--public-listen", f"127.0.0.1:{port}")
+        cls.lan, cls.vpn = Address(LAN_PORT), Address(LAN_PORT, source=TAILSCALE_PEER)
+        cls.public = Address(port, {"Host": "attic.test", "X-Forwarded-For": "192.0.2.1"})
+        cls.running = cls.enterClassContext(contextlib.ExitStack())
+        cls.restart()
+        wait_for("the scan", lambda: cls.home.run("homes")["homes"][0]["scan"]["state"] == "idle"
+                 and cls.home.run("library", "search", "Diary")["items"], 90, 0.2)
+        cls.home_id = cls.home.run("homes")["homes"][0]["id"]
+
+    @classmethod
+    def restart(cls):
+        cls.running.close()
+        cls.home = cls.running.enter_context(Home(cls.work, *cls.flags))
+
+    def item(self, title):
+        return self.home.run("library", "search", title)["items"][0]["id"]
+
+    def sign_in(self, *flags):
+        wish = {"invitation": token_in(self.home.run("login", "invite", *flags)["url"])}
+        with self.public.open("/api/v1/session", PAGE, "POST", wish) as answer:
+            return {**PAGE, "Cookie": answer.getheader("set-cookie").split(";")[0]}
+
+    def add_tv(self):
+        """The TV has the test's name, and so has its person."""
+        page, name = self.enterContext(Page(self.lan)), self._testMethodName[:40]
+        page.id = self.home.run("screen", "approve", page.code, "--name", name, "--household",
+                                "--person", name, "--folder", self.work / "Media/Open")["id"]
+        page.start()
+        wait_for("its orders", lambda: page.orders)
+        return page
+
+    def play(self, page, title):
+        self.lan.json(page.path + "play", {}, "POST", {"item": self.item(title)})
+        return page.orders["track"]["url"]
+
+    def test_it_browses_and_plays_only_its_folders(self):
+        page, diary = self.add_tv(), self.item("Diary")
+        films = self.lan.json(page.path + "items?view=films")["items"]
+        self.assertEqual([film["title"] for film in films], ["Anchor", "Big", "Ferry"])
+        self.assertEqual(self.lan.status(films[0]["thumbnailUrl"]), 200)
+        self.assertNotIn("/media/", json.dumps(films))
+        for path in (f"items/{diary}", f"pictures/{diary}"):
+            self.assertEqual(self.lan.status(page.path + path), 404, path)
+        self.assertEqual(self.lan.status(page.path + "play", {}, "POST", {"item": diary}), 404)
+        self.assertEqual(self.lan.status(self.play(page, "Ferry")), 200)
+
+    def test_its_token_is_no_login(self):
+        token = self.add_tv().token
+        for path in ("/api/v1/homes", "/api/v1/screens"):
+            cookie = {"Cookie": f"hearth-lan-{LAN_PORT}={token}"}
+            self.assertEqual(self.lan.status(path, cookie), 401, path)
+
+    def test_it_survives_a_restart_of_the_home(self):
+        with self.add_tv() as first:
+            pass
+        self.restart()
+        listed = {each["id"]: each for each in self.home.run("screen", "ls")["screens"]}
+        self.assertEqual((listed[first.id]["household"], listed[first.id]["online"]), (True, False))
+        self.assertEqual(self.lan.status(first.path + "items"), 403)
+        page = self.enterContext(Page(self.lan, first.token))
+        page.start()
+        self.play(page, "Ferry")
+        status = self.home.run("renderer", "status", "--on", first.id)
+        self.assertEqual((status["state"], status["item"]["title"]), ("playing", "Ferry"))
+
+    def test_it_holds_only_in_the_homes_network(self):
+        page, elsewhere = self.add_tv(), self.enterContext(Page(self.public))
+        for path in (page.path + "items", self.play(page, "Ferry")):
+            self.assertEqual(self.public.status(path), 403, path)
+        self.assertEqual(self.public.status("/tv", {}, "POST", {"token": page.token}), 403)
+        wish = {"code": elsewhere.code, "household": True, "folders": []}
+        self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
+
+    def test_it_does_not_hold_through_a_vpn(self):
+        page, elsewhere = self.add_tv(), self.enterContext(Page(self.vpn))
+        for path in (page.path + "items", self.play(page, "Ferry")):
+            self.assertEqual(self.vpn.status(path), 403, path)
+        self.assertEqual(self.vpn.status("/tv", {}, "POST", {"token": page.token}), 403)
+        wish = {"code": elsewhere.code, "household": True, "folders": []}
+        self.assertEqual(self.public.status("/api/v1/screens", self.sign_in(), "POST", wish), 403)
+        self.home.run("screen", "approve", elsewhere.code, "--for", "1m")
+
+    def test_the_family_plays_on_it_and_only_the_owner_manages_it(self):
+        page, waiting = self.add_tv(), self.enterContext(Page(self.lan))
+        self.home.run("person", "add", "Ben", "--folder", self.work / "Media/Private")
+        ben = self.sign_in("--person", "Ben")
+        self.public.json(f"/api/v1/renderers/{page.id}/play", ben, "POST",
+                         {"home": self.home_id, "item": self.item("Diary")})
+        self.assertEqual(self.lan.status(page.orders["track"]["url"]), 200)
+        self.assertEqual(self.lan.status(f"{page.path}items/{self.item('Diary')}"), 404)
+        self.assertEqual(self.public.status(f"/api/v1/screens/{page.id}", ben, "DELETE"), 403)
+        wish = {"code": waiting.code, "household": True, "person": "Ben"}
+        self.assertEqual(self.public.status("/api/v1/screens", ben, "POST", wish), 403)
+
+    def test_its_keys_do_not_start_again_what_a_phone_has_played(self):
+        page, owner = self.add_tv(), self.sign_in()
+        player = f"/api/v1/renderers/{page.id}"
+        self.play_from(owner, page, "Diary")
+        self.stop_by_key(page)
+        for key in ("previous", "next", "seek", "tracks"):
+            page.report(key=key)
+        # The player does one thing after another, so the keys have had their turn by then.
+        self.public.json(f"{player}/volume", owner, "PUT", {"volume": 50})
+        self.assertEqual(self.public.json(player, owner)["state"], "stopped")
+
+    def sign_in_limited(self, name):
+        self.home.run("person", "add", name, "--folder", self.work / "Media/Open")
+        return self.sign_in("--person", name)
+
+    def play_from(self, phone, page, title, **more):
+        return self.public.json(f"/api/v1/renderers/{page.id}/play", phone, "POST",
+                                {"home": self.home_id, "item": self.item(title), **more})
+
+    def stop_by_key(self, page):
+        page.report(key="stop")
+        wait_for("the stop", lambda: not page.orders["track"])
+
+    def test_a_limited_person_cannot_start_again_what_the_owner_has_played(self):
+        page, owner, cleo = self.add_tv(), self.sign_in(), self.sign_in_limited("Cleo")
+        player = f"/api/v1/renderers/{page.id}"
+        for method, verb in (("POST", "resume"), ("POST", "previous"), ("POST", "seek"),
+                             ("POST", "tracks"), ("PUT", "queue")):
+            revision = self.play_from(owner, page, "Diary")["revision"]
+            self.stop_by_key(page)
+            body = {"seek": {"positionMs": 1000}, "tracks": {"subtitles": "off"},
+                    "queue": {"revision": revision, "index": 0}}.get(verb)
+            self.assertEqual(self.public.status(f"{player}/{verb}", cleo, method, body), 404, verb)
+        self.assertEqual(self.public.json(f"{player}/resume", owner, "POST")["item"]["title"],
+                         "Diary")
+
+    def test_whoever_resumes_a_stopped_queue_gets_its_history(self):
+        page, owner, dan = self.add_tv(), self.sign_in(), self.sign_in_limited("Dan")
+        player = f"/api/v1/renderers/{page.id}"
+        self.play_from(owner, page, "Anchor")
+        self.stop_by_key(page)
+        self.public.json(f"{player}/resume", dan, "POST")
+        self.public.json(f"{player}/seek", dan, "POST", {"positionMs": 95_000})
+        film = f"/api/v1/homes/{self.home_id}/items/{self.item('Anchor')}"
+        wait_for("the play", lambda: self.public.json(film, dan).get("playCount"))
+        self.assertNotIn("playCount", self.public.json(film, owner))
+
+    def test_no_refusal_describes_a_private_film(self):
+        page, owner, eve = self.add_tv(), self.sign_in(), self.sign_in_limited("Eve")
+        player = f"/api/v1/renderers/{page.id}"
+        self.play_from(owner, page, "Diary")
+        with self.public.open(f"{player}/tracks", eve, "POST", {"subtitles": "9"}) as answer:
+            self.assertEqual(json.load(answer)["detail"], 'what is to play has no subtitles "9"')
+        self.public.json(f"{player}/stop", owner, "POST")
+        with self.public.open(f"{player}/resume", eve, "POST") as answer:
+            self.assertEqual(answer.status, 404)
+            self.assertNotIn(self.item("Diary"), answer.read().decode())
+
+    def test_a_phone_that_follows_a_removed_tv_learns_where_it_was(self):
+        page, owner = self.add_tv(), self.sign_in()
+        player = f"/api/v1/renderers/{page.id}"
+        version = self.play_from(owner, page, "Ferry", paused=True)["version"]
+        waiting = self.public.send(f"{player}?after={version}", owner)
+        self.public.json(player, owner)  # By its answer, the home holds the request before it.
+        self.public.json(f"/api/v1/screens/{page.id}", owner, "DELETE")
+        with waiting.getresponse() as answer:
+            now = json.load(answer)
+        self.assertEqual((now["state"], now["item"]["title"], now["length"]), ("gone", "Ferry", 1))
+
+    def test_it_ends_when_it_or_its_person_is_removed(self):
+        for command in (("screen", "end"), ("person", "remove")):
+            page = self.add_tv()
+            self.assert_cut(self.lan.open(self.play(page, "Big")),
+                            lambda page=page, words=command: self.home.run(*words,
+                                                                           page.orders["name"]))
+            page.thread.join(5)
+            self.assertEqual(self.lan.status(page.path + "items"), 403)
+            self.assertEqual(self.lan.status("/tv", {}, "POST", {"token": page.token}), 403)
+
+    def test_a_refused_approval_leaves_the_code_and_the_persons_as_they_were(self):
+        taken, waiting = self.add_tv().orders["name"], self.enterContext(Page(self.lan))
+        persons = self.home.run("person", "ls")
+        for flags, says in ((("--person", "Nobody"), "--all-folders"),
+                            (("--person", taken, "--all-folders"), "has other folders"),
+                            (("--name", taken, "--all-folders"), "a TV of this name")):
+            refused = subprocess.run(
+                [PROGRAM, "screen", "approve", waiting.code, "--household", *flags], text=True,
+                env=self.home.environment, capture_output=True, check=False, timeout=60)
+            self.assertIn(says, refused.stderr)
+        self.assertEqual(self.home.run("person", "ls"), persons)
+        self.home.run("screen", "approve", waiting.code, "--for", "1m")
+
+    def test_a_screen_for_some_hours_cannot_browse(self):
+        page = self.enterContext(Page(self.lan))
+        self.home.run("screen", "approve", page.code, "--name", "Guest room")
+        page.start()
+        ferry = self.item("Ferry")
+        self.assertIsNone(page.token)
+        for path in ("items", f"items/{ferry}", f"pictures/{ferry}"):
+            self.assertEqual(self.lan.status(page.path + path), 404, path)
+        self.assertEqual(self.lan.status(page.path + "play", {}, "POST", {"item": ferry}), 404)
+
+
+@unittest.skipUnless(upnp.has_own_network(), "the LAN's port needs a network namespace of its own")
+class TvPageTest(unittest.TestCase):
+    def test_the_page_in_chromium(self):
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        run_steps("tv", media=make_library(work / "Media"), data=work / "data")
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

@@ -1,0 +1,1 @@
+"""Streams through super-peers and on direct paths."""

@@ -1,0 +1,162 @@
+"""A super-peer shares its bandwidth among accounts, and holds each to its limit."""
+
+import contextlib
+import http.client
+import json
+import pathlib
+import subprocess
+import tempfile
+import threading
+import time
+import unittest
+import urllib.parse
+
+from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, https_connection, measured,
+                     padded_film, wait_for)
+from servers.fleet_test import FleetCase
+from servers.paired_household import Household
+
+FILM_MIB = 96
+RATE = 2_000_000  # Bytes a second: so little that a busy machine reaches it too.
+RATE_TEXT = "16 Mbit/s"
+
+
+class Download:
+    """Reads as fast as it can. `open_answer` is called on its own thread."""
+
+    def __init__(self, test, open_answer):
+        self.received, self.is_wanted = 0, True
+        self.thread = threading.Thread(target=self.read, args=[open_answer], daemon=True)
+        self.thread.start()
+        test.addCleanup(self.stop)
+
+    def read(self, open_answer):
+        with contextlib.suppress(OSError, http.client.HTTPException), open_answer() as answer:
+            while self.is_wanted and (chunk := answer.read1(1 << 16)):
+                self.received += len(chunk)
+
+    def stop(self):
+        self.is_wanted = False
+
+
+def answer_of(connection, url, headers=None):
+    path = urllib.parse.urlsplit(url)._replace(scheme="", netloc="").geturl()
+    with contextlib.closing(connection):
+        connection.request("GET", path, headers={**(headers or {}), "Connection": "close"})
+        answer = connection.getresponse()
+        connection.sock = None  # The answer keeps it.
+        return answer
+
+
+def measure(total, *groups):
+    """Waits until `total` more bytes have come. Returns those of each group, and the seconds."""
+    def counts():
+        return [sum(each.received for each in group) for group in groups]
+
+    wait_for("every download", lambda: all(each.received for group in groups for each in group), 60)
+    began, before = time.monotonic(), counts()
+    wait_for(f"{total} bytes", lambda: sum(counts()) - sum(before) >= total, 120)
+    moved = [now - then for now, then in zip(counts(), before, strict=True)]
+    return moved, time.monotonic() - began
+
+
+def film_folder(test):
+    folder = pathlib.Path(test.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
+    padded_film(folder / "Big.mp4", FILM_MIB)
+    return folder
+
+
+class TwoHouseholdsTest(FleetCase):
+    def household(self, name, media):
+        household = Household(self.site.work / name, self.site.root, media)
+        household.environment["HEARTH_HOME__DIRECT"] = "off"
+        self.addCleanup(household.close)
+        household.join()
+        film = wait_for("the film", lambda: household.find("colours") or household.find("big"), 60)
+        return lambda: household.open(film)
+
+    def test_one_stream_gets_as_much_as_twenty_of_another_account(self):
+        self.found(["eu"])
+        relay = self.join("relay", "--bandwidth", RATE_TEXT)
+        self.wait_listed([relay])
+        media = film_folder(self)
+        heavy, light = self.household("heavy", media), self.household("light", media)
+        self.assertEqual(relay.metric("hearth_splice_bandwidth_bytes_per_second"), RATE)
+
+        downloads = [Download(self, heavy) for _ in range(20)]
+        music = Download(self, light)
+        (many, one), seconds = measure(5 * RATE, downloads, [music])
+        self.assertLess(many + one, 1.5 * RATE * seconds)
+        self.assertGreater(one, 0.3 * (many + one))  # TCP alone would give it 0.05.
+        self.assertGreater(many, 0.3 * (many + one))
+        self.assertTrue(all(each.thread.is_alive() for each in [*downloads, music]))
+        self.assertGreater(relay.metric("hearth_splice_throttled_seconds_total"), 1)
+
+        music.stop()
+        (alone,), seconds = measure(4 * RATE, downloads)
+        measured("shares.unused_bandwidth_ratio", 1 - alone / (RATE * seconds), 0.4)
+
+
+class AccountLimitTest(unittest.TestCase):
+    def start(self, cluster):
+        self.addCleanup(cluster.close)
+        cluster.environment["HEARTH_SUPER_PEER__ACCOUNT_BANDWIDTH"] = RATE_TEXT
+        return cluster.start().scanned(1)
+
+    def test_a_browser_is_held_to_the_limit(self):
+        cluster = self.start(EdgeCluster([film_folder(self)]))
+        item, headers = cluster.media_items()[0], cluster.sign_in()
+        path = f"/api/v1/homes/{cluster.home()['id']}/items/{item['id']}"
+        url = json.loads(cluster.https(path, headers)[2])["mediaUrl"]
+        browser = Download(self, lambda: answer_of(https_connection(**cluster.edge), url, headers))
+        (moved,), seconds = measure(3 * RATE, [browser])
+        self.assertLess(moved, 1.5 * RATE * seconds)
+
+    def test_held_streams_do_not_flap_between_super_peers(self):
+        """The film needs far more than its share, so each stream may try the other one."""
+        cluster = self.start(Cluster([film_folder(self)], regions="eu,us"))
+        url = cluster.media_items()[0]["mediaUrl"]
+
+        def connections():
+            shown = cluster.metrics(cluster.one("gateway"))
+            return shown["hearth_parked_hits_total"] + shown["hearth_parked_misses_total"]
+
+        downloads = [Download(self, lambda: answer_of(cluster.connection(), url))
+                     for _ in range(10)]
+        measure(6 * RATE, downloads)
+        settled = connections()
+        (moved,), seconds = measure(6 * RATE, downloads)  # A stream is judged every 1.5 s.
+        self.assertLess(moved, 2 * 1.5 * RATE * seconds)  # Each super-peer counts for itself.
+        self.assertLess(connections() - settled, len(downloads))
+        self.assertTrue(all(each.thread.is_alive() for each in downloads))
+
+
+class SettingsTest(unittest.TestCase):
+    def check(self, value):
+        with tempfile.NamedTemporaryFile("w", suffix=".toml") as file:
+            file.write(f"[super-peer]\nbandwidth = {value}\n")
+            file.flush()
+            return subprocess.run([PROGRAM, "config", "check", "super-peer", "--file", file.name],
+                                  capture_output=True, text=True, timeout=30, check=False)
+
+    def test_takes_rates_as_people_type_them(self):
+        for value in ('"100Mbit"', '"1 Gbit/s"', '"12MB/s"', '"None"', "0"):
+            ended = self.check(value)
+            self.assertEqual(ended.returncode, 0, ended.stderr)
+
+    def test_refuses_what_is_ambiguous_or_too_low(self):
+        for value, remedy in (("100", "100Mbit"), ('"1G"', "100Mbit"), ('"9kbit"', "1 Mbit/s")):
+            ended = self.check(value)
+            self.assertEqual(ended.returncode, 2, value)
+            self.assertIn("super-peer.bandwidth", ended.stderr)
+            self.assertIn(remedy, ended.stderr)
+
+    def test_a_supervised_super_peer_refuses_a_misspelt_limit(self):
+        with contextlib.closing(Cluster([MEDIA], regions="eu")) as cluster:
+            cluster.environment["HEARTH_SUPER_PEER__BANDWITH"] = RATE_TEXT
+            with self.assertRaisesRegex(AssertionError, "did you mean 'super-peer.bandwidth'"):
+                cluster.start()
+
+
+if __name__ == "__main__":
+    unittest.main()

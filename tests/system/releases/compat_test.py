@@ -1,0 +1,265 @@
+"""Today's program opens the data folders that the released commits wrote."""
+
+import contextlib
+import json
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import time
+import unittest
+
+from cluster import PROGRAM, sha256, wait_for
+from releases.compat_family import HOME_PORT, FamilySite
+from releases.compat_served import REFUSALS, ServedSite
+from releases.compat_site import GOLDEN, HOUSEHOLDS, PATIENCE, SERVERS, Site, corrected, known_part
+
+
+@contextlib.contextmanager
+def unpacked(release, make_site, *tar_flags):
+    """Yields the site of a release, and what that release reported from it."""
+    with tempfile.TemporaryDirectory() as work, make_site(pathlib.Path(work), PROGRAM) as site:
+        subprocess.run(["tar", "-xf", GOLDEN / f"{release}.tar.xz", "-C", work, *tar_flags],
+                       check=True)
+        recorded = json.loads((GOLDEN / f"{release}.json").read_bytes(), object_hook=corrected)
+        if "writtenAt" in recorded:
+            site.credentials = recorded["credentials"]
+            # Logins, links and certificates expire, so the programs resume a minute after they
+            # stopped.
+            site.shift_clock(recorded["writtenAt"] + 60 - time.time())
+        yield site, recorded
+
+
+def start_served(site):
+    site.serve()
+    site.start(*HOUSEHOLDS)
+    site.wait_until_reachable()
+
+
+class FoldersTest(unittest.TestCase):
+    maxDiff = None
+
+    def assert_recorded(self, key, actual):
+        self.assertEqual(known_part(actual, self.recorded[key]), self.recorded[key])
+
+
+class OldFoldersTest(FoldersTest):
+    def setUp(self):
+        self.site, self.recorded = self.enterContext(unpacked("87576f2", Site, "--touch"))
+
+    def test_servers_and_households_keep_their_content_and_accept_changes(self):
+        site = self.site
+        site.sign()  # The stored list has expired, and its operator signs lists by hand.
+        site.start(*SERVERS)
+        site.start(*HOUSEHOLDS)
+        self.assert_recorded("households", site.content())
+
+        site.person("visitor", "account", "login", "ann", "--password-file", "password")
+        site.end_share()
+        site.stop(*HOUSEHOLDS, *SERVERS)
+        site.start(*SERVERS)
+        site.start("home", "ann-gateway")
+        self.assertEqual(site.person("ann", "share", "ls")["given"], [])
+        library = self.recorded["households"]["ann"]["library"]
+        self.assertEqual(known_part(site.library("ann-gateway"), library), library)
+
+    def test_the_folder_of_hearth_up_keeps_its_home_and_library(self):
+        self.site.start_up()
+        self.assert_recorded("up", self.site.library("up"))
+        self.site.stop("up")
+
+
+class ServedFoldersTest(FoldersTest):
+    def test_a_server_and_its_households_keep_their_content_and_credentials(self):
+        site, self.recorded = self.enterContext(unpacked("9c91c23", ServedSite))
+        start_served(site)
+        self.assert_recorded("report", site.report())
+        self.assertEqual(site.refusals(), REFUSALS)
+
+        # What today's program has converted or probed again must also be read back.
+        site.through("ann-gateway", "library", "rescan")
+        site.scanned("ann-gateway")
+        site.stop(*HOUSEHOLDS, "serve")
+        start_served(site)
+        self.assert_recorded("report", site.report())
+
+        site.person("visitor", "account", "login", "ann", "--password-file", "password",
+                    "--join", "invitation")
+        sign_up = ("account", "create", "cy", "--recovery-key-file", "cy.recovery-key", "--join")
+        with self.assertRaisesRegex(AssertionError, "was replaced"):
+            site.person("late", *sign_up, "replaced-invitation")
+        site.person("cy", *sign_up, "invitation")
+        site.start("lost-gateway")
+        with self.assertRaisesRegex(AssertionError, "this device was revoked"):
+            site.through("lost-gateway", "library", "ls")
+
+
+def titles(items):
+    return [item["title"] for item in items]
+
+
+def values(items, field):
+    return {item["title"]: item[field] for item in items}
+
+
+class OwnersData:
+    """Ann's personal data of e1f06621, which the home with the data folder `data` must show."""
+
+    data = "home"
+
+    @classmethod
+    def ask(cls, path):
+        return json.loads(cls.site.local(cls.data, HOME_PORT, f"homes/{cls.site.home}/{path}"))
+
+    def view(self, name):
+        return self.ask(f"views/{name}")["items"]
+
+    def test_playlists_keep_their_order(self):
+        self.assertEqual({each["title"]: titles(self.ask(f"items?parent={each['id']}")["items"])
+                          for each in self.view("playlists")},
+                         {"Montag früh": ["Été <live>", "Песня",
+                                          "Frühling", "Été <live>"],
+                          "Road": ["Песня", "Frühling"]})
+
+    def test_favourites(self):
+        self.assertCountEqual(titles(self.view("favourites")),
+                              ["Frühling", "Årstider", "Åsa Söder", "Shore"])
+
+    def test_ratings(self):
+        self.assertEqual(values(self.view("rated"), "rating"), {"Frühling": 5, "Årstider": 4})
+
+    def test_play_counts(self):
+        self.assertEqual(values(self.view("most-played"), "playCount"),
+                         {"Frühling": 2, "Песня": 1, "Finale": 1, "Pilot": 1})
+
+    def test_a_play_that_was_reported_late_keeps_its_date(self):
+        self.assertEqual(values(self.view("history"), "playedAt")["Finale"],
+                         "2021-03-04T05:06:07Z")
+
+    def test_positions(self):
+        self.assertEqual(values(self.view("resume"), "positionMs"),
+                         {"Été <live>": 700, "Holiday": 1200})
+
+    def test_watched_marks(self):
+        self.assertEqual({each["title"]: each.get("playCount") for each in self.view("episodes")},
+                         {"Pilot": 1, "Storm": None})
+
+    def test_languages(self):
+        self.assertEqual(self.ask("languages")["languages"], {"sound": "deu", "subtitles": "en"})
+
+    def test_the_queue(self):
+        queue = self.ask("queue")
+        self.assertEqual((titles(self.view("queue")), queue["index"], queue["positionMs"]),
+                         (["Песня", "Frühling"], 1, 300))
+
+
+class WholeHome(OwnersData):
+    """All else that the home of e1f06621 has stored."""
+
+    def seen_by(self, login, view):
+        return self.site.as_login(login, f"views/{view}")["items"]
+
+    def test_it_reports_what_the_release_reported(self):
+        self.assert_recorded("report", self.site.report())
+
+    def test_persons_and_their_folders(self):
+        self.assertEqual({person["name"]: titles(self.ask(f"items/{folder}")
+                                                 for folder in person["folders"])
+                          for person in self.ask("persons")["persons"]},
+                         {"Ben": ["Årstider"], "Cleo": []})
+
+    def test_a_limited_person_sees_only_his_folder(self):
+        self.assertCountEqual(titles(self.seen_by("Ben", "recent")), ["Frühling", "Été <live>"])
+
+    def test_each_person_and_the_guest_have_their_own_ratings(self):
+        self.assertEqual({login: values(self.seen_by(login, "rated"), "rating")
+                          for login in ("Ben", "Cleo", "guest")},
+                         {"Ben": {"Frühling": 1}, "Cleo": {"Песня": 3},
+                          "guest": {"Holiday": 2}})
+
+    def test_the_app_password_of_a_person_shows_his_playlists(self):
+        self.assertEqual([each["name"] for each in self.site.use("app Ben")["playlists"]],
+                         ["Bedtime"])
+
+    def test_an_imported_favourite_without_a_file_stays_missing(self):
+        self.assertEqual(values(self.seen_by("Cleo", "favourites"), "missing"), {"Lost": True})
+
+    def test_a_link_plays_its_file(self):
+        (file,) = self.site.folder.glob("media/Series/*/*Pilot.mkv")
+        self.assertEqual(self.site.use("link episode"),
+                         [{"title": "Pilot", "sha256": sha256(file.read_bytes())}])
+
+    def test_a_link_names_the_login_that_created_it(self):
+        logins = {login["name"]: login["id"] for login in self.ask("logins")["logins"]}
+        (link,) = (each for each in self.ask("links")["links"] if each["title"] == "Pilot")
+        self.assertEqual(link["createdBy"][-1], logins["owner"])
+
+    def test_the_edge_refuses_only_ended_and_lan_only_credentials(self):
+        self.assertEqual(self.site.refusals(), {**REFUSALS, "login Dan": 401, "login wifi": 401})
+
+    def test_a_lan_only_login_works_at_the_lan_address(self):
+        self.assertEqual(self.site.at_lan("homes")[0], 200)
+
+    def test_the_switches_for_screens(self):
+        self.assertEqual(self.site.screen_settings(),
+                         {"shortAddress": True, "phonesUseRenderers": True})
+
+
+class FamilyTest(FoldersTest):
+    """The tests of one class only read, so they share one running site."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.site, cls.recorded = cls.enterClassContext(unpacked("e1f06621", FamilySite))
+
+
+class FamilyFoldersTest(WholeHome, FamilyTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        start_served(cls.site)
+
+    def test_a_dry_run_finds_the_export_of_the_accounts_whole(self):
+        planned = json.loads(self.site.run(
+            "serve", "cluster", "restore", "--from", self.site.folder / "exports", "--key",
+            "exports.key", "--cluster", "server/cluster.toml", "--dry-run", "--json"))
+        self.assertEqual(
+            (planned["missing"], planned["serverFiles"],
+             [group["lastIndex"] for group in planned["groups"]]),
+            ([], ["cluster.toml", "edge.toml", "invitation"],
+             [10, 3, 9, 3, 3, 1, 1, 1, 3, 1, 25, 3, 3, 1, 3, 1]))
+
+
+class FamilyBackupTest(WholeHome, FamilyTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        shutil.rmtree(cls.site.folder / "home")
+        cls.site.run("home", "backup", "restore", "home.hearth-backup", "--keep-access",
+                     "--data", "home")
+        start_served(cls.site)
+
+
+class FamilyImportTest(OwnersData, FamilyTest):
+    data = "fresh"
+
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        site = cls.site
+        # Under another path the files have other ids, so the import must find them by their tags.
+        site.spawn("fresh", "home", "--standalone", "--data", "fresh", "--lan", "off",
+                   "--admin", "127.0.0.1:0", "--media", site.folder / "media")
+        site.logged("fresh", r"scan\.finished")
+        site.home = json.loads(site.local("fresh", HOME_PORT, "homes"))["homes"][0]["id"]
+        wait_for("the scan", lambda: cls.ask("scan")["state"] == "idle", PATIENCE)
+        cls.imported = json.loads(site.run(
+            "client", "personal", "import", "personal.json", "--json",
+            "--to", f"http://127.0.0.1:{HOME_PORT}", "--token-file", "fresh/token"))
+
+    def test_every_item_is_found(self):
+        self.assertEqual(self.imported["missing"], [])
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

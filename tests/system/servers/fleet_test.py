@@ -1,0 +1,274 @@
+"""Super-peers and edges that join with a token, on a cluster whose root lists only directories."""
+
+import contextlib
+import hashlib
+import json
+import pathlib
+import re
+import secrets
+import socket
+import subprocess
+import time
+import unittest
+import urllib.error
+import urllib.request
+
+from clocks import Clocks
+from cluster import free_port, in_background, padded_film, timed, wait_for
+from directory.founding_test import AUTH, CONFLICT, USAGE, Site
+from servers.paired_household import Household
+
+
+class FleetCase(unittest.TestCase):
+    def found(self, regions, *flags):
+        """Each directory has a token of its own, so a test chooses where a member joins."""
+        self.site = Site()
+        self.addCleanup(self.close)
+        self.clocks = Clocks(self.site.work)
+        self.site.environment.update(self.clocks.environment)
+        self.site.run("cluster", "init", "fleet", "--out", self.site.root, "--groups", "2")
+        self.directories = [self.site.node("directory", f"directory-{each}", each)
+                            for each in regions]
+        self.blocks = [node.block() for node in self.directories]
+        self.sign("--delegate")
+        self.tokens = [secrets.token_hex(32) for _ in regions]
+        for node, token in zip(self.directories, self.tokens, strict=True):
+            node.take_files()
+            (node.place / "token").write_text(f"# since today\r\n{token}\r\n")
+            node.start("--join-token-file", node.place / "token", *flags)
+        for node in self.directories:
+            node.ready()
+
+    def close(self):
+        for node in self.site.nodes:
+            if node.process:
+                node.process.kill()
+                node.process.wait()
+        self.site.close()
+
+    def sign(self, *flags):
+        nodes = self.site.root / "nodes.toml"
+        nodes.write_text("\n".join(self.blocks))
+        self.site.run("cluster", "sign", nodes, "--root", self.site.root / "root-1.key",
+                      "--invite-file", self.site.root / "invitation", *flags)
+
+    def member(self, name, token=None, role="super-peer"):
+        node = self.site.node(role, name, "eu")
+        node.take_files()
+        (node.place / "token").write_text(token or self.tokens[0])
+        node.flags = ["--join-token-file", node.place / "token"]
+        node.flags += ["--public", "127.0.0.1"] if role == "super-peer" else [
+            "--domain", "homes.test", "--listen", f"127.0.0.1:{node.control}"]
+        return node
+
+    def join(self, name, *flags, **more):
+        node = self.member(name, **more)
+        return node.start(*node.flags, *flags)
+
+    def listed(self, directory):
+        shown = json.loads(self.site.run("cluster", "nodes", directory.data, "--json").stdout)
+        return {node["control"][0] for node in shown["nodes"] if node["role"] == "super-peer"}
+
+    def wait_listed(self, members):
+        wanted = {f"127.0.0.1:{node.control}" for node in members}
+        wait_for(f"{len(wanted)} super-peers at every directory", lambda: all(
+            node.metric("hearth_servers_connected") == len(wanted) + len(self.directories) - 1
+            and self.listed(node) == wanted for node in self.directories), 30, 0.5)
+
+
+def readiness(node):
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    try:
+        with opener.open(f"http://{(node.data / 'admin').read_text()}/readyz", timeout=5) as answer:
+            return answer.status
+    except urllib.error.HTTPError as error:
+        return error.code
+
+
+class MembershipTest(FleetCase):
+    def test_the_list_follows_joins_crashes_and_a_new_root_list(self):
+        self.found(["eu", "us", "ap"], "--strike-after", "5s")
+        members = [self.join(f"relay-{number}", token=token)
+                   for number, token in enumerate(self.tokens)]
+        self.wait_listed(members)
+
+        members[0].process.kill()
+        members[0].process.wait()
+        self.wait_listed(members[1:])
+        members[0].start(*members[0].flags)
+        self.wait_listed(members)
+
+        # The root's list omits all members. Their own copy of it arrives first.
+        self.sign()
+        for node in [*members, self.directories[0]]:
+            node.take_files()
+        for node in members:
+            wait_for("the new list", lambda node=node: node.metric("hearth_node_list_serial") == 2,
+                     30, 0.5)
+        self.wait_listed(members)
+
+        # A member that has left takes homes again after its next start.
+        members[1].stop()
+        self.assertIn("fleet.left", members[1].log())
+        self.wait_listed([members[0], members[2]])
+        members[1].start(*members[1].flags)
+        self.wait_listed(members)
+        status = self.site.run("node", "status", "--data", members[1].data, "--json")
+        self.assertFalse(json.loads(status.stdout)["relay"]["draining"])
+        for node in self.site.nodes:
+            self.assertFalse(any(token in node.log() for token in self.tokens))
+
+    def test_tokens_are_replaced_and_bad_input_is_explained(self):
+        self.found(["eu"])
+        directory = self.directories[0]
+        first = self.join("first").ready()
+        new_token = secrets.token_urlsafe(32)
+        (directory.place / "token").write_text(new_token)
+        wait_for("the new token", lambda: "fleet.tokens" in directory.log())
+
+        def refusal(node, *flags):
+            code, line = node.refused(*flags)
+            self.assertNotIn((node.place / "token").read_text(), line)
+            return code, line
+
+        late = self.member("late")
+        short = self.member("short", "hunter2")
+        twin = self.member("twin", new_token)
+        for (code, line), wanted, words in [
+                (refusal(late, *late.flags), AUTH, "refuse the join token"),
+                (refusal(short, *short.flags), USAGE, "openssl rand -hex 32"),
+                (refusal(twin, *twin.flags[:2]), USAGE, "super-peer.public"),
+                (refusal(twin, *twin.flags[2:]), USAGE, "needs a join token"),
+                (refusal(twin, *twin.flags[:3], "0.0.0.0"), USAGE, "at which others reach"),
+                (refusal(twin, *twin.flags, "--drain-time", "soon"), USAGE, "like 90s"),
+                (refusal(twin, *twin.flags[:3], f"127.0.0.1:{first.control}"), CONFLICT,
+                 "has this public address")]:
+            self.assertEqual(code, wanted, line)
+            self.assertIn(words, line)
+
+        with late.log_file.open("wb") as log:
+            late.process = subprocess.Popen(
+                late.command("--public", "127.0.0.1"), stdout=log, stderr=log,
+                env={**self.site.environment, "HEARTH_JOIN_TOKEN": new_token})
+        self.wait_listed([first, late])
+        first.stop()
+        self.wait_listed([late])
+
+        # With every directory down, a listed member still starts.
+        directory.stop()
+        late.process.kill()
+        late.process.wait()
+        late.log_file.unlink()
+        late.start(*late.flags).ready()
+
+        self.sign("--no-delegate")
+        twin.take_files()
+        self.assertIn("cluster sign --delegate", refusal(twin, *twin.flags)[1])
+
+    def test_check_names_a_public_address_that_leads_nowhere(self):
+        self.found(["eu"])
+        dead = f"127.0.0.1:{free_port()}"
+        self.wait_listed([self.join("relay", "--public-data", dead).ready()])
+        checked = self.site.run("cluster", "check", "--data", self.directories[0].data, code=7)
+        self.assertIn(f"{dead} (super-peer data) accepts no connection", checked.stdout)
+        self.assertNotIn("super-peer control", checked.stdout)
+
+    def test_an_edge_turns_unready_and_finishes_its_connections(self):
+        self.found(["eu"])
+        self.join("relay").ready()
+        edge = self.join("edge", "--drain-time", "1m", role="edge").ready()
+        wait_for("the edge to be accepted", lambda: readiness(edge) == 200)
+        terminated = self.clocks.now()
+        edge.process.terminate()
+        with timed("fleet.unready_s", 3):
+            wait_for("the edge to be unready", lambda: readiness(edge) == 503)
+        # A slow visitor is still there when an idle edge would have gone.
+        self.clocks.hurry(terminated + 13 - self.clocks.now())
+        with socket.create_connection(("127.0.0.1", edge.control), 10) as visitor:
+            visitor.sendall(b"GET / HTTP/1.1\r\nHost: homes.test\r\n")
+            with self.assertRaises(subprocess.TimeoutExpired):
+                edge.process.wait(4)
+            visitor.sendall(b"Connection: close\r\n\r\n")
+            with visitor.makefile("rb") as answer:
+                self.assertIn(b" 200 ", answer.read().split(b"\r\n")[0])
+        self.assertEqual(edge.process.wait(10), 0)
+
+
+class StreamTest(FleetCase):
+    def test_a_stream_outlives_its_super_peer_and_a_new_one_carries_it(self):
+        self.found(["eu"])
+        old = self.join("old").ready()
+        media = self.site.work / "media"
+        media.mkdir()
+        film = padded_film(media / "Long.mp4", 192)
+        household = Household(self.site.work / "ann", self.site.root, media)
+        household.environment.update(self.clocks.environment)
+        self.addCleanup(household.close)
+        household.join()
+        item = wait_for("the film", lambda: household.find("colours"), 30, 0.5)
+
+        def watch():
+            """About 1 MiB a second for as long as the old super-peer runs."""
+            digest = hashlib.sha256()
+            with household.open(item) as answer:
+                while piece := answer.read(1 << 18):
+                    digest.update(piece)
+                    time.sleep(0.25 if old.process.poll() is None else 0)
+            return digest.hexdigest()
+
+        watched = in_background(watch)
+        wait_for("the stream", lambda: old.metric("hearth_splice_active") == 1)
+        wait_for("its gauges", lambda: old.metric("hearth_relay_homes") == 1
+                 and 0 < old.metric("hearth_relay_load_ratio") < 0.01, 15, 0.5)
+        began = time.monotonic()
+        new = self.join("new").ready()
+
+        def carries():
+            with household.open(item) as answer:
+                answer.read(1)
+            return new.metric("hearth_splice_bytes_total") > 0
+
+        wait_for("a stream through the new one", carries, 30 - (time.monotonic() - began), 1)
+        old.process.terminate()
+        wait_for("the old one to be unready", lambda: readiness(old) == 503)
+        carried = []
+
+        def has_exited():
+            with contextlib.suppress(OSError):
+                carried.append(old.metric("hearth_splice_bytes_total"))
+            return old.process.poll() is not None
+
+        self.clocks.hurry_until("the drain", has_exited, 100)
+        self.assertEqual(old.process.returncode, 0)
+        self.assertLess(max(carried), item["size"], "the stream had to move")
+        used = json.loads(self.site.run("cluster", "quota", "ann", "--json",
+                                        "--data", self.directories[0].data).stdout)
+        self.assertGreaterEqual(used["toPlayers"] + used["toHomes"], max(carried))
+        self.assertIn("fleet.left", old.log())
+        self.wait_listed([new])
+        self.assertEqual(watched(), hashlib.sha256(film.read_bytes()).hexdigest())
+
+        # A root's new list strikes the only super-peer under a running stream.
+        with household.open(item) as answer:
+            first = answer.read(1 << 20)
+            self.sign()
+            self.directories[0].take_files()
+            wait_for("the strike",
+                     lambda: self.directories[0].metric("hearth_node_list_serial") == 2)
+            self.assertTrue(first + answer.read() == film.read_bytes())
+
+
+class InventoryTest(unittest.TestCase):
+    def test_the_inventory_for_kubectl_can_run_the_drill_of_the_manual(self):
+        source = pathlib.Path(__file__).resolve().parents[3]
+        site = Site()
+        self.addCleanup(site.close)
+        drill = site.work / "region-loss.toml"
+        manual = (source / "docs/drills/deployed.md").read_text()
+        drill.write_text(re.search(r"```toml\n(.*?)```", manual, re.DOTALL)[1])
+        checked = site.run("drill", "check", drill, "--on", source / "deploy/drills/kubectl.toml")
+        self.assertIn("valid", checked.stdout)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,1 @@
+"""The project's own scripts for linting and testing."""

@@ -1,0 +1,157 @@
+"""Which files `./dev lint` selects, and what it reports and caches, in scratch repositories."""
+
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+sys.path.insert(0, str(ROOT / ".ci/lint"))
+
+from clang_tidy import PROGRAM  # noqa: E402
+from selection import LintError, language_of, new_files  # noqa: E402
+
+
+class RepositoryTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
+        self.root = self.work / "first"
+        self.write("old.py", "import unused\n" * 20)
+        self.write("nodes/old.hpp", "#pragma once\nint OldName();\nusing Value = int;\n")
+        self.write(".gitignore", "/build/\n")
+        shutil.copy(ROOT / ".clang-tidy", self.root)
+        self.git("init")
+        self.commit()
+        self.git("tag", "baseline")
+
+    def write(self, name, text):
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / name).write_text(text)
+
+    def git(self, *arguments):
+        subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.org",
+                        *arguments], cwd=self.root, check=True, capture_output=True,
+                       env={"PATH": os.environ["PATH"], "HOME": self.work})
+
+    def commit(self):
+        self.git("add", "-A")
+        self.git("commit", "-m", "change")
+
+    def lint(self, code, *options):
+        done = subprocess.run([sys.executable, ROOT / ".ci/lint/lint.py", "--baseline=baseline",
+                               "--build=build", "--cache", self.work / "cache", *options],
+                              cwd=self.root, capture_output=True, text=True, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+
+class SelectionTest(RepositoryTest):
+    def test_an_old_file_stays_exempt_when_moved_and_later_rewritten(self):
+        for source, target in (("old.py", "déjà vu.py"), ("déjà vu.py", "third.py")):
+            self.git("mv", source, target)
+            self.assertEqual(new_files(self.root, "baseline"), [])
+            self.commit()
+            self.write(target, f"# Nothing is left of {source}.\n")
+            self.commit()
+        self.assertEqual(new_files(self.root, "baseline"), [])
+
+    def test_copies_moved_new_files_and_reused_names_are_new(self):
+        shutil.copy(self.root / "old.py", self.root / "copy.py")
+        self.commit()
+        self.git("rm", "old.py")
+        self.commit()
+        self.git("mv", "copy.py", "moved.py")
+        self.write("old.py", "pass\n")
+        self.commit()
+        self.assertEqual(new_files(self.root, "baseline"), ["moved.py", "old.py"])
+
+    def test_a_base_narrows_the_selection_to_changed_and_untracked_files(self):
+        for name in ("same.py", "edited.py", "deleted.py"):
+            self.write(name, name)
+        self.commit()
+        (self.root / "deleted.py").unlink()
+        for name in ("old.py", "edited.py", "untracked.py", "build/ignored.py"):
+            self.write(name, "pass\n")
+        self.assertEqual(new_files(self.root, "baseline", "HEAD"), ["edited.py", "untracked.py"])
+
+    def test_missing_history_is_an_error(self):
+        with self.assertRaisesRegex(LintError, "unshallow"):
+            new_files(self.root, "0123abc")
+
+    def test_scripts_without_a_suffix_are_recognised(self):
+        for line, language in (("#!/bin/sh -e", "shell"), ("#!/usr/bin/env bash", "shell"),
+                               ("#!/usr/bin/python3", "python"), ("#!/bin/zsh", None), ("", None)):
+            self.write("script", line)
+            self.assertEqual(language_of(self.root / "script"), language, line)
+
+    def test_typescript_without_its_tools_fails(self):
+        self.write("web/page.ts", "export {};\n")
+        self.assertIn("web/page.ts needs a tsconfig.json", self.lint(2))
+
+
+@unittest.skipUnless(shutil.which(PROGRAM), "needs `./dev setup lint`")
+class ClangTidyTest(RepositoryTest):
+    def setUp(self):
+        super().setUp()
+        self.write("nodes/new.hpp", '#pragma once\n#include "nodes/old.hpp"\n')
+        self.write("nodes/new.cpp", '#include "nodes/new.hpp"\nValue answer() { return 1; }\n')
+        self.configure()
+
+    def configure(self):
+        self.write("build/compile_commands.json", json.dumps(
+            [{"file": str(source), "command": f"c++ -I{self.root} -o new.o -c {source}"}
+             for source in self.root.glob("nodes/*.cpp")]))
+
+    def test_findings_come_from_new_headers_only_and_are_not_cached(self):
+        self.write("nodes/new.hpp", '#include "nodes/old.hpp"\nint NewName();\n')
+        self.write("nodes/alone.hpp", "#pragma once\nint AloneName();\n")
+        for _ in range(2):
+            output = self.lint(1)
+            self.assertIn("NewName", output)
+            self.assertIn("AloneName", output)
+            self.assertNotIn("OldName", output)
+
+    def test_sources_that_are_linted_together_are_judged_each_by_itself(self):
+        for name in ("one", "two"):
+            self.write(f"nodes/{name}.cpp", '#include "nodes/new.hpp"\nstatic int twin = 1;\n')
+        self.write("nodes/wrong.cpp", "int fetch() {\n  int* none = nullptr;\n  return *none;\n}\n")
+        self.configure()
+        output = self.lint(1)
+        self.assertIn("nodes/wrong.cpp:3:10: error: Dereference of null pointer", output)
+        self.assertEqual(output.count("error:"), 1, output)
+        self.assertNotIn("nodes/one.cpp", self.lint(1))
+
+    def test_the_analyzer_reads_only_what_changed_since_the_release(self):
+        wrong = "int fetch() {\n  int* none = nullptr;\n  return *none;\n}\n"
+        self.write("nodes/wrong.cpp", wrong)
+        self.configure()
+        self.commit()
+        self.lint(0, "--release=HEAD")
+        self.write("nodes/wrong.cpp", wrong + "// Changed.\n")
+        self.assertIn("Dereference of null pointer", self.lint(1, "--release=HEAD"))
+
+    def test_a_source_of_a_unity_build_is_read_with_the_options_of_its_unit(self):
+        self.write("nodes/new.cpp", "int answer() { return ANSWER; }\n")
+        self.write("build/Unity/unit.cxx", f'#include "{self.root}/nodes/new.cpp"\n')
+        self.write("build/compile_commands.json", json.dumps(
+            [{"file": f"{self.root}/build/Unity/unit.cxx",
+              "command": f"c++ -I{self.root} -DANSWER=1 -include cmake_pch.hxx -c unit.cxx"}]))
+        self.assertIn("nodes/new.cpp", self.lint(0))
+
+    def test_a_clean_result_serves_another_checkout_until_an_input_changes(self):
+        self.assertIn("nodes/new.cpp", self.lint(0))
+        self.root = self.root.rename(self.work / "second")
+        self.configure()
+        self.assertNotIn("nodes/new.cpp", self.lint(0))
+        self.write(".clang-tidy", "Checks: bugprone-*\n")
+        self.assertIn("nodes/new.cpp", self.lint(0))
+        self.write("nodes/old.hpp", "#pragma once\n")
+        self.assertIn("unknown type name 'Value'", self.lint(1))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

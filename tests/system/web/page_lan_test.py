@@ -1,0 +1,74 @@
+"""The web app in Chromium on a LAN: the first run, and a place that is visited."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+import unittest
+
+from cluster import MEDIA, Cluster, free_port, wait_for
+from outputs.friends_lan import LAPTOP, LanTest, end, ip
+from servers.serve_test import Machine
+from web.page_test import login_link, run_steps
+
+
+class FirstRunTest(LanTest):
+    def setUp(self):
+        work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.server, self.pc = Machine(work / "server"), Machine(work / "pc")
+        self.addCleanup(self.server.stop)
+        self.addCleanup(self.pc.stop)
+        shutil.copytree(MEDIA / "Music", self.pc.folder / "Records")
+
+    def test_four_steps_and_the_lan_address(self):
+        invitation = self.server.start("serve", "--public", "localhost:21000",
+                                       until=r"hearth://\S+")
+        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                                "--public-url", "https://media.hearth.test",
+                                "--public-listen", f"127.0.0.1:{free_port()}",
+                                until=r"Open (http://\S+)\n")
+        run_steps("first_run", login=started.group(1), invitation=invitation.group(),
+                  url=f"http://{LAPTOP}:24378")
+
+    def test_from_another_computer(self):
+        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                                until=r"another computer in this network, open (http://\S+)\n")
+        with self.as_device():
+            run_steps("remote_first_run", login=started.group(1))
+
+    def test_the_owner_looks_after_the_home_from_a_phone(self):
+        disk = self.pc.folder / "disk"
+        for name in ("Music", "Films"):
+            shutil.copytree(MEDIA / name, disk / name)
+        started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
+                                until=r"Open (http://\S+)\n")
+        run_steps("manage", login=started.group(1), media=disk)
+
+    def test_a_vpn_is_turned_on_in_the_settings(self):
+        ip("link add tailscale0 type veth peer name tailnet", "link set tailscale0 up",
+           "link set tailnet up", "addr add 100.101.102.103/32 dev tailscale0")
+        self.addCleanup(ip, "link del tailscale0")
+        started = self.pc.start("home", "--lan", "auto", "--media", self.pc.folder / "Records",
+                                until=r"Open (http://\S+)\n")
+        run_steps("vpn", login=started.group(1), url="http://100.101.102.103:24378")
+
+
+class VisitedPlaceTest(LanTest):
+    def test_a_renderer_and_a_visit(self):
+        cluster = Cluster([MEDIA], regions="eu")
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(10)
+        log = self.work / "renderer.log"
+        with self.as_device(), log.open("w") as out:
+            renderer = subprocess.Popen(
+                ["gmediarender", "-I", "eth0", "-f", "Kitchen", "--logfile", "stdout",
+                 "--gstout-audiopipe", "fakesink sync=true"], stdout=out, stderr=out,
+                env={"PATH": os.environ["PATH"], "HOME": str(self.work)})
+        self.addCleanup(end, renderer)
+        wait_for("the renderer", lambda: "Ready for rendering" in log.read_text(), 30)
+        run_steps("visited_place", login=login_link(cluster))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)

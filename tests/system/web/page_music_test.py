@@ -1,0 +1,35 @@
+"""The web app's music player in Chromium, and its logic in Node."""
+
+import pathlib
+import tempfile
+import unittest
+
+from cluster import Cluster
+from web.page_music_library import make_music, make_samples
+from web.page_test import login_link, run_steps
+
+
+class LogicTest(unittest.TestCase):
+    def test_queue_windowing_and_routes(self):
+        run_steps("logic")
+
+    def test_the_page_of_a_screen_suits_old_browsers(self):
+        run_steps("old_browsers")
+
+
+class MusicTest(unittest.TestCase):
+    def setUp(self):
+        self.work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def test_files_are_split_into_frames(self):
+        run_steps("gapless", media=make_samples(self.work))
+
+    def test_albums_lyrics_mixes_and_books(self):
+        cluster = Cluster([make_music(self.work / "Media")], regions="eu")
+        self.addCleanup(cluster.close)
+        cluster.start().scanned(9)
+        run_steps("music", login=login_link(cluster))
+
+
+if __name__ == "__main__":
+    unittest.main(verbosity=2)
