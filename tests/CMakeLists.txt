@@ -1,5 +1,5 @@
 find_package(GTest REQUIRED)
-include(GoogleTest)
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 # Tests run once: they are compiled quickly rather than well, and without sanitizers, which are for
 # what they test.
@@ -12,7 +12,7 @@ add_executable(hearth_tests_precompiled EXCLUDE_FROM_ALL
   "${CMAKE_BINARY_DIR}/tests/precompiled.cpp")
 target_compile_options(hearth_tests_precompiled PRIVATE ${HEARTH_TEST_OPTIONS})
 target_link_libraries(hearth_tests_precompiled PRIVATE
-  hearth_warnings GTest::gtest_main GTest::gmock)
+  hearth_warnings GTest::gmock)
 target_precompile_headers(hearth_tests_precompiled PRIVATE <gtest/gtest.h> <gmock/gmock.h>
   ${hearth_standard_headers})
 
@@ -21,21 +21,31 @@ add_library(hearth_tests_warnings INTERFACE)
 target_compile_options(hearth_tests_warnings INTERFACE
   $<$<AND:$<BOOL:${HEARTH_UNITY}>,$<CXX_COMPILER_ID:GNU>>:-Wno-shadow=local>)
 
-# A test is a process, unless it costs more to start one than to test, as it does with sanitizers.
-option(HEARTH_WHOLE_PROGRAMS "Run the tests of a layer in one process" OFF)
+add_library(hearth_tests_main OBJECT support/test_main.cpp)
+target_compile_options(hearth_tests_main PRIVATE ${HEARTH_TEST_OPTIONS})
+target_include_directories(hearth_tests_main PRIVATE "${CMAKE_BINARY_DIR}/test_root")
+target_link_libraries(hearth_tests_main PRIVATE hearth_warnings GTest::gmock)
 
-# hearth_test(<layer> SOURCES ... LINKS ... [COST <number>]): one test binary per layer, which links
-# that layer and no higher one. Its sources are compiled together, so one whose local names clash
-# with others' keeps them in a namespace of its own. Tests that cost most begin first, so that none
-# runs on when all others are over.
+# hearth_add_test(<name> <command>...) gives each case of the command a deadline, and measures its
+# CPU time.
+function(hearth_add_test name)
+  add_test(NAME ${name}
+    COMMAND Python3::Interpreter -BS "${CMAKE_SOURCE_DIR}/.ci/run_test.py" ${ARGN})
+endfunction()
+
+# hearth_test(<layer> SOURCES ... LINKS ... [SHARDS <count>] [COST <number>]): one test binary per
+# layer, which links that layer and no higher one. Its sources are compiled together, so one whose
+# local names clash with others' keeps them in a namespace of its own. Its cases run in one process,
+# or are dealt out to SHARDS of them. It runs in the first stage, with the label `unit`, unless it
+# has a COST. In the second stage the highest cost begins first, so that no test runs on alone.
 function(hearth_test layer)
-  cmake_parse_arguments(ARG "" "COST" "SOURCES;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "" "COST;SHARDS" "SOURCES;LINKS" ${ARGN})
   list(TRANSFORM ARG_SOURCES PREPEND "${CMAKE_SOURCE_DIR}/tests/")
   add_executable(${layer}_tests)
   hearth_add_units(${layer}_tests ${ARG_SOURCES})
   target_include_directories(${layer}_tests PRIVATE "${CMAKE_BINARY_DIR}/test_root")
   target_link_libraries(${layer}_tests PRIVATE
-    ${ARG_LINKS} hearth_warnings GTest::gtest_main GTest::gmock hearth_tests_warnings)
+    ${ARG_LINKS} hearth_warnings hearth_tests_main GTest::gmock hearth_tests_warnings)
   if(ARG_LINKS MATCHES "hearth::sim_run")
     hearth_link_first(${layer}_tests messages storage rocks machines shells sim)
   elseif(ARG_LINKS MATCHES "hearth_raft_group")
@@ -46,19 +56,29 @@ function(hearth_test layer)
     target_precompile_headers(${layer}_tests REUSE_FROM hearth_tests_precompiled)
   endif()
   # Only nodes/ opens sockets. A port or subnet that a test finds free can be taken by a parallel
-  # test before it binds, so each gets a network namespace. (TEST_LAUNCHER needs CMake 3.29.)
+  # test before it binds, so each gets a network namespace.
+  set(command $<TARGET_FILE:${layer}_tests>)
   if(layer MATCHES "^nodes")
-    set_target_properties(${layer}_tests PROPERTIES
-      CROSSCOMPILING_EMULATOR "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh")
+    list(PREPEND command "${CMAKE_SOURCE_DIR}/tests/system/own_loopback.sh")
   endif()
-  if(HEARTH_WHOLE_PROGRAMS)
-    add_test(NAME ${layer}_tests COMMAND ${layer}_tests --gtest_brief=1)
-    set_tests_properties(${layer}_tests PROPERTIES LABELS ${layer})
-  else()
-    # "0" in front: without a COST it is none.
-    gtest_discover_tests(${layer}_tests
-      PROPERTIES LABELS ${layer} COST "0${ARG_COST}" DISCOVERY_TIMEOUT 60)
+  set(labels ${layer})
+  if(NOT ARG_COST)
+    list(APPEND labels unit)
   endif()
+  if(NOT ARG_SHARDS)
+    set(ARG_SHARDS 1)
+  endif()
+  foreach(shard RANGE 1 ${ARG_SHARDS})
+    set(name ${layer}_tests)
+    if(shard GREATER 1)
+      string(APPEND name _${shard})
+    endif()
+    math(EXPR index "${shard} - 1")
+    hearth_add_test(${name} ${command})
+    # "0" in front: without a COST it is none, and ctest goes by the times of its last run.
+    set_tests_properties(${name} PROPERTIES LABELS "${labels}" COST "0${ARG_COST}"
+      ENVIRONMENT "GTEST_TOTAL_SHARDS=${ARG_SHARDS};GTEST_SHARD_INDEX=${index}")
+  endforeach()
 endfunction()
 
 file(MAKE_DIRECTORY "${CMAKE_BINARY_DIR}/test_root/tests")

@@ -8,7 +8,7 @@
 # LIMIT_KIB is the largest input that the product gives the parser. With it, inputs also grow up to
 # that size, and each must stay within the bounds of cost_guard.cpp.
 option(HEARTH_LIBFUZZER "Let libFuzzer drive the fuzz targets, under ASan (clang only)" OFF)
-set(HEARTH_FUZZ_SECONDS 1 CACHE STRING "How long each fuzz test runs")
+set(HEARTH_FUZZ_SECONDS 1 CACHE STRING "How long libFuzzer runs each target")
 
 if(HEARTH_LIBFUZZER)
   # Also the layers under test: the fuzzer follows what they do.
@@ -25,6 +25,7 @@ if("${CMAKE_CXX_FLAGS} ${${type_flags}}" MATCHES "-fsanitize=" OR HEARTH_LIBFUZZ
 else()
   target_compile_definitions(fuzz_driver PRIVATE "HEARTH_FUZZ_SLOWDOWN=$<IF:$<CONFIG:Debug>,10,1>")
 endif()
+target_include_directories(fuzz_driver PRIVATE "${CMAKE_BINARY_DIR}/test_root")
 target_link_libraries(fuzz_driver PRIVATE hearth_warnings)
 
 function(hearth_fuzz name)
@@ -50,7 +51,7 @@ function(hearth_fuzz name)
 extern const unsigned input_limit_kib = ${ARG_LIMIT_KIB};\n")
     target_sources(${program} PRIVATE "${seeds}" $<TARGET_OBJECTS:fuzz_driver>)
     set_target_properties(${program} PROPERTIES HEARTH_OWN_MALLOC ON)  # In cost_guard.cpp.
-    add_test(NAME fuzz_${name} COMMAND ${program} --seconds ${HEARTH_FUZZ_SECONDS})
+    hearth_add_test(fuzz_${name} $<TARGET_FILE:${program}>)
   endif()
   set_tests_properties(fuzz_${name} PROPERTIES LABELS fuzz)
   add_dependencies(fuzz ${program})

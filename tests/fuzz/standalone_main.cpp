@@ -6,6 +6,8 @@
 // The same seed makes the same inputs in the same order. An input that ends the process is left in
 // the file fuzz_failure; naming files runs these alone.
 
+#include "tests/support/test_run.hpp"
+
 #include "cost_guard.hpp"
 #include <algorithm>
 #include <csignal>
@@ -44,7 +46,7 @@ constexpr int mutations_max = 6;
 constexpr std::uint64_t runs_between_looks_at_the_clock = 64;
 
 struct Options {
-  double seconds = 2;
+  double seconds = hearth::testing::sweep(0.1, 1.0);
   std::uint64_t seed = 1;
   std::vector<std::string> files;
 };
@@ -82,7 +84,7 @@ std::vector<Input> read_seeds() {
   std::vector<std::filesystem::path> paths;
   std::istringstream folders(seed_folders);
   for (std::string folder; std::getline(folders, folder, ':');) {
-    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
       if (entry.is_regular_file()) {
         paths.push_back(entry.path());
       }

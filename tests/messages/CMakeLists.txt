@@ -16,6 +16,7 @@ hearth_test(messages
 hearth_alone(wire_codec_test.cpp)
 target_include_directories(messages_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/messages_internal")
-add_test(NAME generate_codecs_test WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
-  COMMAND python3 -B generate_codecs_test.py "${CAPNP_EXECUTABLE}" "${CAPNP_INCLUDE_DIRECTORY}")
-set_tests_properties(generate_codecs_test PROPERTIES LABELS messages)
+hearth_add_test(generate_codecs_test
+  python3 -B generate_codecs_test.py "${CAPNP_EXECUTABLE}" "${CAPNP_INCLUDE_DIRECTORY}")
+set_tests_properties(generate_codecs_test PROPERTIES LABELS "messages;unit"
+  WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")

@@ -1,4 +1,3 @@
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 file(REAL_PATH apply.py apply)
 
 hearth_test(mutants SOURCES mutants/mutants.cpp mutants/mutants_test.cpp
@@ -8,8 +7,8 @@ target_compile_definitions(mutants_tests PRIVATE
   "HEARTH_PROGRAM=\"$<TARGET_FILE:hearth>\""
   "HEARTH_DRILL_PROGRAM=\"$<TARGET_FILE:hearth-drill>\"")
 add_dependencies(mutants_tests hearth hearth-drill)
-add_test(NAME Mutants.ApplyToTheProduct COMMAND Python3::Interpreter "${apply}")
-set_tests_properties(Mutants.ApplyToTheProduct PROPERTIES LABELS mutants)
+hearth_add_test(Mutants.ApplyToTheProduct "${Python3_EXECUTABLE}" "${apply}")
+set_tests_properties(Mutants.ApplyToTheProduct PROPERTIES LABELS "mutants;unit")
 
 # Runs at every build of hearth-mutants, and touches only the units whose text has changed.
 set(copies "${CMAKE_CURRENT_BINARY_DIR}/copies")

@@ -1,6 +1,5 @@
 # system: real processes, seen from outside. cluster.py starts them, and people.py types what
 # persons do. Each *_test.py in the folders below is one test of the label `system`.
-find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 set(media "${CMAKE_BINARY_DIR}/demo-media")
 set(environment
   "HEARTH_PROGRAM=$<TARGET_FILE:hearth>" "HEARTH_MEDIA=${media}" PYTHONDONTWRITEBYTECODE=1
@@ -13,30 +12,30 @@ add_custom_target(system_tests DEPENDS account-writer hearth hearth-drill)
 # asks which version to keep, and an unattended upgrade fails. This is the released file's hash.
 add_test(NAME system_released_conffile
   COMMAND "${CMAKE_COMMAND}" -E sha1sum "${CMAKE_SOURCE_DIR}/deploy/systemd/hearth.default")
-set_tests_properties(system_released_conffile PROPERTIES LABELS system
+set_tests_properties(system_released_conffile PROPERTIES LABELS "system;unit"
   PASS_REGULAR_EXPRESSION "^68924e4d0180e3ec4502d57a02ab2cc460bd5c7f ")
 
-add_test(NAME system_demo_library COMMAND "${CMAKE_SOURCE_DIR}/deploy/demo_library.sh" "${media}")
+hearth_add_test(system_demo_library "${CMAKE_SOURCE_DIR}/deploy/demo_library.sh" "${media}")
 set_tests_properties(system_demo_library PROPERTIES LABELS system FIXTURES_SETUP demo_library)
 
 file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" *_test.py)
 foreach(file IN LISTS files)
   cmake_path(GET file STEM stem)
-  # With -v, unittest prints the names and reasons that .ci/skips.py lists.
-  add_test(NAME system_${stem} COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
-    $<TARGET_FILE:Python3::Interpreter> "${CMAKE_CURRENT_SOURCE_DIR}/${file}" -v)
+  # With -v, unittest prints the names and reasons that .ci/run_ctest.py lists.
+  hearth_add_test(system_${stem} "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
+    "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/${file}" -v)
   set_tests_properties(system_${stem} PROPERTIES
-    LABELS system FIXTURES_REQUIRED demo_library TIMEOUT 300 ENVIRONMENT "${environment}")
+    LABELS system FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
 endforeach()
 # The longest begin first. They mostly wait, so they are done beside tests that compute.
 foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network drill_outage edge acme
     renderer player fleet offline_lan health stream_leak access_model)
-  set_tests_properties(system_${stem}_test PROPERTIES COST 95 TIMEOUT 600)
+  set_tests_properties(system_${stem}_test PROPERTIES COST 95)
 endforeach()
 # These keep FFmpeg busy, which yields to other work. One runs at a time, beside tests that wait.
 set_tests_properties(system_awkward_test system_awkward_cases_test system_film_cards_test
   system_film_files_test system_film_playback_test
-  PROPERTIES RESOURCE_LOCK ffmpeg COST 95 TIMEOUT 600)
+  PROPERTIES RESOURCE_LOCK ffmpeg COST 95)
 foreach(stem IN ITEMS accounts start hostile library membership quorum_loss shares founding crash
     export compat serve dormancy access content dlna fair_shares parking screen site stress
     suspension visit)
@@ -60,5 +59,5 @@ set(pages system_page_import_test
 set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
 # Chromium keeps more than a core busy, so one runs at a time and counts as three tests. ctest never
 # waits for three job slots to be free, so each fixture takes three and frees them all at once.
-set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium PROCESSORS 3 COST 96 TIMEOUT 600)
+set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium PROCESSORS 3 COST 96)
 set_tests_properties(system_demo_library system_web_tools PROPERTIES PROCESSORS 3 COST 100)

@@ -23,10 +23,11 @@ import time
 import unittest
 import urllib.parse
 
+from suite import PATIENCE
+
 PROGRAM = os.environ["HEARTH_PROGRAM"]
 MEDIA = pathlib.Path(os.environ["HEARTH_MEDIA"])
 MEDIA_ENDINGS = {".mp3", ".flac", ".m4a", ".ogg", ".opus", ".mp4", ".jpg", ".png", ".gif", ".webp"}
-PATIENCE = 60  # Seconds. It guards against a hang, and is no check.
 
 
 class Refused(AssertionError):

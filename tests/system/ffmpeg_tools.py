@@ -3,20 +3,42 @@
 import array
 import itertools
 import json
+import os
+import pathlib
+import re
+import shutil
 import subprocess
+import uuid
+from hashlib import sha256
+
+from suite import PATIENCE
 
 
 def output_of(command, data=b""):
-    ended = subprocess.run(command, input=data, capture_output=True, timeout=120, check=False)
+    ended = subprocess.run(command, input=data, capture_output=True, timeout=PATIENCE,
+                           check=False)
     assert ended.returncode == 0, f"{command}: {ended.stderr.decode(errors='replace')[-2000:]}"
     return ended.stdout
 
 
 def make(path, sources, options=""):
-    """Encodes the lavfi graphs `sources` into a file."""
+    """Encodes the lavfi graphs `sources` into a file. The result is kept beside the demo library,
+    for any test that gives the same arguments, unless they name a file."""
     path.parent.mkdir(parents=True, exist_ok=True)
     inputs = [word for source in sources for word in ("-f", "lavfi", "-i", source)]
-    output_of(["ffmpeg", "-v", "error", *inputs, *options.split(), path])
+    arguments = [*inputs, *options.split()]
+    media = os.environ.get("HEARTH_MEDIA")
+    if not media or any(re.search(r"(^|[=:'])/", word) for word in arguments):
+        output_of(["ffmpeg", "-v", "error", *arguments, path])
+        return path
+    key = repr((arguments, path.suffix, os.stat(shutil.which("ffmpeg")).st_mtime))
+    kept = pathlib.Path(media).with_name("generated-media") / sha256(key.encode()).hexdigest()
+    if kept.exists():
+        shutil.copyfile(kept, path)
+    else:
+        output_of(["ffmpeg", "-v", "error", *arguments, path])
+        kept.parent.mkdir(exist_ok=True)
+        shutil.copyfile(path, kept.with_suffix(f".{uuid.uuid4()}")).replace(kept)
     return path
 
 

@@ -1,4 +1,4 @@
-"""Runs ctest, then lists every skipped test with its reason.
+"""Runs ctest, then lists the slowest tests, and every skipped test with its reason.
 
 ctest knows only of the tests that it skips as a whole. The skips inside a test are read from the
 output of GoogleTest, of `unittest -v` and of node's test runner.
@@ -21,6 +21,8 @@ COLOUR = re.compile(r"\[NON-XML-CHAR-0x1B\]\[[\d;]*m")
 TOTALS = re.compile(
     r"^\[  SKIPPED \] (\d+) tests?\b|YOU HAVE (\d+) DISABLED TEST"
     r"|^(?:OK|FAILED) \(.*?skipped=(\d+)|^[#ℹ] (?:skipped|todo) (\d+)$", re.MULTILINE)
+CPU_TIME = re.compile(r"\nCPU time: ([\d.]+) s\s*\Z")  # The last line of run_test.py.
+SLOWEST_COUNT = 20
 
 
 def googletest_skips(output: str) -> Iterator[Skip]:
@@ -54,7 +56,7 @@ def node_skips(output: str) -> Iterator[Skip]:
 
 
 def skips_of(test: ElementTree.Element) -> list[Skip]:
-    output = COLOUR.sub("", test.findtext("system-out", ""))
+    output = CPU_TIME.sub("", COLOUR.sub("", test.findtext("system-out", "")))
     skips = [*googletest_skips(output), *unittest_skips(output), *node_skips(output)]
     total = sum(int("".join(groups)) for groups in TOTALS.findall(output))
     if total > len(skips):
@@ -65,29 +67,50 @@ def skips_of(test: ElementTree.Element) -> list[Skip]:
     return skips
 
 
-def skipped_lines(junit: Path) -> Iterator[str]:
-    for test in ElementTree.parse(junit).iter("testcase"):
+def skipped_lines(tests: list[ElementTree.Element]) -> Iterator[str]:
+    for test in tests:
         outer = test.attrib["name"]
         for inner, reason in skips_of(test):
             name = outer if inner in ("", outer) else f"{outer} {inner}"
             yield f"{name}: {reason or 'no reason given'}"
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--expected", type=Path, help="fail on any skip that this file lacks")
-    parser.add_argument("ctest", nargs=argparse.REMAINDER, help="the ctest command")
-    options = parser.parse_args()
-    expected = options.expected.read_text().splitlines() if options.expected else None
+def print_slowest(tests: list[ElementTree.Element]) -> None:
+    rows = [(float(found[1]), float(test.attrib["time"]), test.attrib["name"])
+            for test in tests if (found := CPU_TIME.search(test.findtext("system-out", "")))]
+    print(f"\nThe tests used {sum(row[0] for row in rows) / 60:.1f} CPU-minutes. The slowest:")
+    for cpu_s, elapsed_s, name in sorted(rows, reverse=True)[:SLOWEST_COUNT]:
+        print(f"  {cpu_s:6.1f} CPU-s  {elapsed_s:6.1f} s  {name}")
+
+
+def run(ctest: list[str], tests: list[ElementTree.Element]) -> int:
+    """Returns the exit code, and adds the records of what ran to `tests`."""
     with tempfile.TemporaryDirectory() as folder:
         junit = Path(folder, "junit.xml")
         # A size of 0 keeps ctest from truncating the recorded output.
-        status = subprocess.call([*options.ctest, "--output-junit", junit,
-                                  "--test-output-size-passed", "0",
+        status = subprocess.call([*ctest, "--output-junit", junit, "--test-output-size-passed", "0",
                                   "--test-output-size-failed", "0"])
-        if status != 0 and not junit.exists():
-            return status
-        skipped = sorted(skipped_lines(junit))
+        if status == 0 or junit.exists():
+            tests += ElementTree.parse(junit).iter("testcase")
+    return status
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--expected", type=Path, help="fail on any skip that this file lacks")
+    parser.add_argument("--first", help="run this label first, and the rest only if it passes")
+    parser.add_argument("ctest", nargs=argparse.REMAINDER, help="the ctest command")
+    options = parser.parse_args()
+    expected = options.expected.read_text().splitlines() if options.expected else None
+    tests: list[ElementTree.Element] = []
+    if options.first:
+        label = f"^{options.first}$"
+        status = (run([*options.ctest, "--stop-on-failure", "-L", label], tests)
+                  or run([*options.ctest, "-LE", label], tests))
+    else:
+        status = run(options.ctest, tests)
+    print_slowest(tests)
+    skipped = sorted(skipped_lines(tests))
     print("\nSkipped tests:", *skipped or ["none"], sep="\n  ")
     unexpected = [line for line in skipped if expected is not None and line not in expected]
     if unexpected:

@@ -1,4 +1,4 @@
-"""What .ci/skips.py reports for a scratch ctest project with a real skip of each kind."""
+"""What .ci/run_ctest.py reports for a scratch ctest project with a real skip of each kind."""
 
 import os
 import pathlib
@@ -7,7 +7,7 @@ import sys
 import tempfile
 import unittest
 
-SCRIPT = pathlib.Path(__file__).resolve().parents[3] / ".ci/skips.py"
+SCRIPT = pathlib.Path(__file__).resolve().parents[3] / ".ci/run_ctest.py"
 PROJECT = {
     "CMakeLists.txt": """
 cmake_minimum_required(VERSION 3.25)
