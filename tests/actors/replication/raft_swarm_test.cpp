@@ -3,6 +3,7 @@
 #include "tests/actors/replication/raft_swarm.hpp"
 
 #include "messages/base/probe.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -10,7 +11,8 @@ namespace hearth::replication::testing {
 namespace {
 
 TEST(RaftSwarm, HoldsEveryPromiseAndGoesOnWhenHealed) {
-  constexpr std::uint64_t seeds = 3000;
+  const auto seeds = hearth::testing::sweep<std::uint64_t>(200, 3000);
+  const auto before = probe_counts();
   SwarmOutcome sum;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const auto outcome = run_swarm(seed);
@@ -23,9 +25,11 @@ TEST(RaftSwarm, HoldsEveryPromiseAndGoesOnWhenHealed) {
   EXPECT_GT(sum.committed, seeds * 20);
   EXPECT_GT(sum.reads, seeds * 2);
   EXPECT_GT(sum.terms, seeds * 4);
-  for (const auto& probe : probe_counts()) {
-    if (probe.text.starts_with("raft: ")) {
-      EXPECT_GT(probe.hits, 0U) << probe.text;
+  // The rarest branches need all the seeds.
+  const auto after = probe_counts();
+  for (std::size_t i = 0; i < after.size(); ++i) {
+    if (hearth::testing::is_long_run() && after[i].text.starts_with("raft: ")) {
+      EXPECT_GT(after[i].hits, before[i].hits) << after[i].text;
     }
   }
 }

@@ -49,7 +49,7 @@ std::string example_in(const std::string& text) {
   return text.substr(begin, text.find("```", begin) - begin);
 }
 
-TEST(DrillDocs, ShowCommandsThatRun) {
+TEST(LongDrillDocs, ShowCommandsThatRun) {
   const Shell shell;
   shell.write("my.toml", example_in(page()));
   const auto commands = commands_in(page());

@@ -5,7 +5,7 @@ hearth_test(sim_run
     sim/run/users_test.cpp
     sim/run/server_load_test.cpp
   LINKS hearth::sim_run hearth::sim_swarm fmt::fmt
-  COST 40)
+  SHARDS 4 COST 40)
 
 hearth_test(controls
   SOURCES sim/run/controls_test.cpp sim/drill/control_test.cpp
@@ -14,4 +14,5 @@ hearth_test(controls
 
 hearth_test(sim_disasters
   SOURCES sim/run/disasters_test.cpp
-  LINKS hearth::sim_run)
+  LINKS hearth::sim_run
+  COST 20)

@@ -127,7 +127,8 @@ TEST_P(Calibration, OpeningsSeeHomesEvenIfNoTrackEnds) {
                         {"first byte"}});
 }
 
-INSTANTIATE_TEST_SUITE_P(Seconds, Calibration, ::testing::Values(2, 8, 40));
+INSTANTIATE_TEST_SUITE_P(Seconds, Calibration, ::testing::Values(2));
+INSTANTIATE_TEST_SUITE_P(LongSeconds, Calibration, ::testing::Values(8, 40));
 
 constexpr std::string_view watched_pages = R"(
 steady_state = [{ probe = "browse.success_ratio", at_least = 0.99 }]

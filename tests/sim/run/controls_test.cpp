@@ -3,31 +3,17 @@
 #include "sim/drill/catalogue.hpp"
 #include "sim/drill/control.hpp"
 #include "sim/run/drill_run.hpp"
+#include "tests/support/shipped_drills.hpp"
 
 #include <gtest/gtest.h>
 
-#include "checkout_paths.hpp"
-#include <algorithm>
-#include <filesystem>
 #include <string>
-#include <vector>
 
 namespace hearth::sim {
 namespace {
 
-std::vector<std::filesystem::path> shipped_folders() {
-  return {std::filesystem::path(HEARTH_SOURCE_DIR) / "sim/drills"};
-}
-
-/// Of the files, so that one with a problem is not left out.
-std::vector<std::string> shipped_names() {
-  std::vector<std::string> names;
-  for (const auto& file : std::filesystem::directory_iterator(shipped_folders().front())) {
-    names.push_back(file.path().stem().string());
-  }
-  std::sort(names.begin(), names.end());
-  return names;
-}
+using hearth::testing::shipped_folders;
+using hearth::testing::shipped_names;
 
 class ShippedControl : public ::testing::TestWithParam<std::string> {};
 
@@ -44,12 +30,9 @@ TEST_P(ShippedControl, FailsForItsReason) {
       << GetParam() << " --control --seeds 1";
 }
 
-INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl, ::testing::ValuesIn(shipped_names()),
-                         [](const auto& each) {
-                           auto name = each.param;
-                           std::replace(name.begin(), name.end(), '-', '_');
-                           return name;
-                         });
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl,
+                         ::testing::ValuesIn(hearth::testing::played_names()),
+                         hearth::testing::drill_test_name);
 
 TEST(ShippedDrills, HaveAnRtoThatTheEndOfAMaskedFaultCannotMeet) {
   for (const auto& name : shipped_names()) {

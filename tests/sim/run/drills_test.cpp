@@ -2,37 +2,21 @@
 
 #include "sim/drill/catalogue.hpp"
 #include "sim/run/drill_run.hpp"
+#include "tests/support/shipped_drills.hpp"
 
 #include <gtest/gtest.h>
 
-#include "checkout_paths.hpp"
-#include <algorithm>
-#include <filesystem>
 #include <string>
-#include <vector>
 
 namespace hearth::sim {
 namespace {
 
 constexpr std::uint64_t seeds = 1;
 
-const std::vector<std::filesystem::path> folders{std::filesystem::path(HEARTH_SOURCE_DIR) /
-                                                 "sim/drills"};
-
-std::vector<std::string> names() {
-  std::vector<std::string> names;
-  for (const auto& drill : drill::list_drills(folders)) {
-    if (drill.runnable) {
-      names.push_back(drill.name);
-    }
-  }
-  return names;
-}
-
 class ShippedDrill : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(ShippedDrill, Holds) {
-  const auto drill = drill::load_drill(GetParam(), folders);
+  const auto drill = drill::load_drill(GetParam(), hearth::testing::shipped_folders());
   ASSERT_TRUE(drill) << drill.error().detail;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const auto run = run_drill(drill.value(), seed);
@@ -51,13 +35,8 @@ TEST_P(ShippedDrill, Holds) {
   }
 }
 
-std::string test_name_of(const ::testing::TestParamInfo<std::string>& drill) {
-  auto name = drill.param;
-  std::replace(name.begin(), name.end(), '-', '_');
-  return name;
-}
-
-INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill, ::testing::ValuesIn(names()), test_name_of);
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill, ::testing::ValuesIn(hearth::testing::played_names()),
+                         hearth::testing::drill_test_name);
 
 }  // namespace
 }  // namespace hearth::sim

@@ -129,7 +129,8 @@ TEST_P(KnownOutage, OfTheDirectoryIsReportedByCommands) {
   expect_length("directory", "commands_per_s = 2", "directory.success_ratio");
 }
 
-INSTANTIATE_TEST_SUITE_P(Seconds, KnownOutage, ::testing::Values(2, 8, 40));
+INSTANTIATE_TEST_SUITE_P(Seconds, KnownOutage, ::testing::Values(2));
+INSTANTIATE_TEST_SUITE_P(LongSeconds, KnownOutage, ::testing::Values(8, 40));
 
 TEST(StreamSuccess, StaysWholeWhileStreamsPlay) {
   const auto outcome = run_outage(two_streams, "fault = \"all.heal\"", "stream.success_ratio");

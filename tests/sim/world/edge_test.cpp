@@ -250,7 +250,8 @@ TEST_P(SimulatedEdge, KeepsAListenerDuringAFloodAndChargesOnlyItsBytes) {
   EXPECT_EQ(charged(), (directory::UsageBytes{listener->bytes_sent(), listener->bytes_sent()}));
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, SimulatedEdge, ::testing::Range<std::uint64_t>(1, 6));
+INSTANTIATE_TEST_SUITE_P(Seeds, SimulatedEdge, ::testing::Range<std::uint64_t>(1, 2));
+INSTANTIATE_TEST_SUITE_P(LongSeeds, SimulatedEdge, ::testing::Range<std::uint64_t>(2, 6));
 
 }  // namespace
 }  // namespace hearth::sim

@@ -215,8 +215,10 @@ TEST_P(DirectConnections, GiveWayToTheRelayWhileTheirPathIsCut) {
   EXPECT_EQ(counted("stream ends"), 1U);
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, ParkedConnections, ::testing::Range<std::uint64_t>(1, 4));
-INSTANTIATE_TEST_SUITE_P(Seeds, DirectConnections, ::testing::Range<std::uint64_t>(1, 4));
+INSTANTIATE_TEST_SUITE_P(Seeds, ParkedConnections, ::testing::Range<std::uint64_t>(1, 2));
+INSTANTIATE_TEST_SUITE_P(LongSeeds, ParkedConnections, ::testing::Range<std::uint64_t>(2, 4));
+INSTANTIATE_TEST_SUITE_P(Seeds, DirectConnections, ::testing::Range<std::uint64_t>(1, 2));
+INSTANTIATE_TEST_SUITE_P(LongSeeds, DirectConnections, ::testing::Range<std::uint64_t>(2, 4));
 
 }  // namespace
 }  // namespace hearth::sim
