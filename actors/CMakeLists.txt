@@ -120,7 +120,7 @@ hearth_layer(machines FOLDER actors
     home/served_caller.hpp home/stream_sender_machine.hpp home/super_peer_choice.hpp
     home/trust_machine.hpp home/unconfirmed_accounts.hpp home/waiting_questions.hpp
     library/library_machine.hpp
-    library/catalogue/aggregate_fields.hpp library/catalogue/artwork.hpp
+    library/catalogue/artwork.hpp
     library/catalogue/better_copies.hpp library/catalogue/catalogue_log.hpp
     library/catalogue/catalogue_machine.hpp library/catalogue/catalogue_store.hpp
     library/catalogue/change_tally.hpp library/catalogue/folder_copies.hpp

@@ -38,8 +38,6 @@ inline constexpr std::size_t granters_per_account_max = 100;
 /// From this length of an account's chain on nothing is renamed or shared, so that there is always
 /// room to enrol and revoke. A chain is kept whole until it is closed.
 inline constexpr std::size_t free_events_until = 20'000;
-inline constexpr std::size_t chain_events_max =
-    free_events_until + 2 * enrolments_max + shares_per_account_max + 1;  // its closing
 inline constexpr std::size_t chain_event_bytes_max = 1024;  ///< Without its signature.
 inline constexpr std::size_t chain_page = 100;              ///< Events that are told at once.
 inline constexpr std::size_t pairing_code_size = 6;

@@ -1,12 +1,12 @@
 #include "actors/library/catalogue/index_image.hpp"
 
-#include "actors/library/catalogue/aggregate_fields.hpp"
 #include "actors/library/views/library_groups.hpp"
 #include "actors/library/views/search_index.hpp"
 #include "storage/crc32c.hpp"
 
 #include <algorithm>
 #include <array>
+#include <boost/pfr/core.hpp>
 #include <cstring>
 #include <istream>
 #include <optional>
@@ -15,58 +15,44 @@
 
 namespace hearth::home {
 
-/// ImageMembers lists the members of the classes in an image, in their order. The fields of structs
-/// are found by `fields_of`.
+// A structured binding does not compile unless it has a name for every member.
+#define HEARTH_MEMBERS(...)    \
+  auto& [__VA_ARGS__] = value; \
+  return std::tie(__VA_ARGS__)
+
+/// ImageMembers lists the members of the classes in an image, in their order. Boost.PFR finds the
+/// fields of structs.
 struct ImageMembers {
-  static auto of(SlotIndex& x) { return std::tie(x.heads_, x.links_); }
-  static auto of(TextPool& x) { return std::tie(x.texts_, x.free_, x.index_); }
+  static auto of(SlotIndex& value) { HEARTH_MEMBERS(heads, links); }
+  static auto of(TextPool& value) { HEARTH_MEMBERS(texts, free, index); }
   template <class Value>
-  static auto of(SparseSlots<Value>& x) {
-    return std::tie(x.pages_);
+  static auto of(SparseSlots<Value>& value) {
+    HEARTH_MEMBERS(pages);
   }
-  static auto of(SlotSets& x) { return std::tie(x.places_, x.sets_, x.none_); }
-  static auto of(CatalogueStore& x) {
-    return std::tie(x.entries_, x.free_, x.last_put_, x.texts_, x.by_id_, x.by_place_, x.by_parent_,
-                    x.by_directory_, x.directories_, x.unavailable_, x.gone_, x.rejected_,
-                    x.changes_);
+  static auto of(SlotSets& value) { HEARTH_MEMBERS(places, sets, none); }
+  static auto of(CatalogueStore& value) {
+    HEARTH_MEMBERS(entries, free, last_put, texts, by_id, by_place, by_parent, by_directory,
+                   directories, unavailable, gone, rejected, changes);
   }
-  static auto of(AlbumCredits& x) {
-    return std::tie(x.by_name_, x.clusters_, x.free_, x.tracks_, x.unsettled_);
+  static auto of(AlbumCredits& value) {
+    HEARTH_MEMBERS(by_name, clusters, free, tracks, unsettled);
   }
-  static auto of(Namesakes& x) { return std::tie(x.later_); }
-  static auto of(LibraryGroups& x) {
-    return std::tie(x.groups_, x.free_, x.by_id_, x.files_, x.credits_, x.namesakes_, x.stale_,
-                    x.stale_holders_, x.undivided_, x.later_editions_, x.first_editions_,
-                    x.by_other_id_, x.other_ids_, x.is_frozen_);
+  static auto of(Namesakes& value) { HEARTH_MEMBERS(later); }
+  static auto of(LibraryGroups& value) {
+    HEARTH_MEMBERS(groups, free, by_id, files, credits, namesakes, stale, stale_holders, undivided,
+                   later_editions, first_editions, by_other_id, other_ids, is_frozen);
   }
-  static auto of(SearchIndex& x) {
-    return std::tie(x.records_, x.names_, x.name_filters_, x.last_);
-  }
+  static auto of(SearchIndex& value) { HEARTH_MEMBERS(records, names, name_filters, last); }
 
   using SearchRecord = SearchIndex::Record;
   using SearchResults = decltype(SearchIndex::last_);
 };
 
+#undef HEARTH_MEMBERS
+
 namespace {
 
 constexpr std::size_t image_block_bytes = std::size_t{256} << 10U;
-
-/// The size of a class that has these members.
-template <class... Members>
-constexpr std::size_t size_with(const std::tuple<Members&...>* /*members*/) {
-  std::size_t size = 0;
-  const auto align = [&size](std::size_t to) { size = (size + to - 1) / to * to; };
-  ((align(alignof(Members)), size += sizeof(Members)), ...);
-  align(std::max({alignof(Members)...}));
-  return size;
-}
-
-template <class Class>
-using MembersOf = decltype(ImageMembers::of(std::declval<Class&>()));
-
-template <class... Classes>
-constexpr bool are_fully_listed =
-    ((size_with(static_cast<MembersOf<Classes>*>(nullptr)) == sizeof(Classes)) && ...);
 
 template <class Value>
 constexpr bool is_copied_as_bytes =
@@ -94,14 +80,14 @@ class ImageCopier {
       copy_optional(value);
     } else {
       static_assert(std::is_aggregate_v<Value>, "name its members in ImageMembers");
-      copy_each(fields_of(value));
+      copy_each(boost::pfr::structure_tie(value));
     }
   }
 
   void copy(ImageMembers::SearchResults& /*cache*/) {}
 
   void copy(ImageMembers::SearchRecord& record) {
-    auto [filter, words, name_count, title_at, title_bytes] = fields_of(record);
+    auto [filter, words, name_count, title_at, title_bytes] = boost::pfr::structure_tie(record);
     copy_each(std::tie(filter, name_count, title_at, title_bytes));
     copy_array(words, words ? name_count + (std::strlen(record.text()) / sizeof(TextId)) + 1 : 0);
   }
@@ -282,11 +268,6 @@ void transfer(ImageStream& image, Refs& refs) {
 void transfer(ImageStream& image,
               std::unordered_map<Slot, std::pair<std::string, std::string>>& texts) {
   ImageCopier(image).copy(texts);
-}
-
-bool images_are_complete() {
-  return are_fully_listed<SlotIndex, TextPool, SparseSlots<Slot>, SlotSets, CatalogueStore,
-                          AlbumCredits, Namesakes, LibraryGroups, SearchIndex>;
 }
 
 }  // namespace hearth::home

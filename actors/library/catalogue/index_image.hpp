@@ -52,7 +52,4 @@ void transfer(ImageStream& image, Refs& refs);
 void transfer(ImageStream& image,
               std::unordered_map<Slot, std::pair<std::string, std::string>>& texts);
 
-/// False if one of those classes has a member that index_image.cpp does not name.
-[[nodiscard]] bool images_are_complete();
-
 }  // namespace hearth::home

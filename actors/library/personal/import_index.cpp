@@ -242,7 +242,20 @@ bool path_agrees(const ImportClues& wanted, const ImportClues& file, const Commo
           (tail.parts > 1 || !may_name_another_album(wanted, file)));
 }
 
-using ImportRank = std::tuple<bool, bool, bool, bool, bool, bool, std::size_t, bool, bool>;
+struct ImportRank {
+  bool is_exact_path = false;
+  bool has_kind = false;
+  bool has_album = false;
+  bool has_recording = false;
+  bool has_telling_path = false;
+  bool has_size = false;
+  std::size_t path_parts = 0;
+  bool has_extension = false;
+  bool has_year = false;
+
+  /// The fields count in their order.
+  friend auto operator<=>(const ImportRank&, const ImportRank&) = default;
+};
 
 /// Returns nothing if the file is not the wanted one. The higher rank fits better.
 std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClues& file) {
@@ -265,15 +278,15 @@ std::optional<ImportRank> import_rank(const ImportClues& wanted, const ImportClu
   if (!is_exact && !has_recording && !fits) {
     return std::nullopt;
   }
-  return ImportRank{is_exact,
-                    has_kind || tail.has_extension,
-                    has_tags && !wanted.album.empty() && wanted.album == file.album,
-                    has_recording,
-                    tail.parts >= import_telling_parts,
-                    has_size,
-                    tail.parts,
-                    tail.has_extension,
-                    wanted.whole.year != 0 && wanted.whole.year == file.whole.year};
+  return ImportRank{.is_exact_path = is_exact,
+                    .has_kind = has_kind || tail.has_extension,
+                    .has_album = has_tags && !wanted.album.empty() && wanted.album == file.album,
+                    .has_recording = has_recording,
+                    .has_telling_path = tail.parts >= import_telling_parts,
+                    .has_size = has_size,
+                    .path_parts = tail.parts,
+                    .has_extension = tail.has_extension,
+                    .has_year = wanted.whole.year != 0 && wanted.whole.year == file.whole.year};
 }
 
 /// Equal for the versions and parts of one film or episode, which are no rivals of each other.
@@ -385,8 +398,8 @@ ImportMatch ImportIndex::find(const Item& wanted, const LibraryItems& items) {
     is_crowded = (keys[key] != 0 && by_key_.find(keys[key], compare) != no_slot) || is_crowded;
   }
   // Among the files that were not compared, another may fit as well as one with only its title.
-  const bool is_sure = best && (!is_crowded || std::get<0>(*best) || std::get<2>(*best) ||
-                                std::get<3>(*best) || std::get<4>(*best));
+  const bool is_sure = best && (!is_crowded || best->is_exact_path || best->has_album ||
+                                best->has_recording || best->has_telling_path);
   const auto rivals = static_cast<std::uint32_t>(leaders.subjects.size());
   if (rivals == 1 && is_sure) {
     return {leaders.file};

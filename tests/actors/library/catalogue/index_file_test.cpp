@@ -100,10 +100,6 @@ class IndexFileTest : public ::testing::Test, protected testing::StoredLibrary {
   int writes = 0;
 };
 
-TEST_F(IndexFileTest, EveryMemberIsInTheImage) {
-  EXPECT_TRUE(images_are_complete()) << "name the new member in ImageMembers, in index_image.cpp";
-}
-
 TEST_F(IndexFileTest, AnswersAreThoseOfARebuildWhateverChangedBeforeAndAfterTheStart) {
   for (int round = 0; round < 6; ++round) {
     change_some(round % 3 * 4);
