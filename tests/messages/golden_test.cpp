@@ -15,8 +15,16 @@
 namespace hearth::test {
 namespace {
 
-std::filesystem::path golden_path(const std::string& name) {
-  return std::filesystem::path(HEARTH_SOURCE_DIR) / "tests" / "golden" / (name + ".bin");
+/// The first file of `name`, such as "messages/log_in", lies in the subfolder of its subject. That
+/// of a new name is written above them, and is to be moved into one.
+std::filesystem::path first_golden_file(const std::string& name) {
+  const auto path = std::filesystem::path(HEARTH_SOURCE_DIR) / "tests/golden" / (name + ".bin");
+  for (const auto& subject : std::filesystem::directory_iterator(path.parent_path())) {
+    if (std::filesystem::exists(subject.path() / path.filename())) {
+      return subject.path() / path.filename();
+    }
+  }
+  return path;
 }
 
 Bytes read_file(const std::filesystem::path& path) {
@@ -28,10 +36,12 @@ Bytes read_file(const std::filesystem::path& path) {
 /// A struct that gains fields gets a further file: NAME.2.bin, NAME.3.bin. None is ever rewritten.
 std::vector<Bytes> golden(const std::string& name, BytesView current) {
   std::vector<Bytes> kept;
-  auto next = golden_path(name);
+  const auto first = first_golden_file(name);
+  auto next = first;
   while (std::filesystem::exists(next)) {
     kept.push_back(read_file(next));
-    next = golden_path(name + "." + std::to_string(kept.size() + 1));
+    next = first;
+    next.replace_extension(std::to_string(kept.size() + 1) + ".bin");
   }
   const auto newest = kept.empty() ? "" : to_hex(kept.back());
   if (std::getenv("HEARTH_WRITE_GOLDEN") != nullptr && newest != to_hex(current)) {

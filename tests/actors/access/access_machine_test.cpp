@@ -460,7 +460,7 @@ TEST(AccessFormat, ARecordHasTheBytesItAlwaysHad) {
                                ItemId{{4}}, "mp3", 5, 6, 7}},
                              {GrantId{{8}}}};
   const auto golden = [](const std::string& name) {
-    std::ifstream file(std::string(HEARTH_SOURCE_DIR) + "/tests/golden/records/" + name,
+    std::ifstream file(std::string(HEARTH_SOURCE_DIR) + "/tests/golden/records/home/" + name,
                        std::ios::binary);
     return Bytes(std::istreambuf_iterator<char>(file), {});
   };
