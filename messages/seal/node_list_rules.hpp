@@ -1,6 +1,6 @@
 #pragma once
 // The rules by which a node starts with a node list, adopts one and renews one. Real processes and
-// the simulator both call them. Pure. Source: docs/operating/node_lists.md.
+// the simulator both call them. Pure. Source: docs/operating/founding.md.
 
 #include "messages/seal/node_list.hpp"
 

@@ -144,7 +144,7 @@ struct RecoverQuorum {
   std::string survivor;  ///< A directory's name.
   friend bool operator==(const RecoverQuorum&, const RecoverQuorum&) = default;
 };
-/// The operator follows docs/operating/export.md: new machines replace all directories, and the
+/// The operator follows docs/operating/backup.md: new machines replace all directories, and the
 /// first is restored from the exports.
 struct RestoreExport {
   static constexpr std::string_view name = "cluster.restore";

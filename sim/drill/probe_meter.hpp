@@ -35,7 +35,7 @@ struct Wait {
 /// bounds, for at least a minute, and those of commands for the whole run. It is not thread-safe.
 class ProbeMeter final {
  public:
-  /// A longer wait for a page or for bytes is a failure. docs/drills/recovery.md has all deadlines.
+  /// A longer wait for a page or for bytes is a failure. docs/drills/report.md has all deadlines.
   static constexpr Millis deadline{1000};
   /// A shorter silence of a stream is not a gap.
   static constexpr Millis gap_min{200};

@@ -9,8 +9,8 @@
 namespace hearth::sim {
 
 /// GeoDns stands for gdnsd with the files of `hearth dns generate`, and for the resolvers that
-/// cache its answers. docs/operating/dns.md has the times. Where the topology says `Dns::plain`, it
-/// answers with all edges instead, healthy or not.
+/// cache its answers. docs/operating/edge.md has the times. Where the topology says `Dns::plain`,
+/// it answers with all edges instead, healthy or not.
 class GeoDns final {
  public:
   using Edges = std::vector<const SimNode*>;

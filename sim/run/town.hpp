@@ -58,7 +58,7 @@ class Town final {
   bool list_devices(Millis patience);
 
   /// Adds the requests without which the steady state would see the end of an outage late, or not
-  /// at all: docs/drills/recovery.md. Call after `begin`. `drill` outlives the town.
+  /// at all: docs/drills/report.md. Call after `begin`. `drill` outlives the town.
   void begin_probing(const drill::Drill& drill);
   /// Sends a command and opens a stream, if the steady state watches them. Call when a fault has
   /// begun: they then wait for as long as the outage lasts.

@@ -67,7 +67,7 @@ std::vector<std::string> export_warnings(const std::optional<LastExport>& last, 
   if (!last) {
     return {
         "this server has not exported the accounts: unless another one does, run `hearth cluster "
-        "export` from a timer (docs/operating/export.md), so that they survive the loss of all "
+        "export` from a timer (docs/operating/backup.md), so that they survive the loss of all "
         "servers"};
   }
   std::vector<std::string> warnings;

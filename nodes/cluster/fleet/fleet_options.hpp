@@ -1,5 +1,5 @@
 #pragma once
-// The settings about join tokens: docs/operating/join_tokens.md.
+// The settings about join tokens: docs/operating/founding.md.
 
 #include "messages/edge/home_name.hpp"
 #include "messages/seal/node_list.hpp"

@@ -25,7 +25,7 @@ struct SiteView {
 /// Whether `text` is base64url without padding, as ACME's tokens and thumbprints are.
 [[nodiscard]] bool is_acme_token(std::string_view text);
 
-/// Serves /, /status.json, /healthz and /apt/. docs/operating/site.md describes them.
+/// Serves /, /status.json, /healthz and /apt/. docs/operating/edge.md describes them.
 void answer(const http::ExchangePtr& exchange, const SiteView& view, bool came_by_tls);
 
 /// The account's name, if the request is for the short address DOMAIN/NAME.
