@@ -11,7 +11,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 from clang_tidy import ClangTidy
-from selection import LintError, is_test, language_of, new_files
+from selection import LintError, edited_files, is_test, language_of, new_files
 
 RUFF_VERSION = "0.16"
 
@@ -90,15 +90,15 @@ def main() -> int:
     parser.add_argument("base", nargs="?", help="lint only what has changed since this commit")
     options = parser.parse_args()
     root = Path.cwd()
+    files = new_files(root, options.baseline, options.base)
+    analyzed = edited_files(root, options.release) if options.release else files
     linters: dict[str, Callable[[list[str]], bool]] = {
         "shell": lambda names: passes("shellcheck", "--external-sources", *names),
         "python": lambda names: lint_python(names, options.cache),
         "typescript": lint_typescript,
         "c++": lambda names: ClangTidy(root, root / options.build, options.cache / "clang-tidy",
-                                       new_files(root, options.baseline, options.release)
-                                       ).run(names),
+                                       analyzed).run(names),
     }
-    files = new_files(root, options.baseline, options.base)
     failed = False
     for language, linter in linters.items():
         if names := [name for name in files if language_of(root / name) == language]:

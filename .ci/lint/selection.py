@@ -55,6 +55,20 @@ def new_files(root: Path, baseline: str, changed_since: str | None = None) -> li
     return sorted(name for name in names if (root / name).is_file())
 
 
+def edited_files(root: Path, release: str) -> list[str]:
+    """Returns the files that differ from the release by more than their path and their includes."""
+    edited = git(root, "ls-files", "-z", "--others", "--exclude-standard")
+    fields = iter(git(root, "diff", "-z", "--numstat", "--find-renames", "-l0", "-I^#include",
+                      release, "--"))
+    for field in fields:
+        added, removed, name = field.split("\t", 2)
+        if not name:  # A rename, whose two paths follow.
+            _, name = next(fields), next(fields)
+        if (added, removed) != ("0", "0"):
+            edited.append(name)
+    return edited
+
+
 def language_of(path: Path) -> str | None:
     """Recognises a language by the suffix, or else by the first line."""
     if path.suffix in LANGUAGES:

@@ -13,7 +13,7 @@ ROOT = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / ".ci/lint"))
 
 from clang_tidy import PROGRAM  # noqa: E402
-from selection import LintError, language_of, new_files  # noqa: E402
+from selection import LintError, edited_files, language_of, new_files  # noqa: E402
 
 
 class RepositoryTest(unittest.TestCase):
@@ -131,6 +131,10 @@ class ClangTidyTest(RepositoryTest):
         self.configure()
         self.commit()
         self.lint(0, "--release=HEAD")
+        self.git("mv", "nodes/wrong.cpp", "nodes/moved.cpp")
+        self.write("nodes/moved.cpp", "#include <stddef.h>\n" + wrong)
+        self.assertEqual(edited_files(self.root, "HEAD"), [])
+        self.git("mv", "nodes/moved.cpp", "nodes/wrong.cpp")
         self.write("nodes/wrong.cpp", wrong + "// Changed.\n")
         self.assertIn("Dereference of null pointer", self.lint(1, "--release=HEAD"))
 
