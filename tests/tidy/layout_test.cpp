@@ -1,9 +1,11 @@
-// The folders of nodes/ stand in rows, and a folder includes only those in lower rows.
+// Folders stay small. Those of nodes/ stand in rows, and each includes only those in lower rows.
 
 #include "tests/tidy/source_text.hpp"
 
 #include <gtest/gtest.h>
 
+#include "checkout_paths.hpp"
+#include <filesystem>
 #include <map>
 #include <regex>
 #include <string>
@@ -74,6 +76,24 @@ TEST(Layout, FoldersOfNodesAreIncludedOnlyFromHigherRows) {
     }
   }
   EXPECT_GT(checked, 0);
+}
+
+TEST(Layout, NoFolderHasMoreFilesThanANewcomerCanSurvey) {
+  namespace fs = std::filesystem;
+  constexpr int files_max = 80;
+  std::map<fs::path, int> files;
+  for (fs::recursive_directory_iterator at(HEARTH_SOURCE_DIR), end; at != end; ++at) {
+    const auto name = at->path().filename();
+    if (name == ".git" || name == "build" || name == "node_modules" || name == "__pycache__") {
+      at.disable_recursion_pending();
+    } else if (at->is_regular_file()) {
+      ++files[at->path().parent_path()];
+    }
+  }
+  EXPECT_GT(files.size(), 100U);
+  for (const auto& [folder, count] : files) {
+    EXPECT_LE(count, files_max) << folder << ": divide it by subject";
+  }
 }
 
 }  // namespace

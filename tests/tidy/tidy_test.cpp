@@ -211,6 +211,19 @@ TEST(Tidy, TodosSayOfWhichKindTheyAre) {
   }
 }
 
+TEST(Tidy, SystemTestsHaveNoDeadlinesOfTheirOwn) {
+  const std::regex literal(R"((\btimeout=|\bpatience=|\.(settimeout|wait|join)\()[1-9])");
+  for (const auto& file : sources()) {
+    const bool is_run_by_ctest =
+        file.path.starts_with("tests/system/") ||
+        (file.path.starts_with("tests/journeys/") && file.path.ends_with("_test.py"));
+    for (std::size_t i = 0; is_run_by_ctest && i < file.lines.size(); ++i) {
+      EXPECT_FALSE(std::regex_search(file.lines[i], literal))
+          << file.path << ':' << i + 1 << ": a slow machine misses that; use suite.PATIENCE";
+    }
+  }
+}
+
 TEST(Tidy, HeadersAreReadOnce) {
   for (const auto& file : sources()) {
     if (file.path.ends_with(".hpp")) {

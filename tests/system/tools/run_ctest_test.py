@@ -1,13 +1,17 @@
-"""What .ci/run_ctest.py reports for a scratch ctest project with a real skip of each kind."""
+"""What .ci/run_ctest.py reports for a scratch project with a real skip of each kind."""
 
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
 import unittest
 
+from suite import PATIENCE
+
 SCRIPT = pathlib.Path(__file__).resolve().parents[3] / ".ci/run_ctest.py"
+RUN_TEST = SCRIPT.with_name("run_test.py")
 PROJECT = {
     "CMakeLists.txt": """
 cmake_minimum_required(VERSION 3.25)
@@ -33,6 +37,9 @@ add_test(NAME passes COMMAND echo "the scan skipped 3 files")
 add_test(NAME fails COMMAND false)
 set_tests_properties(fails PROPERTIES FIXTURES_SETUP broken)
 add_test(NAME dependent COMMAND true)
+add_test(NAME burns COMMAND ${PYTHON} ${RUN_TEST} ${PYTHON} ../burn.py)
+set_tests_properties(passes PROPERTIES LABELS good)
+set_tests_properties(fails PROPERTIES LABELS bad)
 set_tests_properties(dependent PROPERTIES FIXTURES_REQUIRED broken)
 """,
     "unit.cpp": """#include <gtest/gtest.h>
@@ -71,6 +78,18 @@ class Cases(unittest.TestCase):
         pass
 unittest.main()
 """,
+    # The work is done by an orphan, which its test never waits for.
+    "burn.py": """
+import os, time
+done, working = os.pipe()
+if os.fork() == 0:
+    if os.fork() == 0:
+        while time.process_time() < 0.5:
+            pass
+    os._exit(0)
+os.close(working)
+os.read(done, 1)
+""",
     "steps.mjs": """
 import { test } from "node:test";
 test("a step", { skip: "no browser" }, () => {});
@@ -87,12 +106,12 @@ class SkipsTest(unittest.TestCase):
         cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         for name, text in PROJECT.items():
             (cls.work / name).write_text(text)
-        for words in (["-GNinja", "-Bbuild", f"-DPYTHON={sys.executable}"], ["--build", "build"]):
+        for words in (["-GNinja", "-Bbuild", f"-DPYTHON={sys.executable}",
+                       f"-DRUN_TEST={RUN_TEST}"], ["--build", "build"]):
             subprocess.run(["cmake", *words], cwd=cls.work, check=True)
 
-    def ctest(self, tests, code, expected=None):
-        """The lines that follow ctest's summary."""
-        flags = []
+    def ctest(self, tests, code, expected=None, flags=()):
+        """The lines that follow ctest's summary, which is kept as `summary`."""
         if expected is not None:
             (self.work / "expected").write_text(expected)
             flags = ["--expected=expected"]
@@ -100,8 +119,8 @@ class SkipsTest(unittest.TestCase):
                                "-R", tests], cwd=self.work, env={"PATH": os.environ["PATH"]},
                               capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
-        summary, _, listed = done.stdout.partition("\nSkipped tests:\n")
-        self.assertIn("% tests passed", summary)
+        self.summary, _, listed = done.stdout.partition("\nSkipped tests:\n")
+        self.assertIn("% tests passed", self.summary)
         return [line.strip() for line in listed.splitlines()]
 
     def test_googletest_as_single_tests_and_as_whole_programs(self):
@@ -139,6 +158,30 @@ class SkipsTest(unittest.TestCase):
     def test_without_skips_the_status_is_that_of_ctest(self):
         self.assertEqual(self.ctest("passes", 0, expected=""), ["none"])
         self.assertEqual(self.ctest("fails", 8, expected=""), ["none"])
+
+    def test_only_a_first_stage_that_passes_is_followed_by_the_rest(self):
+        self.assertEqual(self.ctest("passes|code", 0, flags=["--first=good"]), ["code: needs root"])
+        self.assertEqual(self.ctest("fails|code", 8, flags=["--first=bad"]), ["none"])
+
+    def test_the_cpu_time_of_a_test_includes_its_orphans(self):
+        self.ctest("burns", 0)
+        self.assertGreaterEqual(float(re.search(r"([\d.]+) CPU-s .* burns", self.summary)[1]), 0.5)
+
+
+class DeadlineTest(unittest.TestCase):
+    def run_test(self, script, patience):
+        return subprocess.run([sys.executable, RUN_TEST, "sh", "-c", script], capture_output=True,
+                              text=True, env={**os.environ, "HEARTH_PATIENCE": patience})
+
+    def test_a_case_that_hangs_is_ended_although_it_prints(self):
+        done = self.run_test("echo '[ RUN ] Unit.Hangs'; while sleep 0.1; do echo; done", "0.4")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("did not end in 2 s", done.stdout)
+
+    def test_what_a_test_leaves_running_is_ended(self):
+        done = self.run_test("sleep 1000 & echo $!; exit 77", str(PATIENCE))
+        self.assertEqual(done.returncode, 77)
+        self.assertFalse(pathlib.Path("/proc", done.stdout.split()[0]).exists())
 
 
 if __name__ == "__main__":

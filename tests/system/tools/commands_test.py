@@ -1,0 +1,106 @@
+"""Every test in the tree belongs to `./dev test` or to `./dev test --long`."""
+
+import ast
+import json
+import os
+import pathlib
+import re
+import subprocess
+import sys
+import unittest
+
+from cluster import PROGRAM
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+BUILD = pathlib.Path(PROGRAM).parent
+SYSTEM = ROOT / "tests/system"
+# Prints the file and the name of each test method that unittest finds in the given modules.
+LIST_CASES = """
+import importlib, sys, unittest
+for module in map(importlib.import_module, sys.argv[1:]):
+    for cases in unittest.defaultTestLoader.loadTestsFromModule(module):
+        for case in cases:
+            for owner in type(case).__mro__:
+                if case._testMethodName in vars(owner):
+                    print(owner.__module__, owner.__name__, case._testMethodName)
+                    break
+"""
+
+
+def sources(pattern):
+    return [path for folder in ("tests", "web/tests") for path in (ROOT / folder).rglob(pattern)
+            if "node_modules" not in path.parts]
+
+
+def module_of(path):
+    return ".".join(path.relative_to(SYSTEM).with_suffix("").parts)
+
+
+def output_of(*command, **options):
+    return subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, **options).stdout
+
+
+class CommandsTest(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls):
+        # A copy of the top list, because any ctest in the build folder replaces the running log.
+        listing = BUILD / "listing"
+        listing.mkdir(exist_ok=True)
+        (listing / "CTestTestfile.cmake").write_text(f'subdirs("{BUILD}/tests")\n')
+        tests = json.loads(output_of("ctest", "--show-only=json-v1", cwd=listing))["tests"]
+        cls.words = {word for test in tests for word in test.get("command", [])}
+
+    def test_ctest_runs_every_python_test(self):
+        # Those of tests/service need engines, so `./dev journey service` runs them.
+        files = [path for path in sources("*_test.py") if path.parent.name != "service"]
+        run = {pathlib.Path(word).name for word in self.words}
+        self.assertEqual([path for path in files if path.name not in run], [])
+        self.assertEqual([path for path in files if "__main__" not in path.read_text()], [])
+
+    def test_ctest_runs_a_program_with_every_compiled_test(self):
+        entries = json.loads((BUILD / "compile_commands.json").read_text())
+        run = {pathlib.Path(word).name for word in self.words}
+        compiled = set()
+        for entry in entries:
+            target = re.search(r" -o \S*CMakeFiles/([\w-]+)\.dir/", entry["command"])[1]
+            file = pathlib.Path(entry["file"])
+            if target in run and file.parent.name == "Unity":
+                compiled.update(map(pathlib.Path, re.findall('#include "(.*)"', file.read_text())))
+            elif target in run:
+                compiled.add(file)
+        tests = {path for path in sources("*.cpp")
+                 if re.search(r"^(TYPED_)?TEST\w*\(|LLVMFuzzerTestOneInput.*\{$", path.read_text(),
+                              re.MULTILINE)}
+        self.assertGreater(len(tests), 200)
+        self.assertEqual(tests - {path.resolve() for path in compiled}, set())
+
+    def test_the_long_command_finds_every_case_of_the_system_tests(self):
+        files = [path for path in sources("*_test.py") if path.is_relative_to(SYSTEM)]
+        written = [f"{module_of(path)} {owner.name} {method.name}" for path in files
+                   for owner in ast.parse(path.read_text()).body if isinstance(owner, ast.ClassDef)
+                   for method in owner.body if getattr(method, "name", "").startswith("test")]
+        found = output_of(sys.executable, "-c", LIST_CASES, *map(module_of, files),
+                          env={**os.environ, "HEARTH_LONG": "1"}).splitlines()
+        self.assertGreater(len(found), 500)
+        self.assertEqual(set(written) - set(found), set())
+        self.assertEqual([case for case in set(written) if written.count(case) > 1], [])
+
+    def test_a_system_test_runs_every_test_of_the_web_app(self):
+        text = "".join(path.read_text() for path in SYSTEM.rglob("*_test.py"))
+        names = [path.name.removesuffix(".test.ts") for path in sources("*.test.ts")]
+        self.assertEqual([name for name in names
+                          if not re.search(rf'run_\w+\((\s*\w+,)?\s*"{name}"', text)], [])
+
+    def test_no_python_module_is_dead(self):
+        texts = {path: path.read_text() for path in (*sources("*.py"), *ROOT.glob("bench/*.py"))}
+        everything = "".join(texts.values())
+        named = {*re.findall(r"(\w+)(?: import |\.py\b)", everything),
+                 *re.findall(r"\w+", " ".join(re.findall(r"(?m)\bimport (.*)", everything)))}
+        self.assertEqual([path for path in sources("*.py") if "__main__" not in texts[path]
+                          and path.stem not in (*named, "__init__")], [])
+
+
+if __name__ == "__main__":
+    unittest.main()
