@@ -25,7 +25,7 @@ foreach(file IN LISTS files)
   hearth_add_test(system_${stem} "${CMAKE_CURRENT_SOURCE_DIR}/own_loopback.sh"
     "${Python3_EXECUTABLE}" "${CMAKE_CURRENT_SOURCE_DIR}/${file}" -v)
   set_tests_properties(system_${stem} PROPERTIES
-    LABELS system FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
+    LABELS "system;system_${stem}" FIXTURES_REQUIRED demo_library ENVIRONMENT "${environment}")
 endforeach()
 # The longest begin first. They mostly wait, so they are done beside tests that compute.
 foreach(stem IN ITEMS drill drill_directories drill_inventory drill_network drill_outage edge acme
