@@ -10,7 +10,7 @@ from cluster import sha256, wait_for
 from ffmpeg_tools import make
 from home.https_site import plain_request
 from releases.compat_served import ServedSite, unsigned
-from releases.compat_site import HTTP, PATIENCE
+from releases.compat_site import HTTP
 
 # Backups and joined.toml record absolute paths. Those below /proc/self/cwd name no machine.
 HOME_PATH = "/proc/self/cwd/home"
@@ -148,7 +148,7 @@ class FamilySite(ServedSite):
         assert len(answer["missing"]) == 2, answer
         aside.rename(song)
         rescan()
-        wait_for("the relink", lambda: self.as_login("Cleo", "views/rated")["items"], PATIENCE, 0.3)
+        wait_for("the relink", lambda: self.as_login("Cleo", "views/rated")["items"], pause=0.3)
 
     def report(self):
         return {**super().report(), "family": unsigned({

@@ -16,7 +16,8 @@ from cluster import PROGRAM, sha256, wait_for
 from ffmpeg_tools import make
 from home.https_site import make_certificate, plain_request
 from library.music.subsonic_site import App
-from releases.compat_site import DAY, HTTP, PATIENCE, Site, without
+from releases.compat_site import DAY, HTTP, Site, without
+from suite import PATIENCE
 
 # The ports are fixed because the stored invitation, permit and certificate state name them.
 SERVER = "127.0.0.1:11010"
@@ -137,14 +138,14 @@ class ServedSite(Site):
 
         self.scanned("bob-gateway")
         self.home = self.scanned("ann-gateway")["id"]
-        wait_for("the home at the edge", is_served, PATIENCE, 0.3)
+        wait_for("the home at the edge", is_served, pause=0.3)
 
     def populate(self):
         super().populate()
         self.person("ann", "share", "create", "Attic:Films", "--to", "bob", "--yes")
         self.at_home("https", "on")
         self.wait_until_reachable()
-        wait_for("both shares", lambda: len(self.api("bob", "items")["items"]) == 2, PATIENCE, 0.3)
+        wait_for("both shares", lambda: len(self.api("bob", "items")["items"]) == 2, pause=0.3)
         ids = {item["title"]: item["id"] for view in ("tracks", "films", "photos", "albums")
                for item in self.api("ann", f"views/{view}")["items"]}
         ids["artist"] = self.api("ann", "views/artists")["items"][0]["id"]
@@ -198,7 +199,7 @@ class ServedSite(Site):
         for path, key in (("logins", "logins"), ("app-passwords", "appPasswords")):
             (grant,) = (each for each in self.api("ann", path)[key] if each["name"] == "revoked")
             self.api("ann", f"{path}/{grant['id']}", "DELETE")
-        wait_for("the link's expiry", lambda: self.use("link expired") == 410, PATIENCE, 0.5)
+        wait_for("the link's expiry", lambda: self.use("link expired") == 410, pause=0.5)
 
     def use(self, label):
         """Returns what a credential shows through the edge, or the code of its refusal."""

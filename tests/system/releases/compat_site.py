@@ -13,6 +13,7 @@ import struct
 import subprocess
 
 from cluster import MEDIA, sha256, wait_for
+from suite import PATIENCE
 
 ROLES = ("directory", "super-peer", "home", "gateway", "client", "up")
 SERVERS = ("directory", "super-peer")
@@ -32,7 +33,6 @@ COMMANDS = {
     "home": ["home", "--name", "Attic", "--media", MEDIA_PATH],
     **{name: ["gateway", "--http", HTTP[name]] for name in HTTP if name != "up"},
 }
-PATIENCE = 60  # Seconds.
 DAY = 86_400  # Seconds.
 TESTS = pathlib.Path(__file__).resolve().parents[2]
 GOLDEN = TESTS / "golden/folders"
@@ -123,7 +123,7 @@ class Site:
 
     def logged(self, name, pattern):
         try:
-            return wait_for(pattern, lambda: re.search(pattern, self.log(name)), PATIENCE)
+            return wait_for(pattern, lambda: re.search(pattern, self.log(name)))
         except AssertionError as error:
             error.add_note(f"{name}: {self.log(name)[-3000:]}")
             raise
@@ -209,7 +209,7 @@ class Site:
             homes = json.loads(self.through(gateway, "homes", "--json", check=False) or "{}")
             return next((home for home in homes.get("homes", [])
                          if home["online"] and home["scan"]["state"] == "idle"), None)
-        return wait_for(f"a home at {gateway}", idle_home, PATIENCE, 0.3)
+        return wait_for(f"a home at {gateway}", idle_home, pause=0.3)
 
     def library(self, gateway):
         """Lists every item, with a digest of the bytes that the gateway delivers for it."""

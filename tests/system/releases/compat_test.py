@@ -10,9 +10,10 @@ import time
 import unittest
 
 from cluster import PROGRAM, sha256, wait_for
+from releases.compat_collector import CAN_MOUNT, DISK, CollectorSite
 from releases.compat_family import HOME_PORT, FamilySite
 from releases.compat_served import REFUSALS, ServedSite
-from releases.compat_site import GOLDEN, HOUSEHOLDS, PATIENCE, SERVERS, Site, corrected, known_part
+from releases.compat_site import GOLDEN, HOUSEHOLDS, SERVERS, Site, corrected, known_part
 
 
 @contextlib.contextmanager
@@ -28,6 +29,11 @@ def unpacked(release, make_site, *tar_flags):
             # stopped.
             site.shift_clock(recorded["writtenAt"] + 60 - time.time())
         yield site, recorded
+
+
+def restore(site):
+    shutil.rmtree(site.folder / "home")
+    site.run("home", "backup", "restore", "home.hearth-backup", "--keep-access", "--data", "home")
 
 
 def start_served(site):
@@ -234,9 +240,7 @@ class FamilyBackupTest(WholeHome, FamilyTest):
     @classmethod
     def setUpClass(cls):
         super().setUpClass()
-        shutil.rmtree(cls.site.folder / "home")
-        cls.site.run("home", "backup", "restore", "home.hearth-backup", "--keep-access",
-                     "--data", "home")
+        restore(cls.site)
         start_served(cls.site)
 
 
@@ -252,13 +256,71 @@ class FamilyImportTest(OwnersData, FamilyTest):
                    "--admin", "127.0.0.1:0", "--media", site.folder / "media")
         site.logged("fresh", r"scan\.finished")
         site.home = json.loads(site.local("fresh", HOME_PORT, "homes"))["homes"][0]["id"]
-        wait_for("the scan", lambda: cls.ask("scan")["state"] == "idle", PATIENCE)
+        wait_for("the scan", lambda: cls.ask("scan")["state"] == "idle")
         cls.imported = json.loads(site.run(
             "client", "personal", "import", "personal.json", "--json",
             "--to", f"http://127.0.0.1:{HOME_PORT}", "--token-file", "fresh/token"))
 
     def test_every_item_is_found(self):
         self.assertEqual(self.imported["missing"], [])
+
+
+@unittest.skipUnless(CAN_MOUNT, "the added folder needs a mount namespace")
+class CollectorFoldersTest(FoldersTest):
+    """What 0d02da35 stores beyond the earlier releases."""
+
+    @classmethod
+    def setUpClass(cls):
+        cls.site, cls.recorded = cls.enterClassContext(unpacked("0d02da35", CollectorSite))
+        cls.prepare()
+        start_served(cls.site)
+
+    @classmethod
+    def prepare(cls):
+        pass
+
+    def playlists(self, login):
+        def items(path):
+            return self.site.as_login(login, path)["items"]
+
+        return {each["title"]: titles(items(f"items?parent={each['id']}"))
+                for each in items("views/playlists")}
+
+    def test_it_reports_what_the_release_reported(self):
+        self.assert_recorded("report", self.site.report())
+
+    def test_smart_playlists_choose_their_songs(self):
+        playlists = self.playlists("owner")
+        self.assertEqual((playlists["Best"], playlists["Folk"]),
+                         (["Frühling"], ["Été <live>", "Frühling"]))
+
+    def test_each_person_sees_of_a_family_playlist_what_they_may_see(self):
+        self.assertEqual([self.playlists(login)["For all"] for login in ("Cleo", "Ben")],
+                         [["Encore", "Frühling"], ["Frühling"]])
+
+    def test_an_import_keeps_its_plays_and_its_playlist(self):
+        played = self.site.as_login("Cleo", "views/most-played")["items"]
+        self.assertEqual(values(played, "playCount")["Encore"], 7)
+        self.assertEqual(self.playlists("Cleo")["Brought along"], ["Encore", "Never here"])
+
+    def test_a_film_keeps_its_versions_and_their_marks(self):
+        film = self.site.api("ann", "search?q=cuts")["items"][0]
+        versions = self.site.api("ann", f"items/{film['id']}")["versions"]
+        self.assertCountEqual([version["height"] for version in versions], [36, 72])
+        self.assertEqual((film["rating"], film["positionMs"]), (3, 1500))
+
+    def test_the_added_folder_is_served(self):
+        folders = self.site.manage("folders")["folders"]
+        self.assertIn(f"{DISK}/More", [each["path"] for each in folders])
+
+    def test_the_tv_signs_in_and_lists_the_films_of_its_person(self):
+        self.assertEqual(self.site.films_on_tv(), ["Holiday", "Two Cuts"])
+
+
+class CollectorBackupTest(CollectorFoldersTest):
+    @classmethod
+    def prepare(cls):
+        restore(cls.site)
 
 
 if __name__ == "__main__":

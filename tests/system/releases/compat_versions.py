@@ -18,20 +18,25 @@ from machine import eventually, run
 from outputs import upnp
 from outputs.friends_lan import ip
 from outputs.tv_site import ScriptedRenderer
+from releases.compat_collector import CollectorSite
 from releases.compat_family import FamilySite
 from releases.compat_served import ServedSite
 from releases.compat_site import (GOLDEN, HOUSEHOLDS, HTTP, ROLES, SERVERS, Site, corrected,
                                   known_part)
+from suite import PATIENCE
 
 OLD_PROGRAM = os.environ["HEARTH_OLD_PROGRAM"]
 OLD_SOURCE = os.environ.get("HEARTH_OLD_SOURCE")
 # A prebuilt program does not tell its commit, but its commands do: 9c91c23 added `hearth serve`,
-# and e1f06621 added `hearth person`.
+# e1f06621 added `hearth person`, and 0d02da35 added `hearth tmdb`.
 OLD_COMMANDS = re.findall(r"(?m)^ +(\S+) ", run(OLD_PROGRAM, "--help"))
 IS_FIRST_RELEASE = "serve" not in OLD_COMMANDS
 # The newest folders whose scenario the old program can play.
-PINNED, PinnedSite = ("e1f06621", FamilySite) if "person" in OLD_COMMANDS else (
-    "9c91c23", ServedSite)
+PINNED, PinnedSite = ("9c91c23", ServedSite)
+if "tmdb" in OLD_COMMANDS:
+    PINNED, PinnedSite = ("0d02da35", CollectorSite)
+elif "person" in OLD_COMMANDS:
+    PINNED, PinnedSite = ("e1f06621", FamilySite)
 
 
 def title_of(node):
@@ -93,7 +98,8 @@ class MixedVersionsTest(unittest.TestCase):
             listing = json.loads(site.through("ann-gateway", "library", "ls", "-r", "--json"))
             return next((item["artUrl"] for item in listing["items"] if "artUrl" in item), None)
 
-        with urllib.request.urlopen(wait_for("the cover", cover_url, 30, 0.5), timeout=30) as got:
+        url = wait_for("the cover", cover_url, pause=0.5)
+        with urllib.request.urlopen(url, timeout=PATIENCE) as got:
             self.assertEqual(got.read(), pathlib.Path(cover).read_bytes())
 
     @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
@@ -121,7 +127,7 @@ class MixedVersionsTest(unittest.TestCase):
                 return server.search('dc:title = "Upright"').total == 1
             return False
 
-        wait_for("the film of the new home", finds_the_film, 30, 0.3)
+        wait_for("the film of the new home", finds_the_film, pause=0.3)
 
     @unittest.skipUnless(upnp.has_own_network(), "SSDP needs a network namespace of its own")
     def test_a_new_gateway_queues_an_old_homes_files_on_a_renderer(self):
@@ -134,7 +140,7 @@ class MixedVersionsTest(unittest.TestCase):
                 f"http://{HTTP['ann-gateway']}/api/v1/{path}?interface=lo", method=method,
                 data=json.dumps(body).encode() if body else None,
                 headers={"Authorization": f"Bearer {token}"})
-            with urllib.request.urlopen(request, timeout=30) as answer:
+            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
                 return json.load(answer)
 
         music = next(item["id"] for item in library["items"] if item["title"] == "Music")
@@ -166,11 +172,11 @@ class MixedVersionsTest(unittest.TestCase):
             request = urllib.request.Request(
                 f"http://{HTTP['ann-gateway']}/api/v1/homes/{content['ann']['library']['home']}"
                 "/views/films", headers={"Authorization": f"Bearer {token}"})
-            with urllib.request.urlopen(request, timeout=30) as answer:
+            with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
                 found = [each for each in json.load(answer)["items"] if "Long Day" in each["title"]]
             return found if len(found) == 2 else None
 
-        first, second = wait_for("both parts", parts, 30, 0.5)
+        first, second = wait_for("both parts", parts, pause=0.5)
         self.assertEqual(first["nextId"], second["id"])
         for part, pitch in ((first, 400), (second, 800)):
             samples = samples_of(download(part["transcodeUrl"]))
@@ -211,7 +217,7 @@ class MixedVersionsTest(unittest.TestCase):
             return site.run("client", "account", command, "ann", "--data", "directory")
 
         order("suspend")
-        wait_for("the old super-peer's refusal", lambda: not plays(), 60, 1)
+        wait_for("the old super-peer's refusal", lambda: not plays(), pause=1)
         restart("directory", OLD_PROGRAM)
         if IS_FIRST_RELEASE:
             with self.assertRaisesRegex(AssertionError, "runs an older version"):
@@ -221,9 +227,9 @@ class MixedVersionsTest(unittest.TestCase):
         restart("directory", PROGRAM)
         restart("super-peer", PROGRAM)
         self.assertTrue(site.person("ann", "account", "usage")["suspended"])
-        wait_for("the new super-peer's refusal", lambda: not plays(), 60, 1)
+        wait_for("the new super-peer's refusal", lambda: not plays(), pause=1)
         order("unsuspend")
-        wait_for("the old gateway", plays, 60, 1)
+        wait_for("the old gateway", plays, pause=1)
 
     def test_servers_are_upgraded_one_by_one_under_old_households(self):
         site, before = self.play(old=ROLES)

@@ -9,6 +9,7 @@ import time
 
 from cluster import PROGRAM
 from home.backup_site import read_entries
+from releases.compat_collector import CollectorSite
 from releases.compat_family import HOME_PATH, FamilySite
 from releases.compat_served import ServedSite
 from releases.compat_site import DAY, HOUSEHOLDS, SERVERS, Site
@@ -61,7 +62,7 @@ def uncompressed(file):
 
 
 LAYOUTS = {"founded": (Site, record_founded), "served": (ServedSite, record_served),
-           "family": (FamilySite, record_family)}
+           "family": (FamilySite, record_family), "collector": (CollectorSite, record_family)}
 
 
 def write(layout, stem):
@@ -78,5 +79,5 @@ def write(layout, stem):
 
 if __name__ == "__main__":
     if len(sys.argv) != 3 or sys.argv[1] not in LAYOUTS:
-        sys.exit("usage: compat_write.py founded|served|family tests/golden/folders/VERSION")
+        sys.exit(f"usage: compat_write.py {'|'.join(LAYOUTS)} tests/golden/folders/VERSION")
     write(*sys.argv[1:])
