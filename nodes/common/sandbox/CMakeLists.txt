@@ -4,6 +4,7 @@ hearth_layer(node_sandbox FOLDER nodes/common/sandbox
   SOURCES child_process.cpp sandbox.cpp syscall_filter.cpp find_program.cpp program_run.cpp
     kernel_check.cpp
   HEADERS child_process.hpp find_program.hpp kernel_check.hpp program_run.hpp sandbox.hpp
+    work_timer.hpp
   INTERNAL syscall_filter.hpp
   PUBLIC hearth::node_support
   PRIVATE PkgConfig::SECCOMP)

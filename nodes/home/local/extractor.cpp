@@ -179,7 +179,10 @@ void Extractor::run(const Job& job, std::any& worker) {
 Result<Bytes> Extractor::extract(const Job& job, std::any& worker) {
   if (!worker.has_value()) {
     auto options = probe_;
-    options.timeout = job.reads_whole_film ? embedded_subtitle_timeout : options.timeout;
+    if (job.reads_whole_film) {
+      options.timeout = embedded_subtitle_timeout;
+      options.stall_max = embedded_subtitle_timeout;
+    }
     worker = std::make_shared<ProbeWorker>(std::move(options));
   }
   const auto ask = [&] {

@@ -5,10 +5,6 @@
 
 namespace hearth::home {
 
-std::optional<Instant> ProbeLane::deadline() const {
-  return out_.empty() ? std::nullopt : std::optional(oldest_since_ + timeout_);
-}
-
 bool ProbeLane::send(Task& task, Instant now) {
   const auto extension =
       task.description_extension.empty() ? task.file.type->extension : task.description_extension;
@@ -16,7 +12,7 @@ bool ProbeLane::send(Task& task, Instant now) {
     return false;
   }
   if (out_.empty()) {
-    oldest_since_ = now;
+    timer_ = sandbox::WorkTimer(worker_->pid(), now);
   }
   out_.push_back(std::move(task));
   return true;
@@ -41,9 +37,14 @@ ProbeLane::Outcome ProbeLane::collect(Instant now) {
     }
     outcome.answered.emplace_back(std::move(out_.front()), std::move(answer.value()));
     out_.pop_front();
-    oldest_since_ = now;
+    timer_ = sandbox::WorkTimer(worker_->pid(), now);
   }
-  if (!out_.empty() && now >= oldest_since_ + timeout_) {
+  if (out_.empty()) {
+    return outcome;
+  }
+  const bool is_spent = timer_.has_worked(timeout_, now);
+  outcome.has_stalled = !is_spent && timer_.has_stalled(stall_max_, now);
+  if (is_spent || outcome.has_stalled) {
     worker_->kill();
     blame_oldest(outcome, true);
   }

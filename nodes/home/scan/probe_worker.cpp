@@ -1,12 +1,12 @@
 #include "nodes/home/scan/probe_worker.hpp"
 
+#include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/home/scan/probe_socket.hpp"
 
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <cstring>
 #include <fcntl.h>
 #include <poll.h>
@@ -167,7 +167,8 @@ Result<Bytes> ProbeWorker::await_answer(const std::stop_token& stop) {
   const std::stop_callback wake(stop, [socket = UniqueFd(::fcntl(socket_, F_DUPFD_CLOEXEC, 0))] {
     ::shutdown(socket.get(), SHUT_RDWR);
   });
-  const auto until = std::chrono::steady_clock::now() + options_.timeout;
+  constexpr int check_period_ms = 250;
+  sandbox::WorkTimer timer(pid());
   for (;;) {
     auto answer = receive();
     if (stop.stop_requested()) {
@@ -180,13 +181,12 @@ Result<Bytes> ProbeWorker::await_answer(const std::stop_token& stop) {
     if (answer.value()) {
       return std::move(*answer.value());
     }
-    const auto left =
-        std::chrono::duration_cast<Millis>(until - std::chrono::steady_clock::now()).count();
-    pollfd readable{socket_, POLLIN, 0};
-    if (left <= 0 || ::poll(&readable, 1, static_cast<int>(left)) == 0) {
+    if (timer.has_worked(options_.timeout) || timer.has_stalled(options_.stall_max)) {
       kill();
       return Error{ErrorCode::timed_out, "the probe worker does not answer"};
     }
+    pollfd readable{socket_, POLLIN, 0};
+    ::poll(&readable, 1, check_period_ms);
   }
 }
 

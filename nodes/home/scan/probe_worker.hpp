@@ -28,7 +28,8 @@ struct ProbeOptions {
   /// Program and arguments of the child, whose standard input is the socket; it must call
   /// `run_probe_worker(0)`.
   std::vector<std::string> command{prober_program()};
-  Millis timeout{20'000};  ///< For one file.
+  Millis timeout{20'000};    ///< CPU time for one file.
+  Millis stall_max{60'000};  ///< For `WorkTimer::has_stalled`.
 };
 
 /// All but `describe` answer with at most `art_bytes_max` bytes, and with none if the file has
@@ -40,7 +41,7 @@ enum class ProbeTask : std::uint8_t {
   webvtt = 4,  ///< UTF-8, of a subtitle file or of one stream of a film.
   srt = 5,
   key_frames = 6,  ///< As `RenditionFormat::key_frames`.
-  lyrics = 7,  ///< UTF-8, of a song's tags, or of a text file if the extension is empty.
+  lyrics = 7,      ///< UTF-8, of a song's tags, or of a text file if the extension is empty.
 };
 
 /// One child. Used by one thread. The child is started by the first `send` and after every death.
@@ -66,7 +67,7 @@ class ProbeWorker final {
   /// out with it.
   Result<std::optional<Bytes>> receive();
 
-  /// Sends and waits for the answer, at most `timeout`. Errors: as above, and `timed_out`.
+  /// Sends and waits for the answer, within the limits. Errors: as above, and `timed_out`.
   /// Any thread may request `stop`: the child is then killed and the error is `stopping`.
   Result<Bytes> ask(ProbeTask task, int file, std::string_view extension,
                     const ProbeParameters& parameters = {}, const std::stop_token& stop = {});

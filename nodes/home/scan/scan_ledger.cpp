@@ -4,6 +4,17 @@
 
 namespace hearth::home {
 
+std::string_view ScanLedger::note_lost_prober(const std::string& path, std::int64_t ctime_ns,
+                                              bool has_stalled) {
+  constexpr int stalls_max = 3;
+  if (has_stalled && ++stalls[path] < stalls_max) {
+    return "unreadable";
+  }
+  stalls.erase(path);
+  fatal[path] = ctime_ns;
+  return "broken";
+}
+
 void ScanLedger::forget(const StartScan& order) {
   const auto is_reached = [&](const auto& entry) { return order.scope.reaches(entry.first); };
   std::erase_if(passed_over, is_reached);
@@ -11,6 +22,7 @@ void ScanLedger::forget(const StartScan& order) {
   std::erase_if(link_targets, is_reached);
   if (order.is_requested) {
     fatal.clear();
+    stalls.clear();
     logged.clear();
   }
 }

@@ -26,8 +26,13 @@ struct ScanLedger {
   std::map<std::string, std::string> link_targets;   ///< Of the symlinks that are followed.
   /// The ctime of each file that crashed or hung a prober. Only a requested scan tries it again.
   std::map<std::string, std::int64_t> fatal;
+  std::map<std::string, int> stalls;  ///< How often in a row a prober stalled on each file.
   PathSet logged;  ///< The absolute paths of the problems that the log has named.
 
+  /// Returns the problem of a file that cost a prober. A stall leaves it "unreadable", which the
+  /// scanner tries again by itself. The third stall, like any other cause, is `fatal`.
+  [[nodiscard]] std::string_view note_lost_prober(const std::string& path, std::int64_t ctime_ns,
+                                                  bool has_stalled);
   /// Forgets what the run is about to find out again.
   void forget(const StartScan& order);
   void report(const std::string& folder, ScanFinished& finished) const;

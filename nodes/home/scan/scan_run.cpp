@@ -145,9 +145,6 @@ Instant ScanRun::wake_at() const {
   if (!batch_out_ && batched() > 0) {
     at = std::min(at, batch_given_at_ + batch_delay);
   }
-  for (const auto& lane : lanes_) {
-    at = std::min(at, lane.deadline().value_or(at));
-  }
   return at;
 }
 
@@ -228,8 +225,8 @@ void ScanRun::collect() {
     }
     if (const auto& task = outcome.culprit) {
       // The prober crashed or hung. That may be the machine's bad day, so nothing is stored.
-      keep(task->file, "broken");
-      context_.ledger.fatal[task->seen.path] = task->seen.disk.ctime_ns;
+      keep(task->file, context_.ledger.note_lost_prober(task->seen.path, task->seen.disk.ctime_ns,
+                                                        outcome.has_stalled));
     }
     std::ranges::move(outcome.again, std::back_inserter(again_));
   }
@@ -271,6 +268,7 @@ void ScanRun::finish_probe(ProbeLane::Task task, ProbeAnswer answer) {
     keep(task.file, "unreadable");
     return;
   }
+  context_.ledger.stalls.erase(task.seen.path);
   ++batch_.progress.done;
   findings_.seen.push_back(task.id);
   if (!answer.readable) {

@@ -1,6 +1,7 @@
 // libavformat on a descriptor: it may read that and open nothing else.
 
 #include "messages/base/text.hpp"
+#include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
 #include "nodes/home/scan/decode/capture_time.hpp"
@@ -126,14 +127,14 @@ bool is_described(const AvInput& input) {
 
 /// Reads all packets of `stream`. Zero if that takes too long.
 std::int64_t measured_ms(AvInput& input, const AVStream& stream) {
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(5);
+  const sandbox::WorkTimer timer;
   input.select(stream);
   const auto start = std::max<std::int64_t>(stream.start_time, 0);
   auto end = start;
   while (const auto* packet = input.next_packet(stream)) {
     end = std::max(
         end, av_sat_add64(packet->pts == AV_NOPTS_VALUE ? end : packet->pts, packet->duration));
-    if (std::chrono::steady_clock::now() > deadline) {
+    if (timer.has_worked(std::chrono::seconds(5))) {
       return 0;
     }
   }

@@ -237,6 +237,7 @@ void Job::start(const Options& options, std::function<void()> on_want,
     fail(spawned.error());
     return;
   }
+  silent_work_max_ = options.silent_work_max;
   on_want_ = std::move(on_want);
   on_exit_ = std::move(on_exit);
   read_messages();
@@ -331,18 +332,29 @@ void Job::serve(Reader& reader) {
   }
 }
 
+void Job::watch_for_stall() {
+  stall_timer_.expires_after(silent_work_max_ / 4);
+  stall_timer_.async_wait([weak = weak_from_this()](const Failure& cancelled) {
+    const auto job = weak.lock();
+    if (!job || cancelled || !job->is_reading_) {
+      return;
+    }
+    const auto waits = [](const auto& reader) { return reader.second.pending != nullptr; };
+    if ((job->silence_.has_worked(job->silent_work_max_) || job->silence_.has_stalled(stall_max)) &&
+        std::ranges::any_of(job->readers_, waits)) {
+      job->fail({ErrorCode::timed_out, "FFmpeg produced nothing for a minute"});
+    } else {
+      job->watch_for_stall();
+    }
+  });
+}
+
 void Job::read_pipe() {
   if (std::exchange(is_reading_, true)) {
     return;
   }
-  stall_timer_.expires_after(stall_max);
-  stall_timer_.async_wait([weak = weak_from_this()](const Failure& cancelled) {
-    const auto waits = [](const auto& reader) { return reader.second.pending != nullptr; };
-    if (const auto job = weak.lock();
-        job && !cancelled && job->is_reading_ && std::ranges::any_of(job->readers_, waits)) {
-      job->fail({ErrorCode::timed_out, "FFmpeg produced nothing for a minute"});
-    }
-  });
+  silence_ = sandbox::WorkTimer(child_->pid());
+  watch_for_stall();
   buffer_.resize(pipe_read_bytes);
   const auto on_read = [this, self = shared_from_this()](const Failure& ended, std::size_t bytes) {
     is_reading_ = false;

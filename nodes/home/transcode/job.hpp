@@ -1,6 +1,7 @@
 #pragma once
 
 #include "nodes/common/sandbox/child_process.hpp"
+#include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/home/transcode/ffmpeg_messages.hpp"
 #include "nodes/home/transcode/segment_cutter.hpp"
 #include "nodes/home/transcode/transcoder.hpp"
@@ -78,6 +79,7 @@ class Job : public std::enable_shared_from_this<Job> {
   void serve();
   void serve(Reader& reader);
   void read_pipe();
+  void watch_for_stall();
   void take_output(BytesView output);
   void trim_tail();
   [[nodiscard]] std::optional<std::size_t> segment_of(const home::Rendition& rendition) const;
@@ -92,6 +94,8 @@ class Job : public std::enable_shared_from_this<Job> {
   boost::asio::posix::stream_descriptor pipe_;
   boost::asio::posix::stream_descriptor exit_;  ///< It borrows the child's descriptor.
   boost::asio::steady_timer stall_timer_;
+  sandbox::WorkTimer silence_;  ///< Since the pending read of the pipe began.
+  Millis silent_work_max_{0};
   boost::asio::posix::stream_descriptor message_pipe_;
   std::array<char, 4096> message_buffer_{};
   FfmpegMessages messages_;

@@ -18,10 +18,11 @@
 namespace hearth::transcode {
 
 struct Options {
-  std::string launcher = {};      ///< The path of `hearth-sandbox`. Empty: the installed one.
-  std::string ffmpeg = "ffmpeg";  ///< A path, or a name to look up in PATH.
-  std::size_t jobs_max = 4;       ///< Jobs that work at once. Zero turns transcoding off.
-  Millis film_wait_max{10'000};   ///< For a place. The film that holds one may last for hours.
+  std::string launcher = {};       ///< The path of `hearth-sandbox`. Empty: the installed one.
+  std::string ffmpeg = "ffmpeg";   ///< A path, or a name to look up in PATH.
+  std::size_t jobs_max = 4;        ///< Jobs that work at once. Zero turns transcoding off.
+  Millis film_wait_max{10'000};    ///< For a place. The film that holds one may last for hours.
+  Millis silent_work_max{60'000};  ///< CPU time in which FFmpeg must produce something.
 };
 
 struct Request {

@@ -1,5 +1,6 @@
 #include "nodes/home/scan/decode/av_picture.hpp"
 
+#include "nodes/common/sandbox/work_timer.hpp"
 #include "nodes/home/scan/decode/ascii.hpp"
 #include "nodes/home/scan/decode/av_input.hpp"
 #include "nodes/home/scan/decode/tone_map.hpp"
@@ -148,7 +149,7 @@ class FramePicker {
   [[nodiscard]] bool is_done() const {
     constexpr double interesting = 12;
     const std::chrono::seconds patience(interest_ < 0 ? 15 : 3);
-    return interest_ >= interesting || std::chrono::steady_clock::now() > start_ + patience;
+    return interest_ >= interesting || timer_.has_worked(patience);
   }
 
   int take_frames() {
@@ -168,7 +169,7 @@ class FramePicker {
   AvPtr<AVFrame> best_{av_frame_alloc()};
   AvPtr<AVFrame> next_{av_frame_alloc()};
   double interest_ = -1;
-  std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
+  sandbox::WorkTimer timer_;
 };
 
 }  // namespace
