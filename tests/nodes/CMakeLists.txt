@@ -30,6 +30,8 @@ hearth_test(nodes_home
 target_compile_definitions(nodes_home_tests PRIVATE
   "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\""
   "HEARTH_TEST_MEDIA=\"${CMAKE_BINARY_DIR}/test_media\"")
+target_include_directories(nodes_home_tests PRIVATE
+  "${CMAKE_BINARY_DIR}/include_roots/node_scan_internal")
 add_dependencies(nodes_home_tests probe_worker_helper)
 
 hearth_test(nodes_prober SOURCES nodes/home/scan/prober_parts_test.cpp

@@ -9,6 +9,7 @@
 #include "nodes/common/support/network/order_socket.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
 #include "tests/support/temp_folder.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -89,7 +90,8 @@ TEST(OperatorSocket, IsForItsUserAlone) {
 
 TEST(OperatorSocket, AnswersNonsenseWithAnError) {
   const Leader leader(SurveySample(3, three));
-  const auto said = give_order(leader.folder() / OperatorSocket::name, "nonsense", Millis(5000));
+  const auto said =
+      give_order(leader.folder() / OperatorSocket::name, "nonsense", hearth::testing::patience());
   ASSERT_TRUE(said) << said.error().detail;
   const auto answer = decode<OperatorAnswer>(
       {reinterpret_cast<const std::uint8_t*>(said.value().data()), said.value().size()});

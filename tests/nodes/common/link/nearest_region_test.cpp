@@ -2,6 +2,7 @@
 
 #include "nodes/common/link/socket.hpp"
 #include "tests/support/link_cluster.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -12,8 +13,6 @@ namespace hearth {
 namespace {
 
 using namespace hearth::testing;
-
-constexpr Millis patience{20'000};  ///< Of a busy machine.
 
 /// A node of its region, which accepts connections until it is filled up.
 struct Place {
@@ -48,14 +47,16 @@ TEST(NearestRegion, IsTheOneThatAnswersFirst) {
   Place us;
   const auto list = two_regions(eu.endpoint(), us.endpoint());
   eu.fall_silent();
-  EXPECT_EQ(nearest_region(list, phone.identity.id, patience), "us");
+  EXPECT_EQ(nearest_region(list, phone.identity.id, patience()), "us");
 }
 
 TEST(NearestRegion, LeavesOutWhereNobodyListens) {
   Place eu;
   const auto closed = Place().endpoint();
-  EXPECT_EQ(nearest_region(two_regions(eu.endpoint(), closed), phone.identity.id, patience), "eu");
-  EXPECT_EQ(nearest_region(two_regions(closed, eu.endpoint()), phone.identity.id, patience), "us");
+  EXPECT_EQ(nearest_region(two_regions(eu.endpoint(), closed), phone.identity.id, patience()),
+            "eu");
+  EXPECT_EQ(nearest_region(two_regions(closed, eu.endpoint()), phone.identity.id, patience()),
+            "us");
 }
 
 TEST(NearestRegion, IsNoneWhereNobodyAnswersInTime) {

@@ -19,7 +19,7 @@
 namespace hearth::sandbox {
 namespace {
 
-class Sandbox : public testing::Test {
+class Sandbox : public ::testing::Test {
  protected:
   void SetUp() override {
     ASSERT_NE(::mkdtemp(folder_.data()), nullptr);
@@ -49,7 +49,7 @@ class Sandbox : public testing::Test {
     return !succeeds(action, true) && succeeds(action, false);
   }
 
-  std::string folder_ = testing::TempDir() + "hearth-sandbox-XXXXXX";
+  std::string folder_ = ::testing::TempDir() + "hearth-sandbox-XXXXXX";
   std::string input_;
   std::string other_;
 };

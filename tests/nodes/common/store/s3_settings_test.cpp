@@ -93,7 +93,7 @@ TEST(S3Settings, TheAgentOfEcsComesAfterKeysAndBeforeAFullUri) {
   EXPECT_EQ(source_of({{relative_uri, "/v2"}}, file_keys), "file");
   EXPECT_EQ(source_of({{relative_uri, "/v2"}}, "", file_keys), "file");
   for (const auto* path : {".agent.invalid/", "@agent.invalid/", "3/v1"}) {
-    EXPECT_THAT(source_of({{relative_uri, path}}), testing::HasSubstr("must begin with a slash"));
+    EXPECT_THAT(source_of({{relative_uri, path}}), ::testing::HasSubstr("must begin with a slash"));
   }
 }
 
@@ -101,7 +101,7 @@ TEST(S3Settings, AnAgentOnAnotherHostNeedsHttps) {
   for (const auto* agent : {"http://agent.invalid/", "http://localhost.invalid/",
                             "http://localhost:1@agent.invalid/", "http://127.0.0.1.invalid/",
                             "http://127.0.0.999/", "http://[::1].invalid/", "ftp://localhost/"}) {
-    EXPECT_THAT(source_of({{full_uri, agent}}), testing::HasSubstr("must use https")) << agent;
+    EXPECT_THAT(source_of({{full_uri, agent}}), ::testing::HasSubstr("must use https")) << agent;
   }
   for (const auto* agent : {"https://agent.invalid/", "http://localhost", "http://127.0.0.2:9/a",
                             "http://[::1]:9", "http://169.254.170.23/v1/credentials"}) {
@@ -113,15 +113,15 @@ TEST(S3Settings, NamesAnUnsupportedSourceWhereTheSdksWouldTakeIt) {
   const std::map<std::string, std::string> agent{{full_uri, "http://localhost"}};
   for (const std::string setting :
        {"role_arn", "web_identity_token_file", "sso_account_id", "sso_role_name"}) {
-    EXPECT_THAT(source_of(agent, file_keys, setting + " = x"), testing::StartsWith(setting));
-    EXPECT_THAT(source_of(agent, file_keys + setting + " = x"), testing::StartsWith(setting));
+    EXPECT_THAT(source_of(agent, file_keys, setting + " = x"), ::testing::StartsWith(setting));
+    EXPECT_THAT(source_of(agent, file_keys + setting + " = x"), ::testing::StartsWith(setting));
   }
   for (const std::string setting : {"credential_process", "login_session"}) {
-    EXPECT_THAT(source_of(agent, "", file_keys + setting + " = x"), testing::StartsWith(setting));
+    EXPECT_THAT(source_of(agent, "", file_keys + setting + " = x"), ::testing::StartsWith(setting));
     EXPECT_EQ(source_of(agent, file_keys, setting + " = x"), "file");
   }
   EXPECT_THAT(source_of({{"AWS_WEB_IDENTITY_TOKEN_FILE", "token"}}, file_keys),
-              testing::StartsWith("AWS_WEB_IDENTITY_TOKEN_FILE"));
+              ::testing::StartsWith("AWS_WEB_IDENTITY_TOKEN_FILE"));
 }
 
 TEST(S3Settings, KeysInVariablesWinOverARole) {
@@ -134,9 +134,9 @@ TEST(S3Settings, KeysInVariablesWinOverARole) {
 
 TEST(S3Settings, AMistakeInTheKeysDoesNotLeadToTheAgent) {
   const std::pair<const std::string, std::string> agent{full_uri, "http://localhost"};
-  EXPECT_THAT(source_of({agent, {"AWS_ACCESS_KEY_ID", "a"}}), testing::HasSubstr("set both"));
-  EXPECT_THAT(source_of({agent}, "aws_access_key_id = a"), testing::HasSubstr("set both"));
-  EXPECT_THAT(source_of({agent, {"AWS_PROFILE", "wrok"}}), testing::HasSubstr("has the profile"));
+  EXPECT_THAT(source_of({agent, {"AWS_ACCESS_KEY_ID", "a"}}), ::testing::HasSubstr("set both"));
+  EXPECT_THAT(source_of({agent}, "aws_access_key_id = a"), ::testing::HasSubstr("set both"));
+  EXPECT_THAT(source_of({agent, {"AWS_PROFILE", "wrok"}}), ::testing::HasSubstr("has the profile"));
 }
 
 }  // namespace

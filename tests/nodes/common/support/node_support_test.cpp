@@ -12,7 +12,9 @@
 #include "nodes/common/support/text/account_line.hpp"
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
+#include "tests/support/in_child.hpp"
 #include "tests/support/temp_folder.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -166,19 +168,20 @@ TEST(ReadyPipe, RefusesOtherLines) {
 }
 
 TEST(StopSignals, EndsAtASignalOrWithTheFirstError) {
-  constexpr Millis patience{10'000};
-  StopSignals stop;
-  ::kill(::getpid(), SIGTERM);
-  const auto signalled = stop.wait(patience);
-  ASSERT_TRUE(signalled);
-  EXPECT_TRUE(*signalled);
-  stop.fail({ErrorCode::disk_failed, "first"});
-  stop.fail({ErrorCode::disk_full, "second"});
-  const auto ended = stop.wait(patience);
-  ASSERT_TRUE(ended);
-  ASSERT_FALSE(*ended);
-  EXPECT_EQ(ended->error().detail, "first");
-  EXPECT_FALSE(stop.wait(Millis(0))) << "nothing has come since";
+  test::in_child([] {
+    StopSignals stop;
+    ::kill(::getpid(), SIGTERM);
+    const auto signalled = stop.wait(hearth::testing::patience());
+    ASSERT_TRUE(signalled);
+    EXPECT_TRUE(*signalled);
+    stop.fail({ErrorCode::disk_failed, "first"});
+    stop.fail({ErrorCode::disk_full, "second"});
+    const auto ended = stop.wait(hearth::testing::patience());
+    ASSERT_TRUE(ended);
+    ASSERT_FALSE(*ended);
+    EXPECT_EQ(ended->error().detail, "first");
+    EXPECT_FALSE(stop.wait(Millis(0))) << "nothing has come since";
+  });
 }
 
 TEST(FileWatch, TellsOnceOfAFileThatWasReplaced) {

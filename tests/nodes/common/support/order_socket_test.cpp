@@ -1,6 +1,7 @@
 #include "nodes/common/support/network/order_socket.hpp"
 
 #include "tests/support/temp_folder.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -23,7 +24,8 @@ class Obeying final {
           while (obeyed < orders) {
             std::vector<pollfd> fds;
             socket.add_to(fds);
-            if (::poll(fds.data(), fds.size(), 10'000) <= 0) {
+            if (::poll(fds.data(), fds.size(),
+                       static_cast<int>(Millis(hearth::testing::patience()).count())) <= 0) {
               return;
             }
             socket.serve([&obeyed](std::string_view order) {
@@ -54,8 +56,8 @@ class OrderSocketTest : public ::testing::Test {
 
 TEST_F(OrderSocketTest, AnswersEachOrder) {
   const Obeying obeying(listen(), 2);
-  EXPECT_EQ(give_order(path(), "this", 5s).value(), "did this");
-  EXPECT_EQ(give_order(path(), "that", 5s).value(), "did that");
+  EXPECT_EQ(give_order(path(), "this", hearth::testing::patience()).value(), "did this");
+  EXPECT_EQ(give_order(path(), "that", hearth::testing::patience()).value(), "did that");
 }
 
 TEST_F(OrderSocketTest, IsForItsOwnerAlone) {
@@ -75,16 +77,19 @@ TEST_F(OrderSocketTest, TakesThePlaceOfOneThatWasLeftBehindAndLeavesNone) {
 }
 
 TEST_F(OrderSocketTest, IsToldApartFromNobodyAndFromSilence) {
-  EXPECT_EQ(give_order(path(), "hello", 5s).error().code, ErrorCode::not_found);
+  EXPECT_EQ(give_order(path(), "hello", hearth::testing::patience()).error().code,
+            ErrorCode::not_found);
   const auto silent = listen();
   EXPECT_EQ(give_order(path(), "hello", 50ms).error().code, ErrorCode::timed_out);
 }
 
 TEST_F(OrderSocketTest, ObeysNoOrderThatIsTooLong) {
   const Obeying obeying(listen(), 1);
-  EXPECT_FALSE(give_order(path(), std::string(order_bytes_max + 1, 'x'), 5s));
-  EXPECT_EQ(give_order(path(), std::string(order_bytes_max, 'x'), 5s).value(),
-            "did " + std::string(20, 'x'));
+  EXPECT_FALSE(
+      give_order(path(), std::string(order_bytes_max + 1, 'x'), hearth::testing::patience()));
+  EXPECT_EQ(
+      give_order(path(), std::string(order_bytes_max, 'x'), hearth::testing::patience()).value(),
+      "did " + std::string(20, 'x'));
 }
 
 }  // namespace

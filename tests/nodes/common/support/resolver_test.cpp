@@ -2,6 +2,8 @@
 
 #include "nodes/common/support/network/resolver.hpp"
 
+#include "tests/support/test_run.hpp"
+
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -45,7 +47,7 @@ class ResolverTest : public ::testing::Test {
   template <class Condition>
   bool wait(Condition condition) {
     std::unique_lock lock(mutex_);
-    return changed_.wait_for(lock, std::chrono::seconds(5), condition);
+    return changed_.wait_for(lock, hearth::testing::patience(), condition);
   }
 
   std::mutex mutex_;

@@ -7,8 +7,8 @@ namespace hearth::drill {
 namespace {
 
 using namespace std::chrono_literals;
-using testing::HasSubstr;
-using testing::IsEmpty;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
 using Kind = AccountLine::Kind;
 
 class AccountHistoryTest : public ::testing::Test {
@@ -109,7 +109,7 @@ TEST_F(AccountHistoryTest, SaysWhichAccountsCouldNotBeRead) {
   answer(1, 1, 11, 1s);
   const auto outcome = judged();
   EXPECT_THAT(outcome.lost_events, IsEmpty());
-  EXPECT_THAT(outcome.waiting_for, testing::ElementsAre("account 1 to be read"));
+  EXPECT_THAT(outcome.waiting_for, ::testing::ElementsAre("account 1 to be read"));
 }
 
 }  // namespace

@@ -9,8 +9,8 @@
 namespace hearth::drill {
 namespace {
 
-using testing::ElementsAre;
-using testing::IsEmpty;
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
 
 /// A cluster that notes what it was told, and does nothing.
 class LiveDriverTest : public ::testing::Test {
@@ -152,7 +152,7 @@ TEST_F(LiveDriverTest, ReplacesANodeThatIsKeptDown) {
   ASSERT_TRUE(begin(ReplaceNode{named("us/directory/1")}, Millis(0), 1));
   EXPECT_THAT(take(), ElementsAre(R"({"order":"renew","process":"us-directory-1"})"));
   ASSERT_TRUE(driver_->renew());
-  EXPECT_THAT(take(), testing::Not(testing::Contains(testing::HasSubstr("us-directory-1"))))
+  EXPECT_THAT(take(), ::testing::Not(::testing::Contains(::testing::HasSubstr("us-directory-1"))))
       << "nothing holds the new one";
 }
 
@@ -165,9 +165,9 @@ TEST_F(LiveDriverTest, LaysTheDistancesOfTheSimulatorOnANetwork) {
   plan_.process_by_node.emplace("gateway/1", "gateway");
   ASSERT_TRUE(driver_->lay_distances());
   ASSERT_EQ(network_told_.size(), 3U);
-  EXPECT_THAT(network_told_[0], testing::HasSubstr(R"("to":["us-directory-1")"));
-  EXPECT_THAT(network_told_[0], testing::HasSubstr(R"("delay_ms":40)"));
-  EXPECT_THAT(network_told_[2], testing::HasSubstr(R"("from":["gateway"])"));
+  EXPECT_THAT(network_told_[0], ::testing::HasSubstr(R"("to":["us-directory-1")"));
+  EXPECT_THAT(network_told_[0], ::testing::HasSubstr(R"("delay_ms":40)"));
+  EXPECT_THAT(network_told_[2], ::testing::HasSubstr(R"("from":["gateway"])"));
   const auto laid = std::exchange(network_told_, {});
   ASSERT_TRUE(driver_->renew());
   EXPECT_EQ(std::exchange(network_told_, {}), laid);

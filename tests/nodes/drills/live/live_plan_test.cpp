@@ -6,8 +6,8 @@
 namespace hearth::drill {
 namespace {
 
-using testing::ElementsAre;
-using testing::HasSubstr;
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
 
 ClusterStatus cluster() {
   ClusterStatus status;

@@ -5,6 +5,7 @@
 #include "nodes/common/support/network/order_socket.hpp"
 #include "nodes/drills/network/network_order.hpp"
 #include "tests/support/temp_folder.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -59,7 +60,8 @@ class EmulatedNetworkTest : public ::testing::Test {
   }
 
   void order(const std::string& text) const {
-    const auto answer = give_order(folder_.path() / order_socket_name, text, 10s);
+    const auto answer =
+        give_order(folder_.path() / order_socket_name, text, hearth::testing::patience());
     ASSERT_TRUE(answer) << answer.error().detail;
     ASSERT_EQ(answer.value(), R"({"ok":true})");
   }
@@ -69,7 +71,7 @@ class EmulatedNetworkTest : public ::testing::Test {
         ::sendto(from.get(), "x", 1, 0, reinterpret_cast<const sockaddr*>(&target), sizeof target),
         1);
   }
-  static bool arrives(const UniqueFd& at, Millis patience = 10s) {
+  static bool arrives(const UniqueFd& at, Millis patience = hearth::testing::patience()) {
     pollfd fd{at.get(), POLLIN, 0};
     char byte = 0;
     return ::poll(&fd, 1, static_cast<int>(patience.count())) == 1 &&
@@ -114,7 +116,7 @@ TEST_F(EmulatedNetworkTest, DelaysAndHealsByItself) {
   EXPECT_GE(std::chrono::steady_clock::now() - begin, 100ms);
   order(R"({"order":"disturb","name":"cut","for_ms":1,"from":["home"],"to":["gateway"],)"
         R"("block":true})");
-  const auto deadline = std::chrono::steady_clock::now() + 10s;
+  const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
   bool came = false;
   while (!came && std::chrono::steady_clock::now() < deadline) {
     send(home_, 2);

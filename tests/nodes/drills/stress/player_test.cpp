@@ -24,7 +24,7 @@ class SilentSource final : public media::MediaSource {
   }
 };
 
-class StressPlayer : public testing::Test {
+class StressPlayer : public ::testing::Test {
  public:
   StressPlayer() {
     player.emplace(loop, tally, file, 1000, [] {});

@@ -57,7 +57,7 @@ Outcome run_path(std::uint64_t bytes_per_ms, Millis round_trip) {
 TEST(DeliveryWindow, FillsThePathAndQueuesLittle) {
   for (const std::uint64_t bytes_per_ms : {100U, 1250U, 12'500U}) {
     for (const std::uint64_t round_trip_ms : {2U, 80U, 600U}) {
-      SCOPED_TRACE(testing::Message() << bytes_per_ms << " kB/s, " << round_trip_ms << " ms");
+      SCOPED_TRACE(::testing::Message() << bytes_per_ms << " kB/s, " << round_trip_ms << " ms");
       const auto outcome = run_path(bytes_per_ms, Millis(round_trip_ms));
       EXPECT_GT(outcome.share_of_rate, 0.99);
       EXPECT_LT(outcome.queued_max,

@@ -3,6 +3,7 @@
 
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -15,7 +16,7 @@ namespace hearth::http {
 namespace {
 
 /// "/login" authenticates, "/hang" is never answered, and "/N" has N bytes.
-class Strangers : public testing::Test {
+class Strangers : public ::testing::Test {
  public:
   ~Strangers() override {
     loop.stop();
@@ -58,7 +59,9 @@ class Strangers : public testing::Test {
   /// The next bytes; none at the end of the connection.
   static std::string receive(const UniqueFd& client) {
     pollfd readable{client.get(), POLLIN, 0};
-    EXPECT_EQ(::poll(&readable, 1, 10'000), 1) << "neither bytes nor an end";
+    EXPECT_EQ(::poll(&readable, 1, static_cast<int>(Millis(hearth::testing::patience()).count())),
+              1)
+        << "neither bytes nor an end";
     std::string bytes(1U << 20U, '\0');
     const auto size = ::recv(client.get(), bytes.data(), bytes.size(), MSG_DONTWAIT);
     bytes.resize(static_cast<std::size_t>(std::max<ssize_t>(size, 0)));

@@ -7,6 +7,7 @@
 #include "tests/support/scan_driver.hpp"
 #include "tests/support/served_client.hpp"
 #include "tests/support/temp_folder.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -78,7 +79,7 @@ class StreamServerTest : public ::testing::Test {
   }
 
   void wait_until_idle() {
-    const auto patience = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+    const auto patience = std::chrono::steady_clock::now() + hearth::testing::patience();
     while (server_.stats().streams_open > 0 && std::chrono::steady_clock::now() < patience) {
       std::this_thread::yield();
     }
@@ -86,7 +87,7 @@ class StreamServerTest : public ::testing::Test {
   }
 
   test::TempFolder folder_;
-  StreamServer server_{{probe_helper(), 2, 4, Millis{5000}}};
+  StreamServer server_{{probe_helper(), 2, 4, hearth::testing::patience()}};
   std::uint64_t number_ = 0;
 };
 

@@ -26,7 +26,7 @@ TEST(Archive, AnotherProgramReadsTheFileBehindFiveGibibytes) {
   constexpr std::uint32_t crc_of_a_zero = 0xD202EF8D;
   const std::vector<ZipEntry> entries{{"film", std::uint64_t{5} << 30U},
                                       {"\u00E4", 1, 0, crc_of_a_zero}};
-  const auto path = testing::TempDir() + "hearth-archive-" + std::to_string(::getpid());
+  const auto path = ::testing::TempDir() + "hearth-archive-" + std::to_string(::getpid());
   std::ofstream sparse(path, std::ios::binary);
   const auto write = [&sparse](const Bytes& bytes) {
     sparse.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes));

@@ -86,7 +86,7 @@ TEST(FilmPlan, ATvGetsTheDefaultSoundAsAc3AndTheOtherLanguages) {
   EXPECT_EQ(plan.sound.track, 1U);
   EXPECT_TRUE(encoding_of(film, plan.rendition).is_ac3);
   EXPECT_TRUE(plan.rendition.has_other_languages);
-  EXPECT_THAT(sounds_in_other_languages(film, film.details.sounds[1]), testing::ElementsAre(0));
+  EXPECT_THAT(sounds_in_other_languages(film, film.details.sounds[1]), ::testing::ElementsAre(0));
 }
 
 TEST(FilmPlan, APlayableTrackStandsInUnlessItIsForeignOrACommentary) {
@@ -135,7 +135,7 @@ TEST(FilmPlan, HlsEncodesWhatItCannotCutOrABrowserCannotShow) {
   for (const auto& film : films) {
     const auto plan = plan_playback(film, hls_browser());
     EXPECT_EQ(plan.picture.handling, Handling::convert);
-    EXPECT_THAT(plan.picture.reason, testing::EndsWith("."));
+    EXPECT_THAT(plan.picture.reason, ::testing::EndsWith("."));
     EXPECT_FALSE(encoding_of(film, plan.rendition).copies_video);
   }
 }
@@ -178,9 +178,9 @@ TEST(HlsPlaylist, SegmentsEndAtKeyFrames) {
     return found;
   };
   EXPECT_THAT(starts(true, {0, 1000, 4500, 9000, 14'000, 16'000, 29'800}),
-              testing::ElementsAre(0, 4500, 14'000));
+              ::testing::ElementsAre(0, 4500, 14'000));
   EXPECT_THAT(starts(false, {0, 10'000, 20'000}),
-              testing::ElementsAre(0, 4000, 10'000, 14'000, 20'000, 24'000, 28'000));
+              ::testing::ElementsAre(0, 4000, 10'000, 14'000, 20'000, 24'000, 28'000));
 }
 
 TEST(HlsVariants, LowerQualitiesFollowTheCopy) {
@@ -188,11 +188,11 @@ TEST(HlsVariants, LowerQualitiesFollowTheCopy) {
   const auto text = hls_variants(
       film, plan_playback(film, hls_browser()).rendition, {},
       [](const home::Rendition& variant) { return std::to_string(variant.bitrate_max_kbps); });
-  EXPECT_THAT(text, testing::HasSubstr(
+  EXPECT_THAT(text, ::testing::HasSubstr(
                         ":BANDWIDTH=15561000,AVERAGE-BANDWIDTH=10452000,"
                         "CODECS=\"avc1.640029,mp4a.40.2\",RESOLUTION=1920x1080,FRAME-RATE=24.000"));
   EXPECT_THAT(text,
-              testing::ContainsRegex("\n0\n.*1280x720.*\n3000\n.*\n1400\n.*640x360.*\n600\n$"));
+              ::testing::ContainsRegex("\n0\n.*1280x720.*\n3000\n.*\n1400\n.*640x360.*\n600\n$"));
 }
 
 TEST(SubtitleTiming, WebVttKeepsItsStylesAndSettings) {

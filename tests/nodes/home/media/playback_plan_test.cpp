@@ -141,10 +141,10 @@ TEST(HlsPlaylist, SegmentsCoverTheDurationAndATinyRemainderJoinsTheLast) {
     return hls_playlist(film, {}, {}, url);
   };
   EXPECT_THAT(playlist(8020).value(),
-              testing::EndsWith("#EXT-X-TARGETDURATION:4\n#EXT-X-INDEPENDENT-SEGMENTS\n"
-                                "#EXTINF:4.000,\n0+4000\n"
-                                "#EXTINF:4.020,\n4000+4020\n#EXT-X-ENDLIST\n"));
-  EXPECT_THAT(playlist(8500).value(), testing::HasSubstr("#EXTINF:0.500,\n8000+500\n"));
+              ::testing::EndsWith("#EXT-X-TARGETDURATION:4\n#EXT-X-INDEPENDENT-SEGMENTS\n"
+                                  "#EXTINF:4.000,\n0+4000\n"
+                                  "#EXTINF:4.020,\n4000+4020\n#EXT-X-ENDLIST\n"));
+  EXPECT_THAT(playlist(8500).value(), ::testing::HasSubstr("#EXTINF:0.500,\n8000+500\n"));
   EXPECT_FALSE(playlist(0));
   EXPECT_FALSE(playlist(UINT64_MAX));
 }

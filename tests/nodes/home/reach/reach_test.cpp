@@ -4,6 +4,7 @@
 #include "nodes/home/reach/address_list.hpp"
 #include "nodes/home/reach/lease_thread.hpp"
 #include "nodes/home/reach/leases.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -83,7 +84,7 @@ class FakeRouter final : public Router {
   int boot_;
 };
 
-class Leases : public testing::Test {
+class Leases : public ::testing::Test {
  public:
   LeaseState refresh(Lease& lease) { return lease.refresh(router.now += 30s, false); }
 
@@ -258,7 +259,7 @@ TEST(LeaseThread, AStopDoesNotWaitForASearchWhoseResultIsReleasedLater) {
   }
   EXPECT_EQ(::close(descriptor), 0);
   go_on.set_value();
-  EXPECT_EQ(released.wait_for(30s), std::future_status::ready);
+  EXPECT_EQ(released.wait_for(hearth::testing::patience()), std::future_status::ready);
 }
 
 }  // namespace

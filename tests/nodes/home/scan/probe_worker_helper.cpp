@@ -5,6 +5,7 @@
 
 #include <csignal>
 #include <cstdlib>
+#include <ctime>
 #include <string_view>
 #include <sys/socket.h>
 #include <unistd.h>
@@ -22,6 +23,9 @@ bool flac_comes() {
 void misbehave(std::string_view mood) {
   if (mood == "crash") {
     ::kill(::getpid(), SIGKILL);
+  }
+  while (mood == "spin") {
+    static_cast<void>(std::clock());
   }
   if (mood == "hang") {
     for (;;) {
@@ -43,6 +47,10 @@ void misbehave(std::string_view mood) {
 int main(int argc, char** argv) {
   const std::string_view mood = argc > 1 ? argv[1] : "well";
   if (mood == "well") {
+    return hearth::home::run_probe_worker(STDIN_FILENO);
+  }
+  if (mood == "slow") {
+    ::sleep(2);
     return hearth::home::run_probe_worker(STDIN_FILENO);
   }
   do {

@@ -1,4 +1,5 @@
-// The prober's text parsers and protocol. tests/system/library/catalogue/prober_test.py covers whole files.
+// The prober's text parsers and protocol. tests/system/library/catalogue/prober_test.py covers
+// whole files.
 
 #include "messages/base/legacy_text.hpp"
 #include "messages/base/text.hpp"
@@ -8,6 +9,7 @@
 #include "nodes/home/scan/decode/playlist_text.hpp"
 #include "nodes/home/scan/decode/subtitle_cues.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -122,7 +124,7 @@ TEST(ProbeAnswer, CarriesDetailsAndDecidesTheMimeType) {
 TEST(ProbeWorker, IsInterruptedFromAnotherThreadAndRecoversWithoutSigchld) {
   const auto previous = std::signal(SIGCHLD, SIG_IGN);
   const UniqueFd file(::open("/dev/null", O_RDONLY | O_CLOEXEC));
-  ProbeWorker worker({{HEARTH_PROBE_HELPER, "hang"}, std::chrono::hours(1)});
+  ProbeWorker worker({{HEARTH_PROBE_HELPER, "hang"}, std::chrono::hours(1), std::chrono::hours(1)});
   EXPECT_TRUE(worker.ask(ProbeTask::describe, file.get(), "m3u"));
   std::stop_source stop;
   const std::jthread other([&stop] { stop.request_stop(); });
@@ -131,6 +133,18 @@ TEST(ProbeWorker, IsInterruptedFromAnotherThreadAndRecoversWithoutSigchld) {
   EXPECT_TRUE(worker.ask(ProbeTask::describe, file.get(), "m3u"));
   worker.kill();
   std::signal(SIGCHLD, previous);
+}
+
+TEST(ProbeWorker, WaitsForASlowChildButNotForOneThatLoopsOrStalls) {
+  const UniqueFd file(::open("/dev/null", O_RDONLY | O_CLOEXEC));
+  const auto code_of = [&file](const ProbeOptions& options) {
+    const auto answer = ProbeWorker(options).ask(ProbeTask::describe, file.get(), "flac");
+    return answer ? ErrorCode::none : answer.error().code;
+  };
+  const Millis hour = std::chrono::hours(1);
+  EXPECT_EQ(code_of({{HEARTH_PROBE_HELPER, "slow"}, Millis{1500}, hour}), ErrorCode::none);
+  EXPECT_EQ(code_of({{HEARTH_PROBE_HELPER, "spin"}, Millis{1}, hour}), ErrorCode::timed_out);
+  EXPECT_EQ(code_of({{HEARTH_PROBE_HELPER, "hang"}, hour, Millis{1}}), ErrorCode::timed_out);
 }
 
 /// Makes the calling thread's attempts to kill a child do nothing, as when the child hangs on a
@@ -154,7 +168,7 @@ TEST(ChildProcess, ReapsAChildThatOutlivesIt) {
     child.value().reset();
   }).join();
   ASSERT_EQ(::kill(pid, SIGKILL), 0);
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+  const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
   // A zombie still accepts signals, and no event tells that another thread has reaped it.
   while (::kill(pid, 0) == 0 && std::chrono::steady_clock::now() < deadline) {
     std::this_thread::yield();

@@ -1,3 +1,4 @@
+#include "nodes/home/scan/scan_ledger.hpp"
 #include "nodes/home/scan/sidecars.hpp"
 #include "nodes/home/scan/skip_rules.hpp"
 
@@ -17,6 +18,15 @@ bool is_ignored_by(std::string_view rules, std::string_view path, bool is_folder
 SidecarDisk disk_with(const std::map<std::string, FolderListing>& folders) {
   return {[folders](const std::string& path) { return folders.at(path); },
           [](const std::string&) { return true; }};
+}
+
+TEST(ScanLedger, GivesUpOnAFileAtItsThirdStall) {
+  ScanLedger ledger;
+  EXPECT_EQ(ledger.note_lost_prober("a.mp3", 7, true), "unreadable");
+  EXPECT_EQ(ledger.note_lost_prober("a.mp3", 7, true), "unreadable");
+  EXPECT_TRUE(ledger.fatal.empty());
+  EXPECT_EQ(ledger.note_lost_prober("a.mp3", 7, true), "broken");
+  EXPECT_EQ(ledger.fatal.at("a.mp3"), 7);
 }
 
 TEST(SkipRules, SkipsHousekeepingButNoMusic) {
@@ -98,8 +108,7 @@ TEST(Sidecars, GivesEachFilmItsOwnPosterAndSubtitles) {
       disk_with({{"Subs", {{"other.srt"}, {"Up"}}}, {"Subs/Up", {{"2_English.srt"}, {}}}}));
   EXPECT_EQ(films.at("up").poster, "Up-poster.jpg");
   EXPECT_EQ(films.at("up").subtitles,
-            (std::vector<Subtitle>{{"pt-BR", "forced", true, 0, true},
-                                   {"en", "", true}}));
+            (std::vector<Subtitle>{{"pt-BR", "forced", true, 0, true}, {"en", "", true}}));
   EXPECT_EQ(films.at("up.2").poster, "");
   EXPECT_EQ(films.at("up.2").subtitle_paths, std::vector<std::string>{"Up.2.de.srt"});
 }

@@ -1,10 +1,12 @@
-// The transcoder with the real FFmpeg. tests/system/library/films/transcode_test.py checks what it encodes.
+// The transcoder with the real FFmpeg. tests/system/library/films/transcode_test.py checks what it
+// encodes.
 
 #include "nodes/home/transcode/transcoder.hpp"
 
 #include "messages/seal/random.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
+#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -46,7 +48,7 @@ Bytes read_rest(Output& output) {
   return all;
 }
 
-class Transcoding : public testing::Test {
+class Transcoding : public ::testing::Test {
  protected:
   void SetUp() override {
     ASSERT_NE(::mkdtemp(folder_.data()), nullptr);
@@ -66,7 +68,7 @@ class Transcoding : public testing::Test {
     return made;
   }
 
-  std::string folder_ = testing::TempDir() + "hearth-transcode-XXXXXX";
+  std::string folder_ = ::testing::TempDir() + "hearth-transcode-XXXXXX";
   std::string film_;
   NodeId listener_ = seal::random_id<NodeId>();
   Transcoder transcoder_{{.launcher = HEARTH_SANDBOX, .jobs_max = 1, .film_wait_max = Millis{1}}};
@@ -177,6 +179,18 @@ TEST_F(Transcoding, ASongThatPlaysOvertakesADownloadAndAnotherDownloadDoesNot) {
   EXPECT_LT(meanwhile, download.get() / 2);
 }
 
+TEST_F(Transcoding, OnlyWorkUsesUpTheTimeForTheFirstBytes) {
+  const auto failure_with = [this](const std::string& name, const std::string& script) {
+    const auto launcher = folder_ + "/" + name;
+    std::ofstream(launcher) << "#!/bin/sh\n" << script << "\n";
+    std::filesystem::permissions(launcher, std::filesystem::perms::owner_all);
+    Transcoder impatient({.launcher = launcher, .silent_work_max = Millis{200}});
+    return failure_of(*impatient.open(request({RenditionFormat::mp3})));
+  };
+  EXPECT_EQ(failure_with("waits", "/bin/sleep 0.6; echo sound"), ErrorCode::none);
+  EXPECT_EQ(failure_with("loops", "while :; do :; done"), ErrorCode::timed_out);
+}
+
 TEST_F(Transcoding, AMissingProgramIsReported) {
   for (const auto& options :
        {Options{HEARTH_SANDBOX, "no-such-ffmpeg"}, Options{folder_ + "/none"}}) {
@@ -204,7 +218,7 @@ TEST_F(Transcoding, TheLauncherLetsAProgramReadOnlyItsInput) {
     auto child = sandbox::ChildProcess::spawn(
         {HEARTH_SANDBOX, std::to_string(::getpid()), "/bin/cat", path}, {request({}).file.get()});
     pollfd ended{child.value()->descriptor(), POLLIN, 0};
-    ::poll(&ended, 1, 30'000);
+    ::poll(&ended, 1, static_cast<int>(Millis(hearth::testing::patience()).count()));
     return child.value()->exit_status();
   };
   std::filesystem::copy_file(film_, folder_ + "/other.mkv");
