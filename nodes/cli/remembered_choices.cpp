@@ -1,5 +1,6 @@
 #include "nodes/cli/remembered_choices.hpp"
 
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/config/repeated_flag.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/terminal.hpp"
@@ -32,8 +33,9 @@ std::vector<std::string> values_of_flag(const Settings& settings, const std::str
 Settings without_overridden_flags(const Settings& settings) {
   const std::filesystem::path data = settings.text("node.data");
   auto values = settings.all();
-  for (const auto& [name, file] : remembered_choices) {
-    if (is_flag_overridden(data / file, values_of_flag(settings, name))) {
+  for (const auto& choice : home_choices) {
+    const std::string name(choice.setting);
+    if (!name.empty() && is_flag_overridden(data / choice.file, values_of_flag(settings, name))) {
       write_stderr(
           fmt::format("note: {0} is the same as at the last start, so your later choice in the app "
                       "stays. Change it there, or start once without {0}.\n",
@@ -45,8 +47,10 @@ Settings without_overridden_flags(const Settings& settings) {
 }
 
 void note_choice_flags(const Settings& settings, const std::filesystem::path& data) {
-  for (const auto& [name, file] : remembered_choices) {
-    note_flag(data / file, values_of_flag(settings, name));
+  for (const auto& choice : home_choices) {
+    if (!choice.setting.empty()) {
+      note_flag(data / choice.file, values_of_flag(settings, std::string(choice.setting)));
+    }
   }
 }
 

@@ -3,6 +3,7 @@
 #include "nodes/cli/role_flags.hpp"
 #include "nodes/cli/role_joining.hpp"
 #include "nodes/common/client/outside_client.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/damage.hpp"
@@ -40,8 +41,8 @@ Result<HomeOptions> home_options_with(const RoleFlags& flags, const Settings& se
     node.admin_may_move = node.is_standalone && settings.origin("node.admin") == "default";
     auto lasting = flags;  // The home remembers these, and its page may change them.
     lasting.values.erase("home.lan");
-    for (const auto& choice : remembered_choices) {
-      lasting.values.erase(choice.setting);
+    for (const auto& choice : home_choices) {
+      lasting.values.erase(std::string(choice.setting));
     }
     options.value().is_behind_gateway = flags.ready_fd >= 0;
     options.value().service_flags = service_flags(lasting, settings);

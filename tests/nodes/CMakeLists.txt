@@ -63,7 +63,7 @@ hearth_test(nodes_support
   SOURCES
     nodes/common/support/config_test.cpp nodes/common/support/data_folder_test.cpp
     nodes/common/support/node_list_file_test.cpp nodes/common/support/node_support_test.cpp
-    nodes/common/support/tunnel_routes_test.cpp
+    nodes/common/support/tunnel_routes_test.cpp nodes/common/support/home_choices_test.cpp
     nodes/common/support/order_socket_test.cpp nodes/common/support/resolver_test.cpp
     nodes/common/support/runtime_socket_test.cpp nodes/common/support/input_file_test.cpp
     nodes/common/support/input_text_test.cpp nodes/common/support/worker_queue_test.cpp

@@ -2,6 +2,7 @@
 
 #include "nodes/cli/backup/commands.hpp"
 #include "nodes/cli/node_status.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/home/backup/damage.hpp"
 #include "nodes/home/backup/disk_guard.hpp"
 #include "nodes/home/backup/folder_mark.hpp"
@@ -42,6 +43,9 @@ std::vector<Finding> examine_home_data(const std::string& data) {
     findings.push_back({"access",
                         {Status::warning, fmt::format("{}", fmt::join(lost.value(), "; ")),
                          backup::lost_access_remedy}});
+  }
+  for (const auto& problem : choice_problems(folder)) {
+    findings.push_back({"choices", verdict_on(Status::warning, problem)});
   }
   if (is_first_run(folder)) {
     findings.push_back({"setup",

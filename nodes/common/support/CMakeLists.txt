@@ -1,8 +1,9 @@
 # What every process needs: files, configuration, logs, metrics, signals.
 hearth_layer(node_support FOLDER nodes/common/support
   SOURCES
-    config/cluster_file.cpp config/config.cpp config/invitation.cpp config/node_list_expiry.cpp
-    config/node_list_file.cpp config/repeated_flag.cpp config/toml_file.cpp
+    config/cluster_file.cpp config/config.cpp config/home_choices.cpp config/invitation.cpp
+    config/node_list_expiry.cpp config/node_list_file.cpp config/repeated_flag.cpp
+    config/toml_file.cpp
     files/data_folder.cpp files/file_watch.cpp files/files.cpp files/output_target.cpp
     files/temporary_folder.cpp files/text_file.cpp files/token_file.cpp
     monitoring/journal.cpp monitoring/logging.cpp monitoring/metrics.cpp
@@ -14,8 +15,9 @@ hearth_layer(node_support FOLDER nodes/common/support
     text/account_line.cpp text/endpoint_text.cpp text/json_text.cpp text/quantity.cpp
     text/terminal.cpp text/time_text.cpp text/typed_duration.cpp
   HEADERS
-    config/cluster_file.hpp config/config.hpp config/invitation.hpp config/node_list_expiry.hpp
-    config/node_list_file.hpp config/repeated_flag.hpp config/toml_file.hpp
+    config/cluster_file.hpp config/config.hpp config/home_choices.hpp config/invitation.hpp
+    config/node_list_expiry.hpp config/node_list_file.hpp config/repeated_flag.hpp
+    config/toml_file.hpp
     files/data_folder.hpp files/file_watch.hpp files/files.hpp files/output_target.hpp
     files/temporary_folder.hpp files/text_file.hpp files/token_file.hpp files/unique_fd.hpp
     monitoring/health_check.hpp monitoring/journal.hpp monitoring/logging.hpp monitoring/metrics.hpp
@@ -26,7 +28,7 @@ hearth_layer(node_support FOLDER nodes/common/support
     program/companion_program.hpp program/descriptors.hpp program/exit_code.hpp
     program/ready_pipe.hpp program/stop_signals.hpp program/version.hpp program/worker_queue.hpp
     text/account_line.hpp text/endpoint_text.hpp text/json_text.hpp text/quantity.hpp
-    text/terminal.hpp text/time_text.hpp text/typed_duration.hpp
+    text/terminal.hpp text/time_text.hpp text/tolerant_json.hpp text/typed_duration.hpp
   PUBLIC hearth::input_bounds hearth::messages
   PRIVATE fmt::fmt spdlog::spdlog nlohmann_json::nlohmann_json hearth::input
     PkgConfig::PROMETHEUS Threads::Threads)

@@ -1,5 +1,6 @@
 #include "nodes/home/backup/backup_folder.hpp"
 
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -15,24 +16,22 @@ namespace hearth::backup {
 namespace fs = std::filesystem;
 
 fs::path backup_folder(const fs::path& data) {
-  const auto bytes = read_file(data / backup_folder_file, home_file_bytes_max);
-  return bytes && !bytes.value().empty()
-             ? fs::path(std::string(bytes.value().begin(), bytes.value().end()))
-             : data / "backups";
+  const auto chosen = choice_or_fallback(data / backup_folder_file);
+  return chosen.empty() ? data / "backups" : fs::path(chosen);
 }
 
 Result<void> choose_backup_folder(const fs::path& data, const fs::path& chosen,
                                   const NodeId& home) {
   const bool is_default = chosen / "" == data / "backups" / "";
   const auto own = is_default ? data / "backups" : chosen / ("home-" + to_text(home).substr(0, 16));
-  if (chosen.empty() || own == backup_folder(data)) {
+  if (chosen.empty() || (own == backup_folder(data) && read_choice(data / backup_folder_file))) {
     return {};
   }
   if (const auto above = (chosen / "").parent_path().parent_path(); !is_there(above)) {
     return Error{ErrorCode::not_found, "the folder " + above.string() + " is missing"};
   }
   const auto made = make_folder(own);
-  return made ? write_file(data / backup_folder_file, is_default ? "" : own.string(), 0600) : made;
+  return made ? save_choice(data / backup_folder_file, is_default ? "" : own.string()) : made;
 }
 
 std::vector<ListedBackup> list_backups(const std::vector<fs::path>& folders) {
@@ -54,6 +53,9 @@ std::vector<ListedBackup> list_backups(const std::vector<fs::path>& folders) {
 }
 
 std::vector<ListedBackup> backups_of(const fs::path& data) {
+  if (!read_choice(data / backup_folder_file)) {
+    return {};  // The newest may be in the folder that it named.
+  }
   std::vector<fs::path> folders{data / "backups"};
   if (const auto chosen = backup_folder(data); chosen != folders.front()) {
     if (!is_there(chosen)) {

@@ -1,6 +1,7 @@
 #include "nodes/home/backup/damage.hpp"
 
 #include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/home/backup/backup_folder.hpp"
@@ -95,7 +96,7 @@ Result<void> prepare_start(const fs::path& data) {
   if (is_there(data / "mark") && !is_there(data / "identity")) {
     return Error{ErrorCode::not_found, "the home in " + data.string() + " has lost its keys"};
   }
-  if (are_media_folders_damaged(data / "media_folders")) {
+  if (is_choice_damaged(data / "media_folders")) {
     return Error{ErrorCode::message_malformed, "the home cannot tell which media folders it has"};
   }
   return {};

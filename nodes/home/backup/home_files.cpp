@@ -2,6 +2,7 @@
 
 #include "nodes/common/settings/node_settings.hpp"
 #include "nodes/common/support/config/cluster_file.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/config/node_list_file.hpp"
 #include "nodes/common/support/config/toml_file.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
@@ -72,7 +73,8 @@ Result<HomeFiles> read_home_files(const fs::path& data) {
     waiting.pop_front();
     const auto name = path.lexically_relative(data).string();
     std::error_code ignored;
-    if (!is_home_file(name)) {
+    const auto* choice = find_choice(name);
+    if (!is_home_file(name) || (choice != nullptr && choice->backup == HomeChoice::left_out)) {
       continue;
     }
     if (fs::is_directory(fs::symlink_status(path, ignored))) {
@@ -98,20 +100,6 @@ bool is_home_folder(const fs::path& data) {
   return is_there(data / "media_folders") || (role && role.value() == "home");
 }
 
-bool are_media_folders_damaged(const fs::path& file) {
-  const auto bytes = read_file(file, home_file_bytes_max);
-  if (!bytes) {
-    return is_there(file) && shows_damage(bytes);
-  }
-  std::uint8_t previous = 0;
-  for (const auto byte : bytes.value()) {
-    if (std::exchange(previous, byte) == 0 && byte != '/') {
-      return true;
-    }
-  }
-  return previous != 0;
-}
-
 std::vector<std::string> damaged_files(const fs::path& data) {
   std::vector<std::string> names;
   const auto note = [&names](const char* name, bool is_damaged) {
@@ -124,7 +112,7 @@ std::vector<std::string> damaged_files(const fs::path& data) {
   const bool has_served = is_there(data / "media_folders");
   note("identity", (has_served || is_there(data / "identity")) &&
                        shows_damage(load_identity(data / "identity")));
-  note("media_folders", are_media_folders_damaged(data / "media_folders"));
+  note("media_folders", is_choice_damaged(data / "media_folders"));
   const auto token = read_trimmed_file(data / "token", home_file_bytes_max);
   note("token", token ? token.value().empty() : is_there(data / "token") && shows_damage(token));
   if (const auto joined = data / cli::joined_file; is_there(joined)) {

@@ -32,8 +32,6 @@ inline constexpr std::size_t home_file_bytes_max = std::size_t{1} << 20U;
 
 /// The names of the files without which the home in `data` cannot start, and that are damaged.
 [[nodiscard]] std::vector<std::string> damaged_files(const std::filesystem::path& data);
-/// Whether the file `media_folders` is there, and is no list of absolute paths.
-[[nodiscard]] bool are_media_folders_damaged(const std::filesystem::path& file);
 
 /// The entries of `folder` in the order of their names. Empty if it cannot be read.
 [[nodiscard]] std::vector<std::filesystem::path> entries_of(const std::filesystem::path& folder);

@@ -6,6 +6,7 @@
 #include "actors/home/unconfirmed_accounts.hpp"
 #include "messages/seal/random.hpp"
 #include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/json_text.hpp"
@@ -228,10 +229,7 @@ class Restoration {
       replaced_.insert(replaced_.end(), {"standalone", "first_run", "token", cli::joined_file,
                                          "invitation", "node_list_followed", backup_folder_file});
     } else {
-      const auto& damaged = folder_.damaged_files;
-      std::erase_if(files, [&damaged](const auto& file) {
-        return file.first == "token" || std::ranges::count(damaged, file.first) == 0;
-      });
+      std::erase_if(files, [this](const auto& file) { return !is_mended(file.first); });
       if (auto mendable = note_damaged_files(files); !mendable) {
         return mendable;
       }
@@ -244,6 +242,13 @@ class Restoration {
       replaced_.push_back(name);
     }
     return {};
+  }
+
+  [[nodiscard]] bool is_mended(const std::string& name) const {
+    if (const auto* choice = find_choice(name)) {
+      return choice->backup == HomeChoice::mends && is_choice_damaged(wish_.data / name);
+    }
+    return name != "token" && std::ranges::count(folder_.damaged_files, name) != 0;
   }
 
   Result<void> note_damaged_files(const HomeFiles& mended) {

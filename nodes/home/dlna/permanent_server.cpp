@@ -1,8 +1,7 @@
 #include "nodes/home/dlna/permanent_server.hpp"
 
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/config/repeated_flag.hpp"
-#include "nodes/common/support/files/files.hpp"
-#include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <chrono>
@@ -40,7 +39,7 @@ Result<void> PermanentServer::start(SettingSource source) {
 
 Result<void> PermanentServer::turn(bool is_on) {
   if (is_on == is_on_) {
-    return {};
+    return read_choice(setting_.file) ? Result<void>() : remember(is_on);
   }
   if (is_on && has_visit_()) {
     return Error{ErrorCode::in_use, "a visit shows only some folders to TVs: end it first"};
@@ -88,11 +87,9 @@ void PermanentServer::open_when_possible() {
 
 /// The file keeps the interface while the server is off, so that the switch never widens it.
 bool PermanentServer::recall() {
-  constexpr std::size_t file_bytes_max = 1024;
-  const auto kept = read_trimmed_file(setting_.file, file_bytes_max);
   std::string state;
   std::string named;
-  std::istringstream(kept ? kept.value() : "") >> state >> named;
+  std::istringstream(choice_or_fallback(setting_.file)) >> state >> named;
   if (named.empty()) {
     return false;
   }
@@ -104,7 +101,7 @@ bool PermanentServer::recall() {
 Result<void> PermanentServer::remember(bool is_on) const {
   return setting_.file.empty()
              ? Result<void>()
-             : write_file(setting_.file, (is_on ? "on " : "off ") + interface() + '\n', 0600);
+             : save_choice(setting_.file, (is_on ? "on " : "off ") + interface() + '\n');
 }
 
 }  // namespace hearth::dlna

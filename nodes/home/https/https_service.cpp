@@ -168,9 +168,13 @@ void HttpsService::update() {
     update_edge(status);
   }
   if (state_error_) {
+    const char* remedy = state_error_->code == ErrorCode::format_newer ||
+                                 state_error_->code == ErrorCode::not_readable
+                             ? "`hearth doctor` names the remedy"
+                             : "run `hearth https on` or `hearth https off` to write it anew";
     status.problem = {
-        "HTTPS is off because https/state.json in the data folder cannot be read; "
-        "run `hearth https on` or `hearth https off` to write it anew",
+        std::string("HTTPS is off because https/state.json in the data folder cannot be read; ") +
+            remedy,
         state_error_->detail};
   }
   const Millis pause = acme_ && acme_->is_ordering() ? 100ms : 1s;

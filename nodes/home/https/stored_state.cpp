@@ -1,7 +1,8 @@
 #include "nodes/home/https/stored_state.hpp"
 
-#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/text/tolerant_json.hpp"
 
 #include <nlohmann/json.hpp>
 
@@ -9,7 +10,7 @@ namespace hearth::https {
 
 namespace {
 
-constexpr int state_version = 1;
+constexpr std::uint32_t state_version = 1;
 constexpr const char* state_file = "state.json";
 constexpr std::size_t state_bytes_max = 64U << 10U;
 
@@ -70,8 +71,12 @@ std::string encode_state(const StoredState& state) {
 Result<StoredState> decode_state(std::string_view text) {
   try {
     const auto json = nlohmann::json::parse(text);
-    if (json.at("version") != state_version) {
-      return Error{ErrorCode::value_invalid, "it was written by a newer version of Hearth"};
+    const auto version = tolerant::number_in(json, "version");
+    if (version == 0) {
+      return Error{ErrorCode::value_invalid, "it is damaged"};
+    }
+    if (version > state_version) {
+      return Error{ErrorCode::format_newer, "it was written by a newer version of Hearth"};
     }
     return state_from(json);
   } catch (const nlohmann::json::exception&) {
@@ -88,8 +93,7 @@ Result<StoredState> load_state(const std::filesystem::path& folder) {
 }
 
 Result<void> save_state(const std::filesystem::path& folder, const StoredState& state) {
-  const auto made = make_folder(folder);
-  return made ? write_file(folder / state_file, encode_state(state), 0600) : made;
+  return save_choice(folder / state_file, encode_state(state));
 }
 
 }  // namespace hearth::https

@@ -39,7 +39,7 @@ struct StoredState {
 };
 
 [[nodiscard]] std::string encode_state(const StoredState& state);
-/// Errors: `value_invalid`.
+/// Errors: `value_invalid`, `format_newer`.
 [[nodiscard]] Result<StoredState> decode_state(std::string_view text);
 
 /// Both use the file state.json in `folder`. A missing file is the empty state.

@@ -1,6 +1,6 @@
 #include "nodes/home/lan/lan_choice.hpp"
 
-#include "nodes/common/support/files/text_file.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/home/dlna/lan_interface.hpp"
 #include "nodes/home/lan/vpn.hpp"
 
@@ -18,9 +18,9 @@ constexpr std::size_t interface_list_bytes_max = 255;
 }  // namespace
 
 void LanChoice::recall() {
-  const auto kept = read_trimmed_file(file, interface_list_bytes_max + 1);
-  if (fixed_by.empty() && kept && !kept.value().empty()) {
-    interface = kept.value();
+  const auto names = interface_names(choice_or_fallback(file));
+  if (fixed_by.empty() && !names.empty()) {
+    interface = fmt::format("{}", fmt::join(names, ","));
   }
 }
 

@@ -1,7 +1,7 @@
 #include "nodes/home/lan/lan_front.hpp"
 
 #include "messages/base/address_range.hpp"
-#include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 
 #include <algorithm>
@@ -77,12 +77,13 @@ std::string last_interfaces_of(const LanChoice& choice) {
 
 Result<void> save_interfaces(const LanChoice& choice, const std::string& interfaces) {
   const auto last = last_interfaces_of(choice);
-  if (interfaces == LanChoice::off && last != interfaces_in(file_before_off(choice), "auto")) {
-    if (auto saved = write_file(file_before_off(choice), last + '\n', 0600); !saved) {
+  if (!read_choice(file_before_off(choice)) ||
+      (interfaces == LanChoice::off && last != interfaces_in(file_before_off(choice), "auto"))) {
+    if (auto saved = save_choice(file_before_off(choice), last + '\n'); !saved) {
       return saved;
     }
   }
-  return write_file(choice.file, interfaces + '\n', 0600);
+  return save_choice(choice.file, interfaces + '\n');
 }
 
 }  // namespace

@@ -4,9 +4,11 @@
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/files/text_file.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <cerrno>
+#include <cstdio>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <unistd.h>
@@ -84,7 +86,9 @@ std::set<std::string> listen_names(const std::filesystem::path& folder) {
   std::error_code error;
   for (std::filesystem::directory_iterator at(folder, error), end; !error && at != end;
        at.increment(error)) {
-    names.insert(at->path().filename().string());
+    if (at->path().extension() != ".damaged") {
+      names.insert(at->path().filename().string());
+    }
   }
   return names;
 }
@@ -95,6 +99,8 @@ Json read_listens(const std::filesystem::path& folder, const std::vector<std::st
     const auto text = read_text_file(folder / name, listen_bytes_max);
     if (auto listen = input::json_or_null<Json>(text ? text.value() : ""); listen.is_object()) {
       listens.push_back(std::move(listen));
+    } else if (std::rename((folder / name).c_str(), (folder / (name + ".damaged")).c_str()) == 0) {
+      logs::warning("scrobble.damaged", "a waiting play cannot be read, and is kept as *.damaged");
     }
   }
   return listens;

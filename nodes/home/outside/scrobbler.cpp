@@ -3,6 +3,7 @@
 #include "actors/library/films/name_pattern.hpp"
 #include "messages/base/outside_text.hpp"
 #include "messages/base/text.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
@@ -66,19 +67,23 @@ std::string submission_problem(const Result<OutsideAnswer>& answer) {
 
 Scrobbler::Scrobbler(std::filesystem::path folder, AskOutside ask)
     : folder_(std::move(folder)), ask_(std::move(ask)) {
+  const std::lock_guard lock(mutex_);
+  settings_ = saved_settings();
+  follow_settings();
+}
+
+Scrobbler::Settings Scrobbler::saved_settings() const {
   const auto saved = load_versioned(folder_ / scrobble_settings_file);
   const auto server = text_in(saved, "server");
-  settings_.server = server.empty() ? listenbrainz_server : server;
+  Settings settings;
+  settings.server = server.empty() ? listenbrainz_server : server;
   for (const auto& each : list_in(saved, "tokens")) {
     if (const auto account = AccountId::parse(text_in(each, "account"))) {
-      settings_.credentials[*account] = {text_in(each, "server"), text_in(each, "token"),
-                                         text_in(each, "user")};
-      static_cast<void>(make_folder(folder_of(*account)));
-      queues_[*account].waiting = listen_names(folder_of(*account));
+      settings.credentials[*account] = {text_in(each, "server"), text_in(each, "token"),
+                                        text_in(each, "user")};
     }
   }
-  const std::lock_guard lock(mutex_);
-  follow_settings();
+  return settings;
 }
 
 std::filesystem::path Scrobbler::folder_of(const AccountId& account) const {
@@ -126,6 +131,13 @@ Result<void> Scrobbler::give_token(const AccountId& account, std::string_view ty
   const auto token = read_credential(typed, "ListenBrainz token");
   if (!token) {
     return token.error();
+  }
+  // The file may name a private server, whose tokens must not go to ListenBrainz.
+  if (const auto saved = read_choice(folder_ / scrobble_settings_file); !saved) {
+    return Error{saved.error().code,
+                 is_choice_damaged(folder_ / scrobble_settings_file)
+                     ? "the home's file of tokens is damaged: its owner must name the server again"
+                     : saved.error().detail};
   }
   const auto server = status(account).server;
   const auto answer = ask_({.url = server + "/1/validate-token",
@@ -176,7 +188,8 @@ Result<void> Scrobbler::name_server(std::string_view typed) {
 
 Result<void> Scrobbler::change(const std::function<void(Settings&)>& edit) {
   const std::lock_guard changing(changing_);
-  auto settings = settings_;
+  // A file that could not be used at the start may have been repaired since.
+  auto settings = settings_.credentials.empty() ? saved_settings() : settings_;
   edit(settings);
   auto tokens = Json::array();
   for (const auto& [account, given] : settings.credentials) {
@@ -199,7 +212,10 @@ void Scrobbler::follow_settings() {
   std::erase_if(queues_,
                 [this](const auto& each) { return !settings_.credentials.contains(each.first); });
   for (const auto& each : settings_.credentials) {
-    queues_.try_emplace(each.first);
+    if (const auto [queue, is_new] = queues_.try_emplace(each.first); is_new) {
+      static_cast<void>(make_folder(folder_of(each.first)));
+      queue->second.waiting = listen_names(folder_of(each.first));
+    }
   }
   if (!queues_.empty() && !thread_.joinable()) {
     thread_ = std::jthread([this](const std::stop_token& stop) { run(stop); });

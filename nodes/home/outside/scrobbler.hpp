@@ -63,6 +63,7 @@ class Scrobbler final {
     std::string problem = {};
   };
 
+  [[nodiscard]] Settings saved_settings() const;
   [[nodiscard]] std::filesystem::path folder_of(const AccountId& account) const;
   [[nodiscard]] Result<void> change(const std::function<void(Settings&)>& edit);
   void follow_settings();

@@ -1,9 +1,8 @@
 #pragma once
-// Reads JSON that may have any shape: what is missing, null or of another type is empty or zero.
 
 #include "messages/base/result.hpp"
+#include "nodes/common/support/text/tolerant_json.hpp"
 
-#include <cstdint>
 #include <filesystem>
 #include <nlohmann/json.hpp>
 #include <string>
@@ -13,15 +12,14 @@ namespace hearth::outside {
 
 using Json = nlohmann::json;
 
-[[nodiscard]] const Json& member_of(const Json& object, std::string_view name);
-[[nodiscard]] const Json& list_in(const Json& object, std::string_view name);
-[[nodiscard]] std::string text_in(const Json& object, std::string_view name);
-[[nodiscard]] std::uint32_t number_in(const Json& object, std::string_view name);
+using tolerant::list_in;
+using tolerant::member_of;
+using tolerant::number_in;
+using tolerant::text_in;
 
 /// Null unless the file has an object of version 1.
 [[nodiscard]] Json load_versioned(const std::filesystem::path& file);
-/// Only this user may read the file. Errors: those of `write_file`, and `limit_reached` for more
-/// than a backup takes.
+/// Errors: those of `save_choice`.
 [[nodiscard]] Result<void> save_versioned(const std::filesystem::path& file, Json object);
 
 /// Returns a key or token as it was pasted, without the spaces, quotes or scheme around it.

@@ -1,5 +1,6 @@
 #include "nodes/home/outside/tmdb_service.hpp"
 
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/monitoring/logging.hpp"
 #include "nodes/common/support/text/time_text.hpp"
 
@@ -31,8 +32,10 @@ TmdbService::TmdbService(const std::filesystem::path& data, AskOutside ask, Resc
 
 void TmdbService::start() {
   if (!is_on()) {
-    std::error_code ignored;
-    std::filesystem::remove_all(root_, ignored);
+    // A key that cannot be read was not taken back, so its answers stay.
+    if (std::error_code ignored; read_choice(data_ / tmdb_access_file)) {
+      std::filesystem::remove_all(root_, ignored);
+    }
     return;
   }
   auto answers = load_answers(root_);
@@ -172,6 +175,7 @@ Result<void> TmdbService::set_access(const TmdbAccess& access) {
 Result<void> TmdbService::pick(const home::FilmQuery& query, std::optional<std::uint32_t> id) {
   const auto key = key_of(query);
   auto picks = picks_;
+  picks.merge(load_picks(data_));  // The file may have been repaired since the start.
   picks.erase(key);
   if (id) {
     picks[key] = *id;

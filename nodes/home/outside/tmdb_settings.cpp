@@ -8,8 +8,6 @@ namespace hearth::outside {
 
 namespace {
 
-/// Backups leave out the folder with the key, and take the picks.
-constexpr const char* tmdb_access_file = "outside/tmdb.json";
 constexpr const char* tmdb_picks_file = "tmdb_picks.json";
 
 }  // namespace

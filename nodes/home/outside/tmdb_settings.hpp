@@ -8,6 +8,8 @@
 
 namespace hearth::outside {
 
+inline constexpr const char* tmdb_access_file = "outside/tmdb.json";
+
 /// The ids that the owner has picked, by `key_of`. Zero: that name is to be left alone.
 using TmdbPicks = std::map<std::string, std::uint32_t>;
 

@@ -4,6 +4,7 @@
 #include "actors/library/catalogue/catalogue_log.hpp"
 #include "nodes/common/process/node_options.hpp"
 #include "nodes/common/settings/node_settings.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/commit_thread.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
@@ -40,8 +41,8 @@ Result<void> save_folder_list(const fs::path& file, const std::vector<fs::path>&
   for (const auto& folder : folders) {
     text += folder.string() + '\0';
   }
-  return is_there(file) && read_folder_list(file) == folders ? Result<void>()
-                                                             : write_file(file, text, 0600);
+  const auto old = read_choice(file);
+  return is_there(file) && old && old.value() == text ? Result<void>() : save_choice(file, text);
 }
 
 }  // namespace
@@ -155,7 +156,9 @@ Result<void> note_added_folders(const fs::path& data, const std::vector<fs::path
 }
 
 std::vector<fs::path> media_roots(const fs::path& data) {
-  return read_folder_list(data / "media_roots");
+  // What is left of a path that was cut short may be a folder above it.
+  return read_choice(data / "media_roots") ? read_folder_list(data / "media_roots")
+                                           : std::vector<fs::path>();
 }
 
 Result<void> save_media_roots(const fs::path& data, const std::vector<fs::path>& roots) {

@@ -1,12 +1,7 @@
 #pragma once
-// What a home remembers in its data folder, beside its log and keys:
+// What a home remembers in its data folder, beside its log, its keys and `home_choices`:
 //   standalone     an empty file, until the home joins a cluster
-//   media_folders  the media folders of the last start, each followed by a NUL byte
-//   added_folders  likewise, those of them that were added in the app after the first run
-//   media_roots    likewise, the folders below which an owner's login may add others
-//   dlna           "on" or "off", a space, and the interface of the DLNA server
 //   recovery-key.txt  the key of an account that the page created, until the person confirms it
-//   lan            the interface on which phones are served, or "off"
 //   api            while it runs: the URL and token of its API, in the format of a ready file
 //   first_run      an empty file, from a start without folders until the setup in the page ends
 

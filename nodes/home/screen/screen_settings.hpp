@@ -14,7 +14,7 @@ struct ScreenSettings {
 
 /// A file that is missing or cannot be read allows nothing.
 [[nodiscard]] ScreenSettings load_settings(const std::filesystem::path& file);
-/// Errors: those of `write_file`.
+/// Errors: those of `save_choice`.
 [[nodiscard]] Result<void> save_settings(const std::filesystem::path& file,
                                          const ScreenSettings& settings);
 

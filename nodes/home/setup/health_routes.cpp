@@ -1,6 +1,7 @@
 #include "nodes/home/setup/health_routes.hpp"
 
 #include "nodes/common/sandbox/program_run.hpp"
+#include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/program/companion_program.hpp"
 #include "nodes/common/support/program/version.hpp"
@@ -47,6 +48,7 @@ constexpr auto household_words = std::to_array<HouseholdWords>({
     {"ports", server_is_away},
     {"directory", server_is_away},
     {"data", "The home's own data is damaged. Restore a backup on its computer."},
+    {"choices", "The home could not read one of its saved settings. Check that setting."},
     {"clock", "The clock of the home's computer, or that of its server, is wrong. Set it."},
     {"device", "The home's computer cannot use its account."},
     {"home", "A home cannot be reached from everywhere. Check its network connection."},
@@ -105,18 +107,18 @@ HealthRoutes::HealthRoutes(const RunningHome& home, HomeSetup& setup)
       doctor_(home.loop, doctor_patience + folder_patience) {}
 
 void HealthRoutes::show(const http::ExchangePtr& exchange) {
-  backup_disk_.read<std::string>(
+  backup_disk_.read<OnDisk>(
       [data = setup_.status().data] {
         const auto folder = backup::backup_folder(data);
-        return folder == data / "backups" || is_there(folder) ? std::string() : folder_text(folder);
+        const bool is_found = folder == data / "backups" || is_there(folder);
+        return OnDisk{is_found ? std::string() : folder_text(folder), choice_problems(data)};
       },
-      [this, exchange](const std::string* missing) {
-        show_known(exchange, missing != nullptr ? *missing : "");
+      [this, exchange](const OnDisk* disk) {
+        show_known(exchange, disk != nullptr ? *disk : OnDisk());
       });
 }
 
-void HealthRoutes::show_known(const http::ExchangePtr& exchange,
-                              const std::string& missing_backups) const {
+void HealthRoutes::show_known(const http::ExchangePtr& exchange, const OnDisk& disk) const {
   auto known = nlohmann::ordered_json::array();
   bool has_backup_failed = false;
   for (const auto& check : home_.health.checks()) {
@@ -125,10 +127,13 @@ void HealthRoutes::show_known(const http::ExchangePtr& exchange,
       has_backup_failed = has_backup_failed || check.name == "backup";
     }
   }
-  if (!missing_backups.empty() && !has_backup_failed) {
+  if (!disk.missing_backups.empty() && !has_backup_failed) {
     known.push_back(
-        finding_json("backup-disk", "the backup folder " + missing_backups +
+        finding_json("backup-disk", "the backup folder " + disk.missing_backups +
                                         " is missing: connect its disk, or choose another folder"));
+  }
+  for (const auto& problem : disk.choices) {
+    known.push_back(finding_json("choices", problem));
   }
   if (const auto problem = home_.dlna.problem(); !problem.empty()) {
     known.push_back(finding_json("dlna", problem));

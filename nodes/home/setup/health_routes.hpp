@@ -21,7 +21,12 @@ class HealthRoutes final {
   void run_doctor(const http::ExchangePtr& exchange);
 
  private:
-  void show_known(const http::ExchangePtr& exchange, const std::string& missing_backups) const;
+  struct OnDisk {
+    std::string missing_backups;
+    std::vector<std::string> choices;
+  };
+
+  void show_known(const http::ExchangePtr& exchange, const OnDisk& disk) const;
 
   RunningHome home_;
   HomeSetup& setup_;

@@ -34,7 +34,14 @@ bool has_flag_record(const std::filesystem::path& path, const std::vector<std::s
 }  // namespace
 
 bool is_flag_overridden(const std::filesystem::path& file, const std::vector<std::string>& values) {
-  return !values.empty() && has_flag_record(overridden_flag_file(file), values);
+  return !values.empty() &&
+         (has_flag_record(overridden_flag_file(file), values) || is_override_damaged(file));
+}
+
+bool is_override_damaged(const std::filesystem::path& file) {
+  const auto record = read_file(overridden_flag_file(file), flag_record_bytes_max);
+  return record ? record.value().empty() || record.value().back() != 0
+                : is_there(overridden_flag_file(file));
 }
 
 void note_flag(const std::filesystem::path& file, const std::vector<std::string>& values) {

@@ -14,6 +14,9 @@ namespace hearth {
 [[nodiscard]] bool is_flag_overridden(const std::filesystem::path& file,
                                       const std::vector<std::string>& values);
 
+/// Such a record overrides any values, or else the flag could turn on what the owner turned off.
+[[nodiscard]] bool is_override_damaged(const std::filesystem::path& file);
+
 /// Call it at each start. Empty `values` mean that the flag is not given.
 void note_flag(const std::filesystem::path& file, const std::vector<std::string>& values);
 
