@@ -7,6 +7,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/common/import/playlist_parts.hpp"
 #include "nodes/common/support/text/time_text.hpp"
+#include "nodes/common/support/text/tolerant_json.hpp"
 #include "storage/input/bounded_json.hpp"
 
 #include <algorithm>
@@ -21,6 +22,9 @@ namespace hearth::moving {
 namespace {
 
 using ServerJson = nlohmann::ordered_json;
+using tolerant::amount_in;
+using tolerant::member_of;
+using tolerant::text_or_digits_in;
 
 constexpr Millis export_part_budget{25'000};
 /// A part asks for no further album or playlist after this time.
@@ -41,27 +45,9 @@ struct ExportCursor {
   bool has_plays = false;
 };
 
-const ServerJson& server_member(const ServerJson& object, const char* name) {
-  static const ServerJson nothing;
-  const auto found = object.find(name);
-  return found == object.end() ? nothing : *found;
-}
-
-/// Old servers write a title such as "1999" as a number.
-std::string server_text(const ServerJson& object, const char* name) {
-  const auto& value = server_member(object, name);
-  return value.is_string() ? value.get<std::string>() : value.is_number() ? value.dump() : "";
-}
-
-std::uint64_t server_number(const ServerJson& object, const char* name, double most = 1e9) {
-  const auto& value = server_member(object, name);
-  return static_cast<std::uint64_t>(value.is_number() ? std::clamp(value.get<double>(), 0.0, most)
-                                                      : 0);
-}
-
-/// They also write a list of one element as that element.
+/// Old servers write a list of one element as that element.
 ServerJson server_list(const ServerJson& answer, const char* holder, const char* name) {
-  const auto& list = server_member(server_member(answer, holder), name);
+  const auto& list = member_of(member_of(answer, holder), name);
   return list.is_array()    ? list
          : list.is_object() ? ServerJson::array({list})
                             : ServerJson::array();
@@ -69,7 +55,7 @@ ServerJson server_list(const ServerJson& answer, const char* holder, const char*
 
 /// Servers fill in a missing tag with a word in brackets.
 std::string server_tag(const ServerJson& object, const char* name) {
-  const auto text = server_text(object, name);
+  const auto text = text_or_digits_in(object, name);
   const auto lower = ascii_lower(text);
   const bool is_filler = lower == "[unknown]" || lower == "[unknown artist]" ||
                          lower == "[unknown album]" || lower == "[non-album tracks]";
@@ -85,17 +71,17 @@ void put_stated(ServerJson& json, const char* name, ServerJson value) {
 
 ServerJson server_song(const ServerJson& song) {
   auto item = ServerJson::object();
-  put_stated(item, "kind", server_member(song, "isVideo") == true ? "video" : "");
-  item["title"] = server_text(song, "title");
+  put_stated(item, "kind", member_of(song, "isVideo") == true ? "video" : "");
+  item["title"] = text_or_digits_in(song, "title");
   put_stated(item, "artist", server_tag(song, "artist"));
   put_stated(item, "album", server_tag(song, "album"));
-  put_stated(item, "path", server_text(song, "path"));
-  put_stated(item, "recordingId", server_text(song, "musicBrainzId"));
-  put_stated(item, "disc", server_number(song, "discNumber"));
-  put_stated(item, "track", server_number(song, "track"));
-  put_stated(item, "durationMs", server_number(song, "duration") * 1000);
-  put_stated(item, "size", server_number(song, "size", 1e15));
-  if (server_text(item, "title").empty() && !item.contains("path")) {
+  put_stated(item, "path", text_or_digits_in(song, "path"));
+  put_stated(item, "recordingId", text_or_digits_in(song, "musicBrainzId"));
+  put_stated(item, "disc", amount_in(song, "discNumber"));
+  put_stated(item, "track", amount_in(song, "track"));
+  put_stated(item, "durationMs", amount_in(song, "duration") * 1000);
+  put_stated(item, "size", amount_in(song, "size", 1e15));
+  if (text_or_digits_in(item, "title").empty() && !item.contains("path")) {
     item["title"] = "Untitled";
   }
   return item;
@@ -159,7 +145,7 @@ class SubsonicPart {
       return answer.error();
     }
     auto json = input::json_or_null<ServerJson>(answer.value().body);
-    if (!server_member(json, "subsonic-response").is_object()) {
+    if (!member_of(json, "subsonic-response").is_object()) {
       const auto status = answer.value().status;
       return Error{
           ErrorCode::value_invalid,
@@ -168,10 +154,10 @@ class SubsonicPart {
                                         : "give the one that you give to a music app")};
     }
     auto& response = json["subsonic-response"];
-    if (server_text(response, "status") == "ok") {
+    if (text_or_digits_in(response, "status") == "ok") {
       return std::move(response);
     }
-    refusal_ = server_number(server_member(response, "error"), "code");
+    refusal_ = amount_in(member_of(response, "error"), "code");
     // The server's own words stay out, because some repeat the request with its password.
     return Error{ErrorCode::value_invalid,
                  is_login_refused()
@@ -190,7 +176,8 @@ class SubsonicPart {
 
   /// Whether a list ends with this page.
   bool is_end(const ServerJson& page) {
-    const auto first = page.empty() ? 0 : std::hash<std::string>{}(server_text(page[0], "id"));
+    const auto first =
+        page.empty() ? 0 : std::hash<std::string>{}(text_or_digits_in(page[0], "id"));
     return page.empty() || std::exchange(at_.last_page, first) == first ||
            at_.offset > export_offset_max;
   }
@@ -198,14 +185,14 @@ class SubsonicPart {
   /// Takes the user's own rating, and never the average of all users.
   void add_marks(ServerJson item, const ServerJson& stated) {
     const auto described = item.size();
-    put_stated(item, "rating", server_number(stated, "userRating", 5));
-    put_stated(item, "favouriteAt", server_text(stated, "starred"));
+    put_stated(item, "rating", amount_in(stated, "userRating", 5));
+    put_stated(item, "favouriteAt", text_or_digits_in(stated, "starred"));
     if (!item.contains("collection")) {  // An album's plays are those of its songs.
-      put_stated(item, "playCount", server_number(stated, "playCount"));
-      put_stated(item, "playedAt", server_text(stated, "played"));
+      put_stated(item, "playCount", amount_in(stated, "playCount"));
+      put_stated(item, "playedAt", text_or_digits_in(stated, "played"));
       at_.has_plays = at_.has_plays || stated.contains("playCount");
     }
-    if (item.size() != described && !server_text(item, "title").empty()) {
+    if (item.size() != described && !text_or_digits_in(item, "title").empty()) {
       part_["marks"].push_back(std::move(item));
     }
   }
@@ -225,7 +212,7 @@ class SubsonicPart {
     if (!answer) {
       return answer.error();
     }
-    go_to(server_member(answer.value(), "openSubsonic") == true ? songs : albums);
+    go_to(member_of(answer.value(), "openSubsonic") == true ? songs : albums);
     return {};
   }
 
@@ -261,7 +248,8 @@ class SubsonicPart {
     }
     for (const auto& album : page) {
       if (!at_.has_songs) {
-        const auto opened = call("getAlbum", "&id=" + percent_encoded(server_text(album, "id")));
+        const auto opened =
+            call("getAlbum", "&id=" + percent_encoded(text_or_digits_in(album, "id")));
         if (!opened && !is_missing()) {
           return opened.error();
         }
@@ -290,8 +278,8 @@ class SubsonicPart {
 
   /// The album of a folder's first song, or else the folder's own names.
   Result<ServerJson> album_in(const ServerJson& folder) {
-    auto opened =
-        call_if_known("getMusicDirectory", "&id=" + percent_encoded(server_text(folder, "id")));
+    auto opened = call_if_known("getMusicDirectory",
+                                "&id=" + percent_encoded(text_or_digits_in(folder, "id")));
     if (!opened) {
       return opened;
     }
@@ -299,12 +287,13 @@ class SubsonicPart {
     const auto song = std::find_if(children.begin(), children.end(),
                                    [](const auto& each) { return each.contains("albumId"); });
     if (song != children.end()) {
-      opened = call_if_known("getAlbum", "&id=" + percent_encoded(server_text(*song, "albumId")));
+      opened =
+          call_if_known("getAlbum", "&id=" + percent_encoded(text_or_digits_in(*song, "albumId")));
     }
     if (!opened) {
       return opened;
     }
-    const auto& album = server_member(opened.value(), "album");
+    const auto& album = member_of(opened.value(), "album");
     return ServerJson{
         {"collection", "album"},
         {"title", album.is_object() ? server_tag(album, "name") : server_tag(folder, "title")},
@@ -327,7 +316,7 @@ class SubsonicPart {
     }
     for (const auto& folder : page) {
       ++at_.offset;
-      if (!folder.contains("starred") && server_number(folder, "userRating") == 0) {
+      if (!folder.contains("starred") && amount_in(folder, "userRating") == 0) {
         continue;
       }
       const auto album = album_in(folder);
@@ -365,11 +354,11 @@ class SubsonicPart {
   void add_playlist(const ServerJson& head, const ServerJson& entries) {
     std::size_t at = 0;
     do {
-      ServerJson playlist{
-          {"name", playlist_name(server_text(head, "name"), 1 + at / home::playlist_items_max)}};
-      put_stated(playlist, "createdAt", server_text(head, "created"));
+      ServerJson playlist{{"name", playlist_name(text_or_digits_in(head, "name"),
+                                                 1 + at / home::playlist_items_max)}};
+      put_stated(playlist, "createdAt", text_or_digits_in(head, "created"));
       put_stated(playlist, "comment",
-                 shortened(server_text(head, "comment"), home::playlist_comment_bytes_max));
+                 shortened(text_or_digits_in(head, "comment"), home::playlist_comment_bytes_max));
       auto& items = playlist["items"] = ServerJson::array();
       for (; at < entries.size() && items.size() < home::playlist_items_max; ++at) {
         items.push_back(server_song(entries[at]));
@@ -386,10 +375,10 @@ class SubsonicPart {
     const auto all = server_list(answer.value(), "playlists", "playlist");
     while (at_.offset < all.size()) {
       const auto& head = all[at_.offset++];
-      const auto owner = server_text(head, "owner");
+      const auto owner = text_or_digits_in(head, "owner");
       const bool is_own = owner.empty() || name_key(owner) == name_key(login_.user);
       const auto opened =
-          is_own ? call("getPlaylist", "&id=" + percent_encoded(server_text(head, "id")))
+          is_own ? call("getPlaylist", "&id=" + percent_encoded(text_or_digits_in(head, "id")))
                  : Result<ServerJson>(ServerJson());
       if (!opened && !is_missing()) {
         return opened.error();
@@ -399,7 +388,7 @@ class SubsonicPart {
       } else {
         part_["notes"].push_back(
             fmt::format("The playlist \"{}\" is left out, because {}.",
-                        playlist_name(server_text(head, "name"), 1),
+                        playlist_name(text_or_digits_in(head, "name"), 1),
                         is_own ? "the server does not give it" : "it is another user's"));
       }
       if (elapsed() > export_part_goal) {
