@@ -21,17 +21,22 @@ def output_of(command, data=b""):
     return ended.stdout
 
 
-def make(path, sources, options=""):
-    """Encodes the lavfi graphs `sources` into a file. The result is kept beside the demo library,
-    for any test that gives the same arguments, unless they name a file."""
-    path.parent.mkdir(parents=True, exist_ok=True)
-    inputs = [word for source in sources for word in ("-f", "lavfi", "-i", source)]
-    arguments = [*inputs, *options.split()]
+def tone(pitch_hz, seconds):
+    """A lavfi graph of a tone at 48 kHz. `pitch_hz` may be an expression of the time `t`.
+
+    It has a faint hiss, because FFmpeg's AAC coder is five times slower for a pure tone.
+    """
+    return f"aevalsrc='sin(2*PI*t*({pitch_hz}))/2+(random(0)-0.5)/100':s=48000:d={seconds}"
+
+
+def make_once(path, arguments, identity):
+    """Lets FFmpeg write a file. The result is kept beside the demo library, for any test that gives
+    the same `identity`, which must cover the options and the content of the inputs."""
     media = os.environ.get("HEARTH_MEDIA")
-    if not media or any(re.search(r"(^|[=:'])/", word) for word in arguments):
+    if not media or not identity:
         output_of(["ffmpeg", "-v", "error", *arguments, path])
         return path
-    key = repr((arguments, path.suffix, os.stat(shutil.which("ffmpeg")).st_mtime))
+    key = repr((identity, path.suffix, os.stat(shutil.which("ffmpeg")).st_mtime))
     kept = pathlib.Path(media).with_name("generated-media") / sha256(key.encode()).hexdigest()
     if kept.exists():
         shutil.copyfile(kept, path)
@@ -40,6 +45,16 @@ def make(path, sources, options=""):
         kept.parent.mkdir(exist_ok=True)
         shutil.copyfile(path, kept.with_suffix(f".{uuid.uuid4()}")).replace(kept)
     return path
+
+
+def make(path, sources, options=""):
+    """Encodes the lavfi graphs `sources` into a file. Equal arguments are encoded only once,
+    unless they name a file."""
+    path.parent.mkdir(parents=True, exist_ok=True)
+    inputs = [word for source in sources for word in ("-f", "lavfi", "-i", source)]
+    arguments = [*inputs, *options.split()]
+    names_file = any(re.search(r"(^|[=:'])/", word) for word in arguments)
+    return make_once(path, arguments, None if names_file else arguments)
 
 
 def probe(data):

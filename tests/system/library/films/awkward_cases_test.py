@@ -3,11 +3,13 @@
 import unittest
 
 from library.films.awkward_films import CASES
-from library.films.awkward_test import AwkwardSite
+from library.films.awkward_test import WAYS, AwkwardSite
+from suite import sweep
 
 
 class KnownFilms(AwkwardSite):
     films = tuple(CASES.values())
+    ways = sweep(("player",), WAYS)
 
     def test_sound_that_starts_late_stays_late(self):
         for name in ("LateSound", "SlightlyLateSound"):

@@ -13,6 +13,7 @@ from fractions import Fraction
 from pathlib import Path
 
 from library.films.awkward_films import BARS, FIRST_NUMBER, bars_of
+from suite import PATIENCE
 
 IN_STEP_S = 0.045
 # For positions and lengths: a variable rate's longest frame, and the reordering of B-frames.
@@ -82,7 +83,7 @@ def decode_tracks(streams, tracks, keeps_timestamps):
                             f" [f=framemd5]{index}.sound|[f=u8]{index}.samples")
         command = f"ffmpeg -nostdin -hide_banner -nostats -filter_threads 1{inputs}{outputs}"
         ended = subprocess.run(command.split() + ["-copyts"] * keeps_timestamps, cwd=work,
-                               capture_output=True, text=True, errors="replace", timeout=300,
+                               capture_output=True, text=True, errors="replace", timeout=PATIENCE,
                                check=False)
         if ended.returncode != 0:
             return [Decoded(" ".join(ended.stderr.splitlines()[-2:]))]

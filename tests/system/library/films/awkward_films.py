@@ -8,6 +8,7 @@ import array
 import bisect
 import dataclasses
 import functools
+import hashlib
 import math
 import random
 import struct
@@ -16,7 +17,7 @@ import tempfile
 from fractions import Fraction
 from pathlib import Path
 
-from ffmpeg_tools import output_of
+from ffmpeg_tools import make_once
 
 BARS, WIDTH, HEIGHT = 12, 96, 64
 FIRST_NUMBER = 2  # A black picture reads as 0, and the first field of a frame is even.
@@ -196,9 +197,10 @@ def encode(film, start, end, timestamp, work):
     if film.container == "mpg":
         # Only the first frame in a packet of 2 KiB has a timestamp, so each is padded to fill one.
         options += " -f vob -b:v 1M -minrate 1M -maxrate 1M -bufsize 100k"
-    made = work / film.file_name
-    output_of(["ffmpeg", "-v", "error", "-y", "-copyts", *inputs, *options.split(), made])
-    return made.read_bytes()
+    contents = [hashlib.sha256(word.read_bytes()).hexdigest() if isinstance(word, Path) else word
+                for word in inputs]
+    return make_once(work / film.file_name, ["-y", "-copyts", *inputs, *options.split()],
+                     (contents, options)).read_bytes()
 
 
 def draw_absences(chance, length, container):

@@ -18,9 +18,10 @@ from library.films.awkward_check import decode_all, length_faults, segment_fault
 from library.films.awkward_films import Film, film_of
 from outputs import upnp
 from outputs.screen_test import ScreenSite
+from suite import sweep
 
 FIRST_SEED = int(os.environ.get("HEARTH_SEED", "1"))
-SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get("HEARTH_ROUNDS", "3")))
+SEEDS = range(FIRST_SEED, FIRST_SEED + int(os.environ.get("HEARTH_ROUNDS", sweep(1, 3))))
 DECODED = ["hevc", "vp9", "ac3", "eac3"]
 APPLE = {"mimes": [], "hlsCodecs": DECODED, "atLeast": "remux",
          "codecs": [{"codec": name} for name in ["h264", "aac", *DECODED]]}
@@ -28,6 +29,7 @@ APPLE = {"mimes": [], "hlsCodecs": DECODED, "atLeast": "remux",
 HLS_PLAYERS = {"hlsUrl": None, "HLS with all codecs": APPLE,
                "converted HLS": {**APPLE, "atLeast": "convert"}}
 TVS = {"PS3": "PLAYSTATION 3", "Samsung": "DLNADOC/1.50 SEC_HHP_[TV] UE40D7000/1.0"}
+WAYS = ("player", "screen", "tv")
 
 
 def seconds_of(clock):
@@ -44,9 +46,13 @@ class Fetched:
 
 
 class AwkwardSite(ScreenSite):
-    """A home with `films`, and the three ways to play them."""
+    """A home with `films`, and the three ways to play them.
+
+    A way that is left out still draws its random numbers, so that the others seek where they would.
+    """
 
     films = ()
+    ways = WAYS
 
     @classmethod
     def make_media(cls, media):
@@ -79,12 +85,14 @@ class AwkwardSite(ScreenSite):
         return (self.get(urllib.parse.urljoin(url, header[1])) if header else b"",
                 list(itertools.accumulate(lengths, initial=0)), urls)
 
-    def fetch_hls(self, film, name, url, chance):
+    def fetch_hls(self, film, way, name, url, chance):
         header, cuts, urls = self.playlist(url)
         if faults := list(length_faults(film, cuts[-1])):
             return [Fetched(name, header + self.get(urls[0]), lambda _: faults)]
         # The seek comes first, so that the home has nothing that it made on the way there.
         first = chance.randrange(1, len(urls)) if len(urls) > 1 else 0
+        if way not in self.ways:
+            return []
         sought = [self.get(each) for each in urls[first:first + 2]]
         whole = [self.get(each) for each in urls]
         after = first + len(sought)
@@ -112,19 +120,21 @@ class AwkwardSite(ScreenSite):
         if player := HLS_PLAYERS[name]:
             url = self.json(f"{self.api}/items/{item['id']}/playback", self.phone, "POST",
                             player)["url"]
-        return self.fetch_hls(film, name, url, chance)
+        return self.fetch_hls(film, "player", name, url, chance)
 
     def fetch_for_screen(self, film, item, chance):
         """A screen that gets the file as it is falls back to a conversion if it fails on it."""
         self.order(self.page, "play", home=self.home_id, item=item["id"])
         track = self.page.orders["track"]
         if ".m3u8" in track["url"]:
-            return self.fetch_hls(film, "a screen", track["url"], chance)
+            return self.fetch_hls(film, "screen", "a screen", track["url"], chance)
         self.assertEqual(self.get(track["url"]), self.paths[film].read_bytes())
-        return self.fetch_hls(film, "a screen's fallback", track["spareUrl"], chance)
+        return self.fetch_hls(film, "screen", "a screen's fallback", track["spareUrl"], chance)
 
     def fetch_for_tv(self, film, item, chance):
         """If the TV is offered only the file, `transcodeUrl` stands in for its stream."""
+        if "tv" not in self.ways:
+            return []
         name = chance.choice(list(TVS))
         tv = upnp.Server(self.dlna, {"User-Agent": TVS[name]})
         streams = [each for each in tv.item(item["title"]).resources
@@ -182,6 +192,7 @@ class GeneratedFilms(AwkwardSite):
 
 class SeedsThatFailed(AwkwardSite):
     trimmed, reordered = films = film_of(5254), film_of(5087)
+    ways = sweep(("tv",), WAYS)
 
     def test_a_stream_shows_nothing_that_an_edit_list_hides(self):
         self.check(self.trimmed)
@@ -200,11 +211,14 @@ class TheChecker(unittest.TestCase):
         cls.work = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
         cls.path = cls.film.write(cls.work)
 
-    def faults_after(self, options):
-        data = output_of(["ffmpeg", "-i", self.path, "-c", "copy", *options.split(), "-f",
-                          "matroska", "-"])
-        (decoded,) = decode_all(self.film, [data])
-        return "\n".join(segment_faults(self.film, decoded, [0, 3, 6], decoded.start))
+    def faults_after(self, *changes):
+        """The faults of a copy for each of FFmpeg's options in `changes`."""
+        copies = [self.work / f"{number}.mkv" for number in range(len(changes))]
+        outputs = [word for options, copy in zip(changes, copies, strict=True)
+                   for word in ("-c", "copy", *options.split(), copy)]
+        output_of(["ffmpeg", "-y", "-i", self.path, *outputs])
+        return ["\n".join(segment_faults(self.film, decoded, [0, 3, 6], decoded.start))
+                for decoded in decode_all(self.film, [copy.read_bytes() for copy in copies])]
 
     def test_it_accepts_the_files_of_the_generator(self):
         for film in map(film_of, SEEDS):
@@ -212,18 +226,18 @@ class TheChecker(unittest.TestCase):
                 self.assertEqual(file_faults(film, film.write(self.work)), [])
 
     def test_it_accepts_a_shift_within_the_limit(self):
-        self.assertEqual(self.faults_after("-bsf:a setts=ts=TS+35"), "")
+        self.assertEqual(self.faults_after("-bsf:a setts=ts=TS+35"), [""])
 
     def test_it_finds_what_is_planted(self):
-        for options, fault in (
-                ("-bsf:a setts=ts=TS+55", r"out of step.* \+5\d ms"),
-                ("-bsf:v setts=pts=PTS+55:dts=DTS+55", r"out of step.* -5\d ms"),
-                (r"-bsf:v noise=drop=eq(n\,149)", "frames are missing: 1 "),
-                (r"-bsf:a noise=drop=between(n\,5\,8)", "the sound has a hole"),
-                (r"-bsf:v noise=drop=gte(n\,50)", "from 3.00 s to 6.00 s has no picture"),
-                ("-t 5", "it ends at 5")):
+        planted = {"-bsf:a setts=ts=TS+55": r"out of step.* \+5\d ms",
+                   "-bsf:v setts=pts=PTS+55:dts=DTS+55": r"out of step.* -5\d ms",
+                   r"-bsf:v noise=drop=eq(n\,149)": "frames are missing: 1 ",
+                   r"-bsf:a noise=drop=between(n\,5\,8)": "the sound has a hole",
+                   r"-bsf:v noise=drop=gte(n\,50)": "from 3.00 s to 6.00 s has no picture",
+                   "-t 5": "it ends at 5"}
+        for options, faults in zip(planted, self.faults_after(*planted), strict=True):
             with self.subTest(options):
-                self.assertRegex(self.faults_after(options), fault)
+                self.assertRegex(faults, planted[options])
 
 
 if __name__ == "__main__":

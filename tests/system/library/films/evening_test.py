@@ -61,7 +61,7 @@ class EveningTest(FamilySite):
             self.assertEqual(self.owner.send("GET", f"/api/v1/{self.owner.home}/views/{query}")[0],
                              400, query)
         put(self.media / "Films/Sand (2012).nfo", "<movie><genre>Drama</genre></movie>")
-        wait_for("the new genre", lambda: len(self.listed("films", genre="Drama")) == 3, 20, 0.3)
+        wait_for("the new genre", lambda: len(self.listed("films", genre="Drama")) == 3, pause=0.3)
 
     def test_a_shot_is_one_entry_in_the_order_of_taking(self):
         photos = Photos(self.pc.folder)

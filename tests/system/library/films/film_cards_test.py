@@ -9,8 +9,9 @@ import zipfile
 
 from access.family_site import FamilySite, ffmpeg, titles
 from cluster import wait_for
-from ffmpeg_tools import decode, pitch_of, probe, samples_of
+from ffmpeg_tools import decode, pitch_of, probe, samples_of, tone
 from home.lan_test import ORIGIN
+from suite import sweep
 
 BROWSER = {"mimes": ["video/mp4"], "codecs": [{"codec": "h264"}, {"codec": "aac"}]}
 CUE = "1\n00:00:01,000 --> 00:00:02,000\n{}\n"
@@ -28,7 +29,7 @@ class FilmCardsTest(FamilySite):
     def film(self, name, pitch, size="64x36", codecs="libx264 aac", seconds=6):
         picture, sound = codecs.split()
         ffmpeg(self.media / name, "-f", "lavfi", "-i", f"testsrc2=s={size}:r=10:d={seconds}",
-               "-f", "lavfi", "-i", f"sine={pitch}:r=48000:d={seconds}", "-g", 10,
+               "-f", "lavfi", "-i", tone(pitch, seconds), "-g", 10,
                "-c:v", picture, "-c:a", sound)
 
     def start(self):
@@ -96,11 +97,11 @@ class FilmCardsTest(FamilySite):
         for disc, pitch in ((1, 400), (2, 800)):
             self.film(f"Long Day (2004)/CD{disc}/a.avi", pitch, codecs="mpeg4 ac3")
             (self.media / f"Long Day (2004)/CD{disc}/a.srt").write_text(CUE.format(disc))
-            self.film(f"Short Day (2005) part{disc}.mkv", pitch)
-            self.film(f"Third Day (2006) part{disc}.mp4", pitch)
+            for name in sweep((), ("Short Day (2005) part{}.mkv", "Third Day (2006) part{}.mp4")):
+                self.film(name.format(disc), pitch)
         self.start()
         films = self.films()
-        self.assertEqual(titles(films), ["Long Day", "Short Day", "Third Day"])
+        self.assertEqual(titles(films), ["Long Day", *sweep((), ("Short Day", "Third Day"))])
         self.assertRegex(self.get(films[0]["subtitles"][0]["url"]).decode(),
                          r"(?s)00:01\.000 --> .*\n1\n.*00:07\.0\d\d --> .*\n2\n")
         for film in films:
@@ -116,13 +117,15 @@ class FilmCardsTest(FamilySite):
                     self.assertGreater(len(decode(late, "-map v -f framecrc").splitlines()), 15)
 
     def test_the_sound_alone_is_that_of_all_parts(self):
-        for disc, pitch in ((1, 400), (2, 800)):
-            self.film(f"Long Day (2004) cd{disc}.avi", pitch, codecs="mpeg4 libmp3lame")
-            self.film(f"Short Day (2005) part{disc}.mkv", pitch)
-            self.film(f"Third Day (2006) part{disc}.ts", pitch, codecs="libx264 ac3")
+        films = (("Long Day (2004) cd{}.avi", "mpeg4 libmp3lame"),
+                 ("Short Day (2005) part{}.mkv", "libx264 aac"),
+                 ("Third Day (2006) part{}.ts", "libx264 ac3"))
+        for name, codecs in sweep(films[:1], films):
+            for disc, pitch in ((1, 400), (2, 800)):
+                self.film(name.format(disc), pitch, codecs=codecs)
         self.start()
         for film in self.films():
-            for form in ("mp3", "aac", "flac"):
+            for form in sweep(("mp3",), ("mp3", "aac", "flac")):
                 with self.subTest(film["title"], form=form):
                     url = f"{film['transcodeUrl']}?format={form}"
                     self.assertEqual(self.pitches(self.get(url)), [400, 800])
@@ -152,7 +155,7 @@ class FilmCardsTest(FamilySite):
         for number, content in enumerate(playlists):
             (self.media / disc / f"PLAYLIST/0000{number}.mpls").write_bytes(content)
         wait_for("the playlist",
-                 lambda: [len(each.get("parts", [])) for each in self.films()] == [3], 20, 0.3)
+                 lambda: [len(each.get("parts", [])) for each in self.films()] == [3], pause=0.3)
         (film,) = self.films()
         self.assertEqual((film["title"], film["year"]), ("Blue Quay", 2012))
         url = self.plan(film)["url"]
@@ -163,7 +166,7 @@ class FilmCardsTest(FamilySite):
 
     def test_a_sound_file_plays_with_its_film(self):
         self.film("Low Tide (2015)/Low Tide (2015).mp4", 400, seconds=12)
-        dub = ("-f", "lavfi", "-i", r"aevalsrc=sin(2*PI*t*if(lt(t\,6)\,800\,1200))/2:s=48000:d=12")
+        dub = ("-f", "lavfi", "-i", tone("if(lt(t,6),800,1200)", 12))
         for name in ("Low Tide (2015).de.ac3", "Low Tide (2015).French.m4a", "theme.mp3"):
             ffmpeg(self.media / "Low Tide (2015)" / name, *dub)
         self.start()
@@ -171,7 +174,7 @@ class FilmCardsTest(FamilySite):
         self.assertEqual([each.get("language") for each in film["sounds"]][1:], ["fr", "de"])
         self.assertEqual(self.view("albums"), [])
         self.assertFalse(self.plan(film)["hls"])
-        for sound in (1, 2):
+        for sound in sweep((2,), (1, 2)):
             url = self.plan(film, sound=sound)["url"]
             self.assertEqual(self.pitches(self.segments(url)), [800, 1200])
             late = self.get(f"{film['transcodeUrl']}?sound={sound}&startMs=4000")
@@ -186,13 +189,13 @@ class FilmCardsTest(FamilySite):
     def test_a_playing_film_goes_on_with_a_replaced_sound_file(self):
         self.film("Low Tide (2015).mp4", 400, seconds=16)
         dub = self.media / "Low Tide (2015).de.ac3"
-        ffmpeg(dub, "-f", "lavfi", "-i", "sine=800:r=48000:d=16")
+        ffmpeg(dub, "-f", "lavfi", "-i", tone(800, 16))
         self.start()
         url = self.films()[0]["hlsUrl"] + "?sound=1"
         first, second, *_ = (urllib.parse.urljoin(url, line)
                              for line in self.get(url).decode().splitlines() if line[0] != "#")
         self.assertEqual(self.pitches(self.get(first), 2)[0], 800)
-        ffmpeg(dub, "-f", "lavfi", "-i", "sine=1200:r=48000:d=16")
+        ffmpeg(dub, "-f", "lavfi", "-i", tone(1200, 16))
         self.rescan()
         self.assertEqual(self.pitches(self.get(second), 2)[0], 1200)
 

@@ -7,6 +7,7 @@ import unittest
 from ffmpeg_tools import output_of
 from library.films import awkward_test
 from library.films.awkward_films import Film, encode
+from suite import sweep
 
 
 class Parts(Film):
@@ -39,8 +40,11 @@ class Dubbed(Film):
 
 
 class FilmsInSeveralFiles(awkward_test.AwkwardSite):
-    films = (Parts("Halves", jumps=((10, 0),)), Parts("Clips", "m2ts", jumps=((6, 0), (14, 0))),
-             Parts("Reels", "mp4", sound="aac", jumps=((10, 0),)), Dubbed("Dub"))
+    # A TV's seek in MP4 parts can miss its key frame, so the quick command has those.
+    films = (Parts("Reels", "mp4", sound="aac", jumps=((10, 0),)), Dubbed("Dub"),
+             *sweep((), (Parts("Halves", jumps=((10, 0),)),
+                         Parts("Clips", "m2ts", jumps=((6, 0), (14, 0))))))
+    ways = sweep(("player", "tv"), awkward_test.WAYS)
 
     def test_they_play_in_step(self):
         for film in self.films:

@@ -38,7 +38,7 @@ class FilmLibraryTest(FamilySite):
         return self.ask("library", "ls", item["id"])["items"]
 
     def expect(self, view, field, value):
-        wait_for(value, lambda: self.view(view)[0].get(field) == value, 20, 0.3)
+        wait_for(value, lambda: self.view(view)[0].get(field) == value, pause=0.3)
 
     def test_films_and_series_follow_their_names_and_nfo_files(self):
         for name in (f"{FILM}.mkv", "Red Desert/Film-trailer.mp4", "Red Desert/poster.jpg",
@@ -102,7 +102,7 @@ class FilmLibraryTest(FamilySite):
             self.put(f"Up (2009)/{name}.jpg", self.dated(edited, "2009:05:05 10:00:00"))
         self.start()
         self.put("Scan.xmp", '<rdf:Description exif:DateTimeOriginal="1987-06-14T15:00:00"/>')
-        wait_for("the sidecar", lambda: "1987-06" in self.ids("months"), 20, 0.3)
+        wait_for("the sidecar", lambda: "1987-06" in self.ids("months"), pause=0.3)
         months = {month["title"]: self.children(month) for month in self.view("months")}
         self.assertEqual({month: titles(items) for month, items in months.items()},
                          {"2023-08": ["Lions", "IMG_2001"], "2019-07": ["IMG-20190704-WA0001"],

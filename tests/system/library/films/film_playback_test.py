@@ -4,14 +4,16 @@ import itertools
 import json
 import random
 import re
+import subprocess
 import tempfile
 import unittest
 import urllib.parse
 from pathlib import Path
 
-from cluster import Cluster
-from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of
+from cluster import Cluster, wait_for
+from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
 from library.films.picture_subtitles import write_pgs
+from suite import sweep
 
 BROWSER = {"mimes": ["video/mp4", "video/x-matroska"],
            "codecs": [{"codec": "h264", "bitDepthMax": 8}, {"codec": "aac"}]}
@@ -26,7 +28,7 @@ BARS = ("color=white:s=160x90:d=1,drawbox=x=80:c=red:t=fill,format=gbrp,"
         "zscale=tin=bt709:pin=bt709:t={0}:p=bt2020:m=bt2020nc:r=tv:npl=203,format=yuv420p10le")
 HDR_TAGS = "-color_primaries bt2020 -colorspace bt2020nc -color_trc {0}"
 SUBTITLED = {"silent.mkv": "-an -c:s copy", "lossless.mkv": "-c:a truehd -c:s copy",
-             "dvd.mkv": "-c:a ac3 -c:s dvdsub", "bluray.m2ts": "-c:a dca -c:s copy"}
+             **sweep({}, {"dvd.mkv": "-c:a ac3 -c:s dvdsub", "bluray.m2ts": "-c:a dca -c:s copy"})}
 
 
 def quick_cues(seed):
@@ -49,7 +51,7 @@ def remux(options, *paths):
 
 
 def make_library(folder, work):
-    tones = [f"sine={hz}:d={SECONDS}:r=48000" for hz in (300, 1000)]
+    tones = [tone(hz, SECONDS) for hz in (300, 1000)]
     languages = ("-metadata:s:a:0 language=rus -metadata:s:a:1 language=eng "
                  "-disposition:a:0 0 -disposition:a:1 default")
     make(folder / "two.mkv", [f"testsrc2=s=160x90:r={RATE}:d={SECONDS}", *tones],
@@ -59,7 +61,7 @@ def make_library(folder, work):
     (folder / "two.en.forced.srt").write_text(srt((3, 4, "Foreign")))
     remux(f"-map 0 -c:v copy -aac_coder fast -ac 1 {languages}", folder / "two.mkv",
           folder / "twin.mp4")
-    make(work / "disc.mkv", ["color=black:s=160x66:d=12", "sine=500:d=12:r=48000"],
+    make(work / "disc.mkv", ["color=black:s=160x66:d=12", tone(500, 12)],
          "-g 50 -c:a dca -ac 6 -strict -2")
     remux("-map 0 -map 1 -c copy -disposition:s forced", work / "disc.mkv",
           write_pgs(work / "lines.sup", [(1, 7)]), folder / "disc.mkv")
@@ -181,7 +183,7 @@ class FilmPlaybackTest(unittest.TestCase):
         self.assertEqual(self.plan("large", BROWSER)["picture"]["action"], "remux")
 
     def test_hls_copies_every_frame_and_plays_the_default_sound(self):
-        for name in ("two", "twin"):
+        for name in sweep(("two",), ("two", "twin")):
             with self.subTest(name):
                 film = self.whole(self.items[name]["hlsUrl"])
                 self.assertEqual(frame_sums(decode(film, FRAME_SUMS)), self.sums)
@@ -192,7 +194,7 @@ class FilmPlaybackTest(unittest.TestCase):
                 self.assert_even(found["video"]["times"], 1 / RATE)
 
     def test_a_copied_segment_plays_alone_from_its_time_in_the_playlist(self):
-        for name in ("two", "twin"):
+        for name in sweep(("twin",), ("two", "twin")):
             with self.subTest(name):
                 start_s, url = self.playlist(self.items[name]["hlsUrl"])[1][2]
                 segment = self.get(url)
@@ -254,7 +256,7 @@ class FilmPlaybackTest(unittest.TestCase):
                          ("hvc1", "smpte2084", 25))
 
     def test_hdr_is_tone_mapped_in_films_and_thumbnails(self):
-        for name in ("pq", "hlg"):
+        for name in sweep(("pq",), ("pq", "hlg")):
             film = self.whole(self.plan(name, BROWSER)["url"])
             self.assertEqual(probe(film)["video"]["color_transfer"], "bt709")
             thumbnail = self.get(self.items[name]["thumbnailUrl"])
@@ -288,11 +290,25 @@ class FilmPlaybackTest(unittest.TestCase):
         frames = shown(self.get(self.items["disc"]["transcodeUrl"] + "?startMs=5000&lengthMs=3000"))
         self.assertEqual(frames, [frame < 50 for frame in range(75)])
 
+    def conversion_ticks(self):
+        """The CPU time of the home's children, once every FFmpeg among them has ended."""
+        home = self.cluster.one("home")["pid"]
+        command = ["pgrep", "--parent", str(home), "ffmpeg"]
+        wait_for("every job to end", lambda: not subprocess.run(command, capture_output=True,
+                                                                check=False).stdout, pause=0.3)
+        fields = Path(f"/proc/{home}/stat").read_text().rpartition(")")[2].split()
+        return int(fields[13]) + int(fields[14])  # cutime and cstime.
+
     def test_picture_subtitles_are_on_time_however_many_packets_the_sound_has(self):
+        ticks = {}
         for name in SUBTITLED:
             with self.subTest(name):
                 url = self.items[Path(name).stem]["transcodeUrl"]
+                before = self.conversion_ticks()
                 frames = shown(self.get(url + "?burn=0&startMs=1000&lengthMs=4800"))
+                ticks[name] = self.conversion_ticks() - before
+                # Scaling the subtitles for each packet of sound would cost many times more.
+                self.assertLess(ticks[name], 10 * ticks["silent.mkv"])
                 self.assertEqual(len(frames), 120)
                 cues = list(quick_cues(name))
                 for number, is_shown in enumerate(frames):

@@ -8,9 +8,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from ffmpeg_tools import decode, make, output_of, probe
+from ffmpeg_tools import decode, make, output_of, probe, tone
 from library.films.awkward_films import CASES, Film
 from library.films.awkward_test import APPLE, AwkwardSite
+from suite import sweep
 
 # With fewer references, a decoder's own stand-ins for the missing frames often suffice.
 OPEN_GOPS = {"Cabac": "ref=6:weightp=2", "Cavlc": "cabac=0:slices=2"}
@@ -28,7 +29,7 @@ class TimelineTest(AwkwardSite):
     def make_media(cls, media):
         count = super().make_media(media)
         for name, options in OPEN_GOPS.items():
-            make(media / f"{name}.mkv", ["testsrc2=s=96x64:d=16", "sine=d=16:r=48000"],
+            make(media / f"{name}.mkv", ["testsrc2=s=96x64:d=16", tone(440, 16)],
                  "-c:a ac3 -x264-params bframes=5:b-adapt=0:open-gop=1:scenecut=0:keyint=52:"
                  + options)
         with tempfile.TemporaryDirectory(prefix="hearth-") as work:
@@ -39,7 +40,7 @@ class TimelineTest(AwkwardSite):
                        media / "Heavy.mkv"])
             # The first part is large enough to be sampled, and the second has other channels.
             parts = [output_of(["ffmpeg", "-stream_loop", "-1", "-i", clip, "-f", "lavfi", "-i",
-                                "sine=r=48000", "-t", seconds, "-c:v", "copy", "-c:a", "ac3", "-ac",
+                                tone(440, 60), "-t", seconds, "-c:v", "copy", "-c:a", "ac3", "-ac",
                                 channels, "-output_ts_offset", start, "-f", "mpegts", "-"])
                      for seconds, channels, start in (("58", "2", "1000"), ("6", "2", "1320"),
                                                       ("6", "6", "20"))]
@@ -100,7 +101,9 @@ class TimelineTest(AwkwardSite):
                 self.assertEqual(b"INDEPENDENT" in self.get(self.find(film)["hlsUrl"]), expected)
 
     def test_a_strict_decoder_begins_in_an_open_gop(self):
-        for name, player in itertools.product(OPEN_GOPS, (None, APPLE)):
+        players = (None, APPLE)
+        for name, player in sweep(zip(OPEN_GOPS, players, strict=True),
+                                  itertools.product(OPEN_GOPS, players)):
             with self.subTest(name=name, is_mp4=bool(player)):
                 header, urls = self.segments(name, player)
                 sought = self.get(urls[1])

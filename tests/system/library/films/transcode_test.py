@@ -17,24 +17,27 @@ import wave
 from pathlib import Path
 
 from cluster import MEDIA, Cluster, alive, sha256, wait_for
-from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of
+from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
+from suite import PATIENCE, long_only, sweep
 
 SONGS_MAX = 16  # Four for each of the four jobs.
 # The pitch tells the second, and the brightness tells the frame.
-SCALE = "aevalsrc=0.5*sin(2*PI*t*(400+100*floor(t))):d=9"
+SCALE_HZ = "400+100*floor(t)"
+SCALE = f"aevalsrc=0.5*sin(2*PI*t*({SCALE_HZ})):d=9"
 RAMP = "color=s=16x16:r=24000/1001:d=9,format=yuv420p,geq=16+N:128:128,scale=160:90,setsar=1"
 FRAMES = 216
 TONE_HZ = 440
-TONE = f"sine={TONE_HZ}:d=9"
+PURE_TONE, TONE = f"sine={TONE_HZ}:d=9", tone(TONE_HZ, 9) + ",aresample=44100"
 
 
 def make_library(folder):
     make(folder / "scale.flac", [SCALE + ":s=96000:c=5.1", "color=s=32x32:d=0.04"],
          "-map 0 -map 1 -c:v png -disposition:v attached_pic")
-    make(folder / "book.m4a", [SCALE], "-aac_coder fast")
-    make(folder / "plain.mp4", [RAMP, TONE], "-g 24 -sc_threshold 0 -aac_coder fast -b:a 160k")
+    make(folder / "book.m4a", [tone(SCALE_HZ, 9)], "-aac_coder fast -ar 44100")
+    make(folder / "plain.mp4", [RAMP, PURE_TONE], "-g 24 -sc_threshold 0 -aac_coder fast -b:a 160k")
     make(folder / "camera.ts", [RAMP, TONE], "-g 60 -c:v libx264 -c:a ac3")
-    make(folder / "old.avi", [RAMP, SCALE], "-c:v mpeg4 -q:v 1 -g 60 -c:a pcm_s16le")
+    make(folder / "old.avi", [RAMP, tone(SCALE_HZ, 9)],
+         "-c:v mpeg4 -q:v 1 -g 60 -c:a pcm_s16le -ar 44100")
     make(folder / "odd.mkv", ["testsrc=s=161x91:d=1"], "-c:v ffv1 -pix_fmt yuv444p10le")
     make(folder / "grain.mkv", ["color=gray:s=160x90:d=9,noise=alls=60:allf=t", TONE],
          "-preset ultrafast -g 75 -sc_threshold 0 -c:a flac")
@@ -48,7 +51,8 @@ def make_library(folder):
 
 def open_url(url):
     try:
-        return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=30)
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        return opener.open(url, timeout=PATIENCE)
     except urllib.error.HTTPError as refusal:
         return refusal
 
@@ -63,7 +67,7 @@ class TranscodeTest(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
         make_library(cls.folder)
-        cls.cluster = Cluster([cls.folder], regions="eu,us")
+        cls.cluster = Cluster([cls.folder], regions=sweep("eu", "eu,us"))
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start().scanned(len(list(cls.folder.iterdir())))
         cls.items = {item["title"]: item for item in cls.cluster.media_items()}
@@ -89,7 +93,7 @@ class TranscodeTest(unittest.TestCase):
         return set(map(int, listed.stdout.split()))
 
     def wait_for_no_job(self):
-        wait_for("every job to end", lambda: not self.jobs(), 15)
+        wait_for("every job to end", lambda: not self.jobs(), pause=0.2)
 
     def test_audio_formats_are_stereo_without_the_cover_and_start_at_the_time_asked_for(self):
         for codec, container, mime in (("mp3", "mp3", "audio/mpeg"), ("aac", "aac", "audio/aac"),
@@ -158,7 +162,7 @@ class TranscodeTest(unittest.TestCase):
                 for line in self.body(open_url(url)).decode().splitlines() if line[0] != "#"]
 
     def test_hls_segments_join_without_a_gap_or_an_overlap(self):
-        for title in ("camera", "old", "grain"):
+        for title in sweep(("camera", "grain"), ("camera", "old", "grain")):
             with self.subTest(title):
                 segments = self.segments(title)
                 # The picture of "grain" is copied, and copied segments are longer.
@@ -193,6 +197,7 @@ class TranscodeTest(unittest.TestCase):
                 self.assertEqual(json.load(self.open(title, **query))["code"], code)
 
     def test_jobs_are_limited_and_end_with_their_listeners(self):
+        self.wait_for_no_job()
         listeners = [self.open("long", format="lpcm") for _ in range(SONGS_MAX)]
         self.assertEqual([each.status for each in listeners], [200] * SONGS_MAX)
         self.assertEqual(len(self.jobs()), SONGS_MAX)
@@ -204,6 +209,7 @@ class TranscodeTest(unittest.TestCase):
             listener.close()
         self.wait_for_no_job()
 
+    @long_only  # The unit tests of the transcoder resume from a job, and need no second relay.
     def test_the_same_job_carries_on_after_the_relay_is_killed(self):
         def streams(relay):
             shown = self.cluster.run("node", "status", "--data", relay["data"], "--json")
@@ -228,7 +234,7 @@ class TranscodeTest(unittest.TestCase):
         os.kill(job, signal.SIGSTOP)  # It must not depend on noticing its broken pipe.
         os.kill(self.cluster.one("home", None)["pid"], signal.SIGKILL)
         wait_for("the job to die", lambda: not alive(job))
-        wait_for("the home to return", lambda: self.open("book").status == 200, 30, 0.3)
+        wait_for("the home to return", lambda: self.open("book").status == 200, pause=0.3)
 
 
 if __name__ == "__main__":
