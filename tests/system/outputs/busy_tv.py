@@ -12,6 +12,7 @@ from outputs import upnp
 
 NAME, UDN = "Busy TV", "uuid:0b5e55ed-0000-4000-8000-000000000701"
 KIND = "urn:schemas-upnp-org:device:MediaRenderer:1"
+CLOSE_POLL_S = 0.1  # How often a stand-in looks whether it has been closed.
 # Like many TVs, it sends no errorDescription.
 FAULT = ('<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body><s:Fault>'
          "<faultcode>s:Client</faultcode><faultstring>UPnPError</faultstring><detail>"
@@ -66,7 +67,7 @@ class StandIn(http.server.ThreadingHTTPServer):
         host, port = self.server_address
         answer = (f"HTTP/1.1 200 OK\r\nCACHE-CONTROL: max-age=100\r\nEXT:\r\nST: {KIND}\r\n"
                   f"USN: {self.udn}::{KIND}\r\nLOCATION: http://{host}:{port}/\r\n\r\n")
-        self.ssdp.settimeout(0.1)
+        self.ssdp.settimeout(CLOSE_POLL_S)
         while self.is_open:
             try:
                 message, sender = self.ssdp.recvfrom(4096)

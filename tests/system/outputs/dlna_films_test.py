@@ -5,7 +5,7 @@ import tempfile
 import unittest
 
 from cluster import wait_for
-from ffmpeg_tools import decode, make, pitch_of, probe, samples_of
+from ffmpeg_tools import decode, make, pitch_of, probe, samples_of, tone
 from outputs import upnp
 from outputs.dlna_site import Home, scanned_server, titles
 from outputs.tv_site import ENGLISH_HZ, FILES, make_library
@@ -161,11 +161,11 @@ class OneFilm(unittest.TestCase):
                 ("Day (2004) cd1.mkv", "64x36", 600, f"{quick} -c:a aac"),
                 ("Day (2004) cd2.mkv", "64x36", 800, f"{quick} -c:a aac")):
             make(work / "Media" / name,
-                 [f"testsrc=s={size}:r=5:d=2", f"sine={pitch}:r=48000:d=2"], options)
-        make(work / "Media/Up (2009).de.ac3", ["sine=1200:r=48000:d=2"])
+                 [f"testsrc=s={size}:r=5:d=2", tone(pitch, 2)], options)
+        make(work / "Media/Up (2009).de.ac3", [tone(1200, 2)])
         home = self.enterContext(Home(work, "--dlna", "lo"))
         wait_for("the scan", lambda: home.run("library", "search", "Day")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", 30, 0.2)
+                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.3)
         tv = upnp.Server(scanned_server(2).location, samsung("Living Room"))
         self.assertEqual(titles(tv.browse(tv.find("Films").id)), ["Day", "Up"])
         day = samples_of(tv.request(tv.find("Films", "Day").url).body)

@@ -4,6 +4,7 @@ The requests are written from what minidlna, Gerbera and Universal Media Server 
 devices. They are not captures.
 """
 
+import itertools
 import json
 import re
 import subprocess
@@ -12,6 +13,7 @@ from xml.etree import ElementTree
 
 from outputs import upnp
 from outputs.dlna_site import TRACKS, DlnaTest, Home, scanned_server, titles
+from suite import PATIENCE, sweep
 
 SONY = 'av=5.0; cn="Sony Corporation"; mn="{}"; mv="1.0";'
 DEVICES = {
@@ -66,7 +68,9 @@ class Replay(DlnaTest):
     def test_each_device_browses_and_plays_in_both_http_versions(self):
         dawn = next(self.media.rglob("01 - Dawn.mp3")).read_bytes()
         documents = []
-        for name, version in ((name, version) for name in DEVICES for version in ("1.0", "1.1")):
+        versions = ("1.0", "1.1")
+        for name, version in sweep(zip(DEVICES, itertools.cycle(versions)),
+                                   itertools.product(DEVICES, versions)):
             with self.subTest(name=name, version=version):
                 device = self.device(name, version)
                 track = device.find("Music", "Albums", "First Light", "Dawn")
@@ -212,7 +216,7 @@ class BadProfiles(DlnaTest):
                               ('models = "ue*"', "need each other")):
             file.write_text(f'[[profile]]\nname = "mine"\n{line}\n')
             with Home(self.work, "--dlna", "lo", "--dlna-profiles", file) as home:
-                self.assertNotEqual(home.process.wait(10), 0)
+                self.assertNotEqual(home.process.wait(PATIENCE), 0)
                 self.assertRegex(home.log.read_text(), f"bad.toml:3: .*{message}")
 
 

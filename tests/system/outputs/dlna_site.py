@@ -11,6 +11,7 @@ import unittest
 
 from cluster import MEDIA, PROGRAM, wait_for
 from outputs import upnp
+from suite import PATIENCE
 
 FILES = 'upnp:class derivedfrom "object.item"'
 TRACKS = 'upnp:class derivedfrom "object.item.audioItem"'
@@ -50,22 +51,22 @@ class Home:
 
     def __enter__(self):
         wait_for("the home", lambda: self.process.poll() is not None or
-                 "The home is up" in self.log.read_text(), 30)
+                 "The home is up" in self.log.read_text())
         return self
 
     def __exit__(self, *_):
         if self.process.returncode is None:
             self.process.terminate()
-            assert self.process.wait(20) == 0, self.log.read_text()[-2000:]
+            assert self.process.wait(PATIENCE) == 0, self.log.read_text()[-2000:]
 
     def run(self, *arguments):
         return json.loads(subprocess.check_output([PROGRAM, *arguments, "--json"],
-                                                  env=self.environment, timeout=60))
+                                                  env=self.environment, timeout=PATIENCE))
 
 
 def scanned_server(files, address="127.0.0.1"):
     server = upnp.Server(upnp.discover(address))
-    wait_for("the scan", lambda: server.search(FILES, RequestedCount=1).total >= files, 90, 0.2)
+    wait_for("the scan", lambda: server.search(FILES, RequestedCount=1).total >= files, pause=0.2)
     return server
 
 

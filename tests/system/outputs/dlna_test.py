@@ -15,8 +15,10 @@ from outputs import upnp
 from outputs.dlna_site import (TRACKS, DlnaTest, Home, scanned_server, titles, write_flat_folder,
                                write_track)
 from people import Person, Waiting
+from suite import PATIENCE, sweep
 
 FLAT = [f"Flat {number:04}" for number in range(450)]
+SILENCE_S = 1  # No answer may come for so long, which a slow machine cannot fail.
 FIRST_LIGHT = ["Dawn", "Sunrise & Dew", "Noon <live>"]
 ODD_TITLE = 'Odd </dc:title>]]>&amp;"\x01\ufffe\r\nfile:second-line'
 
@@ -59,7 +61,7 @@ class Directory(DlnaTest):
     def test_a_page_is_a_slice_of_the_whole_list(self):
         chance = random.Random(1)
         spans = [(0, 0), (199, 2), (200, 200), (449, 9), (450, 1), (2**32 - 1, 2**32 - 1)]
-        spans += [(chance.randrange(500), chance.randrange(250)) for _ in range(4)]
+        spans += [(chance.randrange(500), chance.randrange(250)) for _ in range(sweep(1, 4))]
         for start, count in spans:
             for order, whole in (("+dc:title", FLAT), ("-dc:title", FLAT[::-1])):
                 asked = {"StartingIndex": start, "RequestedCount": count, "SortCriteria": order,
@@ -208,10 +210,10 @@ class Directory(DlnaTest):
         self.assertEqual(self.server.search('dc:title = "Newcomer"').total, 0)
         with upnp.EventSink() as sink:
             sid = self.server.subscribe(sink.url).headers["SID"]
-            headers, before = sink.events.get(timeout=20)
+            headers, before = sink.events.get(timeout=PATIENCE)
             self.assertEqual((headers["SID"], headers["SEQ"]), (sid, "0"))
             write_track(self.media / "new.mp3", TIT2="Newcomer")
-            headers, after = sink.events.get(timeout=30)
+            headers, after = sink.events.get(timeout=PATIENCE)
             self.assertEqual(headers["SEQ"], "1")
             self.assertGreater(int(after["SystemUpdateID"]), int(before["SystemUpdateID"]))
             wait_for("the file", lambda: self.server.search('dc:title = "Newcomer"').total)
@@ -227,7 +229,7 @@ class Lifecycle(DlnaTest):
     def test_it_is_off_until_asked_for(self):
         (self.work / "data/dlna").unlink(missing_ok=True)  # Other tests have asked for it.
         with Home(self.work):
-            self.assertIsNone(upnp.discover(patience=1))
+            self.assertIsNone(upnp.discover(patience=SILENCE_S))
 
     def test_it_says_byebye_and_keeps_its_identity_and_presets(self):
         padded_film(self.media / "Big.mp4", 32)
@@ -272,7 +274,7 @@ class Lifecycle(DlnaTest):
 
     def test_an_unknown_interface_is_an_error(self):
         with Home(self.work, "--dlna", "eth9") as home:
-            self.assertNotEqual(home.process.wait(10), 0)
+            self.assertNotEqual(home.process.wait(PATIENCE), 0)
             self.assertRegex(home.log.read_text(), "'eth9'; use auto or one of: .*lo")
 
 
@@ -297,7 +299,7 @@ class Gateway(DlnaTest):
                 server.browse(tracks)
         finally:
             os.kill(home, signal.SIGCONT)
-        wait_for("the home", lambda: server.request(url).status == 200, 30)
+        wait_for("the home", lambda: server.request(url).status == 200)
         self.assertEqual(server.browse(tracks).objects[0].url, url)
         cluster.stop()
 
@@ -320,7 +322,7 @@ class Gateway(DlnaTest):
         self.pair(ann, attic, "home", "--name", "Attic", "--media", self.media)
         self.pair(bob, barn, "home", "--name", "Barn", "--media", self.media / "Films")
         wait_for("the share", lambda: ann.run("share", "create", "Attic:Music", "--to",
-                                              "bob", "--yes").returncode == 0, 30, 0.5)
+                                              "bob", "--yes").returncode == 0, pause=0.5)
         self.pair(bob, gateway, "gateway", "--dlna", "lo")
         server = scanned_server(12)
         self.assertCountEqual(titles(server.browse()), ["Attic (ann)", "Barn"])
@@ -330,7 +332,7 @@ class Gateway(DlnaTest):
         found = server.search('dc:title = "Dawn" or dc:title = "Upright"', SortCriteria="-dc:title")
         self.assertEqual(titles(found), ["Upright", "Dawn"])
         ann.json("share", "revoke", ann.json("share", "ls")["given"][0]["number"])
-        wait_for("the revocation", lambda: "Music" in titles(server.browse()), 30, 0.2)
+        wait_for("the revocation", lambda: "Music" in titles(server.browse()), pause=0.2)
         self.assert_fault(701, server.browse, folders)
         self.assertEqual([server.request(each.url).status == 200 for each in found.objects],
                          [True, False])

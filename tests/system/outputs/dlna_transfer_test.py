@@ -10,6 +10,7 @@ import wave
 
 from outputs import upnp
 from outputs.dlna_site import DlnaTest, Home, scanned_server
+from suite import PATIENCE
 
 
 class TransferTest(DlnaTest):
@@ -42,7 +43,7 @@ class TransferTest(DlnaTest):
 
     def test_a_killed_transcode_does_not_look_complete(self):
         url = urllib.parse.urlsplit(self.console.item("Lengthy").url)
-        connection = http.client.HTTPConnection(url.netloc, timeout=30)
+        connection = http.client.HTTPConnection(url.netloc, timeout=PATIENCE)
         self.addCleanup(connection.close)
         connection.request("GET", url.path)
         stream = self.enterContext(connection.getresponse())

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 
 from cluster import PROGRAM
+from suite import PATIENCE
 
 LAPTOP, TV, PHONE = "10.77.0.2", "10.77.0.20", "10.77.0.30"
 CLONE_NEWNET = 0x40000000
@@ -67,7 +68,7 @@ class LanTest(unittest.TestCase):
     def run_hearth(self, *arguments):
         with self.namespace(self.laptop):
             return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, text=True,
-                                  capture_output=True, timeout=60, check=False)
+                                  capture_output=True, timeout=PATIENCE, check=False)
 
     def hearth(self, *arguments):
         done = self.run_hearth(*arguments, "--json")

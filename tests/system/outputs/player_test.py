@@ -1,4 +1,4 @@
-"""The player of a home's outputs. Each test runs with a screen and with a DLNA renderer."""
+"""The player of a home's outputs, with a screen and with a DLNA renderer."""
 
 import concurrent.futures
 import contextlib
@@ -16,6 +16,7 @@ from outputs import player_rules
 from outputs.player_rules import RULES
 from outputs.screen_test import Page, ScreenSite
 from outputs.tv_site import ScriptedRenderer
+from suite import sweep
 
 
 class Screen(Page):
@@ -186,44 +187,18 @@ class OutputTests:
         self.output.reach(0, "ended")
 
     def hears(self, title):
-        wait_for(title, lambda: self.output.title() == title, 30)
+        wait_for(title, lambda: self.output.title() == title)
 
     def follow_until(self, state):
         now = {"version": 0, "state": None}
-        for _ in range(20):
-            if now["state"] != state:
-                now = self.call(f"?after={now['version']}")
-        self.assertEqual(now["state"], state)
+
+        def follow():
+            nonlocal now
+            now = self.call(f"?after={now['version']}")
+            return now["state"] == state
+
+        wait_for(state, follow, pause=0)
         return now
-
-    def test_the_table_of_progress(self):
-        for row in RULES["progress"]:
-            with self.subTest(row["name"]):
-                self.forget_progress()
-                self.start(row["file"])
-                self.reach(row["leftAtS"])
-                self.call("/stop", "POST")
-                item = self.library(f"items/{self.ids[row['file']]}")
-                self.assertEqual((item.get("playCount", 0), "positionMs" in item),
-                                 (int(row["played"]), row["placeS"] > 0))
-                self.assertAlmostEqual(item.get("positionMs", 0) / 1000, row["placeS"], delta=10)
-
-    def test_the_table_of_queues(self):
-        for row in RULES["queues"]:
-            with self.subTest(row["name"]):
-                self.call("/stop", "POST")
-                self.prepare(row)
-                now = self.start(row["play"], day=row.get("day", ""))
-                self.assert_queued(row, self.call("/queue"), now["positionMs"])
-
-    def test_the_table_of_languages(self):
-        self.addCleanup(self.library, "languages", "PUT", {"sound": ""})
-        for row in RULES["languages"]:
-            with self.subTest(row["name"]):
-                self.library("languages", "PUT", {"sound": "", **row["languages"]})
-                now = self.start(row["file"])
-                self.assertEqual((now["soundNumber"], now["subtitleNumber"]),
-                                 (row["soundNumber"], row["subtitleNumber"]))
 
     def test_a_list_starts_at_its_index_and_place(self):
         now = self.call("/play", "POST", home=self.home_id, index=1, positionMs=40_000,
@@ -238,50 +213,8 @@ class OutputTests:
         now = self.call("/resume", "POST")
         self.assertEqual((now["state"], now["positionMs"] // 10_000), ("playing", 4))
 
-    def test_a_song_that_the_phone_has_counted_is_not_counted_again(self):
-        self.forget_progress()
-        self.library(f"items/{self.ids['Two']}/plays", "POST")
-        self.start("Two", positionMs=120_000)
-        self.call("/stop", "POST")
-        self.assertEqual(self.library(f"items/{self.ids['Two']}")["playCount"], 1)
-
-    def test_of_two_edits_of_one_revision_one_is_refused(self):
-        revision = self.start("Tones")["revision"]
-
-        def add(title):
-            return self.refusal("/queue", "PUT", revision=revision,
-                                items=[self.ids["One"], self.ids[title]])[0]
-
-        titles = ("Suite", "Three")
-        with concurrent.futures.ThreadPoolExecutor() as phones:
-            statuses = dict(zip(phones.map(add, titles), titles, strict=True))
-        self.assertEqual(set(statuses), {200, 409})
-        self.assertEqual(self.call("/queue")["ids"], [self.ids["One"], self.ids[statuses[200]]])
-
-    def test_of_two_starts_on_one_empty_queue_the_later_is_refused(self):
-        self.start("Tones")
-        revision = self.call("/stop", "POST")["revision"]
-        self.start("Suite", revision=revision, paused=True)
-        status, problem = self.refusal("/play", home=self.home_id, item=self.ids["One"],
-                                       revision=revision)
-        self.assertEqual((status, problem["code"]), (409, "queue_changed"))
-        self.assertEqual(self.call("/queue")["ids"], [self.ids["Suite"]])
-
     def saved_titles(self, phone=None):
         return [item["title"] for item in self.library("views/queue", phone=phone)["items"]]
-
-    def test_a_slide_show_leaves_the_saved_queue_alone(self):
-        self.library("queue", "PUT", {"items": [self.ids["Suite"]]})
-        self.start("2023-08")
-        self.call("/next", "POST")
-        self.call("/stop", "POST")
-        self.assertEqual(self.saved_titles(), ["Suite"])
-
-    def test_an_edit_from_before_the_track_changed_is_refused(self):
-        revision = self.start("Tones")["revision"]
-        self.call("/next", "POST")
-        status, problem = self.refusal("/queue", "PUT", revision=revision, repeat="all")
-        self.assertEqual((status, problem["code"]), (409, "queue_changed"))
 
     def test_an_edit_around_the_track_does_not_interrupt_it(self):
         self.start("Tones")
@@ -291,11 +224,6 @@ class OutputTests:
             now = self.edit(**change)
             self.assertEqual((now["index"], now["state"], now["positionMs"] >= 60_000),
                              (index, "playing", True))
-
-    def test_the_next_entry_takes_over_from_a_removed_one(self):
-        self.start("Tones")
-        self.edit(["Two", "Three"])
-        self.hears("Two")
 
     def test_an_announced_track_is_withdrawn_when_it_no_longer_follows(self):
         self.start("Tones")
@@ -311,21 +239,11 @@ class OutputTests:
         self.finish_track()
         self.hears("One")
 
-    def test_an_episode_is_followed_by_the_next(self):
-        self.start("Calm")
-        self.finish_track()
-        wait_for("the next episode", lambda: "Return" in (self.output.title() or ""))
-
     def test_a_slide_show_goes_from_a_photo_to_a_clip_to_a_photo(self):
         self.start("2023-08")
         self.hears("VID_20230805_120000")
         self.finish_track()
         self.hears("IMG_20230805_150000")
-
-    def test_the_sleep_timer_pauses(self):
-        self.start("Tones")
-        self.call("/sleep", "PUT", afterMs=300)
-        self.assertNotIn("sleep", self.follow_until("paused"))
 
     def test_the_sleep_timer_waits_for_the_end_of_the_track(self):
         self.start("Tones")
@@ -361,6 +279,96 @@ class OutputTests:
         self.assertEqual((status, problem["playback"]["index"]), (503, 1))
         self.assertEqual(len(self.call("/queue")["items"]), 3)
 
+
+class AllTests(OutputTests):
+    """The player decides these by itself, so the quick command runs them with one output."""
+
+    def test_the_table_of_progress(self):
+        for row in RULES["progress"]:
+            with self.subTest(row["name"]):
+                self.forget_progress()
+                self.start(row["file"])
+                self.reach(row["leftAtS"])
+                self.call("/stop", "POST")
+                item = self.library(f"items/{self.ids[row['file']]}")
+                self.assertEqual((item.get("playCount", 0), "positionMs" in item),
+                                 (int(row["played"]), row["placeS"] > 0))
+                self.assertAlmostEqual(item.get("positionMs", 0) / 1000, row["placeS"], delta=10)
+
+    def test_the_table_of_queues(self):
+        for row in RULES["queues"]:
+            with self.subTest(row["name"]):
+                self.call("/stop", "POST")
+                self.prepare(row)
+                now = self.start(row["play"], day=row.get("day", ""))
+                self.assert_queued(row, self.call("/queue"), now["positionMs"])
+
+    def test_the_table_of_languages(self):
+        self.addCleanup(self.library, "languages", "PUT", {"sound": ""})
+        for row in RULES["languages"]:
+            with self.subTest(row["name"]):
+                self.library("languages", "PUT", {"sound": "", **row["languages"]})
+                now = self.start(row["file"])
+                self.assertEqual((now["soundNumber"], now["subtitleNumber"]),
+                                 (row["soundNumber"], row["subtitleNumber"]))
+
+    def test_a_song_that_the_phone_has_counted_is_not_counted_again(self):
+        self.forget_progress()
+        self.library(f"items/{self.ids['Two']}/plays", "POST")
+        self.start("Two", positionMs=120_000)
+        self.call("/stop", "POST")
+        self.assertEqual(self.library(f"items/{self.ids['Two']}")["playCount"], 1)
+
+    def test_of_two_edits_of_one_revision_one_is_refused(self):
+        revision = self.start("Tones")["revision"]
+
+        def add(title):
+            return self.refusal("/queue", "PUT", revision=revision,
+                                items=[self.ids["One"], self.ids[title]])[0]
+
+        titles = ("Suite", "Three")
+        with concurrent.futures.ThreadPoolExecutor() as phones:
+            statuses = dict(zip(phones.map(add, titles), titles, strict=True))
+        self.assertEqual(set(statuses), {200, 409})
+        self.assertEqual(self.call("/queue")["ids"], [self.ids["One"], self.ids[statuses[200]]])
+
+    def test_of_two_starts_on_one_empty_queue_the_later_is_refused(self):
+        self.start("Tones")
+        revision = self.call("/stop", "POST")["revision"]
+        self.start("Suite", revision=revision, paused=True)
+        status, problem = self.refusal("/play", home=self.home_id, item=self.ids["One"],
+                                       revision=revision)
+        self.assertEqual((status, problem["code"]), (409, "queue_changed"))
+        self.assertEqual(self.call("/queue")["ids"], [self.ids["Suite"]])
+
+    def test_a_slide_show_leaves_the_saved_queue_alone(self):
+        self.library("queue", "PUT", {"items": [self.ids["Suite"]]})
+        self.start("2023-08")
+        self.call("/next", "POST")
+        self.call("/stop", "POST")
+        self.assertEqual(self.saved_titles(), ["Suite"])
+
+    def test_an_edit_from_before_the_track_changed_is_refused(self):
+        revision = self.start("Tones")["revision"]
+        self.call("/next", "POST")
+        status, problem = self.refusal("/queue", "PUT", revision=revision, repeat="all")
+        self.assertEqual((status, problem["code"]), (409, "queue_changed"))
+
+    def test_the_next_entry_takes_over_from_a_removed_one(self):
+        self.start("Tones")
+        self.edit(["Two", "Three"])
+        self.hears("Two")
+
+    def test_an_episode_is_followed_by_the_next(self):
+        self.start("Calm")
+        self.finish_track()
+        wait_for("the next episode", lambda: "Return" in (self.output.title() or ""))
+
+    def test_the_sleep_timer_pauses(self):
+        self.start("Tones")
+        self.call("/sleep", "PUT", afterMs=300)
+        self.assertNotIn("sleep", self.follow_until("paused"))
+
     def test_bad_input_leaves_the_queue_alone(self):
         revision, one = self.start("Tones")["revision"], self.ids["One"]
         for body, status in (({"items": []}, 400), ({"items": [one], "index": 1}, 400),
@@ -376,7 +384,7 @@ class OutputTests:
         self.assertEqual((self.call()["revision"], self.output.title()), (revision, "One"))
 
 
-class ScreenPlayerTest(OutputTests, PlayerSite):
+class ScreenPlayerTest(AllTests, PlayerSite):
     kind = "screen"
 
     def setUp(self):
@@ -411,7 +419,7 @@ class ScreenPlayerTest(OutputTests, PlayerSite):
             self.assertNotIn(self.ids[title], told)
 
 
-class RendererPlayerTest(OutputTests, PlayerSite):
+class RendererPlayerTest(sweep(OutputTests, AllTests), PlayerSite):
     kind = "renderer"
 
     def setUp(self):

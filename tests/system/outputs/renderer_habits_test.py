@@ -11,6 +11,7 @@ from outputs import upnp
 from outputs.dlna_site import Home, scanned_server, write_track
 from outputs.friends_lan import LanTest, ip
 from outputs.tv_site import FILES, GERMAN_HZ, ScriptedRenderer, make_library
+from suite import PATIENCE
 
 SAMSUNG = "Samsung Electronics QE55Q80AATXXC"
 
@@ -35,7 +36,7 @@ class Habits(unittest.TestCase):
     def attempt(self, *arguments):
         command = [PROGRAM, *arguments, "--on", self.device.udn[5:], "--interface", "lo"]
         return subprocess.run(command, env=self.home.environment, text=True, capture_output=True,
-                              timeout=60, check=False)
+                              timeout=PATIENCE, check=False)
 
     def fails(self, message, *arguments):
         done = self.attempt(*arguments)
@@ -131,7 +132,7 @@ class Habits(unittest.TestCase):
     def test_a_slide_show_goes_on_although_the_renderer_reports_a_stop(self):
         frame = self.renderer("Frame")
         self.assertEqual(self.hearth("play", "Trip")["state"], "playing")
-        wait_for("the second photo", lambda: frame.item.title == "red", 30, 0.2)
+        wait_for("the second photo", lambda: frame.item.title == "red", pause=0.2)
         self.assertNotIn("error", self.hearth("renderer", "status"))
 
     def test_a_series_plays_from_its_first_episode(self):

@@ -16,6 +16,7 @@ TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.
           ("Pruned", "First.mp3", 60), ("Pruned", "Deleted.mp3", 1), ("Pruned", "Last.mp3", 60),
           ("Alias", "Lossless.flac", 20),
           ("Joined", "Head.flac", 6), ("Joined", "Body.flac", 6), ("Joined", "Tail.flac", 3)]
+COMMAND_PAUSE_S = 1  # Between polls that start a process.
 PROFILE = """[[profile]]
 name = "kitchen"
 match = ["Radio"]
@@ -52,7 +53,7 @@ class GmediarenderTest(LanTest):
                 env={"PATH": os.environ["PATH"], "HOME": str(self.work)})
         self.addCleanup(end, self.process)
         wait_for("the renderer", lambda: "Ready for rendering" in self.log.read_text()
-                 or self.process.poll() is not None, 30)
+                 or self.process.poll() is not None)
         self.assertIsNone(self.process.poll(), self.log.read_text())
         with upnp.Ssdp(TV) as ssdp:
             ssdp.search("urn:schemas-upnp-org:device:MediaRenderer:1")
@@ -65,10 +66,10 @@ class GmediarenderTest(LanTest):
         def status():
             now = self.hearth("renderer", "status")
             return now["state"] == state and now["positionMs"] >= position_ms and now
-        return wait_for(state, status, 30, 0.2)
+        return wait_for(state, status, pause=COMMAND_PAUSE_S)
 
     def device_reaches(self, clock):
-        wait_for(clock, lambda: self.transport("GetPositionInfo")["RelTime"] >= clock, 20, 0.2)
+        wait_for(clock, lambda: self.transport("GetPositionInfo")["RelTime"] >= clock, pause=0.3)
 
 
 class RendererTest(GmediarenderTest):
@@ -130,7 +131,7 @@ class RendererTest(GmediarenderTest):
     def test_the_queue_is_still_saved_after_one_of_its_tracks_was_deleted(self):
         self.hearth("play", "Pruned", "--on", TV)
         (self.work / "media/Pruned/Deleted.mp3").unlink()
-        wait_for("the deletion", lambda: not self.listed("Deleted"), 30, 0.3)
+        wait_for("the deletion", lambda: not self.listed("Deleted"), pause=COMMAND_PAUSE_S)
         self.assertEqual(self.hearth("renderer", "next")["item"]["title"], "Last")
         self.hearth("renderer", "stop")
         resumed = self.hearth("play", "--resume")
@@ -140,11 +141,13 @@ class RendererTest(GmediarenderTest):
         track = self.listed("First")["id"]
         away = (self.work / "media").rename(self.work / "away")
         try:
-            wait_for("the loss", lambda: self.listed("First").get("available") is False, 30, 0.3)
+            wait_for("the loss", lambda: self.listed("First").get("available") is False,
+                     pause=COMMAND_PAUSE_S)
             self.assertIn("cannot play", self.run_hearth("play", track, "--on", TV).stderr)
         finally:
             away.rename(self.work / "media")
-        wait_for("the drive", lambda: self.listed("First").get("available", True), 30, 0.3)
+        wait_for("the drive", lambda: self.listed("First").get("available", True),
+                 pause=COMMAND_PAUSE_S)
         self.hearth("renderer", "resume")
         self.reaches("playing")
 
@@ -183,7 +186,7 @@ class BusyRendererTest(GmediarenderTest):
         self.tv.delays["Play"] = 0.3
         self.play("Short")
         ended = wait_for("the end", lambda: (now := self.hearth("renderer", "status"))["state"]
-                         in ("finished", "failed") and now, 30, 0.2)
+                         in ("finished", "failed") and now, pause=COMMAND_PAUSE_S)
         self.assertEqual((ended["state"], ended.get("error")), ("finished", None))
 
     def test_play_waits_for_a_device_that_is_busy_after_the_uri(self):
@@ -199,17 +202,18 @@ class BusyRendererTest(GmediarenderTest):
     def test_the_queue_waits_for_a_home_that_is_offline(self):
         self.tv.faults["SetNextAVTransportURI"] = [401]
         self.play("Long")
-        self.hearth("renderer", "seek", "1:35")
-        self.device_reaches("0:01:36")
+        self.hearth("renderer", "seek", "1:30")
+        self.device_reaches("0:01:31")
         home = self.cluster.one("home")["pid"]
         os.kill(home, signal.SIGSTOP)
         try:
             self.fails(UNREACHABLE, "is offline", "play", "Short")
             wait_for("the error", lambda: "home does not answer"
-                     in self.run_hearth("renderer", "status").stdout, 30, 0.3)
+                     in self.run_hearth("renderer", "status").stdout, pause=COMMAND_PAUSE_S)
         finally:
             os.kill(home, signal.SIGCONT)
-        wait_for("the next track", lambda: self.hearth("renderer", "status")["index"] == 1, 30, 0.3)
+        wait_for("the next track", lambda: self.hearth("renderer", "status")["index"] == 1,
+                 pause=COMMAND_PAUSE_S)
         self.reaches("playing")
 
     def test_the_next_track_follows_without_a_stop(self):

@@ -16,7 +16,9 @@ from cluster import MEDIA, EdgeCluster, free_port, padded_film, timed, wait_for
 from outputs import upnp
 from outputs.dlna_site import Home, scanned_server
 from outputs.tv_site import FILES, ScriptedRenderer, make_library
+from suite import PATIENCE
 
+SHORT_LIFE_S = 20  # Of a screen that must begin to play before it expires, also on a busy machine.
 ABILITIES = {"mimes": ["video/mp4", "audio/flac"],
              "codecs": [{"codec": name} for name in ("h264", "aac", "flac")]}
 
@@ -78,7 +80,7 @@ class ScreenSite(StreamTest):
         cls.home_id = cls.home.run("homes")["homes"][0]["id"]
 
     def open(self, url, headers=None, method="GET", body=None, source="192.0.2.1"):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=30)
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
         connection.request(method, url.removeprefix(PUBLIC), body and json.dumps(body),
                            {"Host": "attic.test", "X-Forwarded-For": source, "Connection": "close",
                             **(headers or {})})
@@ -137,15 +139,16 @@ class ScreenTest(ScreenSite):
 
     def test_a_screen_ends_by_command_by_time_and_with_its_login(self):
         def expire():
-            wait_for("its time", lambda: not self.json("/api/v1/screens", self.phone)["screens"])
+            wait_for("its time", lambda: not self.json("/api/v1/screens", self.phone)["screens"],
+                     pause=0.5)
 
         for wish, end in (({"name": "Den"}, lambda: self.home.run("screen", "end", "den")),
-                          ({"expiresInS": 3}, expire),
+                          ({"expiresInS": SHORT_LIFE_S}, expire),
                           ({}, lambda: self.status("/api/v1/session", self.phone, "DELETE"))):
             page = self.add_screen(**wish)
             url = self.play(page, "Big")["url"]
             self.assert_cut(self.open(url), end)
-            page.thread.join(5)
+            page.thread.join(PATIENCE)
             self.assertEqual((page.thread.is_alive(), self.status(page.path + "events"),
                               self.status(url)), (False, 403, 403))
 
@@ -194,7 +197,8 @@ class ScreenTest(ScreenSite):
             self.play(page, "Big")
         with timed("screen.shown_as_gone_s", 10):
             wait_for("its absence",
-                     lambda: not self.json("/api/v1/screens", self.phone)["screens"][0]["online"])
+                     lambda: not self.json("/api/v1/screens", self.phone)["screens"][0]["online"],
+                     pause=0.3)
         self.assertEqual(self.status(f"/api/v1/renderers/{page.id}", self.phone), 503)
 
     def test_a_receiver_plays_one_item_without_a_cookie_until_the_login_ends(self):
@@ -253,7 +257,7 @@ class EdgeTest(unittest.TestCase):
 
     def typed(self, name):
         domain = self.cluster.edge["url"].split(".", 1)[1]
-        with contextlib.closing(http.client.HTTPConnection(*self.address, 30)) as connection:
+        with contextlib.closing(http.client.HTTPConnection(*self.address, PATIENCE)) as connection:
             connection.request("GET", f"/{name}", headers={"Host": domain})
             answer = connection.getresponse()
             self.assertEqual(answer.reason, http.client.responses[answer.status])
@@ -273,7 +277,7 @@ class EdgeTest(unittest.TestCase):
     def first_byte_of_tunnel(self, line):
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-        with (socket.create_connection(self.address, 30) as plain,
+        with (socket.create_connection(self.address, PATIENCE) as plain,
               context.wrap_socket(plain, server_hostname="hearth-tunnel.invalid") as tunnel,
               contextlib.suppress(ConnectionError, ssl.SSLError)):
             tunnel.sendall(line.encode())

@@ -15,8 +15,11 @@ import urllib.parse
 from xml.etree import ElementTree
 from xml.sax.saxutils import escape
 
+from suite import PATIENCE
+
 GROUP = ("239.255.255.250", 1900)
 MEDIA_SERVER = "urn:schemas-upnp-org:device:MediaServer:1"
+SEARCH_INTERVAL_S = 0.1
 SCHEMAS = "/usr/share/gupnp-av/"
 SCHEMA_HOMES = ("http://www.upnp.org/schemas/av/", "http://dublincore.org/schemas/xmls/",
                 "http://www.w3.org/2001/03/", "http://www.w3.org/2001/")
@@ -47,7 +50,8 @@ def request(url, headers=None, method="GET", body=b"", *, version="1.1", source=
     fields |= ({"Content-Length": len(body)} if body else {}) | (headers or {})
     head = f"{method} /{url.split('/', 3)[3]} HTTP/{version}\r\n"
     head += "".join(f"{name}: {value}\r\n" for name, value in fields.items()) + "\r\n"
-    with socket.create_connection((parts.hostname, parts.port), 60, source and (source, 0)) as link:
+    with socket.create_connection((parts.hostname, parts.port), PATIENCE,
+                                  source and (source, 0)) as link:
         link.sendall(head.encode() + body)
         with http.client.HTTPResponse(link, method=method) as answer:
             answer.begin()
@@ -78,7 +82,7 @@ class Ssdp(socket.socket):
         self.sendto(('M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: "ssdp:discover"\r\n'
                      f"MX: {delay}\r\nST: {target}\r\n\r\n").encode(), GROUP)
 
-    def receive(self, patience=10, **wanted):
+    def receive(self, patience=PATIENCE, **wanted):
         """The fields of the next message that has the wanted ones, or None."""
         end = time.monotonic() + patience
         while (left := end - time.monotonic()) > 0:
@@ -94,12 +98,12 @@ class Ssdp(socket.socket):
         return None
 
 
-def discover(address="127.0.0.1", patience=15):
+def discover(address="127.0.0.1", patience=PATIENCE):
     """The description URL of the first media server that answers, or None."""
     with Ssdp(address) as ssdp:
-        for _ in range(int(patience * 10)):
+        for _ in range(int(patience / SEARCH_INTERVAL_S)):
             ssdp.search()
-            if answer := ssdp.receive(0.1):
+            if answer := ssdp.receive(SEARCH_INTERVAL_S):
                 return answer["location"]
     return None
 

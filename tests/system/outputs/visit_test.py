@@ -9,8 +9,10 @@ from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
 from outputs import upnp
 from outputs.friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from people import CONFLICT, NOT_FOUND, USAGE, Person, Waiting
+from suite import PATIENCE
 
 ALBUM = ["Dawn", "Sunrise & Dew", "Noon <live>"]
+SILENCE_S = 1  # No byebye may come for so long, which a slow machine cannot fail.
 
 
 def titles(objects):
@@ -50,10 +52,10 @@ class VisitTest(LanTest):
             device.browse()
         self.assertEqual(refusal.exception.status, 403)
 
-    def expect_end(self, reason, device):
-        wait_for("the end", lambda: not self.hearth("visit", "status")["active"], 60, 0.3)
+    def expect_end(self, reason, location):
+        wait_for("the end", lambda: not self.hearth("visit", "status")["active"], pause=0.5)
         self.assertEqual(self.hearth("visit", "status")["ended"], reason)
-        self.assertRaises(ConnectionRefusedError, device.browse)
+        self.assertRaises(ConnectionRefusedError, upnp.request, location)
 
     def test_a_device_gets_nothing_until_it_is_allowed(self):
         tv = self.start()
@@ -93,7 +95,7 @@ class VisitTest(LanTest):
     def test_the_end_says_byebye_cuts_streams_and_kills_urls(self):
         tv = self.start("Long", "--allow", TV)
         url = urllib.parse.urlsplit(tv.browse(tv.find("Films").id).objects[0].url)
-        connection = http.client.HTTPConnection(url.netloc, timeout=20)
+        connection = http.client.HTTPConnection(url.netloc, timeout=PATIENCE)
         self.addCleanup(connection.close)
         connection.request("GET", url.path)
         stream = connection.getresponse()
@@ -102,26 +104,25 @@ class VisitTest(LanTest):
             self.hearth("visit", "end")
             self.assertTrue(ssdp.receive(nts="ssdp:byebye"))
         self.assertRaises((http.client.IncompleteRead, ConnectionResetError), stream.read)
-        self.expect_end("command", tv)
+        self.expect_end("command", tv.location)
         again = self.start("Long")
         self.expect_refusal(again)
         self.hearth("visit", "allow", TV)
         self.assertIn(again.request(url.path).status, (403, 404))
 
     def test_allowing_another_device_says_no_byebye_to_one_that_plays(self):
+        ssdp = self.enterContext(upnp.Ssdp(TV, listens=True))
         tv = self.start("--allow", TV)
         self.assertEqual(upnp.discover(TV), tv.location)
         url = tv.item("Dawn").url
         self.assertEqual(tv.request(url).status, 200)
-        with upnp.Ssdp(TV, listens=True) as ssdp:
-            while ssdp.receive(0.5):  # The first announcement begins with a byebye too.
-                pass
-            self.hearth("visit", "allow", PHONE)
-            self.assertIsNone(ssdp.receive(1, nts="ssdp:byebye"))
+        self.assertTrue(ssdp.receive(nts="ssdp:alive"))  # The byebyes before it are no fault.
+        self.hearth("visit", "allow", PHONE)
+        self.assertIsNone(ssdp.receive(SILENCE_S, nts="ssdp:byebye"))
         self.assertEqual(upnp.request(url, source=PHONE).status, 200)
 
     def test_it_ends_by_time(self):
-        self.expect_end("expired", self.start("--for", "3s"))
+        self.expect_end("expired", self.hearth("visit", "start", "--for", "3s")["descriptionUrl"])
 
     def test_it_does_not_follow_the_laptop(self):
         tv = self.start("--allow", TV)
@@ -129,7 +130,7 @@ class VisitTest(LanTest):
             ip("addr flush dev wlan0", "addr add 10.88.0.2/24 dev wlan0")
             self.hearth("visit", "status")
             ip("addr flush dev wlan0", f"addr add {LAPTOP}/24 dev wlan0")
-        self.expect_end("network_changed", tv)
+        self.expect_end("network_changed", tv.location)
 
     def test_another_router_means_another_network(self):
         with self.namespace(self.laptop):
@@ -138,7 +139,7 @@ class VisitTest(LanTest):
         tv = self.start()
         with self.namespace(self.laptop):
             ip("neigh replace 10.77.0.1 lladdr 02:00:00:00:00:02 dev wlan0")
-        self.expect_end("network_changed", tv)
+        self.expect_end("network_changed", tv.location)
 
     def test_it_ends_with_its_share_or_its_gateway(self):
         def manage(person, *arguments):
@@ -147,7 +148,8 @@ class VisitTest(LanTest):
 
         def share_and_visit():
             manage(owner, "share", "create", f"{self.home}:Films", "--to", "bob", "--yes")
-            wait_for("the share", lambda: "Films" in self.run_hearth("library", "ls").stdout, 60)
+            wait_for("the share", lambda: "Films" in self.run_hearth("library", "ls").stdout,
+                     pause=0.5)
             device = self.start(f"{self.home}@demo:Films", "--allow", TV)
             self.assertEqual(titles(device.walk()), {"Upright", "Colours in Motion"})
             return device
@@ -165,11 +167,11 @@ class VisitTest(LanTest):
 
         tv = share_and_visit()
         manage(owner, "share", "revoke", manage(owner, "share", "ls")["given"][0]["number"])
-        self.expect_end("revoked", tv)
+        self.expect_end("revoked", tv.location)
         tv = share_and_visit()
         laptop = next(each for each in manage(bob, "device", "ls") if each["name"] != "desk")
         manage(bob, "device", "revoke", laptop["id"])
-        self.expect_end("revoked", tv)
+        self.expect_end("revoked", tv.location)
 
     def test_mistakes_are_explained(self):
         self.fails(NOT_FOUND, "wlan0", "visit", "start", "--interface", "wlan9")
