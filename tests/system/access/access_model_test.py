@@ -1,7 +1,8 @@
 """Drives a real home through random steps, and compares what each user gets with a model.
 
-HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The four usual ones fail if a
+HEARTH_SEED is the first seed, and HEARTH_ROUNDS the number of seeds. The long run's four fail if a
 link does not check its file's content, or if a rebuilt catalogue gives out a folder's id again.
+The quick run has one seed, and finds those two faults with lost_access_test.
 """
 
 import json
@@ -15,6 +16,7 @@ import unittest
 from access.model_household import PERSONS, Household
 from access.model_media import BALLAST
 from access.model_users import App, Screen
+from suite import sweep
 
 STEPS = 30
 
@@ -24,7 +26,7 @@ class AccessModelTest(unittest.TestCase):
 
     def test_nobody_gets_more_than_they_were_given_and_nothing_is_lost_unreported(self):
         first = int(os.environ.get("HEARTH_SEED", "1"))
-        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", "4"))):
+        for seed in range(first, first + int(os.environ.get("HEARTH_ROUNDS", sweep(1, 4)))):
             with (
                 self.subTest(seed=seed),
                 tempfile.TemporaryDirectory(prefix="hearth-") as work,

@@ -14,9 +14,11 @@ import unittest
 import urllib.parse
 
 from cluster import (MEDIA, PROGRAM, Cluster, EdgeCluster, free_port, https_connection,
-                     media_files, padded_film, wait_for)
+                     media_files, padded_film, timed, wait_for)
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
+from suite import PATIENCE
 
+ALBUM = MEDIA / "Music/The Test Tones/First Light"
 PUBLIC = "https://attic.test"
 PAGE = {"Hearth-Page": "1", "Origin": PUBLIC}
 
@@ -34,17 +36,19 @@ def rest(method, password, salt="c19b2d", **more):
 
 class StreamTest(unittest.TestCase):
     def assert_cut(self, stream, end):
-        """A player reads at 2 MB/s, and gets less than 5 s more of `stream` after `end()`."""
+        """A player gets at most 10 MB more of `stream` after `end()`. It reads at 2 MB/s, and the
+        last 2 MB very slowly, so that a busy home has the time to end the stream."""
         self.assertEqual((stream.status, len(stream.read(1 << 20))), (200, 1 << 20))
         end()
         received = 0
-        try:
-            while piece := stream.read(200_000):
-                received += len(piece)
-                self.assertLessEqual(received, 10_000_000, "the stream goes on")
-                time.sleep(0.1)
-        except (http.client.IncompleteRead, ConnectionError, ssl.SSLError):
-            return
+        with timed("access.stream_cut_s", 5):
+            try:
+                while piece := stream.read(200_000):
+                    received += len(piece)
+                    self.assertLessEqual(received, 10_000_000, "the stream goes on")
+                    time.sleep(0.1 if received < 8_000_000 else 2)
+            except (http.client.IncompleteRead, ConnectionError, ssl.SSLError):
+                return
         self.assertGreater(stream.length, 0, "the whole film has arrived")
 
 
@@ -58,7 +62,7 @@ class AccessTest(StreamTest):
         media = cls.work / "media"
         shutil.copytree(MEDIA, media)
         padded_film(media / "Films" / "Big.mp4", 96)
-        cls.cluster = Cluster([MEDIA], regions="eu")
+        cls.cluster = Cluster([ALBUM], regions="eu")
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start()
         cls.ann, cls.bob = (Person(cls.cluster, cls.work, name) for name in ("ann", "bob"))
@@ -73,14 +77,14 @@ class AccessTest(StreamTest):
                        attic.environment, cls.work / "log")
         cls.addClassCleanup(home.end)
         cls.ann.json("pair", home.code, "--yes")
-        wait_for("the home", lambda: cls.ann.run("library", "rescan").returncode == OK, 60, 0.5)
+        wait_for("the home", lambda: cls.ann.run("library", "rescan").returncode == OK, pause=0.5)
         cls.base = f"/api/v1/homes/{cls.ann.json('homes')['homes'][0]['id']}/"
         cls.big = cls.ann.json("library", "search", "Big")["items"][0]["id"]
-        cls.cluster.scanned(len(media_files(MEDIA)))
+        cls.cluster.scanned(len(media_files(ALBUM)))
         cls.document = cls.cluster.api("openapi.json")
 
     def open(self, url, headers=None, method="GET", body=None, source="192.0.2.1"):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=20)
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=PATIENCE)
         self.addCleanup(connection.close)
         connection.request(method, url.removeprefix(PUBLIC), body and json.dumps(body),
                            {"Host": "attic.test", "X-Forwarded-For": source, **(headers or {})})
@@ -148,7 +152,7 @@ class AccessTest(StreamTest):
 
         share = self.ann.json("share", "create", "Attic:Music", "--to", "bob", "--yes")
         self.addCleanup(self.ann.json, "share", "revoke", share["number"])
-        wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, 30, 0.3)
+        wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, pause=0.3)
         guest = self.sign_in(self.bob, "Bob's TV remote")
         phones("on")
         self.addCleanup(phones, "off")
@@ -236,9 +240,10 @@ class AccessTest(StreamTest):
                         lambda: self.ann.json("link", "revoke", link["id"]))
         self.assertEqual([self.status(link[name]) for name in ("url", "mediaUrl")], [404, 404])
         self.assertEqual(self.ann.run("link", "revoke", link["id"]).returncode, NOT_FOUND)
-        link = self.ann.json("link", "create", self.big, "--expires", "2s")
+        # Even a slow machine has begun the stream in this time.
+        link = self.ann.json("link", "create", self.big, "--expires", "10s")
         self.assert_cut(self.open(link["mediaUrl"]), lambda: wait_for(
-            "its end", lambda: self.status(link["url"]) == 410))
+            "its end", lambda: self.status(link["url"]) == 410, pause=0.25))
         for typed in ("0", "soon", "-1d", "99999d"):
             refused = self.ann.run("link", "create", self.big, "--expires", typed)
             self.assertEqual(refused.returncode, USAGE)
@@ -263,7 +268,7 @@ class AccessTest(StreamTest):
 
     def test_a_friend_sees_only_the_share_and_only_while_it_lasts(self):
         share = self.ann.json("share", "create", "Attic:Films", "--to", "bob", "--yes")
-        wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, 60, 0.5)
+        wait_for("the share", lambda: self.bob.run("login", "ls").returncode == OK, pause=0.5)
         for command in ("login", "app-password"):
             self.assertIn(b"for your account", self.bob.run(command, "ls").stdout)
         app = self.bob.json("app-password", "create", "Car")

@@ -2,6 +2,7 @@
 
 import collections
 import http.client
+import itertools
 import json
 import pathlib
 import re
@@ -13,6 +14,7 @@ import urllib.parse
 from access.family_site import make_song
 from cluster import free_port, wait_for
 from servers.serve_test import Machine
+from suite import PATIENCE, sweep
 
 KINDS = {"local", "owner", "person", "guest", "screen", "link", "anybody"}
 HOST = "attic.test"
@@ -140,7 +142,7 @@ class AudienceTest(unittest.TestCase):
             names = ("__Host-hearth", f"hearth-lan-{cls.ports[address]}")
             headers["Cookie"] = "; ".join(f"{name}={secret}" for name in names)
             headers["Authorization"] = f"Bearer {secret}"
-        connection = http.client.HTTPConnection("127.0.0.1", cls.ports[address], timeout=60)
+        connection = http.client.HTTPConnection("127.0.0.1", cls.ports[address], timeout=PATIENCE)
         try:
             connection.request(method, path, None if body is None else json.dumps(body), headers)
             answer = connection.getresponse()
@@ -172,6 +174,8 @@ class AudienceTest(unittest.TestCase):
                     self.assertIn(audience, ({"anybody"}, {"link"}))
 
     def test_an_operation_serves_its_audience_and_nobody_else(self):
+        # The quick run tries each user at their own addresses, and at one more in turn.
+        turns = itertools.cycle(self.ports)
         for (method, path), operation in self.operations.items():
             audience = operation["x-audience"]
             if audience == ["anybody"]:
@@ -179,7 +183,7 @@ class AudienceTest(unittest.TestCase):
             with self.subTest(f"{method} {path}"):
                 served = set()
                 for name, user in self.users.items():
-                    for address in self.ports:
+                    for address in sweep(sorted({*user.addresses, next(turns)}), self.ports):
                         is_meant = user.kind in audience and address in user.addresses
                         if is_meant and (method, path) in FINAL:
                             served.add(name)

@@ -6,7 +6,9 @@ import subprocess
 import urllib.parse
 
 from cluster import wait_for
+from ffmpeg_tools import make
 from home.lan_test import ORIGIN, Phone, PhonesTest
+from home.setup_test import LINK, Browser
 from outputs.friends_lan import LanTest
 from servers.serve_test import Machine
 
@@ -14,8 +16,12 @@ from servers.serve_test import Machine
 def ffmpeg(path, *arguments, **tags):
     path.parent.mkdir(parents=True, exist_ok=True)
     tagging = [word for name, value in tags.items() for word in ("-metadata", f"{name}={value}")]
-    subprocess.run(["ffmpeg", "-v", "error", "-y", *map(str, arguments), *tagging, path],
-                   check=True)
+    words = [*map(str, arguments), *tagging]
+    options = " ".join(words[4:])
+    # `make` keeps its results, but splits its options at spaces.
+    if words[:3] == ["-f", "lavfi", "-i"] and options.split() == words[4:]:
+        return make(path, [words[3]], f"-y {options}")
+    subprocess.run(["ffmpeg", "-v", "error", "-y", *words, path], check=True)
     return path
 
 
@@ -58,15 +64,27 @@ class FamilySite(LanTest):
                       until="node.ready")
         self.rescan()
 
+    def at_home(self, method, path, status=200):
+        """Calls the API below the home's own path, which is far cheaper than a command."""
+        page = Browser(self.pc.said(LINK)[1])
+        home = page.get("homes")["homes"][0]["id"]
+        return page.call(method, f"homes/{home}/{path}", status=status)
+
     def rescan(self):
-        self.pc.run("library", "rescan")
-        wait_for("the scan", lambda: self.ask("library", "status")["state"] == "idle", 30)
+        def is_over():
+            scan = self.at_home("GET", "scan")
+            return scan["state"] == "idle" and scan["finished"] >= run
+
+        run = self.at_home("POST", "rescan", 202)["run"]
+        wait_for("the scan", is_over, pause=0.1)
 
     def ask(self, *words):
         return json.loads(self.pc.run(*words, "--json"))
 
     def view(self, name):
-        return self.ask("library", "ls", "--view", name)["items"]
+        page = self.at_home("GET", f"views/{name}?limit=500")
+        assert not page.get("next"), f"{name} has more than one page"
+        return page["items"]
 
     def ids(self, view="tracks"):
         return {item["title"]: item["id"] for item in self.view(view)}

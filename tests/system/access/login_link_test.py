@@ -9,10 +9,11 @@ import unittest
 
 from cluster import MEDIA, PROGRAM, Cluster, free_port, wait_for
 from people import AUTH, OK, UNREACHABLE, USAGE, Person
+from suite import PATIENCE
 
 
 def ask_as(host, port, path):
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=10)
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
     connection.request("GET", path, headers={"Host": host})
     answer = connection.getresponse()
     body = answer.read().decode()
@@ -36,7 +37,7 @@ class LoginLinkTest(unittest.TestCase):
     def hearth_open(self, *arguments, code=OK, **variables):
         environment = {**self.cluster.environment, "PATH": str(self.work), "DISPLAY": "",
                        "WAYLAND_DISPLAY": "", "BROWSER": "", **variables}
-        done = subprocess.run([PROGRAM, "open", *arguments], env=environment, timeout=30,
+        done = subprocess.run([PROGRAM, "open", *arguments], env=environment, timeout=PATIENCE,
                               capture_output=True, text=True, check=False)
         self.assertEqual(done.returncode, code, done.stderr)
         return done
@@ -59,7 +60,7 @@ class LoginLinkTest(unittest.TestCase):
                                        stderr=stderr)
         self.addCleanup(process.wait)
         self.addCleanup(process.terminate)
-        wait_for("the gateway", lambda: "node.ready" in log.read_text(), 30)
+        wait_for("the gateway", lambda: "node.ready" in log.read_text())
         return (laptop.data / "token").read_text(), out.read_text(), log.read_text()
 
     def test_the_gateway_prints_its_link_and_does_not_log_it(self):

@@ -11,6 +11,7 @@ import unittest
 from access.family_site import ffmpeg, make_song
 from cluster import PROGRAM, wait_for
 from home.backup_site import HomeTest, amid_rows, flip_text
+from suite import PATIENCE
 
 
 def make_picture(path, colour):
@@ -23,8 +24,7 @@ class AccessSite(HomeTest):
         return self.pc
 
     def rescan(self):
-        self.pc.ask("library", "rescan")
-        wait_for("the scan", lambda: self.pc.call("GET", "scan")["state"] == "idle", 30)
+        self.pc.rescan()
 
     def sign_in(self, name):
         token = self.pc.ask("login", "invite", "--person", name)["url"].rsplit("/", 1)[1]
@@ -198,7 +198,7 @@ class FoldersTest(AccessSite):
             os.write(keyboard, f"{answer}\n".encode())
             done = subprocess.run([PROGRAM, "login", "invite", "--person", "Benn"], text=True,
                                   env=self.pc.environment, stdin=terminal, capture_output=True,
-                                  timeout=60, check=False)
+                                  timeout=PATIENCE, check=False)
             self.assertIn('did you mean "Ben"?', done.stderr)
             self.assertEqual([each["name"] for each in self.pc.ask("person", "ls")], names)
 
@@ -247,12 +247,12 @@ class RestoreTest(AccessSite):
         self.home("bob").run("account", "create", "bob", *joining[:2],
                              "--recovery-key-file", self.work / "bob.key")
         wait_for("the share", lambda: pc.attempt("share", "create", "Attic:Kids", "--to", "bob",
-                                                 "--yes").returncode == 0, 60, 0.5)
+                                                 "--yes").returncode == 0, pause=0.5)
         share, = json.loads(pc.run("share", "ls", "--json"))["given"]
         self.assertIs(share["lost"], False)
         (self.music / "Kids").rename(self.work / "binned")
         lost = f"share {share['number']} has lost its folder"
-        wait_for("the home to know the share", lambda: lost in pc.finding("access"), 60, 0.5)
+        wait_for("the home to know the share", lambda: lost in pc.finding("access"), pause=0.5)
         self.assertIs(json.loads(pc.run("share", "ls", "--json"))["given"][0]["lost"], True)
         (self.work / "binned").rename(self.music / "Kids")
         pc.stop()

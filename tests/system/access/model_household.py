@@ -79,16 +79,6 @@ class Household:
             page.headers,
         )
 
-    def scan(self):
-        run = self.pc.call("POST", "rescan", status=202)["run"]
-        wait_for(
-            "the scan",
-            lambda: (
-                (scan := self.pc.call("GET", "scan"))["state"] == "idle" and scan["finished"] >= run
-            ),
-            pause=0.02,
-        )
-
     def roots(self, grant):
         """What the model allows the holder of `grant`."""
         if grant.kind == "friend":
@@ -137,7 +127,7 @@ class Household:
         """Lets the home see a change on disk, at once or at its next start."""
         self.touched.append(node)
         if self.pc.process.poll() is None:
-            self.scan()
+            self.pc.rescan()
         return f"{verb} {node.line()[::-1]}"
 
     # Files and folders.

@@ -6,8 +6,9 @@ import json
 import urllib.parse
 
 from access.model_media import BALLAST
-from cluster import PATIENCE, in_background, wait_for
+from cluster import in_background, wait_for
 from home.https_site import plain_request
+from suite import PATIENCE
 
 
 class User:

@@ -11,6 +11,7 @@ import unittest
 
 from cluster import Cluster, MEDIA, PROGRAM, media_files, wait_for
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
+from suite import PATIENCE, sweep
 
 
 class SharesTest(unittest.TestCase):
@@ -19,7 +20,8 @@ class SharesTest(unittest.TestCase):
         cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-shares-"))
         cls.media = cls.work / "media"
         shutil.copytree(MEDIA, cls.media)
-        cls.cluster = Cluster([MEDIA]).start()
+        (cls.work / "empty").mkdir()
+        cls.cluster = Cluster([cls.work / "empty"], regions=sweep("eu", "eu,us,ap")).start()
         cls.ann = Person(cls.cluster, cls.work, "ann")
         cls.ann.create("ann", "desk")
         cls.bob = Person(cls.cluster, cls.work, "bob")
@@ -38,7 +40,7 @@ class SharesTest(unittest.TestCase):
         cls.bob.json("pair", tv.code, "--yes")
         cls.environment = gateway.environment
         for process in (attic, tv):
-            wait_for("a node that is paired", lambda: "node.ready" in process.log.read_text(), 30)
+            wait_for("a node that is paired", lambda: "node.ready" in process.log.read_text())
 
     @classmethod
     def waiting(cls, person, *command):
@@ -56,8 +58,8 @@ class SharesTest(unittest.TestCase):
 
     def bobs(self, *arguments):
         """A command of Bob's, who has the gateway."""
-        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, timeout=60,
-                              capture_output=True, stdin=subprocess.DEVNULL, check=False)
+        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, check=False,
+                              capture_output=True, stdin=subprocess.DEVNULL, timeout=PATIENCE)
 
     def shared_homes(self):
         done = self.bobs("homes", "--json")
@@ -72,7 +74,7 @@ class SharesTest(unittest.TestCase):
     def test_a_folder_is_shared_used_and_taken_back(self):
         words = self.bob.json("account", "show")["words"]
         wait_for("the scan", lambda: self.ann.run("share", "create", "Attic:Films", "--to", "bob",
-                                                  "--yes").returncode == OK, 30, 1)
+                                                  "--yes").returncode == OK, pause=1)
         shares = self.ann.json("share", "ls")
         self.assertEqual(len(shares["given"]), 1, "asked again, it is the same share")
         share = shares["given"][0]
@@ -82,7 +84,7 @@ class SharesTest(unittest.TestCase):
 
         # Bob sees the home, the folder, and what is in it.
         wait_for("the shared home",
-                 lambda: [home["online"] for home in self.shared_homes()] == [True], 60, 0.5)
+                 lambda: [home["online"] for home in self.shared_homes()] == [True], pause=0.5)
         home = self.shared_homes()[0]
         self.assertEqual((home["name"], home["owner"]["name"]), ("Attic", "ann"))
         self.assertEqual([item["title"] for item in self.listing("ls")], ["Films"])
@@ -131,7 +133,7 @@ class SharesTest(unittest.TestCase):
         got = self.bobs("get", found[0]["id"], "--home", home["id"], "-o", out)
         self.assertNotEqual(got.returncode, OK)
         self.assertFalse(out.exists())
-        wait_for("the home to go", lambda: not self.shared_homes(), 30, 0.5)
+        wait_for("the home to go", lambda: not self.shared_homes(), pause=0.5)
         self.assertEqual(self.ann.run("share", "revoke", share["number"]).returncode, NOT_FOUND)
         self.assertEqual([event["what"] for event in self.ann.json("account", "audit")][-2:],
                          ["shared", "unshared"])

@@ -19,6 +19,7 @@ import urllib.request
 
 from cluster import Cluster, EdgeCluster, alive, free_port, wait_for
 from home.https_site import Home, Http2Client, make_certificate, plain_request, tls_socket
+from suite import PATIENCE
 
 PAGE = {"Hearth-Page": "1"}
 BINDING_KEY = "k" * 64
@@ -112,12 +113,12 @@ class AcmeTest(unittest.TestCase):
 
         def root():
             try:
-                return opener.open(f"https://{management}/roots/0", timeout=10).read()
+                return opener.open(f"https://{management}/roots/0", timeout=PATIENCE).read()
             except OSError:
                 return None
 
         root_file = self.work / f"root-{pebble.pid}.pem"
-        root_file.write_bytes(wait_for("Pebble", root, 60))
+        root_file.write_bytes(wait_for("Pebble", root))
         return pebble, root_file
 
     def connect(self, root):
@@ -129,7 +130,7 @@ class AcmeTest(unittest.TestCase):
             except OSError:  # The edge has not found the home yet.
                 return None
 
-        client = Http2Client(wait_for("a way to the home", attempt, 20, 0.3), self.url.netloc)
+        client = Http2Client(wait_for("a way to the home", attempt, pause=0.3), self.url.netloc)
         self.addCleanup(client.close)
         self.assertIn(b"signedIn", client.fetch("/api/v1/session", PAGE))
         return client
@@ -143,7 +144,7 @@ class AcmeTest(unittest.TestCase):
         self.assertGreater(self.home.metric(
             'hearth_https_certificate_orders_total{outcome="unreachable"'), 0)
         pebble, root = self.start_pebble()
-        ready = self.home.wait_until("ready", patience=60)
+        ready = self.home.wait_until("ready")
         self.assertEqual(ready["url"], self.url.geturl())
         self.connect(root)
         for path in (self.home.data / "https").rglob("*"):
@@ -161,17 +162,22 @@ class AcmeTest(unittest.TestCase):
         self.connect(root)
 
     def test_an_invitation_waits_for_the_first_certificate(self):
-        self.start_pebble()
+        pebble, _ = self.start_pebble()
+        pebble.send_signal(signal.SIGSTOP)
         self.start_home().https_command("on")
-        invited = self.home.run("login", "invite")
-        self.assertIn("Waiting for the home's certificate", invited.stderr)
-        self.assertIn(f"{self.url.geturl()}/#/signin/", invited.stdout)
+        with subprocess.Popen(self.home.addressed("login", "invite"), env=self.home.environment,
+                              stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as invite:
+            self.assertTrue(any("Waiting for the home's certificate" in line
+                                for line in invite.stderr))
+            pebble.send_signal(signal.SIGCONT)
+            self.assertIn(f"{self.url.geturl()}/#/signin/", invite.stdout.read())
 
     def test_renewal_drops_no_connection_and_another_ca_is_asked_at_once(self):
-        _, root = self.start_pebble(lifetime_s=18)
+        _, root = self.start_pebble(lifetime_s=24)
         first = self.start_home("--https").wait_until("ready")
         client = self.connect(root)
-        wait_for("the renewal", lambda: self.home.status()["expiresAt"] > first["expiresAt"], 30)
+        wait_for("the renewal", lambda: self.home.status()["expiresAt"] > first["expiresAt"],
+                 pause=0.25)
         self.assertIn(b"signedIn", client.fetch("/api/v1/session", PAGE))
         self.assertNotEqual(self.connect(root).socket.getpeercert(), client.socket.getpeercert())
         self.home.stop()
@@ -191,7 +197,7 @@ class AcmeTest(unittest.TestCase):
         state["url"] = "https://home.earlier.test"
         (folder / "state.json").write_text(json.dumps(state))
         self.start_home("--https")
-        wait_for("the new name", lambda: self.home.status()["url"] == self.url.geturl(), 20)
+        wait_for("the new name", lambda: self.home.status()["url"] == self.url.geturl())
         self.home.wait_until("ready")
         self.connect(root)
 
@@ -220,7 +226,7 @@ class AcmeTest(unittest.TestCase):
         ports = [int(each["admin"].rpartition(":")[2]) for each in directories]
         wait_for("the policy", lambda: all(
             f"\nhearth_certificate_authorities {authorities}\n".encode()
-            in plain_request(port, "/metrics")[2] for port in ports), 20, 0.2)
+            in plain_request(port, "/metrics")[2] for port in ports), pause=0.2)
 
     def test_a_home_falls_back_to_the_services_second_ca_and_renews_early(self):
         def issued():
@@ -240,28 +246,28 @@ class AcmeTest(unittest.TestCase):
         second = (f'[[authority]]\ndirectory = "https://127.0.0.1:{self.ca_port}/dir"\n'
                   f'eab_kid = "kid-1"\neab_key = "{BINDING_KEY}"\n')
         self.publish_policy(first + second, 2)
-        self.home.start("--https").wait_until("ready", patience=60)
+        self.home.start("--https").wait_until("ready")
         self.assertEqual(refusing.requests, 1)
         before = self.connect(root).socket.getpeercert()
 
         self.assertEqual(self.home.https_command("renew").returncode, 0)
-        wait_for("the owner's renewal", lambda: issued() == 2, 60)
+        wait_for("the owner's renewal", lambda: issued() == 2)
         self.assertNotEqual(self.connect(root).socket.getpeercert(), before)
         wait_for("the home's reports", lambda: sorted(reported()) == [
             ("first", str(self.ca_port)), ("rate_limited", str(refusing.server_port)),
-            ("renewed", str(self.ca_port))], 20, 0.2)
+            ("renewed", str(self.ca_port))], pause=0.2)
 
         self.home.stop()
         soon = datetime.datetime.now(datetime.UTC) + datetime.timedelta(seconds=2)
         self.publish_policy(
             f'renew_before = {soon:%Y-%m-%dT%H:%M:%SZ}\nrenew_within = "0s"\n{second}', 1)
         self.assertEqual(self.home.start("--https").status()["state"], "ready")
-        wait_for("the operator's renewal", lambda: issued() == 1, 60)
+        wait_for("the operator's renewal", lambda: issued() == 1)
         self.assertNotIn(BINDING_KEY, self.home.log() + self.cluster.log())
 
         self.publish_policy("[[authority]]\ndirectory = 'http://ca.test'\n", 1)
         wait_for("the complaint", lambda: b"certificates.toml:1: an authority needs an https URL"
-                 in self.cluster.run("cluster", "check").stdout, 20, 0.5)
+                 in self.cluster.run("cluster", "check").stdout, pause=0.5)
 
     def test_lego_5_gets_its_flags_after_the_command(self):
         """The stand-in refuses global flags as lego 5 does, and passes the rest to lego 4."""

@@ -15,6 +15,7 @@ from cluster import MEDIA, free_port, wait_for
 from home.https_site import plain_request
 from home.setup_test import LINK, Browser
 from servers.serve_test import Machine
+from suite import PATIENCE
 
 ALBUM = MEDIA / "Music/The Test Tones/First Light"
 HEADER, FILE, STORED = 1, 2, 3
@@ -99,15 +100,23 @@ class Home(Machine):
 
     def scanned(self):
         self.said("scan.finished")
-        wait_for("the scan", lambda: self.page.get(f"{self.base}/scan")["state"] == "idle", 30)
+        wait_for("the scan", lambda: self.page.get(f"{self.base}/scan")["state"] == "idle")
         return self
+
+    def rescan(self):
+        def is_over():
+            scan = self.call("GET", "scan")
+            return scan["state"] == "idle" and scan["finished"] >= run
+
+        run = self.call("POST", "rescan", status=202)["run"]
+        wait_for("the scan", is_over)
 
     def try_up(self):
         """None if the home starts and scans, else what it said."""
         try:
             self.up().scanned()
         except (AssertionError, OSError, http.client.HTTPException):
-            assert self.process.wait(timeout=20) > 0, self.log()
+            assert self.process.wait(timeout=PATIENCE) > 0, self.log()
             return self.log().splitlines()[-1]
         return None
 
@@ -148,17 +157,17 @@ class Home(Machine):
 
     def grant(self, name):
         """Makes a login, a link and an app password."""
-        known = {each["id"] for each in self.ask("login", "ls")}
-        token = self.ask("login", "invite")["url"].rsplit("/", 1)[1]
+        known = {each["id"] for each in self.call("GET", "logins")["logins"]}
+        token = self.call("POST", "logins/invitations", status=201)["url"].rsplit("/", 1)[1]
         head = self.at_public("/api/v1/session", body={"invitation": token})[1]
-        login, = (each for each in self.ask("login", "ls") if each["id"] not in known)
+        login, = (each for each in self.call("GET", "logins")["logins"] if each["id"] not in known)
         return {"login": {**login, "cookie": re.search(r"=(\w+);", head["set-cookie"])[1]},
-                "link": self.ask("link", "create", self.view("tracks")[0]["id"]),
-                "app-password": self.ask("app-password", "create", name)}
+                "link": self.call("POST", "links", {"item": self.view("tracks")[0]["id"]}, 201),
+                "app-password": self.call("POST", "app-passwords", {"name": name}, 201)}
 
     def revoke(self, grants):
         for kind, grant in grants.items():
-            self.ask(kind, "revoke", grant["id"])
+            self.call("DELETE", f"{kind}s/{grant['id']}", status=204)
 
     def admits(self, grants):
         """How many of the three work."""

@@ -10,6 +10,7 @@ import unittest
 from cluster import PROGRAM, wait_for
 from home.backup_site import FILE, HomeTest, contents, flip, read_entries, write_entries
 from servers.serve_test import CONFLICT, NOT_FOUND
+from suite import sweep
 
 GOLDEN = pathlib.Path(__file__).parents[2] / "golden/backup/v1.hearth-backup"
 DAY_MS = 86_400_000
@@ -65,7 +66,8 @@ class DailyTest(HomeTest):
         disk.mkdir()
         for flags in (["--backup-folder", disk], []):
             pc.up(*flags)
-            self.assertIn("connect its disk", wait_for("doctor", lambda: pc.finding("backup")))
+            self.assertIn("connect its disk", wait_for("doctor", lambda: pc.finding("backup"),
+                                                       pause=0.3))
         pc.said("health.failed.*daily backup has failed")
         self.assertIn('hearth_health_check_ok{check="backup"} 0', pc.admin("/metrics"))
         self.assertEqual(list(disk.iterdir()), [])
@@ -126,7 +128,7 @@ class RestoreTest(HomeTest):
         self.assertRegex(said, "(?s)heard from its server.*backup folder is not here")
         self.assertIn(str(pc.data / "token"), (pc.data / "joined.toml").read_text())
         self.assert_has(pc.up().scanned(), self.early, kept=0)
-        wait_for("its manager", lambda: "Early" in pc.attempt("playlist", "ls").stdout, 60, 0.5)
+        wait_for("its manager", lambda: "Early" in pc.attempt("playlist", "ls").stdout, pause=0.5)
 
     def test_what_is_refused_changes_nothing(self):
         pc = self.live()
@@ -197,8 +199,9 @@ class CopyTest(HomeTest):
         pc.process.kill()
         pc.process.wait()
         self.assertEqual(pc.up().finding("original"), "")
-        for way in ('rm -r "$1"; cp -a "$0" "$1"', 'cp -a "$0/." "$1"',
-                    'tar -C "$0" -c . | tar -C "$1" -x'):
+        ways = ('cp -a "$0/." "$1"', 'rm -r "$1"; cp -a "$0" "$1"',
+                'tar -C "$0" -c . | tar -C "$1" -x')
+        for way in sweep(ways[:1], ways):
             with self.subTest(way):
                 pc.stop()
                 copy = shutil.copytree(pc.data, self.work / "copy")

@@ -16,6 +16,7 @@ from clocks import Clocks
 from cluster import MEDIA, PROGRAM, timed, wait_for
 from home.setup_test import LINK, Browser
 from servers.serve_test import Machine
+from suite import PATIENCE
 
 NOT_FOUND = 3
 SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
@@ -59,7 +60,7 @@ class ComputerTest(unittest.TestCase):
         def without(*words):
             return subprocess.run(
                 [PROGRAM, *words, "--data", self.pc.data], env=self.pc.environment, text=True,
-                capture_output=True, timeout=30, check=False,
+                capture_output=True, timeout=PATIENCE, check=False,
                 preexec_fn=lambda: forbid(call, error))
 
         self.start("--standalone", "--media", self.music)
@@ -84,12 +85,12 @@ class ComputerTest(unittest.TestCase):
         share.mkdir()
         self.mount("bindfs", self.music, share)
         page = self.start("--standalone", "--media", share)
-        wait_for("the scan", lambda: page.items("view=tracks"), 30)
+        wait_for("the scan", lambda: page.items("view=tracks"))
         clocks = Clocks(self.work)
         self.pc.environment.update(clocks.environment)
         page = self.start()
         home = page.get("homes")["homes"][0]["id"]
-        wait_for("the walk", lambda: page.get(f"homes/{home}/scan")["state"] == "idle", 30)
+        wait_for("the walk", lambda: page.get(f"homes/{home}/scan")["state"] == "idle")
         calls = self.work / "calls"
         with subprocess.Popen(["strace", "-fy", "-o", calls, "-p", str(self.pc.process.pid), "-e",
                                "trace=%file,%stat,getdents64,write,pwrite64,fsync,fdatasync"],

@@ -15,12 +15,15 @@ import unittest
 from cluster import wait_for
 from home.backup_site import HomeTest, amid_rows, contents, flip, flip_text
 from servers.serve_test import NOT_FOUND
+from suite import sweep
 
 COMMAND = r"run `hearth (backup restore[^`]*)`"
 KINDS = ("log/*.sst", "log/*.log", "log/MANIFEST-*", "log/CURRENT", "log/OPTIONS-*", "log/IDENTITY",
          "log/acked", "identity", "role", "token", "media_folders", "joined.toml", "cluster.toml",
          "invitation", "node_list", "node_list_followed", "node_list_newest", "https/state.json",
          "backups/*")
+# One kind for each way of mending. Other tests damage the tables, the log's end and the keys.
+QUICK_KINDS = ("log/MANIFEST-*", "role", "joined.toml", "https/state.json", "backups/*")
 
 
 class DamageTest(HomeTest):
@@ -53,7 +56,7 @@ class DamageTest(HomeTest):
             shutil.copytree(self.music, self.work / name, ignore=shutil.ignore_patterns("Second"))
             count = len(pc.view("tracks"))
             (self.work / name).rename(self.music / name)
-            wait_for("the scan", lambda more=count: len(pc.view("tracks")) == more + 63, 30)
+            wait_for("the scan", lambda more=count: len(pc.view("tracks")) == more + 63)
         pc.up().scanned().stop()
         # A start reads the rows of the catalogue, but not its records.
         flip_text(pc.data, b"Second/30 copy.mp3", bytes.index)
@@ -132,7 +135,7 @@ class DamageTest(HomeTest):
         shutil.rmtree(pc.data / "mark")  # Each round starts from a copy, which is not the subject.
         pristine = pc.data.rename(self.work / "pristine")
         chance = random.Random(seed)
-        for kind in KINDS * int(os.environ.get("HEARTH_ROUNDS", "1")):
+        for kind in sweep(QUICK_KINDS, KINDS) * int(os.environ.get("HEARTH_ROUNDS", "1")):
             shutil.copytree(pristine, pc.data)
             file = chance.choice(sorted(pc.data.glob(kind)))
             bit = chance.randrange(8 * file.stat().st_size)

@@ -35,7 +35,7 @@ class FullDiskTest(HomeTest):
 
     def wait_for_queue(self, status):
         wait_for(f"status {status}", lambda: status == self.status_of(
-            "PUT", "queue", {"items": [], "index": 0, "positionMs": 0}), 30, 0.1)
+            "PUT", "queue", {"items": [], "index": 0, "positionMs": 0}), pause=0.1)
 
     def assert_only_plays(self):
         pc = self.pc
@@ -101,10 +101,10 @@ class FullDiskTest(HomeTest):
         def is_served():
             return "Late" in laptop.attempt("playlist", "ls").stdout
 
-        wait_for("a new device to be served", is_served, 60, 0.5)
+        wait_for("a new device to be served", is_served, pause=0.5)
         self.assertEqual(self.pc.log().count("node.ready"), 1)
         self.assert_recovers()
-        wait_for("the device to be served again", is_served, 60, 0.5)
+        wait_for("the device to be served again", is_served, pause=0.5)
 
 
 if __name__ == "__main__":

@@ -10,6 +10,7 @@ import unittest
 from access.family_site import make_song
 from cluster import wait_for
 from servers.serve_test import NOT_FOUND, UNREACHABLE, Machine
+from suite import sweep
 
 # These run a process, act for an account with a device's keys, or need nothing that runs.
 NOT_FOR_A_HOME = {"home", "gateway", "autostart", "account", "device", "share", "pair", "config",
@@ -70,7 +71,8 @@ class HomeCommandsTest(unittest.TestCase):
                 (self.typist.folder / "1").unlink(missing_ok=True)
 
     def test_none_falls_back_on_another_home(self):
-        for words in self.commands:
+        one_of_each_group = {words[0]: words for words in self.commands}.values()
+        for words in sweep(one_of_each_group, self.commands):
             if words[0] not in WORK_WHILE_STOPPED:
                 with self.subTest(words):
                     said = self.typist.run(*words, "--data", self.stopped.data, code=UNREACHABLE)

@@ -12,6 +12,7 @@ import struct
 import subprocess
 
 from cluster import PROGRAM, free_port, wait_for
+from suite import PATIENCE
 
 DATA, HEADERS, RST_STREAM, SETTINGS, PING, GOAWAY, WINDOW_UPDATE = 0, 1, 3, 4, 6, 7, 8
 ACK, END_STREAM, END_HEADERS = 1, 1, 4
@@ -29,7 +30,7 @@ def make_certificate(stem, name="localhost"):
 
 
 def plain_request(port, path, headers=None, method="GET", body=None):
-    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
     try:
         connection.request(method, path, body, headers or {})
         answer = connection.getresponse()
@@ -63,13 +64,13 @@ class Home:
         with open(self.log_file, "ab") as log:
             self.process = subprocess.Popen([*self.command, *more], stdout=log, stderr=log,
                                             env=self.environment)
-        wait_for("the home's API", answers, 30)
+        wait_for("the home's API", answers)
         return self
 
     def stop(self):
         if self.process and self.process.poll() is None:
             self.process.terminate()
-            if self.process.wait(20) != 0:
+            if self.process.wait(PATIENCE) != 0:
                 raise AssertionError(f"exit code {self.process.returncode}: {self.log()[-2000:]}")
 
     def log(self):
@@ -87,23 +88,26 @@ class Home:
     def status(self):
         return self.api("/https")
 
-    def wait_until(self, state, problem="", patience=30):
+    def wait_until(self, state, problem=""):
         def reached():
             status = self.status()
             return status["state"] == state and problem in status.get("problem", "") and status
 
         try:
-            return wait_for(f"the state {state}", reached, patience)
+            return wait_for(f"the state {state}", reached, pause=0.1)
         except AssertionError as late:
             raise AssertionError(f"{late}: {self.status()}") from None
 
     def https_command(self, *words):
         return self.run("https", *words)
 
+    def addressed(self, *words):
+        return [PROGRAM, *words, "--to", f"http://127.0.0.1:{self.port}",
+                "--token-file", self.data / "token"]
+
     def run(self, *words):
-        return subprocess.run([PROGRAM, *words, "--to", f"http://127.0.0.1:{self.port}",
-                               "--token-file", self.data / "token"], env=self.environment,
-                              capture_output=True, text=True, timeout=30, check=False)
+        return subprocess.run(self.addressed(*words), env=self.environment,
+                              capture_output=True, text=True, timeout=PATIENCE, check=False)
 
     def metric(self, name):
         """The sum of the samples whose name and labels begin with `name`."""
@@ -114,7 +118,7 @@ class Home:
 def tls_socket(port, ca, name="localhost", protocol="http/1.1", source="127.0.0.1"):
     context = ssl.create_default_context(cafile=pathlib.Path(ca))
     context.set_alpn_protocols([protocol])
-    with socket.create_connection(("127.0.0.1", port), 20, (source, 0)) as plain:
+    with socket.create_connection(("127.0.0.1", port), PATIENCE, (source, 0)) as plain:
         return context.wrap_socket(plain, server_hostname=name)
 
 

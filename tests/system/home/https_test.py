@@ -14,16 +14,17 @@ import threading
 import time
 import unittest
 
-from cluster import free_port, padded_film, resident_bytes, sha256, wait_for
+from cluster import free_port, padded_film, resident_bytes, sha256, timed, wait_for
 from home.https_site import (PING, RST_STREAM, Home, Http2Client, make_certificate, plain_request,
                              tls_socket)
+from suite import PATIENCE
 
 FILM_MIB = 24
 PAGE = {"Hearth-Page": "1"}
 
 
 def curl(*arguments):
-    return subprocess.run(["curl", "-sS", "--noproxy", "*", "--max-time", "30", *arguments],
+    return subprocess.run(["curl", "-sS", "--noproxy", "*", *arguments], timeout=PATIENCE,
                           capture_output=True, check=True).stdout
 
 
@@ -54,7 +55,7 @@ class OwnCertificateTest(unittest.TestCase):
         cls.home.start()
         cls.base = "/homes/" + cls.home.api("/homes")["homes"][0]["id"]
         search = cls.base + "/search?q=colours"
-        cls.item = wait_for("the film", lambda: cls.home.api(search)["items"], 30)[0]["id"]
+        cls.item = wait_for("the film", lambda: cls.home.api(search)["items"])[0]["id"]
         cls.film_path = cls.new_link()[1]
 
     @classmethod
@@ -113,7 +114,7 @@ class OwnCertificateTest(unittest.TestCase):
         context = ssl.create_default_context(cafile=self.ca)
         session, was_resumed = None, []
         for _ in range(2):
-            with context.wrap_socket(socket.create_connection(("127.0.0.1", self.port), 20),
+            with context.wrap_socket(socket.create_connection(("127.0.0.1", self.port), PATIENCE),
                                      server_hostname="localhost", session=session) as connection:
                 connection.sendall(f"HEAD / HTTP/1.1\r\nHost: {self.authority}\r\n\r\n".encode())
                 self.assertIn(b" 200 ", connection.recv(4096))
@@ -158,13 +159,17 @@ class OwnCertificateTest(unittest.TestCase):
 
     def test_a_revoked_link_resets_the_connection_of_a_reader_that_lags(self):
         link, path = self.new_link()
+        older, first_byte = self.http2(), {"range": "bytes=0-0"}
+        older.fetch(self.film_path, first_byte)
         client = self.http2()
         stream = client.get(path)
         client.read_until(lambda: client.bodies[stream])
         self.home.api(f"{self.base}/links/{link}", "DELETE")
-        # The patience is part of the check, because an idle connection ends after a minute anyway.
-        wait_for("the reset", lambda: client.socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR),
-                 10)
+        with timed("https.revoked_reader_reset_s", 10):
+            wait_for("the reset",
+                     lambda: client.socket.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR))
+        # The timer for idle connections would have ended this one first.
+        self.assertEqual(older.fetch(self.film_path, first_byte), self.film[:1])
 
     def test_a_stranger_gets_whole_answers_and_less_than_2_mib(self):
         client = self.http2()
@@ -227,7 +232,8 @@ class OwnCertificateTest(unittest.TestCase):
             finally:
                 is_over.set()
         self.assertEqual(sha256(listener.bodies[film]), sha256(self.film))
-        wait_for("the handshake deadline", lambda: all(map(is_closed, idle)), 20, 0.5)
+        with timed("https.silent_connections_closed_s", 20):
+            wait_for("the handshake deadline", lambda: all(map(is_closed, idle)), pause=0.5)
 
 
 class OwnersSetupTest(unittest.TestCase):
@@ -302,7 +308,7 @@ class OwnersSetupTest(unittest.TestCase):
                 ("--public-listen", *self.public[:3], f"127.0.0.1:{self.home.port}")):
             with self.subTest(remedy):
                 run = subprocess.run([*self.home.command, *flags], env=self.home.environment,
-                                     capture_output=True, text=True, timeout=30, check=False)
+                                     capture_output=True, text=True, timeout=PATIENCE, check=False)
                 self.assertIn(run.returncode, (1, 2, 4))
                 self.assertIn(remedy, run.stderr)
 

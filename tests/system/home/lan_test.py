@@ -13,6 +13,7 @@ from home.https_site import plain_request
 from home.setup_test import LINK, Browser
 from outputs.friends_lan import LAPTOP, LanTest, ip
 from servers.serve_test import USAGE, Machine
+from suite import PATIENCE
 
 PORT = 24378
 ORIGIN = f"http://{LAPTOP}:{PORT}"
@@ -29,7 +30,8 @@ class Phone:
 
     def send(self, method, url, body=None, **headers):
         parts = urllib.parse.urlsplit(url)
-        connection = http.client.HTTPConnection(LAPTOP, parts.port or PORT, 30, (self.source, 0))
+        connection = http.client.HTTPConnection(LAPTOP, parts.port or PORT, PATIENCE,
+                                                (self.source, 0))
         try:
             with PhonesTest.as_device():
                 connection.connect()
@@ -57,7 +59,7 @@ class Phone:
 
     def track(self):
         return wait_for("the scan",
-                        lambda: self.call("GET", f"{self.home}/items?view=tracks")["items"], 30)[0]
+                        lambda: self.call("GET", f"{self.home}/items?view=tracks")["items"])[0]
 
 
 class RemoteBrowser(Browser):

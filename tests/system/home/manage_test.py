@@ -67,7 +67,7 @@ class ManageTest(unittest.TestCase):
         def settled():
             shown = self.page.get("manage/backups")
             return not shown["running"] and shown
-        return wait_for("the backup to end", settled, 60)
+        return wait_for("the backup to end", settled)
 
     def back_up(self, browser):
         browser.call("POST", "manage/backups", status=202)
@@ -81,12 +81,12 @@ class ManageTest(unittest.TestCase):
                 return None
             return shown["state"] != "working" and shown
         self.page.call("POST", "manage/restore", {"path": path}, 202)
-        return wait_for("the restore", ended, 60, 0.1)
+        return wait_for("the restore", ended, pause=0.1)
 
     def test_added_folders_stay_beside_those_of_the_flag(self):
         phone = self.start_with_phone()
         phone.call("POST", "manage/folders", {"path": f" '{self.more}/' "}, 204)
-        wait_for("the scan", lambda: len(phone.items("view=tracks")) == 2, 60)
+        wait_for("the scan", lambda: len(phone.items("view=tracks")) == 2)
         other = self.folder("Other")
         self.start("--media", other)
         self.assertEqual(self.folders(), [other, self.more])
@@ -208,7 +208,7 @@ class ManageTest(unittest.TestCase):
 
     def test_a_restore_keeps_what_was_chosen_since_the_start(self):
         phone = self.start_with_phone("--dlna", "lo", "--backup-folder", self.work / "first")
-        track = wait_for("the scan", lambda: phone.items("view=tracks"), 60)[0]["id"]
+        track = wait_for("the scan", lambda: phone.items("view=tracks"))[0]["id"]
         self.page.call("PUT", "manage/backup-folder", {"path": f"{self.work}/no/such"}, 400)
         self.page.call("PUT", "manage/backup-folder", {"path": f"{self.work}/second"}, 204)
         path = self.backups()["backups"][0]["path"]
@@ -238,26 +238,26 @@ class ManageTest(unittest.TestCase):
         self.assertEqual((serves_dlna(), self.folders()), (False, [self.music]))
         self.assertEqual(self.restore(self.back_up(phone)["backups"][0]["path"])["state"], "done")
         wait_for("a clean check", lambda: not phone.call("POST", "manage/doctor")["findings"],
-                 60, 1)
+                 pause=1)
         server.stop()
         finding = phone.call("POST", "manage/doctor")["findings"][-1]
         self.assertIn("cannot reach its server", finding["summary"])
 
     def test_backups_on_request_do_not_push_out_the_daily_one(self):
         phone = self.start_with_phone()
-        daily = wait_for("the daily backup", lambda: self.backups()["backups"], 60)[0]["path"]
+        daily = wait_for("the daily backup", lambda: self.backups()["backups"])[0]["path"]
         seen = set()
 
         def eight_are_made():  # Those of one second have one name.
             seen.update(each["path"] for each in self.back_up(phone)["backups"])
             return len(seen - {daily}) >= 8
-        wait_for("eight backups", eight_are_made, 120, 0.9)
+        wait_for("eight backups", eight_are_made, pause=0.9)
         kept = [each["path"] for each in self.backups()["backups"]]
         self.assertEqual((len(kept), kept[-1]), (8, daily))
 
     def test_the_app_shows_what_the_doctor_finds(self):
         phone = self.start_with_phone("--media", self.more, "--backup-folder", self.work / "usb")
-        wait_for("the scan", lambda: len(phone.items("view=tracks")) == 2, 60)
+        wait_for("the scan", lambda: len(phone.items("view=tracks")) == 2)
         self.back_up(phone)
         self.assertEqual(phone.call("POST", "manage/doctor")["findings"], [])
         (self.work / "usb").rename(self.work / "unplugged")
@@ -266,7 +266,7 @@ class ManageTest(unittest.TestCase):
         self.more.rename(self.work / "gone")
         self.assertIn("is missing", self.back_up(phone)["problem"])
         phone.send("POST", f"/api/v1/{self.home}/rescan")
-        wait_for("both findings", lambda: len(phone.get("manage/health")["findings"]) == 2, 60)
+        wait_for("both findings", lambda: len(phone.get("manage/health")["findings"]) == 2)
         steps = json.loads(self.pc.attempt("doctor", "--json", "--data", self.pc.data).stdout)
         warned = [f"{step['detail']}: {step['remedy']}" for step in steps["steps"]
                   if step["status"] == "warning"]
@@ -275,7 +275,7 @@ class ManageTest(unittest.TestCase):
         (self.work / "unplugged").rename(self.work / "usb")
         self.back_up(phone)
         phone.call("DELETE", at("folders", self.more), status=204)
-        wait_for("no finding", lambda: not phone.get("manage/health")["findings"], 60)
+        wait_for("no finding", lambda: not phone.get("manage/health")["findings"])
 
 
 if __name__ == "__main__":

@@ -14,6 +14,7 @@ import urllib.parse
 
 from cluster import MEDIA, PROGRAM, wait_for
 from servers.serve_test import USAGE, Machine
+from suite import PATIENCE
 
 LINK = r"Open (http://\S+)\n"
 
@@ -29,7 +30,7 @@ class Browser:
                         "Hearth-Page-Key": re.search(r"[0-9a-f]{64}", page).group()}
 
     def send(self, method, path, body=None, headers=None):
-        connection = http.client.HTTPConnection(self.host, timeout=60)
+        connection = http.client.HTTPConnection(self.host, timeout=PATIENCE)
         try:
             connection.request(method, path, None if body is None else json.dumps(body),
                                {**self.headers, "Content-Type": "application/json",
@@ -54,7 +55,7 @@ class Browser:
             except (OSError, http.client.HTTPException):  # The home restarts.
                 return None
             return join["state"] in states and join
-        return wait_for(f"the join to be {states}", reached, 60, 0.1)
+        return wait_for(f"the join to be {states}", reached, pause=0.1)
 
     def join(self, **body):
         self.call("POST", "setup/join", body, 202)
@@ -103,7 +104,7 @@ class SetupTest(unittest.TestCase):
                          {"name": "My Music", "path": str(self.music)})
         chosen = page.call("PUT", "setup/folders", {"folders": [' "~/My Music/" ']})
         self.assertEqual(chosen["folders"], [str(self.music)])
-        track = wait_for("the scan", lambda: page.items("view=tracks"), 30)[0]["id"]
+        track = wait_for("the scan", lambda: page.items("view=tracks"))[0]["id"]
         home = page.get("homes")["homes"][0]["id"]
         page.send("PUT", f"/api/v1/homes/{home}/items/{track}/favourite")
 
@@ -123,7 +124,7 @@ class SetupTest(unittest.TestCase):
         page.call("POST", "shares", {**share, "everything": False}, 400)
         page.call("POST", "shares", share)
         wait_for("the friend to see the share", lambda: track in friend.attempt(
-            "library", "ls", "--view", "tracks", "--json").stdout, 60, 0.5)
+            "library", "ls", "--view", "tracks", "--json").stdout, pause=0.5)
         self.assertIn("ben", self.pc.run("share", "ls"))
         log = (self.pc.folder / "log").read_text()
         self.assertEqual(len(re.findall(LINK, log)), 1)
@@ -200,7 +201,7 @@ class SetupTest(unittest.TestCase):
         self.server.stop()
         self.assertEqual(page.join(invitation=invitation, account="ann")["problemCode"],
                          "unreachable")
-        wait_for("the library", lambda: page.items("view=tracks"), 30)
+        wait_for("the library", lambda: page.items("view=tracks"))
         self.server.start("serve", until="Hearth serves")
         self.assertIn("recoveryKey", page.join(invitation=invitation, account="ann"))
 

@@ -18,6 +18,7 @@ from cluster import wait_for
 from home.setup_test import LINK, Browser
 from outputs.friends_lan import LAPTOP, LanTest, enter_new_namespace, ip
 from servers.serve_test import NOT_FOUND, USAGE, Machine
+from suite import PATIENCE
 
 PORT = 24378
 HOME, HOME6 = "100.101.102.103", "fd7a:115c:a1e0::1"
@@ -101,7 +102,7 @@ class VpnTest(LanTest):
 
     def send(self, where, url, body=None, source="", **headers):
         parts = urllib.parse.urlsplit(url)
-        connection = http.client.HTTPConnection(parts.hostname, parts.port, 30,
+        connection = http.client.HTTPConnection(parts.hostname, parts.port, PATIENCE,
                                                 (source, 0) if source else None)
         self.addCleanup(connection.close)
         with self.namespace(where):

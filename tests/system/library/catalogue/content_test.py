@@ -1,6 +1,7 @@
 """Originals, thumbnails, subtitles and transcodes, from a home's own server and through a relay."""
 
 import fcntl
+import functools
 import http.client
 import json
 import os
@@ -18,9 +19,11 @@ import urllib.parse
 import wave
 
 from cluster import PROGRAM, Cluster, alive, freeze, in_background, sha256, wait_for
+from suite import PATIENCE, long_only
 
 CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
 CUT = (http.client.IncompleteRead, ConnectionResetError)
+NO_ANSWER_S = 0.5  # No answer may come in this time, which a slow machine cannot fail.
 
 
 def ffmpeg(*arguments, data=b""):
@@ -28,6 +31,7 @@ def ffmpeg(*arguments, data=b""):
                           stdout=subprocess.PIPE, check=True).stdout
 
 
+@functools.cache
 def jpeg(graph):
     return ffmpeg("-f", "lavfi", "-i", graph, "-frames:v", "1", "-q:v", "2", "-f", "mjpeg", "-")
 
@@ -72,7 +76,7 @@ class Relayed(Cluster):
     def begin(self, url, version="1.1"):
         """The response, with its body still to be read."""
         with socket.socket() as client:
-            client.settimeout(30)
+            client.settimeout(PATIENCE)
             client.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1 << 17)
             client.connect((self.host, self.port))
             client.sendall(f"GET {target_of(url)} HTTP/{version}\r\n"
@@ -91,12 +95,14 @@ class Relayed(Cluster):
 
 
 class Standalone(Relayed):
-    def start(self, patience=30):
-        command = [PROGRAM, "home", "--standalone", "--data", self.data, "--media", self.media[0],
+    def start(self):
+        command = [PROGRAM, "home", "--standalone", "--data", self.data,
                    "--http", f"127.0.0.1:{self.port}", *self.options]
+        for folder in self.media:
+            command += ["--media", folder]
         with open(self.log_file, "wb") as log:
             self.process = subprocess.Popen(command, stdout=log, stderr=log, env=self.environment)
-        wait_for("the login link", lambda: "/login?token=" in self.log(), patience)
+        wait_for("the login link", lambda: "/login?token=" in self.log())
         return self
 
     @property
@@ -132,6 +138,9 @@ class ContentCases:
 
     def lpcm_url(self, title="Long"):
         return with_query(self.site.item(title)["transcodeUrl"], "format=lpcm")
+
+    def wait_for_earlier_jobs(self):
+        wait_for("the jobs of other tests to end", lambda: not self.site.children("ffmpeg"))
 
     def test_text_tags_are_shown_and_found(self):
         item = self.site.item("Symphony")
@@ -219,15 +228,16 @@ class ContentCases:
                 self.assertEqual(sha256(response.read()), sha256(self.samples))
 
     def test_head_starts_no_job_and_a_job_ends_with_its_listener(self):
-        wait_for("the jobs of other tests to end", lambda: not self.site.children("ffmpeg"), 20)
+        self.wait_for_earlier_jobs()
         status, head, _ = self.site.get(self.lpcm_url(), method="HEAD")
         self.assertEqual((status, head["accept-ranges"]), (200, "none"))
         self.assertFalse(self.site.children("ffmpeg"))
         with self.site.begin(self.lpcm_url()):
             [job] = self.site.children("ffmpeg")
-        wait_for("FFmpeg to end", lambda: not alive(job), 20)
+        wait_for("FFmpeg to end", lambda: not alive(job))
 
     def test_a_failed_transcode_never_looks_complete(self):
+        self.wait_for_earlier_jobs()
         for version in ("1.1", "1.0"):
             with self.site.begin(self.lpcm_url(), version) as response:
                 [job] = self.site.children("ffmpeg")
@@ -250,6 +260,7 @@ class RelayedTest(ContentCases, unittest.TestCase):
         return json.loads(status.stdout)["relay"]["streams"]
 
     def test_the_same_job_goes_on_when_its_relay_is_killed(self):
+        self.wait_for_earlier_jobs()
         with self.site.begin(self.lpcm_url()) as response:
             received = response.read(5 << 20)
             jobs = self.site.children("ffmpeg")
@@ -306,6 +317,7 @@ class SleepingDiskTest(unittest.TestCase):
         site.start().scanned(2)
         return site, site.item("Asleep"), site.item("Awake")
 
+    @long_only  # A leased file stands for a slow disk in the quick run.
     def test_a_disk_that_needs_13_s_plays_and_blocks_no_other(self):
         site, asleep, awake = self.start(Relayed([self.folder]))
         freeze(self.disk)
@@ -318,7 +330,7 @@ class SleepingDiskTest(unittest.TestCase):
     def test_a_hung_disk_does_not_hold_up_a_stop(self):
         site, asleep, awake = self.start(Standalone([self.folder]))
         freeze(self.disk)
-        self.assertRaises(TimeoutError, site.request, asleep["mediaUrl"], timeout=0.5)
+        self.assertRaises(TimeoutError, site.request, asleep["mediaUrl"], timeout=NO_ANSWER_S)
         self.assertEqual(len(site.fetch(awake)), awake["size"])
         site.stop()
         self.assertEqual(site.process.returncode, 0)

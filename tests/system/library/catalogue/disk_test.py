@@ -14,14 +14,17 @@ import time
 import unittest
 import urllib.request
 
-from cluster import MEDIA, PROGRAM, Cluster, Refused, freeze, padded_film, wait_for
+from cluster import MEDIA, PROGRAM, Refused, freeze, padded_film, timed, wait_for
+from library.catalogue.content_test import Relayed, Standalone
 from releases.compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
+from suite import PATIENCE, sweep
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[3] / "golden/folders/87576f2"
 SAMPLES = {".jpg": "Photos/2021 Été à Zürich/IMG_0001.jpg", ".mp4": "Films/Upright.mp4",
            ".ogg": "Music/Разное/Песня.ogg"}
 CAN_MOUNT = "HEARTH_OWN_MOUNTS" in os.environ
-PATIENCE = 20  # Seconds. It is less than the shortest automatic sweep period.
+# Without sweeps, the home must notice each change as it happens.
+NO_SWEEPS = ("--sweep-period", "0")
 
 
 def put(path, content=None):
@@ -60,10 +63,13 @@ class DiskTest(unittest.TestCase):
     def move(self, old, new):
         (self.media / old).rename(self.media / new)
 
-    def start(self, *folders, options=()):
-        self.cluster = Cluster(folders or [self.media], self.work / "data", "eu", options=options)
+    def start(self, *folders, options=NO_SWEEPS):
+        site_type = sweep(Standalone, Relayed)
+        self.cluster = site_type(folders or [self.media], self.work / "data", "eu", options=options)
         self.addCleanup(self.cluster.close)
-        self.cluster.start().scanned(0)
+        self.cluster.start()
+        wait_for("the first scan", lambda: self.scan()["finished"])
+        self.cluster.scanned(0)
 
     def items(self):
         try:
@@ -81,13 +87,17 @@ class DiskTest(unittest.TestCase):
         return {path: item["id"] for path, item in self.items().items()}
 
     def listed(self, path):
-        return wait_for(path, lambda: self.items().get(path), PATIENCE)
+        return wait_for(path, lambda: self.items().get(path), pause=0.2)
 
     def expect(self, actual, expected):
         end = time.monotonic() + PATIENCE
         while (found := actual()) != expected and time.monotonic() < end:
-            time.sleep(0.05)
+            time.sleep(0.2)
         self.assertEqual(found, expected)
+
+    def expect_nothing_missing(self):
+        with timed("scan.drive_is_back_s", 20):  # Unreadable folders are retried after 30 s anyway.
+            self.expect(self.missing, [])
 
     def expect_ids(self, expected):
         self.expect(lambda: {k: v for k, v in self.ids().items() if k in expected}, expected)
@@ -131,7 +141,7 @@ class DiskTest(unittest.TestCase):
         for path, picture in (("...And/CD1/Песня", "...And/cover.jpg"),
                               (film, "Film/Up-poster.jpg")):
             self.put(picture)
-            url = wait_for("art", lambda path=path: self.listed(path).get("artUrl"), PATIENCE)
+            url = wait_for("art", lambda path=path: self.listed(path).get("artUrl"))
             self.assertEqual(self.cluster.request(url)[2], (self.media / picture).read_bytes())
         for name in ("Up.en.srt", "Subs/German.srt"):
             put(self.media / "Film" / name, b"1\n00:00:00,000 --> 00:00:01,000\nHello\n")
@@ -149,7 +159,7 @@ class DiskTest(unittest.TestCase):
         (outside / "Loop").symlink_to(outside)
         (outside / "Back").symlink_to(self.media)
         (outside / "file.jpg").symlink_to(put(self.work / "secret.jpg"))
-        self.start(options=["--follow-symlinks"])
+        self.start(options=["--follow-symlinks", *NO_SWEEPS])
         self.assertEqual(set(self.ids()), {"a", "Link", "Link/b"})
         put(outside / "c.jpg")
         item = self.listed("Link/c")
@@ -157,7 +167,7 @@ class DiskTest(unittest.TestCase):
         self.assert_unavailable(item)
         self.expect(self.missing, [("Link", "unreadable", 2)])
         (self.work / "away").rename(outside)
-        self.expect(self.missing, [])
+        self.expect_nothing_missing()
         self.assertEqual(self.cluster.fetch(item), (outside / "c.jpg").read_bytes())
 
     def test_changes_are_noticed_and_counted_by_the_next_rescan(self):
@@ -195,7 +205,7 @@ class DiskTest(unittest.TestCase):
     def test_a_queue_overflow_loses_nothing(self):
         self.put("a.jpg", "b.jpg")
         self.start()
-        home = self.cluster.one("home")["pid"]
+        home = self.cluster.home_pid()
         os.kill(home, signal.SIGSTOP)
         for i in range(int(pathlib.Path("/proc/sys/fs/inotify/max_queued_events").read_text())):
             os.utime(self.media / f"{'ab'[i % 2]}.jpg")
@@ -301,7 +311,7 @@ class DiskTest(unittest.TestCase):
         self.assertIs(self.listed("Album/a")["available"], False)
         self.assert_unavailable(item)
         (self.work / "away").rename(self.media)
-        self.expect(self.missing, [])
+        self.expect_nothing_missing()
         self.cluster.fetch(item)
 
     def unmount_at_end(self, point):
@@ -326,7 +336,7 @@ class DiskTest(unittest.TestCase):
         self.assertEqual(self.missing(), [("usb", "unmounted", 1)])
         run("umount", "-l", point)
         run("mount", "--bind", drive, point)
-        self.expect(self.missing, [])
+        self.expect_nothing_missing()
         self.assertEqual(self.ids(), ids)
         self.cluster.fetch(item)
 
@@ -359,7 +369,7 @@ class DiskTest(unittest.TestCase):
         daemon.wait(PATIENCE)
         self.expect(self.missing, [("usb", "unmounted", 2)])
         daemon = self.mount_exfat(device, point)
-        self.expect(self.missing, [])
+        self.expect_nothing_missing()
         self.assertEqual((self.etag(item), self.rescan()), (etag, (0, 0, 0)))
         (point / "Trip").rename(point / "Tour")
         self.expect_ids({path.replace("Trip", "Tour"): value for path, value in ids.items()})
@@ -404,7 +414,7 @@ class DiskTest(unittest.TestCase):
                     {"Pictures", "Pictures/Colours", "Pictures/Été", "Pictures/Été/Skizze"})
         padded_film(self.media / "Pictures/Big.mp4", 64)
         (film,) = wait_for("the film", lambda: [item for item in seen_by("bob").values()
-                                                if item.get("kind") == "video"], PATIENCE)
+                                                if item.get("kind") == "video"], pause=0.3)
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
         with opener.open(film["mediaUrl"], timeout=PATIENCE) as stream:
             stream.read(1000)

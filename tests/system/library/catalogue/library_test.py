@@ -161,7 +161,7 @@ class ChangesTest(ClusterTest):
             """409 is the answer while the home does not get round to look at its files."""
             answer = self.cluster.request(item["mediaUrl"], {"If-None-Match": head["etag"]})
             return answer if answer[0] != 409 else None
-        status, new_head, body = wait_for("the home to look at its files", looked_at, 60)
+        status, new_head, body = wait_for("the home to look at its files", looked_at)
         self.assertEqual((status, body), (200, path.read_bytes()))
         self.assertNotEqual(new_head["etag"], head["etag"])
         again = next(i for i in self.cluster.media_items() if i["id"] == item["id"])

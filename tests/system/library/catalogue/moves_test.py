@@ -5,10 +5,9 @@ import json
 import os
 import shutil
 import struct
-import time
 import unittest
 
-from cluster import MEDIA, PATIENCE
+from cluster import MEDIA, wait_for
 from library.catalogue.content_test import Standalone, ffmpeg, scratch_folder
 
 IN_OPEN, IN_ISDIR = 0x20, 0x40000000
@@ -75,9 +74,7 @@ class MovesTest(unittest.TestCase):
     def rescan(self):
         path = f"homes/{self.site.home()['id']}/"
         run = json.loads(self.site.request(f"/api/v1/{path}rescan", method="POST")[2])["run"]
-        end = time.monotonic() + PATIENCE
-        while self.site.api(path + "scan")["finished"] < run and time.monotonic() < end:
-            time.sleep(0.05)
+        wait_for("the scan", lambda: self.site.api(path + "scan")["finished"] >= run)
 
     def ids(self):
         return sorted(item["id"] for item in self.site.media_items())

@@ -7,6 +7,8 @@ import socket
 import struct
 import subprocess
 
+from suite import PATIENCE
+
 DESCRIBE, ART, JPEG, WEBVTT, SRT = range(1, 6)
 SCHEMA = pathlib.Path(__file__).parents[4] / "messages/schema/home.capnp"
 
@@ -44,7 +46,7 @@ class Prober:
         self.socket, theirs = socket.socketpair()
         with theirs:
             self.process = subprocess.Popen([program], stdin=theirs, env={})
-        self.socket.settimeout(60)
+        self.socket.settimeout(PATIENCE)
         self.answers = self.socket.makefile("rb")
 
     def close(self):

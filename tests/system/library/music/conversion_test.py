@@ -15,12 +15,14 @@ from cluster import sha256
 from ffmpeg_tools import output_of
 from library.catalogue.content_test import Relayed, Standalone, scratch_folder, with_query
 from library.music.subsonic_site import App
+from suite import long_only, sweep
 
 SAMPLES = 3 * 44100 + 1234
 CLICKS = (50, SAMPLES - 50)
 TAGS = {"title": "Öl & Wasser", "artist": "Ann", "album": "Shore", "album_artist": "Ann",
         "track": "1", "disc": "1", "date": "1994-05-17", "genre": "Rock", "composer": "Dvořák",
         "REPLAYGAIN_TRACK_GAIN": "-7.50 dB"}
+STILL_WAITING_S = 1  # No song may begin in this time, which a slow machine cannot fail.
 
 
 def write_wave(path, shape, frames):
@@ -98,7 +100,7 @@ class Site:
 
 class BothPaths(Site):
     def test_every_format_gives_the_ranges_that_safari_and_a_resumed_download_ask_for(self):
-        for codec in ("mp3", "opus", "aac", "flac", "lpcm"):
+        for codec in sweep(("opus", "flac"), ("mp3", "opus", "aac", "flac", "lpcm")):
             with self.subTest(codec):
                 url = self.url("Deep", f"format={codec}")
                 whole = self.site.get(url)[2]
@@ -112,7 +114,8 @@ class BothPaths(Site):
 
     def test_a_download_has_its_length_and_resumes_only_in_the_same_version(self):
         song = {"id": self.items[TAGS["title"]]["id"], "maxBitRate": 160}
-        for codec, wish in (("mp3", None), ("mp3", "true"), ("opus", "true"), ("aac", "true")):
+        wishes = (("mp3", None), ("mp3", "true"), ("opus", "true"), ("aac", "true"))
+        for codec, wish in sweep(wishes[::3], wishes):
             with self.subTest(codec):
                 asked = {**song, "format": codec, "estimateContentLength": wish}
                 _, head, whole = self.app.raw("stream", **asked)
@@ -138,6 +141,7 @@ class BothPaths(Site):
                          str(len(body)))
 
 
+@long_only  # cue_test gets conversions and an archive through a relay.
 class RelayedTest(BothPaths, unittest.TestCase):
     site_type = Relayed
 
@@ -154,9 +158,10 @@ class LocalTest(BothPaths, unittest.TestCase):
                 self.assertEqual(found.get("r128_track_gain"), "-3200" if codec == "opus" else None)
 
     def test_no_sample_is_added_lost_or_moved(self):
-        for title in (TAGS["title"], "Clicks", "Lossy"):
-            for query, rate_hz in (("format=mp3&maxBitrateKbps=128", 44100), ("format=opus", 48000),
-                                   ("format=mp3&maxBitrateKbps=32", 24000)):
+        targets = (("format=mp3&maxBitrateKbps=128", 44100), ("format=opus", 48000),
+                   ("format=mp3&maxBitrateKbps=32", 24000))
+        for title, one in zip(("Lossy", TAGS["title"], "Clicks"), targets, strict=True):
+            for query, rate_hz in sweep([one], targets):
                 with self.subTest(title=title, query=query):
                     sound = mono_of(self.converted(title, query))
                     self.assertAlmostEqual(len(sound), SAMPLES * rate_hz / 44100, delta=0.99)
@@ -201,7 +206,7 @@ class LocalTest(BothPaths, unittest.TestCase):
         paused = [self.enterContext(self.site.begin(url)) for _ in range(16)]
         with concurrent.futures.ThreadPoolExecutor() as pool:
             waiting = [pool.submit(download) for _ in range(3)]
-            self.assertFalse(concurrent.futures.wait(waiting, timeout=1).done)
+            self.assertFalse(concurrent.futures.wait(waiting, timeout=STILL_WAITING_S).done)
             paused.pop().close()
             self.assertEqual([each.result()[1]["content-type"] for each in waiting],
                              ["audio/mpeg"] * 3)

@@ -10,6 +10,7 @@ import unittest
 
 from cluster import sha256
 from library.music.subsonic_site import ODD_TITLE, SONGS, TITLES, SubsonicSite
+from suite import PATIENCE, long_only
 
 DRIVERS = pathlib.Path(__file__).with_name("subsonic_clients")
 
@@ -20,13 +21,14 @@ class ForeignClientsTest(SubsonicSite):
         address = f"http://{self.cluster.host}:{self.cluster.port}"
         environment = {**self.cluster.environment, "HOME": str(self.cluster.work), "no_proxy": "*"}
         done = subprocess.run([*command, address, self.app.user, self.app.password], check=False,
-                              env=environment, capture_output=True, text=True, timeout=120)
+                              env=environment, capture_output=True, text=True, timeout=PATIENCE)
         self.assertEqual(done.returncode, 0, done.stderr[-3000:])
         return json.loads(done.stdout)
 
     def digest_of_anchor(self):
         return sha256((self.folder / SONGS[0][0]).read_bytes())
 
+    @long_only  # The other client calls much the same methods.
     def test_sublime_music(self):
         # Debian's Python packages belong to Debian's interpreter.
         self.assertEqual(self.drive("/usr/bin/python3", DRIVERS / "sublime.py"), {

@@ -33,7 +33,7 @@ class SubsonicLibraryTest(SubsonicSite):
     @classmethod
     def wait_for_scan(cls):
         wait_for("the scan", lambda: cls.app.answer("getScanStatus").get("scanStatus") ==
-                 {"scanning": False, "count": len(music.TITLES)}, 60, 0.3)
+                 {"scanning": False, "count": len(music.TITLES)}, pause=0.3)
 
     def assert_fields(self, entry, **expected):
         self.assertEqual(picked(entry, expected), expected)

@@ -4,6 +4,7 @@ The proxy ends TLS itself and forwards nothing, so no request leaves the loopbac
 API's reference, and ListenBrainz the validation in its server's `api_tools.py`.
 """
 
+import functools
 import http.server
 import json
 import re
@@ -59,6 +60,7 @@ SERIES = [
      "seasons": {}}]
 
 
+@functools.cache
 def colour_of(picture):
     """Names the colour of a picture from the stand-in."""
     pixel = subprocess.run("ffmpeg -v error -i - -s 1x1 -pix_fmt rgb24 -f rawvideo -".split(),

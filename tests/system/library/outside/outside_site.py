@@ -31,7 +31,7 @@ class OutsideSite(FamilySite):
         return "secret"
 
     def until(self, what, is_so):
-        return wait_for(what, is_so, 60, 0.25)
+        return wait_for(what, is_so, pause=0.25)
 
     def assert_kept_secret(self, secret, *answers):
         self.pc.run("backup", "create", "kept.hearth-backup")

@@ -13,6 +13,7 @@ from library.outside.outside_site import OutsideSite
 from outputs.household_tv_test import LAN_PORT, Address
 from outputs.screen_test import Page
 from servers.serve_test import NOT_FOUND, USAGE
+from suite import long_only
 
 API = "api.themoviedb.org"
 DESERT = "Films/Red.Desert.2021.1080p.BluRay.x264-GRP.mkv"
@@ -143,6 +144,7 @@ class TmdbTest(OutsideSite):
         self.plot("Bars.", "series")
         self.until("one series", lambda: titles(self.view("series")) == ["Harbour Nights"])
 
+    @long_only  # The same pictures and plays by another route.
     def test_a_gateway_gets_the_pictures_and_its_plays_are_scrobbled(self):
         self.put(f"{HARBOUR}/s01e01.mkv")
         make_song(self.media / "Song.mp3", 300, artist="Band", title="Song")
@@ -170,6 +172,7 @@ class TmdbTest(OutsideSite):
         heard = self.until("the play", lambda: self.services.heard("ann"))
         self.assertEqual([title for title, _ in heard], ["Song"])
 
+    @long_only  # The same pictures and plays by another route.
     def test_the_households_tv_gets_the_pictures_and_its_plays_are_scrobbled(self):
         self.put(f"{HARBOUR}/s01e01.mkv")
         make_song(self.media / "Song.mp3", 300, artist="Band", title="Song")
@@ -226,9 +229,11 @@ class TmdbTest(OutsideSite):
         self.start()  # It also stops in the middle of that request.
         self.assertEqual(len(self.view("films")), 2)
         answers = [(200, b" " * (5 << 20)), (200, b"<html>")]
-        self.services.faults[API] = lambda _: answers.pop() if answers else None
+        # The service fails until the test has seen the problem.
+        self.services.faults[API] = lambda _: answers.pop() if answers else (503, b"")
         release.set()
         self.until("a problem", lambda: "problem" in self.ask("tmdb", "status"))
+        self.services.faults[API] = lambda _: answers.pop() if answers else None
         self.plot("Sand & <wind>.")
         self.plot("A quarry.")
 

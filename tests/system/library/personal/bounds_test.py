@@ -11,6 +11,7 @@ import zlib
 from access.family_site import FamilySite, ffmpeg, make_song, titles
 from home.backup_site import crc32c
 from servers.serve_test import NOT_FOUND, PROGRAM, USAGE
+from suite import long_only
 
 HEAD = {"format": "hearth personal data", "version": 1}
 
@@ -138,6 +139,7 @@ class BoundsTest(FamilySite):
             self.assertIn("is damaged", said)
             self.assertLess(peak, idle + 60)
 
+    @long_only  # It imports 64 MiB.
     def test_a_person_has_a_budget_of_bytes_which_erasing_frees(self):
         self.start()
         ann, ben = self.phone(), self.phone("--person", "Ben")

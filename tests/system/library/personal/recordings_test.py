@@ -7,6 +7,7 @@ import unittest
 
 from access.family_site import FamilySite, ffmpeg, make_song, retag, titles
 from servers.serve_test import CONFLICT, USAGE
+from suite import sweep
 
 TAGS = {"artist": "Ann", "album": "First"}
 
@@ -41,7 +42,8 @@ class RecordingsTest(FamilySite):
         self.assertEqual([entry["id"] for entry in self.entries("Mix")], [starred["id"]])
 
     def test_each_format_tells_a_retag_from_another_song_of_the_same_length(self):
-        suffixes = (".mp3", ".flac", ".m4a", ".ogg", ".opus", ".wav", ".wv")
+        suffixes = sweep((".mp3", ".ogg"),
+                         (".mp3", ".flac", ".m4a", ".ogg", ".opus", ".wav", ".wv"))
         files = [make_song(self.media / f"x/song{suffix}", 300 + 70 * number, title=suffix, **TAGS)
                  for number, suffix in enumerate(suffixes)]
         self.start_with_playlist()
@@ -104,7 +106,7 @@ class RecordingsTest(FamilySite):
         files, away = dict(zip(names, self.songs(*names), strict=True)), {}
         self.start_with_playlist()
         make_song(self.media / "stays.mp3", 2000)  # An emptied media folder counts as unplugged.
-        for step in range(24):
+        for step in range(sweep(8, 24)):
             name = chance.choice(names)
             file, place = files[name], self.media / f"{chance.choice('xyz')}/{step}.mp3"
             place.parent.mkdir(exist_ok=True)

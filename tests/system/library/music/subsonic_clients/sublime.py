@@ -20,13 +20,13 @@ def names(things):
 
 
 def digest(url):
-    return hashlib.sha256(requests.get(url, timeout=30).content).hexdigest()
+    return hashlib.sha256(requests.get(url).content).hexdigest()
 
 
 def browse(adapter, album):
     song = album.songs[0]
     folder = adapter.get_directory("root").children[-1]
-    cover = requests.get(adapter.get_cover_art_uri(album.cover_art, "http", 100), timeout=30)
+    cover = requests.get(adapter.get_cover_art_uri(album.cover_art, "http", 100))
     return {
         "artists": {artist.name: names(adapter.get_artist(artist.id).albums)
                     for artist in adapter.get_artists()},
