@@ -71,8 +71,8 @@ class Browser:
     def __init__(self, location: str) -> None:
         server = upnp.Server(location)
         criteria = 'upnp:class = "object.container.storageFolder" and dc:title = "Flat"'
-        self.folder = wait_for("the folder", lambda: server.search(criteria).objects, 90, 1)[0].id
-        wait_for("the tracks", lambda: len(server.browse(self.folder).objects) == TRACKS, 90, 1)
+        self.folder = wait_for("the folder", lambda: server.search(criteria).objects, pause=1)[0].id
+        wait_for("the tracks", lambda: len(server.browse(self.folder).objects) == TRACKS, pause=1)
         self.url = urllib.parse.urljoin(location, server.field("controlURL"))
         self.service = server.field("serviceType")
         keys = [sign + name for name in SORTABLE for sign in "+-"]
@@ -121,7 +121,7 @@ def listens(port: int) -> bool:
 def running(port: int, *command: str | pathlib.Path) -> Iterator[int]:
     with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
         try:
-            wait_for(command[0], lambda: listens(port), 30)
+            wait_for(command[0], lambda: listens(port))
             yield process.pid
         finally:
             process.terminate()

@@ -84,7 +84,7 @@ def measure(site: Site) -> None:
         for _ in range(strikes):
             if not player.is_playing.wait(30):
                 played(0)
-            victim = wait_for("a super-peer to carry the stream", lambda: carrier(site), 60, 0.2)
+            victim = wait_for("a super-peer to carry the stream", lambda: carrier(site), pause=0.2)
             site.order("drills.sock", order=how, process=victim, for_ms=for_ms)
             time.sleep(for_ms / 1000 + 2.5)
         time.sleep(BUFFER_S)
@@ -93,6 +93,6 @@ def measure(site: Site) -> None:
                   flush=True)
     player.stalls = 0
     site.order("drills.sock", order="pause", process="home", for_ms=20_000)
-    wait_for("the buffer to run empty", lambda: player.runs_out_at < time.monotonic(), 20)
+    wait_for("the buffer to run empty", lambda: player.runs_out_at < time.monotonic())
     print("stream_bench: with the home stopped, the player's buffer runs empty", file=sys.stderr)
     player.is_over = True

@@ -13,4 +13,5 @@ build="${HEARTH_BUILD:-$here/../build/release}"
 export HEARTH_PROGRAM="$build/hearth" PYTHONDONTWRITEBYTECODE=1
 export HEARTH_BENCH_OUTPUT="${HEARTH_BENCH_OUTPUT:-$build/stress-bench}"
 export HEARTH_MEDIA="$HEARTH_BENCH_OUTPUT/media" PYTHONPATH="$here/../tests/system"
+export HEARTH_PATIENCE="${HEARTH_PATIENCE:-600}"  # Thousands of homes take minutes to attach.
 exec "$here/../tests/system/own_loopback.sh" python3 "$here/stress_bench.py" "$@"

@@ -54,7 +54,7 @@ class Households:
             run = subprocess.Popen([str(word) for word in command], env=self.cluster.environment,
                                    stdout=subprocess.PIPE, stderr=errors)
         self.runs.append(run)
-        wait_for("the homes", lambda: "running" in log.read_text() or run.poll() is not None, 600)
+        wait_for("the homes", lambda: "running" in log.read_text() or run.poll() is not None)
         assert run.poll() is None, log.read_text() + self.cluster.log()[-2000:]
         self.homes += homes
         return run
@@ -72,7 +72,7 @@ class Households:
         self.wait_for_at_most(connections_each * self.homes)
 
     def wait_for_at_most(self, connections: int) -> None:
-        wait_for("dormant homes", lambda: self.connections() <= connections, 300, 2)
+        wait_for("dormant homes", lambda: self.connections() <= connections, pause=2)
 
 
 @contextlib.contextmanager
@@ -145,7 +145,7 @@ def returning(homes: int) -> None:
         began = time.monotonic()
         survivors = [cluster.one("super-peer", region) for region in ("us", "ap")]
         wait_for("all homes at both survivors", lambda: all(
-            cluster.metrics(each)["hearth_relay_homes"] >= homes for each in survivors), 120, 1)
+            cluster.metrics(each)["hearth_relay_homes"] >= homes for each in survivors), pause=1)
         row("return.seconds", time.monotonic() - began)
         report = json.loads(listeners.communicate()[0])
         row("return.listeners.errors", report["errors"])

@@ -8,7 +8,8 @@ import socket
 import subprocess
 
 import network
-from machine import PATIENCE_S, eventually, run
+from machine import eventually, run
+from suite import PATIENCE
 from two_lans import on_host
 
 MARIONETTE_PORT = 2828
@@ -61,7 +62,7 @@ class Firefox:
         self.numbers = itertools.count(1)
         self.receive()
         self.call("NewSession", acceptInsecureCerts=False,
-                  timeouts={"implicit": PATIENCE_S * 500})
+                  timeouts={"implicit": PATIENCE * 250})
 
     def receive(self):
         digits = b""
@@ -101,7 +102,7 @@ def firefox(host, folder, root):
         if link.connect_ex(("127.0.0.1", MARIONETTE_PORT)) != 0:
             link.close()
             raise AssertionError("Firefox does not listen")
-        link.settimeout(2 * PATIENCE_S)
+        link.settimeout(PATIENCE)
         return link
 
     trust(folder / "profile", root)

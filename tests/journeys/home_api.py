@@ -3,11 +3,13 @@
 import json
 import urllib.request
 
+from suite import PATIENCE
+
 OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 def download(request):
-    with OPENER.open(request, timeout=30) as answer:
+    with OPENER.open(request, timeout=PATIENCE) as answer:
         return answer.read()
 
 

@@ -12,6 +12,7 @@ import subprocess
 import network
 from machine import eventually, run
 from network import enter, ip
+from suite import PATIENCE
 from two_lans import on_host
 
 LAN = {"home": network.HOME_LAN, "sofa": "192.168.1.3"}
@@ -51,6 +52,7 @@ table ip carrier {
 }
 """
 SERVICE = "urn:schemas-upnp-org:service:WANIPConnection:1"
+UNANSWERED_FOR_S = 1  # The kernel accepts a connection at once, also for a busy process.
 
 
 def nft(host, rules):
@@ -112,7 +114,7 @@ def accepts(host, address):
     """Whether `host` can open a TCP connection to `address`."""
     with on_host(host):
         try:
-            socket.create_connection(address, timeout=1).close()
+            socket.create_connection(address, timeout=UNANSWERED_FOR_S).close()
         except OSError:
             return False
     return True
@@ -155,7 +157,7 @@ class Miniupnpd:
         fields = "".join(f"<New{name}>{value}</New{name}>" for name, value in arguments.items())
         body = ('<s:Envelope xmlns:s="http://schemas.xmlsoap.org/soap/envelope/"><s:Body>'
                 f'<u:{action} xmlns:u="{SERVICE}">{fields}</u:{action}></s:Body></s:Envelope>')
-        connection = http.client.HTTPConnection(network.ROUTER_LAN, self.port, timeout=10)
+        connection = http.client.HTTPConnection(network.ROUTER_LAN, self.port, timeout=PATIENCE)
         with on_host("sofa"):
             connection.request("POST", "/ctl/IPConn", body, {"SOAPAction": f'"{SERVICE}#{action}"'})
         with connection.getresponse() as answer:

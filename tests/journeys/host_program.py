@@ -11,7 +11,8 @@ from collections import namedtuple
 from pathlib import Path
 
 from home_api import HomeApi
-from machine import PATIENCE_S, run
+from machine import run
+from suite import PATIENCE
 
 HOST_SOURCE = Path(__file__).with_name("embed_host.c")
 EXAMPLE = "share/doc/hearth/examples/embed.c"
@@ -55,7 +56,7 @@ def running_example(*command):
         link = process.stdout.readline().strip()
         assert link.startswith("http://127.0.0.1:"), link
         yield HomeApi(link)
-        rest = process.communicate(timeout=PATIENCE_S)[0]
+        rest = process.communicate(timeout=PATIENCE)[0]
         assert (process.returncode, rest) == (0, ""), (process.returncode, rest)
 
 
@@ -63,14 +64,14 @@ def running_example(*command):
 def running_host(*command):
     """Yields the two homes of a host program. It must print nothing, and end with its input."""
     ours, theirs = socket.socketpair()
-    ours.settimeout(2 * PATIENCE_S)
+    ours.settimeout(PATIENCE * 2)  # The host itself waits PATIENCE for an event.
     with ours, tempfile.TemporaryFile() as output, ours.makefile("r", encoding="utf-8") as replies:
         with theirs:
             process = subprocess.Popen(command, stdin=theirs, stdout=output, stderr=output)
         try:
             yield [Home(process.pid, slot, ours, replies) for slot in (0, 1)]
             ours.shutdown(socket.SHUT_WR)
-            process.wait(PATIENCE_S)
+            process.wait(PATIENCE)
         finally:
             process.kill()
             process.wait()
@@ -98,7 +99,7 @@ class Home:
                       link, [*map(Path, folders)])
 
     def event(self):
-        kind, error, lost, *texts = self.call("event", PATIENCE_S * 1000)
+        kind, error, lost, *texts = self.call("event", PATIENCE * 1000)
         return Event(EVENTS[int(kind)], int(error), int(lost), *texts)
 
     def wait_for(self, kind):

@@ -10,7 +10,8 @@ from pathlib import Path
 
 from cluster import free_port
 from household import Household, digest, stored_list
-from machine import AS_USER, PATIENCE_S, Machine, eventually, run, step
+from machine import AS_USER, Machine, eventually, run, step
+from suite import PATIENCE
 
 SLEEP_S = 5
 DRIFT_S = 60  # Longer than a ticket lasts, so none is valid until the home corrects its time.
@@ -62,7 +63,7 @@ class HouseholdTest(unittest.TestCase):
         self.assertEqual([device["kind"] for device in revoked["revoked"]], ["gateway"])
         self.assertTrue(revoked["confirmed"], revoked)
         refused = subprocess.run(household.laptop.command("get", household.track),
-                                 capture_output=True, timeout=PATIENCE_S, check=False)
+                                 capture_output=True, timeout=PATIENCE, check=False)
         self.assertNotEqual(refused.returncode, 0)
         self.assertEqual(refused.stdout, b"")
         eventually(household.assert_friend_plays)

@@ -56,10 +56,10 @@ class Kodi:
                   value={"time": {"minutes": seconds // 60, "seconds": seconds % 60}})
 
     def stop(self):
-        wait_for("Kodi's start", lambda: not self.holds("System.HasActiveModalDialog"), 30)
+        wait_for("Kodi's start", lambda: not self.holds("System.HasActiveModalDialog"))
         self.call("Player.Stop", playerid=self.player_id())
         wait_for("Kodi's stop", lambda: not self.holds(
-            "Player.HasMedia|System.HasActiveModalDialog|Window.IsActive(fullscreenvideo)"), 30)
+            "Player.HasMedia|System.HasActiveModalDialog|Window.IsActive(fullscreenvideo)"))
 
     def colour(self):
         """The red, green and blue of the middle of the screen."""
@@ -97,8 +97,8 @@ def running(prefix, address, folder):
         environment["DISPLAY"] = f":{screen.stdout.readline().strip()}"
         start("pulseaudio", "-n", "--exit-idle-time=-1", "--load=module-null-sink",
               "--load=module-native-protocol-unix")
-        wait_for("the sound server", (folder / "pulse/native").exists, 30)
+        wait_for("the sound server", (folder / "pulse/native").exists)
         start(*pathlib.Path("/usr/lib").glob("*/kodi/kodi.bin"), "--windowing=x11")
         kodi = Kodi(address, [*prefix, "env", f"DISPLAY={environment['DISPLAY']}"])
-        wait_for("Kodi", kodi.is_up, 120, 0.5)
+        wait_for("Kodi", kodi.is_up, pause=0.5)
         yield kodi

@@ -66,7 +66,7 @@ class Journey:
         for name in ("statefulset/hearth-directory", "deployment/hearth-super-peer",
                      "deployment/hearth-edge"):
             self.call("kubectl", "rollout", "status", name, f"--timeout={ROLLOUT_S}s")
-        wait_for("the old pods' end", lambda: len(self.listed("pods")) == 3, ROLLOUT_S, 2)
+        wait_for("the old pods' end", lambda: len(self.listed("pods")) == 3, pause=2)
         restarted = [status for pod in self.listed("pods")
                      for status in pod["status"]["containerStatuses"] if status["restartCount"]]
         assert not restarted, restarted
@@ -87,7 +87,7 @@ class Journey:
         make_disk(self.work, self.control_plane)
         for number, address in NODES.items():
             self.stack.enter_context(booted(self.work, number, address, NODES[3 - number]))
-        wait_for("both nodes", lambda: len(self.listed("nodes")) == len(NODES), 300, 2)
+        wait_for("both nodes", lambda: len(self.listed("nodes")) == len(NODES), pause=2)
         self.call("kubectl", "wait", "--for=condition=Ready", "nodes", "--all", "--timeout=300s")
         self.call("kubectl", "create", "-f", "-", objects=[{
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "one"},
@@ -130,7 +130,7 @@ class Journey:
             shown = self.control_plane.call("kubectl", "logs", "hearth-directory-0", "-c", "enrol")
             return "# Waiting" in shown.stdout and shown.stdout
 
-        (self.root / "nodes.toml").write_text(wait_for("the directory's keys", block, 300, 3))
+        (self.root / "nodes.toml").write_text(wait_for("the directory's keys", block, pause=3))
         run(PROGRAM, "cluster", "sign", "nodes.toml", "--root", "root-1.key", "--delegate",
             "--invite-file", "invitation", cwd=self.root)
         self.call("kubectl", "create", "configmap", "hearth-cluster", *(
@@ -156,7 +156,7 @@ class Journey:
         (track,) = phone("heardUntil", 1, 1)
         ahead = phone("secondsAhead")
         wait_for("the end of what was read ahead", lambda: phone("heardUntil", 1, 1)[0]["playedS"]
-                 > track["playedS"] + ahead + 2, ahead + 60, 2)
+                 > track["playedS"] + ahead + 2, pause=2)
         (track,) = phone("heardUntil", 1, 1)
         print(f"{track['playedS']:.0f} s played, {track['stalledS']:.1f} s lost ... ", end="")
         assert track["stalledS"] < 1, track

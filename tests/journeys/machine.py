@@ -1,16 +1,19 @@
 """One computer of a journey: a user, their commands, one long-running process and its clocks."""
 
 import contextlib
+import functools
 import json
 import re
 import signal
 import struct
 import subprocess
+import tempfile
 import time
 from pathlib import Path
 
+from suite import PATIENCE
+
 SOURCE = Path(__file__).resolve().parents[2]
-PATIENCE_S = 60
 # Root keeps its data in /var/lib/hearth, which the machines of a journey would share.
 AS_USER = ["unshare", "--map-user=1000", "--map-group=1000"]
 
@@ -26,7 +29,7 @@ def run(*command, code=0, **options):
 
 def eventually(check):
     """Repeats `check` until its assertions hold, and returns its result."""
-    deadline = time.monotonic() + PATIENCE_S
+    deadline = time.monotonic() + PATIENCE
     while time.monotonic() < deadline:
         with contextlib.suppress(AssertionError):
             return check()
@@ -42,6 +45,15 @@ def step(title):
     print(f"ok ({time.monotonic() - began:.1f} s)", flush=True)
 
 
+@functools.cache
+def clock_shift_library():
+    with tempfile.TemporaryDirectory() as folder:
+        library = Path(folder, "clock_shift.so")
+        run("cc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", library,
+            Path(__file__).with_name("clock_shift.c"))
+        return library.read_bytes()
+
+
 class Machine:
     """`home` is the user's folder inside `root`, and `enter` the command that leads there."""
 
@@ -52,8 +64,7 @@ class Machine:
         self.process = None
         self.offsets_ms = [0, 0, 0]
         (self.folder / "clocks").write_bytes(struct.pack("3q", *self.offsets_ms))
-        run("cc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", self.folder / "clock_shift.so",
-            Path(__file__).with_name("clock_shift.c"))
+        (self.folder / "clock_shift.so").write_bytes(clock_shift_library())
         self.as_user = [*enter, "env", "-i", "-C", home, f"HOME={home}", f"PATH={path}",
                         f"XDG_RUNTIME_DIR={home}/run"]
         self.shifting = [f"LD_PRELOAD={home}/clock_shift.so", f"CLOCK_SHIFT_FILE={home}/clocks"]
@@ -63,7 +74,7 @@ class Machine:
         return [*self.as_user, *shifting, "hearth", *arguments]
 
     def hearth(self, *arguments, code=0):
-        return run(*self.command(*arguments), code=code, timeout=2 * PATIENCE_S)
+        return run(*self.command(*arguments), code=code, timeout=PATIENCE)
 
     def json(self, *arguments, code=0):
         return json.loads(self.hearth(*arguments, "--json", code=code))
@@ -88,7 +99,7 @@ class Machine:
 
     def stop(self):
         self.process.terminate()
-        code = self.process.wait(timeout=PATIENCE_S)
+        code = self.process.wait(timeout=PATIENCE)
         assert code == 0, f"{self.folder.name} ended with {code}"
 
     def close(self):

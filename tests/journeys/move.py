@@ -53,7 +53,7 @@ def supysonic(folder, music):
     with subprocess.Popen(["/usr/bin/supysonic-server", "--server", "waitress", "--host",
                            "127.0.0.1", "--port", "5722"], **quiet) as server:
         try:
-            wait_for("Supysonic", is_supysonic_up, 60, 0.3)
+            wait_for("Supysonic", is_supysonic_up, pause=0.3)
             yield
         finally:
             server.terminate()

@@ -40,7 +40,7 @@ def scrobbles(household, services):
     household.start()
     assert household.ask("scrobble", "status", "--person", "Ben")["waiting"] == 3
     services.faults.clear()
-    wait_for("the plays", lambda: len(services.listens) >= 3, 90, 0.3)
+    wait_for("the plays", lambda: len(services.listens) >= 3, pause=0.3)
     assert services.heard("ben") == plays and len(services.listens) == 3, services.listens
 
 

@@ -13,10 +13,12 @@ import network
 from ffmpeg_tools import make
 from home_router import HOME_IPV6, LAN, PUBLIC_UPLINK, Miniupnpd, accepts, bytes_sent_by, nft
 from machine import eventually, run, step
+from suite import PATIENCE
 from two_lans import HOME_NAME, Site, on_host
 
 PORT = 24377
 MB = 1_000_000
+REVOKED_WITHIN_S = 10  # Sooner than any timeout would end a connection.
 NOT_FOUND, UNREACHABLE = 3, 6
 FAULTS = {"silently": "drop", "by reset": "reject with tcp reset"}
 
@@ -77,7 +79,7 @@ class Player:
 
     def await_path(self, is_relayed):
         """Returns when a whole megabyte has come that way."""
-        deadline = time.monotonic() + 120
+        deadline = time.monotonic() + PATIENCE
         while True:
             size, relayed = self.copy.stat().st_size, self.relayed()
             while self.copy.stat().st_size < size + MB:
@@ -89,7 +91,7 @@ class Player:
                 return
 
     def assert_intact(self):
-        assert self.process.wait(timeout=120) == 0
+        assert self.process.wait(timeout=PATIENCE) == 0
         assert filecmp.cmp(self.original, self.copy, shallow=False)
 
 
@@ -256,6 +258,7 @@ class Journey:
 
     @step("A revoked device loses its direct stream and its parked connections")
     def revoke_sofa(self):
+        """Returns the seconds that they outlived the revocation."""
         def has_parked():
             assert len(direct_connections()) >= 2
 
@@ -270,13 +273,14 @@ class Journey:
             player.await_path(is_relayed=False)
             eventually(has_parked)
             sofa.process.send_signal(signal.SIGSTOP)  # So that only the home can end them.
-            self.home.hearth("device", "revoke", name, *self.site.trust)
+            assert self.home.json("device", "revoke", name, *self.site.trust)["confirmed"]
             revoked_at = time.monotonic()
             eventually(has_none)
-            assert time.monotonic() - revoked_at < 10, "a timeout ended them, not the revocation"
+            outlived_s = time.monotonic() - revoked_at
             sofa.process.send_signal(signal.SIGCONT)
-        assert player.process.wait(timeout=120) != 0
+        assert player.process.wait(timeout=PATIENCE) != 0
         assert player.copy.stat().st_size < player.original.stat().st_size / 2
+        return outlived_s
 
 
 def main(work):
@@ -296,7 +300,7 @@ def main(work):
         journey.refuse_mapping()
         journey.use_double_nat()
         journey.use_ipv6()
-        journey.revoke_sofa()
+        assert journey.revoke_sofa() < REVOKED_WITHIN_S, "a timeout ended them, not the revocation"
 
 
 if __name__ == "__main__":

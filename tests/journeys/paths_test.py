@@ -6,7 +6,8 @@ import sys
 
 import home_router
 import network
-from paths import Journey
+from cluster import measured
+from paths import REVOKED_WITHIN_S, Journey
 from two_lans import Site
 
 SKIPPED = 77
@@ -20,7 +21,7 @@ def main(work):
         journey.play_in_lan()
         journey.play_without_consent()
         journey.cut_film("silently")
-        journey.revoke_sofa()
+        measured("paths.end_after_revocation_s", journey.revoke_sofa(), REVOKED_WITHIN_S)
 
 
 if __name__ == "__main__":

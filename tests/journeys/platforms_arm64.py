@@ -15,7 +15,8 @@ from browsers import started
 from built_files import tarball
 from debian_root import CACHE
 from home_api import HomeApi
-from machine import PATIENCE_S, SOURCE, eventually, run, step
+from machine import SOURCE, eventually, run, step
+from suite import PATIENCE
 from tree_check import LOGIN_LINK, TreeCheck, make_library
 from two_lans import on_host
 
@@ -60,7 +61,7 @@ def make_initramfs(work, debian, media):
 
 
 def shell(script):
-    with socket.create_connection(("127.0.0.1", SHELL_PORT), PATIENCE_S) as link:
+    with socket.create_connection(("127.0.0.1", SHELL_PORT), PATIENCE) as link:
         link.sendall(f"{script}\nexit\n".encode())
         return link.makefile(encoding="utf-8").read()
 

@@ -12,7 +12,8 @@ import subprocess
 from pathlib import Path
 
 from ffmpeg_tools import pitch_of
-from machine import PATIENCE_S, eventually, run
+from machine import eventually, run
+from suite import PATIENCE
 
 RATE_HZ = 48000
 WINDOW = RATE_HZ // 10
@@ -75,7 +76,7 @@ def erase(recording):
 def play_in_vlc(enter, folder, path):
     recording = folder / "vlc.pcm"
     run(*isolated(enter, folder), "python3", CLIENTS / "play_in_vlc.py", recording, *path,
-        timeout=PATIENCE_S)
+        timeout=PATIENCE)
     return recording
 
 
@@ -96,7 +97,7 @@ def play_in_mpd(enter, folder, path):
         """)
 
     def mpc(*words):
-        return run("mpc", "--host", control, *words, timeout=PATIENCE_S)
+        return run("mpc", "--host", control, *words, timeout=PATIENCE)
 
     def has_finished():
         assert "[playing]" not in mpc("status")
@@ -112,4 +113,4 @@ def play_in_mpd(enter, folder, path):
 def play_with_net_upnp(enter, folder, path, renderer):
     """Net::UPnP has no player of its own, so it tells a renderer to play the track."""
     run(*isolated(enter, folder), "perl", CLIENTS / "play_with_net_upnp.pl", renderer, *path,
-        timeout=PATIENCE_S)
+        timeout=PATIENCE)

@@ -5,7 +5,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from household import MEDIA, TRACK, digest, fetch
+from household import TRACK, digest, fetch
 from machine import SOURCE, Machine, eventually, run
 
 PREFIX = "/opt/my apps"
@@ -36,7 +36,8 @@ class PrefixTest(unittest.TestCase):
     def test_quiet_up_prints_a_summary_and_plays(self):
         user = Machine(self.work / "user", path=self.prefix / "bin")
         self.addCleanup(user.close)
-        user.start("up", "--quiet", "--media", MEDIA, "--http", "127.0.0.1:0", until="Ctrl-C")
+        user.start("up", "--quiet", "--media", TRACK.parent, "--http", "127.0.0.1:0",
+                   until="Ctrl-C")
 
         def find():
             found = user.json("library", "search", "tones", "dawn")["items"]

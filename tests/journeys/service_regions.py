@@ -196,21 +196,22 @@ class Service:
             return sum(metric(pod, name) for each in self.regions.values()
                        for pod in each.pods["super-peer"])
 
-        wait_for("the load", lambda: total("hearth_splice_active") >= STRESS_CLIENTS, 120, 0.5)
+        wait_for("the load", lambda: total("hearth_splice_active") >= STRESS_CLIENTS, pause=0.5)
         began, new = time.monotonic(), region.add("super-peer")
         wait_for("streams on the new super-peer",
-                 lambda: metric(new, "hearth_splice_bytes_total") > 1e6, 30, 0.3)
+                 lambda: metric(new, "hearth_splice_bytes_total") > 1e6, pause=0.3)
+        assert time.monotonic() - began < 30
         print(f"\n  the new one carried streams after {time.monotonic() - began:.1f} s", end="")
         old = wait_for("a stream on an old one", lambda: next(
             (pod for pod in region.pods["super-peer"][:-1] if metric(pod, "hearth_splice_active")),
-            None), 30, 0.2)
+            None), pause=0.2)
         began = time.monotonic()
         assert region.remove(old) == 0, old.log()
         print(f"\n  the old one left after {time.monotonic() - began:.1f} s", end="")
         self.scrape_all()
         enough = total("hearth_splice_bytes_total") + STRESS_CLIENTS * TRACK_BYTES
         wait_for("another track for each client",
-                 lambda: total("hearth_splice_bytes_total") > enough, 60, 0.5)
+                 lambda: total("hearth_splice_bytes_total") > enough, pause=0.5)
         stress.send_signal(signal.SIGINT)
         streams = json.loads(stress.communicate(timeout=60)[0])["streams"]
         print(f"\n  {streams} ", end="")
@@ -223,14 +224,15 @@ class Service:
         eventually(self.assert_counted)
         began = time.monotonic()
         self.regions["eu"].kill()
-        wait_for("DNS to follow", lambda: self.region_for("eu") == "us", 10, 0.2)
+        wait_for("DNS to follow", lambda: self.region_for("eu") == "us", pause=0.2)
+        assert time.monotonic() - began < 10
         print(f"\n  DNS followed after {time.monotonic() - began:.1f} s", end="")
         assert self.region_for("ap") == "ap"
         self.play()
         self.home.hearth("account", "profile", "--name", "Ann Söder")
         (alert,) = wait_for("the alert", lambda: [
             each for each in self.prometheus.alerts() if each["alertname"] == "HearthRegionDown"],
-            60, 0.5)
+            pause=0.5)
         assert alert["region"] == "eu", alert
         print(f"\n  the alert fired after {time.monotonic() - began:.1f} s ", end="")
         assert re.search(r"<td>eu</td><td[^>]*>down<", self.site("eu", "/"))

@@ -9,7 +9,8 @@ from pathlib import Path
 
 from browsers import started
 from home_api import OPENER
-from machine import PATIENCE_S, eventually
+from machine import eventually
+from suite import PATIENCE
 from two_lans import on_host
 
 PORT = 4567
@@ -21,7 +22,7 @@ class WebKit:
         self.host, self.url = host, f"http://127.0.0.1:{PORT}/session"
         binary = next(Path("/usr/lib").glob("*/webkit2gtk-4.*/MiniBrowser"))
         options = {"webkitgtk:browserOptions": {"binary": str(binary), "args": ["--automation"]},
-                   "timeouts": {"implicit": PATIENCE_S * 500}}
+                   "timeouts": {"implicit": PATIENCE * 250}}
         session = eventually(lambda: self.call("", capabilities={"alwaysMatch": options}))
         self.url += f"/{session['sessionId']}"
 
@@ -29,7 +30,7 @@ class WebKit:
         body = json.dumps(parameters).encode() if method == "POST" else None
         request = urllib.request.Request(self.url + path, body, method=method)
         try:
-            with on_host(self.host), OPENER.open(request, timeout=2 * PATIENCE_S) as answer:
+            with on_host(self.host), OPENER.open(request, timeout=PATIENCE) as answer:
                 return json.load(answer)["value"]
         except urllib.error.HTTPError as error:
             text = error.read().decode()

@@ -90,7 +90,8 @@ class Region:
 def block_of(directory):
     """What `kubectl logs POD -c enrol` prints, once the pod waits."""
     wait_for(f"the keys of {directory.name}",
-             lambda: "# Waiting" in directory.log("enrol") or directory.exit_code("enrol"), 60, 0.2)
+             lambda: "# Waiting" in directory.log("enrol") or directory.exit_code("enrol"),
+             pause=0.2)
     if directory.exit_code("enrol"):
         raise AssertionError(directory.log("enrol"))
     return directory.log("enrol")
@@ -124,7 +125,7 @@ class Operator:
                 region.add(role)
         for region in self.regions:
             for pod in region.all_pods():
-                pod.wait_ready(90)
+                pod.wait_ready()
         return self
 
     def sign(self):
@@ -175,9 +176,9 @@ class Operator:
         first.exec("rm", "/tmp/exports.key", container="enrol")
         self.publish()
         for pod in self.directories():
-            pod.wait_ready(90)
+            pod.wait_ready()
         for pod in others:
             node_id = tomllib.loads(block_of(pod))["node"][0]["id"]
             wait_for(f"{pod.name} to become a voter", lambda node_id=node_id: first.exec(
                 "hearth", "cluster", "member", "add", node_id, "--data", DIRECTORY_DATA,
-                check=False).returncode == 0, 120, 1)
+                check=False).returncode == 0, pause=1)

@@ -60,7 +60,7 @@ class ControlPlane(contextlib.ExitStack):
             "users": [{"name": "test", "user": {"token": token}}],
             "contexts": [{"name": "test", "context": {"cluster": "test", "user": "test"}}]}))
         wait_for("the API server", lambda: server.poll() is not None or self.call(
-            "kubectl", "get", "--raw", "/readyz").returncode == 0, 120, 1)
+            "kubectl", "get", "--raw", "/readyz").returncode == 0, pause=1)
         if server.poll() is not None:
             raise AssertionError((work / "kube-apiserver.log").read_text()[-2000:])
 

@@ -72,17 +72,18 @@ class DnsTest(unittest.TestCase):
         self.serve("--geoip", database, "--network", "ap=10.1.0.0/16")
         nearest = {PARIS: "eu", TOKYO: "ap", CHICAGO: "us", "10.1.2.0/24": "ap"}
         wait_for("the nearest regions",
-                 lambda: {subnet: self.region_for(subnet) for subnet in nearest} == nearest, 30)
+                 lambda: {subnet: self.region_for(subnet) for subnet in nearest} == nearest)
         self.assertEqual(self.region_for(TOKYO, "hearth.localhost"), "ap")
 
         folder = self.cluster.one("super-peer", "us")["data"]
         began = time.monotonic()
         self.assertEqual(self.cluster.run("node", "drain", "--data", folder).returncode, 0)
-        wait_for("the next region", lambda: self.region_for(CHICAGO) == "eu", 10, 0.2)
+        wait_for("the next region", lambda: self.region_for(CHICAGO) == "eu", pause=0.2)
+        self.assertLess(time.monotonic() - began, 10)
         print(f"A drained region left the answers after {time.monotonic() - began:.1f} s.")
         self.assertEqual(self.region_for(TOKYO), "ap")
         self.assertEqual(self.cluster.run("node", "undrain", "--data", folder).returncode, 0)
-        wait_for("its return", lambda: self.region_for(CHICAGO) == "us", 20, 0.2)
+        wait_for("its return", lambda: self.region_for(CHICAGO) == "us", pause=0.2)
 
 
 if __name__ == "__main__":

@@ -64,9 +64,9 @@ class QueryTest(unittest.TestCase):
         elsewhere = {"XDG_RUNTIME_DIR": str(self.work / "run")}  # So as not to wait for the leader.
         for question in (QUESTIONS[6], QUESTIONS[8]):
             wait_for("the events of a lost directory",
-                     lambda sql=question: self.rows(sql, *store, **elsewhere), 90, 2)
+                     lambda sql=question: self.rows(sql, *store, **elsewhere), pause=2)
         os.kill(leader["pid"], signal.SIGKILL)
-        wait_for("its restart", lambda: self.rows(QUESTIONS[9]), 60, 1)
+        wait_for("its restart", lambda: self.rows(QUESTIONS[9]), pause=1)
 
         answers = [self.rows(question) for question in QUESTIONS]
         self.assertEqual([bool(answer) for answer in answers], [True] * 10)
@@ -152,16 +152,16 @@ class QueryTest(unittest.TestCase):
         photo = cluster.media_items()[0]
         cluster.fetch(photo)
         # A new SeaweedFS holds some puts for 15 s.
-        wait_for("the first stream", lambda: self.rows(STREAMS) == [{"n": 1}], 60, 1)
+        wait_for("the first stream", lambda: self.rows(STREAMS) == [{"n": 1}], pause=1)
         s3.stop()
         for _ in range(4):
             cluster.fetch(photo)
         relay = cluster.one("super-peer", "eu")
         wait_for("a failed upload", lambda: not cluster.metrics(relay)["hearth_events_store_up"],
-                 60, 0.5)
+                 pause=0.5)
         s3.start()
         wait_for("the spool", lambda: not cluster.metrics(relay)["hearth_events_spool_events"],
-                 90, 0.5)
+                 pause=0.5)
         self.assertEqual(self.rows(STREAMS, "--store", s3.location("x")), [{"n": 5}])
         self.assertNotIn(SECRET_KEY, cluster.log())
 

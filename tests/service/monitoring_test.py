@@ -40,8 +40,8 @@ class MonitoringTest(unittest.TestCase):
         queries = [query for query in queries if 'outcome="rate_limited"' not in query]
         self.assertGreater(len(queries), len(panels))
         for query in queries:
-            wait_for(query, lambda query=query: prometheus.query(query), 40, 0.5)
-        wait_for("all alerts to rest", lambda: not prometheus.alerts("pending|firing"), 20, 0.5)
+            wait_for(query, lambda query=query: prometheus.query(query), pause=0.5)
+        wait_for("all alerts to rest", lambda: not prometheus.alerts("pending|firing"), pause=0.5)
 
 
 if __name__ == "__main__":

@@ -325,13 +325,13 @@ class Pod:
         request = self.containers[self.main][kind]["httpGet"]
         return 200 <= self.get(request["path"], request["port"])[0] < 400
 
-    def wait_ready(self, patience=60):
+    def wait_ready(self):
         def is_ready():
             for name, process in list(self.processes.items()):
                 if process.poll() or (name == self.main and process.poll() is not None):
                     raise AssertionError(f"{self.name}: {name} has ended: {self.log(name)[-2000:]}")
             return self.main in self.processes and self.probe()
-        wait_for(f"{self.name} to be ready", is_ready, patience, 0.3)
+        wait_for(f"{self.name} to be ready", is_ready, pause=0.3)
         return self
 
     # ---- the end ----
@@ -345,10 +345,10 @@ class Pod:
 
     def wait(self):
         """After `terminate`: the server's exit code. Fails if the grace period does not suffice."""
+        end = time.monotonic() + self.spec["terminationGracePeriodSeconds"]
         try:
-            wait_for(f"{self.name} to exit",
-                     lambda: all(each.poll() is not None for each in self.processes.values()),
-                     self.spec["terminationGracePeriodSeconds"], 0.2)
+            for process in list(self.processes.values()):
+                process.wait(max(end - time.monotonic(), 0))
             return self.exit_code()
         finally:
             self.kill()

@@ -60,12 +60,12 @@ class PodsTest(unittest.TestCase):
             return {node["control"][0] for node in self.operator.listed("super-peer")}
 
         first, second = self.region.pods["super-peer"]
-        third = self.region.add("super-peer").wait_ready(30)
+        third = self.region.add("super-peer").wait_ready()
         wait_for("three", lambda: listed() == {
-            pod.address("control") for pod in (first, second, third)}, 10, 0.5)
+            pod.address("control") for pod in (first, second, third)}, pause=0.5)
         self.assertEqual(self.region.remove(first), 0)
         wait_for("two", lambda: listed() == {pod.address("control") for pod in (second, third)},
-                 10, 0.5)
+                 pause=0.5)
         self.household.wait_until_it_plays()
 
     def check_faults(self):
@@ -78,27 +78,27 @@ class PodsTest(unittest.TestCase):
         pod.exec(*FAULT, "pause", "4")
         self.assertIn(b"under a fault", pod.exec(*FAULT, "status", check=False).stderr)
         self.assertFalse(pod.probe("livenessProbe"))
-        pod.wait_ready(15).exec(*FAULT, "status")
+        pod.wait_ready().exec(*FAULT, "status")
         pod.exec(*FAULT, "lose", "1")
-        wait_for("the frozen process to be killed", pod.exit_code, 15)
+        wait_for("the frozen process to be killed", pod.exit_code)
         pod.start_container()
         pod.wait_ready().exec(*FAULT, "end")
 
     def check_restore(self):
         first = self.operator.directories()[0]
         exported = first.log("export")
-        wait_for("another export", lambda: first.log("export") != exported, 30, 0.5)
+        wait_for("another export", lambda: first.log("export") != exported, pause=0.5)
         self.assertNotIn("export.failed", first.log("export").removeprefix(exported))
         self.assertNotIn(b"has not exported",
                          first.exec("hearth", "cluster", "check", check=False).stdout)
         self.operator.lose_directories()
         self.operator.restore()
         wait_for("the super-peers to join again",
-                 lambda: len(self.operator.listed("super-peer")) == 2, 60, 1)
+                 lambda: len(self.operator.listed("super-peer")) == 2, pause=1)
         edge = self.region.pods["edge"][0]
         wait_for("the edge to get a new permit",
-                 lambda: "\nhearth_edge_directories 2" in edge.get("/metrics")[1], 60, 1)
-        self.household.wait_until_it_plays(90)
+                 lambda: "\nhearth_edge_directories 2" in edge.get("/metrics")[1], pause=1)
+        self.household.wait_until_it_plays()
         self.assertEqual(len(self.household.devices()), 3)
 
 

@@ -37,7 +37,7 @@ class StoreTest(unittest.TestCase):
         lost.setUp()
         lost.site.environment.update(self.s3.environment())
         eu, us = lost.directories
-        wait_for("a healthy cluster", lambda: lost.is_healthy(eu), 30)
+        wait_for("a healthy cluster", lambda: lost.is_healthy(eu))
         for lost.store, code in (("s3://no-such-bucket", NOT_FOUND), ("s3://", USAGE)):
             lost.export(eu, code)
         lost.store = self.s3.location("exports/")
@@ -65,10 +65,10 @@ class StoreTest(unittest.TestCase):
         self.s3.stop()
         lost.restore(new, "--yes-lose", export_test.CLUSTER, code=UNREACHABLE)
         self.s3.start()
-        wait_for("the volumes", lambda: self.s3.request("GET", path)[0] == 200, 60, 0.5)
+        wait_for("the volumes", lambda: self.s3.request("GET", path)[0] == 200, pause=0.5)
         self.assertIn(newest, lost.restore(new, "--yes-lose", export_test.CLUSTER).stdout)
         new.start().ready()
-        wait_for("it to lead alone", lambda: lost.leads_alone(new), 30)
+        wait_for("it to lead alone", lambda: lost.leads_alone(new))
         for name in ("ann", "bob"):
             self.assertIn(name, lost.as_person(name, "account", "show").stdout)
         self.assertEqual(lost.as_person("cid", "account", "show").returncode, AUTH)

@@ -1,9 +1,11 @@
 """Clocks that a test can put forward, so that it need not wait for a long timer of the product."""
 
 import concurrent.futures
+import functools
 import pathlib
 import struct
 import subprocess
+import tempfile
 import time
 
 from cluster import wait_for
@@ -11,6 +13,14 @@ from cluster import wait_for
 SOURCE = pathlib.Path(__file__).parents[1] / "journeys/clock_shift.c"
 # A step is far shorter than the silence after which a link gives up its peer.
 STEP_MS, PAUSE_S = 200, 0.03
+
+
+@functools.cache
+def clock_shift_library():
+    with tempfile.TemporaryDirectory() as folder:
+        library = pathlib.Path(folder, "clock_shift.so")
+        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, SOURCE], check=True)
+        return library.read_bytes()
 
 
 class Clocks:
@@ -22,7 +32,7 @@ class Clocks:
 
     def __init__(self, folder):
         library, self.file = folder / "clock_shift.so", folder / "offsets"
-        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, SOURCE], check=True)
+        library.write_bytes(clock_shift_library())
         self.ahead_ms = 0
         self.file.write_bytes(struct.pack("3q", 0, 0, 0))
         self.environment = {"LD_PRELOAD": str(library), "CLOCK_SHIFT_FILE": str(self.file)}
@@ -49,12 +59,12 @@ class Clocks:
                 self.step()
             return outcome.result()
 
-    def hurry_until(self, what, condition, patience):
-        """Like `wait_for`, with `patience` counted on these clocks. Its last third passes in real
-        time, so that a busy machine can finish what the timers have begun."""
-        begin = self.now()
-        while self.now() < begin + patience * 2 / 3:
+    def hurry_until(self, what, condition, seconds):
+        """Like `wait_for`, for what a timer begins within `seconds`. Once the clocks have advanced
+        so far they run at their usual pace, so that a busy machine can finish it."""
+        end = self.now() + seconds
+        while self.now() < end:
             if condition():
                 return
             self.hurry(2)
-        wait_for(what, condition, begin + patience - self.now(), 0.5)
+        wait_for(what, condition, pause=0.5)

@@ -23,10 +23,14 @@ import time
 import unittest
 import urllib.parse
 
-from suite import PATIENCE
+from suite import PATIENCE, sweep
 
 PROGRAM = os.environ["HEARTH_PROGRAM"]
 MEDIA = pathlib.Path(os.environ["HEARTH_MEDIA"])
+# Parts of the demo library, with two and three files. Each file costs a home one probe.
+FILMS, ALBUM = MEDIA / "Films", MEDIA / "Music/The Test Tones"
+# For tests whose subject does not depend on the number of regions.
+ANY_REGIONS = sweep("eu", "eu,us,ap")
 MEDIA_ENDINGS = {".mp3", ".flac", ".m4a", ".ogg", ".opus", ".mp4", ".jpg", ".png", ".gif", ".webp"}
 
 
@@ -38,15 +42,15 @@ class Refused(AssertionError):
         self.path, self.status = path, status
 
 
-def wait_for(what, condition, patience=PATIENCE, pause=0.05):
-    """The first true value of `condition()`; fails the test after `patience` seconds."""
-    end = time.monotonic() + patience
+def wait_for(what, condition, *, pause=0.05):
+    """The first true value of `condition()`; fails the test after PATIENCE seconds."""
+    end = time.monotonic() + PATIENCE
     while True:
         value = condition()
         if value:
             return value
         if time.monotonic() > end:
-            raise AssertionError(f"waited {patience} s in vain for {what}")
+            raise AssertionError(f"waited {PATIENCE} s in vain for {what}")
         time.sleep(pause)
 
 
@@ -139,7 +143,7 @@ class Cluster:
             (self.data / "ports.toml").write_text(ports_file)
         self.process = None
 
-    def start(self, patience=PATIENCE):
+    def start(self):
         command = [PROGRAM, "up", "--data", self.data, "--regions", self.regions,
                    "--http", f"127.0.0.1:{self.port}", "--ready-file", self.ready_file,
                    *self.options]
@@ -150,7 +154,7 @@ class Cluster:
                 command = ["prlimit", f"--nofile={self.descriptors}:{self.descriptors}", *command]
             self.process = subprocess.Popen(command, stdout=log, stderr=log,
                                             env=self.environment)
-        wait_for("the ready file", self.is_ready_or_over, patience)
+        wait_for("the ready file", self.is_ready_or_over)
         if self.process.poll() is not None:
             raise AssertionError(f"ended with {self.process.returncode}: {self.log()[-3000:]}")
         self.host = urllib.parse.urlsplit(self.ready["gateway"]).hostname
@@ -189,10 +193,10 @@ class Cluster:
                 return process
         raise AssertionError(f"no {role} in {region}")
 
-    def connection(self, timeout=30):
+    def connection(self, timeout=PATIENCE):
         return http.client.HTTPConnection(self.host, self.port, timeout=timeout)
 
-    def request(self, path, headers=None, method="GET", timeout=30, body=None):
+    def request(self, path, headers=None, method="GET", timeout=PATIENCE, body=None):
         """Status, header fields and body of one request. `path` may be a URL of the gateway."""
         if path.startswith("http://"):
             path = urllib.parse.urlsplit(path)._replace(scheme="", netloc="").geturl()
@@ -242,12 +246,12 @@ class Cluster:
     def media_items(self):
         return [item for item in self.items() if item["kind"] != "container"]
 
-    def scanned(self, total, patience=PATIENCE):
+    def scanned(self, total):
         """Waits until the home has been through its folders and holds `total` media files."""
         def done():
             scan = self.home()["scan"]
             return scan["state"] == "idle" and len(self.media_items()) >= total
-        wait_for(f"{total} items", done, patience, 0.2)
+        wait_for(f"{total} items", done, pause=0.2)
         return self
 
     def fetch(self, item, headers=None):
@@ -256,7 +260,7 @@ class Cluster:
             raise Refused(item["mediaUrl"], status, body)
         return body
 
-    def run(self, *arguments, timeout=60):
+    def run(self, *arguments, timeout=PATIENCE):
         """One command of the program, which finds this cluster as that of its user."""
         return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
                               capture_output=True, timeout=timeout, check=False)
@@ -284,7 +288,7 @@ class Cluster:
         return sums
 
 
-def https_connection(url, address, ca, timeout=30, source=None):
+def https_connection(url, address, ca, timeout=PATIENCE, source=None):
     """A connection to the home at `url` through the edge at `address`, verified against `ca`.
     `source` is another loopback address to come from, such as 127.0.0.2."""
     home = urllib.parse.urlsplit(url)
@@ -302,9 +306,6 @@ class EdgeCluster(Cluster):
 
     def __init__(self, media, regions="eu", options=(), **more):
         super().__init__(media, regions=regions, options=["--edge", *options], **more)
-
-    def start(self, patience=90):
-        return super().start(patience)
 
     @property
     def edge(self):
@@ -347,14 +348,17 @@ class ClusterTest(unittest.TestCase):
 
     cluster = None
     megabytes = 0  # Of an additional film, "Big.mp4".
+    library = MEDIA  # Or the part of it that is copied.
+    regions = "eu,us,ap"
 
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-media-"))
-        shutil.copytree(MEDIA, cls.folder, dirs_exist_ok=True)
+        shutil.copytree(cls.library, cls.folder, dirs_exist_ok=True)
         if cls.megabytes:
             padded_film(cls.folder / "Big.mp4", cls.megabytes)
-        cls.cluster = Cluster([cls.folder]).start().scanned(len(media_files(cls.folder)))
+        cls.cluster = Cluster([cls.folder], regions=cls.regions)
+        cls.cluster.start().scanned(len(media_files(cls.folder)))
 
     @classmethod
     def tearDownClass(cls):
@@ -384,7 +388,7 @@ def in_background(work):
     thread = threading.Thread(target=run, daemon=True)
     thread.start()
 
-    def join(timeout=120):
+    def join(timeout=PATIENCE):
         thread.join(timeout)
         if thread.is_alive():
             raise AssertionError("still running")

@@ -7,6 +7,7 @@ import re
 import subprocess
 
 from cluster import PROGRAM, wait_for
+from suite import PATIENCE
 
 OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE, TRY_AGAIN = 0, 2, 3, 4, 5, 6, 75
 
@@ -24,7 +25,7 @@ class Person:
         return [PROGRAM, *map(str, arguments), *map(str, self.places)]
 
     def run(self, *arguments):
-        return subprocess.run(self.command(*arguments), env=self.environment, timeout=60,
+        return subprocess.run(self.command(*arguments), env=self.environment, timeout=PATIENCE,
                               capture_output=True, stdin=subprocess.DEVNULL, check=False)
 
     def answer(self, words, *arguments):
@@ -32,7 +33,7 @@ class Person:
         keyboard, terminal = pty.openpty()
         try:
             os.write(keyboard, words.encode() + b"\n")
-            return subprocess.run(self.command(*arguments), env=self.environment, timeout=60,
+            return subprocess.run(self.command(*arguments), env=self.environment, timeout=PATIENCE,
                                   capture_output=True, stdin=terminal, check=False)
         finally:
             os.close(keyboard)
@@ -63,7 +64,7 @@ class Waiting:
         with open(log, "wb") as out:
             self.process = subprocess.Popen([*map(str, command)], env=environment, stdout=out,
                                             stderr=out, stdin=subprocess.DEVNULL)
-        shown = wait_for("a code", self.shown, 30)
+        shown = wait_for("a code", self.shown)
         self.code, self.words, self.link = shown.groups()
 
     def shown(self):
@@ -73,4 +74,4 @@ class Waiting:
     def end(self):
         if self.process.poll() is None:
             self.process.terminate()
-            self.process.wait(timeout=20)
+            self.process.wait(timeout=PATIENCE)
