@@ -11,15 +11,16 @@ import tempfile
 import termios
 import unittest
 
-from cluster import Cluster, MEDIA, wait_for
+from cluster import ANY_REGIONS, FILMS, Cluster, wait_for
 from people import AUTH, CONFLICT, NOT_FOUND, OK, TRY_AGAIN, USAGE, Person, Waiting
+from suite import PATIENCE
 
 
 class AccountsTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-accounts-"))
-        cls.cluster = Cluster([MEDIA]).start()
+        cls.cluster = Cluster([FILMS], regions=ANY_REGIONS).start()
         cls.ann = Person(cls.cluster, cls.work, "ann")
         made = cls.ann.create("ann", "desk")
         assert made["device"]["kind"] == "manager", made
@@ -144,9 +145,9 @@ class AccountsTest(unittest.TestCase):
                                    stdin=terminal, stderr=subprocess.DEVNULL)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)
-        wait_for("the question", lambda: not shows(), 20)
+        wait_for("the question", lambda: not shows())
         process.send_signal(signal.SIGINT)
-        self.assertEqual(process.wait(timeout=20), 130)
+        self.assertEqual(process.wait(timeout=PATIENCE), 130)
         self.assertTrue(shows())
 
     def test_another_history_than_before_is_not_believed(self):
@@ -188,7 +189,7 @@ class AccountsTest(unittest.TestCase):
         answered = dora.answer("n", "pair", waiting.code)
         self.assertEqual(answered.returncode, AUTH, answered.stderr)
         self.assertIn(b"has been refused", answered.stderr)
-        self.assertEqual(waiting.process.wait(timeout=20), AUTH)  # its code holds for ten minutes
+        self.assertEqual(waiting.process.wait(timeout=PATIENCE), AUTH)
         self.assertIn("said no", waiting.log.read_text())
         self.assertEqual(dora.run("pair", waiting.code, "--yes").returncode, NOT_FOUND)
         self.assertEqual(set(dora.devices()), {"pc"})
@@ -201,14 +202,14 @@ class AccountsTest(unittest.TestCase):
         admitted = emil.answer("y", "pair", waiting.link)
         self.assertEqual(admitted.returncode, OK, admitted.stderr)
         self.assertIn(b"those of the link", admitted.stderr)
-        self.assertEqual(waiting.process.wait(timeout=20), OK)
+        self.assertEqual(waiting.process.wait(timeout=PATIENCE), OK)
 
         evil = self.waiting(Person(self.cluster, self.work, "evil"), "pair", "--new")
         other_keys = waiting.link.rsplit("/", 1)[1]
         refused = emil.run("pair", f"#/pair/{evil.code}/{other_keys}", "--yes")
         self.assertEqual(refused.returncode, AUTH)
         self.assertIn(b"other keys", refused.stderr)
-        self.assertEqual(evil.process.wait(timeout=20), AUTH)
+        self.assertEqual(evil.process.wait(timeout=PATIENCE), AUTH)
 
     def test_the_api_lets_a_device_into_the_household_and_revokes_it(self):
         account = self.cluster.api("account")
@@ -229,7 +230,7 @@ class AccountsTest(unittest.TestCase):
         self.assertEqual(self.cluster.request(f"{place}/approve", evil, "POST")[0], 403)
         status, _, body = self.cluster.request(f"{place}/approve", seen, "POST")
         self.assertEqual(status, 200, body)
-        self.assertEqual(waiting.process.wait(timeout=20), OK)
+        self.assertEqual(waiting.process.wait(timeout=PATIENCE), OK)
         self.assertEqual(tv.json("account", "show")["name"], "demo")
 
         # Revoked, and the home says that it knows.
@@ -237,7 +238,7 @@ class AccountsTest(unittest.TestCase):
         status, _, body = self.cluster.request(device, token, "DELETE")
         self.assertEqual(status, 200, body)
         event = json.loads(body)["event"]
-        wait_for("the home", lambda: self.cluster.home().get("accountEvents", 0) >= event, 20)
+        wait_for("the home", lambda: self.cluster.home().get("accountEvents", 0) >= event)
         self.assertEqual(tv.run("device", "ls").returncode, AUTH)
         latest = self.cluster.api("account/events?limit=2")["events"]
         self.assertEqual([each["what"] for each in latest], ["revoked", "enrolled"])
@@ -268,15 +269,15 @@ class AccountsTest(unittest.TestCase):
     def test_a_lost_bag_is_revoked_at_once_and_the_home_stays(self):
         gina = self.manager("gina")
         loft = self.waiting(Person(self.cluster, self.work, "loft"), "home", "--pair", "--name",
-                            "Loft", "--media", MEDIA, "--admin", "127.0.0.1:0")
+                            "Loft", "--media", FILMS, "--admin", "127.0.0.1:0")
         gina.json("pair", loft.code, "--yes")
         lost = {}
         for name, kind in (("watch", "player"), ("notebook", "manager")):
             lost[name] = Person(self.cluster, self.work, name)
             waiting = self.waiting(lost[name], "pair", "--new", "--name", name, "--kind", kind)
             gina.json("pair", waiting.code, "--yes")
-            self.assertEqual(waiting.process.wait(timeout=20), OK)
-        wait_for("the home", lambda: "node.ready" in loft.log.read_text(), 30)
+            self.assertEqual(waiting.process.wait(timeout=PATIENCE), OK)
+        wait_for("the home", lambda: "node.ready" in loft.log.read_text())
         for wrong in ((), ("watch", "--all")):
             self.assertEqual(gina.run("device", "revoke", *wrong).returncode, USAGE)
         self.assertEqual(lost["watch"].run("device", "revoke", "--all").returncode, AUTH)
@@ -292,7 +293,7 @@ class AccountsTest(unittest.TestCase):
     def test_a_home_and_a_second_device_come_and_go(self):
         # A home, with one command.
         home = Person(self.cluster, self.work, "attic")
-        served = self.waiting(home, "home", "--pair", "--name", "Attic", "--media", MEDIA,
+        served = self.waiting(home, "home", "--pair", "--name", "Attic", "--media", FILMS,
                               "--admin", "127.0.0.1:0")
         refused = self.ann.run("pair", served.code)  # nobody at a terminal, and no --yes
         self.assertEqual(refused.returncode, USAGE)
@@ -307,7 +308,7 @@ class AccountsTest(unittest.TestCase):
         phone = Person(self.cluster, self.work, "phone")
         waiting = self.waiting(phone, "pair", "--new", "--name", "phone")
         self.ann.json("pair", waiting.code.lower(), "--yes")
-        waiting.process.wait(timeout=20)
+        waiting.process.wait(timeout=PATIENCE)
         self.assertIn("now in account ann", waiting.log.read_text())
         self.assertIn(self.ann.json("account", "show")["words"], waiting.log.read_text())
         self.assertEqual(set(phone.devices()), {"desk", "Attic", "phone"})
@@ -320,7 +321,7 @@ class AccountsTest(unittest.TestCase):
         self.assertEqual(self.ann.run("device", "rename", "nothing", "x").returncode, NOT_FOUND)
 
         # Revoked, and the home says that it knows.
-        wait_for("the home", lambda: "node.ready" in served.log.read_text(), 30)
+        wait_for("the home", lambda: "node.ready" in served.log.read_text())
         revoked = self.ann.json("device", "revoke", "Ann's phone")
         self.assertEqual([home["state"] for home in revoked["homes"]], ["confirmed"])
         self.assertTrue(revoked["confirmed"])
@@ -346,10 +347,10 @@ class AccountsTest(unittest.TestCase):
         leaver = Person(self.cluster, self.work, "leaver")
         leaver.create("leaver", "pc")
         barn = Person(self.cluster, self.work, "barn")
-        served = self.waiting(barn, "home", "--pair", "--name", "Barn", "--media", MEDIA,
+        served = self.waiting(barn, "home", "--pair", "--name", "Barn", "--media", FILMS,
                               "--admin", "127.0.0.1:0")
         leaver.json("pair", served.code, "--yes")
-        wait_for("the home", lambda: "node.ready" in served.log.read_text(), 30)
+        wait_for("the home", lambda: "node.ready" in served.log.read_text())
 
         file = self.work / "leaver.json"
         self.assertEqual(leaver.json("account", "export", file)["file"], str(file))
@@ -368,7 +369,7 @@ class AccountsTest(unittest.TestCase):
         shown = leaver.json("account", "show")
         self.assertEqual((shown["account"], shown["state"]), (deleted["account"], "erasing"))
         self.assertEqual(leaver.run("device", "ls").returncode, AUTH)
-        wait_for("the home to hear of it", lambda: "account.closed" in served.log.read_text(), 30)
+        wait_for("the home to hear of it", lambda: "account.closed" in served.log.read_text())
         saved = Person(self.cluster, self.work, "late")
         lost = saved.run("account", "recover", "--recovery-key-file", leaver.key_file())
         self.assertEqual(lost.returncode, AUTH)

@@ -6,9 +6,10 @@ import shutil
 import tempfile
 import unittest
 
-from cluster import MEDIA, wait_for
+from cluster import FILMS, wait_for
 from edge.edge_test import ALERT, client_hello, first_answer
 from servers.serve_test import DEGRADED, OK, Machine
+from suite import long_only
 
 HOSTS = ("127.0.0.11", "127.0.0.12", "127.0.0.13")
 DOMAIN, TYPO, NEW = "homes.hearth.localhost", "home.hearth.localhost", "new.hearth.localhost"
@@ -58,8 +59,9 @@ class AgreementTest(unittest.TestCase):
                     and [each.startswith("server ") for each in found["findings"]] == [True] * count
                     and found)
         last = []
-        return wait_for(last, check, 60, 0.5)
+        return wait_for(last, check, pause=0.5)
 
+    @long_only  # The AgreeingServers unit tests have these rules.
     def test_one_typo_renames_nothing_and_a_majority_does(self):
         def url():
             return json.loads(home.attempt("https", "status", "--json").stdout).get("url") or ""
@@ -78,14 +80,14 @@ class AgreementTest(unittest.TestCase):
         self.assertNotEqual(first_answer(f"127.0.0.1:{EDGE_PORT}", client_hello(f"check.{DOMAIN}")),
                             ALERT)
         home = self.machine("home")
-        home.start("home", "--join", self.invitation, "--account", "ann", "--media", MEDIA,
+        home.start("home", "--join", self.invitation, "--account", "ann", "--media", FILMS,
                    "--admin", "127.0.0.1:0", "--https", "--acme-directory", NO_CA,
                    until="node.ready")
-        self.assertIn(f".{DOMAIN}:", wait_for("the home's URL", url, 60, 0.5))
+        self.assertIn(f".{DOMAIN}:", wait_for("the home's URL", url, pause=0.5))
 
         self.restart(2, "--domain", NEW)
         self.restart(1, "--domain", NEW)
-        wait_for("the new URL", lambda: f".{NEW}:" in url(), 60, 0.5)
+        wait_for("the new URL", lambda: f".{NEW}:" in url(), pause=0.5)
         self.assertRegex(self.checked(1)["findings"][0], f"^server {HOSTS[0]} .*--domain {NEW}")
 
         def findings():
@@ -93,9 +95,11 @@ class AgreementTest(unittest.TestCase):
 
         first = self.servers[0]
         self.servers[1].stop()
-        wait_for("the lost server's host", lambda: f"directory {HOSTS[1]} (" in findings(), 60, 0.5)
+        wait_for("the lost server's host",
+                 lambda: f"directory {HOSTS[1]} (" in findings(), pause=0.5)
         self.assertNotIn("site-", findings() + first.operate("cluster", "status"))
 
+    @long_only  # It combines the next test with a restore, which serve_test.py has.
     def test_a_mistaken_server_exports_the_settings_of_the_service(self):
         store, exports, key = (self.work / name for name in ("store", "exports", "key"))
         store.mkdir()
@@ -152,7 +156,7 @@ class AgreementTest(unittest.TestCase):
         self.restart(2, "--store", self.work / "link")
         shutil.copy(self.servers[1].data / "certificates.toml", self.servers[2].data)
         wait_for("the majority", lambda: self.checked(1)["findings"][0].startswith(
-            f"server {HOSTS[0]} differs in its certificate authorities"), 60, 0.5)
+            f"server {HOSTS[0]} differs in its certificate authorities"), pause=0.5)
 
 
 if __name__ == "__main__":

@@ -6,7 +6,8 @@ import subprocess
 import unittest
 
 from clocks import Clocks
-from cluster import MEDIA, Cluster
+from cluster import FILMS, Cluster
+from suite import sweep
 
 AVATAR = "/api/v1/account/avatar"
 PRIVATE = b"taken at 12 Private Lane"
@@ -27,7 +28,7 @@ def photo():
 
 class AvatarTest(unittest.TestCase):
     def start(self, *options, **environment):
-        self.cluster = Cluster([MEDIA / "Films"], regions="eu,us", options=options)
+        self.cluster = Cluster([FILMS], regions=sweep("eu", "eu,us"), options=options)
         self.addCleanup(self.cluster.close)
         self.clocks = Clocks(self.cluster.work)
         self.cluster.environment.update(self.clocks.environment, **environment)
@@ -69,7 +70,7 @@ class AvatarTest(unittest.TestCase):
         account = self.cluster.api("account")
         self.assertEqual(self.ask("POST", json.dumps({"name": account["name"]}),
                                   "/api/v1/account/delete"), 200)
-        self.clocks.hurry_until("the erasure", lambda: not list(store.glob("avatars/*")), 90)
+        self.clocks.hurry_until("the erasure", lambda: not list(store.glob("avatars/*")), 60)
 
     def test_a_store_that_hangs_stalls_no_account_command(self):
         silent = self.enterContext(socket.create_server(("127.0.0.1", 0)))

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 
 from clocks import Clocks
-from cluster import MEDIA, free_port, timed, wait_for
+from cluster import ALBUM, free_port, timed, wait_for
 from home.https_site import plain_request
 from servers.serve_test import Machine
 
@@ -23,7 +23,7 @@ class Household:
         self.port = free_port()
         self.home, self.gateway = test.machine(name), test.machine(f"{name}-gateway")
         self.home.start("home", *ANY_PORTS, "--join", invitation, "--account", name, "--media",
-                        MEDIA / "Music", "--public-url", f"https://{HOST}", "--public-listen",
+                        ALBUM, "--public-url", f"https://{HOST}", "--public-listen",
                         f"127.0.0.1:{self.port}", until="node.ready")
         code = self.gateway.start("gateway", *ANY_PORTS, "--join", invitation,
                                   until=r"code +(\S+)")[1]
@@ -31,7 +31,7 @@ class Household:
         self.gateway.said("node.ready")
         self.gateway_id = json.loads(self.gateway.operate("node", "status", "--json"))["id"]
         link = wait_for("an invitation", lambda: self.gateway.attempt(
-            "login", "invite", "--json").stdout, 30, 0.5)
+            "login", "invite", "--json").stdout, pause=0.5)
         self.headers = {"Host": HOST, "Hearth-Page": "1", "Origin": f"https://{HOST}",
                         "Content-Type": "application/json"}
         wish = {"invitation": json.loads(link)["url"].rsplit("/", 1)[1], "name": "Phone"}
@@ -72,7 +72,7 @@ class DormancyTest(unittest.TestCase):
             each.gateway.stop()
         cls.clocks.hurry(UNUSED_AFTER_S)
         wait_for("dormant homes", lambda: all(each.connections() == 1 for each in households),
-                 150 - UNUSED_AFTER_S, 0.5)
+                 pause=0.5)
 
     def test_a_dormant_home_is_healthy(self):
         self.assertTrue(json.loads(self.dee.home.operate("node", "status", "--json"))["healthy"])
@@ -94,7 +94,7 @@ class DormancyTest(unittest.TestCase):
         # This command does not talk to the home, which by itself would call after most of an hour.
         cay.home.run("device", "rename", cay.gateway_id, "Laptop")
         with timed("dormancy.wake_s", 5):
-            wait_for("the home's call to the directory", lambda: cay.connections() == 2)
+            wait_for("the home's call to the directory", lambda: cay.connections() == 2, pause=0.2)
         cay.home.run("device", "revoke", cay.gateway_id)
         with timed("dormancy.refusal_s", 10):
             wait_for("the phone's refusal", lambda: cay.phone_status() == 401, pause=0.5)

@@ -9,6 +9,7 @@ from datetime import UTC, datetime, timedelta
 from cluster import PROGRAM, wait_for
 from directory.founding_test import AUTH, CONFLICT, OK, USAGE, Site
 from servers.health_test import admin
+from suite import PATIENCE
 
 NOT_FOUND, UNREACHABLE, DEGRADED, TRY_AGAIN = 3, 6, 7, 75
 CLUSTER = "total-loss"
@@ -44,8 +45,8 @@ class ExportTest(unittest.TestCase):
         return subprocess.run(
             [PROGRAM, *map(str, arguments), "--data", person.data,
              "--cluster", person.place / "cluster.toml", "--node-list", person.place / "node_list"],
-            env=self.site.environment, timeout=60, capture_output=True, stdin=subprocess.DEVNULL,
-            check=False, text=True)
+            env=self.site.environment, timeout=PATIENCE, capture_output=True,
+            stdin=subprocess.DEVNULL, check=False, text=True)
 
     def create(self, name):
         ended = self.as_person(name, "account", "create", name,
@@ -86,7 +87,7 @@ class ExportTest(unittest.TestCase):
 
     def test_a_new_directory_gets_the_accounts_back(self):
         eu, us = self.directories
-        wait_for("a healthy cluster", lambda: self.is_healthy(eu), 30)
+        wait_for("a healthy cluster", lambda: self.is_healthy(eu), pause=0.5)
         self.check_refusals(eu)
         self.create("ann")
         whole = self.export(eu)
@@ -105,7 +106,7 @@ class ExportTest(unittest.TestCase):
         blocks = [new.block(), other.block()]
         self.check_restore(new, old, blocks)
         new.start().ready()
-        wait_for("it to lead alone", lambda: self.leads_alone(new), 30)
+        wait_for("it to lead alone", lambda: self.leads_alone(new), pause=0.5)
         for name in ("ann", "bob"):
             self.assertIn(name, self.as_person(name, "account", "show").stdout)
             self.assertIn("manager", self.as_person(name, "device", "ls").stdout)
@@ -115,7 +116,7 @@ class ExportTest(unittest.TestCase):
         other.take_files()
         other.start().ready()
         self.site.run("cluster", "member", "add", other.id(), "--data", new.data)
-        wait_for("a healthy cluster", lambda: self.is_healthy(other), 30)
+        wait_for("a healthy cluster", lambda: self.is_healthy(other), pause=0.5)
         self.check_after(other)
 
     def test_failed_and_old_exports_are_reported(self):
@@ -128,7 +129,7 @@ class ExportTest(unittest.TestCase):
             return then
 
         eu = self.directories[0]
-        wait_for("a healthy cluster", lambda: self.is_healthy(eu), 30)
+        wait_for("a healthy cluster", lambda: self.is_healthy(eu), pause=0.5)
         self.assertRegex(self.site.run("cluster", "check", "--data", eu.data).stdout,
                          r"^healthy: .*\nwarning: this server has not exported")
         shows("hearth_export_success_timestamp_seconds 0\n")

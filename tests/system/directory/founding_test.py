@@ -12,7 +12,8 @@ import tempfile
 import time
 import unittest
 
-from cluster import MEDIA, PROGRAM, alive, free_port, wait_for
+from cluster import ALBUM, PROGRAM, alive, free_port, wait_for
+from suite import PATIENCE, long_only
 
 OK, USAGE, CONFLICT, AUTH, DEGRADED = 0, 2, 4, 5, 7
 ESTABLISHED = "01"
@@ -28,19 +29,23 @@ class Node:
         self.log_file = self.place / "log"
         self.control, self.streams = free_port(), free_port()
         self.process = None
+        self.known_id = None
         self.place.mkdir()
 
     def block(self):
         """Its keys, which are made here, as `nodes.toml` wants them."""
         self.site.run("node", "init", self.role, "--data", self.data)
+        self.known_id = None
         wish = ["--region", self.region, "--control-address", f"127.0.0.1:{self.control}"]
         if self.role == "super-peer":
             wish += ["--data-address", f"127.0.0.1:{self.streams}"]
         return self.site.run("node", "show", "--data", self.data, *wish).stdout
 
     def id(self):
-        shown = self.site.run("node", "status", "--data", self.data, "--json")
-        return json.loads(shown.stdout)["id"]
+        if not self.known_id:
+            shown = self.site.run("node", "status", "--data", self.data, "--json")
+            self.known_id = json.loads(shown.stdout)["id"]
+        return self.known_id
 
     def take_files(self):
         """As an operator does it: beside, and then renamed."""
@@ -66,7 +71,7 @@ class Node:
 
     def refused(self, *more):
         """Starts it, and waits for it to end. Exit code, and the line that says why."""
-        ended = subprocess.run(self.command(*more), env=self.site.environment, timeout=30,
+        ended = subprocess.run(self.command(*more), env=self.site.environment, timeout=PATIENCE,
                                capture_output=True, check=False, text=True)
         lines = [line for line in ended.stderr.splitlines() if line.startswith("hearth: ")]
         return ended.returncode, "\n".join(lines)
@@ -75,13 +80,13 @@ class Node:
         return self.log_file.read_text(errors="replace")
 
     def ready(self):
-        wait_for(f"{self.name}: {self.log()[-500:]}", lambda: "node.ready" in self.log(), 30)
+        wait_for(f"{self.name}: {self.log()[-500:]}", lambda: "node.ready" in self.log())
         return self
 
     def stop(self):
         if self.process and self.process.poll() is None:
             self.process.terminate()
-            self.process.wait(timeout=20)
+            self.process.wait(timeout=PATIENCE)
 
     def is_connected_to(self, other):
         """Whether the process holds a control connection to the super-peer `other`."""
@@ -102,7 +107,7 @@ class Node:
     def metric(self, name):
         """The sum over the labels of `name`."""
         host, port = (self.data / "admin").read_text().rsplit(":", 1)
-        connection = http.client.HTTPConnection(host, int(port), timeout=10)
+        connection = http.client.HTTPConnection(host, int(port), timeout=PATIENCE)
         connection.request("GET", "/metrics")
         text = connection.getresponse().read().decode()
         connection.close()
@@ -125,9 +130,9 @@ class Site:
         self.nodes = []
 
     def run(self, *arguments, code=OK):
-        ended = subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, timeout=60,
-                               capture_output=True, stdin=subprocess.DEVNULL, check=False,
-                               text=True)
+        ended = subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
+                               timeout=PATIENCE, capture_output=True, stdin=subprocess.DEVNULL,
+                               check=False, text=True)
         if ended.returncode != code:
             raise AssertionError(f"{arguments}: {ended.returncode} {ended.stdout}{ended.stderr}")
         return ended
@@ -166,15 +171,17 @@ class FoundingTest(unittest.TestCase):
         self.service = [*self.directories, self.kept, self.stolen]
         self.blocks = {node: node.block() for node in self.service}
         self.first = self.site.sign(self.blocks.values())
+        self.person = self.site.node("client", "person")
+        self.home = self.site.node("home", "attic")
+        self.gateway = self.site.node("gateway", "desk")
+        self.http = free_port()
+
+    def start_service(self):
         for node in self.service:
             node.take_files()
             node.start()
         for node in self.service:
             node.ready()
-        self.person = self.site.node("client", "person")
-        self.home = self.site.node("home", "attic")
-        self.gateway = self.site.node("gateway", "desk")
-        self.http = free_port()
 
     # ---- a household ----
 
@@ -186,7 +193,7 @@ class FoundingTest(unittest.TestCase):
     def admit(self, node, *more):
         node.take_files()
         node.start("--pair", *more)
-        code = wait_for("a code", lambda: re.search(r"code +(\S+)\n", node.log()), 30).group(1)
+        code = wait_for("a code", lambda: re.search(r"code +(\S+)\n", node.log())).group(1)
         self.as_person("pair", code, "--yes")
         node.ready()
 
@@ -194,11 +201,11 @@ class FoundingTest(unittest.TestCase):
         self.person.take_files()
         self.as_person("account", "create", "ann",
                        "--recovery-key-file", self.site.work / "recovery")
-        self.admit(self.home, "--media", MEDIA, "--name", "Attic")
+        self.admit(self.home, "--media", ALBUM, "--name", "Attic")
         self.admit(self.gateway, "--http", f"127.0.0.1:{self.http}")
 
     def api(self, path):
-        connection = http.client.HTTPConnection("127.0.0.1", self.http, timeout=30)
+        connection = http.client.HTTPConnection("127.0.0.1", self.http, timeout=PATIENCE)
         token = (self.gateway.data / "token").read_text().strip()
         connection.request("GET", path, headers={"Authorization": f"Bearer {token}"})
         answer = connection.getresponse()
@@ -223,11 +230,12 @@ class FoundingTest(unittest.TestCase):
     # ---- the tests ----
 
     def test_lists_are_followed_and_the_struck_are_out(self):
+        self.start_service()
         self.check_founded()
         self.make_household()
         for super_peer in (self.kept, self.stolen):
-            wait_for("the home at both", lambda: self.home.is_connected_to(super_peer), 30)
-        wait_for("the home to play", self.plays, 30, 0.3)
+            wait_for("the home at both", lambda: self.home.is_connected_to(super_peer))
+        wait_for("the home to play", self.plays, pause=0.3)
         running = [node for node in self.site.nodes if node.process and node is not self.stolen]
         pids = [node.process.pid for node in running]
 
@@ -242,8 +250,8 @@ class FoundingTest(unittest.TestCase):
         self.assertTrue(alive(self.stolen.process.pid))
         before = [node.rejected() for node in self.directories]
         wait_for("the struck one to be turned away", lambda: any(
-            node.rejected() > count for node, count in zip(self.directories, before)), 30)
-        wait_for("the home to play through the other", self.plays, 30, 0.3)
+            node.rejected() > count for node, count in zip(self.directories, before)))
+        wait_for("the home to play through the other", self.plays, pause=0.3)
         self.assertTrue(self.home.is_connected_to(self.kept))
         self.assertFalse(self.home.is_connected_to(self.stolen))
         self.check_struck()
@@ -255,7 +263,7 @@ class FoundingTest(unittest.TestCase):
         for node in [*running, fresh]:
             node.take_files()
         fresh.start().ready()
-        wait_for("the home at the new one", lambda: self.home.is_connected_to(fresh), 60)
+        wait_for("the home at the new one", lambda: self.home.is_connected_to(fresh))
         for node in running:
             wait_for(f"{node.name} to follow", lambda: node.metric("hearth_node_list_serial") == 3)
         self.assertEqual([node.process.pid for node in running if alive(node.process.pid)], pids)
@@ -282,7 +290,8 @@ class FoundingTest(unittest.TestCase):
     def wait_until_healthy(self):
         wait_for("a healthy cluster", lambda: subprocess.run(
             [PROGRAM, "cluster", "check", "--data", self.directories[0].data],
-            env=self.site.environment, capture_output=True, check=False).returncode == OK, 30)
+            env=self.site.environment, capture_output=True, check=False).returncode == OK,
+            pause=0.5)
 
     def copy_without_founders(self):
         text = (self.site.root / "cluster.toml").read_text()
@@ -295,9 +304,9 @@ class FoundingTest(unittest.TestCase):
         old_list = (self.stolen.place / "node_list").read_bytes()
         wait_for("the struck one to say so", lambda: "omits this node" in subprocess.run(
             [PROGRAM, "node", "status", "--data", self.stolen.data], env=self.site.environment,
-            capture_output=True, check=False, text=True).stdout, 30, 0.3)
+            capture_output=True, check=False, text=True).stdout, pause=0.3)
         self.stolen.take_files()
-        self.assertEqual(self.stolen.process.wait(timeout=20), AUTH)
+        self.assertEqual(self.stolen.process.wait(timeout=PATIENCE), AUTH)
         self.assertIn("it was struck", self.stolen.log())
         code, why = self.stolen.refused()
         self.assertEqual(code, AUTH)
@@ -347,7 +356,9 @@ class FoundingTest(unittest.TestCase):
         self.assertEqual(code, CONFLICT)
         self.assertIn("holds the data of a directory, not of a super-peer", why)
 
+    @long_only  # health_test.py replaces a directory too.
     def test_a_struck_directory_is_replaced(self):
+        self.start_service()
         self.wait_until_healthy()
         lost = self.directories.pop()
         fresh = self.site.node("directory", "directory-ap-2", "ap")
@@ -356,7 +367,7 @@ class FoundingTest(unittest.TestCase):
         self.site.sign(blocks)
         for node in [*self.service, fresh]:
             node.take_files()
-        self.assertEqual(lost.process.wait(timeout=20), AUTH)
+        self.assertEqual(lost.process.wait(timeout=PATIENCE), AUTH)
         self.site.sign(blocks)
         fresh.start().ready().take_files()  # a list that comes while it starts
         wait_for("the newest list", lambda: fresh.metric("hearth_node_list_serial") == 3)
@@ -364,7 +375,9 @@ class FoundingTest(unittest.TestCase):
                       "--data", self.directories[0].data)
         self.wait_until_healthy()
 
+    @long_only  # The LinkTwins unit tests have these rules.
     def test_the_copy_of_a_node_ends_and_the_node_does_not_notice(self):
+        self.start_service()
         copies = {}
         for node in (self.directories[2], self.kept):
             node.stop()

@@ -7,6 +7,7 @@ import unittest
 
 from cluster import PROGRAM, wait_for
 from directory.founding_test import CONFLICT, OK, USAGE, Site
+from suite import PATIENCE
 
 UNREACHABLE, TRY_AGAIN = 6, 75
 CLUSTER = "quorum-loss"
@@ -42,7 +43,7 @@ class QuorumLossTest(unittest.TestCase):
         command = [PROGRAM, *arguments, "--data", person.data,
                    "--cluster", person.place / "cluster.toml",
                    "--node-list", person.place / "node_list"]
-        return subprocess.run([*map(str, command)], env=self.site.environment, timeout=60,
+        return subprocess.run([*map(str, command)], env=self.site.environment, timeout=PATIENCE,
                               capture_output=True, stdin=subprocess.DEVNULL, check=False, text=True)
 
     def create(self, name, *codes):
@@ -66,7 +67,7 @@ class QuorumLossTest(unittest.TestCase):
     def wait_until_healthy(self, node):
         wait_for("a healthy cluster", lambda: subprocess.run(
             [PROGRAM, "cluster", "check", "--data", node.data], env=self.site.environment,
-            capture_output=True, check=False).returncode == OK, 30)
+            capture_output=True, check=False).returncode == OK, pause=0.5)
 
     def is_caught_up(self):
         directories = self.status(self.left)["directories"]
@@ -103,7 +104,7 @@ class QuorumLossTest(unittest.TestCase):
         self.wait_until_healthy(self.left)
         for name in ("ann", "bob"):
             self.create(name)
-        wait_for("all to have everything", self.is_caught_up, 30)
+        wait_for("all to have everything", self.is_caught_up, pause=0.5)
         turned_up = self.lose(*self.directories[:2])
         self.create("cid", UNREACHABLE, TRY_AGAIN)  # `no_quorum` of one, nothing of the others
         self.check_guards(turned_up)
@@ -115,7 +116,7 @@ class QuorumLossTest(unittest.TestCase):
         self.left.take_files()
         self.check_recovery()
         self.start_again()
-        wait_for("it to lead alone", self.leads_alone, 30)
+        wait_for("it to lead alone", self.leads_alone, pause=0.5)
         self.check_accounts("ann", "bob")
         self.create("dan")
         self.check_turned_up(turned_up, old_list)
@@ -130,7 +131,7 @@ class QuorumLossTest(unittest.TestCase):
         self.left.process.wait()
         wait_for("the new ones to lead",
                  lambda: all(group["leader"] in [node.id() for node in fresh]
-                             for group in self.status(fresh[0])["groups"]), 30)
+                             for group in self.status(fresh[0])["groups"]), pause=0.5)
         self.create("fay")
         self.check_accounts("ann", "bob", "dan", "eve", "fay")
 
@@ -171,7 +172,7 @@ class QuorumLossTest(unittest.TestCase):
         terms = self.terms()
         before = self.left.rejected()
         lost.start()
-        wait_for("it to be turned away", lambda: self.left.rejected() > before + 1, 30)
+        wait_for("it to be turned away", lambda: self.left.rejected() > before + 1)
         self.assertTrue(self.leads_alone())
         self.assertEqual(self.terms(), terms)
         lost.stop()
@@ -180,7 +181,7 @@ class QuorumLossTest(unittest.TestCase):
         self.assertIn("has followed 2 already", self.left.refused()[1])
         self.left.take_files()
         self.start_again()
-        wait_for("it to lead alone", self.leads_alone, 30)
+        wait_for("it to lead alone", self.leads_alone, pause=0.5)
 
 
 if __name__ == "__main__":

@@ -8,8 +8,9 @@ import tempfile
 import unittest
 
 from clocks import Clocks
-from cluster import MEDIA, free_port, wait_for
+from cluster import FILMS, free_port, wait_for
 from servers.serve_test import Machine
+from suite import PATIENCE
 
 DOMAIN = "homes.example"
 
@@ -33,13 +34,13 @@ class ShortAddressTest(unittest.TestCase):
         self.home.environment["HEARTH_HOME__ACME_DIRECTORY"] = f"https://127.0.0.1:{free_port()}/"
         self.home.environment["HEARTH_HOME__HTTPS"] = "true"
         self.home.start("home", "--admin", "127.0.0.1:0", "--http", "127.0.0.1:0", "--join",
-                        invitation, "--account", "ann", "--media", MEDIA / "Music",
+                        invitation, "--account", "ann", "--media", FILMS,
                         until="node.ready")
         self.home.run("screen", "address", "on")
 
     def status(self):
-        with (contextlib.suppress(ConnectionError),
-              contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.port, 30)) as edge):
+        edge = http.client.HTTPConnection("127.0.0.1", self.port, PATIENCE)
+        with contextlib.suppress(ConnectionError), contextlib.closing(edge):
             edge.request("GET", "/ann", headers={"Host": DOMAIN})
             return edge.getresponse().status
         return None
@@ -51,7 +52,7 @@ class ShortAddressTest(unittest.TestCase):
     def assert_resolves_when_dormant(self):
         wait_for("the short address", lambda: self.status() == 302, pause=0.2)
         self.clocks.hurry(60)  # A home that is still reconnecting also has one connection.
-        self.clocks.hurry_until("a dormant home", lambda: self.connections() == 1, 180)
+        self.clocks.hurry_until("a dormant home", lambda: self.connections() == 1, 120)
         self.assertEqual((self.status(), self.connections()), (302, 1))
 
     def test_it_lasts_through_a_restart_until_it_is_turned_off(self):

@@ -6,15 +6,16 @@ import json
 import pathlib
 import tempfile
 import threading
-import time
 import unittest
 import urllib.parse
 
-from cluster import Cluster, EdgeCluster, https_connection, padded_film, wait_for
+from cluster import Cluster, EdgeCluster, https_connection, padded_film, timed, wait_for
 from people import AUTH, NOT_FOUND, OK, Person, Waiting
+from suite import PATIENCE
 
 FILM_MIB = 96
 BOUND_S = 60
+READ_PAUSE_S = 0.1
 
 
 class Viewer:
@@ -33,11 +34,11 @@ class Viewer:
               contextlib.suppress(OSError, http.client.HTTPException)):
             while chunk := self.answer.read(1 << 16):
                 self.received += len(chunk)
-                self.hurry.wait(0.1)
+                self.hurry.wait(READ_PAUSE_S)
 
     def gets_all(self):
         self.hurry.set()
-        self.thread.join(120)
+        self.thread.join(PATIENCE)
         assert not self.thread.is_alive()
         return self.received >= FILM_MIB << 20
 
@@ -64,13 +65,13 @@ class SuspensionTest(unittest.TestCase):
                           self.guest.environment, self.work / "gateway.log")
         self.addCleanup(waiting.end)
         bob.json("pair", waiting.code, "--yes")
-        wait_for("Bob's gateway", lambda: "node.ready" in waiting.log.read_text(), 30)
+        wait_for("Bob's gateway", lambda: "node.ready" in waiting.log.read_text())
         self.guest.ready_file.write_text(
             json.dumps({"token": (gateway.data / "token").read_text().strip()}))
         share = {"home": self.home, "account": cluster.api("accounts/bob")["id"]}
         self.assertLess(cluster.request("/api/v1/shares", method="POST", body=json.dumps(share))[0],
                         300)
-        wait_for("the share", lambda: self.browses(self.guest) == 200, 60, 0.5)
+        wait_for("the share", lambda: self.browses(self.guest) == 200, pause=0.5)
 
     def operator(self, command, name, code=OK):
         ended = self.cluster.run("account", command, name, "--json")
@@ -84,7 +85,7 @@ class SuspensionTest(unittest.TestCase):
 
     def viewer_at(self, gateway):
         url = gateway.api(f"homes/{self.home}/items/{self.item['id']}")["mediaUrl"]
-        return Viewer(gateway.connection(120), urllib.parse.urlsplit(url)._replace(
+        return Viewer(gateway.connection(), urllib.parse.urlsplit(url)._replace(
             scheme="", netloc="").geturl())
 
     def edge_url(self):
@@ -104,23 +105,23 @@ class SuspensionTest(unittest.TestCase):
         return (set(self.gauges("hearth_relay_suspended_accounts")) == {suspended}
                 and sum(self.gauges("hearth_splice_active")) == streams)
 
-    def test_streams_tunnels_and_edge_connections_end_within_a_minute(self):
+    def test_streams_tunnels_and_edge_connections_end(self):
         self.operator("suspend", "nobody", NOT_FOUND)
         own, guests = self.viewer_at(self.cluster), self.viewer_at(self.guest)
         browsers = Viewer(https_connection(**self.cluster.edge), self.edge_url(), self.browser)
-        wait_for("three streams", lambda: self.has_settled(0, 3), 20, 0.2)
+        wait_for("three streams", lambda: self.has_settled(0, 3), pause=0.2)
 
         # Bob's tickets come from the home of another account, which knows of no suspension.
         self.assertTrue(self.operator("suspend", "Bob"))
-        wait_for("the end of Bob's stream", lambda: self.has_settled(1, 2), BOUND_S, 0.2)
+        with timed("suspension.cut_off_s", BOUND_S):
+            wait_for("the end of Bob's stream", lambda: self.has_settled(1, 2), pause=0.2)
         self.assertEqual(self.browses(self.guest), "account_suspended")
         self.assertEqual(self.browses(self.cluster), 200)
         self.assertTrue(own.thread.is_alive() and browsers.thread.is_alive())
 
-        began = time.monotonic()
         self.assertTrue(self.operator("suspend", "demo"))
-        wait_for("the end of all streams", lambda: self.has_settled(2, 0), BOUND_S, 0.2)
-        print(f"cut off after {time.monotonic() - began:.1f} s")
+        with timed("suspension.cut_off_s", BOUND_S):
+            wait_for("the end of all streams", lambda: self.has_settled(2, 0), pause=0.2)
         self.assertIsNone(self.edge_url())
         refused = self.cluster.run("get", self.item["id"], "-o", self.work / "film")
         self.assertEqual(refused.returncode, AUTH, refused.stderr)
@@ -131,8 +132,9 @@ class SuspensionTest(unittest.TestCase):
         self.assertFalse(any(viewer.gets_all() for viewer in (own, guests, browsers)))
 
         self.assertFalse(self.operator("unsuspend", "demo"))
-        wait_for("the browser", self.edge_url, BOUND_S, 0.5)
-        wait_for("the gateway", lambda: self.browses(self.cluster) == 200, BOUND_S, 0.5)
+        with timed("suspension.lifted_s", BOUND_S):
+            wait_for("the browser", self.edge_url, pause=0.5)
+            wait_for("the gateway", lambda: self.browses(self.cluster) == 200, pause=0.5)
         self.assertTrue(self.viewer_at(self.cluster).gets_all())
         self.assertEqual(self.browses(self.guest), "account_suspended")
 

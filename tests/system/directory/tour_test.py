@@ -9,8 +9,9 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import MEDIA, PROGRAM, Cluster, wait_for
+from cluster import FILMS, MEDIA, PROGRAM, Cluster, wait_for
 from people import AUTH, CONFLICT, NOT_FOUND, OK, USAGE, Waiting
+from suite import PATIENCE
 
 FILM = "Films/Colours in Motion"
 
@@ -19,25 +20,26 @@ class TourTest(unittest.TestCase):
     def setUp(self):
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-tour-"))
         self.addCleanup(shutil.rmtree, self.work, ignore_errors=True)
-        cluster = Cluster([MEDIA], data=self.work / "data/hearth/up", regions="eu")
+        cluster = Cluster([FILMS], data=self.work / "data/hearth/up", regions="eu")
         self.addCleanup(cluster.close)
         self.environment = cluster.environment
         self.environment["XDG_DATA_HOME"] = str(self.work / "data")
-        cluster.start(60)
+        cluster.start()
         self.ben = ("--data", self.work / "ben")
         self.phone = ("--data", self.work / "phone")
         self.create("ann")
 
     def hearth(self, *arguments, expect=OK):
         """Runs a command and returns stdout, or stderr if it fails. `expect=None` allows both."""
-        done = subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, timeout=60,
-                              capture_output=True, stdin=subprocess.DEVNULL, text=True, check=False)
+        done = subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
+                              timeout=PATIENCE, capture_output=True, stdin=subprocess.DEVNULL,
+                              text=True, check=False)
         if expect is not None:
             self.assertEqual(done.returncode, expect, (arguments, done.stderr))
         return done.stdout if done.returncode == OK else done.stderr
 
     def wait_for_text(self, text, *arguments):
-        wait_for(text, lambda: text in self.hearth(*arguments, expect=None), 40, 0.5)
+        wait_for(text, lambda: text in self.hearth(*arguments, expect=None), pause=0.5)
 
     def create(self, name, *place, expect=OK):
         key = self.work / f"key-{os.urandom(4).hex()}"
@@ -47,14 +49,14 @@ class TourTest(unittest.TestCase):
         waiting = Waiting([PROGRAM, *command], self.environment, self.work / f"{command[0]}.log")
         self.addCleanup(waiting.end)
         self.hearth("pair", waiting.code, "--yes", *manager)
-        wait_for("the pairing", lambda: "now in account" in waiting.log.read_text(), 30)
+        wait_for("the pairing", lambda: "now in account" in waiting.log.read_text())
         return waiting
 
     def pair_node(self, role, *flags, manager=()):
         # Root's default folder is the machine's, so the test names one.
         node = self.pair(role, "--pair", "--admin", "127.0.0.1:0", "--data", self.work / role,
                          *flags, manager=manager)
-        wait_for(role, lambda: "node.ready" in node.log.read_text(), 30)
+        wait_for(role, lambda: "node.ready" in node.log.read_text())
         return node
 
     def hide_demo_gateway(self):
@@ -109,7 +111,7 @@ class TourTest(unittest.TestCase):
 
     def test_devices_of_one_host_are_revoked_by_name_and_say_so(self):
         self.hide_demo_gateway()
-        self.pair_node("home", "--media", MEDIA)
+        self.pair_node("home", "--media", FILMS)
         gateway = self.pair_node("gateway", "--http", "127.0.0.1:0")
         self.pair("pair", "--new", *self.phone)
         names = {device["kind"]: device["name"]

@@ -3,8 +3,9 @@
 import json
 import unittest
 
-from cluster import MEDIA, Cluster, measured, wait_for
-from drills.drill_test import LiveTest, drill_text
+from cluster import FILMS, Cluster, measured, wait_for
+from drills.drill_test import NONE_MISSED, LiveTest, drill_text
+from suite import PATIENCE, long_only
 
 
 class FailoverTest(LiveTest):
@@ -16,12 +17,10 @@ class FailoverTest(LiveTest):
     def play(self, name):
         code, out, err = self.run_to_end(
             f"hearth drill run {name}.toml --on ~/rehearsal --yes --json --seeds 2")
-        self.assertEqual(code, 0, out[:2000] + err)
-        run, = json.loads(out)["live"]
-        self.assertEqual(run["verdict"], "held", run["failures"])
-        self.assertEqual((run["lostEvents"], run["violations"]), ([], []))
+        run = self.recovered_run(code, out, err)
+        measured("failover.missed_objectives", len(run["failures"]), NONE_MISSED)
         self.assertEqual(run["notMeasured"], ["presence_staleness"])
-        self.assertGreater(run["counters"]["account commands"], 20)
+        measured("failover.wanted_to_sent_ratio", 20 / run["counters"]["account commands"], 1)
         measured("failover.command_delay_s", run["commandsDelayMs"] / 1000, 10)
         self.assertTrue(self.all_serve())
 
@@ -35,18 +34,21 @@ class FailoverTest(LiveTest):
         self.assertEqual(ended.returncode, 0, ended.stderr)
         return {each["id"] for each in json.loads(ended.stdout)["directories"] if each["votes"]}
 
+    @long_only  # It takes half a minute. The SupervisorOrders unit tests have this order.
     def test_a_directory_is_replaced(self):
         lost = self.id_of("directory-ap")
-        before = wait_for("all to vote", lambda: len(self.voters()) == 3 and self.voters())
+        before = wait_for("all to vote", lambda: len(self.voters()) == 3 and self.voters(),
+                          pause=0.5)
         renewed = self.cluster.order({"order": "renew", "process": "directory-ap"})
         self.assertEqual(renewed, {"ok": True})
-        wait_for("another node to take its place", self.all_serve, 120)
+        wait_for("another node to take its place", self.all_serve)
         self.assertEqual(self.voters(), before - {lost} | {self.id_of("directory-ap")})
 
     def test_a_leader_is_killed(self):
         self.play("failover")
         self.assertRegex(self.cluster.log(), "directory-.. is down by order of a drill")
 
+    @long_only  # It repeats the test above with a larger fault.
     def test_a_region_is_lost(self):
         leader = 'fault = "process.kill"\nleads = 0\n'
         text = drill_text("failover")
@@ -60,7 +62,7 @@ class FailoverTest(LiveTest):
 class TwoInARegionTest(unittest.TestCase):
 
     def setUp(self):
-        self.cluster = Cluster([MEDIA], regions="eu,us",
+        self.cluster = Cluster([FILMS], regions="eu,us",
                                options=["--drills", "--directories", "2"]).start()
 
     def tearDown(self):
@@ -79,16 +81,16 @@ class TwoInARegionTest(unittest.TestCase):
         processes = self.cluster.order({"order": "status"})["processes"]
         old = next(process["id"] for process in processes if process["name"] == "directory-eu")
         # Whoever was elected at the start hands over to the first one of the first region.
-        wait_for("the first directory to lead", lambda: self.leader() == (old, "eu"), 30)
+        wait_for("the first directory to lead", lambda: self.leader() == (old, "eu"), pause=0.5)
         killed = self.cluster.order(
-            {"order": "kill", "process": "directory-eu", "for_ms": 60_000})
+            {"order": "kill", "process": "directory-eu", "for_ms": PATIENCE * 1000})
         self.assertEqual(killed, {"ok": True})
 
         def successor():
             leader = self.leader()
             return leader if leader and leader[0] != old and leader[1] == "eu" else None
 
-        wait_for("the other directory of the region to lead", successor, 30)
+        wait_for("the other directory of the region to lead", successor, pause=0.5)
 
 
 if __name__ == "__main__":

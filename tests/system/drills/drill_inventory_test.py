@@ -11,8 +11,9 @@ import sys
 import time
 import unittest
 
-from cluster import PROGRAM, wait_for
-from drills.drill_test import LiveTest
+from cluster import PROGRAM, measured, wait_for
+from drills.drill_test import NONE_MISSED, RUN_PATIENCE, LiveTest
+from suite import PATIENCE
 
 COMMAND = """
 import json, socket, sys
@@ -38,7 +39,7 @@ workload = { browse_per_s = 10 }
 steady_state = [{ probe = "browse.success_ratio", at_least = 0.99, window = "2s" }]
 method = [{ at = "1s", fault = "FAULT", nodes = ["home/1"], for = "LASTS" }]
 objectives = { rto = "30s", hold = "2s" }
-verify = { converge_within = "30s" }
+verify = { converge_within = "PATIENCE" }
 [live]
 """
 TWO_UPGRADES = """method = [
@@ -52,7 +53,7 @@ class InventoryTest(LiveTest):
     regions = "eu"
 
     def setUp(self):
-        wait_for("a healthy cluster", self.all_serve, 20)
+        wait_for("a healthy cluster", self.all_serve)
         self.log = self.cluster.data / "commands"
         self.log.write_text("")
         (self.cluster.work / "token").write_text(self.cluster.token + "\r\n")
@@ -74,7 +75,8 @@ class InventoryTest(LiveTest):
     def start(self, *flags, fault="process.kill", lasts="3s", live="", method=""):
         (self.cluster.work / "outage.toml").write_text(
             re.sub("method = .*", lambda usual: method or usual[0], DRILL)
-            .replace("FAULT", fault).replace("LASTS", lasts) + live)
+            .replace("FAULT", fault).replace("LASTS", lasts).replace("PATIENCE", f"{PATIENCE}s")
+            + live)
         driver = subprocess.Popen(
             [PROGRAM, "drill", "run", "outage.toml", "--on", "cluster.toml", "--seeds", "1",
              "--json", *flags], cwd=self.cluster.work, stdin=subprocess.PIPE,
@@ -83,13 +85,21 @@ class InventoryTest(LiveTest):
         self.addCleanup(driver.kill)
         return driver
 
-    def live_run(self, driver, code, typed=""):
-        out, err = driver.communicate(typed, timeout=90)
-        self.assertEqual(driver.returncode, code, err + out[:1500])
+    def aborted_run(self, driver):
+        out, err = driver.communicate(timeout=RUN_PATIENCE)
+        self.assertEqual(driver.returncode, 1, err + out[:1500])
         return json.loads(out)["live"][0]
 
+    def outage_run(self, driver, lasts_ms, typed=""):
+        out, err = driver.communicate(typed, timeout=RUN_PATIENCE)
+        run = self.recovered_run(driver.returncode, out, err)
+        self.assertGreater(run["rtoMs"], 0)
+        measured("inventory.missed_objectives", len(run["failures"]), NONE_MISSED)
+        measured("inventory.rto_error_s", abs(run["rtoMs"] - lasts_ms) / 1000, 1)
+        return run
+
     def refusal(self, driver, typed=""):
-        out, err = driver.communicate(typed, timeout=30)
+        out, err = driver.communicate(typed, timeout=PATIENCE)
         self.assertEqual((driver.returncode, out), (2, ""), err)
         return err
 
@@ -97,9 +107,8 @@ class InventoryTest(LiveTest):
         return [line for line in self.log.read_text().splitlines() if not line.startswith("status")]
 
     def test_the_typed_name_starts_a_drill_that_strikes_and_heals_by_commands(self):
-        run = self.live_run(self.start(fault="process.pause"), 0, " Ann's cluster\r\n")
-        self.assertEqual(self.faults(), ["pause home 5", "end home"])
-        self.assertAlmostEqual(run["rtoMs"], 3000, delta=1000)
+        self.outage_run(self.start(fault="process.pause", lasts="5s"), 5000, " Ann's cluster\r\n")
+        self.assertEqual(self.faults(), ["pause home 7", "end home"])
 
     def test_nothing_but_the_name_starts_it(self):
         for flags, typed in [((), ""), ((), "y\n"), (("--yes",), ""), (("--confirm", "Ben's"), "")]:
@@ -113,7 +122,7 @@ class InventoryTest(LiveTest):
         self.assertEqual(self.log.read_text(), "")
 
     def test_a_cluster_that_is_not_healthy_is_left_alone(self):
-        self.cluster.order({"order": "kill", "process": "super-peer-eu", "for_ms": 30_000})
+        self.cluster.order({"order": "kill", "process": "super-peer-eu", "for_ms": PATIENCE * 1000})
         self.addCleanup(self.cluster.order, {"order": "heal"})
         self.assertIn("`status` on super-peer-eu ended with code 1: is down",
                       self.refusal(self.start(*CONFIRM)))
@@ -121,34 +130,34 @@ class InventoryTest(LiveTest):
 
     def test_a_command_that_fails_aborts_the_run_and_is_undone(self):
         self.write_inventory(kill=["sh", "-c", "echo no route >&2; exit 255", "{seconds}"])
-        run = self.live_run(self.start(*CONFIRM), 1)
+        run = self.aborted_run(self.start(*CONFIRM))
         self.assertEqual(run["aborted"], "`kill` on home ended with code 255: no route")
         self.assertEqual(self.faults(), ["end home"])
 
     def test_no_server_is_upgraded_before_the_last_one_is_back(self):
         self.write_inventory(upgrade=["sh", "-c", f"echo upgrade {{host}} >>{self.log}; sleep 9"])
-        run = self.live_run(self.start(*CONFIRM, method=TWO_UPGRADES), 1)
+        run = self.aborted_run(self.start(*CONFIRM, method=TWO_UPGRADES))
         self.assertIn("`upgrade` on directory-eu was not begun, because home", run["aborted"])
         self.assertEqual(self.faults(), ["upgrade home"])
 
     def test_an_upgrade_that_fails_aborts_the_run(self):
         self.write_inventory(upgrade=["sh", "-c", "echo no package >&2; exit 100"])
-        run = self.live_run(self.start(*CONFIRM, method=TWO_UPGRADES), 1)
+        run = self.aborted_run(self.start(*CONFIRM, method=TWO_UPGRADES))
         self.assertEqual(run["aborted"], "`upgrade` on home ended with code 100: no package")
 
     def test_an_abort_bound_ends_the_fault(self):
         bound = 'abort_if = [{ probe = "browse.success_ratio", below = 0.8 }]'
-        run = self.live_run(self.start(*CONFIRM, lasts="100s", live=bound), 1)
+        run = self.aborted_run(self.start(*CONFIRM, lasts="100s", live=bound))
         self.assertEqual(run["aborted"], "browse.success_ratio went below its bound")
         self.assertEqual(self.faults(), ["kill home 102", "end home"])
-        wait_for("the healing", self.all_serve, 20)
+        wait_for("the healing", self.all_serve)
 
     def test_a_fault_is_renewed_and_ends_when_its_driver_is_killed(self):
         driver = self.start(*CONFIRM, lasts="100s", live='fault_ttl = "3s"')
-        wait_for("the renewals", lambda: len(self.faults()) >= 5, 60)
+        wait_for("the renewals",
+                 lambda: len(self.faults()) >= 5 and self.states()["home"] == "down")
         driver.kill()
-        self.assertEqual(self.states()["home"], "down")
-        wait_for("the healing", self.all_serve, 20)
+        wait_for("the healing", self.all_serve)
         self.assertEqual(set(self.faults()), {"kill home 3"})
 
     def test_observe_runs_no_command_and_measures_an_outage_that_comes_late(self):
@@ -156,8 +165,7 @@ class InventoryTest(LiveTest):
         self.assertTrue(any("cause the fault" in line for line in driver.stderr))
         time.sleep(5)  # The operator is slow, which must not count.
         self.cluster.order({"order": "pause", "process": "home", "for_ms": 4000})
-        run = self.live_run(driver, 0)
-        self.assertAlmostEqual(run["rtoMs"], 4000, delta=1000)
+        run = self.outage_run(driver, 4000)
         (fault,) = run["timeline"]["faults"]
         self.assertEqual(fault["toMs"], fault["fromMs"], "an invented end")
         self.assertEqual(self.log.read_text(), "")

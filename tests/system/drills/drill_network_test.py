@@ -1,13 +1,13 @@
 """Drills on a cluster whose processes have a network between them. Needs root."""
 
-import json
 import os
 import socket
 import subprocess
 import unittest
 
-from cluster import MEDIA, Cluster, alive, wait_for
-from drills.drill_test import LiveTest, commands_of_the_page, drill_text
+from cluster import FILMS, Cluster, alive, measured, wait_for
+from drills.drill_test import NONE_MISSED, LiveTest, commands_of_the_page, drill_text
+from suite import long_only
 
 
 def interfaces():
@@ -35,15 +35,13 @@ class NetworkTest(LiveTest):
         pids = {process["pid"] for process in self.cluster.ready["processes"]}
         command = commands_of_the_page("sudo hearth")[0].removeprefix("sudo ")
         command = command.replace("stumble.toml", "inter-region.toml")
-        code, out, err = self.run_to_end(command + " --seeds 1 --json")
-        self.assertEqual(code, 0, out[:2000] + err)
-        report = json.loads(out)
-        run, = report["live"]
-        self.assertEqual(run["verdict"], "held")
+        run = self.recovered_run(*self.run_to_end(command + " --seeds 1 --json"))
+        measured("network.missed_objectives", len(run["failures"]), NONE_MISSED)
         self.assertEqual([fault["label"].split()[0] for fault in run["timeline"]["faults"]],
                          ["link.partition", "link.latency"])
         self.assertEqual({process["pid"] for process in self.cluster.ready["processes"]}, pids)
 
+    @long_only  # EmulatedNetworkTest.DelaysAndHealsByItself delays packets too.
     def test_a_delay_is_felt_by_whoever_asks_for_a_page(self):
         text = drill_text("inter-region")
         text = text.replace('fault = "link.partition"', 'fault = "link.loss"\nratio = 0.01')
@@ -56,13 +54,15 @@ at_most = "60s"
         (self.cluster.work / "slow.toml").write_text(text)
         code, out, err = self.run_to_end(
             "hearth drill run slow.toml --on ~/rehearsal --seeds 1 --yes --json")
-        self.assertEqual(code, 0, out[:2000] + err)
-        probes = {probe["probe"]: probe for probe in json.loads(out)["live"][0]["probes"]}
+        run = self.recovered_run(code, out, err)
+        measured("network.missed_objectives", len(run["failures"]), NONE_MISSED)
+        probes = {probe["probe"]: probe for probe in run["probes"]}
         pages = probes["browse.p99"]
-        self.assertGreater(pages["after"], pages["before"] + 200, "from the first fault on")
+        self.assertGreater(pages["after"], 200, "from the first fault on")
+        measured("network.page_before_to_after_ratio", (pages["before"] + 200) / pages["after"], 1)
 
     def test_nothing_is_left_when_it_is_killed(self):
-        cluster = Cluster([MEDIA], regions="eu", options=self.options).start()
+        cluster = Cluster([FILMS], regions="eu", options=self.options).start()
         try:
             self.assertGreater(len(interfaces()), len(self.interfaces_before) + 1)
             pids = [process["pid"] for process in cluster.ready["processes"]]

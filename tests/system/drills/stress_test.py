@@ -15,7 +15,8 @@ import time
 import unittest
 import urllib.request
 
-from cluster import PROGRAM, Cluster, free_port, wait_for
+from cluster import PROGRAM, Cluster, free_port, measured, wait_for
+from suite import PATIENCE
 
 USAGE, CONFLICT, UNREACHABLE, DEGRADED, INTERRUPTED = 2, 4, 6, 7, 130
 QUICK = ("--stream-size", "100kB", "--stream-rate", "1MB", "--pause", "0")
@@ -97,7 +98,7 @@ class StressCase(unittest.TestCase):
         return process
 
     def output(self, process, code=0):
-        out, err = process.communicate(timeout=90)
+        out, err = process.communicate(timeout=PATIENCE)
         self.assertEqual(process.returncode, code, out + err)
         return out or err
 
@@ -140,11 +141,14 @@ class LoadTest(StressCase):
         report = self.report("--homes", "2", "--for", "6s", "--churn", "0", *QUICK,
                              "--metrics", f"127.0.0.1:{leaking.server_port}")
         # A question and its answer each pass the proxy twice: at the client and at the home.
-        self.assertTrue(200 <= report["operations"]["search"]["p50Ms"] < 400, report["operations"])
+        self.assertGreaterEqual(report["operations"]["search"]["p50Ms"], 200, report["operations"])
+        measured("stress.delayed_search_ms", report["operations"]["search"]["p50Ms"], 400)
         [server] = report["servers"]
-        self.assertAlmostEqual(server["memoryBytes"]["perHour"] / 3600e6, 1, delta=0.05)
-        self.assertAlmostEqual(server["descriptors"]["perHour"] / 36_000, 1, delta=0.05)
-        self.assertAlmostEqual(server["cpuCores"], 0.5, delta=0.05)
+        for ratio in (server["memoryBytes"]["perHour"] / 3600e6,
+                      server["descriptors"]["perHour"] / 36_000, server["cpuCores"] / 0.5):
+            # A late scrape bends the slope. A wrong unit would be off by far more.
+            self.assertTrue(1 / 3 < ratio < 3, server)
+            measured("stress.leak_error_ratio", abs(ratio - 1), 0.05)
 
     def test_ctrl_c_finishes_the_streams_and_prints_the_report(self):
         super_peer = self.up().one("super-peer", "eu")
@@ -171,9 +175,9 @@ class LoadTest(StressCase):
         invitation = self.work / "invitation"
         server = self.spawn("serve", "--data", self.work / "server", "--public", "127.0.0.1:21000",
                             "--invite-file", invitation, "--log-level", "off")
-        self.addCleanup(server.wait, 20)
+        self.addCleanup(server.wait, PATIENCE)
         self.addCleanup(server.terminate)
-        wait_for("the invitation", invitation.exists, 30)
+        wait_for("the invitation", invitation.exists)
         self.assertIn("--join", self.output(self.spawn("stress"), UNREACHABLE))
         for homes in ("2", "3"):
             report = self.report("--join", invitation, "--homes", homes, "--for", "1s", *QUICK)

@@ -11,17 +11,21 @@ import socket
 import ssl
 import subprocess
 import tempfile
+import time
 import unittest
 import urllib.parse
 
 from clocks import Clocks
-from cluster import (MEDIA, PROGRAM, EdgeCluster, alive, free_port, https_connection, padded_film,
-                     wait_for)
+from cluster import (FILMS, PROGRAM, EdgeCluster, alive, free_port, https_connection, measured,
+                     padded_film, wait_for)
 from servers.serve_test import CONFLICT, NOT_FOUND, USAGE, Machine
+from suite import PATIENCE
 
 FILM_MIB = 8
 ALERT, HANDSHAKE = 21, 22
 STRANGER = "127.0.0.2"
+SEGMENT_PAUSE_S = 0.02  # Lets the edge read a segment alone.
+EDGE_WAITS_S = 4  # For a home, before it refuses a browser.
 
 
 def client_hello(name):
@@ -42,7 +46,7 @@ def in_records(hello, size):
 
 def connect(address, source=STRANGER):
     host, port = address.rsplit(":", 1)
-    link = socket.create_connection((host, int(port)), 15, (source, 0))
+    link = socket.create_connection((host, int(port)), PATIENCE, (source, 0))
     link.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     return link
 
@@ -52,10 +56,10 @@ def first_answer(address, *segments):
     with connect(address) as link, contextlib.suppress(ConnectionError):
         for segment in segments[:-1]:
             link.sendall(segment)
-            link.settimeout(0.02)  # Lets the edge read this segment alone.
+            link.settimeout(SEGMENT_PAUSE_S)
             with contextlib.suppress(TimeoutError):
                 return next(iter(link.recv(1)), None)
-        link.settimeout(15)
+        link.settimeout(PATIENCE)
         link.sendall(segments[-1])
         return next(iter(link.recv(1)), None)
     return None
@@ -96,7 +100,8 @@ class EdgeTest(unittest.TestCase):
 
         before = self.cluster.ready
         for name in names:
-            answer = self.cluster.order({"order": "kill", "process": name, "for_ms": 120_000})
+            answer = self.cluster.order(
+                {"order": "kill", "process": name, "for_ms": PATIENCE * 1000})
             self.assertNotIn("error", answer)
         pids = [each["pid"] for each in before["processes"]
                 if pathlib.Path(each["data"]).name in names]
@@ -105,7 +110,7 @@ class EdgeTest(unittest.TestCase):
             yield
         finally:
             self.cluster.order({"order": "heal"})
-            wait_for("the new ready file", lambda: self.cluster.ready != before, 60)
+            wait_for("the new ready file", lambda: self.cluster.ready != before)
             self.assertEqual(set(states().values()), {"serving"})
 
 
@@ -164,7 +169,7 @@ class FailureTest(EdgeTest):
         url = self.film_url()
         for name in ("super-peer-eu", "super-peer2-eu"):
             wait_for("both attachments", lambda: self.cluster.metrics(
-                self.cluster.one("home"))["hearth_home_attachments"] == 2, 30)
+                self.cluster.one("home"))["hearth_home_attachments"] == 2)
             with self.down(name):
                 self.assertTrue(self.plays(url), name)
 
@@ -180,15 +185,19 @@ class FailureTest(EdgeTest):
         self.assertTrue(self.plays(url))
 
     def test_a_connection_waits_while_its_home_restarts(self):
+        began = time.monotonic()
         with connect(self.address) as link:
             with self.down("home"):
                 link.sendall(client_hello(self.name))
-            self.assertEqual(link.recv(1)[0], HANDSHAKE)
+            is_served = link.recv(1) == bytes([HANDSHAKE])
+        waited = time.monotonic() - began
+        self.assertTrue(is_served or waited >= EDGE_WAITS_S, f"refused after {waited:.1f} s")
+        measured("edge.wait_for_restarting_home_s", waited, EDGE_WAITS_S)
 
     def test_a_killed_edge_is_restarted(self):
         url, killed = self.film_url(), self.cluster.one("edge")["pid"]
         os.kill(killed, signal.SIGKILL)
-        wait_for("another edge", lambda: self.cluster.one("edge")["pid"] != killed, 60)
+        wait_for("another edge", lambda: self.cluster.one("edge")["pid"] != killed)
         self.assertTrue(self.plays(url))
 
     def test_url_root_and_login_outlive_a_restart_of_everything(self):
@@ -222,13 +231,13 @@ class QuotaTest(EdgeTest):
                     self.assertEqual(page.status, 200)
                     fetched += len(page.read())
         self.assertTrue(self.plays(url))
-        self.clocks.hurry_until("the bill", lambda: self.quota()["toPlayers"] >= len(self.film), 60)
+        self.clocks.hurry_until("the bill", lambda: self.quota()["toPlayers"] >= len(self.film), 40)
         self.assertLess(self.quota()["toPlayers"], len(self.film) * 1.1)
 
         self.assertTrue(self.quota("1MB")["usedUp"])
-        self.clocks.hurry_until("the refusal", lambda: not self.plays(url), 60)
+        self.clocks.hurry_until("the refusal", lambda: not self.plays(url), 40)
         self.quota("none")
-        self.clocks.hurry_until("the film", lambda: self.plays(url), 60)
+        self.clocks.hurry_until("the film", lambda: self.plays(url), 40)
 
 
 class CommandsTest(unittest.TestCase):
@@ -251,7 +260,7 @@ class CommandsTest(unittest.TestCase):
         def status():
             found = json.loads(machine.operate("node", "status", "--json"))
             return found["healthy"] and found
-        return wait_for("health", status, 30, 0.2)
+        return wait_for("health", status, pause=0.5)
 
     def test_a_server_gains_remembers_and_loses_its_edge(self):
         self.assertIsNone(self.serve("--public", "127.0.0.1:21000")["edge"])
@@ -295,10 +304,10 @@ class CommandsTest(unittest.TestCase):
         invitation = self.serve("--public", "127.0.0.1:21000")["invitation"]
         root, acme = self.start_ca()
         home = self.machine("home")
-        home.start("home", "--join", invitation, "--account", "ann", "--media", MEDIA, "--admin",
+        home.start("home", "--join", invitation, "--account", "ann", "--media", FILMS, "--admin",
                    "127.0.0.1:0", "--https", *acme, until="node.ready")
         self.serve("--domain", f"homes.hearth.test:{self.port}")
-        url = wait_for("the certificate", ready, 90, 0.5)["url"]
+        url = wait_for("the certificate", ready, pause=0.5)["url"]
         self.assertRegex(url, rf"^https://[a-z2-7]{{26}}\.homes\.hearth\.test:{self.port}$")
         self.assertTrue(json.loads(home.run("login", "invite", "--json"))["url"].startswith(url))
         with contextlib.closing(https_connection(url, f"127.0.0.1:{self.port}", root)) as browser:
@@ -351,7 +360,7 @@ class CommandsTest(unittest.TestCase):
         ended = subprocess.run(["setpriv", *dropped, PROGRAM, "serve", "--public", "127.0.0.1",
                                 "--domain", "a.net", "--data", self.server.data],
                                env=self.server.environment, capture_output=True, text=True,
-                               timeout=30, check=False)
+                               timeout=PATIENCE, check=False)
         self.assertRegex(ended.stderr, ":443: Permission denied.*CAP_NET_BIND_SERVICE")
 
 

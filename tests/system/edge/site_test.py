@@ -10,7 +10,8 @@ import tempfile
 import unittest
 import urllib.parse
 
-from cluster import MEDIA, EdgeCluster, https_connection, wait_for
+from cluster import FILMS, EdgeCluster, https_connection, wait_for
+from suite import PATIENCE
 
 USAGE, NOT_FOUND, CONFLICT = 2, 3, 4
 THUMBPRINT = "t" * 43
@@ -37,7 +38,7 @@ class SiteTest(unittest.TestCase):
         make_key(cls.keyring, "First")
         make_key(cls.keyring, "Second")
         cls.make_certificate("first")
-        cls.cluster = EdgeCluster([MEDIA / "Photos"], regions="eu,us")
+        cls.cluster = EdgeCluster([FILMS], regions="eu,us")
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.environment.update(GNUPGHOME=str(cls.keyring),
                                        HEARTH_SITE__CERTIFICATE=str(cls.work / "site.pem"),
@@ -54,7 +55,7 @@ class SiteTest(unittest.TestCase):
                   "-out", "site.pem", cwd=cls.work)
 
     def get(self, path, method="GET", **headers):
-        connection = http.client.HTTPConnection(self.address, timeout=10)
+        connection = http.client.HTTPConnection(self.address, timeout=PATIENCE)
         self.addCleanup(connection.close)
         connection.request(method, path, headers=headers)
         answer = connection.getresponse()
@@ -77,7 +78,7 @@ class SiteTest(unittest.TestCase):
 
     def serve(self, *arguments):
         path = self.publish(*arguments)["published"][0]["path"]
-        wait_for("the edge's copy", lambda: path.encode() in self.get("/")[1], 20, 0.2)
+        wait_for("the edge's copy", lambda: path.encode() in self.get("/")[1], pause=0.2)
         return path
 
     def apt_download(self):
@@ -132,7 +133,7 @@ class SiteTest(unittest.TestCase):
         finally:
             os.kill(edge["pid"], signal.SIGCONT)
         wait_for("the check to fail", lambda: b"release publish" in self.cluster.run(
-            "node", "status", "--data", edge["data"]).stdout, 20, 0.3)
+            "node", "status", "--data", edge["data"]).stdout, pause=0.3)
         self.assertEqual(self.get(path)[0], 404)
         self.assertEqual(self.get(old_path), (200, good.read_bytes()))
         self.assertEqual(self.get(self.serve(newer)), (200, newer.read_bytes()))
@@ -145,7 +146,7 @@ class SiteTest(unittest.TestCase):
         folder = self.cluster.one("super-peer", "us")["data"]
         for verb, state, status in (("drain", "maintenance", 503), ("undrain", "up", 200)):
             self.assertEqual(self.cluster.run("node", verb, "--data", folder).returncode, 0)
-            wait_for(state, lambda state=state: states() == {"eu": "up", "us": state}, 20)
+            wait_for(state, lambda state=state: states() == {"eu": "up", "us": state})
             self.assertEqual(self.get("/healthz?region=us")[0], status)
             self.assertEqual(self.get("/healthz?region=eu")[0], 200)
         self.assertEqual(self.get("/healthz?region=mars")[0], 503)
@@ -166,7 +167,7 @@ class SiteTest(unittest.TestCase):
         self.assertIn(b"hearth home --join", page())
         self.assertEqual(self.get("/", Host=f"hearth.localhost:{port}")[0], 307)
         self.make_certificate("second")
-        wait_for("the new certificate", page, 20, 0.3)
+        wait_for("the new certificate", page, pause=0.3)
 
     def test_other_requests_are_refused(self):
         for path in ("/apt/../identity", "/apt/%2e%2e/identity", "/apt/", "/events/", "/avatars/"):

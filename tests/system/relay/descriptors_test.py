@@ -9,10 +9,13 @@ import tempfile
 import threading
 import unittest
 
-from cluster import MEDIA, PATIENCE, Cluster, media_files, padded_film, timed, wait_for
+from cluster import Cluster, media_files, padded_film, timed, wait_for
+from suite import PATIENCE
 
 STRANGERS = 1500
 DESCRIPTORS = 1024
+RETURN_PAUSE_S = 0.05
+NOT_RESET_FOR_S = 0.3
 
 
 def stranger_at(address):
@@ -36,7 +39,7 @@ class Crowd:
         self.silent.register(stranger_at(self.address), selectors.EVENT_READ)
 
     def stay(self):
-        while not self.leaving.wait(0.05):
+        while not self.leaving.wait(RETURN_PAUSE_S):
             for key, _ in self.silent.select(0):
                 self.silent.unregister(key.fileobj)
                 key.fileobj.close()
@@ -55,7 +58,6 @@ class DescriptorsTest(unittest.TestCase):
         _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))
         cls.folder = pathlib.Path(tempfile.mkdtemp(prefix="hearth-media-"))
-        shutil.copytree(MEDIA, cls.folder, dirs_exist_ok=True)
         padded_film(cls.folder / "Big.mp4", 8)
         cls.cluster = Cluster([cls.folder], regions="eu", descriptors=DESCRIPTORS).start()
         cls.cluster.scanned(len(media_files(cls.folder)))
@@ -77,7 +79,7 @@ class DescriptorsTest(unittest.TestCase):
                 with timed("stream.among_strangers_s", 2):
                     self.assertEqual(len(self.cluster.fetch(film)), film["size"])
                 with stranger_at(control) as silent:  # Held, not reset at once.
-                    silent.settimeout(0.3)
+                    silent.settimeout(NOT_RESET_FOR_S)
                     with self.assertRaises(TimeoutError):
                         silent.recv(1)
         finally:

@@ -13,7 +13,7 @@ import unittest
 import urllib.parse
 
 from clocks import Clocks
-from cluster import Cluster, in_background, padded_film, wait_for
+from cluster import Cluster, in_background, measured, padded_film, wait_for
 
 MIB = 1 << 20
 
@@ -30,10 +30,13 @@ def setUpModule():
 
 
 class DirectTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cls.media = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        cls.film = padded_film(cls.media / "Big.mp4", 96).read_bytes()
+
     def setUp(self):
-        media = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        self.film = padded_film(media / "Big.mp4", 96).read_bytes()
-        self.cluster = Cluster([media], regions="eu", options=["--direct", "lan"])
+        self.cluster = Cluster([self.media], regions="eu", options=["--direct", "lan"])
         self.addCleanup(self.cluster.close)
         self.clocks = Clocks(self.cluster.work)
         self.cluster.environment.update(self.clocks.environment)
@@ -77,7 +80,7 @@ class DirectTest(unittest.TestCase):
         self.assertEqual(self.metric("gateway", "hearth_path_streams_total"), 450)
         self.assertGreater(self.cluster.api(self.path_url)["bytesPerSecond"], 0)
         wait_for(f"descriptors to return to {base}", lambda: all(
-            now <= before for now, before in zip(descriptors(), base, strict=True)), 30, 0.5)
+            now <= before for now, before in zip(descriptors(), base, strict=True)), pause=0.5)
 
     def test_a_film_goes_on_while_no_super_peer_answers(self):
         answer = self.play()
@@ -92,12 +95,12 @@ class DirectTest(unittest.TestCase):
             pieces.append(answer.read(MIB // 4))
             return self.metric("gateway", "hearth_link_rejected_total") > rejected
 
-        wait_for("the end of the session", has_given_up_the_relay, 20, 0.2)
+        wait_for("the end of the session", has_given_up_the_relay, pause=0.2)
         self.assertEqual(self.metric("home", "hearth_streams_open"), 1)
         self.assertTrue(b"".join([*pieces, answer.read()]) == self.film)
         self.assertEqual(self.metric("gateway", "hearth_path_streams_total"), 1)
 
-    def test_a_suspension_ends_a_running_film_within_a_minute(self):
+    def test_a_suspension_ends_a_running_film(self):
         answer = self.play()
         answer.read(MIB)
         self.assertEqual(self.cluster.run("account", "suspend", "demo").returncode, 0)
@@ -106,7 +109,9 @@ class DirectTest(unittest.TestCase):
             answer.read(MIB // 4)
             return self.metric("home", "hearth_streams_open") == 0
 
-        self.clocks.hurry_until("the end of the stream", is_cut, 60)
+        suspended = self.clocks.now()
+        self.clocks.hurry_until("the end of the stream", is_cut, 40)
+        measured("suspension.direct_cut_off_s", self.clocks.now() - suspended, 60)
         self.assertEqual(self.metric("home", "hearth_direct_connections_waiting"), 0)
         with self.assertRaises((http.client.IncompleteRead, ConnectionError)):
             self.clocks.hurry_through(answer.read)

@@ -7,13 +7,16 @@ import struct
 import unittest
 import urllib.parse
 
-from cluster import ClusterTest, in_background, resident_bytes, wait_for
+from cluster import ANY_REGIONS, FILMS, ClusterTest, in_background, resident_bytes, timed, wait_for
+from suite import PATIENCE
 
 MEBIBYTE = 1 << 20
 
 
 class LoadTest(ClusterTest):
     megabytes = 64
+    library = FILMS
+    regions = ANY_REGIONS
 
     @classmethod
     def setUpClass(cls):
@@ -29,7 +32,7 @@ class LoadTest(ClusterTest):
         """A socket on which the film comes, with a small receive buffer."""
         reader = socket.socket()
         reader.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 16384)
-        reader.settimeout(30)
+        reader.settimeout(PATIENCE)
         reader.connect(("127.0.0.1", self.cluster.port))
         path = urllib.parse.urlsplit(self.item["mediaUrl"]).path
         host = f"127.0.0.1:{self.cluster.port}"
@@ -63,7 +66,7 @@ class LoadTest(ClusterTest):
             def is_quiet():
                 sizes.append(sum(resident_bytes(pid) for pid in before))
                 return len(sizes) > 20 and max(sizes[-20:]) - min(sizes[-20:]) < MEBIBYTE
-            wait_for("memory to settle", is_quiet, 30, 0.1)
+            wait_for("memory to settle", is_quiet, pause=0.1)
             for process in self.streaming_processes():
                 grown = resident_bytes(process["pid"]) - before[process["pid"]]
                 self.assertLess(grown, count * 6 * MEBIBYTE + 32 * MEBIBYTE, process["role"])
@@ -89,7 +92,8 @@ class LoadTest(ClusterTest):
         def is_clean():
             now = descriptors()
             return all(now.get(pid, 0) <= count + 4 for pid, count in before.items())
-        wait_for(f"descriptors to go back to {before}", is_clean, 20, 0.2)
+        with timed("load.descriptors_back_s", 20):
+            wait_for(f"descriptors to go back to {before}", is_clean, pause=0.2)
 
 
 if __name__ == "__main__":

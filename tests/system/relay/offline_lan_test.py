@@ -17,6 +17,7 @@ from cluster import MEDIA, padded_film, wait_for
 from outputs import upnp
 from outputs.friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from servers.serve_test import Machine
+from suite import IS_LONG, PATIENCE
 
 MIB = 1 << 20
 PORT = 24377
@@ -32,7 +33,7 @@ def nft(rules):
 
 def get(url, headers=None):
     address = urllib.parse.urlsplit(url)
-    connection = http.client.HTTPConnection(address.netloc, timeout=30)
+    connection = http.client.HTTPConnection(address.netloc, timeout=PATIENCE)
     connection.request("GET", f"{address.path}?{address.query}",
                        headers={"Connection": "close", **(headers or {})})
     return connection.getresponse()
@@ -81,7 +82,7 @@ class OfflineLanTest(LanTest):
         return [home["online"] for home in shown(machine, "homes")["homes"]] == [True]
 
     def await_online(self, machine):
-        wait_for("the home", lambda: self.is_online(machine), 30, 0.2)
+        wait_for("the home", lambda: self.is_online(machine), pause=0.5)
 
     def path(self):
         ended = self.laptop.attempt("path", "--json")
@@ -172,7 +173,7 @@ class OfflineLanTest(LanTest):
         with get(self.film_item()["mediaUrl"]) as answer:
             beginning = answer.read(MIB)
             self.start_server()
-            wait_for("a tunnel", lambda: self.path() == "same_network", 30, 0.5)
+            wait_for("a tunnel", lambda: self.path() == "same_network", pause=0.5)
             self.assertTrue(beginning + answer.read() == self.film)
 
     def a_film_outlasts_the_servers_loss(self):
@@ -216,7 +217,7 @@ class OfflineLanTest(LanTest):
         self.clocks.hurry(self.outage_began + GRACE - 15 - self.clocks.now())
         self.await_online(self.laptop)
         self.clocks.hurry_until("the end of the grace", lambda: not self.is_online(self.laptop),
-                                GRACE / 2)
+                                GRACE / 3)
         self.assertGreater(self.clocks.now() - self.outage_began, GRACE - 10)
         self.assertLess(self.clocks.now() - restarted, GRACE - 10)
         self.start_home()
@@ -232,7 +233,8 @@ class OfflineLanTest(LanTest):
         self.a_film_outlasts_the_servers_loss()
         self.others_stay_out()
         self.the_last_address_serves_without_beacons()
-        self.the_grace_ends_although_the_home_restarts()
+        if IS_LONG:  # LanSessions.RestartsDoNotRenewTheGraceButADirectoryDoes has the rule.
+            self.the_grace_ends_although_the_home_restarts()
 
 
 if __name__ == "__main__":

@@ -7,7 +7,7 @@ import signal
 import tempfile
 import unittest
 
-from cluster import Cluster, EdgeCluster, free_port, padded_film, wait_for
+from cluster import Cluster, EdgeCluster, free_port, padded_film, timed, wait_for
 from people import OK, Person, Waiting
 
 PARKED = "hearth_parked_connections"
@@ -27,7 +27,7 @@ class ParkingCase(unittest.TestCase):
         def is_scanned():
             scan = cluster.home()["scan"]
             return scan["state"] == "idle" and scan["done"] > 0
-        wait_for("the scan", is_scanned, 60, 0.2)
+        wait_for("the scan", is_scanned, pause=0.2)
 
     def all(self, role):
         return [each for each in self.cluster.ready["processes"] if each["role"] == role]
@@ -37,7 +37,8 @@ class ParkingCase(unittest.TestCase):
 
     def wait_until_parked(self, **counts):
         wait_for(f"parked connections: {counts}", lambda: all(
-            self.total(role.replace("_", "-")) >= count for role, count in counts.items()), 20, 0.1)
+            self.total(role.replace("_", "-")) >= count for role, count in counts.items()),
+            pause=0.1)
 
 
 class GatewayTest(ParkingCase):
@@ -57,11 +58,11 @@ class GatewayTest(ParkingCase):
         known = self.device_ids()
         self.owner.json("pair", waiting.code, "--yes")
         (self.laptop,) = self.device_ids() - known
-        wait_for("the gateway", lambda: "node.ready" in waiting.log.read_text(), 30)
+        wait_for("the gateway", lambda: "node.ready" in waiting.log.read_text())
         gateway.ready_file.write_text(
             json.dumps({"token": (device.data / "token").read_text().strip()}))
         wait_for("its session", lambda: any(
-            home["online"] for home in gateway.api("homes")["homes"]), 30, 0.2)
+            home["online"] for home in gateway.api("homes")["homes"]), pause=0.2)
         return gateway, waiting.process, admin
 
     def device_ids(self):
@@ -96,11 +97,12 @@ class GatewayTest(ParkingCase):
         self.assertEqual(self.total("gateway"), 0, "nobody uses the other gateway")
 
         self.owner.json("device", "revoke", self.laptop)
-        wait_for("the end of all data connections",
-                 lambda: self.total("super-peer", "hearth_data_connections") == 0, 20, 0.2)
+        with timed("parking.end_after_revocation_s", 20):
+            wait_for("the end of all data connections",
+                     lambda: self.total("super-peer", "hearth_data_connections") == 0, pause=0.2)
         self.assertEqual((self.total("home"), self.cluster.metrics(admin)[PARKED]), (0, 0))
         wait_for(f"descriptors to return to {base}", lambda: all(
-            now <= before for now, before in zip(self.sockets(), base, strict=True)), 20, 0.2)
+            now <= before for now, before in zip(self.sockets(), base, strict=True)), pause=0.2)
 
     def test_a_suspension_closes_the_connections_of_a_device_that_does_not_react(self):
         gateway, process, _ = self.pair_gateway()
@@ -109,12 +111,16 @@ class GatewayTest(ParkingCase):
         process.send_signal(signal.SIGSTOP)
         self.addCleanup(process.send_signal, signal.SIGCONT)
         self.assertEqual(self.cluster.run("account", "suspend", "demo").returncode, OK)
-        wait_for("the end of parking", lambda: self.total("super-peer") == 0, 25, 0.2)
+        with timed("parking.end_after_suspension_s", 25):
+            wait_for("the end of parking", lambda: self.total("super-peer") == 0, pause=0.2)
+        # They did not merely expire before any super-peer had heard of it.
+        self.assertGreater(self.total("super-peer", "hearth_relay_suspended_accounts"), 0)
 
     def test_a_file_that_changed_after_it_was_listed_is_served_as_it_is_now(self):
         item = self.cluster.media_items()[0]
         changed = padded_film(self.work / "media/Big.mp4", 5, b"new").read_bytes()
-        wait_for("the new file", lambda: self.cluster.request(item["mediaUrl"])[2] == changed, 30)
+        wait_for("the new file", lambda: self.cluster.request(item["mediaUrl"])[2] == changed,
+                 pause=0.3)
         self.assertEqual(self.cluster.fetch(item, {"Range": "bytes=-100"}), changed[-100:])
 
 

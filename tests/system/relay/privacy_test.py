@@ -8,7 +8,7 @@ import tempfile
 import threading
 import unittest
 
-from cluster import MEDIA, Cluster, free_port, media_files, padded_film, sha256
+from cluster import ANY_REGIONS, MEDIA, Cluster, free_port, media_files, padded_film, sha256
 
 MARKER = b"PLANTED-MARKER-IN-MEDIA-BYTES"
 
@@ -62,14 +62,14 @@ class PrivacyTest(unittest.TestCase):
                         "-metadata", "title=PLANTEDTITLE", "-metadata", "artist=PLANTEDARTIST",
                         track], check=True)
         ports, self.recorders = "", []
-        for region in ("eu", "us", "ap"):
+        for region in ANY_REGIONS.split(","):
             control, data = free_port(), free_port()
             before = Recorder(control), Recorder(data)
             self.recorders += before
             ports += (f"[super-peer-{region}]\ncontrol = {control}\ndata = {data}\n"
                       f"advertised_control = {before[0].port}\n"
                       f"advertised_data = {before[1].port}\n")
-        self.cluster = Cluster([self.folder], ports_file=ports).start()
+        self.cluster = Cluster([self.folder], regions=ANY_REGIONS, ports_file=ports).start()
 
     def tearDown(self):
         self.cluster.close()

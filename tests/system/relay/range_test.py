@@ -2,10 +2,13 @@
 
 import unittest
 
-from cluster import ClusterTest
+from cluster import ALBUM, ANY_REGIONS, ClusterTest
 
 
 class RangeTest(ClusterTest):
+    library = ALBUM
+    regions = ANY_REGIONS
+
     @classmethod
     def setUpClass(cls):
         super().setUpClass()

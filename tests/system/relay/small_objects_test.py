@@ -12,9 +12,10 @@ import urllib.request
 
 from cluster import MEDIA, Cluster, free_port, wait_for
 from people import OK, Person, Waiting
+from suite import PATIENCE, sweep
 
 KIBIBYTE = 1024
-ALBUMS = 200
+ALBUMS = sweep(20, 200)
 SMALL_MAX = 256 * KIBIBYTE
 SIZES = {"Largest": SMALL_MAX, "Too large": SMALL_MAX + 1, "Huge": 1500 * KIBIBYTE,
          "Deleted": 20 * KIBIBYTE}
@@ -40,7 +41,7 @@ class SmallObjectsTest(unittest.TestCase):
         (cls.media / "Upright.en.srt").write_text("1\n00:00:00,000 --> 00:00:01,000\nHello\n")
         cls.cluster = Cluster([cls.media], regions="eu")
         cls.addClassCleanup(cls.cluster.close)
-        cls.cluster.start().scanned(len(sizes) + 1, 120)
+        cls.cluster.start().scanned(len(sizes) + 1)
         items = cls.cluster.items()
         titles = {item["id"]: item["title"] for item in items}
         cls.tracks = {titles[item["parent"]]: item for item in items if item["kind"] == "audio"}
@@ -101,7 +102,7 @@ class SmallObjectsTest(unittest.TestCase):
                           device.environment, self.cluster.work / f"{name}.log")
         self.addCleanup(waiting.end)
         owner.json("pair", waiting.code, "--yes")
-        wait_for(name, lambda: "node.ready" in waiting.log.read_text(), 30)
+        wait_for(name, lambda: "node.ready" in waiting.log.read_text())
         return device
 
     def test_a_guest_gets_a_cover_only_while_its_folder_is_shared(self):
@@ -114,7 +115,8 @@ class SmallObjectsTest(unittest.TestCase):
                     "--http", "127.0.0.1:0", "--direct", "off")
         for name in covers:
             wait_for("the scan", lambda name=name: ann.run(
-                "share", "create", f"Attic:{name}", "--to", "bob", "--yes").returncode == OK, 30, 1)
+                "share", "create", f"Attic:{name}", "--to", "bob", "--yes").returncode == OK,
+                pause=1)
         address = f"127.0.0.1:{free_port()}"
         token = (self.paired(bob, "tv", "gateway", "--http", address).data / "token").read_text()
         bearer = {"Authorization": f"Bearer {token.strip()}"}
@@ -122,7 +124,7 @@ class SmallObjectsTest(unittest.TestCase):
         def get(url):
             request = urllib.request.Request(url, None, bearer)
             try:
-                with urllib.request.urlopen(request, timeout=30) as answer:
+                with urllib.request.urlopen(request, timeout=PATIENCE) as answer:
                     return answer.status, answer.read()
             except urllib.error.HTTPError as error:
                 with error:
@@ -131,9 +133,9 @@ class SmallObjectsTest(unittest.TestCase):
         def listed(path, key="items"):
             return json.loads(get(f"http://{address}/api/v1/{path}")[1]).get(key, [])
 
-        home = wait_for("the shared home", lambda: listed("homes", "homes"), 60, 0.5)[0]
+        home = wait_for("the shared home", lambda: listed("homes", "homes"), pause=0.5)[0]
         items = f"homes/{home['id']}/items"
-        wait_for("both folders", lambda: len(listed(items)) == 2, 60, 0.5)
+        wait_for("both folders", lambda: len(listed(items)) == 2, pause=0.5)
         urls = {folder["title"]: item["artUrl"] for folder in listed(items)
                 for item in listed(f"{items}?parent={folder['id']}") if item["kind"] == "audio"}
         self.assertEqual({name: get(url)[1] for name, url in urls.items()}, covers)
@@ -141,7 +143,7 @@ class SmallObjectsTest(unittest.TestCase):
         (share,) = (each for each in ann.json("share", "ls")["given"]
                     if each["folder"] == "Withdrawn")
         ann.json("share", "revoke", share["number"])
-        wait_for("the share to end", lambda: len(listed(items)) == 1, 60, 0.5)
+        wait_for("the share to end", lambda: len(listed(items)) == 1, pause=0.5)
         self.assertEqual(get(urls["Withdrawn"])[0], 404)
         self.assertEqual(get(urls["Kept"]), (200, covers["Kept"]))
 

@@ -18,10 +18,11 @@ import unittest
 import unittest.mock
 import urllib.parse
 
-from cluster import MEDIA, Cluster, media_files, padded_film, resident_bytes, wait_for
+from cluster import MEDIA, Cluster, media_files, padded_film, resident_bytes, timed, wait_for
 from outputs import upnp
+from suite import PATIENCE, long_only, sweep
 
-STREAMS = int(os.environ.get("HEARTH_LEAK_STREAMS", "2000"))
+STREAMS = int(os.environ.get("HEARTH_LEAK_STREAMS", sweep(200, 2000)))
 WARM_UP = 600
 READERS = 8
 KIBIBYTE = 1024
@@ -29,7 +30,6 @@ KIBIBYTE = 1024
 ALLOCATOR = "narenas:1,tcache:false,background_thread:true,dirty_decay_ms:500,muzzy_decay_ms:0"
 # The heap fragments a little. At 10,000 streams this is a leak of 100 bytes for each.
 MEMORY_SLACK = 1024 * KIBIBYTE
-SETTLING_S = 45
 
 
 def usage_of(pid):
@@ -76,7 +76,7 @@ class Readers:
     def ask_for_film(self, offset):
         reader = socket.socket()
         reader.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 16 * KIBIBYTE)
-        reader.settimeout(30)
+        reader.settimeout(PATIENCE)
         reader.connect((self.cluster.host, self.cluster.port))
         url = urllib.parse.urlsplit(self.film["mediaUrl"])
         reader.sendall(f"GET {url.path} HTTP/1.1\r\nHost: {url.netloc}\r\n"
@@ -133,7 +133,7 @@ class RelayedStreamsTest(unittest.TestCase):
                           if process["role"] in ("home", "gateway", "super-peer")}
         self.readers = Readers(self.cluster, folder)
         path = f"homes/{self.cluster.home()['id']}/path"
-        wait_for(f"the {self.path} path", lambda: self.cluster.api(path)["path"] == self.path, 30)
+        wait_for(f"the {self.path} path", lambda: self.cluster.api(path)["path"] == self.path)
 
     def usage(self):
         return {(role, what): amount for role, process in self.processes.items()
@@ -146,9 +146,9 @@ class RelayedStreamsTest(unittest.TestCase):
     def base(self):
         """The usage once the threads of the disk have ended and the parked connections of a busy
         home are closed. Both take 10 idle seconds."""
-        wait_for("the streams to end", lambda: self.streams_at_home()[1] == 0, SETTLING_S)
+        wait_for("the streams to end", lambda: self.streams_at_home()[1] == 0)
         settled_at = time.monotonic() + 12
-        wait_for("idle threads to end", lambda: time.monotonic() > settled_at, 15, 0.5)
+        wait_for("idle threads to end", lambda: time.monotonic() > settled_at, pause=0.5)
         return self.usage()
 
     def excess_over(self, base):
@@ -169,7 +169,8 @@ class RelayedStreamsTest(unittest.TestCase):
         before = self.streams_at_home()[0]
         self.readers.run(STREAMS, seed=2)
         try:
-            wait_for("the base", lambda: not self.excess_over(base), SETTLING_S, 0.25)
+            with timed("leak.settling_s", 45):
+                wait_for("the base", lambda: not self.excess_over(base), pause=0.25)
         except AssertionError:
             self.fail(f"above the base: {self.excess_over(base)}; the base: {base}")
         self.assertGreaterEqual(self.streams_at_home()[0] - before, STREAMS)
@@ -179,6 +180,7 @@ class RelayedStreamsTest(unittest.TestCase):
             print(self.path, *key, base[key], "->", amount)
 
 
+@long_only  # direct_test.py counts the descriptors of this path too.
 @unittest.skipUnless(upnp.has_own_network(), "a LAN address needs a network namespace of its own")
 class DirectStreamsTest(RelayedStreamsTest):
     options = ("--direct", "lan")

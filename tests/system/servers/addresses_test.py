@@ -13,6 +13,7 @@ from directory import founding_test
 
 SILENT = "2001:db8::2"
 NAME = "server.test"
+NO_ANSWER_FOR_S = 0.3
 INSIDE = "HEARTH_OWN_NAMESPACES"
 
 
@@ -70,9 +71,9 @@ class AddressesTest(unittest.TestCase):
     def test_media_plays_and_commands_work(self):
         self.assertEqual(socket.getaddrinfo(NAME, 1)[0][4][0], SILENT)
         with self.assertRaises(TimeoutError):
-            socket.create_connection((SILENT, 1), timeout=0.3)
+            socket.create_connection((SILENT, 1), timeout=NO_ANSWER_FOR_S)
         self.make_household()
-        wait_for("a track to play", self.plays, 30)
+        wait_for("a track to play", self.plays, pause=0.3)
         with timed("command.behind_silent_address_s", 3):
             self.as_person("device", "ls")
         self.assertEqual(self.home.metric(r'hearth_build_info{.*region="(eu|us)".*}'), 1)

@@ -9,7 +9,12 @@ import threading
 import time
 import unittest
 
-from cluster import ClusterTest, Refused, alive, in_background, measured, sha256, timed, wait_for
+from cluster import (FILMS, ClusterTest, Refused, alive, in_background, measured, sha256, timed,
+                     wait_for)
+from suite import sweep
+
+READ_PAUSE_S = 0.1
+VICTIMS = sweep(("eu",), ("eu", "us", "ap"))  # The household is in the first region.
 
 
 class Download:
@@ -34,7 +39,7 @@ class Download:
     def play(self, until):
         """Reads as a player does until the event is set. The longest that it waited, in seconds."""
         longest = 0
-        while not until.wait(0.1):
+        while not until.wait(READ_PAUSE_S):
             begin = time.monotonic()
             self.read(1 << 20)
             longest = max(longest, time.monotonic() - begin)
@@ -53,6 +58,7 @@ class Download:
 
 class CrashTest(ClusterTest):
     megabytes = 96
+    library = FILMS
 
     @classmethod
     def setUpClass(cls):
@@ -84,7 +90,7 @@ class CrashTest(ClusterTest):
             except (OSError, Refused, http.client.HTTPException, ValueError):
                 return False
         with timed("crash.recovery_s", 10):
-            wait_for("everything to work again", works)
+            wait_for("everything to work again", works, pause=0.2)
 
     def kill(self, role, region):
         pid = self.cluster.one(role, region)["pid"]
@@ -102,12 +108,12 @@ class CrashTest(ClusterTest):
         return complete
 
     def test_directories(self):
-        for region in ("eu", "us", "ap"):
+        for region in VICTIMS:
             with self.subTest(region):
                 self.assertTrue(self.kill("directory", region), "a stream needs no directory")
 
     def test_super_peers(self):
-        for region in ("eu", "us", "ap"):
+        for region in VICTIMS:
             with self.subTest(region):
                 self.assertTrue(self.kill("super-peer", region), "the other one carries on")
 

@@ -16,6 +16,7 @@ import urllib.request
 
 from cluster import MEDIA, Cluster, alive, media_files, padded_film, wait_for
 from people import Person
+from suite import PATIENCE, sweep
 
 KEY = re.compile(r"day=(\d{4}-\d\d-\d\d)/region=([a-z]+)/([0-9a-f]{16})-(\d+)-(\d+)-(\d+)-"
                  r"([0-9a-f]{32})\.ndjson\.gz")
@@ -31,7 +32,7 @@ def flush(cluster):
     answers = []
     for path in cluster.data.glob("*/events/operator.sock"):
         with socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET) as orders:
-            orders.settimeout(20)
+            orders.settimeout(PATIENCE)
             if orders.connect_ex(str(path)) == 0:
                 orders.send(b"flush")
                 answers.append(orders.recv(100).decode())
@@ -41,7 +42,8 @@ def flush(cluster):
 class EventsTest(unittest.TestCase):
     def setUp(self):
         self.media = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
-        shutil.copytree(MEDIA / "Photos", self.media / "Planted folder")
+        (self.media / "Planted folder").mkdir()
+        shutil.copy(min(MEDIA.glob("Photos/*/*.jpg")), self.media / "Planted folder")
         padded_film(self.media / "Planted title.mp4", 40)
 
     def start(self, regions, **variables):
@@ -80,12 +82,12 @@ class EventsTest(unittest.TestCase):
         return wait_for("a super-peer that carries the stream", carrier)
 
     def test_a_play_counts_once_and_no_event_tells_of_the_household(self):
-        self.start("eu,us,ap")
+        self.start(sweep("eu,us", "eu,us,ap"))
         for _ in range(3):
             self.cluster.fetch(self.photo)
         self.cluster.fetch(self.film, {"Range": "bytes=1000-1999"})
         self.assertEqual(self.cluster.request(self.photo["thumbnailUrl"])[0], 200)
-        with urllib.request.urlopen(self.film["mediaUrl"], timeout=60) as playing:
+        with urllib.request.urlopen(self.film["mediaUrl"], timeout=PATIENCE) as playing:
             played = len(playing.read(1000))
             relay = self.relay_of_the_stream()
             flush(self.cluster)
@@ -115,7 +117,7 @@ class EventsTest(unittest.TestCase):
         self.assertIn("waiting", flush(self.cluster))
         relay = self.cluster.one("super-peer", "eu")
         self.assertEqual(self.cluster.metrics(relay)["hearth_events_store_up"], 0)
-        with urllib.request.urlopen(f"http://{relay['admin']}/readyz", timeout=10) as ready:
+        with urllib.request.urlopen(f"http://{relay['admin']}/readyz", timeout=PATIENCE) as ready:
             self.assertIn(b"events wait in the spool", ready.read())
         Person(self.cluster, self.cluster.work, "ann").create("ann", "desk")
 
@@ -123,7 +125,7 @@ class EventsTest(unittest.TestCase):
         wait_for("its end", lambda: not alive(relay["pid"]))  # Until then, its socket accepts.
         self.store.unlink()
         aside.rename(self.store)
-        wait_for("the killed super-peer's spool", lambda: self.counts()["stream"] == 5, 30, 0.5)
+        wait_for("the killed super-peer's spool", lambda: self.counts()["stream"] == 5, pause=0.5)
         self.assertEqual(self.counts()["signup"], 2)
 
     def test_a_server_ships_when_it_stops_and_old_days_expire(self):

@@ -14,9 +14,13 @@ import urllib.error
 import urllib.request
 
 from clocks import Clocks
-from cluster import free_port, in_background, padded_film, timed, wait_for
+from cluster import free_port, in_background, measured, padded_film, timed, wait_for
 from directory.founding_test import AUTH, CONFLICT, USAGE, Site
 from servers.paired_household import Household
+from suite import PATIENCE, long_only
+
+LINGER_S = 15  # How long an idle edge stays after SIGTERM.
+NO_EXIT_FOR_S = 1
 
 
 class FleetCase(unittest.TestCase):
@@ -73,13 +77,14 @@ class FleetCase(unittest.TestCase):
         wanted = {f"127.0.0.1:{node.control}" for node in members}
         wait_for(f"{len(wanted)} super-peers at every directory", lambda: all(
             node.metric("hearth_servers_connected") == len(wanted) + len(self.directories) - 1
-            and self.listed(node) == wanted for node in self.directories), 30, 0.5)
+            and self.listed(node) == wanted for node in self.directories), pause=0.5)
 
 
 def readiness(node):
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+    url = f"http://{(node.data / 'admin').read_text()}/readyz"
     try:
-        with opener.open(f"http://{(node.data / 'admin').read_text()}/readyz", timeout=5) as answer:
+        with opener.open(url, timeout=PATIENCE) as answer:
             return answer.status
     except urllib.error.HTTPError as error:
         return error.code
@@ -104,7 +109,7 @@ class MembershipTest(FleetCase):
             node.take_files()
         for node in members:
             wait_for("the new list", lambda node=node: node.metric("hearth_node_list_serial") == 2,
-                     30, 0.5)
+                     pause=0.5)
         self.wait_listed(members)
 
         # A member that has left takes homes again after its next start.
@@ -176,24 +181,26 @@ class MembershipTest(FleetCase):
     def test_an_edge_turns_unready_and_finishes_its_connections(self):
         self.found(["eu"])
         self.join("relay").ready()
-        edge = self.join("edge", "--drain-time", "1m", role="edge").ready()
+        edge = self.join("edge", "--drain-time", "24h", role="edge").ready()
         wait_for("the edge to be accepted", lambda: readiness(edge) == 200)
         terminated = self.clocks.now()
         edge.process.terminate()
         with timed("fleet.unready_s", 3):
             wait_for("the edge to be unready", lambda: readiness(edge) == 503)
         # A slow visitor is still there when an idle edge would have gone.
-        self.clocks.hurry(terminated + 13 - self.clocks.now())
-        with socket.create_connection(("127.0.0.1", edge.control), 10) as visitor:
+        self.clocks.hurry(terminated + LINGER_S - 5 - self.clocks.now())
+        with socket.create_connection(("127.0.0.1", edge.control), PATIENCE) as visitor:
             visitor.sendall(b"GET / HTTP/1.1\r\nHost: homes.test\r\n")
+            self.clocks.hurry(terminated + LINGER_S + 2 - self.clocks.now())
             with self.assertRaises(subprocess.TimeoutExpired):
-                edge.process.wait(4)
+                edge.process.wait(NO_EXIT_FOR_S)
             visitor.sendall(b"Connection: close\r\n\r\n")
             with visitor.makefile("rb") as answer:
                 self.assertIn(b" 200 ", answer.read().split(b"\r\n")[0])
-        self.assertEqual(edge.process.wait(10), 0)
+        self.assertEqual(edge.process.wait(PATIENCE), 0)
 
 
+@long_only  # crash_test.py drains a super-peer under a stream too.
 class StreamTest(FleetCase):
     def test_a_stream_outlives_its_super_peer_and_a_new_one_carries_it(self):
         self.found(["eu"])
@@ -205,7 +212,7 @@ class StreamTest(FleetCase):
         household.environment.update(self.clocks.environment)
         self.addCleanup(household.close)
         household.join()
-        item = wait_for("the film", lambda: household.find("colours"), 30, 0.5)
+        item = wait_for("the film", lambda: household.find("colours"), pause=0.5)
 
         def watch():
             """About 1 MiB a second for as long as the old super-peer runs."""
@@ -219,7 +226,7 @@ class StreamTest(FleetCase):
         watched = in_background(watch)
         wait_for("the stream", lambda: old.metric("hearth_splice_active") == 1)
         wait_for("its gauges", lambda: old.metric("hearth_relay_homes") == 1
-                 and 0 < old.metric("hearth_relay_load_ratio") < 0.01, 15, 0.5)
+                 and 0 < old.metric("hearth_relay_load_ratio") < 0.01, pause=0.5)
         began = time.monotonic()
         new = self.join("new").ready()
 
@@ -228,7 +235,8 @@ class StreamTest(FleetCase):
                 answer.read(1)
             return new.metric("hearth_splice_bytes_total") > 0
 
-        wait_for("a stream through the new one", carries, 30 - (time.monotonic() - began), 1)
+        wait_for("a stream through the new one", carries, pause=1)
+        measured("fleet.new_super_peer_carries_s", time.monotonic() - began, 30)
         old.process.terminate()
         wait_for("the old one to be unready", lambda: readiness(old) == 503)
         carried = []
@@ -238,7 +246,7 @@ class StreamTest(FleetCase):
                 carried.append(old.metric("hearth_splice_bytes_total"))
             return old.process.poll() is not None
 
-        self.clocks.hurry_until("the drain", has_exited, 100)
+        self.clocks.hurry_until("the drain", has_exited, 70)
         self.assertEqual(old.process.returncode, 0)
         self.assertLess(max(carried), item["size"], "the stream had to move")
         used = json.loads(self.site.run("cluster", "quota", "ann", "--json",

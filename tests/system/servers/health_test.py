@@ -9,16 +9,17 @@ import signal
 import tempfile
 import unittest
 
-from cluster import MEDIA, Cluster, wait_for
+from cluster import FILMS, Cluster, wait_for
 from directory.founding_test import Site
 from servers.serve_test import Machine
+from suite import PATIENCE
 
 OK, FAILED, DEGRADED = 0, 1, 7
 
 
 def admin(data, path):
     """Status and body from the admin port of the process in `data`."""
-    connection = http.client.HTTPConnection((data / "admin").read_text(), timeout=10)
+    connection = http.client.HTTPConnection((data / "admin").read_text(), timeout=PATIENCE)
     connection.request("GET", path)
     answer = connection.getresponse()
     body = answer.read().decode()
@@ -34,7 +35,7 @@ def eventually(ask, *words):
         said.append(ask())
         return all(word in said[-1] for word in words)
     try:
-        wait_for(words, has_them, 60, 0.3)
+        wait_for(words, has_them, pause=0.5)
     except AssertionError as error:
         raise AssertionError(said[-1:]) from error
     return said[-1]
@@ -88,7 +89,7 @@ class DoctorTest(unittest.TestCase):
 
     def break_media(self):
         self.assert_broken(self.laptop, "listing", "no media file")
-        film = shutil.copy(MEDIA / "Films" / "Upright.mp4", self.media)
+        film = shutil.copy(FILMS / "Upright.mp4", self.media)
         self.laptop.run("library", "rescan")
         os.rename(film, self.work / "away")
         self.assert_broken(self.laptop, "first-byte", "mounted")
@@ -155,7 +156,7 @@ class DoctorTest(unittest.TestCase):
         self.assert_broken(self.server, "dns", "hearth.invalid")
 
     def test_reaches_media_under_hearth_up(self):
-        cluster = Cluster([MEDIA / "Films"], regions="eu")
+        cluster = Cluster([FILMS], regions="eu")
         self.addCleanup(cluster.close)
         self.laptop.environment["XDG_RUNTIME_DIR"] = cluster.start().environment["XDG_RUNTIME_DIR"]
         self.assert_plays(self.laptop)

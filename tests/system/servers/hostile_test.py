@@ -6,7 +6,8 @@ import socket
 import struct
 import unittest
 
-from cluster import ClusterTest, alive, in_background, resident_bytes, wait_for
+from cluster import ANY_REGIONS, FILMS, ClusterTest, alive, in_background, resident_bytes, wait_for
+from suite import PATIENCE
 
 MEBIBYTE = 1 << 20
 
@@ -32,7 +33,7 @@ def greetings():
 def speak(address, words):
     """Says `words` and waits for the other side to hang up. What the kernel refuses is fine too."""
     host, port = address.rsplit(":", 1)
-    with socket.create_connection((host, int(port)), timeout=20) as stranger:
+    with socket.create_connection((host, int(port)), timeout=PATIENCE) as stranger:
         try:
             stranger.sendall(words)
             if not words:
@@ -44,6 +45,9 @@ def speak(address, words):
 
 
 class HostileTest(ClusterTest):
+    library = FILMS
+    regions = ANY_REGIONS
+
     def processes(self):
         return self.cluster.ready["processes"]
 
@@ -83,7 +87,7 @@ class HostileTest(ClusterTest):
             for address in [*process["listen"], process["admin"]]:
                 host, port = address.rsplit(":", 1)
                 for _ in range(200):
-                    strangers.append(socket.create_connection((host, int(port)), timeout=5))
+                    strangers.append(socket.create_connection((host, int(port)), PATIENCE))
             self.check_unharmed(before)
             self.assertLess(resident_bytes(process["pid"]) - memory, 48 * MEBIBYTE)
             for stranger in strangers:
@@ -109,7 +113,7 @@ class HostileTest(ClusterTest):
                  b"400"),
                 (b"GET / HTTP/1.1\nHost : a\n\n", b"400"),
                 (b"GET / HTTP/1.1\r\nHost: evil.example\r\n\r\n", b"421")):
-            with socket.create_connection(("127.0.0.1", self.cluster.port), timeout=15) as client:
+            with socket.create_connection(("127.0.0.1", self.cluster.port), PATIENCE) as client:
                 client.sendall(words)
                 self.assertIn(status, client.recv(200).split(b"\r\n")[0], words[:60])
 

@@ -6,8 +6,9 @@ import subprocess
 import tempfile
 import unittest
 
-from cluster import MEDIA, PROGRAM, Cluster
+from cluster import FILMS, PROGRAM, Cluster
 from people import OK, USAGE, Person, Waiting
+from suite import PATIENCE
 
 TOML_READERS = ("config check home --file {}", "cluster sign {} --root root-1.key",
                 "cluster nodes node_list --cluster {}")
@@ -26,8 +27,8 @@ class FilesTest(unittest.TestCase):
     def expect(self, code, script):
         environment = {"HOME": str(self.work), "XDG_RUNTIME_DIR": str(self.work),
                        "PATH": f"{os.path.dirname(PROGRAM)}:{os.defpath}"}
-        done = subprocess.run(["bash", "-c", script], cwd=self.work, env=environment, timeout=30,
-                              capture_output=True, encoding="utf-8", check=False)
+        done = subprocess.run(["bash", "-c", script], cwd=self.work, env=environment,
+                              timeout=PATIENCE, capture_output=True, encoding="utf-8", check=False)
         self.assertEqual(done.returncode, code, f"{script}: {done.stderr[:500]}")
         return done.stdout + done.stderr
 
@@ -75,7 +76,7 @@ class FilesTest(unittest.TestCase):
 class RunningClusterTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = Cluster([MEDIA], regions="eu")
+        cls.cluster = Cluster([FILMS], regions="eu")
         cls.addClassCleanup(cls.cluster.close)
         cls.work = cls.cluster.start().work
 
@@ -88,8 +89,8 @@ class RunningClusterTest(unittest.TestCase):
         for target in "/proc/self/fd/1", song:
             link.symlink_to(target)
             with open(song, "wb") as out:
-                subprocess.run([PROGRAM, "get", item["id"], "-o", link], stdout=out, timeout=60,
-                               env=self.cluster.environment, check=True)
+                subprocess.run([PROGRAM, "get", item["id"], "-o", link], stdout=out,
+                               timeout=PATIENCE, env=self.cluster.environment, check=True)
             self.assertEqual(song.read_bytes(), self.cluster.fetch(item))
             self.assertTrue(link.is_symlink())
             link.unlink()

@@ -8,6 +8,7 @@ import urllib.error
 import urllib.request
 
 from cluster import MEDIA, PROGRAM, free_port, wait_for
+from suite import PATIENCE
 
 
 class Household:
@@ -26,7 +27,7 @@ class Household:
         done = subprocess.run(
             [PROGRAM, *map(str, [*arguments, "--data", self.work / "person", *self.files])],
             env=self.environment, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-            timeout=60, check=False)
+            timeout=PATIENCE, check=False)
         if done.returncode != 0:
             raise AssertionError(f"{arguments}: {done.returncode} {done.stderr}")
         return done.stdout
@@ -44,9 +45,9 @@ class Household:
                 [PROGRAM, role, "--admin", "127.0.0.1:0",
                  *map(str, ["--data", self.work / role, *self.files, *more])],
                 env=self.environment, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        code = wait_for("a code", lambda: re.search(r"code +(\S+)\n", log_file.read_text()), 30)
+        code = wait_for("a code", lambda: re.search(r"code +(\S+)\n", log_file.read_text()))
         self.command("pair", code[1], "--yes")
-        wait_for(f"the {role}", lambda: "node.ready" in log_file.read_text(), 30)
+        wait_for(f"the {role}", lambda: "node.ready" in log_file.read_text())
 
     def devices(self):
         return json.loads(self.command("device", "ls", "--json"))
@@ -55,7 +56,7 @@ class Household:
         token = (self.work / "gateway" / "token").read_text().strip()
         request = urllib.request.Request(f"http://{self.http}/api/v1/{path}",
                                          headers={"Authorization": f"Bearer {token}"})
-        with self.opener.open(request, timeout=30) as answer:
+        with self.opener.open(request, timeout=PATIENCE) as answer:
             return json.load(answer)
 
     def find(self, words):
@@ -69,10 +70,10 @@ class Household:
                    key=lambda item: item["size"], default=None)
 
     def open(self, item):
-        return self.opener.open(item["mediaUrl"], timeout=30)
+        return self.opener.open(item["mediaUrl"], timeout=PATIENCE)
 
-    def wait_until_it_plays(self, patience=30, words="tones"):
-        item = wait_for("the home's library", lambda: self.find(words), patience, 0.5)
+    def wait_until_it_plays(self, *, words="tones"):
+        item = wait_for("the home's library", lambda: self.find(words), pause=0.5)
         with self.open(item) as answer:
             if len(answer.read()) != item["size"]:
                 raise AssertionError("the stream was cut")
@@ -80,4 +81,4 @@ class Household:
     def close(self):
         for process in self.processes.values():
             process.terminate()
-            process.wait(timeout=20)
+            process.wait(timeout=PATIENCE)

@@ -8,8 +8,9 @@ import shutil
 import tempfile
 import unittest
 
-from cluster import MEDIA, Cluster, media_files, wait_for
+from cluster import ALBUM, MEDIA, Cluster, media_files, wait_for
 from directory.accounts_test import OK, Person, Waiting
+from suite import PATIENCE, sweep
 
 IDENTITY_BEFORE_SEEDS = 12  # Bytes of magic, version and zeros.
 PASSWORD = "a horse that nobody sees"
@@ -34,7 +35,7 @@ class SecretsTest(unittest.TestCase):
     def setUp(self):
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="hearth-secrets-"))
         self.folder = self.work / "media"
-        shutil.copytree(MEDIA / "Music", self.folder)
+        shutil.copytree(sweep(ALBUM, MEDIA / "Music"), self.folder)
         self.cluster = Cluster([self.folder], options=("--log-level", "debug")).start()
         self.people, self.logs, self.codes = [], [], []
 
@@ -64,12 +65,12 @@ class SecretsTest(unittest.TestCase):
         phone = self.waiting(self.person("phone"), "pair", "--new", "--name", "phone")
         self.assertNotEqual(ann.run("pair", "AAA-AAA", "--yes").returncode, OK)
         ann.json("pair", phone.code, "--yes")
-        phone.process.wait(timeout=20)
+        phone.process.wait(timeout=PATIENCE)
         password = self.work / "password"
         password.write_text(PASSWORD)
         ann.run("account", "password", "--password-file", password).check_returncode()
         self.person("friend").json("account", "login", "ann", "--password-file", password)
-        wait_for("the home", lambda: "node.ready" in home.log.read_text(), 30)
+        wait_for("the home", lambda: "node.ready" in home.log.read_text())
         saved = self.person("saved")
         saved.json("account", "recover", "--revoke-managers", "--name", "new desk",
                    "--recovery-key-file", ann.key_file())

@@ -11,7 +11,8 @@ import tempfile
 import time
 import unittest
 
-from cluster import MEDIA, PROGRAM, wait_for
+from cluster import ALBUM, PROGRAM, wait_for
+from suite import PATIENCE, long_only
 
 OK, USAGE, NOT_FOUND, CONFLICT, AUTH, UNREACHABLE, DEGRADED = 0, 2, 3, 4, 5, 6, 7
 
@@ -28,9 +29,9 @@ class Machine:
         self.process = None
 
     def attempt(self, *arguments):
-        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment, timeout=120,
-                              cwd=self.folder, capture_output=True, stdin=subprocess.DEVNULL,
-                              check=False, text=True)
+        return subprocess.run([PROGRAM, *map(str, arguments)], env=self.environment,
+                              timeout=PATIENCE, cwd=self.folder, capture_output=True,
+                              stdin=subprocess.DEVNULL, check=False, text=True)
 
     def run(self, *arguments, code=OK):
         ended = self.attempt(*arguments)
@@ -54,12 +55,12 @@ class Machine:
             if self.process.poll() is not None:
                 raise AssertionError(log)
             return re.search(pattern, log)
-        return wait_for(pattern, found, 60)
+        return wait_for(pattern, found)
 
     def stop(self):
         if self.process and self.process.poll() is None:
             self.process.terminate()
-            self.process.wait(timeout=20)
+            self.process.wait(timeout=PATIENCE)
 
 
 class ServeTest(unittest.TestCase):
@@ -82,7 +83,7 @@ class ServeTest(unittest.TestCase):
     def household(self):
         home, laptop = self.machine("home"), self.machine("laptop")
         joining = ["--join", self.invitation, "--admin", "127.0.0.1:0"]
-        home.start("home", *joining, "--account", "ann", "--media", MEDIA, until="node.ready")
+        home.start("home", *joining, "--account", "ann", "--media", ALBUM, until="node.ready")
         code = laptop.start("gateway", *joining, "--http", "127.0.0.1:0", until=r"code +(\S+)")
         home.run("pair", code.group(1), "--yes")
         self.assert_plays(laptop)
@@ -93,9 +94,9 @@ class ServeTest(unittest.TestCase):
             found = laptop.attempt("library", "search", "tones", "dawn", "--json")
             item = re.search(r'"id": ?"(\w+)"', found.stdout)
             return item and laptop.attempt("get", item.group(1), "-o", "song").returncode == OK
-        wait_for("the laptop to play", fetched, 60, 0.5)
+        wait_for("the laptop to play", fetched, pause=0.5)
         song = laptop.folder / "song"
-        originals = (each for each in pathlib.Path(MEDIA).rglob("*") if each.is_file())
+        originals = (each for each in ALBUM.rglob("*") if each.is_file())
         self.assertTrue(any(each.read_bytes() == song.read_bytes() for each in originals))
         song.unlink()
 
@@ -133,7 +134,7 @@ class ServeTest(unittest.TestCase):
         backup = shutil.copytree(self.server.data, self.work / "backup",
                                  ignore=shutil.ignore_patterns("*.sock"))
         self.server.start("serve", until="Hearth serves")
-        wait_for("the home", lambda: home.attempt("library", "ls").returncode == OK, 60, 0.5)
+        wait_for("the home", lambda: home.attempt("library", "ls").returncode == OK, pause=0.5)
         home.run("device", "revoke", "--all")
         audit = home.run("account", "audit", "--json")
         self.assertEqual(json.loads(audit)[-1]["what"], "revoked")
@@ -144,7 +145,8 @@ class ServeTest(unittest.TestCase):
         wait_for("a later second", lambda: time.monotonic() > audited + 1)
         self.server.start("serve", until="Hearth serves")
         wait_for("the same audit",
-                 lambda: home.attempt("account", "audit", "--json").stdout.strip() == audit, 60, 1)
+                 lambda: home.attempt("account", "audit", "--json").stdout.strip() == audit,
+                 pause=1)
 
     def test_a_server_that_has_run_is_never_founded_again(self):
         self.server.stop()
@@ -173,6 +175,7 @@ class ServeTest(unittest.TestCase):
         self.assertIn("another one", new.operate(
             "gateway", "--join", self.invitation.replace(fingerprint, "0" * 32), code=CONFLICT))
 
+    @long_only  # The next test restores a server too, with one command.
     def test_a_later_servers_export_brings_back_the_first_with_its_edge(self):
         self.server.stop()
         self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443",
@@ -259,6 +262,7 @@ class ServeTest(unittest.TestCase):
         self.assertIn("has accounts already", new.operate(*restore, *confirm, code=CONFLICT))
         self.assertEqual((new.data / "node_list").read_bytes(), listed)
 
+    @long_only  # server_machine_test.py checks the records of two servers too.
     def test_several_servers_get_an_address_record_each(self):
         self.add_server("second", "127.0.0.2:21100", self.server)
         self.server.stop()

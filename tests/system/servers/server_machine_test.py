@@ -16,6 +16,7 @@ import urllib.request
 
 from cluster import wait_for
 from servers.serve_test import CONFLICT, DEGRADED, USAGE, Machine
+from suite import PATIENCE
 
 DOMAIN = "homes.example.net"
 NAME, PUBLIC, PRIVATE = "nas.example.org", "203.0.113.9", "192.168.1.10"
@@ -35,13 +36,13 @@ def answer_names(server):
 
 
 def exchange(port, request, source="127.0.0.1"):
-    with socket.create_connection(("127.0.0.1", port), 20, (source, 0)) as connection:
+    with socket.create_connection(("127.0.0.1", port), PATIENCE, (source, 0)) as connection:
         connection.sendall(request)
         return connection.recv(12)
 
 
 def servers_reached():
-    with urllib.request.urlopen("http://127.0.0.1/status.json", timeout=20) as answer:
+    with urllib.request.urlopen("http://127.0.0.1/status.json", timeout=PATIENCE) as answer:
         return sum(region["serversRunning"] for region in json.load(answer)["regions"])
 
 
@@ -81,10 +82,10 @@ class ServerMachineTest(unittest.TestCase):
     def test_the_roles_reach_each_other_without_the_router(self):
         self.assertIn(f"`{PRIVATE} {NAME}`", self.serve("--public", NAME, "--domain", DOMAIN))
         wait_for("a ready edge", lambda: exchange(80, GET.replace(b"status.json", b"healthz"))
-                 == b"HTTP/1.1 200", 30, 0.2)
+                 == b"HTTP/1.1 200", pause=0.2)
         self.machine("ann").run("account", "create", "ann", "--recovery-key-file", "key", "--join",
                                 self.server.operate("invite"))
-        wait_for("the edge's directory", lambda: servers_reached() == 2, 30, 0.2)
+        wait_for("the edge's directory", lambda: servers_reached() == 2, pause=0.2)
         self.assertEqual(self.server.operate("cluster", "check").count("NAT loopback"), 2)
 
     def test_the_records_come_from_dns_and_not_from_the_hosts_file(self):

@@ -14,17 +14,18 @@ import tempfile
 import threading
 import unittest
 
-from cluster import MEDIA, PROGRAM, Cluster, alive, free_port, timed, wait_for
+from cluster import ANY_REGIONS, FILMS, PROGRAM, Cluster, alive, free_port, timed, wait_for
+from suite import PATIENCE
 
 
-def up(*arguments, timeout=30):
+def up(*arguments):
     return subprocess.run([PROGRAM, "up", *arguments], capture_output=True,
-                          timeout=timeout, check=False, text=True)
+                          timeout=PATIENCE, check=False, text=True)
 
 
 class ReadyFileTest(unittest.TestCase):
     def setUp(self):
-        self.cluster = Cluster([MEDIA])
+        self.cluster = Cluster([FILMS])
 
     def tearDown(self):
         self.cluster.close()
@@ -50,7 +51,7 @@ class ReadyFileTest(unittest.TestCase):
             self.assertTrue(alive(process["pid"]))
             for address in [*process["listen"], process["admin"]]:
                 host, port = address.rsplit(":", 1)
-                socket.create_connection((host, int(port)), timeout=5).close()
+                socket.create_connection((host, int(port)), timeout=PATIENCE).close()
         self.assertTrue(self.cluster.home()["online"])
         self.assertIn(f"{ready['gateway']}/login?token={ready['token']}", self.cluster.log())
 
@@ -90,6 +91,7 @@ class ReadyFileTest(unittest.TestCase):
         self.assertRegex(done.stderr, rb"^hearth: no gateway [^\n]*--to[^\n]*\n$")
 
     def test_no_child_outlives_it(self):
+        self.cluster.regions = ANY_REGIONS
         self.cluster.start()
         children = subprocess.run(["ps", "-o", "pid=", "--ppid", str(self.cluster.process.pid)],
                                   capture_output=True, text=True, check=False).stdout.split()
@@ -99,6 +101,7 @@ class ReadyFileTest(unittest.TestCase):
         wait_for("the children to go", lambda: not [pid for pid in pids if alive(pid)])
 
     def test_token_and_ports_stay(self):
+        self.cluster.regions = ANY_REGIONS
         self.cluster.start()
         before = self.cluster.ready
         self.cluster.stop()
@@ -126,45 +129,46 @@ class RefusalTest(unittest.TestCase):
         missing = self.work / "missing"
         self.expect(up("--media", missing, "--data", self.work / "data"), 2, missing)
         self.expect(up("--data", self.work / "data"), 2, "--media")
-        self.expect(up("--media", MEDIA, "--regions", "EU"), 2, "EU")
-        self.expect(up("--media", MEDIA, "--wrong"), 2, "--wrong", "--help")
+        self.expect(up("--media", FILMS, "--regions", "EU"), 2, "EU")
+        self.expect(up("--media", FILMS, "--wrong"), 2, "--wrong", "--help")
         self.assertEqual(up("--wrong").stderr.count("\n"), 1)
 
     def test_a_port_in_use(self):
         with socket.create_server(("127.0.0.1", 0)) as taken:
             address = f"127.0.0.1:{taken.getsockname()[1]}"
-            self.expect(up("--media", MEDIA, "--data", self.work / "data", "--http", address), 4,
+            self.expect(up("--media", FILMS, "--data", self.work / "data", "--http", address), 4,
                         address)
 
     def test_what_cannot_be_bound_or_written(self):
         for address in ("203.0.113.1:24601", "no-such-host.invalid:24601"):
-            self.expect(up("--media", MEDIA, "--data", self.work / "data", "--http", address), 2,
+            self.expect(up("--media", FILMS, "--data", self.work / "data", "--http", address), 2,
                         address)
         for ready_file in (self.work / "missing" / "x", self.work):
-            self.expect(up("--media", MEDIA, "--data", self.work / "data", "--ready-file",
+            self.expect(up("--media", FILMS, "--data", self.work / "data", "--ready-file",
                            ready_file), 2, ready_file)
         self.assertFalse((self.work / "data" / "home").exists())
 
     def test_a_data_folder_in_use_of_another_role_or_of_a_newer_version(self):
-        cluster = Cluster([MEDIA], data=self.work / "data").start()
+        cluster = Cluster([FILMS], data=self.work / "data").start()
         try:
-            self.expect(up("--media", MEDIA, "--data", cluster.data, "--http",
+            self.expect(up("--media", FILMS, "--data", cluster.data, "--http",
                            f"127.0.0.1:{free_port()}"), 4, cluster.data)
             self.assertTrue(cluster.home()["online"])
         finally:
             cluster.close()
         home = self.work / "data" / "home"
-        wait_for("the home to go", lambda: up("--media", MEDIA, "--data", home).returncode == 4)
-        self.expect(up("--media", MEDIA, "--data", home), 4, home)
+        wait_for("the home to go", lambda: up("--media", FILMS, "--data", home).returncode == 4,
+                 pause=0.3)
+        self.expect(up("--media", FILMS, "--data", home), 4, home)
         (home / "role").write_text('role = "home"\nformat = 99\n')
-        self.expect(up("--media", MEDIA, "--data", self.work / "data", "--http",
+        self.expect(up("--media", FILMS, "--data", self.work / "data", "--http",
                        f"127.0.0.1:{free_port()}"), 1, home, "newer version")
 
     def test_a_data_folder_that_cannot_be_written(self):
         (self.work / "file").write_text("not a folder")
-        self.expect(up("--media", MEDIA, "--data", self.work / "file" / "data"), 1,
+        self.expect(up("--media", FILMS, "--data", self.work / "file" / "data"), 1,
                     self.work / "file")
-        self.expect(up("--media", MEDIA, "--data", "/proc/hearth"), 1, "/proc/hearth")
+        self.expect(up("--media", FILMS, "--data", "/proc/hearth"), 1, "/proc/hearth")
 
     def test_no_space(self):
         small = self.work / "small"
@@ -174,33 +178,33 @@ class RefusalTest(unittest.TestCase):
         if mounted.returncode != 0:
             self.skipTest("may not mount")
         try:
-            self.expect(up("--media", MEDIA, "--data", small / "data"), 1, small)
+            self.expect(up("--media", FILMS, "--data", small / "data"), 1, small)
             subprocess.run(["mount", "-o", "remount,ro", small], check=True)
-            self.expect(up("--media", MEDIA, "--data", small / "other"), 1, small)
+            self.expect(up("--media", FILMS, "--data", small / "other"), 1, small)
         finally:
             subprocess.run(["umount", small], check=True)
 
 
     def test_what_is_running_keeps_its_ready_file(self):
-        cluster = Cluster([MEDIA], data=self.work / "data", regions="eu").start()
+        cluster = Cluster([FILMS], data=self.work / "data", regions="eu").start()
         try:
-            self.expect(up("--media", MEDIA, "--data", cluster.data, "--http",
+            self.expect(up("--media", FILMS, "--data", cluster.data, "--http",
                            f"127.0.0.1:{free_port()}", "--ready-file", cluster.ready_file), 4)
-            self.expect(up("--media", MEDIA, "--data", self.work / "other", "--http",
+            self.expect(up("--media", FILMS, "--data", self.work / "other", "--http",
                            f"127.0.0.1:{cluster.port}", "--ready-file", cluster.ready_file), 4)
             self.assertEqual(cluster.ready["status"], "ready")
         finally:
             cluster.close()
 
     def test_what_cannot_be_named_or_reached(self):
-        self.expect(up("--media", MEDIA, "--data", b"/tmp/hearth-\xff"), 2, "UTF-8")
+        self.expect(up("--media", FILMS, "--data", b"/tmp/hearth-\xff"), 2, "UTF-8")
         for host in ("0.0.0.0", "[::]", "0"):
-            self.expect(up("--media", MEDIA, "--data", self.work, "--http", f"{host}:0"), 2, host)
+            self.expect(up("--media", FILMS, "--data", self.work, "--http", f"{host}:0"), 2, host)
 
 
 class PortTest(unittest.TestCase):
     def test_any_port_is_chosen_once(self):
-        cluster = Cluster([MEDIA], regions="eu")
+        cluster = Cluster([FILMS], regions="eu")
         cluster.port = 0
         try:
             gateway = cluster.start().ready["gateway"]
@@ -218,13 +222,13 @@ class BrokenOutputTest(unittest.TestCase):
         with open("/dev/full", "wb") as full:
             for command in (["version"], ["--help"], ["config", "show", "home"]):
                 done = subprocess.run([PROGRAM, *command], stdout=full, stderr=subprocess.PIPE,
-                                      timeout=20, check=False, text=True)
+                                      timeout=PATIENCE, check=False, text=True)
                 self.assertEqual(done.returncode, 1, command)
                 self.assertEqual(len(done.stderr.splitlines()), 1, done.stderr)
                 self.assertTrue(done.stderr.startswith("hearth: "))
 
     def test_a_cluster_outlives_its_terminal(self):
-        cluster = Cluster([MEDIA], regions="eu")
+        cluster = Cluster([FILMS], regions="eu")
         cluster.log_file = pathlib.Path("/dev/full")
         try:
             cluster.start()
@@ -267,7 +271,7 @@ class StrangeServerTest(unittest.TestCase):
                     b'"next":7,"run":0,"added":"x","problems":[3,{"path":1}],"mediaUrl":{}}'):
                 for command in commands:
                     done = subprocess.run([PROGRAM, *command, "--to", to], capture_output=True,
-                                          timeout=20, check=False)
+                                          timeout=PATIENCE, check=False)
                     self.assertLess(done.returncode, 128, (command, StrangeServer.body))
                     self.assertGreaterEqual(done.returncode, 0, (command, StrangeServer.body))
         finally:
@@ -277,8 +281,8 @@ class StrangeServerTest(unittest.TestCase):
 
 class CommandTest(unittest.TestCase):
     def run_program(self, *arguments):
-        return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, timeout=20,
-                              check=False, text=True)
+        return subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True,
+                              timeout=PATIENCE, check=False, text=True)
 
     def test_help_groups_the_commands_by_use(self):
         groups = {heading: re.findall(r"(?m)^  (\S+)", lines) for heading, lines in re.findall(
@@ -316,7 +320,7 @@ class CommandTest(unittest.TestCase):
             self.assertFalse(status["running"])
             again = self.run_program("node", "init", "home", "--data", f"{folder}/n")
             self.assertEqual(again.returncode, 4)
-            other = self.run_program("home", "--media", MEDIA, "--data", folder + "/missing/x")
+            other = self.run_program("home", "--media", FILMS, "--data", folder + "/missing/x")
             self.assertNotEqual(other.returncode, 0)
 
     def test_a_home_whose_log_was_moved_aside_begins_anew_with_its_keys(self):
@@ -336,10 +340,10 @@ class CommandTest(unittest.TestCase):
             for command in (["node", "init", "home", "--data", path],
                             ["node", "status", "--data", path],
                             ["config", "check", "home", "--file", path],
-                            ["home", "--media", MEDIA, "--data", path],
+                            ["home", "--media", FILMS, "--data", path],
                             ["home", "--media", path],
                             ["gateway", "--token-file", path, "--data", path],
-                            ["up", "--media", MEDIA, "--data", path or endless],
+                            ["up", "--media", FILMS, "--data", path or endless],
                             ["up", "--media", path]):
                 done = self.run_program(*command)
                 self.assertIn(done.returncode, (1, 2, 3, 4), (command, done.stderr))
@@ -370,7 +374,7 @@ class CommandTest(unittest.TestCase):
             self.assertEqual(done.returncode, 2, (text, done.stderr))
             self.assertIn(key, done.stderr)
         named = subprocess.run([PROGRAM, "home", "--media", "/tmp", "--name", b"a\xff"],
-                               capture_output=True, timeout=20, check=False)
+                               capture_output=True, timeout=PATIENCE, check=False)
         self.assertEqual(named.returncode, 2)
 
     def test_config_names_the_nearest_key(self):
