@@ -6,7 +6,7 @@
 // The same seed makes the same inputs in the same order. An input that ends the process is left in
 // the file fuzz_failure; naming files runs these alone.
 
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include "cost_guard.hpp"
 #include <algorithm>
@@ -46,7 +46,7 @@ constexpr int mutations_max = 6;
 constexpr std::uint64_t runs_between_looks_at_the_clock = 64;
 
 struct Options {
-  double seconds = hearth::testing::sweep(0.1, 1.0);
+  double seconds = hearth::suite::sweep(0.1, 1.0);
   std::uint64_t seed = 1;
   std::vector<std::string> files;
 };

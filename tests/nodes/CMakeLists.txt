@@ -28,8 +28,8 @@ hearth_test(nodes_home
     nodes/home/scan/library_moves_test.cpp nodes/home/scan/scan_rules_test.cpp
   LINKS hearth::node_home)
 target_compile_definitions(nodes_home_tests PRIVATE
-  "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\""
-  "HEARTH_TEST_MEDIA=\"${CMAKE_BINARY_DIR}/test_media\"")
+  "HEARTH_PROBE_HELPER=\"$<TARGET_FILE:probe_worker_helper>\"")
+set_tests_properties(nodes_home_tests PROPERTIES FIXTURES_REQUIRED demo_library)
 target_include_directories(nodes_home_tests PRIVATE
   "${CMAKE_BINARY_DIR}/include_roots/node_scan_internal")
 add_dependencies(nodes_home_tests probe_worker_helper)

@@ -1,10 +1,11 @@
 #pragma once
 // The outside of a super-peer's data port, for tests: non-blocking sockets on loopback, driven by
-// poll(2). Every wait ends after ten seconds, as a failure.
+// poll(2). Every wait ends after `suite::patience`, as a failure.
 
 #include "actors/link/data_preface.hpp"
 #include "messages/base/types.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
+#include "tests/support/suite.hpp"
 
 #include <algorithm>
 #include <arpa/inet.h>
@@ -21,7 +22,7 @@
 
 namespace hearth::test {
 
-inline constexpr int patience_ms = 10'000;
+inline const int patience_ms = static_cast<int>(Millis(suite::patience()).count());
 
 /// Byte `at` of stream `seed`: neither repeats soon, nor is the same in two streams.
 inline std::uint8_t content(std::uint64_t seed, std::uint64_t at) {

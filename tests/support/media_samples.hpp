@@ -1,15 +1,9 @@
 #pragma once
-// Real media files for tests: the demo library, made once per build folder.
-
-#include "messages/base/check.hpp"
+// Real media files for tests: the demo library, which ctest's fixture `demo_library` makes.
 
 #include "checkout_paths.hpp"
-#include <cstdlib>
-#include <fcntl.h>
 #include <filesystem>
 #include <string>
-#include <sys/file.h>
-#include <unistd.h>
 
 namespace hearth::testing {
 
@@ -17,18 +11,7 @@ namespace fs = std::filesystem;
 
 /// Path of a file or folder of the demo library. Look, do not touch.
 inline fs::path media_sample(const std::string& path) {
-  static const fs::path library = [] {
-    const fs::path made = HEARTH_TEST_MEDIA;
-    const auto lock = made.string() + ".lock";  // Tests run side by side.
-    const int file = ::open(lock.c_str(), O_CREAT | O_RDWR | O_CLOEXEC, 0644);
-    HEARTH_CHECK(file >= 0 && ::flock(file, LOCK_EX) == 0);
-    const auto make =
-        std::string(HEARTH_SOURCE_DIR) + "/deploy/demo_library.sh '" + made.string() + "'";
-    HEARTH_CHECK(std::system(make.c_str()) == 0);
-    ::close(file);
-    return made;
-  }();
-  return library / path;
+  return fs::path(HEARTH_PROGRAMS) / "demo-media" / path;
 }
 
 inline void copy_sample(const std::string& sample, const fs::path& to) {

@@ -3,6 +3,7 @@
 
 #include "actors/library/catalogue/library_scan.hpp"
 #include "nodes/home/scan/scanner.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -15,6 +16,8 @@
 #include <vector>
 
 namespace hearth::testing {
+
+inline const int scan_patience_ms = static_cast<int>(Millis(suite::patience()).count());
 
 /// Carries findings from the scanner's thread to the test's.
 class FindingsPipe {
@@ -80,7 +83,7 @@ class ScanDriver {
   /// Waits for the end of the scan that goes on.
   ScanResult finish() {
     ScanResult result;
-    while (!result.complete && findings_.waits(60'000)) {
+    while (!result.complete && findings_.waits(scan_patience_ms)) {
       const auto finding = findings_.take();
       if (std::holds_alternative<home::ScanBatch>(*finding)) {
         ++result.batches;
@@ -110,9 +113,9 @@ class ScanDriver {
   void stop() { scanner_.reset(); }
   [[nodiscard]] bool is_silent(int for_ms) const { return !findings_.waits(for_ms); }
   home::ScanBatch take_batch() {
-    EXPECT_TRUE(findings_.waits(60'000));
+    EXPECT_TRUE(findings_.waits(scan_patience_ms));
     take(std::get<home::ScanWalked>(*findings_.take()));
-    EXPECT_TRUE(findings_.waits(60'000));
+    EXPECT_TRUE(findings_.waits(scan_patience_ms));
     return std::get<home::ScanBatch>(*findings_.take());
   }
 

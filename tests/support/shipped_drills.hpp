@@ -2,7 +2,7 @@
 // The drills of sim/drills, as parameters of tests.
 
 #include "sim/drill/catalogue.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -14,7 +14,7 @@
 #include <tuple>
 #include <vector>
 
-namespace hearth::testing {
+namespace hearth::suite {
 
 inline std::vector<std::filesystem::path> shipped_folders() {
   return {std::filesystem::path(HEARTH_SOURCE_DIR) / "sim/drills"};
@@ -63,4 +63,4 @@ inline std::string drill_test_name(const ::testing::TestParamInfo<std::string>& 
   return name;
 }
 
-}  // namespace hearth::testing
+}  // namespace hearth::suite

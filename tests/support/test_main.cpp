@@ -1,10 +1,10 @@
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gmock/gmock.h>
 
 int main(int argc, char** argv) {
   testing::InitGoogleMock(&argc, argv);
-  if (!hearth::testing::is_long_run()) {
+  if (!hearth::suite::is_long_run()) {
     // What follows the first hyphen of a filter is left out.
     const auto filter = GTEST_FLAG_GET(filter);
     const bool has_hyphen = filter.find('-') != std::string::npos;

@@ -3,7 +3,7 @@
 #include "tests/actors/replication/raft_swarm.hpp"
 
 #include "messages/base/probe.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -11,7 +11,7 @@ namespace hearth::replication::testing {
 namespace {
 
 TEST(RaftSwarm, HoldsEveryPromiseAndGoesOnWhenHealed) {
-  const auto seeds = hearth::testing::sweep<std::uint64_t>(200, 3000);
+  const auto seeds = suite::sweep<std::uint64_t>(200, 3000);
   const auto before = probe_counts();
   SwarmOutcome sum;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
@@ -28,7 +28,7 @@ TEST(RaftSwarm, HoldsEveryPromiseAndGoesOnWhenHealed) {
   // The rarest branches need all the seeds.
   const auto after = probe_counts();
   for (std::size_t i = 0; i < after.size(); ++i) {
-    if (hearth::testing::is_long_run() && after[i].text.starts_with("raft: ")) {
+    if (suite::is_long_run() && after[i].text.starts_with("raft: ")) {
       EXPECT_GT(after[i].hits, before[i].hits) << after[i].text;
     }
   }

@@ -8,8 +8,8 @@
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/support/network/order_socket.hpp"
 #include "tests/actors/replication/survey_samples.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -91,7 +91,7 @@ TEST(OperatorSocket, IsForItsUserAlone) {
 TEST(OperatorSocket, AnswersNonsenseWithAnError) {
   const Leader leader(SurveySample(3, three));
   const auto said =
-      give_order(leader.folder() / OperatorSocket::name, "nonsense", hearth::testing::patience());
+      give_order(leader.folder() / OperatorSocket::name, "nonsense", suite::patience());
   ASSERT_TRUE(said) << said.error().detail;
   const auto answer = decode<OperatorAnswer>(
       {reinterpret_cast<const std::uint8_t*>(said.value().data()), said.value().size()});

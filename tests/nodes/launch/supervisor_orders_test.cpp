@@ -3,8 +3,8 @@
 #include "nodes/launch/order.hpp"
 #include "nodes/launch/supervisor.hpp"
 #include "tests/support/in_child.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -65,8 +65,7 @@ class SupervisorOrders : public ::testing::Test {
   }
 
   [[nodiscard]] std::string order(const std::string& text) const {
-    const auto answer =
-        give_order(folder_.path() / order_socket_name, text, hearth::testing::patience());
+    const auto answer = give_order(folder_.path() / order_socket_name, text, suite::patience());
     return answer ? answer.value() : answer.error().detail;
   }
   [[nodiscard]] bool comes_to(const std::string& state) const {
@@ -75,7 +74,7 @@ class SupervisorOrders : public ::testing::Test {
         [&] { return order(R"({"order":"status"})").find(wanted) != std::string::npos; });
   }
   [[nodiscard]] static bool comes_true(const std::function<bool()>& condition) {
-    const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
+    const auto deadline = std::chrono::steady_clock::now() + suite::patience();
     while (!condition()) {
       if (std::chrono::steady_clock::now() > deadline) {
         return false;

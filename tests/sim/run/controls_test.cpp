@@ -12,8 +12,8 @@
 namespace hearth::sim {
 namespace {
 
-using hearth::testing::shipped_folders;
-using hearth::testing::shipped_names;
+using suite::shipped_folders;
+using suite::shipped_names;
 
 class ShippedControl : public ::testing::TestWithParam<std::string> {};
 
@@ -30,9 +30,8 @@ TEST_P(ShippedControl, FailsForItsReason) {
       << GetParam() << " --control --seeds 1";
 }
 
-INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl,
-                         ::testing::ValuesIn(hearth::testing::played_names()),
-                         hearth::testing::drill_test_name);
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl, ::testing::ValuesIn(suite::played_names()),
+                         suite::drill_test_name);
 
 TEST(ShippedDrills, HaveAnRtoThatTheEndOfAMaskedFaultCannotMeet) {
   for (const auto& name : shipped_names()) {

@@ -16,7 +16,7 @@ constexpr std::uint64_t seeds = 1;
 class ShippedDrill : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(ShippedDrill, Holds) {
-  const auto drill = drill::load_drill(GetParam(), hearth::testing::shipped_folders());
+  const auto drill = drill::load_drill(GetParam(), suite::shipped_folders());
   ASSERT_TRUE(drill) << drill.error().detail;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     const auto run = run_drill(drill.value(), seed);
@@ -35,8 +35,8 @@ TEST_P(ShippedDrill, Holds) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill, ::testing::ValuesIn(hearth::testing::played_names()),
-                         hearth::testing::drill_test_name);
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill, ::testing::ValuesIn(suite::played_names()),
+                         suite::drill_test_name);
 
 }  // namespace
 }  // namespace hearth::sim

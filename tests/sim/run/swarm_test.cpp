@@ -8,7 +8,7 @@
 #include "sim/drill/parser.hpp"
 #include "sim/drill/writer.hpp"
 #include "sim/run/drill_run.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -63,7 +63,7 @@ std::vector<std::string> expect_held(const drill::Drill& drill, std::uint64_t se
 }
 
 TEST(Swarm, EverySeedKeepsThePromises) {
-  for (std::uint64_t seed = 1; seed <= hearth::testing::sweep<std::uint64_t>(3, seeds); ++seed) {
+  for (std::uint64_t seed = 1; seed <= suite::sweep<std::uint64_t>(3, seeds); ++seed) {
     expect_held(draw_swarm(seed), seed);
   }
 }

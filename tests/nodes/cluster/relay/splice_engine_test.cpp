@@ -5,7 +5,7 @@
 #include "nodes/cluster/relay/pipe_pool.hpp"
 #include "tests/support/data_socket.hpp"
 #include "tests/support/identities.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -68,7 +68,7 @@ class Office {
   template <class Condition>
   void wait(Condition condition) {
     std::unique_lock lock(mutex_);
-    changed_.wait_for(lock, hearth::testing::patience(), condition);
+    changed_.wait_for(lock, suite::patience(), condition);
   }
 
   std::mutex mutex_;

@@ -3,7 +3,7 @@
 #include "nodes/common/http/host_check.hpp"
 #include "nodes/common/http/server.hpp"
 #include "tests/support/raw_http.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -278,7 +278,7 @@ TEST_F(HttpServer, TellsTheProducerThatTheClientIsGone) {
   client.send("GET / HTTP/1.1\r\nHost: " + host() + "\r\n\r\n");
   ASSERT_TRUE(client.socket().ready(POLLIN));
   client.socket().abort();
-  EXPECT_EQ(gone.get_future().wait_for(hearth::testing::patience()), std::future_status::ready);
+  EXPECT_EQ(gone.get_future().wait_for(suite::patience()), std::future_status::ready);
   loop_.stop();
   kept.clear();
 }

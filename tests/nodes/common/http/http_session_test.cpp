@@ -1,7 +1,7 @@
 // One HTTP connection whose client does not read.
 
 #include "nodes/common/http/session.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -51,7 +51,7 @@ TEST(HttpSession, ClosesWhenTheBodyIsLateAndContinueIsNotSentYet) {
                                 context, [&closed] { closed.set_value(); });
   loop.post([started = std::move(session)] { started->start(); });
   loop.start();
-  EXPECT_EQ(closed.get_future().wait_for(hearth::testing::patience()), std::future_status::ready);
+  EXPECT_EQ(closed.get_future().wait_for(suite::patience()), std::future_status::ready);
   loop.stop();
 }
 

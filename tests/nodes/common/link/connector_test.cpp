@@ -3,7 +3,7 @@
 #include "nodes/common/link/connector.hpp"
 
 #include "nodes/common/link/socket.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -50,7 +50,7 @@ seal::Endpoint winner(Connector& connector, const Endpoints& endpoints,
   auto socket = done->get_future();
   connector.connect(
       endpoints, [done](UniqueFd won) { done->set_value(std::move(won)); }, rotation);
-  if (socket.wait_for(hearth::testing::patience()) != std::future_status::ready) {
+  if (socket.wait_for(suite::patience()) != std::future_status::ready) {
     return {"no answer in time", 0};
   }
   SocketAddress peer{{}, sizeof(sockaddr_storage)};

@@ -17,9 +17,9 @@ using link::Rejection;
 /// A busy machine must not look like a hostile peer.
 link::LinkLimits patient() {
   link::LinkLimits limits;
-  limits.accept_deadline = patience();
-  limits.dial_deadline = patience();
-  limits.silence_max = 6 * patience();
+  limits.accept_deadline = suite::patience();
+  limits.dial_deadline = suite::patience();
+  limits.silence_max = 6 * suite::patience();
   return limits;
 }
 
@@ -184,7 +184,7 @@ TEST_F(TcpLinkTest, StopsReadingFromWhoDoesNotReadAndThenAnswersAll) {
       peer.send(peer.request(i, request));
     }
   });
-  const auto deadline = std::chrono::steady_clock::now() + 3 * patience();
+  const auto deadline = std::chrono::steady_clock::now() + 3 * suite::patience();
   while ((server->counters->of(LinkCount::paused) == 0 || !peer.is_stalled()) &&
          std::chrono::steady_clock::now() < deadline) {
   }
@@ -251,7 +251,7 @@ TEST_F(TcpLinkTest, ComesBackWhenThePeerDoes) {
   std::vector<UniqueFd> listeners;
   listeners.push_back(std::move(listener.value()));
   server = std::make_unique<RealLink>(options_of(directory_a), std::move(listeners));
-  EXPECT_TRUE(other.ask(directory_a.identity.id, question(), patience()).ok());
+  EXPECT_TRUE(other.ask(directory_a.identity.id, question(), suite::patience()).ok());
 }
 
 /// A listener whose queue is full drops every SYN: connecting to it neither fails nor succeeds.

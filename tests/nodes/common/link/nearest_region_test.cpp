@@ -2,7 +2,7 @@
 
 #include "nodes/common/link/socket.hpp"
 #include "tests/support/link_cluster.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -47,16 +47,18 @@ TEST(NearestRegion, IsTheOneThatAnswersFirst) {
   Place us;
   const auto list = two_regions(eu.endpoint(), us.endpoint());
   eu.fall_silent();
-  EXPECT_EQ(nearest_region(list, phone.identity.id, patience()), "us");
+  EXPECT_EQ(nearest_region(list, phone.identity.id, suite::patience()), "us");
 }
 
 TEST(NearestRegion, LeavesOutWhereNobodyListens) {
   Place eu;
   const auto closed = Place().endpoint();
-  EXPECT_EQ(nearest_region(two_regions(eu.endpoint(), closed), phone.identity.id, patience()),
-            "eu");
-  EXPECT_EQ(nearest_region(two_regions(closed, eu.endpoint()), phone.identity.id, patience()),
-            "us");
+  EXPECT_EQ(
+      nearest_region(two_regions(eu.endpoint(), closed), phone.identity.id, suite::patience()),
+      "eu");
+  EXPECT_EQ(
+      nearest_region(two_regions(closed, eu.endpoint()), phone.identity.id, suite::patience()),
+      "us");
 }
 
 TEST(NearestRegion, IsNoneWhereNobodyAnswersInTime) {

@@ -7,7 +7,7 @@
 #include "nodes/common/link/socket.hpp"
 #include "nodes/common/link/tcp_link.hpp"
 #include "tests/support/link_cluster.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <caf/actor_system.hpp>
 #include <caf/actor_system_config.hpp>
@@ -92,14 +92,15 @@ class RealLink {
     bool late = false;
     while (!up && !late) {
       self_->receive([&](const PeerUp& it) { up = it.peer.node == peer; }, [&](const PeerDown&) {},
-                     caf::after(patience()) >> [&] { late = true; });
+                     caf::after(suite::patience()) >> [&] { late = true; });
     }
     return up;
   }
 
   void order(const LinkOrder& order) { self_->send(link, order); }
 
-  Result<Envelope> ask(const NodeId& to, const Envelope& envelope, Millis budget = patience()) {
+  Result<Envelope> ask(const NodeId& to, const Envelope& envelope,
+                       Millis budget = suite::patience()) {
     self_->send(link, Ask{++token_, to, budget, link::TrafficClass::command, envelope});
     std::optional<Result<Envelope>> answer;
     while (!answer) {
@@ -110,7 +111,7 @@ class RealLink {
             }
           },
           [&](const PeerUp&) {}, [&](const PeerDown&) {},
-          caf::after(patience() * 2) >>
+          caf::after(suite::patience() * 2) >>
               [&] {
                 answer = Error{ErrorCode::stopping, "the link broke its promise"};
               });
@@ -145,7 +146,7 @@ class RawTcpPeer {
     address.sin_family = AF_INET;
     address.sin_port = htons(port);
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    const timeval limit{patience().count(), 0};
+    const timeval limit{suite::patience().count(), 0};
     ::setsockopt(fd_.get(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
     const int receive_bytes = 64 << 10;  // so that the kernel does not read in our place
     ::setsockopt(fd_.get(), SOL_SOCKET, SO_RCVBUF, &receive_bytes, sizeof receive_bytes);

@@ -2,8 +2,8 @@
 
 #include "nodes/cli/node_status.hpp"
 #include "nodes/common/support/network/order_socket.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -56,8 +56,8 @@ TEST(DrainSocket, RefusesNonsense) {
        {"", "nonsense", "[]", "{}", R"({"order":"stop"})", R"({"order":1})", R"({"order":"drain"})",
         R"({"order":"drain","within_ms":-1})", R"({"order":"drain","within_ms":1e300})",
         R"({"order":"drain","within_ms":86400001})"}) {
-    const auto said = give_order(super_peer.folder.path() / OrderDesk::socket_name, order,
-                                 hearth::testing::patience());
+    const auto said =
+        give_order(super_peer.folder.path() / OrderDesk::socket_name, order, suite::patience());
     EXPECT_TRUE(!said || said.value().find("error") != std::string::npos) << order;
   }
   EXPECT_TRUE(super_peer.asked().empty());

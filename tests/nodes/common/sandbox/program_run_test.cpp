@@ -1,7 +1,7 @@
 #include "nodes/common/sandbox/program_run.hpp"
 
 #include "nodes/common/sandbox/work_timer.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -15,7 +15,7 @@ TEST(ProgramRun, CapturesBothStreamsAndTheStatus) {
   const auto run =
       run_program({"/bin/sh", "-c", "printf $WORD; printf complaint >&2; exit 3"}, {"WORD=hello"});
   ASSERT_TRUE(run);
-  EXPECT_EQ(run.value().wait(hearth::testing::patience()), 3);
+  EXPECT_EQ(run.value().wait(suite::patience()), 3);
   EXPECT_EQ(last_bytes(run.value().output, 100), "hello");
   EXPECT_EQ(last_bytes(run.value().errors, 5), "laint");
 }

@@ -4,8 +4,8 @@
 #include "messages/seal/random.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "tests/nodes/common/store/store_testing.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -159,7 +159,7 @@ TEST_F(StoreContract, EndsACallThatIsCancelledOrLate) {
   std::stop_source source;
   source.request_stop();
   for (const auto& [call, code] :
-       {std::pair{Call{hearth::testing::patience(), source.get_token()}, ErrorCode::stopping},
+       {std::pair{Call{suite::patience(), source.get_token()}, ErrorCode::stopping},
         {Call{Millis{0}}, ErrorCode::timed_out}}) {
     EXPECT_EQ(code_of(store_->put("a", bytes_of("new"), call)), code);
     EXPECT_EQ(code_of(store_->get("a", 9, call)), code);

@@ -2,7 +2,7 @@
 
 #include "nodes/common/support/files/commit_thread.hpp"
 
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -81,7 +81,7 @@ TEST(CommitThread, MarksABatchThatNoneFollows) {
     return Result<void>();
   };
   EXPECT_TRUE(run_and_wait(engine, std::move(steps)).ok());
-  EXPECT_EQ(marked.get_future().wait_for(hearth::testing::patience()), std::future_status::ready);
+  EXPECT_EQ(marked.get_future().wait_for(suite::patience()), std::future_status::ready);
 }
 
 TEST(CommitThread, MarksOnlyTheNewestOfManyBatches) {

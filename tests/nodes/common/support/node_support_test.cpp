@@ -13,8 +13,8 @@
 #include "nodes/common/support/text/endpoint_text.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "tests/support/in_child.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -171,12 +171,12 @@ TEST(StopSignals, EndsAtASignalOrWithTheFirstError) {
   test::in_child([] {
     StopSignals stop;
     ::kill(::getpid(), SIGTERM);
-    const auto signalled = stop.wait(hearth::testing::patience());
+    const auto signalled = stop.wait(suite::patience());
     ASSERT_TRUE(signalled);
     EXPECT_TRUE(*signalled);
     stop.fail({ErrorCode::disk_failed, "first"});
     stop.fail({ErrorCode::disk_full, "second"});
-    const auto ended = stop.wait(hearth::testing::patience());
+    const auto ended = stop.wait(suite::patience());
     ASSERT_TRUE(ended);
     ASSERT_FALSE(*ended);
     EXPECT_EQ(ended->error().detail, "first");

@@ -1,7 +1,7 @@
 #include "nodes/common/support/network/order_socket.hpp"
 
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -25,7 +25,7 @@ class Obeying final {
             std::vector<pollfd> fds;
             socket.add_to(fds);
             if (::poll(fds.data(), fds.size(),
-                       static_cast<int>(Millis(hearth::testing::patience()).count())) <= 0) {
+                       static_cast<int>(Millis(suite::patience()).count())) <= 0) {
               return;
             }
             socket.serve([&obeyed](std::string_view order) {
@@ -56,8 +56,8 @@ class OrderSocketTest : public ::testing::Test {
 
 TEST_F(OrderSocketTest, AnswersEachOrder) {
   const Obeying obeying(listen(), 2);
-  EXPECT_EQ(give_order(path(), "this", hearth::testing::patience()).value(), "did this");
-  EXPECT_EQ(give_order(path(), "that", hearth::testing::patience()).value(), "did that");
+  EXPECT_EQ(give_order(path(), "this", suite::patience()).value(), "did this");
+  EXPECT_EQ(give_order(path(), "that", suite::patience()).value(), "did that");
 }
 
 TEST_F(OrderSocketTest, IsForItsOwnerAlone) {
@@ -77,19 +77,16 @@ TEST_F(OrderSocketTest, TakesThePlaceOfOneThatWasLeftBehindAndLeavesNone) {
 }
 
 TEST_F(OrderSocketTest, IsToldApartFromNobodyAndFromSilence) {
-  EXPECT_EQ(give_order(path(), "hello", hearth::testing::patience()).error().code,
-            ErrorCode::not_found);
+  EXPECT_EQ(give_order(path(), "hello", suite::patience()).error().code, ErrorCode::not_found);
   const auto silent = listen();
   EXPECT_EQ(give_order(path(), "hello", 50ms).error().code, ErrorCode::timed_out);
 }
 
 TEST_F(OrderSocketTest, ObeysNoOrderThatIsTooLong) {
   const Obeying obeying(listen(), 1);
-  EXPECT_FALSE(
-      give_order(path(), std::string(order_bytes_max + 1, 'x'), hearth::testing::patience()));
-  EXPECT_EQ(
-      give_order(path(), std::string(order_bytes_max, 'x'), hearth::testing::patience()).value(),
-      "did " + std::string(20, 'x'));
+  EXPECT_FALSE(give_order(path(), std::string(order_bytes_max + 1, 'x'), suite::patience()));
+  EXPECT_EQ(give_order(path(), std::string(order_bytes_max, 'x'), suite::patience()).value(),
+            "did " + std::string(20, 'x'));
 }
 
 }  // namespace

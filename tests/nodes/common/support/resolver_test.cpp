@@ -2,7 +2,7 @@
 
 #include "nodes/common/support/network/resolver.hpp"
 
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -47,7 +47,7 @@ class ResolverTest : public ::testing::Test {
   template <class Condition>
   bool wait(Condition condition) {
     std::unique_lock lock(mutex_);
-    return changed_.wait_for(lock, hearth::testing::patience(), condition);
+    return changed_.wait_for(lock, suite::patience(), condition);
   }
 
   std::mutex mutex_;

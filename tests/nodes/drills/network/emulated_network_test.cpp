@@ -4,8 +4,8 @@
 
 #include "nodes/common/support/network/order_socket.hpp"
 #include "nodes/drills/network/network_order.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -60,8 +60,7 @@ class EmulatedNetworkTest : public ::testing::Test {
   }
 
   void order(const std::string& text) const {
-    const auto answer =
-        give_order(folder_.path() / order_socket_name, text, hearth::testing::patience());
+    const auto answer = give_order(folder_.path() / order_socket_name, text, suite::patience());
     ASSERT_TRUE(answer) << answer.error().detail;
     ASSERT_EQ(answer.value(), R"({"ok":true})");
   }
@@ -71,7 +70,7 @@ class EmulatedNetworkTest : public ::testing::Test {
         ::sendto(from.get(), "x", 1, 0, reinterpret_cast<const sockaddr*>(&target), sizeof target),
         1);
   }
-  static bool arrives(const UniqueFd& at, Millis patience = hearth::testing::patience()) {
+  static bool arrives(const UniqueFd& at, Millis patience = suite::patience()) {
     pollfd fd{at.get(), POLLIN, 0};
     char byte = 0;
     return ::poll(&fd, 1, static_cast<int>(patience.count())) == 1 &&
@@ -116,7 +115,7 @@ TEST_F(EmulatedNetworkTest, DelaysAndHealsByItself) {
   EXPECT_GE(std::chrono::steady_clock::now() - begin, 100ms);
   order(R"({"order":"disturb","name":"cut","for_ms":1,"from":["home"],"to":["gateway"],)"
         R"("block":true})");
-  const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
+  const auto deadline = std::chrono::steady_clock::now() + suite::patience();
   bool came = false;
   while (!came && std::chrono::steady_clock::now() < deadline) {
     send(home_, 2);

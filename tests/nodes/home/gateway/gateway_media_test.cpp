@@ -2,7 +2,7 @@
 
 #include "actors/client/stream_receiver_machine.hpp"
 #include "tests/nodes/home/gateway/gateway_fixture.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <atomic>
 #include <future>
@@ -182,8 +182,7 @@ TEST_F(GatewayMedia, AFileGoneSinceTheScanHasItsHomeLookAgain) {
   };
   begin();
   expect_problem(get(song_, ""), 410, "item_gone");
-  EXPECT_EQ(rescanned.get_future().wait_for(hearth::testing::patience()),
-            std::future_status::ready);
+  EXPECT_EQ(rescanned.get_future().wait_for(suite::patience()), std::future_status::ready);
 }
 
 TEST_F(GatewayMedia, AFileChangedSinceTheScanIsServedAnew) {
@@ -353,7 +352,7 @@ TEST_F(GatewayMedia, AClientThatGoesTakesItsStreamAlong) {
     ASSERT_TRUE(client.socket().ready(POLLIN));
     client.socket().abort();
   }
-  const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
+  const auto deadline = std::chrono::steady_clock::now() + suite::patience();
   while (home_.streams_open() != 0 && std::chrono::steady_clock::now() < deadline) {
     EXPECT_EQ(get("/healthz", "").status, 200U);
   }

@@ -3,7 +3,7 @@
 
 #include "nodes/common/http/public_server.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -59,8 +59,7 @@ class Strangers : public ::testing::Test {
   /// The next bytes; none at the end of the connection.
   static std::string receive(const UniqueFd& client) {
     pollfd readable{client.get(), POLLIN, 0};
-    EXPECT_EQ(::poll(&readable, 1, static_cast<int>(Millis(hearth::testing::patience()).count())),
-              1)
+    EXPECT_EQ(::poll(&readable, 1, static_cast<int>(Millis(suite::patience()).count())), 1)
         << "neither bytes nor an end";
     std::string bytes(1U << 20U, '\0');
     const auto size = ::recv(client.get(), bytes.data(), bytes.size(), MSG_DONTWAIT);

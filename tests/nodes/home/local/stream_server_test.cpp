@@ -6,8 +6,8 @@
 #include "tests/support/media_samples.hpp"
 #include "tests/support/scan_driver.hpp"
 #include "tests/support/served_client.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gtest/gtest.h>
 
@@ -79,7 +79,7 @@ class StreamServerTest : public ::testing::Test {
   }
 
   void wait_until_idle() {
-    const auto patience = std::chrono::steady_clock::now() + hearth::testing::patience();
+    const auto patience = std::chrono::steady_clock::now() + suite::patience();
     while (server_.stats().streams_open > 0 && std::chrono::steady_clock::now() < patience) {
       std::this_thread::yield();
     }
@@ -87,7 +87,7 @@ class StreamServerTest : public ::testing::Test {
   }
 
   test::TempFolder folder_;
-  StreamServer server_{{probe_helper(), 2, 4, hearth::testing::patience()}};
+  StreamServer server_{{probe_helper(), 2, 4, suite::patience()}};
   std::uint64_t number_ = 0;
 };
 

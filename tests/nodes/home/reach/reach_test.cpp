@@ -4,7 +4,7 @@
 #include "nodes/home/reach/address_list.hpp"
 #include "nodes/home/reach/lease_thread.hpp"
 #include "nodes/home/reach/leases.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -259,7 +259,7 @@ TEST(LeaseThread, AStopDoesNotWaitForASearchWhoseResultIsReleasedLater) {
   }
   EXPECT_EQ(::close(descriptor), 0);
   go_on.set_value();
-  EXPECT_EQ(released.wait_for(hearth::testing::patience()), std::future_status::ready);
+  EXPECT_EQ(released.wait_for(suite::patience()), std::future_status::ready);
 }
 
 }  // namespace

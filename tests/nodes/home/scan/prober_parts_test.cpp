@@ -9,7 +9,7 @@
 #include "nodes/home/scan/decode/playlist_text.hpp"
 #include "nodes/home/scan/decode/subtitle_cues.hpp"
 #include "nodes/home/scan/probe_worker.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -168,7 +168,7 @@ TEST(ChildProcess, ReapsAChildThatOutlivesIt) {
     child.value().reset();
   }).join();
   ASSERT_EQ(::kill(pid, SIGKILL), 0);
-  const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
+  const auto deadline = std::chrono::steady_clock::now() + suite::patience();
   // A zombie still accepts signals, and no event tells that another thread has reaped it.
   while (::kill(pid, 0) == 0 && std::chrono::steady_clock::now() < deadline) {
     std::this_thread::yield();

@@ -6,8 +6,8 @@
 #include "tests/support/capabilities.hpp"
 #include "tests/support/media_samples.hpp"
 #include "tests/support/scan_driver.hpp"
+#include "tests/support/suite.hpp"
 #include "tests/support/temp_folder.hpp"
-#include "tests/support/test_run.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -375,7 +375,7 @@ TEST_F(ScannerTest, StopsAtOnceInTheMiddleOfARun) {
   home.stop();
   for (const int pid : pids) {
     // A worker that is slow to die is reaped in the background.
-    const auto deadline = std::chrono::steady_clock::now() + hearth::testing::patience();
+    const auto deadline = std::chrono::steady_clock::now() + suite::patience();
     while (pid > 0 && ::kill(pid, 0) == 0 && std::chrono::steady_clock::now() < deadline) {
       ::poll(nullptr, 0, 10);
     }

@@ -6,7 +6,7 @@
 #include "messages/seal/random.hpp"
 #include "nodes/common/sandbox/child_process.hpp"
 #include "nodes/common/sandbox/sandbox.hpp"
-#include "tests/support/test_run.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -218,7 +218,7 @@ TEST_F(Transcoding, TheLauncherLetsAProgramReadOnlyItsInput) {
     auto child = sandbox::ChildProcess::spawn(
         {HEARTH_SANDBOX, std::to_string(::getpid()), "/bin/cat", path}, {request({}).file.get()});
     pollfd ended{child.value()->descriptor(), POLLIN, 0};
-    ::poll(&ended, 1, static_cast<int>(Millis(hearth::testing::patience()).count()));
+    ::poll(&ended, 1, static_cast<int>(Millis(suite::patience()).count()));
     return child.value()->exit_status();
   };
   std::filesystem::copy_file(film_, folder_ + "/other.mkv");

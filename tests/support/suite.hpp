@@ -5,7 +5,7 @@
 #include <cstdlib>
 #include <string_view>
 
-namespace hearth::testing {
+namespace hearth::suite {
 
 /// True under `./dev test --long`, which also runs the suites whose names begin with "Long".
 [[nodiscard]] inline bool is_long_run() {
@@ -25,4 +25,4 @@ template <class Extent>
   return std::chrono::seconds(value == nullptr ? 120 : std::strtol(value, nullptr, 10));
 }
 
-}  // namespace hearth::testing
+}  // namespace hearth::suite
