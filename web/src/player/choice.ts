@@ -13,8 +13,9 @@ import { go, replace, route } from "../state/router";
 import { canPlayOn, hrefOf, isSignedIn, session } from "../state/session";
 import { closeDialogs } from "../ui/dialog";
 import { unlockVideo } from "./film_element";
-import { current, isPlaying, output, remote, state, type Output } from "./output";
+import { current, isPlaying, output, remote, state } from "./output";
 import * as player from "./player";
+import type { Output } from "./output_interface";
 import { removeAll, type Queue } from "./queue";
 import { Remote, type Target } from "./remote";
 

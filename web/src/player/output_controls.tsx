@@ -20,7 +20,8 @@ import { canPlayOn } from "../state/session";
 import { Button, Icon } from "../ui/controls";
 import { openMenu } from "../ui/dialog";
 import { playHere } from "./choice";
-import { current, isPlaying, isRemote, output, remote, state, type Sleep } from "./output";
+import { current, isPlaying, isRemote, output, remote, state } from "./output";
+import type { Sleep } from "./output_interface";
 
 const chooseOutput = async (): Promise<void> => (await dialogs()).playOn();
 

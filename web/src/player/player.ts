@@ -9,7 +9,7 @@ import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
 import { loudnessFactor } from "./loudness";
-import type { Change, Output, Sleep } from "./output";
+import type { Change, Output, Sleep } from "./output_interface";
 import { following, queueOf, type Entry, type Queue, type Repeat } from "./queue";
 
 export const queue = signal<Queue<Item>>(queueOf([]));

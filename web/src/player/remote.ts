@@ -7,7 +7,7 @@ import type { Item, Playback, Renderer, SubtitleStyle, Volume } from "../api/typ
 import { rereadWhenSaved } from "../library/changes";
 import { complain } from "../state/notices";
 import type { DeckState } from "./deck";
-import type { Change, Output, Sleep } from "./output";
+import type { Change, Output, Sleep } from "./output_interface";
 import { placeOf, type Entry, type Queue, type Repeat } from "./queue";
 import { fieldsOf, isStale, RemoteQueue, triesMax } from "./remote_queue";
 

@@ -5,7 +5,7 @@ import { signal } from "@preact/signals";
 import { ApiError, get, messageOf, send, withQuery } from "../api/client";
 import { itemOf } from "../api/library";
 import type { Item, Playback, PlaybackQueue } from "../api/types";
-import type { Change } from "./output";
+import type { Change } from "./output_interface";
 import { matched, queueOf, type Entry, type Queue } from "./queue";
 
 const pageLength = 500;
