@@ -5,6 +5,7 @@ import { get } from "./api/client";
 import { linkSecret } from "./api/library";
 import type { Setup } from "./api/types";
 import { useLoad } from "./lib/use_load";
+import { openViewer } from "./library/viewer";
 import { keepOutputChosen } from "./player/choice";
 import { redirectFilms } from "./player/commands";
 import { connectMediaSession, film } from "./player/media_session";
@@ -12,6 +13,7 @@ import { keepMixFilled } from "./player/mix";
 import * as player from "./player/player";
 import { queueOf } from "./player/queue";
 import { keepQueueAtHome } from "./player/saved_queue";
+import { connectViewer } from "./player/slide_viewer";
 import { connectSpaceBar } from "./player/space_bar";
 import { SharedPage } from "./screens/shared";
 import { LockedScreen, SignInScreen } from "./screens/sign_in";
@@ -96,6 +98,7 @@ const playsWithLogin = computed(
 
 effect(() => (playsWithLogin.value ? watchLogin() : undefined));
 addEventListener("keydown", onKeyDown);
+connectViewer(openViewer);
 connectMediaSession();
 connectSpaceBar();
 keepMixFilled();

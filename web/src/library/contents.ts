@@ -72,3 +72,9 @@ export async function searchContents(container: Item, firstPage?: Item[]): Promi
 
 /** If the search fails, Play is offered, and explains its own failure. */
 export const unknownContents: Contents = { hasMusic: true, hasSlides: false };
+
+/** The video of a Live Photo plays with its photo. */
+export const isSlide = (item: Item) =>
+  isPlayable(item) &&
+  !item.shotId &&
+  (item.kind === "image" || (item.kind === "video" && item.role !== "motion"));

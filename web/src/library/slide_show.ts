@@ -3,17 +3,11 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Item } from "../api/types";
 import { video } from "../player/film_element";
-import { isPlayable } from "./contents";
+import { isSlide } from "./contents";
 
 /** As long as a TV shows a photo. */
 const photoMs = 8000;
 const controlsMs = 3000;
-
-/** The video of a Live Photo plays with its photo. */
-export const isSlide = (item: Item) =>
-  isPlayable(item) &&
-  !item.shotId &&
-  (item.kind === "image" || (item.kind === "video" && item.role !== "motion"));
 
 function keepScreenOn(): () => void {
   let lock: Promise<WakeLockSentinel | undefined> | undefined;

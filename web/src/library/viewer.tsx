@@ -14,22 +14,21 @@ import {
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { withQuery } from "../api/client";
-import { childrenOf, fetchQueue, pictureUrl } from "../api/library";
+import { pictureUrl } from "../api/library";
 import type { Item } from "../api/types";
-import { count, facts, takenAt } from "../lib/format";
-import { playItems, playOne } from "../player/commands";
+import { facts, takenAt } from "../lib/format";
+import { playOne, sendSlides } from "../player/commands";
 import { diagnose } from "../player/diagnosis";
 import { unlockVideo } from "../player/film_element";
 import { isRemote, remote } from "../player/output";
-import { complain, tell } from "../state/notices";
-import { route } from "../state/router";
+import { complain } from "../state/notices";
 import { Button } from "../ui/controls";
 import { Dialog, openDialog, useIsTopmost } from "../ui/dialog";
 import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
 import { FavouriteButton, MoreButton } from "./menu";
-import { sequenceOf, type Sequence } from "./paged_list";
-import { isSlide, useSlideShow } from "./slide_show";
+import { type Sequence } from "./paged_list";
+import { useSlideShow } from "./slide_show";
 import { useZoom, type Zoom } from "./zoom";
 
 const Clip = lazy(async () => (await import("../player/film_stage")).Clip);
@@ -311,35 +310,4 @@ export function openViewer(list: Sequence, first: number, isShow = false): void 
       close={close}
     />
   )).then(() => seen.index >= 0 && (lastSeen.value = seen));
-}
-
-/** The most photos and clips of a list that one tap sends to a TV. */
-const sentSlidesMax = 2000;
-
-/** Plays the list from `first` on the chosen TV. */
-async function sendSlides(list: Sequence, first: number): Promise<void> {
-  const items = await list.fetchFrom(first, sentSlidesMax);
-  await playItems(items.filter(isSlide));
-  const isCut = first + items.length < (list.total ?? 0);
-  tellWhereShown(isCut ? ` The next ${count(items.length, "photo")} are queued.` : "");
-}
-
-function tellWhereShown(more = ""): void {
-  if (remote.value) tell(`The slide show has started on ${remote.value.target.name}.${more}`);
-}
-
-export async function playSlides(list: Sequence, first: number): Promise<void> {
-  if (isRemote.value) await sendSlides(list, first);
-  else openViewer(list, first, true);
-}
-
-/** The home says which files a slide show of the container has, as it does for a TV. */
-export async function playSlidesIn(container: Item): Promise<void> {
-  if (isRemote.value) return playOne(container).then(() => tellWhereShown());
-  unlockVideo();
-  const asked = route.value;
-  const { items } = await fetchQueue(childrenOf(container), { limit: 10_000 });
-  const slides = items.filter(isSlide);
-  if (slides.length === 0) throw new Error("There is no photo here that can be shown now.");
-  if (route.value === asked) openViewer(sequenceOf(slides), 0, true);
 }

@@ -4,9 +4,8 @@ import { batch, effect, untracked } from "@preact/signals";
 import { get, withQuery } from "../api/client";
 import type { Item, Playback } from "../api/types";
 import { stored } from "../lib/storage";
+import { isSlide } from "../library/contents";
 import { sequenceOf } from "../library/paged_list";
-import { isSlide } from "../library/slide_show";
-import { openViewer } from "../library/viewer";
 import { complain, tell } from "../state/notices";
 import { chosenOutput } from "../state/preferences";
 import { go, replace, route } from "../state/router";
@@ -18,6 +17,7 @@ import * as player from "./player";
 import type { Output } from "./output_interface";
 import { removeAll, type Queue } from "./queue";
 import { Remote, type Target } from "./remote";
+import { openViewer } from "./slide_viewer";
 
 /** In `chosenOutput`: the person has left an output playing, and does not want to follow it. */
 const onlyHere = "here";

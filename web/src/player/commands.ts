@@ -5,15 +5,18 @@ import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../ap
 import type { Item } from "../api/types";
 import { count } from "../lib/format";
 import { parseRoute } from "../lib/route";
-import { isPlayable } from "../library/contents";
-import { playSlidesIn } from "../library/viewer";
+import { isPlayable, isSlide } from "../library/contents";
+import { sequenceOf, type Sequence } from "../library/paged_list";
 import { complain, tell } from "../state/notices";
+import { route } from "../state/router";
 import { homeId } from "../state/session";
 import { show } from "./choice";
+import { unlockVideo } from "./film_element";
 import { drawSongs } from "./mix";
 import * as player from "./output";
 import { prepare } from "./player";
 import { insert, queueOf, shuffle, shuffled } from "./queue";
+import { openViewer } from "./slide_viewer";
 
 /** The most tracks that one tap adds. Each costs about a kilobyte to fetch. */
 const tracksMax = 2000;
@@ -116,6 +119,38 @@ export async function playItems(items: Item[]): Promise<void> {
   if (files.length === 0) throw new Error(noMusic);
   wish += 1;
   await player.start(queueOf(files));
+}
+
+/** The most photos and clips of a list that one tap sends to a TV. */
+const sentSlidesMax = 2000;
+
+/** Plays the list from `first` on the chosen TV. */
+export async function sendSlides(list: Sequence, first: number): Promise<void> {
+  const items = await list.fetchFrom(first, sentSlidesMax);
+  await playItems(items.filter(isSlide));
+  const isCut = first + items.length < (list.total ?? 0);
+  tellWhereShown(isCut ? ` The next ${count(items.length, "photo")} are queued.` : "");
+}
+
+function tellWhereShown(more = ""): void {
+  const remote = player.remote.value;
+  if (remote) tell(`The slide show has started on ${remote.target.name}.${more}`);
+}
+
+export async function playSlides(list: Sequence, first: number): Promise<void> {
+  if (player.isRemote.value) await sendSlides(list, first);
+  else openViewer(list, first, true);
+}
+
+/** The home says which files a slide show of the container has, as it does for a TV. */
+export async function playSlidesIn(container: Item): Promise<void> {
+  if (player.isRemote.value) return playOne(container).then(() => tellWhereShown());
+  unlockVideo();
+  const asked = route.value;
+  const { items } = await fetchQueue(childrenOf(container), { limit: 10_000 });
+  const slides = items.filter(isSlide);
+  if (slides.length === 0) throw new Error("There is no photo here that can be shown now.");
+  if (route.value === asked) openViewer(sequenceOf(slides), 0, true);
 }
 
 /** Draws from the whole of a list that is too long to fetch. */
