@@ -19,7 +19,7 @@ import { Entry } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
 import { changePlaylist } from "./changes";
-import { ownPlaylist } from "./track_editor";
+import { ownPlaylist } from "./playlist_edits";
 
 function Playlists({ home, items, close }: { home: string; items: string[]; close: () => void }) {
   const playlists = useLoad(() => fetchAll({ home, view: "playlists" }));

@@ -17,8 +17,9 @@ import { isFavourite } from "./changes";
 import { Cover, isFeature } from "./cover";
 import { MoreButton } from "./menu";
 import type { PagedList, Sequence } from "./paged_list";
+import { ownPlaylist } from "./playlist_edits";
 import { RatingMark } from "./rating";
-import { ownPlaylist, TrackEditor } from "./track_editor";
+import { TrackEditor } from "./track_editor";
 import { lastSeenIn, openViewer } from "./viewer";
 
 interface ItemProps {

@@ -1,7 +1,7 @@
 // Reorders and removes the entries of a playlist. The API replaces all entries at once, so each
 // edit is applied to what the home has now. Missing entries stay by being sent along.
 
-import { childrenOf, fetchAll } from "../api/library";
+import { childrenOf, fetchAll, linkSecret } from "../api/library";
 import type { Item } from "../api/types";
 import { changePlaylist } from "./changes";
 import { listOf } from "./paged_list";
@@ -51,4 +51,10 @@ export function removeEntries(playlist: Item, entries: Item[], indices: number[]
     const removed = new Set(indices);
     return ids.filter((_, index) => !removed.has(index));
   });
+}
+
+/** The container, if it is a playlist whose entries the person may edit. */
+export function ownPlaylist(container?: Item): Item | undefined {
+  const isOwn = container?.collection === "playlist" && container.sharedBy === undefined;
+  return isOwn && !container.rules && !linkSecret ? container : undefined;
 }

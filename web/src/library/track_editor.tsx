@@ -17,7 +17,7 @@ import { isFavourite, toggleFavourite } from "./changes";
 import { isPlayable, knownContents, searchContents } from "./contents";
 import { dialogs } from "./menu";
 import type { PagedList } from "./paged_list";
-import { moveEntry, removeEntries } from "./playlist_edits";
+import { moveEntry, ownPlaylist, removeEntries } from "./playlist_edits";
 
 const tracksMax = 2000;
 
@@ -68,12 +68,6 @@ function actionsOf(list: PagedList, playlist?: Item): RowAction[] {
       action("Remove", mdiPlaylistRemove, (items, at) => removeEntries(playlist, items, at)),
     list.listing.view === "favourites" && action("Remove", mdiHeartOffOutline, unmark),
   ].filter((one) => !!one);
-}
-
-/** The container, if it is a playlist whose entries the person may edit. */
-export function ownPlaylist(container?: Item): Item | undefined {
-  const isOwn = container?.collection === "playlist" && container.sharedBy === undefined;
-  return isOwn && !container.rules && !linkSecret ? container : undefined;
 }
 
 interface TrackEditorProps {
