@@ -1,59 +1,11 @@
 // Signing in at the public or LAN address: with the secret of a QR code, or with a short code.
 
-import { announceSignIn, send } from "../api/client";
 import { lastLogin } from "../state/preferences";
-import { Field, Form } from "../ui/controls";
+import { Form } from "../ui/controls";
 import { lazy, Solo } from "../ui/states";
+import { NameField, signIn } from "./sign_in_steps";
 
 const Request = lazy(async () => (await import("./sign_in_code")).Request);
-
-/** The reload drops the secret from the address, and whatever an earlier login left in memory. */
-export function enter(): void {
-  announceSignIn();
-  if (location.hash.startsWith("#/signin")) history.replaceState(history.state, "", "#/");
-  location.reload();
-}
-
-export async function signIn(invitation: string, name: string): Promise<void> {
-  await send("POST", "/session", { invitation, name });
-  enter();
-}
-
-export function deviceName(): string {
-  const first = (names: Record<string, string>) =>
-    Object.entries(names).find(([sign]) => navigator.userAgent.includes(sign))?.[1];
-  const browser = first({
-    Edg: "Edge",
-    Firefox: "Firefox",
-    FxiOS: "Firefox",
-    Chrome: "Chrome",
-    CriOS: "Chrome",
-    Safari: "Safari",
-  });
-  const system = first({
-    iPhone: "iPhone",
-    iPad: "iPad",
-    Android: "Android",
-    Windows: "Windows",
-    Mac: "Mac",
-    Linux: "Linux",
-  });
-  return [browser ?? "Browser", system].filter(Boolean).join(" on ");
-}
-
-export function NameField() {
-  const hint = "The home's owner tells the signed-in devices apart by their names.";
-  return (
-    <Field
-      label="Name of this device"
-      name="name"
-      defaultValue={deviceName()}
-      required
-      maxLength={64}
-      hint={hint}
-    />
-  );
-}
 
 function Invitation({ secret }: { secret: string }) {
   return (

@@ -5,7 +5,7 @@ import { ApiError, request, send } from "../api/client";
 import type { LoginRequest } from "../api/types";
 import { Form } from "../ui/controls";
 import { Failure, Loading } from "../ui/states";
-import { enter, NameField } from "./sign_in";
+import { enter, NameField } from "./sign_in_steps";
 
 const pollMs = 2000;
 
