@@ -6,7 +6,7 @@ import { useState } from "preact/hooks";
 import { get } from "../api/client";
 import type { Item, Renderer, Renderers } from "../api/types";
 import { useLoad } from "../lib/use_load";
-import { AddScreen } from "../settings/screens";
+import { AddScreen } from "../settings/add_screen";
 import { complain } from "../state/notices";
 import { can } from "../state/session";
 import { Button } from "../ui/controls";

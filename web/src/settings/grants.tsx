@@ -15,7 +15,7 @@ import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
-import { useForWhom } from "./persons";
+import { useForWhom } from "./person_choice";
 
 function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
   const { name, path, effect, onDone } = props;
