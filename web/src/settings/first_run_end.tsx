@@ -3,7 +3,7 @@
 import { get, send } from "../api/client";
 import { homePath } from "../api/library";
 import type { HttpsStatus, LanStatus, LoginInvitation } from "../api/types";
-import { deviceName, signIn } from "../screens/sign_in_steps";
+import { deviceName, signIn } from "../pages/sign_in_steps";
 import { homeId, lastPage, session } from "../state/session";
 import { Solo } from "../ui/states";
 

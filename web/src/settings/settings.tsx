@@ -25,7 +25,7 @@ import type { FunctionComponent } from "preact";
 import { send } from "../api/client";
 import type { Ability } from "../api/types";
 import { Words } from "../library/items";
-import { MenuLink } from "../screens/lists";
+import { MenuLink } from "../pages/lists";
 import { chosenOutput, lastLogin } from "../state/preferences";
 import { can, homeId, homes, signedIn } from "../state/session";
 import { Button } from "../ui/controls";

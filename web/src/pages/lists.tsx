@@ -19,7 +19,7 @@ import { Items, Shelf } from "../library/items";
 import { dialogs } from "../library/menu";
 import { useList, type PagedList } from "../library/paged_list";
 import { playAll, playMix, shuffleAll } from "../player/commands";
-import { HomeAlerts } from "../settings/alerts";
+import { HomeAlerts } from "./alerts";
 import { chosenHome } from "../state/preferences";
 import { replace, route, useKeptScroll } from "../state/router";
 import { can, home, homeId, homes, signedIn } from "../state/session";
