@@ -1,10 +1,10 @@
 import { computed, effect } from "@preact/signals";
 import { render } from "preact";
 import { useEffect } from "preact/hooks";
-import { get } from "./api/client";
-import { linkSecret } from "./api/library";
+import { get } from "./requests/client";
+import { linkSecret } from "./requests/library";
 import type { Setup } from "./api/types";
-import { useLoad } from "./lib/use_load";
+import { useLoad } from "./ui/use_load";
 import { openViewer } from "./library/viewer";
 import { keepOutputChosen } from "./player/choice";
 import { redirectFilms } from "./player/commands";

@@ -2,8 +2,8 @@
 
 import { mdiCog, mdiHome, mdiImage, mdiMagnify, mdiMovieOpen, mdiMusic } from "@mdi/js";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { messageOf } from "./api/client";
-import { homeName } from "./lib/format";
+import { messageOf } from "./requests/client";
+import { homeName } from "./text/format";
 import { PlayerBar } from "./player/controls";
 import { ItemScreen } from "./pages/item";
 import { HomeChooser, MusicScreen, PlaceScreen, StartScreen } from "./pages/lists";

@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Item } from "../src/api/types";
-import { subtitleName } from "../src/lib/film_format";
-import { about, namesMonth } from "../src/lib/format";
-import { movementTitle, taggedDate, workAt } from "../src/lib/music";
-import { pathName, rate, roundTrip } from "../src/lib/path";
-import { parseRoute } from "../src/lib/route";
+import { subtitleName } from "../src/text/film_format";
+import { about, namesMonth } from "../src/text/format";
+import { movementTitle, taggedDate, workAt } from "../src/text/music";
+import { pathName, rate, roundTrip } from "../src/text/path";
+import { parseRoute } from "../src/state/route";
 import {
   cellTop,
   elementOffset,
@@ -13,7 +13,7 @@ import {
   listOffset,
   sectionTops,
   visibleSections,
-} from "../src/lib/windowing";
+} from "../src/ui/windowing";
 import { zoomed } from "../src/library/zoom";
 import { loudnessFactor } from "../src/player/loudness";
 import {

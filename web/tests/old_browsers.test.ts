@@ -63,7 +63,7 @@ const tooNew = (used: Map<string, number>) =>
   [...used].filter(([, version]) => version > oldestChromium).map(([name]) => name);
 
 test("the check finds what Chromium 56 lacks in the app", () => {
-  const found = tooNew(builtInsOf(["src/api/client.ts", "src/lib/route.ts"]));
+  const found = tooNew(builtInsOf(["src/requests/client.ts", "src/state/route.ts"]));
   for (const name of ["AbortController", "Array.flatMap", "ObjectConstructor.fromEntries"]) {
     assert.ok(found.includes(name), `${name} is not among ${found.join()}`);
   }

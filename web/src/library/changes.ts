@@ -1,8 +1,8 @@
 // Changes of the account's personal data: favourites, playlists, play counts and positions.
 
 import { signal } from "@preact/signals";
-import { send } from "../api/client";
-import { homePath, linkSecret } from "../api/library";
+import { send } from "../requests/client";
+import { homePath, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { revision } from "../state/session";
 

@@ -1,6 +1,6 @@
 // Finds out what can be played in a container, so that nothing is offered that cannot work.
 
-import { childrenOf, fetchPage, fetchQueue } from "../api/library";
+import { childrenOf, fetchPage, fetchQueue } from "../requests/library";
 import type { Item } from "../api/types";
 
 export interface Contents {

@@ -11,8 +11,8 @@ import {
   mdiTelevisionClassic,
 } from "@mdi/js";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { withQuery } from "../api/client";
-import { pictureUrl } from "../api/library";
+import { withQuery } from "../requests/client";
+import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
 import { isWatched } from "./changes";

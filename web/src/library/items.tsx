@@ -3,7 +3,7 @@
 import { mdiHeart, mdiMotionPlayOutline, mdiPlayCircle, mdiVolumeHigh } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import type { Item } from "../api/types";
-import { about, clock } from "../lib/format";
+import { about, clock } from "../text/format";
 import { playFrom, playOne } from "../player/commands";
 import { current, isRemote } from "../player/output";
 import { attempt } from "../state/notices";

@@ -28,9 +28,9 @@ import {
   mdiTelevisionClassic,
   mdiTrayPlus,
 } from "@mdi/js";
-import { linkSecret } from "../api/library";
+import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { creditsOf } from "../lib/music";
+import { creditsOf } from "../text/music";
 import { enqueue, playMix } from "../player/commands";
 import { tell } from "../state/notices";
 import { back, go, route } from "../state/router";

@@ -2,8 +2,8 @@
 
 import { signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
-import { ApiError } from "../api/client";
-import { fetchAll, fetchPage, type Listing } from "../api/library";
+import { ApiError } from "../requests/client";
+import { fetchAll, fetchPage, type Listing } from "../requests/library";
 import type { Item, Page } from "../api/types";
 import { revision } from "../state/session";
 

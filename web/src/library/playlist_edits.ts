@@ -1,7 +1,7 @@
 // Reorders and removes the entries of a playlist. The API replaces all entries at once, so each
 // edit is applied to what the home has now. Missing entries stay by being sent along.
 
-import { childrenOf, fetchAll, linkSecret } from "../api/library";
+import { childrenOf, fetchAll, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { changePlaylist } from "./changes";
 import { listOf } from "./paged_list";

@@ -1,8 +1,8 @@
 import { mdiStar, mdiStarOutline } from "@mdi/js";
 import type { JSX } from "preact";
-import { linkSecret } from "../api/library";
+import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { count } from "../lib/format";
+import { count } from "../text/format";
 import { Button, Icon } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { ratingOf, setRating } from "./changes";

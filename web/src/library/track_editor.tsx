@@ -9,7 +9,7 @@ import {
   mdiTrayPlus,
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
-import { childrenOf, fetchQueue, linkSecret } from "../api/library";
+import { childrenOf, fetchQueue, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { enqueue, playItems } from "../player/commands";
 import { RowEditor, type RowAction } from "../ui/row_editor";

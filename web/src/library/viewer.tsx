@@ -13,12 +13,12 @@ import {
 } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { withQuery } from "../api/client";
-import { pictureUrl } from "../api/library";
+import { withQuery } from "../requests/client";
+import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
-import { facts, takenAt } from "../lib/format";
+import { facts, takenAt } from "../text/format";
 import { playOne, sendSlides } from "../player/commands";
-import { diagnose } from "../player/diagnosis";
+import { diagnose } from "../requests/diagnosis";
 import { unlockVideo } from "../player/film_element";
 import { isRemote, remote } from "../player/output";
 import { complain } from "../state/notices";

@@ -1,9 +1,9 @@
 // What is wrong with the home, for its owner.
 
 import { mdiAlertCircleOutline } from "@mdi/js";
-import { get } from "../api/client";
+import { get } from "../requests/client";
 import type { HomeHealth } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { can } from "../state/session";
 import { Icon } from "../ui/controls";
 

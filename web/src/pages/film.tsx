@@ -3,12 +3,12 @@
 import { mdiCheckCircle, mdiCheckCircleOutline, mdiPlay, mdiReplay } from "@mdi/js";
 import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { withQuery } from "../api/client";
-import { childrenOf, fetchAll, fetchItem, linkSecret } from "../api/library";
+import { withQuery } from "../requests/client";
+import { childrenOf, fetchAll, fetchItem, linkSecret } from "../requests/library";
 import type { Item, Version } from "../api/types";
-import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../lib/film_format";
-import { bytes, clock, count, episodeNumber, facts, length } from "../lib/format";
-import { useLoad, type Load } from "../lib/use_load";
+import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../text/film_format";
+import { bytes, clock, count, episodeNumber, facts, length } from "../text/format";
+import { useLoad, type Load } from "../ui/use_load";
 import { isWatched, setWatched } from "../library/changes";
 import { Cover } from "../library/cover";
 import { CardRow } from "../library/items";

@@ -2,8 +2,8 @@
 
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
-import { withQuery } from "../api/client";
-import { linkSecret } from "../api/library";
+import { withQuery } from "../requests/client";
+import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { homeId } from "../state/session";
 import { Button } from "../ui/controls";

@@ -1,9 +1,9 @@
 // Narrows the list of films or of series. The address holds the choice, so Back returns to it.
 
-import { withQuery } from "../api/client";
-import { fetchItem, idOf } from "../api/library";
+import { withQuery } from "../requests/client";
+import { fetchItem, idOf } from "../requests/library";
 import type { Item } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { replace, route } from "../state/router";
 import { homeId } from "../state/session";
 import { Button, Select } from "../ui/controls";

@@ -1,11 +1,11 @@
 // What a film or a series is matched to at TMDB, and the owner's way to pick or undo that.
 
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../api/client";
-import { fetchItem, homePath, linkSecret } from "../api/library";
+import { get, send, withQuery } from "../requests/client";
+import { fetchItem, homePath, linkSecret } from "../requests/library";
 import type { Item, Match, TmdbTitle } from "../api/types";
-import { facts } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { facts } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { replace, route } from "../state/router";
 import { can, hrefOf, revision } from "../state/session";

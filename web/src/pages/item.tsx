@@ -3,11 +3,11 @@
 import { mdiFolderOpenOutline, mdiPlay, mdiPlayBoxMultiple } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../api/library";
+import { ancestorsOf, childrenOf, fetchItem, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { about, count, facts, length, takenAt } from "../lib/format";
-import { releaseOf, roleName } from "../lib/music";
-import { useLoad } from "../lib/use_load";
+import { about, count, facts, length, takenAt } from "../text/format";
+import { releaseOf, roleName } from "../text/music";
+import { useLoad } from "../ui/use_load";
 import {
   isPlayable,
   knownContents,

@@ -12,8 +12,8 @@ import {
 } from "@mdi/js";
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import { lacksView, withQuery } from "../api/client";
-import { homeName } from "../lib/format";
+import { lacksView, withQuery } from "../requests/client";
+import { homeName } from "../text/format";
 import { knownContents } from "../library/contents";
 import { Items, Shelf } from "../library/items";
 import { dialogs } from "../library/menu";

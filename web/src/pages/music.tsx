@@ -3,10 +3,10 @@
 import { mdiInfinity, mdiMusicNote, mdiPlay } from "@mdi/js";
 import { Fragment, type JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { fetchItem, mixOf, topOf } from "../api/library";
+import { fetchItem, mixOf, topOf } from "../requests/library";
 import type { Item } from "../api/types";
-import { movementTitle, workAt } from "../lib/music";
-import { useLoad } from "../lib/use_load";
+import { movementTitle, workAt } from "../text/music";
+import { useLoad } from "../ui/use_load";
 import { FirstRows, Items, Row } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { TrackEditor } from "../library/track_editor";

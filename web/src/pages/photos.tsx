@@ -3,9 +3,9 @@
 import { mdiCast, mdiImage, mdiPlayBoxMultiple } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { childrenOf, fetchAll } from "../api/library";
+import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { layouts, Tile } from "../library/items";
 import { dialogs } from "../library/menu";
 import { PagedList, type Sequence } from "../library/paged_list";

@@ -1,10 +1,10 @@
 import { mdiMagnify } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { lacksView, withQuery } from "../api/client";
-import { childrenOf, fetchAll } from "../api/library";
+import { lacksView, withQuery } from "../requests/client";
+import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
-import { namesMonth } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { namesMonth } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { FirstRows, Items, Shelf, type Layout } from "../library/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";

@@ -1,11 +1,11 @@
 // The page of a share link, for people without an account.
 
 import { useEffect } from "preact/hooks";
-import { ApiError, get } from "../api/client";
-import { homePath, itemOf } from "../api/library";
+import { ApiError, get } from "../requests/client";
+import { homePath, itemOf } from "../requests/library";
 import type { Shared } from "../api/types";
-import { when } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { when } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { PlayerBar } from "../player/controls";
 import * as player from "../player/player";
 import { queueOf } from "../player/queue";

@@ -1,7 +1,7 @@
 // Signing in with a short code, which a device that is signed in approves.
 
 import { useEffect, useState } from "preact/hooks";
-import { ApiError, request, send } from "../api/client";
+import { ApiError, request, send } from "../requests/client";
 import type { LoginRequest } from "../api/types";
 import { Form } from "../ui/controls";
 import { Failure, Loading } from "../ui/states";

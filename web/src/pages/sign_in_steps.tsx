@@ -1,6 +1,6 @@
 // The steps that every way of signing in shares.
 
-import { announceSignIn, send } from "../api/client";
+import { announceSignIn, send } from "../requests/client";
 import { Field } from "../ui/controls";
 
 /** The reload drops the secret from the address, and whatever an earlier login left in memory. */

@@ -17,11 +17,11 @@ import {
   mdiVolumeOff,
 } from "@mdi/js";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { withQuery } from "../api/client";
-import { fetchItem } from "../api/library";
+import { withQuery } from "../requests/client";
+import { fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
-import { about } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { about } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { dialogs } from "../library/menu";
 import { disconnect } from "../player/choice";
 import { playRemotely } from "../player/commands";

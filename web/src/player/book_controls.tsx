@@ -2,7 +2,7 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { clock, count, length } from "../lib/format";
+import { clock, count, length } from "../text/format";
 import { Words } from "../library/items";
 import { bookSpeed } from "../state/preferences";
 import { Button, Select } from "../ui/controls";

@@ -1,9 +1,9 @@
 // Which output is chosen, and how playback moves from one to another.
 
 import { batch, effect, untracked } from "@preact/signals";
-import { get, withQuery } from "../api/client";
+import { get, withQuery } from "../requests/client";
 import type { Item, Playback } from "../api/types";
-import { stored } from "../lib/storage";
+import { stored } from "../browser/storage";
 import { isSlide } from "../library/contents";
 import { sequenceOf } from "../library/paged_list";
 import { complain, tell } from "../state/notices";

@@ -3,9 +3,9 @@
 import { mdiCast, mdiCastOff, mdiCellphone, mdiPlus, mdiRefresh } from "@mdi/js";
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
-import { get } from "../api/client";
+import { get } from "../requests/client";
 import type { Item, Renderer, Renderers } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { AddScreen } from "../settings/add_screen";
 import { complain } from "../state/notices";
 import { can } from "../state/session";

@@ -1,10 +1,10 @@
 // Turns what a person taps into a queue on the chosen output. The home says what an item queues.
 
-import type { Query } from "../api/client";
-import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../api/library";
+import type { Query } from "../requests/client";
+import { childrenOf, fetchAll, fetchPage, fetchQueue, type Listing } from "../requests/library";
 import type { Item } from "../api/types";
-import { count } from "../lib/format";
-import { parseRoute } from "../lib/route";
+import { count } from "../text/format";
+import { parseRoute } from "../state/route";
 import { isPlayable, isSlide } from "../library/contents";
 import { sequenceOf, type Sequence } from "../library/paged_list";
 import { complain, tell } from "../state/notices";

@@ -16,7 +16,7 @@ import {
 } from "@mdi/js";
 import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
-import { about, facts } from "../lib/format";
+import { about, facts } from "../text/format";
 import { Cover } from "../library/cover";
 import { Words } from "../library/items";
 import { FavouriteButton, MoreButton } from "../library/menu";

@@ -1,10 +1,10 @@
 // One audio element that plays a track to its end, whatever the network does. Where it can, it
 // goes on into the next track of the album without a gap.
 
-import { withQuery } from "../api/client";
+import { withQuery } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps } from "../state/preferences";
-import { diagnose, retryDelay } from "./diagnosis";
+import { diagnose, retryDelay } from "../requests/diagnosis";
 import { sourceOf } from "./gapless/source";
 import { GaplessStream, type StreamEvents } from "./gapless/stream";
 

@@ -2,14 +2,14 @@
 
 import { signal } from "@preact/signals";
 import type Hls from "hls.js";
-import { ApiError } from "../api/client";
-import { homePath } from "../api/library";
+import { ApiError } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
 import { tell } from "../state/notices";
 import { limitNamed, qualityNames, qualityNow } from "../state/preferences";
 import { abilities, isSafari, needsHlsLibrary, receiverAbilities } from "./abilities";
-import { diagnose, retryDelay } from "./diagnosis";
+import { diagnose, retryDelay } from "../requests/diagnosis";
 import { showSubtitles, video } from "./film_element";
 import { askPlan, lookAhead, playlistLoader, type PlanQuestion } from "./film_lookahead";
 import { asVersion, chosenVersions } from "./film_versions";

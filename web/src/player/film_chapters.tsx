@@ -1,5 +1,5 @@
 import type { Item } from "../api/types";
-import { clock } from "../lib/format";
+import { clock } from "../text/format";
 import { Words } from "../library/items";
 import { chaptersOf, indexAt } from "./chapters";
 

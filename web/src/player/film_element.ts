@@ -2,7 +2,7 @@
 // started or loaded it, and a film's address is known only some requests after the tap.
 
 import { complain } from "../state/notices";
-import { probe, retryDelay } from "./diagnosis";
+import { probe, retryDelay } from "../requests/diagnosis";
 
 export const video = document.createElement("video");
 video.playsInline = true;

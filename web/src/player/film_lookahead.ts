@@ -2,7 +2,7 @@
 
 import type Hls from "hls.js";
 import type { HlsConfig, LoaderCallbacks, LoaderConfiguration, LoaderContext } from "hls.js";
-import { send } from "../api/client";
+import { send } from "../requests/client";
 import type { PlaybackPlan, PlaybackRequest } from "../api/types";
 import { route } from "../state/router";
 

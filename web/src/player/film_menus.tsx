@@ -3,10 +3,10 @@
 import { mdiMinus, mdiPlus } from "@mdi/js";
 import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useId, useState } from "preact/hooks";
-import { send } from "../api/client";
-import { homePath, linkSecret } from "../api/library";
+import { send } from "../requests/client";
+import { homePath, linkSecret } from "../requests/library";
 import type { Item, Languages, SubtitleStyle } from "../api/types";
-import { soundName, subtitleName, subtitlesOf, type TrackName } from "../lib/film_format";
+import { soundName, subtitleName, subtitlesOf, type TrackName } from "../text/film_format";
 import { complain } from "../state/notices";
 import { limitNamed, qualityNames, subtitleSize } from "../state/preferences";
 import { Button, Select } from "../ui/controls";

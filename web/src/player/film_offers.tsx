@@ -3,7 +3,7 @@
 import { mdiPlay, mdiSkipForward } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
 import type { Item } from "../api/types";
-import { about } from "../lib/format";
+import { about } from "../text/format";
 import { Cover } from "../library/cover";
 import { Words } from "../library/items";
 import { Button } from "../ui/controls";

@@ -1,9 +1,9 @@
 // Puts the video element on the screen, and plays a film in it.
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { fetchItem } from "../api/library";
+import { fetchItem } from "../requests/library";
 import type { Item } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { Failure, Loading } from "../ui/states";
 import { Film } from "./film";
 import { video } from "./film_element";

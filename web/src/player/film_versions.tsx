@@ -2,8 +2,8 @@
 
 import { signal } from "@preact/signals";
 import type { Item, Version } from "../api/types";
-import { codecName, resolutionOf, type TrackName } from "../lib/film_format";
-import { bytes, facts, length } from "../lib/format";
+import { codecName, resolutionOf, type TrackName } from "../text/film_format";
+import { bytes, facts, length } from "../text/format";
 import { Select } from "../ui/controls";
 
 /** By the id of the film. Without an entry, the home chooses. */

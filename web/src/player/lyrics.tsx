@@ -1,10 +1,10 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { problemOf, unreachable } from "../api/client";
-import { fetchItem } from "../api/library";
+import { problemOf, unreachable } from "../requests/client";
+import { fetchItem } from "../requests/library";
 import type { Item, Lyrics } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { Loaded } from "../ui/states";
 import { indexAt } from "./chapters";
 import * as player from "./output";

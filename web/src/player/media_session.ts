@@ -1,7 +1,7 @@
 // Lock screens, headsets and media keys control the player through the Media Session API.
 
 import { effect, signal } from "@preact/signals";
-import { pictureUrl } from "../api/library";
+import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
 import * as player from "./output";
 

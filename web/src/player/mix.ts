@@ -1,8 +1,8 @@
 // Keeps an endless queue filled with songs that are like its last one.
 
 import { effect, untracked } from "@preact/signals";
-import { ApiError } from "../api/client";
-import { fetchAll, mixOf } from "../api/library";
+import { ApiError } from "../requests/client";
+import { fetchAll, mixOf } from "../requests/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
 import * as player from "./output";

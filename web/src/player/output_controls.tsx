@@ -12,8 +12,8 @@ import {
   mdiVolumeHigh,
 } from "@mdi/js";
 import type { JSX } from "preact";
-import { sentence } from "../api/client";
-import { count } from "../lib/format";
+import { sentence } from "../requests/client";
+import { count } from "../text/format";
 import { dialogs } from "../library/menu";
 import { tell } from "../state/notices";
 import { canPlayOn } from "../state/session";

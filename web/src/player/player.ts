@@ -2,7 +2,7 @@
 // Of its two decks one plays. The other preloads the next track, unless the first can join it.
 
 import { batch, computed, effect, signal } from "@preact/signals";
-import { ApiError } from "../api/client";
+import { ApiError } from "../requests/client";
 import type { Item } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, savePosition } from "../library/changes";
 import { complain, tell } from "../state/notices";

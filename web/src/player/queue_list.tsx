@@ -11,9 +11,9 @@ import {
 } from "@mdi/js";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { linkSecret } from "../api/library";
+import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
-import { about, count } from "../lib/format";
+import { about, count } from "../text/format";
 import { Cover } from "../library/cover";
 import { Words } from "../library/items";
 import { dialogs } from "../library/menu";

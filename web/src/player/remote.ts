@@ -2,7 +2,7 @@
 // This class sends the person's commands, and hears of every change by a long poll.
 
 import { batch, signal } from "@preact/signals";
-import { ApiError, get, request, send } from "../api/client";
+import { ApiError, get, request, send } from "../requests/client";
 import type { Item, Playback, Renderer, SubtitleStyle, Volume } from "../api/types";
 import { rereadWhenSaved } from "../library/changes";
 import { complain } from "../state/notices";

@@ -2,8 +2,8 @@
 // has a newer revision, the edit is made again on that, and if it cannot be saved, it is undone.
 
 import { signal } from "@preact/signals";
-import { ApiError, get, messageOf, send, withQuery } from "../api/client";
-import { itemOf } from "../api/library";
+import { ApiError, get, messageOf, send, withQuery } from "../requests/client";
+import { itemOf } from "../requests/library";
 import type { Item, Playback, PlaybackQueue } from "../api/types";
 import type { Change } from "./output_interface";
 import { matched, queueOf, type Entry, type Queue } from "./queue";

@@ -2,8 +2,8 @@
 // The device that was used last wins. One that is playing never takes over another's queue.
 
 import { effect, untracked } from "@preact/signals";
-import { ApiError, get, send } from "../api/client";
-import { fetchAll, homePath } from "../api/library";
+import { ApiError, get, send } from "../requests/client";
+import { fetchAll, homePath } from "../requests/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";

@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import { get, withQuery } from "../api/client";
+import { get, withQuery } from "../requests/client";
 import type { Event as AccountEvent, Events, Usage } from "../api/types";
-import { bytes, facts, when } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { bytes, facts, when } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { can } from "../state/session";
 import { Button } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";

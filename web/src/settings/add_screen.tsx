@@ -1,9 +1,9 @@
 // The form that approves the code on a screen, under Settings and in the dialog "Play on".
 
 import { useState } from "preact/hooks";
-import { send } from "../api/client";
+import { send } from "../requests/client";
 import type { Screen } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { can, homeId, signedIn } from "../state/session";
 import { Check, Field, Form, Select, verbatim } from "../ui/controls";
 import { Loaded } from "../ui/states";

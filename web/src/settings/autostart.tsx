@@ -1,8 +1,8 @@
 // Whether the home starts with its computer.
 
-import { get, send } from "../api/client";
+import { get, send } from "../requests/client";
 import type { Setup } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";

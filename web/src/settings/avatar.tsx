@@ -1,8 +1,8 @@
 // The account's picture: shown, chosen and removed.
 
-import { get, request, send } from "../api/client";
+import { get, request, send } from "../requests/client";
 import type { Profile } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { Avatar } from "../ui/avatar";
 import { Button } from "../ui/controls";

@@ -2,11 +2,11 @@
 
 import { mdiContentSaveOutline, mdiDownload, mdiFolderOutline } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
-import { get, request, send, sentence, withQuery } from "../api/client";
+import { get, request, send, sentence, withQuery } from "../requests/client";
 import type { Backups, Restore } from "../api/types";
-import { bytes, facts, when } from "../lib/format";
-import { saveText } from "../lib/save";
-import { useLoad, type Load } from "../lib/use_load";
+import { bytes, facts, when } from "../text/format";
+import { saveText } from "../browser/save";
+import { useLoad, type Load } from "../ui/use_load";
 import { rereadMarks } from "../library/changes";
 import { tell } from "../state/notices";
 import { can } from "../state/session";

@@ -1,11 +1,11 @@
 // How the streams of each home reach this device.
 
-import { get } from "../api/client";
-import { homePath } from "../api/library";
+import { get } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { Home, StreamPath } from "../api/types";
-import { homeName } from "../lib/format";
-import { pathName, rate, roundTrip } from "../lib/path";
-import { useLoad } from "../lib/use_load";
+import { homeName } from "../text/format";
+import { pathName, rate, roundTrip } from "../text/path";
+import { useLoad } from "../ui/use_load";
 import { homes, signedIn } from "../state/session";
 import { Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";

@@ -1,10 +1,10 @@
 // The export and import of all personal data that the current home keeps for this login.
 
 import { mdiExport } from "@mdi/js";
-import { request } from "../api/client";
-import { homePath } from "../api/library";
-import { homeName } from "../lib/format";
-import { saveText } from "../lib/save";
+import { request } from "../requests/client";
+import { homePath } from "../requests/library";
+import { homeName } from "../text/format";
+import { saveText } from "../browser/save";
 import { home, homeId } from "../state/session";
 import { Button } from "../ui/controls";
 import { Panel } from "../ui/entry";

@@ -2,9 +2,9 @@
 
 import { mdiPencilOutline } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
-import { request, send } from "../api/client";
+import { request, send } from "../requests/client";
 import type { Change, Device, Pairing } from "../api/types";
-import { facts } from "../lib/format";
+import { facts } from "../text/format";
 import { attempt, tell } from "../state/notices";
 import { route } from "../state/router";
 import { Button, Field, Form, verbatim } from "../ui/controls";

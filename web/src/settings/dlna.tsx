@@ -1,8 +1,8 @@
 // The home's DLNA server, which TVs and radios browse with their own menus.
 
-import { get, send, sentence } from "../api/client";
+import { get, send, sentence } from "../requests/client";
 import type { DlnaStatus } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { Panel } from "../ui/entry";
 import { Failure, Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";

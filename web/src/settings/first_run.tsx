@@ -1,9 +1,9 @@
 // The first run of a home, in four steps: folders, phones on this wifi, from anywhere, autostart.
 
 import { useLayoutEffect, useState } from "preact/hooks";
-import { send } from "../api/client";
+import { send } from "../requests/client";
 import type { Setup } from "../api/types";
-import type { Load } from "../lib/use_load";
+import type { Load } from "../ui/use_load";
 import { home } from "../state/session";
 import { Button } from "../ui/controls";
 import { Failure, Loading, Solo } from "../ui/states";

@@ -1,7 +1,7 @@
 // The end of a first run from another computer, whose session ends with it.
 
-import { get, send } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { HttpsStatus, LanStatus, LoginInvitation } from "../api/types";
 import { deviceName, signIn } from "../pages/sign_in_steps";
 import { homeId, lastPage, session } from "../state/session";

@@ -2,10 +2,10 @@
 
 import { mdiArrowLeft, mdiChevronRight } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { ApiError } from "../api/client";
-import { ancestorsOf, fetchItem, fetchPage } from "../api/library";
+import { ApiError } from "../requests/client";
+import { ancestorsOf, fetchItem, fetchPage } from "../requests/library";
 import type { Item } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { Button, Check } from "../ui/controls";
 import { Loaded } from "../ui/states";
 

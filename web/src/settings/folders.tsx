@@ -3,9 +3,9 @@
 import { mdiArrowUp, mdiFolder, mdiFolderPlusOutline } from "@mdi/js";
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../api/client";
+import { get, send, withQuery } from "../requests/client";
 import type { FolderListing, Setup } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { Button, Check, Field, Form, verbatim } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
 import { Loaded } from "../ui/states";

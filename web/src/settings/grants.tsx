@@ -1,12 +1,12 @@
 // Share links and app passwords: what has been given out, and how to take it back.
 
 import { mdiQrcode } from "@mdi/js";
-import { get, send } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { AppPassword, AppPasswords, Link, Links } from "../api/types";
-import { facts, when } from "../lib/format";
-import { lanOnlyNote, personNote, reachOf } from "../lib/reach";
-import { useLoad } from "../lib/use_load";
+import { facts, when } from "../text/format";
+import { lanOnlyNote, personNote, reachOf } from "../text/reach";
+import { useLoad } from "../ui/use_load";
 import { LinkDetails } from "../library/dialogs";
 import { tell } from "../state/notices";
 import { homeId, isAtLanAddress, signedIn } from "../state/session";

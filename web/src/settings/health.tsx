@@ -2,9 +2,9 @@
 
 import { mdiRefresh } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { get, request, sentence } from "../api/client";
+import { get, request, sentence } from "../requests/client";
 import type { HomeHealth } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { isAtLanAddress } from "../state/session";
 import { Button } from "../ui/controls";
 import { Panel } from "../ui/entry";

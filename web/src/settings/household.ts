@@ -1,6 +1,6 @@
 // The account with its devices and shares, as the account's panels read it.
 
-import { get, getAll } from "../api/client";
+import { get, getAll } from "../requests/client";
 import type { Account, Device, Home, Homes, Share } from "../api/types";
 import { tell } from "../state/notices";
 

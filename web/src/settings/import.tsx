@@ -2,13 +2,13 @@
 
 import { mdiEyeCheckOutline, mdiImport, mdiServerNetwork } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { answer, messageOf, request, send, withQuery } from "../api/client";
-import { homePath } from "../api/library";
+import { answer, messageOf, request, send, withQuery } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { PersonalFile, PersonalImport, PersonalItem, SubsonicExport } from "../api/types";
-import { count, facts } from "../lib/format";
-import { readItunesLibrary } from "../lib/itunes";
-import { piecesOf } from "../lib/pieces";
-import { useLoad } from "../lib/use_load";
+import { count, facts } from "../text/format";
+import { readItunesLibrary } from "./itunes";
+import { piecesOf } from "./pieces";
+import { useLoad } from "../ui/use_load";
 import { rereadMarks } from "../library/changes";
 import { can, homeId } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";

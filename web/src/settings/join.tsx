@@ -2,9 +2,9 @@
 
 import { mdiContentCopy } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
-import { get, send } from "../api/client";
+import { get, send } from "../requests/client";
 import type { Setup } from "../api/types";
-import { useLoad, type Load } from "../lib/use_load";
+import { useLoad, type Load } from "../ui/use_load";
 import { loadHomes, loadSession } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { copy } from "../ui/secret";

@@ -1,8 +1,8 @@
 // The LAN address, at which phones in the home's own network play without a server.
 
-import { get, send, sentence } from "../api/client";
+import { get, send, sentence } from "../requests/client";
 import type { LanStatus } from "../api/types";
-import { useLoad, type Load } from "../lib/use_load";
+import { useLoad, type Load } from "../ui/use_load";
 import { Copyable } from "../ui/secret";
 import { Failure, Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";

@@ -1,11 +1,11 @@
 // The scan of a home's folders, and what it has skipped.
 
 import { mdiRefresh } from "@mdi/js";
-import { get, send } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { Scan } from "../api/types";
-import { count } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { count } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { homeId, loadHomes } from "../state/session";
 import { Button } from "../ui/controls";

@@ -3,10 +3,10 @@
 
 import { mdiFolderPlusOutline } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send, withQuery } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { DlnaStatus, MediaFolders, Persons, Setup } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { can, homeId, loadHomes, revision } from "../state/session";
 import { Button, Field, Form, verbatim } from "../ui/controls";

@@ -1,7 +1,7 @@
 // Marks the folders whose files cannot be played for now.
 
 import type { Scan } from "../api/types";
-import { count } from "../lib/format";
+import { count } from "../text/format";
 
 export type Missing = NonNullable<Scan["missing"]>;
 

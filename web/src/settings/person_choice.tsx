@@ -2,10 +2,10 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send, withQuery } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { Person, Persons } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { can, home, homeId } from "../state/session";
 import { Check, Field, Form, Select } from "../ui/controls";
 import { confirm, Dialog, openDialog } from "../ui/dialog";

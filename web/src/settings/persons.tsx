@@ -2,9 +2,9 @@
 
 import { mdiEraser, mdiFolderOutline, mdiPlus } from "@mdi/js";
 import { useState } from "preact/hooks";
-import { send } from "../api/client";
+import { send } from "../requests/client";
 import type { Person } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { homeId } from "../state/session";
 import { Button } from "../ui/controls";

@@ -2,12 +2,12 @@
 
 import { mdiQrcode } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
-import { get, send, sentence } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send, sentence } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { HttpsStatus as Https, Login, LoginInvitation, Logins, Setup } from "../api/types";
-import { facts, when } from "../lib/format";
-import { lanOnlyNote, personNote } from "../lib/reach";
-import { useLoad, type Load } from "../lib/use_load";
+import { facts, when } from "../text/format";
+import { lanOnlyNote, personNote } from "../text/reach";
+import { useLoad, type Load } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { can, homeId, loadSession } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";

@@ -1,9 +1,9 @@
 // The lookup of films and series at TMDB.
 
-import { get, send, sentence } from "../api/client";
+import { get, send, sentence } from "../requests/client";
 import type { TmdbStatus } from "../api/types";
-import { count } from "../lib/format";
-import { useLoad, type Load } from "../lib/use_load";
+import { count } from "../text/format";
+import { useLoad, type Load } from "../ui/use_load";
 import { revision } from "../state/session";
 import { Button, Field, Form, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";

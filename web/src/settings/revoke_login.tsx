@@ -1,10 +1,10 @@
 // Revokes a login, and on request what it has created.
 
-import { get, send, withQuery } from "../api/client";
-import { homePath } from "../api/library";
+import { get, send, withQuery } from "../requests/client";
+import { homePath } from "../requests/library";
 import type { AppPasswords, Links, Login, Logins, Screens } from "../api/types";
-import { facts } from "../lib/format";
-import { personNote } from "../lib/reach";
+import { facts } from "../text/format";
+import { personNote } from "../text/reach";
 import { tell } from "../state/notices";
 import { can, homeId } from "../state/session";
 import { confirm } from "../ui/dialog";

@@ -1,9 +1,9 @@
 // Screens: the browsers of TVs and computers that this login plays on, and the household's TVs.
 
-import { get, send } from "../api/client";
+import { get, send } from "../requests/client";
 import type { Screen, Screens, ScreenSettings } from "../api/types";
-import { facts, when } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { facts, when } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { go, route } from "../state/router";
 import { can, signedIn } from "../state/session";

@@ -1,8 +1,8 @@
 // Sending one's plays to ListenBrainz.
 
-import { get, send } from "../api/client";
+import { get, send } from "../requests/client";
 import type { Scrobbling } from "../api/types";
-import { useLoad } from "../lib/use_load";
+import { useLoad } from "../ui/use_load";
 import { can } from "../state/session";
 import { Button, Field, Form, verbatim } from "../ui/controls";
 import { confirm } from "../ui/dialog";

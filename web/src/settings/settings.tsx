@@ -22,7 +22,7 @@ import {
   mdiTune,
 } from "@mdi/js";
 import type { FunctionComponent } from "preact";
-import { send } from "../api/client";
+import { send } from "../requests/client";
 import type { Ability } from "../api/types";
 import { Words } from "../library/items";
 import { MenuLink } from "../pages/lists";

@@ -1,10 +1,10 @@
 // Folders that the account shares with other accounts.
 
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../api/client";
+import { get, send, withQuery } from "../requests/client";
 import type { Change, Folder, OtherAccount, Share } from "../api/types";
-import { facts, when } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { facts, when } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { tell } from "../state/notices";
 import { Avatar } from "../ui/avatar";
 import { Button, Check, Field, Form, Select, verbatim } from "../ui/controls";

@@ -1,10 +1,10 @@
 // A visit shows folders to the TVs of the network that this computer is in.
 
 import { useState } from "preact/hooks";
-import { get, send } from "../api/client";
+import { get, send } from "../requests/client";
 import type { Visit } from "../api/types";
-import { facts, homeName, when } from "../lib/format";
-import { useLoad } from "../lib/use_load";
+import { facts, homeName, when } from "../text/format";
+import { useLoad } from "../ui/use_load";
 import { homeId, homes } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";

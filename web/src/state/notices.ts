@@ -2,7 +2,7 @@
 // the person goes to another screen.
 
 import { signal } from "@preact/signals";
-import { messageOf } from "../api/client";
+import { messageOf } from "../requests/client";
 
 export const notice = signal<{ text: string; isFailure: boolean } | undefined>(undefined);
 

@@ -2,7 +2,7 @@
 
 import { effect, signal, type Signal } from "@preact/signals";
 import type { Item } from "../api/types";
-import { stored } from "../lib/storage";
+import { stored } from "../browser/storage";
 
 function preference(key: string, usual: string): Signal<string> {
   const value = signal(stored.get(key) ?? usual);

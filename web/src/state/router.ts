@@ -6,7 +6,7 @@
 
 import { signal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { parseRoute } from "../lib/route";
+import { parseRoute } from "./route";
 
 export const route = signal(parseRoute(location.hash));
 

@@ -2,8 +2,8 @@
 
 import { computed, effect, signal } from "@preact/signals";
 import type { VNode } from "preact";
-import { ApiError, get, refusals, withQuery } from "../api/client";
-import { linkSecret } from "../api/library";
+import { ApiError, get, refusals, withQuery } from "../requests/client";
+import { linkSecret } from "../requests/library";
 import type { Ability, Home, Homes, Item, Session } from "../api/types";
 import { chosenHome, lastLogin } from "./preferences";
 import { route } from "./router";

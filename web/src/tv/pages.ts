@@ -1,7 +1,7 @@
 // What the household's TV lists: the start page's shelves, and the grid of a view or a container.
 
 import type { Item } from "../api/types";
-import { clock, episodeNumber } from "../lib/format";
+import { clock, episodeNumber } from "../text/format";
 import { pill, type Cell, type Rows } from "./rows";
 import { columns, shapeOf, tile, type Shape } from "./tiles";
 

@@ -1,7 +1,7 @@
 // How an item looks in the library of the household's TV. All text from the home is set as text.
 
 import type { Item } from "../api/types";
-import { about, clock, episodeNumber, facts, length, monthName } from "../lib/format";
+import { about, clock, episodeNumber, facts, length, monthName } from "../text/format";
 import { make, type Cell } from "./rows";
 
 export const columns = { poster: 7, square: 6, wide: 5, song: 1 };

@@ -1,7 +1,7 @@
 // What a screen shows. All text from the home is set as text.
 
 import { encode } from "uqr";
-import { clock } from "../lib/format";
+import { clock } from "../text/format";
 import type { State, Track } from "./protocol";
 
 export const part = <T extends HTMLElement>(id: string) => document.getElementById(id) as T;

@@ -1,5 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
-import { request } from "../api/client";
+import { request } from "../requests/client";
 
 interface AvatarProps {
   name: string;

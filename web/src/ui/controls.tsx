@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useId, useState } from "preact/hooks";
-import { messageOf } from "../api/client";
+import { messageOf } from "../requests/client";
 import { complain } from "../state/notices";
 
 export function Icon({ path }: { path: string }) {

@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { clock } from "../lib/format";
+import { clock } from "../text/format";
 
 interface SeekBarProps {
   /** In seconds, as is the duration. */

@@ -3,8 +3,8 @@
 import { mdiAlertCircleOutline, mdiArrowLeft } from "@mdi/js";
 import type { ComponentChildren, FunctionComponent } from "preact";
 import { useEffect } from "preact/hooks";
-import { messageOf } from "../api/client";
-import { useLoad, type Load } from "../lib/use_load";
+import { messageOf } from "../requests/client";
+import { useLoad, type Load } from "./use_load";
 import { back } from "../state/router";
 import { Button, Icon } from "./controls";
 

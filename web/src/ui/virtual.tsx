@@ -10,7 +10,7 @@ import {
   sectionTops,
   visibleSections,
   type Grid,
-} from "../lib/windowing";
+} from "./windowing";
 
 /** Cells are rendered in steps of this many pixels, so that most frames change nothing. */
 const step = 200;

@@ -1,6 +1,6 @@
 // Decides whether a track can be joined to others in this browser, and what to fetch for that.
 
-import { withQuery } from "../../api/client";
+import { withQuery } from "../../requests/client";
 import type { Item } from "../../api/types";
 import { limitedKbps, limitNamed, qualityNow } from "../../state/preferences";
 import { demuxAac } from "./aac";

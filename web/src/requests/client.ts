@@ -1,8 +1,8 @@
 // Requests to the API. Every failure becomes an ApiError whose message can be shown to a person.
 
 import { signal } from "@preact/signals";
-import { stored } from "../lib/storage";
-import type { Problem } from "./types";
+import { stored } from "../browser/storage";
+import type { Problem } from "../api/types";
 
 export class ApiError extends Error {
   /** `status` is 0 if no answer came. */

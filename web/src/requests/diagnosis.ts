@@ -1,8 +1,8 @@
 // A media element reports a lost connection, an expired URL and an unknown format with the same
 // error. Asking the home tells them apart.
 
-import { ApiError, problemOf, unreachable } from "../api/client";
-import { fetchItem } from "../api/library";
+import { ApiError, problemOf, unreachable } from "./client";
+import { fetchItem } from "./library";
 import type { Item } from "../api/types";
 
 export type Diagnosis =

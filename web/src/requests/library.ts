@@ -1,8 +1,8 @@
 // Reads a home's library, or the part of it that a share link opens.
 
-import { listed, monthName } from "../lib/format";
+import { listed, monthName } from "../text/format";
 import { get, withQuery, type Query } from "./client";
-import type { Item, ItemQueue, Page, Views } from "./types";
+import type { Item, ItemQueue, Page, Views } from "../api/types";
 
 /** Set on the page of a share link, where there is no login and nothing can be changed. */
 export const linkSecret = /^\/s\/([^/]+)/.exec(location.pathname)?.[1];
