@@ -4,7 +4,7 @@ import { mdiCog, mdiHome, mdiImage, mdiMagnify, mdiMovieOpen, mdiMusic } from "@
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { messageOf } from "./requests/client";
 import { homeName } from "./text/format";
-import { PlayerBar } from "./player/controls";
+import { PlayerBar } from "./player_controls/controls";
 import { ItemScreen } from "./pages/item";
 import { HomeChooser, MusicScreen, PlaceScreen, StartScreen } from "./pages/lists";
 import { SongsScreen } from "./pages/music";

@@ -5,12 +5,12 @@ import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { after, test } from "node:test";
-import { demuxAac } from "../src/player/gapless/aac";
-import { demuxFlac } from "../src/player/gapless/flac";
-import { demuxMp3 } from "../src/player/gapless/mp3";
-import { demuxOpus } from "../src/player/gapless/opus";
-import { Reader } from "../src/player/gapless/reader";
-import type { Demuxer, Frame } from "../src/player/gapless/track";
+import { demuxAac } from "../src/gapless/aac";
+import { demuxFlac } from "../src/gapless/flac";
+import { demuxMp3 } from "../src/gapless/mp3";
+import { demuxOpus } from "../src/gapless/opus";
+import { Reader } from "../src/gapless/reader";
+import type { Demuxer, Frame } from "../src/gapless/track";
 
 const { media } = JSON.parse(process.env.HEARTH_SITE ?? "{}") as { media: string };
 const [rate, duration] = [48_000, 30.01];

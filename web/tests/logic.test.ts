@@ -14,8 +14,8 @@ import {
   sectionTops,
   visibleSections,
 } from "../src/ui/windowing";
-import { zoomed } from "../src/library/zoom";
-import { loudnessFactor } from "../src/player/loudness";
+import { zoomed } from "../src/items/zoom";
+import { loudnessFactor } from "../src/play_rules/loudness";
 import {
   following,
   insert,
@@ -30,7 +30,7 @@ import {
   unshuffle,
   type Entry,
   type Queue,
-} from "../src/player/queue";
+} from "../src/play_rules/queue";
 
 const remove = <T>(queue: Queue<T>, at: number) =>
   removeAll(queue, queue.entries.slice(at, at + 1));

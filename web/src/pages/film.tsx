@@ -10,14 +10,14 @@ import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from ".
 import { bytes, clock, count, episodeNumber, facts, length } from "../text/format";
 import { useLoad, type Load } from "../ui/use_load";
 import { isWatched, setWatched } from "../library/changes";
-import { Cover } from "../library/cover";
-import { CardRow } from "../library/items";
-import { FavouriteButton, MoreButton } from "../library/menu";
+import { Cover } from "../items/cover";
+import { CardRow } from "../items/items";
+import { FavouriteButton, MoreButton } from "../items/menu";
 import { useList } from "../library/paged_list";
 import { needsHlsLibrary } from "../player/abilities";
 import { fetchHlsLibrary, prepareFilm } from "../player/film";
 import { freshMs } from "../player/film_lookahead";
-import { Chapters } from "../player/film_chapters";
+import { Chapters } from "../player_controls/film_chapters";
 import { unlockVideo } from "../player/film_element";
 import { asVersion, chosenVersions, VersionChoice } from "../player/film_versions";
 import { go, replace, route, useKeptScroll } from "../state/router";

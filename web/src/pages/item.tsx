@@ -15,12 +15,12 @@ import {
   unknownContents,
   type Contents,
 } from "../library/contents";
-import { Cover, isShow } from "../library/cover";
-import { Items, type Layout } from "../library/items";
-import { FavouriteButton, MoreButton } from "../library/menu";
+import { Cover, isShow } from "../items/cover";
+import { Items, type Layout } from "../items/items";
+import { FavouriteButton, MoreButton } from "../items/menu";
 import { listOf, useList } from "../library/paged_list";
-import { Stars } from "../library/rating";
-import { Picture } from "../library/viewer";
+import { Stars } from "../items/rating";
+import { Picture } from "../items/viewer";
 import { playOne, playSlidesIn } from "../player/commands";
 import { route } from "../state/router";
 import { hrefOf, revision, tapped } from "../state/session";

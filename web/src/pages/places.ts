@@ -20,7 +20,7 @@ import {
   mdiTelevisionClassic,
   mdiVideo,
 } from "@mdi/js";
-import type { Layout } from "../library/items";
+import type { Layout } from "../items/items";
 
 export interface Place {
   /** Of the screen and, except for "folders", of the home's view. */

@@ -5,7 +5,7 @@ import { childrenOf, fetchAll } from "../requests/library";
 import type { Item } from "../api/types";
 import { namesMonth } from "../text/format";
 import { useLoad } from "../ui/use_load";
-import { FirstRows, Items, Shelf, type Layout } from "../library/items";
+import { FirstRows, Items, Shelf, type Layout } from "../items/items";
 import { useList, type PagedList } from "../library/paged_list";
 import { replace, route } from "../state/router";
 import { homeId, hrefOf } from "../state/session";

@@ -15,7 +15,7 @@ import { unlockVideo } from "./film_element";
 import { current, isPlaying, output, remote, state } from "./output";
 import * as player from "./player";
 import type { Output } from "./output_interface";
-import { removeAll, type Queue } from "./queue";
+import { removeAll, type Queue } from "../play_rules/queue";
 import { Remote, type Target } from "./remote";
 import { openViewer } from "./slide_viewer";
 

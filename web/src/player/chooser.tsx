@@ -6,7 +6,7 @@ import { useState } from "preact/hooks";
 import { get } from "../requests/client";
 import type { Item, Renderer, Renderers } from "../api/types";
 import { useLoad } from "../ui/use_load";
-import { AddScreen } from "../settings/add_screen";
+import { AddScreen } from "../household/add_screen";
 import { complain } from "../state/notices";
 import { can } from "../state/session";
 import { Button } from "../ui/controls";

@@ -15,7 +15,7 @@ import { unlockVideo } from "./film_element";
 import { drawSongs } from "./mix";
 import * as player from "./output";
 import { prepare } from "./player";
-import { insert, queueOf, shuffle, shuffled } from "./queue";
+import { insert, queueOf, shuffle, shuffled } from "../play_rules/queue";
 import { openViewer } from "./slide_viewer";
 
 /** The most tracks that one tap adds. Each costs about a kilobyte to fetch. */

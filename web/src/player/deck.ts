@@ -5,8 +5,8 @@ import { withQuery } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "../requests/diagnosis";
-import { sourceOf } from "./gapless/source";
-import { GaplessStream, type StreamEvents } from "./gapless/stream";
+import { sourceOf } from "../gapless/source";
+import { GaplessStream, type StreamEvents } from "../gapless/stream";
 
 export type DeckState = "paused" | "loading" | "playing" | "reconnecting";
 

@@ -6,7 +6,7 @@ import { fetchAll, mixOf } from "../requests/library";
 import type { Item } from "../api/types";
 import { complain } from "../state/notices";
 import * as player from "./output";
-import { insert, removeAll, type Queue } from "./queue";
+import { insert, removeAll, type Queue } from "../play_rules/queue";
 
 const drawnSongs = 100;
 /** A TV gets more at a time, because it plays on while the phone sleeps. */

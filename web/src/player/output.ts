@@ -3,10 +3,10 @@
 
 import { computed, signal } from "@preact/signals";
 import type { Item } from "../api/types";
-import { chaptersOf, indexAt } from "./chapters";
+import { chaptersOf, indexAt } from "../play_rules/chapters";
 import type { Change, Output } from "./output_interface";
 import { local } from "./player";
-import { following, type Queue } from "./queue";
+import { following, type Queue } from "../play_rules/queue";
 import type { Remote } from "./remote";
 
 /** The chosen TV or speaker. Only choice.ts sets it. */

@@ -3,7 +3,7 @@
 import type { ReadonlySignal } from "@preact/signals";
 import type { Item } from "../api/types";
 import type { DeckState } from "./deck";
-import type { Entry, Queue, Repeat } from "./queue";
+import type { Entry, Queue, Repeat } from "../play_rules/queue";
 
 /** When the sleep timer pauses: at a time as `Date.now()` counts it, or when the track ends. */
 export type Sleep = number | "track" | undefined;

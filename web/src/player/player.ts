@@ -8,9 +8,9 @@ import { countPlay, isPlayedAt, placeAt, savePosition } from "../library/changes
 import { complain, tell } from "../state/notices";
 import { bookSpeed, levelling, limitedKbps, volume } from "../state/preferences";
 import { Deck, type DeckEvents, type DeckState } from "./deck";
-import { loudnessFactor } from "./loudness";
+import { loudnessFactor } from "../play_rules/loudness";
 import type { Change, Output, Sleep } from "./output_interface";
-import { following, queueOf, type Entry, type Queue, type Repeat } from "./queue";
+import { following, queueOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
 
 export const queue = signal<Queue<Item>>(queueOf([]));
 const repeat = signal<Repeat>("off");

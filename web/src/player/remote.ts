@@ -8,7 +8,7 @@ import { rereadWhenSaved } from "../library/changes";
 import { complain } from "../state/notices";
 import type { DeckState } from "./deck";
 import type { Change, Output, Sleep } from "./output_interface";
-import { placeOf, type Entry, type Queue, type Repeat } from "./queue";
+import { placeOf, type Entry, type Queue, type Repeat } from "../play_rules/queue";
 import { fieldsOf, isStale, RemoteQueue, triesMax } from "./remote_queue";
 
 export type Target = Pick<Renderer, "id" | "name"> & Partial<Pick<Renderer, "kind">>;

@@ -6,7 +6,7 @@ import { ApiError, get, messageOf, send, withQuery } from "../requests/client";
 import { itemOf } from "../requests/library";
 import type { Item, Playback, PlaybackQueue } from "../api/types";
 import type { Change } from "./output_interface";
-import { matched, queueOf, type Entry, type Queue } from "./queue";
+import { matched, queueOf, type Entry, type Queue } from "../play_rules/queue";
 
 const pageLength = 500;
 export const triesMax = 6;

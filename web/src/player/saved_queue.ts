@@ -9,7 +9,7 @@ import { complain } from "../state/notices";
 import { homeId, isSignedIn } from "../state/session";
 import { isRemote } from "./output";
 import * as player from "./player";
-import { queueOf } from "./queue";
+import { queueOf } from "../play_rules/queue";
 
 const tickMs = 10_000;
 

@@ -3,7 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { subtitleSize } from "../state/preferences";
-import { delayCues } from "./evening";
+import { delayCues } from "../play_rules/evening";
 import { video } from "./film_element";
 
 export const subtitleDelayMs = signal(0);

@@ -7,7 +7,7 @@ import type { AppPassword, AppPasswords, Link, Links } from "../api/types";
 import { facts, when } from "../text/format";
 import { lanOnlyNote, personNote, reachOf } from "../text/reach";
 import { useLoad } from "../ui/use_load";
-import { LinkDetails } from "../library/dialogs";
+import { LinkDetails } from "../items/dialogs";
 import { tell } from "../state/notices";
 import { homeId, isAtLanAddress, signedIn } from "../state/session";
 import { Button, Field, Form } from "../ui/controls";
@@ -15,7 +15,7 @@ import { confirm, Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Copyable } from "../ui/secret";
 import { Loaded } from "../ui/states";
-import { useForWhom } from "./person_choice";
+import { useForWhom } from "../household/person_choice";
 
 function RevokeButton(props: { name: string; path: string; effect: string; onDone: () => void }) {
   const { name, path, effect, onDone } = props;

@@ -16,7 +16,7 @@ import { Dialog, openDialog } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { FileButton } from "../ui/file_button";
 import { Failure, Loading } from "../ui/states";
-import { fetchPersons, hasPersons } from "./person_choice";
+import { fetchPersons, hasPersons } from "../household/person_choice";
 
 const fileBytesMax = 256 * 2 ** 20;
 const unmatchedShown = 200;

@@ -11,8 +11,8 @@ import { Button } from "../ui/controls";
 import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
-import { folderPath } from "./folder_choice";
-import { editPerson, fetchPersons, hasPersons, personsPath } from "./person_choice";
+import { folderPath } from "../household/folder_choice";
+import { editPerson, fetchPersons, hasPersons, personsPath } from "../household/person_choice";
 import { PersonInvitation } from "./person_invitation";
 
 function PersonEntry({ person, reload }: { person: Person; reload: () => void }) {

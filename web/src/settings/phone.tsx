@@ -17,7 +17,7 @@ import { Copyable, QrCode } from "../ui/secret";
 import { Failure, Loaded, Loading } from "../ui/states";
 import { NeedsServer } from "./join";
 import { LanSwitch, useLan, VpnSwitches } from "./lan";
-import { useForWhom } from "./person_choice";
+import { useForWhom } from "../household/person_choice";
 import { revokeLogin } from "./revoke_login";
 
 const loginsPath = () => `${homePath(homeId.value)}/logins`;

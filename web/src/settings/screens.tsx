@@ -12,7 +12,7 @@ import { confirm } from "../ui/dialog";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
 import { Switch } from "../ui/switch";
-import { AddScreen } from "./add_screen";
+import { AddScreen } from "../household/add_screen";
 
 function OwnersChoices() {
   const settings = useLoad(() => get<ScreenSettings>("/screen-settings"));

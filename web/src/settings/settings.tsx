@@ -24,7 +24,7 @@ import {
 import type { FunctionComponent } from "preact";
 import { send } from "../requests/client";
 import type { Ability } from "../api/types";
-import { Words } from "../library/items";
+import { Words } from "../items/items";
 import { MenuLink } from "../pages/lists";
 import { chosenOutput, lastLogin } from "../state/preferences";
 import { can, homeId, homes, signedIn } from "../state/session";

@@ -9,7 +9,7 @@ import { homeId, homes } from "../state/session";
 import { Button, Field, Form, Select, verbatim } from "../ui/controls";
 import { Entry, Panel } from "../ui/entry";
 import { Loaded } from "../ui/states";
-import { FolderChoice } from "./folder_choice";
+import { FolderChoice } from "../household/folder_choice";
 
 const endings: Record<string, string> = {
   expired: "The last visit ended because its time was up.",

@@ -1,6 +1,6 @@
 // Plays what the home has ordered. There is one media element, because many TVs have one decoder.
 
-import { gainFactor } from "../player/loudness";
+import { gainFactor } from "../play_rules/loudness";
 import { loadLyrics } from "./lyrics";
 import type { Orders, State, Track } from "./protocol";
 import { feed } from "./segments";

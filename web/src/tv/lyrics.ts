@@ -1,7 +1,7 @@
 // The timed lyrics of the song that plays. Nobody can scroll on a screen, so others are left out.
 
 import type { Lyrics } from "../api/types";
-import { indexAt } from "../player/chapters";
+import { indexAt } from "../play_rules/chapters";
 import { load } from "./segments";
 import { part } from "./view";
 

@@ -1,7 +1,7 @@
 // What the up and down keys offer while something plays on the household's TV.
 
-import { indexAt } from "../player/chapters";
-import { delayName, delayStepMs, subtitleSizes } from "../player/evening";
+import { indexAt } from "../play_rules/chapters";
+import { delayName, delayStepMs, subtitleSizes } from "../play_rules/evening";
 import type { Screen, Track } from "./protocol";
 import { pill, Rows, type Cell } from "./rows";
 

@@ -1,6 +1,6 @@
 // Offers to skip an intro or the credits, and counts down to the next episode.
 
-import { countdownS, skipAt } from "../player/evening";
+import { countdownS, skipAt } from "../play_rules/evening";
 import type { Deck } from "./deck";
 import type { Wish } from "./protocol";
 import { part } from "./view";

@@ -1,7 +1,7 @@
 // The browser parses and times the subtitles, and the page draws them. Its own drawing would put
 // them at the very edge, and under the bar.
 
-import { delayCues } from "../player/evening";
+import { delayCues } from "../play_rules/evening";
 import type { Orders } from "./protocol";
 import { media, part } from "./view";
 

@@ -17,10 +17,10 @@ import {
 import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
 import { about, facts } from "../text/format";
-import { Cover } from "../library/cover";
-import { Words } from "../library/items";
-import { FavouriteButton, MoreButton } from "../library/menu";
-import { Stars } from "../library/rating";
+import { Cover } from "../items/cover";
+import { Words } from "../items/items";
+import { FavouriteButton, MoreButton } from "../items/menu";
+import { Stars } from "../items/rating";
 import { attempt } from "../state/notices";
 import { showsLyrics } from "../state/preferences";
 import { Button } from "../ui/controls";
@@ -29,10 +29,10 @@ import { SeekBar } from "../ui/seek_bar";
 import { lazy } from "../ui/states";
 import { ChapterList, Speed } from "./book_controls";
 import { LyricsPanel } from "./lyrics";
-import { film } from "./media_session";
-import * as player from "./output";
+import { film } from "../player/media_session";
+import * as player from "../player/output";
 import { OutputMark, PlayOnButton, SleepButton, TracksButton, Volume } from "./output_controls";
-import { shuffle, unshuffle, type Queue } from "./queue";
+import { shuffle, unshuffle, type Queue } from "../play_rules/queue";
 import { QueueList } from "./queue_list";
 
 const RemoteOffers = lazy(async () => (await import("./film_offers")).RemoteOffers);

@@ -5,7 +5,7 @@ import type { Item, SmartRules } from "../api/types";
 import { homeId, homes } from "../state/session";
 import { Check, Field, Form } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
-import { changePlaylist } from "./changes";
+import { changePlaylist } from "../library/changes";
 import { newRules, RuleEditor } from "./rule_editor";
 
 function PlaylistDialog({ playlist, close }: { playlist?: Item; close: () => void }) {

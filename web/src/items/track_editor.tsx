@@ -13,11 +13,11 @@ import { childrenOf, fetchQueue, linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { enqueue, playItems } from "../player/commands";
 import { RowEditor, type RowAction } from "../ui/row_editor";
-import { isFavourite, toggleFavourite } from "./changes";
-import { isPlayable, knownContents, searchContents } from "./contents";
+import { isFavourite, toggleFavourite } from "../library/changes";
+import { isPlayable, knownContents, searchContents } from "../library/contents";
 import { dialogs } from "./menu";
-import type { PagedList } from "./paged_list";
-import { moveEntry, ownPlaylist, removeEntries } from "./playlist_edits";
+import type { PagedList } from "../library/paged_list";
+import { moveEntry, ownPlaylist, removeEntries } from "../library/playlist_edits";
 
 const tracksMax = 2000;
 

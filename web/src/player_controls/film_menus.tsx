@@ -11,12 +11,12 @@ import { complain } from "../state/notices";
 import { limitNamed, qualityNames, subtitleSize } from "../state/preferences";
 import { Button, Select } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
-import { delayName, delayStepMs, subtitleSizes } from "./evening";
-import type { Film } from "./film";
-import { video } from "./film_element";
-import { chooseVersion, versionName } from "./film_versions";
-import { current, remote } from "./output";
-import { subtitleDelayMs } from "./subtitle_style";
+import { delayName, delayStepMs, subtitleSizes } from "../play_rules/evening";
+import type { Film } from "../player/film";
+import { video } from "../player/film_element";
+import { chooseVersion, versionName } from "../player/film_versions";
+import { current, remote } from "../player/output";
+import { subtitleDelayMs } from "../player/subtitle_style";
 import "../styles/evening.css";
 
 interface OptionsProps {

@@ -14,14 +14,14 @@ import {
 import type { JSX } from "preact";
 import { sentence } from "../requests/client";
 import { count } from "../text/format";
-import { dialogs } from "../library/menu";
+import { dialogs } from "../items/menu";
 import { tell } from "../state/notices";
 import { canPlayOn } from "../state/session";
 import { Button, Icon } from "../ui/controls";
 import { openMenu } from "../ui/dialog";
-import { playHere } from "./choice";
-import { current, isPlaying, isRemote, output, remote, state } from "./output";
-import type { Sleep } from "./output_interface";
+import { playHere } from "../player/choice";
+import { current, isPlaying, isRemote, output, remote, state } from "../player/output";
+import type { Sleep } from "../player/output_interface";
 
 const chooseOutput = async (): Promise<void> => (await dialogs()).playOn();
 

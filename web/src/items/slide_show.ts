@@ -3,7 +3,7 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Item } from "../api/types";
 import { video } from "../player/film_element";
-import { isSlide } from "./contents";
+import { isSlide } from "../library/contents";
 
 /** As long as a TV shows a photo. */
 const photoMs = 8000;

@@ -4,11 +4,11 @@ import { mdiPlay, mdiSkipForward } from "@mdi/js";
 import { useEffect, useState } from "preact/hooks";
 import type { Item } from "../api/types";
 import { about } from "../text/format";
-import { Cover } from "../library/cover";
-import { Words } from "../library/items";
+import { Cover } from "../items/cover";
+import { Words } from "../items/items";
 import { Button } from "../ui/controls";
-import { countdownS, skipAt, type Skip } from "./evening";
-import * as player from "./output";
+import { countdownS, skipAt, type Skip } from "../play_rules/evening";
+import * as player from "../player/output";
 import "../styles/evening.css";
 
 export function SkipButton({ skip, onSkip }: { skip?: Skip; onSkip: (skip: Skip) => void }) {

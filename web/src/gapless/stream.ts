@@ -1,9 +1,9 @@
 // Plays tracks without a gap by appending their frames to one Media Source. The first track lies at
 // its own times, and each further one begins at the last sample of the one before.
 
-import { withQuery } from "../../requests/client";
-import type { Item } from "../../api/types";
-import { retryDelay } from "../../requests/diagnosis";
+import { withQuery } from "../requests/client";
+import type { Item } from "../api/types";
+import { retryDelay } from "../requests/diagnosis";
 import { concat, type Bytes } from "./bytes";
 import { initSegment, mediaSegment } from "./fragments";
 import { Reader } from "./reader";

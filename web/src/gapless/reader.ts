@@ -1,4 +1,4 @@
-import { ApiError, problemOf, unreachable } from "../../requests/client";
+import { ApiError, problemOf, unreachable } from "../requests/client";
 import { concat, zeros, type Bytes } from "./bytes";
 
 /** Reading through this many bytes costs about as much as a new request. */

@@ -5,7 +5,7 @@ import type { Item } from "../api/types";
 import { count } from "../text/format";
 import { Button, Icon } from "../ui/controls";
 import { Dialog, openDialog } from "../ui/dialog";
-import { ratingOf, setRating } from "./changes";
+import { ratingOf, setRating } from "../library/changes";
 
 /** A tap on the present rating clears it. */
 export function Stars({ item, onRated }: { item: Item; onRated?: () => void }): JSX.Element | null {

@@ -6,8 +6,8 @@ import { fetchItem } from "../requests/library";
 import type { Item, Lyrics } from "../api/types";
 import { useLoad } from "../ui/use_load";
 import { Loaded } from "../ui/states";
-import { indexAt } from "./chapters";
-import * as player from "./output";
+import { indexAt } from "../play_rules/chapters";
+import * as player from "../player/output";
 
 /** For so long after the person has scrolled, the text does not follow the music. */
 const readingMs = 4000;

@@ -14,15 +14,15 @@ import { useState } from "preact/hooks";
 import { linkSecret } from "../requests/library";
 import type { Item } from "../api/types";
 import { about, count } from "../text/format";
-import { Cover } from "../library/cover";
-import { Words } from "../library/items";
-import { dialogs } from "../library/menu";
+import { Cover } from "../items/cover";
+import { Words } from "../items/items";
+import { dialogs } from "../items/menu";
 import { Button } from "../ui/controls";
 import { openMenu } from "../ui/dialog";
 import { EditableRow, RowEditor, type RowAction } from "../ui/row_editor";
 import { rows, Virtual } from "../ui/virtual";
-import * as player from "./output";
-import { moveBeside, moveNext, queueOf, removeAll, type Entry } from "./queue";
+import * as player from "../player/output";
+import { moveBeside, moveNext, queueOf, removeAll, type Entry } from "../play_rules/queue";
 
 type Entries = Entry<Item>[];
 

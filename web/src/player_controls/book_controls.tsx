@@ -3,11 +3,11 @@
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { clock, count, length } from "../text/format";
-import { Words } from "../library/items";
+import { Words } from "../items/items";
 import { bookSpeed } from "../state/preferences";
 import { Button, Select } from "../ui/controls";
 import { rows, Virtual } from "../ui/virtual";
-import * as player from "./output";
+import * as player from "../player/output";
 
 const speeds = [0.75, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5].map((speed): [string, string] => [
   `${speed}`,

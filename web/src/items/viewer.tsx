@@ -27,7 +27,7 @@ import { Dialog, openDialog, useIsTopmost } from "../ui/dialog";
 import { Failure, lazy, Loading } from "../ui/states";
 import { Cover } from "./cover";
 import { FavouriteButton, MoreButton } from "./menu";
-import { type Sequence } from "./paged_list";
+import { type Sequence } from "../library/paged_list";
 import { useSlideShow } from "./slide_show";
 import { useZoom, type Zoom } from "./zoom";
 

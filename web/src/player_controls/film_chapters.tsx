@@ -1,7 +1,7 @@
 import type { Item } from "../api/types";
 import { clock } from "../text/format";
-import { Words } from "../library/items";
-import { chaptersOf, indexAt } from "./chapters";
+import { Words } from "../items/items";
+import { chaptersOf, indexAt } from "../play_rules/chapters";
 
 interface ChaptersProps {
   item: Item;

@@ -44,16 +44,16 @@ import {
   isWatched,
   setWatched,
   toggleFavourite,
-} from "./changes";
+} from "../library/changes";
 import {
   isPlayable,
   knownContents,
   searchContents,
   unknownContents,
   type Contents,
-} from "./contents";
+} from "../library/contents";
 import { isFeature } from "./cover";
-import { moveEntry, removeEntries } from "./playlist_edits";
+import { moveEntry, removeEntries } from "../library/playlist_edits";
 import { askRating } from "./rating";
 
 export async function dialogs() {

@@ -15,7 +15,7 @@ import { withQuery } from "../requests/client";
 import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
-import { isWatched } from "./changes";
+import { isWatched } from "../library/changes";
 
 const icons: Record<string, string> = {
   album: mdiAlbum,

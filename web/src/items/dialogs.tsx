@@ -18,8 +18,8 @@ import { Dialog, openDialog } from "../ui/dialog";
 import { Entry } from "../ui/entry";
 import { Copyable, QrCode } from "../ui/secret";
 import { Loaded } from "../ui/states";
-import { changePlaylist } from "./changes";
-import { ownPlaylist } from "./playlist_edits";
+import { changePlaylist } from "../library/changes";
+import { ownPlaylist } from "../library/playlist_edits";
 
 function Playlists({ home, items, close }: { home: string; items: string[]; close: () => void }) {
   const playlists = useLoad(() => fetchAll({ home, view: "playlists" }));

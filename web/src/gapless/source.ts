@@ -1,8 +1,8 @@
 // Decides whether a track can be joined to others in this browser, and what to fetch for that.
 
-import { withQuery } from "../../requests/client";
-import type { Item } from "../../api/types";
-import { limitedKbps, limitNamed, qualityNow } from "../../state/preferences";
+import { withQuery } from "../requests/client";
+import type { Item } from "../api/types";
+import { limitedKbps, limitNamed, qualityNow } from "../state/preferences";
 import { demuxAac } from "./aac";
 import { demuxFlac } from "./flac";
 import { demuxMp3 } from "./mp3";
