@@ -1,4 +1,4 @@
-import { ApiError, problemOf, unreachable } from "../requests/client";
+import { ApiError, fetchMedia, problemOf, unreachable } from "../requests/client";
 import { concat, zeros, type Bytes } from "./bytes";
 
 /** Reading through this many bytes costs about as much as a new request. */
@@ -72,7 +72,7 @@ export class Reader {
   private async connect(): Promise<ReadableStreamDefaultReader<Bytes>> {
     const { url, signal, end } = this;
     const headers = end > 0 ? { Range: `bytes=${end}-` } : undefined;
-    const response = await fetch(url, { headers, signal });
+    const response = await fetchMedia(url, { headers, signal });
     if (!response.ok) throw await problemOf(response);
     if (!response.body) throw unreachable();
     this.bodyOffset = response.status === 206 ? end : 0;

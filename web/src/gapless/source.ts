@@ -1,6 +1,6 @@
 // Decides whether a track can be joined to others in this browser, and what to fetch for that.
 
-import { withQuery } from "../requests/client";
+import { urlOf, withQuery } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps, limitNamed, qualityNow } from "../state/preferences";
 import { demuxAac } from "./aac";
@@ -42,7 +42,7 @@ const mayJoin =
   !("webkitSetPresentationMode" in HTMLVideoElement.prototype);
 
 function sourceFor(item: Item): Source | undefined {
-  const { mediaUrl, transcodeUrl } = item;
+  const [mediaUrl, transcodeUrl] = [urlOf(item, "media"), urlOf(item, "transcode")];
   const format = formats[`${item.mime} ${item.audioCodec}`];
   if (format && mediaUrl && !limitedKbps(item)) {
     return { ...format, url: mediaUrl, isConverted: false };

@@ -11,7 +11,7 @@ import {
   mdiTelevisionClassic,
 } from "@mdi/js";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { withQuery } from "../requests/client";
+import { urlOf } from "../requests/client";
 import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
 import { Icon } from "../ui/controls";
@@ -65,7 +65,7 @@ interface CoverProps {
 /** The item's picture, or else a sign of its kind. */
 export function Cover({ item, size, isPoster, hasMarks }: CoverProps) {
   // A size bounds the longer side, and a poster is half as tall again as a cover.
-  const poster = isPoster && item.posterUrl && withQuery(item.posterUrl, { size: size * 1.5 });
+  const poster = isPoster && urlOf(item, "poster", { size: size * 1.5 });
   const url = poster || pictureUrl(item, isPoster ? 800 : size);
   const [failed, setFailed] = useState<string>();
   const tries = useRef(0);

@@ -3,7 +3,7 @@
 import { mdiDownload, mdiPlaylistMusic, mdiShareVariant } from "@mdi/js";
 import { Fragment } from "preact";
 import { useState } from "preact/hooks";
-import { get, send } from "../requests/client";
+import { get, send, urlOf } from "../requests/client";
 import { childrenOf, fetchAll, fetchFiles, fetchItem, homePath } from "../requests/library";
 import type { Item, Link, PlaylistExport } from "../api/types";
 import { bytes, count, length, listed, takenAt, when } from "../text/format";
@@ -166,8 +166,10 @@ export function showCredits(item: Item): void {
 
 const downloadsMax = 200;
 
-function saveFile({ mediaUrl, fileName, title }: Item): void {
-  saveUrl(fileName ?? title, mediaUrl);
+const nameOf = ({ fileName, title }: Item) => fileName ?? title;
+
+function saveFile(file: Item): void {
+  saveUrl(nameOf(file), urlOf(file, "media"));
 }
 
 /** Browsers drop downloads that start in quick succession. */
@@ -181,13 +183,13 @@ async function saveFiles(files: Item[]): Promise<void> {
 function Files({ files }: { files: Item[] }) {
   return (
     <ul class="entries">
-      {files.map(({ title, size, mediaUrl, fileName = title }, at) => (
-        <Entry key={at} title={fileName} about={bytes(size ?? 0)}>
+      {files.map((file, at) => (
+        <Entry key={at} title={nameOf(file)} about={bytes(file.size ?? 0)}>
           <a
             class="icon-button"
-            href={mediaUrl}
-            download={fileName}
-            aria-label={`Download ${fileName}`}
+            href={urlOf(file, "media")}
+            download={nameOf(file)}
+            aria-label={`Download ${nameOf(file)}`}
           >
             <Icon path={mdiDownload} />
           </a>
@@ -217,7 +219,7 @@ function Downloads({ item }: { item: Item }) {
       ? Promise.all(item.parts.map(({ id }) => fetchItem(item.home, id)))
       : fetchFiles(childrenOf(item), downloadsMax, () => true),
   );
-  const { zipUrl } = item;
+  const zipUrl = urlOf(item, "zip");
   const asZip = zipUrl ? " as ZIP" : "";
   const sizeOf = (all: Item[]) => bytes(all.reduce((sum, { size }) => sum + (size ?? 0), 0));
   return (

@@ -13,7 +13,7 @@ import {
 } from "@mdi/js";
 import { signal } from "@preact/signals";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { withQuery } from "../requests/client";
+import { urlOf } from "../requests/client";
 import { pictureUrl } from "../requests/library";
 import type { Item } from "../api/types";
 import { facts, takenAt } from "../text/format";
@@ -38,7 +38,7 @@ const Motion = lazy(async () => (await import("../player/film_stage")).Motion);
 function largeUrl(item: Item): string | undefined {
   if (item.missing) return undefined;
   const isSmall = (item.size ?? 0) < 1_000_000 && /^image\/(png|webp)$/.test(item.mime ?? "");
-  return isSmall || item.mime === "image/gif" ? item.mediaUrl : pictureUrl(item, 2048);
+  return isSmall || item.mime === "image/gif" ? urlOf(item, "media") : pictureUrl(item, 2048);
 }
 
 /** `onSettled` is called when the picture has come, or cannot come. */
@@ -69,14 +69,14 @@ export function Picture({ item, onSettled }: { item: Item; onSettled?: () => voi
 
 /** Covers the rendition once it has come. A format that the browser lacks is converted. */
 function FullPicture({ item }: { item: Item }) {
-  const converted = item.thumbnailUrl && withQuery(item.thumbnailUrl, { size: 4096 });
+  const converted = urlOf(item, "thumbnail", { size: 4096 });
   const isForBrowsers = /^image\/(jpeg|png|webp|avif)$/.test(item.mime ?? "");
   const isSafarisOwn = /^image\/hei[cf]$/.test(item.mime ?? "") && "GestureEvent" in window;
   const [failed, setFailed] = useState<(string | undefined)[]>([]);
   const [isLoaded, setLoaded] = useState(false);
-  const urls = isForBrowsers || isSafarisOwn ? [item.mediaUrl, converted] : [converted];
+  const urls = isForBrowsers || isSafarisOwn ? [urlOf(item, "media"), converted] : [converted];
   const url = urls.find((one) => !failed.includes(one));
-  if (!url || largeUrl(item) === item.mediaUrl) return null;
+  if (!url || largeUrl(item) === urlOf(item, "media")) return null;
   const fail = () => setFailed([...failed, url]);
   return (
     <img

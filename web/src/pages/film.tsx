@@ -3,7 +3,7 @@
 import { mdiCheckCircle, mdiCheckCircleOutline, mdiPlay, mdiReplay } from "@mdi/js";
 import { Fragment, type ComponentChildren } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { withQuery } from "../requests/client";
+import { urlOf, withQuery } from "../requests/client";
 import { childrenOf, fetchAll, fetchItem, linkSecret } from "../requests/library";
 import type { Item, Version } from "../api/types";
 import { codecName, resolutionOf, soundName, subtitleName, subtitlesOf } from "../text/film_format";
@@ -71,8 +71,9 @@ interface FeatureProps {
 
 /** The top of a page: the poster and the title, on the fan art or else the blurred poster. */
 function Feature({ item, details, badges = [], children }: FeatureProps) {
-  const { home, seriesId, backdropUrl } = item;
-  const art = backdropUrl ?? item.posterUrl ?? item.thumbnailUrl;
+  const { home, seriesId } = item;
+  const backdropUrl = urlOf(item, "backdrop");
+  const art = backdropUrl ?? urlOf(item, "poster") ?? urlOf(item, "thumbnail");
   useTitle(item.title);
   // The tap on Play then has less to wait for.
   useEffect(() => {

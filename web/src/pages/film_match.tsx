@@ -1,7 +1,7 @@
 // What a film or a series is matched to at TMDB, and the owner's way to pick or undo that.
 
 import { useState } from "preact/hooks";
-import { get, send, withQuery } from "../requests/client";
+import { get, send, urlOf, withQuery } from "../requests/client";
 import { fetchItem, homePath, linkSecret } from "../requests/library";
 import type { Item, Match, TmdbTitle } from "../api/types";
 import { facts } from "../text/format";
@@ -17,8 +17,11 @@ import { Loaded } from "../ui/states";
 const matchPath = (home: string, id: string) => `${homePath(home)}/items/${id}/match`;
 const named = ({ title, year }: { title: string; year?: number }) =>
   year ? `${title} (${year})` : title;
-const looks = ({ title, year, plot, series, seriesId, posterUrl }: Item) =>
-  JSON.stringify([title, year, plot, series, seriesId, posterUrl?.split("/").slice(-2)]);
+const looks = (item: Item) => {
+  const { title, year, plot, series, seriesId } = item;
+  const poster = urlOf(item, "poster")?.split("/").slice(-2);
+  return JSON.stringify([title, year, plot, series, seriesId, poster]);
+};
 
 /** Waits until the library shows the change, and opens the series again if it has a new id. */
 async function follow(item: Item, before: Item): Promise<void> {

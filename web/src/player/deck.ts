@@ -1,7 +1,7 @@
 // One audio element that plays a track to its end, whatever the network does. Where it can, it
 // goes on into the next track of the album without a gap.
 
-import { withQuery } from "../requests/client";
+import { urlOf } from "../requests/client";
 import type { Item } from "../api/types";
 import { limitedKbps } from "../state/preferences";
 import { diagnose, retryDelay } from "../requests/diagnosis";
@@ -105,8 +105,8 @@ export class Deck {
     this.streamStart = this.convertsUrl ? position : 0;
     const query = { maxBitrateKbps: limitedKbps(item), startMs: Math.round(position * 1000) };
     this.audio.src = this.convertsUrl
-      ? withQuery(item.transcodeUrl ?? "", query)
-      : (item.mediaUrl ?? "");
+      ? (urlOf(item, "transcode", query) ?? "")
+      : (urlOf(item, "media") ?? "");
     if (!this.convertsUrl && position > 0) this.audio.currentTime = position;
   }
 
@@ -262,7 +262,7 @@ export class Deck {
     if (this.stream) return (this.needsUrl = true);
     this.strikes += 1;
     const isUnplayable = this.strikes > 1 || !this.audio.canPlayType(item.mime ?? "");
-    if (isUnplayable && !this.convertsUrl && item.transcodeUrl) {
+    if (isUnplayable && !this.convertsUrl && urlOf(item, "transcode")) {
       this.convertsUrl = true;
       this.strikes = 0;
     }

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type Hls from "hls.js";
-import { ApiError } from "../requests/client";
+import { ApiError, filmUrl, subtitlesUrl, urlOf } from "../requests/client";
 import { homePath } from "../requests/library";
 import type { Item, PlaybackPlan, PlaybackRequest } from "../api/types";
 import { countPlay, isPlayedAt, placeAt, rereadWhenSaved, savePosition } from "../library/changes";
@@ -206,17 +206,17 @@ export class Film {
       this.playing = asVersion(this.item, plan.version);
     this.status.value = { plan };
     this.tries = 0;
-    if (plan.url !== this.intactUrl) {
+    if (filmUrl(plan) !== this.intactUrl) {
       this.unload();
-      this.intactUrl = plan.url;
+      this.intactUrl = filmUrl(plan);
       this.loadedAt = this.position;
       this.starvedSeconds = 0;
       if (library) this.attach(library.default, plan);
-      else video.src = plan.url;
+      else video.src = filmUrl(plan);
       if (library && this.startsLate) this.startAfterFirstPicture(library.default);
       else this.start();
     }
-    showSubtitles(plan.subtitles?.url);
+    showSubtitles(subtitlesUrl(plan));
   }
 
   /** If the browser wants a tap first, the play button stays on the screen. */
@@ -277,7 +277,7 @@ export class Film {
     hls.on(Library.Events.ERROR, (_, { fatal, frag, type }) => {
       if (fatal) void this.recover(type !== Library.ErrorTypes.NETWORK_ERROR, frag?.url);
     });
-    hls.loadSource(plan.url);
+    hls.loadSource(filmUrl(plan));
     hls.attachMedia(video);
   }
 
@@ -312,7 +312,8 @@ export class Film {
     const fileKbps = ((item.size ?? 0) * 8) / ((item.parts?.[0] ?? item).durationMs ?? Infinity);
     const neededKbps = Math.min(fileKbps, kbpsOf(this.automatic.peek()));
     const lower = Object.keys(qualityNames).filter((name) => kbpsOf(name) < neededKbps);
-    const kbps = lower.length > 0 ? await measureLine(item.mediaUrl ?? "", neededKbps) : Infinity;
+    const kbps =
+      lower.length > 0 ? await measureLine(urlOf(item, "media") ?? "", neededKbps) : Infinity;
     if (round !== this.round || kbps === Infinity) return;
     this.automatic.value = lower.find((name) => kbpsOf(name) <= kbps) ?? "low";
     tell("The connection is slow, so the quality was lowered.");
@@ -356,7 +357,7 @@ export class Film {
     const { plan } = this.status.peek();
     this.intactUrl = undefined;
     clearTimeout(this.timer);
-    const found = await diagnose(this.item, url ?? plan?.url ?? "");
+    const found = await diagnose(this.item, url ?? (plan ? filmUrl(plan) : ""));
     if (round !== this.round) return;
     if ("error" in found) return this.waitOrFail(found.error, () => this.recover(false, url));
     this.item = found.item;

@@ -2,7 +2,7 @@
 
 import type Hls from "hls.js";
 import type { HlsConfig, LoaderCallbacks, LoaderConfiguration, LoaderContext } from "hls.js";
-import { send } from "../requests/client";
+import { fetchMedia, filmUrl, send } from "../requests/client";
 import type { PlaybackPlan, PlaybackRequest } from "../api/types";
 import { route } from "../state/router";
 
@@ -20,7 +20,7 @@ const playlists = new Map<string, string>();
 const ask = ({ path, request }: PlanQuestion) => send<PlaybackPlan>("POST", path, request);
 
 async function keepPlaylist(url: string): Promise<string> {
-  const answer = await fetch(url);
+  const answer = await fetchMedia(url);
   const text = answer.ok ? await answer.text() : "";
   if (text) playlists.set(url, text);
   return text;
@@ -31,9 +31,9 @@ export function lookAhead(question: PlanQuestion): () => void {
   const mine = (ahead = { key: JSON.stringify(question), at: Date.now(), plan: ask(question) });
   playlists.clear();
   mine.plan
-    .then(async ({ hls, url }) => {
-      const master = new URL(url, location.href).href;
-      const best = hls && /^[^#\n].*/m.exec(await keepPlaylist(master));
+    .then(async (plan) => {
+      const master = new URL(filmUrl(plan), location.href).href;
+      const best = plan.hls && /^[^#\n].*/m.exec(await keepPlaylist(master));
       if (best) await keepPlaylist(new URL(best[0], master).href);
     })
     .catch(() => {});

@@ -1,5 +1,7 @@
 // A film also stalls while a disk spins up, so the line is measured before the quality is lowered.
 
+import { fetchMedia } from "../requests/client";
+
 const sampleMs = 2000;
 
 /** The kbit/s at which `url` arrives, or Infinity if that is at least `enoughKbps`. */
@@ -8,7 +10,7 @@ export async function measureLine(url: string, enoughKbps: number): Promise<numb
   let timer = setTimeout(() => abort.abort(), 15_000);
   let [bits, hasAnswer] = [0, false];
   try {
-    const response = await fetch(url, { cache: "no-store", signal: abort.signal });
+    const response = await fetchMedia(url, { cache: "no-store", signal: abort.signal });
     const reader = response.ok ? response.body?.getReader() : undefined;
     hasAnswer = !!reader;
     clearTimeout(timer);

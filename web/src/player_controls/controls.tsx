@@ -16,6 +16,7 @@ import {
 } from "@mdi/js";
 import { useEffect } from "preact/hooks";
 import type { Item } from "../api/types";
+import { urlOf } from "../requests/client";
 import { about, facts } from "../text/format";
 import { Cover } from "../items/cover";
 import { Words } from "../items/items";
@@ -154,7 +155,7 @@ function FullPlayer({ close }: { close: () => void }) {
                 {player.output.value.isConverted.value && "Converted by the home"}
               </span>
               <TracksButton />
-              {item.lyricsUrl && (
+              {urlOf(item, "lyrics") && (
                 <Button
                   icon={mdiTextLong}
                   label="Lyrics"
@@ -166,7 +167,7 @@ function FullPlayer({ close }: { close: () => void }) {
               <PlayOnButton />
               <MoreButton item={item} />
             </div>
-            {item.lyricsUrl && isReading ? (
+            {urlOf(item, "lyrics") && isReading ? (
               <LyricsPanel key={item.id} item={item} />
             ) : (
               <Cover item={item} size={800} />

@@ -1,7 +1,7 @@
 import { useComputed } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import { problemOf, unreachable } from "../requests/client";
+import { fetchMedia, problemOf, unreachable, urlOf } from "../requests/client";
 import { fetchItem } from "../requests/library";
 import type { Item, Lyrics } from "../api/types";
 import { useLoad } from "../ui/use_load";
@@ -13,8 +13,8 @@ import * as player from "../player/output";
 const readingMs = 4000;
 
 async function fetchLyrics(item: Item): Promise<Lyrics> {
-  const ask = ({ lyricsUrl = "" }: Item): Promise<Response> =>
-    fetch(lyricsUrl).catch(() => Promise.reject(unreachable()));
+  const ask = (track: Item): Promise<Response> =>
+    fetchMedia(urlOf(track, "lyrics") ?? "").catch(() => Promise.reject(unreachable()));
   let response = await ask(item);
   // The URL of a track that was queued long ago has expired.
   if (response.status === 403) response = await ask(await fetchItem(item.home, item.id));

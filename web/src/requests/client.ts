@@ -1,8 +1,9 @@
-// Requests to the API. Every failure becomes an ApiError whose message can be shown to a person.
+// The one way to the home: every request of the app and every URL of media passes through here.
+// A failed request to the API becomes an ApiError whose message can be shown to a person.
 
 import { signal } from "@preact/signals";
 import { stored } from "../browser/storage";
-import type { Problem } from "../api/types";
+import type { Item, PlaybackPlan, Problem } from "../api/types";
 
 export class ApiError extends Error {
   /** `status` is 0 if no answer came. */
@@ -160,4 +161,26 @@ export async function getAll<T>(path: string, field: string): Promise<T[]> {
     cursor = page.next as string | undefined;
   } while (cursor);
   return found;
+}
+
+type Media = "media" | "transcode" | "zip" | "lyrics" | "thumbnail" | "art" | "poster" | "backdrop";
+
+/** The URL of an item's file, or of what belongs to it, if the item has that. */
+export function urlOf(item: Item, media: Media, query: Query = {}): string | undefined {
+  const url = item[`${media}Url`];
+  return url && withQuery(url, query);
+}
+
+/** The URL of a film's file or HLS playlist. hls.js fetches the segments by itself. */
+export function filmUrl(plan: PlaybackPlan): string {
+  return plan.url;
+}
+
+export function subtitlesUrl(plan: PlaybackPlan): string | undefined {
+  return plan.subtitles?.url;
+}
+
+/** Fetches a URL of media, which carries its own permission. It fails as `fetch` does. */
+export function fetchMedia(url: string, options?: RequestInit): Promise<Response> {
+  return fetch(url, options);
 }

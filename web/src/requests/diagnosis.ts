@@ -1,7 +1,7 @@
 // A media element reports a lost connection, an expired URL and an unknown format with the same
 // error. Asking the home tells them apart.
 
-import { ApiError, problemOf, unreachable } from "./client";
+import { ApiError, fetchMedia, problemOf, unreachable, urlOf } from "./client";
 import { fetchItem } from "./library";
 import type { Item } from "../api/types";
 
@@ -16,7 +16,7 @@ export async function probe(url: string): Promise<ApiError | undefined> {
   const timer = setTimeout(() => abort.abort(), 15_000);
   try {
     const headers = { Range: "bytes=0-0" };
-    const response = await fetch(url, { headers, cache: "no-store", signal: abort.signal });
+    const response = await fetchMedia(url, { headers, cache: "no-store", signal: abort.signal });
     return response.ok ? undefined : await problemOf(response);
   } catch {
     return unreachable();
@@ -33,7 +33,8 @@ export async function diagnose(item: Item, url: string): Promise<Diagnosis> {
   if ([401, 403].includes(error.status)) {
     try {
       const fresh = await fetchItem(item.home, item.id);
-      if (fresh.mediaUrl !== item.mediaUrl) return { verdict: "renewed", item: fresh };
+      if (urlOf(fresh, "media") !== urlOf(item, "media"))
+        return { verdict: "renewed", item: fresh };
     } catch (refusal) {
       error = refusal as ApiError;
     }

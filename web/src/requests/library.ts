@@ -1,7 +1,7 @@
 // Reads a home's library, or the part of it that a share link opens.
 
 import { listed, monthName } from "../text/format";
-import { get, withQuery, type Query } from "./client";
+import { get, urlOf, withQuery, type Query } from "./client";
 import type { Item, ItemQueue, Page, Views } from "../api/types";
 
 /** Set on the page of a share link, where there is no login and nothing can be changed. */
@@ -145,6 +145,7 @@ export async function fetchFiles(
 /** The URL of a picture of at least `size` pixels. Few sizes are used, so that caches hit. */
 export function pictureUrl(item: Item, size: 128 | 320 | 800 | 2048): string | undefined {
   if (item.missing) return undefined;
-  if (item.thumbnailUrl) return withQuery(item.thumbnailUrl, { size });
-  return item.artUrl ?? (item.kind === "image" ? item.mediaUrl : undefined);
+  const thumbnail = urlOf(item, "thumbnail", { size });
+  if (thumbnail) return thumbnail;
+  return urlOf(item, "art") ?? (item.kind === "image" ? urlOf(item, "media") : undefined);
 }

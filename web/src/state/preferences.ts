@@ -3,6 +3,7 @@
 import { effect, signal, type Signal } from "@preact/signals";
 import type { Item } from "../api/types";
 import { stored } from "../browser/storage";
+import { urlOf } from "../requests/client";
 
 function preference(key: string, usual: string): Signal<string> {
   const value = signal(stored.get(key) ?? usual);
@@ -46,7 +47,7 @@ export const qualityNames = { original: "Original", high: "High", medium: "Mediu
 export function limitedKbps(item: Item): number | undefined {
   const most = limitNamed(qualityNow())?.audioKbps;
   const rate = item.bitrateKbps ?? ((item.size ?? 0) * 8) / (item.durationMs ?? Infinity);
-  return most && item.transcodeUrl && rate > most * 1.1 ? most : undefined;
+  return most && urlOf(item, "transcode") && rate > most * 1.1 ? most : undefined;
 }
 
 const connection = (navigator as { connection?: { type?: string } }).connection;
