@@ -1,5 +1,71 @@
 import js from "@eslint/js";
+import imports from "eslint-plugin-import";
+import { fileURLToPath } from "node:url";
 import typescript from "typescript-eslint";
+
+// The layers of src/, from the top. A file imports only from its own folder and from the rows
+// below, and never from the TV's page, which is built by itself. README.md describes the folders.
+const layers = [
+  ["main.tsx"],
+  ["shell.tsx"],
+  ["settings"],
+  ["pages"],
+  ["player_controls"],
+  ["items"],
+  ["player"],
+  ["library", "household", "gapless"],
+  ["ui"],
+  ["state"],
+  ["requests", "tv"],
+  ["text", "play_rules"],
+  ["api", "browser", "styles", "hls.d.ts"],
+];
+
+const zones = layers.flatMap((row, at) =>
+  row.map((name) => ({
+    target: `src/${name}`,
+    from: "src",
+    except: [
+      name,
+      ...layers
+        .slice(at + 1)
+        .flat()
+        .filter((below) => below !== "tv"),
+    ],
+    message: "Import only from the layers below, which eslint.config.js lists.",
+  })),
+);
+
+const markup = {
+  selector: "[name=/^(dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)$/]",
+  message: "Titles and names come from files and from other people. Render them as text.",
+};
+
+const client = "src/requests/client.ts";
+const network = [
+  "fetch",
+  "fetchLater",
+  "XMLHttpRequest",
+  "EventSource",
+  "WebSocket",
+  "WebTransport",
+];
+const useClient = `Send requests through ${client}.`;
+
+const urlField = "/^(media|transcode|hls|zip|lyrics|thumbnail|art|poster|backdrop)Url$/";
+// `url` is too common a name to forbid, so a film's plan is known only by its usual name.
+const planName = "/^(plan|subtitles)$/";
+const mediaUrls = {
+  selector: [
+    `MemberExpression[property.name=${urlField}]`,
+    `MemberExpression[property.value=${urlField}]`,
+    `ObjectPattern > Property[key.name=${urlField}]`,
+    `MemberExpression[property.name="url"][object.name=${planName}]`,
+    `MemberExpression[property.name="url"][object.property.name=${planName}]`,
+    `VariableDeclarator[init.name=${planName}] > ObjectPattern > Property[key.name="url"]`,
+  ].join(", "),
+  message: `Take URLs of media from ${client}.`,
+};
 
 export default typescript.config(
   { ignores: ["dist", "generated", "public", "eslint.config.js", "tests/run.js"] },
@@ -19,12 +85,49 @@ export default typescript.config(
       "max-lines": ["error", 500],
       "max-lines-per-function": ["error", 70],
       "max-params": ["error", 5],
+      "no-restricted-syntax": ["error", markup],
+    },
+  },
+  {
+    files: ["src/**/*.{ts,tsx}"],
+    plugins: { import: imports },
+    settings: {
+      "import/extensions": [".ts", ".tsx"],
+      "import/resolver": { node: { extensions: [".ts", ".tsx"] } },
+    },
+    rules: {
+      // Both count dynamic imports. A circle through `import type` passes, as the build drops it.
+      "import/no-cycle": ["error", { ignoreExternal: true }],
+      // A type written as `import("…").Name` would escape the next rule.
+      "@typescript-eslint/consistent-type-imports": "error",
+      "import/no-restricted-paths": [
+        "error",
+        { basePath: fileURLToPath(new URL(".", import.meta.url)), zones },
+      ],
+    },
+  },
+  {
+    files: ["src/**/*.{ts,tsx}"],
+    ignores: [client, "src/tv/*"],
+    rules: {
+      "no-restricted-globals": ["error", ...network.map((name) => ({ name, message: useClient }))],
+      "no-restricted-properties": [
+        "error",
+        { property: "sendBeacon", message: useClient },
+        ...["window", "self", "globalThis"].flatMap((object) =>
+          network.map((property) => ({ object, property, message: useClient })),
+        ),
+      ],
+      "no-restricted-syntax": ["error", markup, mediaUrls],
+    },
+  },
+  {
+    files: ["src/**/*.{ts,tsx}"],
+    ignores: zones.map(({ target }) => (target.includes(".") ? target : `${target}/*.*`)),
+    rules: {
       "no-restricted-syntax": [
         "error",
-        {
-          selector: "[name=/^(dangerouslySetInnerHTML|innerHTML|outerHTML|insertAdjacentHTML)$/]",
-          message: "Titles and names come from files and from other people. Render them as text.",
-        },
+        { selector: "Program", message: "This file is in none of the layers of eslint.config.js." },
       ],
     },
   },

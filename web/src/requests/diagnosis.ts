@@ -1,7 +1,7 @@
 // A media element reports a lost connection, an expired URL and an unknown format with the same
 // error. Asking the home tells them apart.
 
-import { ApiError, fetchMedia, problemOf, unreachable, urlOf } from "./client";
+import { fetchMedia, problemOf, unreachable, urlOf, type ApiError } from "./client";
 import { fetchItem } from "./library";
 import type { Item } from "../api/types";
 
