@@ -1,6 +1,6 @@
 #pragma once
-// The Library.xml of iTunes and Apple Music. web/src/settings/itunes.ts does the same for the app, which
-// cannot send a file of this size to the home.
+// The Library.xml of iTunes and Apple Music. web/src/settings/itunes.ts does the same for the app,
+// which cannot send a file of this size to the home.
 
 #include "messages/base/result.hpp"
 
