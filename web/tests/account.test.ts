@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { button, confirm, go, heading, inspect, logIn, says, site, until } from "./browser";
+import { ask, button, confirm, go, heading, inspect, logIn, says, site, until } from "./browser";
 
 const page = await logIn();
 
@@ -82,6 +82,7 @@ test("a second home is let in by its code, and can be chosen", async () => {
   await go(page, "#/films");
   const chooser = page.getByRole("combobox", { name: "Library" });
   await until("the gateway lists the home", async () => {
+    if (!JSON.stringify(await ask(page, "homes")).includes('"Barn"')) return false;
     await page.reload();
     await heading(page, "Films");
     return (await chooser.getByRole("option", { name: "Barn", exact: true }).count()) === 1;

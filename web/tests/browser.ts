@@ -2,11 +2,19 @@
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, afterEach } from "node:test";
-import axe from "axe-core";
-import { chromium, type BrowserContext, type Locator, type Page } from "playwright-core";
+import type axe from "axe-core";
+import type * as playwright from "playwright-core";
+import type { BrowserContext, Locator, Page } from "playwright-core";
+import { isLong, patienceMs, sweep } from "./suite";
+
+// An `import` of these large scripts would add a CPU-second to every file of tests.
+const require = createRequire(import.meta.url);
+const { chromium } = require("playwright-core") as typeof playwright;
+const axeSource = readFileSync(require.resolve("axe-core/axe.min.js"), "utf8");
 
 type SiteKey =
   | "login"
@@ -27,12 +35,38 @@ export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKe
 export const phone = { width: 360, height: 740 };
 export const desktop = { width: 1280, height: 800 };
 
-/** It guards against a hang, and is no check. */
-const patienceMs = 60_000;
+const disabledFeatures = [
+  // Even headless, each window renders the address bar's popups, for 1.5 CPU-seconds.
+  "WebUIOmniboxPopup",
+  "WebUIOmniboxAimPopup",
+  "PreloadTopChromeWebUI",
+  "SpareRendererForSitePerProcess",
+  // This list replaces Playwright's own, so it repeats that.
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "BoundaryEventDispatchTracksNodeRemoval",
+  "DestroyProfileOnBrowserClose",
+  "DialMediaRouteProvider",
+  "GlobalMediaControls",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "OptimizationHints",
+  "PaintHolding",
+  "RenderDocument",
+  "ThirdPartyStoragePartitioning",
+  "Translate",
+];
 
 const browser = await chromium.launch({
   executablePath: execFileSync("sh", ["-c", "command -v chromium"]).toString().trim(),
-  args: ["--no-sandbox", "--disable-gpu", "--mute-audio"],
+  args: [
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-software-rasterizer",
+    "--mute-audio",
+    `--disable-features=${disabledFeatures.join()}`,
+  ],
+  timeout: patienceMs,
 });
 after(async () => {
   await Promise.all(browser.contexts().map((context) => context.close()));
@@ -61,6 +95,8 @@ export async function open(url: string, viewport = desktop, hasTouch = false): P
     hasTouch,
     ignoreHTTPSErrors: true,
     locale: "en-GB",
+    // Without a GPU, every frame of a spinner is drawn by the CPU.
+    reducedMotion: sweep("reduce", "no-preference"),
   });
   context.setDefaultTimeout(patienceMs);
   if (process.env.HEARTH_WEB_DIST) await serveFrom(context, process.env.HEARTH_WEB_DIST);
@@ -103,11 +139,25 @@ export async function find(page: Page, title: string): Promise<void> {
   await page.locator("main :is(a, button)", { hasText: title }).first().click();
 }
 
+/** Asks the API as the page's login. */
+export const ask = <T>(page: Page, path: string, method = "GET") =>
+  page.evaluate(
+    async ({ path, method }) => {
+      const headers = {
+        "Hearth-Page": "1",
+        "Hearth-Page-Key": localStorage.getItem("page-key") ?? "",
+      };
+      return (await fetch(`/api/v1/${path}`, { method, headers })).json() as Promise<T>;
+    },
+    { path, method },
+  );
+
+/** It asks ever more seldom, so what it waits for has to last. */
 export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
   const end = Date.now() + patienceMs;
-  while (!(await holds())) {
+  for (let pauseMs = 50; !(await holds()); pauseMs = Math.min(1.2 * pauseMs, 400)) {
     assert.ok(Date.now() < end, `waited in vain until ${what}`);
-    await new Promise((settle) => setTimeout(settle, 50));
+    await new Promise((settle) => setTimeout(settle, pauseMs));
   }
 }
 
@@ -125,7 +175,9 @@ export interface Playback {
   isPlaying: boolean;
 }
 
-export function playback(page: Page, selector = "audio[data-active]"): Promise<Playback> {
+const activeAudio = "audio[data-active]";
+
+export function playback(page: Page, selector = activeAudio): Promise<Playback> {
   return page.locator(selector).evaluate((media: HTMLMediaElement) => ({
     time: media.currentTime,
     source: media.currentSrc,
@@ -134,16 +186,20 @@ export function playback(page: Page, selector = "audio[data-active]"): Promise<P
 }
 
 /** Waits until the element plays and has passed `seconds`. */
-export async function plays(page: Page, seconds = 0.1, selector?: string): Promise<Playback> {
-  await until(`it plays beyond ${seconds} s`, async () => {
-    const { time, isPlaying } = await playback(page, selector);
-    return isPlaying && time > seconds;
-  });
+export async function plays(page: Page, seconds = 0.1, selector = activeAudio): Promise<Playback> {
+  await page.waitForFunction(
+    ({ seconds, selector }) => {
+      const media = document.querySelector<HTMLMediaElement>(selector);
+      return !!media && !media.paused && media.readyState > 2 && media.currentTime > seconds;
+    },
+    { seconds, selector },
+    { polling: 50 },
+  );
   return playback(page, selector);
 }
 
 async function findings(page: Page): Promise<string[]> {
-  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
   return page.evaluate(async () => {
     const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
       resultTypes: ["violations"],
@@ -156,31 +212,31 @@ async function findings(page: Page): Promise<string[]> {
   });
 }
 
+const scrollsSideways = (page: Page) =>
+  page.evaluate(async () => {
+    await new Promise((settle) => requestAnimationFrame(() => requestAnimationFrame(settle)));
+    return [document.documentElement, ...document.querySelectorAll("dialog")].some(
+      (box) => box.scrollWidth > box.clientWidth,
+    );
+  });
+
 /**
- * Checks the screen as it is with axe, at 360 px in the dark theme and on a desktop in the light
- * one. With HEARTH_SCREENSHOTS naming a folder, it also saves both there.
+ * Checks the screen as it is for overflow and with axe, at 360 px in the dark theme and on a
+ * desktop in the light one. The quick command runs axe only at the size nearest to the page's own.
+ * With HEARTH_SCREENSHOTS naming a folder, it also saves both there.
  */
 export async function inspect(page: Page, name: string): Promise<void> {
   const viewport = page.viewportSize() ?? desktop;
+  const [other, own] = viewport.width < 2 * phone.width ? [desktop, phone] : [phone, desktop];
+  const folder = process.env.HEARTH_SCREENSHOTS;
   await page.getByText("Loading …").first().waitFor({ state: "hidden" });
   const found: string[] = [];
-  for (const [size, colorScheme] of [
-    [phone, "dark"],
-    [desktop, "light"],
-  ] as const) {
+  for (const size of [other, own]) {
+    const isThorough = size === own || isLong || !!folder;
     await page.setViewportSize(size);
-    await page.emulateMedia({ colorScheme });
-    await page.evaluate(
-      () => new Promise((settle) => requestAnimationFrame(() => requestAnimationFrame(settle))),
-    );
-    found.push(...(await findings(page)));
-    const isTooWide = await page.evaluate(() =>
-      [document.documentElement, ...document.querySelectorAll("dialog")].some(
-        (box) => box.scrollWidth > box.clientWidth,
-      ),
-    );
-    if (isTooWide) found.push(`it scrolls sideways at ${size.width} px`);
-    const folder = process.env.HEARTH_SCREENSHOTS;
+    if (isThorough) await page.emulateMedia({ colorScheme: size === phone ? "dark" : "light" });
+    if (await scrollsSideways(page)) found.push(`it scrolls sideways at ${size.width} px`);
+    if (isThorough) found.push(...(await findings(page)));
     if (folder) await page.screenshot({ path: join(folder, `${name}-${size.width}.png`) });
   }
   await page.setViewportSize(viewport);

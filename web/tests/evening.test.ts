@@ -68,8 +68,19 @@ test("an intro is skipped, and a double tap at a side jumps", async () => {
   await button(page, /Intro/).click();
   await button(page, "Skip intro").click();
   await isAt(40);
-  const tap = () => page.touchscreen.tap(phone.width - 30, phone.height / 2);
-  await Promise.all([tap(), tap()]);
+  // The taps bring their own times, which a stall cannot move apart.
+  const tools = await page.context().newCDPSession(page);
+  const [finger, nowS] = [{ x: phone.width - 30, y: phone.height / 2 }, Date.now() / 1000];
+  await Promise.all(
+    (["touchStart", "touchEnd", "touchStart", "touchEnd"] as const).map((type, at) =>
+      tools.send("Input.dispatchTouchEvent", {
+        type,
+        touchPoints: type === "touchStart" ? [finger] : [],
+        timestamp: nowS + at / 100,
+      }),
+    ),
+  );
+  await tools.detach();
   await isAt(50);
   assert.equal(await page.evaluate(() => document.fullscreenElement), null);
 });

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Homes, Page as Listed, PersonalFile, Persons, Problem } from "../src/api/types";
 import {
+  ask,
   button,
   confirm,
   find,
@@ -29,18 +30,6 @@ const shows = (page: Page, wanted: string[]) =>
 const valueOf = (page: Page, name: string) =>
   page.getByRole("textbox", { name, exact: true }).inputValue();
 
-/** Asks the API as the page's login. */
-const ask = <T>(page: Page, path: string, method = "GET") =>
-  page.evaluate(
-    async ({ path, method }) => {
-      const headers = {
-        "Hearth-Page": "1",
-        "Hearth-Page-Key": localStorage.getItem("page-key") ?? "",
-      };
-      return (await fetch(`/api/v1/${path}`, { method, headers })).json() as Promise<T>;
-    },
-    { path, method },
-  );
 const home = `homes/${(await ask<Homes>(pc, "homes")).homes[0]?.id}`;
 const viewOf = async (page: Page, view: string) =>
   (await ask<Listed>(page, `${home}/views/${view}`)).items;

@@ -11,6 +11,7 @@ import { demuxMp3 } from "../src/gapless/mp3";
 import { demuxOpus } from "../src/gapless/opus";
 import { Reader } from "../src/gapless/reader";
 import type { Demuxer, Frame } from "../src/gapless/track";
+import { patienceMs } from "./suite";
 
 const { media } = JSON.parse(process.env.HEARTH_SITE ?? "{}") as { media: string };
 const [rate, duration] = [48_000, 30.01];
@@ -33,7 +34,11 @@ async function split(demux: Demuxer, file: Buffer, seconds = 0, line = {}) {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
   let breaks = 0;
   const pause = () => Promise.resolve(void (breaks += 1));
-  const track = await demux(new Reader(url, AbortSignal.timeout(20_000), pause), seconds, duration);
+  const track = await demux(
+    new Reader(url, AbortSignal.timeout(patienceMs), pause),
+    seconds,
+    duration,
+  );
   const frames: Frame[] = [];
   for await (const frame of track.frames) frames.push(frame);
   const { start = 0, samples = 0 } = frames.at(-1) ?? {};

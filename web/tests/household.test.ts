@@ -3,6 +3,7 @@ import { renameSync } from "node:fs";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
 import {
+  ask,
   button,
   find,
   go,
@@ -15,6 +16,7 @@ import {
   site,
   until,
 } from "./browser";
+import { longTest } from "./suite";
 
 const page = await logIn({ width: 390, height: 800 });
 const main = page.getByRole("main");
@@ -194,6 +196,8 @@ test("films are filed without their article, and show no raw text", async () => 
   await button(main, /^Scan/).first().click();
   await go(page, "#/films");
   await until("the scan has found both films", async () => {
+    const { homes } = await ask<{ homes: { scan: { state: string } }[] }>(page, "homes");
+    if (homes[0]?.scan.state !== "idle") return false;
     await page.reload();
     await main.locator(".card, .empty").first().waitFor();
     return (await titles()).length === 2 && (await page.locator(".banner").count()) === 0;
@@ -244,35 +248,56 @@ async function shows(shown: Page, wanted: string[]): Promise<void> {
   await button(shown, "Slide show").click();
   const viewer = shown.getByRole("dialog", { name: "Photo viewer" });
   await button(viewer, "Pause the slide show").waitFor();
-  const seen = new Set<string | null>();
+  // A poll could miss the short clip.
+  const seen = await viewer.evaluateHandle((dialog) => {
+    const all = new Set<string>();
+    const note = () => {
+      const title = dialog.querySelector(".title")?.textContent;
+      if (title) all.add(title);
+    };
+    const changes = { subtree: true, childList: true, characterData: true };
+    new MutationObserver(note).observe(dialog, changes);
+    note();
+    return all;
+  });
   await until("the slide show has ended", async () => {
-    seen.add(await viewer.locator(".title").textContent());
-    if ((await viewer.locator("video").count()) === 0) await shown.clock.fastForward(1000);
+    if ((await viewer.locator("video").count()) === 0) await shown.clock.fastForward(4000);
     return button(viewer, "Start the slide show").isVisible();
   });
-  assert.deepEqual([...seen], wanted);
+  assert.deepEqual(await seen.evaluate((all) => [...all]), wanted);
 }
 
-test("photos and clips play as one slide show, from a folder, a link and the timeline", async () => {
-  const holiday = ["1 Beach", "2 Waves", "3 Harbour"];
+const holiday = ["1 Beach", "2 Waves", "3 Harbour"];
+
+test("the photos and clips of a folder play as one slide show", async () => {
+  await find(page, "Holiday");
+  await heading(page, "Holiday");
+  await inspect(page, "household-holiday");
+  await shows(page, holiday);
+  await inspect(page, "household-slide-show");
+});
+
+test("the timeline has a clip among its photos", async () => {
+  await go(page, "#/photos");
+  await button(page, "2 Waves, Clip, 0:02").waitFor();
+  await inspect(page, "household-timeline");
+});
+
+longTest("a link and the timeline play as slide shows too", async () => {
   await find(page, "Holiday");
   await button(main, "More for Holiday").click();
   await button(page, "Share a link").click();
   await button(page, "Create link").click();
   const link = await page.getByRole("textbox", { name: "Link" }).inputValue();
-  await page.keyboard.press("Escape");
-  await inspect(page, "household-holiday");
-  await shows(page, holiday);
-  await inspect(page, "household-slide-show");
   await shows(await open(link), holiday);
   const timeline = await logIn();
   await go(timeline, "#/photos");
   await button(timeline, "2 Waves, Clip, 0:02").waitFor();
-  await inspect(timeline, "household-timeline");
   await shows(timeline, [...holiday].reverse().concat("Snow"));
 });
 
-test("the timeline plays on a screen", async () => {
+// outputs.test.ts plays photos and a clip on a screen, from their folders.
+longTest("the timeline plays on a screen", async () => {
   const [phone, tv] = [await logIn(), await open(new URL("/tv", site.login).href)];
   await tv.locator("#code").waitFor();
   await tv.keyboard.press("Enter");

@@ -41,17 +41,17 @@ test("an album goes on in one element at its level, and follows a changed queue"
   await says(page, "Released 12 March 2001 · First released 1994 · Wren Records");
   await button(main, "Play").click();
   const { source } = await plays(page);
-  await isBufferedTo(39);
+  await isBufferedTo(79);
   assert.equal((await audio.evaluate((one: HTMLAudioElement) => one.volume)).toFixed(2), "0.50");
   await openPlayer();
   await button(player, "Move or remove Rain").click();
   await button(page, "Remove from queue").click();
   await closePlayer();
   await isBufferedTo(100);
-  await slider().fill("19.5");
+  await slider().fill("39.5");
   await isOn("Long Thaw");
-  assert.equal((await plays(page, 20)).source, source);
-  assert.ok(Number(await slider().inputValue()) < 10);
+  assert.equal((await plays(page, 40)).source, source);
+  assert.ok(Number(await slider().inputValue()) < 30);
 });
 
 test("a joined track seeks beyond its buffer, also while the connection is lost", async () => {
@@ -60,18 +60,18 @@ test("a joined track seeks beyond its buffer, also while the connection is lost"
   await says(page, "Connection lost");
   await page.unroute("**/media/**");
   const { time, source } = await plays(page, 300.2);
-  assert.ok(time < 310 && source.startsWith("blob:"), `${time} s of ${source}`);
+  assert.ok(time < 340 && source.startsWith("blob:"), `${time} s of ${source}`);
 });
 
 test("the sleep timer pauses after a track to which the next is already joined", async () => {
   await find(page, "Weather");
   await button(main, "Play").click();
-  await until("it has begun again", async () => (await plays(page)).time < 19);
-  await isBufferedTo(39);
+  await until("it has begun again", async () => (await plays(page)).time < 39);
+  await isBufferedTo(79);
   await openPlayer();
   await button(player, "Sleep timer").click();
   await button(page, "End of this track").click();
-  await slider(player).fill("19");
+  await slider(player).fill("39");
   await isOn("Rain");
   assert.equal((await playback(page)).isPlaying, false);
   await player.getByRole("button", { name: "Sleep timer", pressed: false }).waitFor();

@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { test } from "node:test";
 import ts from "typescript";
 import { oldestChromium } from "../tools/tv";
+import { longTest } from "./suite";
 
 const { api, javascript } = createRequire(import.meta.url)(
   "@mdn/browser-compat-data",
@@ -62,7 +63,8 @@ function builtInsOf(files: string[]): Map<string, number> {
 const tooNew = (used: Map<string, number>) =>
   [...used].filter(([, version]) => version > oldestChromium).map(([name]) => name);
 
-test("the check finds what Chromium 56 lacks in the app", () => {
+// This tests the check below, which also asserts that it has seen some built-ins.
+longTest("the check finds what Chromium 56 lacks in the app", () => {
   const found = tooNew(builtInsOf(["src/requests/client.ts", "src/state/route.ts"]));
   for (const name of ["AbortController", "Array.flatMap", "ObjectConstructor.fromEntries"]) {
     assert.ok(found.includes(name), `${name} is not among ${found.join()}`);

@@ -177,6 +177,8 @@ test("a film keeps its place through a change of quality and a lost connection",
 });
 
 async function chooseSubtitlesAgain() {
+  // On a slow machine, the film would end during these tests.
+  await page.locator("video").evaluate((film: HTMLVideoElement) => film.pause());
   await button(page, "Sound and subtitles").click();
   await page.getByRole("radio", { name: "Off" }).check();
   await page.locator("track").waitFor({ state: "detached" });

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import type { Request } from "playwright-core";
 import type { Homes, Item, Page, PlaybackPlan } from "../src/api/types";
 import { button, go, heading, logIn, playback, plays, until } from "./browser";
+import { sweep } from "./suite";
 
 interface Rules {
   progress: { name: string; file: string; leftAtS: number; played: boolean; placeS: number }[];
@@ -28,6 +29,14 @@ interface Rules {
 }
 
 const rules = JSON.parse(readFileSync("../tests/data/player_rules.json", "utf8")) as Rules;
+
+/** The quick command takes only the named rows of a table. */
+const rowsOf = <Row extends { name: string }>(table: Row[], ...names: string[]): Row[] =>
+  sweep(
+    names.map((name) => table.find((row) => row.name === name) ?? assert.fail(name)),
+    table,
+  );
+
 const page = await logIn();
 const bar = page.getByRole("region", { name: "Player" });
 
@@ -95,7 +104,14 @@ async function playHere(title: string): Promise<void> {
   await button(page, "This device").click();
 }
 
-for (const { name, file, leftAtS, played, placeS } of rules.progress) {
+const progress = rowsOf(
+  rules.progress,
+  "a film is left in its credits",
+  "a song is left after its middle",
+  "a podcast is left near its end",
+);
+
+for (const { name, file, leftAtS, played, placeS } of progress) {
   test(name, async () => {
     await forgetProgress();
     const { kind, playCount = 0 } = await api<Item>(pathOf(file));
@@ -118,7 +134,14 @@ for (const { name, file, leftAtS, played, placeS } of rules.progress) {
 const isSlideShow = ({ titles }: { titles: string[] }): boolean =>
   titles.some((title) => known.get(title)?.kind === "image");
 
-for (const row of rules.queues.filter((one) => !isSlideShow(one))) {
+const queues = rowsOf(
+  rules.queues,
+  "a series in an unfinished episode",
+  "a film in two parts", // Its stills once went by in a moment.
+  "an audiobook where it was left",
+);
+
+for (const row of queues.filter((one) => !isSlideShow(one))) {
   test(`Play on ${row.name}`, async () => {
     const { titles, index, positionS = 0 } = row;
     await forgetProgress();
@@ -162,7 +185,9 @@ test("who leaves just as the next episode appears is not brought back to it", as
   await page.locator("video").waitFor({ state: "detached" });
 });
 
-for (const { name, file, languages, soundNumber, subtitleNumber } of rules.languages) {
+const choices = rowsOf(rules.languages, "German sound, and not its commentary");
+
+for (const { name, file, languages, soundNumber, subtitleNumber } of choices) {
   test(name, async () => {
     await forgetProgress();
     await api(`${home}/languages`, "PUT", languages);

@@ -16,6 +16,7 @@ from outputs import upnp
 from outputs.dlna_site import Home
 from outputs.screen_test import Page
 from outputs.tv_site import H264
+from suite import PATIENCE
 from web.page_test import run_steps
 
 LAN_PORT = 24378
@@ -52,7 +53,7 @@ class Address:
         self.port, self.headers, self.source = port, headers or {}, source
 
     def send(self, url, headers=None, method="GET", body=None):
-        connection = http.client.HTTPConnection("127.0.0.1", self.port, 30, (self.source, 0))
+        connection = http.client.HTTPConnection("127.0.0.1", self.port, PATIENCE, (self.source, 0))
         parts = urllib.parse.urlsplit(url)
         connection.request(method, f"{parts.path}?{parts.query}", body and json.dumps(body),
                            {"Connection": "close", **self.headers, **(headers or {})})
@@ -89,7 +90,7 @@ class HouseholdTvTest(StreamTest):
         cls.running = cls.enterClassContext(contextlib.ExitStack())
         cls.restart()
         wait_for("the scan", lambda: cls.home.run("homes")["homes"][0]["scan"]["state"] == "idle"
-                 and cls.home.run("library", "search", "Diary")["items"], 90, 0.2)
+                 and cls.home.run("library", "search", "Diary")["items"], pause=0.5)
         cls.home_id = cls.home.run("homes")["homes"][0]["id"]
 
     @classmethod
@@ -252,7 +253,8 @@ class HouseholdTvTest(StreamTest):
             self.assert_cut(self.lan.open(self.play(page, "Big")),
                             lambda page=page, words=command: self.home.run(*words,
                                                                            page.orders["name"]))
-            page.thread.join(5)
+            page.thread.join(PATIENCE)
+            self.assertFalse(page.thread.is_alive())
             self.assertEqual(self.lan.status(page.path + "items"), 403)
             self.assertEqual(self.lan.status("/tv", {}, "POST", {"token": page.token}), 403)
 
@@ -264,7 +266,7 @@ class HouseholdTvTest(StreamTest):
                             (("--name", taken, "--all-folders"), "a TV of this name")):
             refused = subprocess.run(
                 [PROGRAM, "screen", "approve", waiting.code, "--household", *flags], text=True,
-                env=self.home.environment, capture_output=True, check=False, timeout=60)
+                env=self.home.environment, capture_output=True, check=False, timeout=PATIENCE)
             self.assertIn(says, refused.stderr)
         self.assertEqual(self.home.run("person", "ls"), persons)
         self.home.run("screen", "approve", waiting.code, "--for", "1m")

@@ -10,6 +10,7 @@ from cluster import MEDIA, Cluster, free_port
 from outputs.friends_lan import LAPTOP, LIBC, LanTest
 from people import OK, Person, Waiting
 from servers.serve_test import Machine
+from suite import PATIENCE
 from web.page_test import login_link, run_steps
 
 CLONE_NEWNS = 0x20000
@@ -36,7 +37,7 @@ class AccountTest(unittest.TestCase):
         self.addCleanup(home.end)
         run_steps("account", login=login_link(self.cluster), pairing=waiting.link,
                   pairingLog=waiting.log, homeCode=home.code)
-        self.assertEqual(waiting.process.wait(timeout=20), OK)
+        self.assertEqual(waiting.process.wait(timeout=PATIENCE), OK)
 
 
 class FamilyTest(LanTest):

@@ -21,7 +21,7 @@ class EveningPageTest(unittest.TestCase):
         put(work / "Media/Photos/Waves.dng", photos.raw("2021:05:01 10:00:00"))
         home = self.enterContext(Home(work, "--lan", "lo"))
         wait_for("the scan", lambda: home.run("library", "search", "Tides")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", 90, 0.5)
+                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
         run_steps("evening", login=home.run("login", "invite")["url"])
 
 

@@ -9,7 +9,7 @@ import unittest
 from cluster import wait_for
 from ffmpeg_tools import make
 from library.catalogue.prober_test import tiff, with_app1
-from outputs.dlna_site import Home
+from outputs.dlna_site import Home, write_track
 from web.page_music_library import song
 from web.page_test import run_steps
 
@@ -23,9 +23,8 @@ def make_music(media):
              title=f"Symphony No. 5 in C minor, Op. 67: {movement}", artist="Town Orchestra",
              genre="Classical; Romantic")
     for number in range(1, 9):
-        song(media / f"Music/Volume {number}/1.flac", "sine=r=8000:d=1", title=f"Song {number}",
-             album=f"The Complete Recordings, Volume {number}", artist=f"Band {number}",
-             genre="Rock")
+        write_track(media / f"Music/Volume {number}/1.mp3", TIT2=f"Song {number}", TCON="Rock",
+                    TALB=f"The Complete Recordings, Volume {number}", TPE1=f"Band {number}")
     short = make(media / "Music/Long/Entry 1.mp3", ["sine=d=0.3"]).read_bytes()
     for number in range(2, LONG_LIST + 1):
         (media / f"Music/Long/Entry {number}.mp3").write_bytes(short + bytes(number))
@@ -62,7 +61,7 @@ class HouseholdTest(unittest.TestCase):
         media = make_music(work / "Media")
         home = self.enterContext(Home(work))
         wait_for("the scan", lambda: home.run("library", "search", "Fifth")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", 90, 0.5)
+                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
         run_steps("household", login=re.search(r"Open (http://\S+)", home.log.read_text())[1],
                   media=media, later=make_pictures(work / "Later"))
 

@@ -8,8 +8,10 @@ import tempfile
 import unittest
 
 from cluster import MEDIA, Cluster, free_port, wait_for
+from outputs.dlna_site import write_track
 from outputs.friends_lan import LAPTOP, LanTest, end, ip
 from servers.serve_test import Machine
+from web.page_music_library import song
 from web.page_test import login_link, run_steps
 
 
@@ -56,9 +58,16 @@ class FirstRunTest(LanTest):
 
 class VisitedPlaceTest(LanTest):
     def test_a_renderer_and_a_visit(self):
-        cluster = Cluster([MEDIA], regions="eu")
+        media = self.work / "Media"
+        # The tracks are so long that none ends by itself on a slow machine.
+        for number, title in enumerate(("Dawn", "Sunrise & Dew", "Noon"), 1):
+            song(media / f"Music/First Light/{number}.mp3",
+                 f"sine={number}00:r=32000:d=1,apad=whole_dur=180", "-compression_level", "9",
+                 title=title, album="First Light", track=number)
+        write_track(media / "Music/Märchen/1.mp3", TIT2="Kapitel 1")
+        cluster = Cluster([media], regions="eu")
         self.addCleanup(cluster.close)
-        cluster.start().scanned(10)
+        cluster.start().scanned(4)
         log = self.work / "renderer.log"
         with self.as_device(), log.open("w") as out:
             renderer = subprocess.Popen(
@@ -66,7 +75,7 @@ class VisitedPlaceTest(LanTest):
                  "--gstout-audiopipe", "fakesink sync=true"], stdout=out, stderr=out,
                 env={"PATH": os.environ["PATH"], "HOME": str(self.work)})
         self.addCleanup(end, renderer)
-        wait_for("the renderer", lambda: "Ready for rendering" in log.read_text(), 30)
+        wait_for("the renderer", lambda: "Ready for rendering" in log.read_text())
         run_steps("visited_place", login=login_link(cluster))
 
 

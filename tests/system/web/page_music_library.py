@@ -33,13 +33,15 @@ def make_music(media: Path) -> Path:
         return f"sine=r=8000:d={seconds}"
 
     album = media / "The Birches/Weather"
-    for number, (title, seconds) in enumerate((("A Tune in the Rain", 20), ("Rain", 20),
+    for number, (title, seconds) in enumerate((("A Tune in the Rain", 40), ("Rain", 40),
                                                ("Long Thaw", 400)), 1):
         song(album / f"{number}.flac", tone(seconds), title=title, track=number, album="Weather",
              artist="The Birches", genre="Rock", date="2001-03-12", originaldate=1994,
              label="Wren Records", replaygain_album_gain="-6.02 dB", replaygain_track_gain="-20 dB")
-    (album / "2.lrc").write_text("".join(f"[00:{3 * at:02}.00]{line}\n"
-                                         for at, line in enumerate(LYRICS)))
+    # The test waits for the fourth line, which therefore lasts.
+    times_s = (0, 3, 6, 7, 36, 38)
+    (album / "2.lrc").write_text("".join(f"[00:{at:02}.00]{line}\n"
+                                         for at, line in zip(times_s, LYRICS, strict=True)))
     song(album / "cover.jpg", "gradients=s=320x320:seed=3", "-frames", "1")
     song(album.parent / "artist.jpg", "mandelbrot=s=320x320", "-frames", "1")
     for disc, number, movement in ((1, 1, "Allegro"), (1, 2, "Adagio"), (2, 1, "")):

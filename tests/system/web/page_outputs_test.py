@@ -21,13 +21,15 @@ def make_library(media):
     for album, titles in ALBUMS.items():
         make(media / f"Music/{album}/cover.jpg", ["testsrc=s=400x400"], "-frames 1")
         for number, title in enumerate(titles, 1):
-            make(media / f"Music/{album}/{number}.mp3", [f"sine={number}00:r=16000:d=240"],
-                 f"-b:a 16k -metadata title={title} -metadata album={album} "
+            make(media / f"Music/{album}/{number}.mp3",
+                 [f"sine={number}00:r=16000:d=1,apad=whole_dur=240"],
+                 f"-b:a 16k -compression_level 9 -metadata title={title} -metadata album={album} "
                  f"-metadata artist=Ann -metadata track={number}")
     (media / "Music/Harbour/1.lrc").write_text("[00:01.00]Cast off\n[01:40.00]Far out\n")
     for number, colour in enumerate(COLOURS, 1):
         episode = media / f"Series/{SERIES}/{SERIES} S01E0{number}.mp4"
-        make(episode, [f"color={colour}:s=160x90:r=5:d={EPISODE_S}", f"sine=r=16000:d={EPISODE_S}"],
+        make(episode, [f"color={colour}:s=160x90:r=5:d={EPISODE_S}",
+                       f"anullsrc=r=16000:cl=mono:d={EPISODE_S}"],
              "-preset ultrafast -g 5 -pix_fmt yuv420p -b:a 16k -movflags faststart")
         episode.with_suffix(".en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")
     for number, colour in enumerate(("lime", "yellow"), 1):
@@ -44,7 +46,7 @@ class OutputsTest(unittest.TestCase):
         make_media(work / "Media")
         home = self.enterContext(Home(work))
         wait_for("the scan", lambda: home.run("library", "search", a_title)["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", 90, 0.5)
+                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
         run_steps(steps, login=re.search(r"Open (http://\S+)", home.log.read_text())[1])
 
     def test_a_screen_as_the_output(self):

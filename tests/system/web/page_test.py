@@ -8,6 +8,7 @@ import subprocess
 import tempfile
 import tomllib
 import unittest
+import wave
 
 from cluster import MEDIA, EdgeCluster
 from ffmpeg_tools import make
@@ -22,11 +23,13 @@ def make_library(folder, work):
     """The demo library, and files that a browser cannot play or that need care."""
     shutil.copytree(MEDIA, folder)
     make(folder / "Odd/Windows Audio.wma", ["sine=r=16000:d=40"], "-b:a 32k")
-    make(folder / "Odd/Uncompressed.wav", ["sine=r=44100:d=600"], "-ac 2")
+    with wave.open(str(folder / "Odd/Uncompressed.wav"), "wb") as sound:
+        sound.setparams((2, 2, 44100, 0, "NONE", ""))  # Ten minutes of silence, as on a CD.
+        sound.writeframes(bytes(2 * 2 * 44100 * 600))
     make(folder / f"Odd/{HOSTILE} {'W' * 80}.mp3", ["sine=d=1"],
          "-metadata composer=<b>Bach</b>")
-    make(folder / "Odd/Old Codec.avi", ["testsrc=s=160x90:r=5:d=120", "sine=r=32000:d=120"],
-         "-c:v mpeg4 -c:a ac3")
+    make(folder / "Odd/Old Codec.avi",
+         ["testsrc=s=160x90:r=5:d=120", "anullsrc=r=32000:cl=mono:d=120"], "-c:v mpeg4 -c:a ac3")
     (folder / "Odd/Old Codec.en.srt").write_text("1\n00:00:00,000 --> 00:01:59,000\nHello\n")
     for number in (1, 2):
         make(folder / f"Odd/Tide Tables S01E0{number}.mp4", ["testsrc=s=64x36:r=2:d=30"],

@@ -21,11 +21,13 @@ class VersionsPageTest(unittest.TestCase):
                                     ("Long Day (2004) cd1", "160x90", 20),
                                     ("Long Day (2004) cd2", "160x90", 20)):
             make(films / f"{name}.mp4",
-                 [f"testsrc=s={size}:r=2:d={seconds}", f"sine=r=8000:d={seconds}"], quick)
-        make(films / "Two Cuts (2016) - Small.de.ac3", ["sine=r=32000:d=60"], "-b:a 32k")
+                 [f"testsrc=s={size}:r=2:d={seconds}", f"anullsrc=r=8000:cl=mono:d={seconds}"],
+                 quick)
+        make(films / "Two Cuts (2016) - Small.de.ac3", ["anullsrc=r=32000:cl=mono:d=60"],
+             "-b:a 32k")
         home = self.enterContext(Home(work, "--lan", "lo"))
         wait_for("the scan", lambda: home.run("library", "search", "Cuts")["items"]
-                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", 90, 0.5)
+                 and home.run("homes")["homes"][0]["scan"]["state"] == "idle", pause=0.5)
         run_steps("versions", login=home.run("login", "invite")["url"])
 
 
