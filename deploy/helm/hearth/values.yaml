@@ -78,7 +78,7 @@ superPeer:
   hostPorts: true
   drainSeconds: 120
   # What one pod may send, shared fairly among accounts, and the most for one account. Write them
-  # like 900Mbit or 12MB/s: docs/operating/bandwidth.md.
+  # like 900Mbit or 12MB/s: docs/operating/quotas.md.
   bandwidth: ""
   accountBandwidth: ""
   autoscaling:
@@ -99,7 +99,7 @@ edge:
   domain: homes.example.net
   # A kubernetes.io/tls Secret for the bare domain. Without it, the web site has plain HTTP only.
   tlsSecret: ""
-  acmeThumbprint: ""  # Of the ACME account that gets that certificate: docs/operating/site.md.
+  acmeThumbprint: ""  # Of the ACME account that gets that certificate: docs/operating/edge.md.
   # Addresses or CIDR ranges of a load balancer that sends the PROXY protocol, to both ports.
   trustedProxies: []
   # A deleted pod stays ready for this long before it drains, until load balancers have dropped it.
