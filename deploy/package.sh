@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Makes the tarball and the Debian packages from a build of the targets hearth, hearth-drill and
-# hearth-home. Needs the tools of .ci/packages/package.txt, but not root. DEBFULLNAME and DEBEMAIL
-# name the maintainer.
+# hearth-home, and from the site of `./dev docs`.
+# Needs the tools of .ci/packages/package.txt, but not root. DEBFULLNAME and DEBEMAIL name the
+# maintainer.
 #
 #   deploy/package.sh BUILD_DIR OUT_DIR    replaces the older files of that architecture in OUT_DIR
 set -euo pipefail
@@ -17,6 +18,8 @@ die() {
   die "build hearth, hearth-drill and hearth-home in $1 first"
 hash dpkg-gencontrol patchelf pigz || die "run './dev setup package' first"
 deploy="$(dirname "$(realpath "${BASH_SOURCE[0]}")")"
+site="$deploy/../build/manual"
+[[ -f $site/index.html ]] || die "run './dev docs' first"
 build="$(realpath "$1")"
 out="$(realpath -m "$2")"
 maintainer="${DEBFULLNAME:-Hearth maintainers} <${DEBEMAIL:-maintainers@hearth.invalid}>"
@@ -58,6 +61,8 @@ for package in hearth hearth-server libhearth-home1 libhearth-home-dev; do
   DESTDIR="$work/debian/$package" cmake --install "$build" --prefix /usr --component "$package" \
     >/dev/null
 done
+cp -r "$site" debian/hearth/usr/share/doc/hearth/html
+chmod -R u=rwX,go=rX debian/hearth/usr/share/doc/hearth/html
 
 # Compression takes most of the time, so it is skipped if it would give the same files.
 inputs="$(find debian "$deploy" "$deploy/../CHANGELOG.md" "$sysroot/var/lib/dpkg/status" -type f \

@@ -1,0 +1,88 @@
+# `./dev docs` runs build.py, which fills docs_dir and then calls MkDocs.
+site_name: Hearth
+docs_dir: ../../build/manual-source
+site_dir: ../../build/manual
+use_directory_urls: false
+
+# The search of MkDocs' own themes needs a web server, and they would add fonts and libraries to
+# the packages.
+theme:
+  name: null
+  custom_dir: theme
+  static_templates: [search.html]
+  search_index_only: true
+
+# Formats and decisions are reached through their lists, and the search finds every page.
+nav:
+  - Overview: README.md
+  - Contents: docs/README.md
+  - Households:
+      - docs/install.md
+      - docs/getting_started.md
+      - docs/phone.md
+      - docs/tv.md
+      - docs/dlna.md
+      - docs/library.md
+      - docs/music.md
+      - docs/films.md
+      - docs/playlists.md
+      - docs/moving.md
+      - docs/outside_services.md
+      - docs/family.md
+      - docs/accounts.md
+      - docs/https.md
+      - docs/managing.md
+      - docs/troubleshooting.md
+  - Operators:
+      - docs/operating/README.md
+      - docs/operating/servers.md
+      - docs/operating/edge.md
+      - docs/operating/networks.md
+      - docs/operating/backup.md
+      - docs/operating/monitoring.md
+      - docs/operating/upgrading.md
+      - docs/operating/quotas.md
+      - docs/operating/store.md
+      - docs/operating/founding.md
+      - docs/operating/kubernetes.md
+      - docs/operating/certificates.md
+      - docs/operating/quorum_loss.md
+      - docs/operating/events.md
+      - docs/operating/capacity.md
+      - docs/operating/alerts.md
+      - docs/operating/metrics.md
+  - Drills:
+      - docs/drills/README.md
+      - docs/drills/live.md
+      - docs/drills/deployed.md
+      - docs/drills/report.md
+      - docs/drills/catalogue.md
+      - docs/drills/format.md
+  - Developers:
+      - docs/dev/README.md
+      - docs/embedding.md
+      - CONTRIBUTING.md
+      - docs/dev/tour.md
+      - docs/dev/first_change.md
+      - docs/dev/architecture.md
+      - The map of nodes/: nodes/README.md
+      - Tests: tests/README.md
+      - docs/dev/awkward_films.md
+      - docs/dev/drills.md
+      - docs/dev/promise_checks.md
+      - docs/dev/formats/README.md
+      - docs/dev/glossary.md
+      - docs/dev/dependencies.md
+      - Packaging: deploy/README.md
+      - bench/results.md
+  - Reference:
+      - docs/configuration.md
+      - docs/playback.md
+      - docs/device_profiles.md
+      - docs/limits.md
+      - docs/promises.md
+      - docs/threat_model.md
+      - docs/what_we_see.md
+      - docs/glossary.md
+      - SECURITY.md
+      - CHANGELOG.md
