@@ -22,10 +22,10 @@ FENCE_OR_LIST_ITEM = re.compile(r"^```(?s:.*?)^```|^(-|\d+\.) .*\n(?:(?:  .*)?\n
 
 
 def indent_item(match: re.Match[str]) -> str:
-    """Python-Markdown needs four spaces in a list item, and CommonMark the marker's width."""
+    """Python-Markdown needs a blank line before a list item, and an indent of four spaces."""
     if not match[1]:
         return match[0]
-    return match[0].replace("\n " + " " * len(match[1]), "\n    ")
+    return "\n" + match[0].replace("\n " + " " * len(match[1]), "\n    ")
 
 
 def stage(path: Path) -> None:
