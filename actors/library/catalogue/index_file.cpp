@@ -18,9 +18,6 @@ void transfer_position(ImageStream& image, CatalogueLog::Position& position) {
 
 Result<void> IndexFile::recover(const storage::LogReader& disk, CatalogueLog& log,
                                 CatalogueMachine& catalogue, CatalogueIndex& index) {
-  if (!images_are_complete()) {
-    port_ = {};
-  }
   const auto file = port_.program.empty() ? nullptr : port_.read();
   if (file && load(*file, catalogue, index) && log.catch_up(disk, saved_, catalogue)) {
     index.update(catalogue.store(), catalogue.take_changes().slots);
