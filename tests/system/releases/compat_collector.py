@@ -99,8 +99,8 @@ class CollectorSite(FamilySite):
     def add_tv(self):
         page = self.at_tv("/tv", {})
         self.at_home("screen", "approve", page["code"], "--name", "Lounge", "--household",
-                     "--person", "Kids", "--folder", "Films")
-        told = self.at_tv(f"/tv/{page['secret']}/abilities", {"mimes": ["video/mp4"]})
+                     "--person", "Kids", "--folder", "media/Films")
+        told = self.at_tv(f"/tv/{page['secret']}/abilities", {"mimes": [], "codecs": []})
         self.credentials["screen Lounge"] = told["token"]
 
     def report(self):
