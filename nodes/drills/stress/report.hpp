@@ -1,5 +1,5 @@
 #pragma once
-// What a run has measured. docs/operating/capacity.md describes every field.
+// What a run has measured. docs/dev/formats/command_output.md describes every field.
 
 #include "messages/base/error.hpp"
 #include "nodes/drills/stress/latency.hpp"
