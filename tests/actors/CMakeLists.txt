@@ -30,10 +30,14 @@ hearth_test(actors
     actors/relay/relay_load_test.cpp actors/relay/relay_machine_test.cpp
     actors/relay/relay_presence_test.cpp actors/relay/relay_streams_test.cpp
     actors/relay/relay_usage_test.cpp
+    support/memory_network.cpp
+  LINKS hearth::actors)
+
+hearth_test(runtime
+  SOURCES
     actors/runtime/log_writer_machine_test.cpp actors/runtime/log_writer_test.cpp
     actors/runtime/machine_actor_test.cpp actors/runtime/peer_clocks_test.cpp
     actors/runtime/runtime_test.cpp
-    support/memory_network.cpp
   LINKS hearth::actors)
 
 hearth_test(library

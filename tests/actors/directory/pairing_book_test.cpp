@@ -11,7 +11,7 @@
 #include <gtest/gtest.h>
 
 namespace hearth::directory {
-namespace {
+namespace pairing_book_test {
 
 using namespace std::chrono_literals;
 using hearth::testing::identity_of;
@@ -197,5 +197,5 @@ TEST(PairingCode, IsReadAsPeopleTypeIt) {
   }
 }
 
-}  // namespace
+}  // namespace pairing_book_test
 }  // namespace hearth::directory

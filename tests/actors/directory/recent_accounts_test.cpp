@@ -12,7 +12,7 @@
 #include <string>
 
 namespace hearth::directory {
-namespace {
+namespace recent_accounts_test {
 
 using namespace std::chrono_literals;
 using namespace hearth::directory::testing;
@@ -144,5 +144,5 @@ TEST_F(RecentAccountsTest, AClaimThatMayComeToNothingIs) {
   EXPECT_FALSE(claim_on(owner));
 }
 
-}  // namespace
+}  // namespace recent_accounts_test
 }  // namespace hearth::directory
