@@ -57,7 +57,6 @@ set(pages system_page_import_test
   system_page_household_test system_page_outputs_test system_household_tv_test
   system_page_evening_test system_page_outside_test system_page_timeline_test)
 set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
-# Chromium keeps more than a core busy, so one runs at a time and counts as three tests. ctest never
-# waits for three job slots to be free, so each fixture takes three and frees them all at once.
-set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium PROCESSORS 3 COST 96)
-set_tests_properties(system_demo_library system_web_tools PROPERTIES PROCESSORS 3 COST 100)
+# Chromium keeps about a core busy, so one runs at a time, and their chain begins first.
+set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium COST 96)
+set_tests_properties(system_demo_library system_web_tools PROPERTIES COST 100)
