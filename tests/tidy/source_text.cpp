@@ -107,11 +107,13 @@ Scope scope_of(const std::string& words, const std::vector<Scope>& open) {
   const bool outside = std::all_of(open.begin(), open.end(), [](Scope scope) {
     return scope == Scope::space || scope == Scope::type;
   });
-  if (std::regex_search(words, space)) {
+  const bool may_be_space = words.find("namespace") != std::string::npos ||
+                            words.find("extern") != std::string::npos;  // Spares most a search.
+  if (may_be_space && std::regex_search(words, space)) {
     return Scope::space;
   }
-  if (std::regex_search(words, type)) {
-    return outside ? Scope::type : Scope::block;
+  if (outside && std::regex_search(words, type)) {
+    return Scope::type;
   }
   return outside && words.find(')') != std::string::npos ? Scope::function : Scope::block;
 }

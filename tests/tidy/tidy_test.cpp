@@ -6,8 +6,10 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <map>
+#include <regex.h>
 #include <regex>
 #include <set>
 #include <string>
@@ -63,7 +65,8 @@ const Confinement places[] = {
      "exceptions are foreign; the adapter of the library that throws them ends them"},
     {R"(\btoml::parse(_file)?\()", R"(^storage/input/toml_text|^tests/)",
      "input::parse_toml limits the depth, which toml++ does not"},
-    {R"(sleep_for|sleep_until|\b(u|nano)?sleep\()", R"(^bench/)",
+    {R"(sleep_for|sleep_until|\b(u|nano)?sleep\()",
+     R"(^bench/|/probe_worker_helper\.cpp$)",  // It stands for a slow disk.
      "whoever sleeps does not know what to wait for; wait for that"},
 };
 
@@ -74,12 +77,33 @@ const Confinement manners[] = {
     {R"(\bco_(await|return|yield)\b)", R"(^$)", "clang 14 cannot compile coroutines"},
     {R"(\bthrow\b)", R"(^$)", "errors are values; broken invariants abort"},
     {R"(#include\s*"\.\.?/)", R"(^$)", "relative includes go round the layers"},
-    {R"(\[=[,\]])", R"(^$)", "a capture list names what it keeps alive"},
+    {R"(\[=[],])", R"(^$)", "a capture list names what it keeps alive"},
 };
 
-void expect_confined(const SourceFile& file, const std::regex& pattern, const char* reason) {
+/// A POSIX extended expression, with glibc's \b and \s. It searches every line of the tree many
+/// times faster than std::regex.
+class LinePattern {
+ public:
+  explicit LinePattern(const char* text) {
+    if (::regcomp(&compiled_, text, REG_EXTENDED | REG_NOSUB) != 0) {
+      std::abort();
+    }
+  }
+  LinePattern(const LinePattern&) = delete;
+  LinePattern& operator=(const LinePattern&) = delete;
+  ~LinePattern() { ::regfree(&compiled_); }
+
+  [[nodiscard]] bool is_in(const std::string& line) const {
+    return ::regexec(&compiled_, line.c_str(), 0, nullptr, 0) == 0;
+  }
+
+ private:
+  regex_t compiled_{};
+};
+
+void expect_confined(const SourceFile& file, const LinePattern& pattern, const char* reason) {
   for (std::size_t i = 0; i < file.code.size(); ++i) {
-    EXPECT_FALSE(std::regex_search(file.code[i], pattern))
+    EXPECT_FALSE(pattern.is_in(file.code[i]))
         << file.path << ':' << i + 1 << ": " << file.lines[i] << "\n  " << reason;
   }
 }
@@ -161,7 +185,7 @@ TEST(Tidy, LinesFitTwoSideBySide) {
 }
 
 void expect_confined(const Confinement& rule) {
-  const std::regex pattern(rule.pattern);
+  const LinePattern pattern(rule.pattern);
   const std::regex allowed_in(rule.allowed_in);
   for (const auto& file : sources()) {
     if (!std::regex_search(file.path, allowed_in)) {
@@ -182,8 +206,31 @@ TEST(Tidy, NobodyDoesWhatTheStyleForbids) {
   }
 }
 
+TEST(Tidy, EveryRuleRefusesAnExample) {
+  const auto examples = {"#include <rocksdb/db.h>",
+                         "#include \"a.capnp.h\"",
+                         "#include <sodium.h>",
+                         "t = time(nullptr);",
+                         "x = rand();",
+                         "std::mutex m;",
+                         "} catch (...) {",
+                         "toml::parse_file(f)",
+                         "::usleep(1);",
+                         "#include <ranges>",
+                         "co_await x;",
+                         "throw x;",
+                         "#include \"../a.hpp\"",
+                         "[=] {}"};
+  std::vector<Confinement> rules(std::begin(places), std::end(places));
+  rules.insert(rules.end(), std::begin(manners), std::end(manners));
+  ASSERT_EQ(rules.size(), examples.size());
+  for (std::size_t i = 0; i < rules.size(); ++i) {
+    EXPECT_TRUE(LinePattern(rules[i].pattern).is_in(examples.begin()[i])) << rules[i].pattern;
+  }
+}
+
 TEST(Tidy, OnlyShellsAndNodesKnowCaf) {
-  const std::regex caf(R"(#include\s*[<"]caf/)");
+  const LinePattern caf(R"(#include\s*[<"]caf/)");
   const std::regex places_of_actors(
       "^nodes/|^sim/world/|^bench/(accounts_bench|directory_bench|sim_bench_bare)|^tests/"
       "(actors|nodes|support)/");
@@ -205,7 +252,8 @@ TEST(Tidy, TodosSayOfWhichKindTheyAre) {
       continue;
     }
     for (std::size_t i = 0; i < file.lines.size(); ++i) {
-      EXPECT_FALSE(std::regex_search(file.lines[i], bare))
+      EXPECT_FALSE(file.lines[i].find("TODO") != std::string::npos &&
+                   std::regex_search(file.lines[i], bare))
           << file.path << ':' << i + 1 << ": write TODO(soon|someday|perf|security|test): text";
     }
   }

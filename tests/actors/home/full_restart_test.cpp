@@ -146,7 +146,10 @@ TEST_P(FullRestart, EveryHomeIsBackInTimeAndNoSuperPeerIsCrowded) {
 }
 
 INSTANTIATE_TEST_SUITE_P(OfThePlan, FullRestart,
-                         ::testing::Combine(::testing::Values(1U, 3U, 6U, 12U),
+                         ::testing::Combine(::testing::Values(1U, 3U),
+                                            ::testing::Values(1000ms, 15'000ms)));
+INSTANTIATE_TEST_SUITE_P(LongOfThePlan, FullRestart,
+                         ::testing::Combine(::testing::Values(6U, 12U),
                                             ::testing::Values(1000ms, 15'000ms)));
 
 }  // namespace

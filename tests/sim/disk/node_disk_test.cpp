@@ -6,6 +6,7 @@
 #include "sim/disk/memory_node_disk.hpp"
 #include "sim/disk/rocks_node_disk.hpp"
 #include "tests/sim/disk/logged_node.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -34,7 +35,7 @@ using Disks = testing::Types<RocksNodeDisk, MemoryNodeDisk>;
 TYPED_TEST_SUITE(NodeDiskTest, Disks);
 
 TYPED_TEST(NodeDiskTest, KeepsWhatWasAcknowledgedThroughManyCrashes) {
-  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+  for (std::uint64_t seed = 1; seed <= suite::sweep(20U, 200U); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     test::LoggedNode<TypeParam> node(seed);
     Random random(seed);
@@ -51,7 +52,7 @@ TYPED_TEST(NodeDiskTest, KeepsWhatWasAcknowledgedThroughManyCrashes) {
 TYPED_TEST(NodeDiskTest, KeepsWhatWasAcknowledgedWhereverPowerIsLost) {
   std::size_t acknowledged = 0;
   for (std::size_t steps = 0; acknowledged < 5; ++steps) {
-    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    for (std::uint64_t seed = 1; seed <= suite::sweep(2U, 8U); ++seed) {
       SCOPED_TRACE("seed " + std::to_string(seed) + ", steps " + std::to_string(steps));
       test::LoggedNode<TypeParam> node(seed);
       ASSERT_EQ(node.boot(), ErrorCode::none);

@@ -4,6 +4,7 @@
 #include "sim/disk/rocks_node_disk.hpp"
 
 #include "tests/sim/disk/logged_node.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 #include <rocksdb/env.h>
@@ -37,7 +38,7 @@ void expect_nothing_is_hidden(Node& node, const Node::Contents& before) {
 }
 
 TEST(RocksNodeDisk, HidesNoRotInAcknowledgedData) {
-  for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+  for (std::uint64_t seed = 1; seed <= suite::sweep(10U, 60U); ++seed) {
     for (const auto part :
          {DiskPart::write_ahead_log, DiskPart::table, DiskPart::manifest, DiskPart::mark}) {
       SCOPED_TRACE("seed " + std::to_string(seed));
@@ -99,7 +100,7 @@ TEST(RocksNodeDisk, FlushesAndCompactsInTheBackground) {
 }
 
 TEST(RocksNodeDisk, KeepsWhatWasAcknowledgedThroughCrashesAmongBackgroundWork) {
-  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+  for (std::uint64_t seed = 1; seed <= suite::sweep(2U, 10U); ++seed) {
     SCOPED_TRACE("seed " + std::to_string(seed));
     Node node(seed);
     Random random(seed);
@@ -170,7 +171,7 @@ void expect_same(const std::vector<std::string>& first, const std::vector<std::s
 }
 
 TEST(RocksNodeDisk, DoesTheSameForTheSameSeed) {
-  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+  for (std::uint64_t seed = 1; seed <= suite::sweep(1U, 5U); ++seed) {
     const auto first = run_of(seed);
     const auto second = run_of(seed);
     EXPECT_TRUE(first.tables);

@@ -2,6 +2,7 @@
 
 #include "actors/library/music/tag_values.hpp"
 #include "tests/support/stored_library.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -248,7 +249,7 @@ void change_files_at_random(unsigned seed) {
 }
 
 TEST(PersonalFollowing, EveryEntryAndMarkStaysWithItsRecordingWhateverHappensToTheFiles) {
-  for (unsigned seed = 1; seed <= 60 && !HasFailure(); ++seed) {
+  for (unsigned seed = 1; seed <= suite::sweep(10U, 60U) && !HasFailure(); ++seed) {
     change_files_at_random(seed);
   }
 }
@@ -302,7 +303,7 @@ void mark_something(ChangingHome& home, std::mt19937& chance) {
 }
 
 TEST(PersonalFollowing, TheKeptListsEqualAPlainComputationAfterAnyMarksAndChanges) {
-  for (unsigned seed = 1; seed <= 12 && !HasFailure(); ++seed) {
+  for (unsigned seed = 1; seed <= suite::sweep(2U, 12U) && !HasFailure(); ++seed) {
     std::mt19937 chance(seed);
     ChangingHome home;
     for (unsigned i = 0; i < 8; ++i) {
