@@ -89,7 +89,7 @@ class CollectorSite(FamilySite):
             ("owner", "POST", "playlists", {
                 "name": "For all", "shared": True, "items": [ids["Encore"], ids["Frühling"]]}),
             ("Cleo", "POST", "personal", {
-                "marks": [{"path": "D:\\Music\\More\\Encore.mp3", "playCount": 7,
+                "marks": [{"title": "Encore", "artist": "Trio", "album": "Extras", "playCount": 7,
                            "playedAt": "2020-09-13T12:26:40Z"}],
                 "playlists": [{"name": "Brought along",
                                "items": [{"title": "Encore"}, {"title": "Never here"}]}]}),

@@ -14,6 +14,7 @@ from releases.compat_collector import CAN_MOUNT, DISK, CollectorSite
 from releases.compat_family import HOME_PORT, FamilySite
 from releases.compat_served import REFUSALS, ServedSite
 from releases.compat_site import GOLDEN, HOUSEHOLDS, SERVERS, Site, corrected, known_part
+from suite import long_only
 
 
 @contextlib.contextmanager
@@ -242,6 +243,10 @@ class FamilyBackupTest(WholeHome, FamilyTest):
         super().setUpClass()
         restore(cls.site)
         start_served(cls.site)
+
+    # The other cases read each kind of data, and CollectorBackupTest compares a whole report.
+    test_it_reports_what_the_release_reported = long_only(
+        WholeHome.test_it_reports_what_the_release_reported)
 
 
 class FamilyImportTest(OwnersData, FamilyTest):
