@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "checkout_paths.hpp"
+#include <cstring>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -23,7 +24,9 @@ using std::filesystem::path;
 std::string read(const path& file) {
   std::ifstream stream(file, std::ios::binary);
   EXPECT_TRUE(stream) << file;
-  return {std::istreambuf_iterator<char>(stream), {}};
+  std::ostringstream bytes;
+  bytes << stream.rdbuf();
+  return std::move(bytes).str();
 }
 
 TEST(Mutants, AreListedOnce) {
@@ -109,7 +112,9 @@ TEST(Mutants, AreInNoProgramOfThisBuild) {
     // What every program says of certificates: texts are found as they stand in the code.
     EXPECT_NE(bytes.find("hearth home certificate 1"), std::string::npos) << program;
     for (const auto& mutant : all()) {
-      EXPECT_EQ(bytes.find(mutant.name), std::string::npos) << program << ' ' << mutant.name;
+      EXPECT_EQ(::memmem(bytes.data(), bytes.size(), mutant.name.data(), mutant.name.size()),
+                nullptr)
+          << program << ' ' << mutant.name;
     }
   }
 }

@@ -8,9 +8,11 @@
 
 #include "checkout_paths.hpp"
 #include <algorithm>
+#include <cstdint>
 #include <filesystem>
 #include <set>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <vector>
 
@@ -30,8 +32,11 @@ inline std::vector<std::string> shipped_names() {
   return names;
 }
 
-/// The long run plays every drill. The quick one plays the smallest drill with each kind of fault.
-inline std::vector<std::string> played_names() {
+/// What tells faults apart: all of "disk.full", or only "disk".
+enum class FaultGrain : std::uint8_t { kind, family };
+
+/// The long run plays every drill. The quick one plays the smallest drill with each fault.
+inline std::vector<std::string> played_names(FaultGrain grain) {
   std::vector<drill::Drill> drills;
   for (const auto& name : shipped_names()) {
     auto loaded = drill::load_drill(name, shipped_folders());
@@ -43,12 +48,13 @@ inline std::vector<std::string> played_names() {
   std::ranges::sort(drills, {}, [](const drill::Drill& each) {
     return std::tuple(each.topology.homes + each.topology.clients, each.name);
   });
-  std::set<std::size_t> kinds;
+  std::set<std::string_view> kinds;
   std::vector<std::string> names;
   for (const auto& each : drills) {
     const auto known = kinds.size();
     for (const auto& fault : each.method) {
-      kinds.insert(fault.action.index());
+      const auto kind = drill::name_of(fault.action);
+      kinds.insert(grain == FaultGrain::kind ? kind : kind.substr(0, kind.find('.')));
     }
     if (kinds.size() > known) {
       names.push_back(each.name);

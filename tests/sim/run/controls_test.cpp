@@ -30,7 +30,8 @@ TEST_P(ShippedControl, FailsForItsReason) {
       << GetParam() << " --control --seeds 1";
 }
 
-INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl, ::testing::ValuesIn(suite::played_names()),
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedControl,
+                         ::testing::ValuesIn(suite::played_names(suite::FaultGrain::family)),
                          suite::drill_test_name);
 
 TEST(ShippedDrills, HaveAnRtoThatTheEndOfAMaskedFaultCannotMeet) {

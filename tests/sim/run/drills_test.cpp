@@ -35,7 +35,8 @@ TEST_P(ShippedDrill, Holds) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill, ::testing::ValuesIn(suite::played_names()),
+INSTANTIATE_TEST_SUITE_P(Drills, ShippedDrill,
+                         ::testing::ValuesIn(suite::played_names(suite::FaultGrain::kind)),
                          suite::drill_test_name);
 
 }  // namespace
