@@ -243,7 +243,7 @@ struct Producer : std::enable_shared_from_this<Producer> {
 };
 
 TEST_F(HttpServer, StreamsNoFasterThanTheClientReads) {
-  static constexpr std::uint64_t total = 100'000'000;
+  static const auto total = hearth::suite::sweep<std::uint64_t>(16'000'000, 100'000'000);
   std::shared_ptr<Producer> producer;
   std::atomic<bool> begun{false};
   start([&producer, &begun](const ExchangePtr& exchange) {

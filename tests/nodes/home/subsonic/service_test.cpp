@@ -4,6 +4,7 @@
 
 #include "nodes/home/subsonic/list_reader.hpp"
 #include "tests/support/stored_library.hpp"
+#include "tests/support/suite.hpp"
 
 #include <gtest/gtest.h>
 
@@ -172,7 +173,7 @@ TEST_F(SubsonicService, PagesOfAGenreHoldEachOfItsSongsOnce) {
 TEST_F(SubsonicService, RangesOfYearsSelectWhatAFilterWould) {
   add_tracks(480);
   std::mt19937 random(7);
-  for (int round = 0; round < 40; ++round) {
+  for (int round = 0; round < hearth::suite::sweep(6, 40); ++round) {
     const auto from = round == 0 ? 0 : 1955 + random() % 50;
     const auto to = 1955 + random() % 50;
     const auto is_between = [from, to](const auto& tags) {
@@ -214,7 +215,9 @@ TEST_F(SubsonicService, AnEmptyQueryPagesThroughEverythingInPagesOfAnySize) {
   EXPECT_EQ(titles, titles_where([](auto& /*tags*/) { return true; }));
 }
 
-TEST_F(SubsonicService, AListBeyondTheLimitIsRefusedAfterItsFirstPage) {
+using LongSubsonicService = SubsonicService;
+
+TEST_F(LongSubsonicService, AListBeyondTheLimitIsRefusedAfterItsFirstPage) {
   for (std::size_t i = 0; i <= answer_entries_max; ++i) {
     tracks_.push_back(testing::track_at(std::to_string(i) + ".mp3"));
   }

@@ -20,6 +20,7 @@
 #include <string>
 #include <unistd.h>
 #include <utility>
+#include <vector>
 
 namespace hearth::transcode {
 namespace {
@@ -75,7 +76,10 @@ class Transcoding : public ::testing::Test {
 };
 
 TEST_F(Transcoding, ASecondRunResumesWithTheSameBytes) {
-  for (const auto format : {RenditionFormat::mp3, RenditionFormat::opus, RenditionFormat::mpegts}) {
+  const auto formats = hearth::suite::sweep<std::vector<RenditionFormat>>(
+      {RenditionFormat::mp3},
+      {RenditionFormat::mp3, RenditionFormat::opus, RenditionFormat::mpegts});
+  for (const auto format : formats) {
     const auto whole = read_rest(*transcoder_.open(request({format})));
     ASSERT_GT(whole.size(), 20'001U);
     EXPECT_EQ(read_rest(*transcoder_.open(request({format}, 20'001))),
@@ -162,7 +166,10 @@ TEST_F(Transcoding, ALingeringJobGivesUpItsPlace) {
   EXPECT_EQ(failure_of(*transcoder_.open(request(other))), ErrorCode::none);
 }
 
-TEST_F(Transcoding, ASongThatPlaysOvertakesADownloadAndAnotherDownloadDoesNot) {
+using LongTranscoding = Transcoding;
+
+// The quick command has the order of turns in turns_test.cpp.
+TEST_F(LongTranscoding, ASongThatPlaysOvertakesADownloadAndAnotherDownloadDoesNot) {
   film_ = folder_ + "/long.wav";
   const auto command = "ffmpeg -nostdin -v error -f lavfi -i anoisesrc=d=400:r=8000 " + film_;
   ASSERT_EQ(std::system(command.c_str()), 0);
