@@ -56,8 +56,8 @@ bool may_be_picture(const ByteSource& file, const MediaType& type) {
 }
 
 /// TagLib costs a twentieth of libavformat, so it goes first where the name promises audio.
-Findings examine(const ByteSource& file, Prober prober, ArtNeed art_need) {
-  auto tagged = prober == Prober::tags ? probe_tags(file, art_need) : Findings{};
+ProbeFindings examine(const ByteSource& file, Prober prober, ArtNeed art_need) {
+  auto tagged = prober == Prober::tags ? probe_tags(file, art_need) : ProbeFindings{};
   if (!tagged.answer.details.audio_codec.empty()) {
     // TagLib skips QuickTime's own tags, and Vorbis comments that are not UTF-8.
     if (is_one_of(tagged.answer.details.container, "mp4 flac ogg") &&

@@ -24,7 +24,7 @@ namespace hearth::home {
 [[nodiscard]] Bytes make_jpeg(const ByteSource& file, const MediaType& type, PictureSize box);
 
 /// What one library found in an audio file or a film.
-struct Findings {
+struct ProbeFindings {
   ProbeAnswer answer;  ///< Without the fields that come from `tags` and `art`.
   MediaTags tags;
   std::string art;
@@ -36,11 +36,11 @@ struct Findings {
 enum class ArtNeed : std::uint8_t { type, whole };
 
 /// TagLib. It names the codec only where its answer needs no second opinion from FFmpeg.
-[[nodiscard]] Findings probe_tags(const ByteSource& file, ArtNeed art_need = ArtNeed::type);
+[[nodiscard]] ProbeFindings probe_tags(const ByteSource& file, ArtNeed art_need = ArtNeed::type);
 /// MPEG audio or ADTS that starts after other data.
-[[nodiscard]] Findings probe_untidy_mpeg(const ByteSource& file);
+[[nodiscard]] ProbeFindings probe_untidy_mpeg(const ByteSource& file);
 /// libavformat.
-[[nodiscard]] Findings probe_streams(const ByteSource& file);
+[[nodiscard]] ProbeFindings probe_streams(const ByteSource& file);
 /// The tags that libavformat finds in an audio file without decoding any of it.
 [[nodiscard]] MediaTags probe_header_tags(const ByteSource& file);
 /// libvips, LibRaw or libavcodec.

@@ -221,7 +221,7 @@ MediaTags probe_header_tags(const ByteSource& file) {
   return tags;
 }
 
-Findings probe_streams(const ByteSource& file) {
+ProbeFindings probe_streams(const ByteSource& file) {
   AvInput input(file);
   auto* context = input.get();
   if (context == nullptr ||
@@ -233,7 +233,7 @@ Findings probe_streams(const ByteSource& file) {
   if (!is_believable(video) && !is_believable(audio)) {
     return {};
   }
-  Findings found{{}, file_tags_in(*context), cover_in(*context)};
+  ProbeFindings found{{}, file_tags_in(*context), cover_in(*context)};
   auto& answer = found.answer;
   answer.readable = true;
   answer.details.container = container_of(*context, file);

@@ -150,7 +150,7 @@ class TagReader {
     keep_legacy_id3_text();
   }
 
-  Findings finish() { return std::move(found_); }
+  ProbeFindings finish() { return std::move(found_); }
 
   /// Goes by magic numbers. TagLib's own detection takes some PCM data for MP3 frames.
   void read_by_content() {
@@ -328,18 +328,18 @@ class TagReader {
   const ByteSource& file_;
   SourceStream stream_;
   ArtNeed art_need_;
-  Findings found_;
+  ProbeFindings found_;
 };
 
 }  // namespace
 
-Findings probe_tags(const ByteSource& file, ArtNeed art_need) {
+ProbeFindings probe_tags(const ByteSource& file, ArtNeed art_need) {
   TagReader reader(file, art_need);
   reader.read_by_content();
   return reader.finish();
 }
 
-Findings probe_untidy_mpeg(const ByteSource& file) {
+ProbeFindings probe_untidy_mpeg(const ByteSource& file) {
   constexpr std::uint64_t junk_max = 1U << 20U;
   const auto start = skip_id3v2(file);
   TagReader reader(file, ArtNeed::whole);
