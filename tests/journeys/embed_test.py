@@ -20,8 +20,23 @@ from home_api import OPENER, download
 from household import MEDIA, TRACK, digest, fetch
 from machine import Machine, eventually, run
 from outputs import upnp
+from suite import IS_LONG
 
 FILMS = MEDIA / "Films"
+
+
+def install(build, prefix):
+    """The quick command copies the programs, because their component also generates the manual,
+    which starts `hearth` for every command. prefix_test.py installs that."""
+    command = ("cmake", "--install", build, "--prefix", prefix)
+    if IS_LONG:
+        run(*command)
+        return
+    for component in ("libhearth-home1", "libhearth-home-dev"):
+        run(*command, "--component", component)
+    (prefix / "bin").mkdir()
+    for program in ("hearth", "hearth-prober", "hearth-sandbox"):
+        shutil.copy(build / program, prefix / "bin")
 
 
 def process_state(home):
@@ -49,7 +64,7 @@ class EmbedTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         work = Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="hearth-")))
-        run("cmake", "--install", Path(os.environ["HEARTH_PROGRAM"]).parent, "--prefix", work / "a")
+        install(Path(os.environ["HEARTH_PROGRAM"]).parent, work / "a")
         cls.prefix = (work / "a").rename(work / "moved")
         cls.host = c.build_with_pkg_config(c.HOST_SOURCE, work, cls.prefix / "lib/pkgconfig")
 

@@ -1,16 +1,15 @@
 """One computer of a journey: a user, their commands, one long-running process and its clocks."""
 
 import contextlib
-import functools
 import json
 import re
 import signal
 import struct
 import subprocess
-import tempfile
 import time
 from pathlib import Path
 
+from clocks import clock_shift_library
 from suite import PATIENCE
 
 SOURCE = Path(__file__).resolve().parents[2]
@@ -43,15 +42,6 @@ def step(title):
     began = time.monotonic()
     yield
     print(f"ok ({time.monotonic() - began:.1f} s)", flush=True)
-
-
-@functools.cache
-def clock_shift_library():
-    with tempfile.TemporaryDirectory() as folder:
-        library = Path(folder, "clock_shift.so")
-        run("cc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", library,
-            Path(__file__).with_name("clock_shift.c"))
-        return library.read_bytes()
 
 
 class Machine:

@@ -19,7 +19,8 @@ STEP_MS, PAUSE_S = 200, 0.03
 def clock_shift_library():
     with tempfile.TemporaryDirectory() as folder:
         library = pathlib.Path(folder, "clock_shift.so")
-        subprocess.run(["cc", "-shared", "-fPIC", "-o", library, SOURCE], check=True)
+        subprocess.run(["cc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", library, SOURCE],
+                       check=True)
         return library.read_bytes()
 
 

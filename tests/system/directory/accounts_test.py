@@ -13,7 +13,7 @@ import unittest
 
 from cluster import ANY_REGIONS, FILMS, Cluster, wait_for
 from people import AUTH, CONFLICT, NOT_FOUND, OK, TRY_AGAIN, USAGE, Person, Waiting
-from suite import PATIENCE
+from suite import PATIENCE, long_only
 
 
 class AccountsTest(unittest.TestCase):
@@ -290,6 +290,7 @@ class AccountsTest(unittest.TestCase):
         self.assertEqual(again.returncode, OK, again.stderr)
         self.assertIn(b"there is no other but homes", again.stdout)
 
+    @long_only  # The test above and tour_test.py pair, rename and revoke too.
     def test_a_home_and_a_second_device_come_and_go(self):
         # A home, with one command.
         home = Person(self.cluster, self.work, "attic")

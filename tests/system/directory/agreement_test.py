@@ -99,7 +99,6 @@ class AgreementTest(unittest.TestCase):
                  lambda: f"directory {HOSTS[1]} (" in findings(), pause=0.5)
         self.assertNotIn("site-", findings() + first.operate("cluster", "status"))
 
-    @long_only  # It combines the next test with a restore, which serve_test.py has.
     def test_a_mistaken_server_exports_the_settings_of_the_service(self):
         store, exports, key = (self.work / name for name in ("store", "exports", "key"))
         store.mkdir()
@@ -131,6 +130,7 @@ class AgreementTest(unittest.TestCase):
         new.start("serve", "--domain", "OFF", until="Hearth serves")
         self.assertFalse((new.data / "edge.toml").exists())
 
+    @long_only  # The test above has a mistyped store too.
     def test_one_server_changes_neither_store_nor_authorities(self):
         store = self.work / "store"
         store.mkdir()

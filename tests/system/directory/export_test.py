@@ -9,7 +9,7 @@ from datetime import UTC, datetime, timedelta
 from cluster import PROGRAM, wait_for
 from directory.founding_test import AUTH, CONFLICT, OK, USAGE, Site
 from servers.health_test import admin
-from suite import PATIENCE
+from suite import PATIENCE, long_only
 
 NOT_FOUND, UNREACHABLE, DEGRADED, TRY_AGAIN = 3, 6, 7, 75
 CLUSTER = "total-loss"
@@ -85,6 +85,7 @@ class ExportTest(unittest.TestCase):
 
     # ---- the test ----
 
+    @long_only  # serve_test.py exports and restores too.
     def test_a_new_directory_gets_the_accounts_back(self):
         eu, us = self.directories
         wait_for("a healthy cluster", lambda: self.is_healthy(eu), pause=0.5)

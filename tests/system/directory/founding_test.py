@@ -375,7 +375,6 @@ class FoundingTest(unittest.TestCase):
                       "--data", self.directories[0].data)
         self.wait_until_healthy()
 
-    @long_only  # The LinkTwins unit tests have these rules.
     def test_the_copy_of_a_node_ends_and_the_node_does_not_notice(self):
         self.start_service()
         copies = {}

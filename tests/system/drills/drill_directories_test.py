@@ -5,7 +5,7 @@ import unittest
 
 from cluster import FILMS, Cluster, measured, wait_for
 from drills.drill_test import NONE_MISSED, LiveTest, drill_text
-from suite import PATIENCE, long_only
+from suite import PATIENCE, long_only, sweep
 
 
 class FailoverTest(LiveTest):
@@ -16,7 +16,7 @@ class FailoverTest(LiveTest):
 
     def play(self, name):
         code, out, err = self.run_to_end(
-            f"hearth drill run {name}.toml --on ~/rehearsal --yes --json --seeds 2")
+            f"hearth drill run {name}.toml --on ~/rehearsal --yes --json --seeds {sweep(1, 2)}")
         run = self.recovered_run(code, out, err)
         measured("failover.missed_objectives", len(run["failures"]), NONE_MISSED)
         self.assertEqual(run["notMeasured"], ["presence_staleness"])

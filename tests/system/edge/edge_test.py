@@ -19,13 +19,13 @@ from clocks import Clocks
 from cluster import (FILMS, PROGRAM, EdgeCluster, alive, free_port, https_connection, measured,
                      padded_film, wait_for)
 from servers.serve_test import CONFLICT, NOT_FOUND, USAGE, Machine
-from suite import PATIENCE
+from suite import PATIENCE, long_only, sweep
 
 FILM_MIB = 8
 ALERT, HANDSHAKE = 21, 22
 STRANGER = "127.0.0.2"
 SEGMENT_PAUSE_S = 0.02  # Lets the edge read a segment alone.
-EDGE_WAITS_S = 4  # For a home, before it refuses a browser.
+EDGE_WAITS_S = 3  # HeldBrowsers::expected_for. A home that restarts more slowly may be refused.
 
 
 def client_hello(name):
@@ -156,7 +156,7 @@ class HelloTest(EdgeTest):
             stream = playing.getresponse()
             begin = stream.read(1000)
             hello = client_hello(self.name)
-            for number in range(min(3000, most - 100)):
+            for number in range(min(sweep(600, 3000), most - 100)):
                 with contextlib.suppress(ConnectionError):
                     link = flood.enter_context(connect(self.address, f"127.0.1.{number % 20 + 1}"))
                     link.sendall(hello if number % 7 == 0 else hello[:number % 50])
@@ -214,6 +214,7 @@ class FailureTest(EdgeTest):
         self.assertTrue(self.plays(self.film_url()))
 
 
+@long_only  # It waits for bills. The edge's unit tests have what is charged.
 class QuotaTest(EdgeTest):
     def quota(self, *limit):
         ended = self.cluster.run("cluster", "quota", "demo", *limit, "--json", "--data",
@@ -296,6 +297,7 @@ class CommandsTest(unittest.TestCase):
         return ca.data / "current_root.pem", ("--acme-directory", f"https://127.0.0.1:{port}/dir",
                                               "--acme-ca", ca.data / "server.pem")
 
+    @long_only  # acme_test.py gets certificates through an edge too.
     def test_a_running_home_gets_its_name_when_the_server_gains_a_domain(self):
         def ready():
             status = json.loads(home.attempt("https", "status", "--json").stdout)

@@ -14,6 +14,7 @@ import urllib.parse
 
 from clocks import Clocks
 from cluster import Cluster, in_background, measured, padded_film, wait_for
+from suite import long_only
 
 MIB = 1 << 20
 
@@ -82,6 +83,7 @@ class DirectTest(unittest.TestCase):
         wait_for(f"descriptors to return to {base}", lambda: all(
             now <= before for now, before in zip(descriptors(), base, strict=True)), pause=0.5)
 
+    @long_only  # offline_lan_test.py loses the server under a film too.
     def test_a_film_goes_on_while_no_super_peer_answers(self):
         answer = self.play()
         beginning = answer.read(MIB)
@@ -100,6 +102,7 @@ class DirectTest(unittest.TestCase):
         self.assertTrue(b"".join([*pieces, answer.read()]) == self.film)
         self.assertEqual(self.metric("gateway", "hearth_path_streams_total"), 1)
 
+    @long_only  # DirectDoor.AStreamEndsIfAWorkingServiceGivesItsClientNoSession has the rule.
     def test_a_suspension_ends_a_running_film(self):
         answer = self.play()
         answer.read(MIB)

@@ -72,6 +72,7 @@ def film_folder(test):
     return folder
 
 
+@long_only  # The unit tests of fair shares have the division among accounts.
 class TwoHouseholdsTest(FleetCase):
     def household(self, name, media):
         household = Household(self.site.work / name, self.site.root, media)

@@ -12,7 +12,7 @@ import urllib.request
 
 from cluster import MEDIA, Cluster, free_port, wait_for
 from people import OK, Person, Waiting
-from suite import PATIENCE, sweep
+from suite import PATIENCE, long_only, sweep
 
 KIBIBYTE = 1024
 ALBUMS = sweep(20, 200)
@@ -105,6 +105,7 @@ class SmallObjectsTest(unittest.TestCase):
         wait_for(name, lambda: "node.ready" in waiting.log.read_text())
         return device
 
+    @long_only  # The unit tests of small objects check who gets them.
     def test_a_guest_gets_a_cover_only_while_its_folder_is_shared(self):
         media = self.cluster.work / "attic-media"
         covers = {name: add_album(media / name, 20 * KIBIBYTE) for name in ("Kept", "Withdrawn")}

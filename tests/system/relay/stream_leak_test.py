@@ -23,7 +23,7 @@ from outputs import upnp
 from suite import PATIENCE, long_only, sweep
 
 STREAMS = int(os.environ.get("HEARTH_LEAK_STREAMS", sweep(200, 2000)))
-WARM_UP = 600
+WARM_UP = sweep(300, 600)
 READERS = 8
 KIBIBYTE = 1024
 # jemalloc then soon gives freed pages back, so that resident memory is memory in use.

@@ -11,10 +11,9 @@ import unittest
 
 from cluster import (FILMS, ClusterTest, Refused, alive, in_background, measured, sha256, timed,
                      wait_for)
-from suite import sweep
+from suite import long_only
 
 READ_PAUSE_S = 0.1
-VICTIMS = sweep(("eu",), ("eu", "us", "ap"))  # The household is in the first region.
 
 
 class Download:
@@ -107,13 +106,15 @@ class CrashTest(ClusterTest):
             self.assertEqual(sha256(received + rest), sha256(self.bytes))
         return complete
 
+    @long_only  # edge_test.py plays without a directory too.
     def test_directories(self):
-        for region in VICTIMS:
+        for region in ("eu", "us", "ap"):
             with self.subTest(region):
                 self.assertTrue(self.kill("directory", region), "a stream needs no directory")
 
+    @long_only  # events_test.py kills the super-peer of a stream too.
     def test_super_peers(self):
-        for region in VICTIMS:
+        for region in ("eu", "us", "ap"):
             with self.subTest(region):
                 self.assertTrue(self.kill("super-peer", region), "the other one carries on")
 

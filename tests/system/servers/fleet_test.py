@@ -91,6 +91,7 @@ def readiness(node):
 
 
 class MembershipTest(FleetCase):
+    @long_only  # The FleetMachine unit tests have these rules.
     def test_the_list_follows_joins_crashes_and_a_new_root_list(self):
         self.found(["eu", "us", "ap"], "--strike-after", "5s")
         members = [self.join(f"relay-{number}", token=token)

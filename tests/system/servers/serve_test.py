@@ -175,7 +175,6 @@ class ServeTest(unittest.TestCase):
         self.assertIn("another one", new.operate(
             "gateway", "--join", self.invitation.replace(fingerprint, "0" * 32), code=CONFLICT))
 
-    @long_only  # The next test restores a server too, with one command.
     def test_a_later_servers_export_brings_back_the_first_with_its_edge(self):
         self.server.stop()
         self.server.start("serve", "--domain", "homes.example", "--edge-port", "21443",
