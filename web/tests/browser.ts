@@ -35,6 +35,8 @@ export const site = JSON.parse(process.env.HEARTH_SITE ?? "{}") as Record<SiteKe
 export const phone = { width: 360, height: 740 };
 export const desktop = { width: 1280, height: 800 };
 
+const screenshots = process.env.HEARTH_SCREENSHOTS;
+
 const disabledFeatures = [
   // Even headless, each window renders the address bar's popups, for 1.5 CPU-seconds.
   "WebUIOmniboxPopup",
@@ -88,6 +90,16 @@ async function serveFrom(context: BrowserContext, folder: string): Promise<void>
   });
 }
 
+/**
+ * Drawing takes most of Chromium's time without a GPU, and a transparent page is not drawn. It is
+ * still laid out, plays and takes clicks. Axe would pass over it, so `inspect` makes it opaque.
+ */
+function makeTransparent(): void {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync("html:not([data-drawn]) { opacity: 0 }");
+  document.adoptedStyleSheets = [sheet];
+}
+
 /** A page in a profile of its own. The phone journey checks certificates; these tests do not. */
 export async function open(url: string, viewport = desktop, hasTouch = false): Promise<Page> {
   const context = await browser.newContext({
@@ -99,6 +111,7 @@ export async function open(url: string, viewport = desktop, hasTouch = false): P
     reducedMotion: sweep("reduce", "no-preference"),
   });
   context.setDefaultTimeout(patienceMs);
+  if (!isLong && !screenshots) await context.addInitScript(makeTransparent);
   if (process.env.HEARTH_WEB_DIST) await serveFrom(context, process.env.HEARTH_WEB_DIST);
   const page = await context.newPage();
   page.on("pageerror", (error) => faults.push(String(error.stack)));
@@ -201,11 +214,13 @@ export async function plays(page: Page, seconds = 0.1, selector = activeAudio): 
 async function findings(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axeSource);
   return page.evaluate(async () => {
+    document.documentElement.toggleAttribute("data-drawn", true);
     const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({
       resultTypes: ["violations"],
       preload: false,
       rules: { "target-size": { enabled: true }, "label-content-name-mismatch": { enabled: true } },
     });
+    document.documentElement.toggleAttribute("data-drawn", false);
     return violations.flatMap(({ id, nodes }) =>
       nodes.map(({ html }) => `${id}: ${html.slice(0, 200)}`),
     );
@@ -228,16 +243,16 @@ const scrollsSideways = (page: Page) =>
 export async function inspect(page: Page, name: string): Promise<void> {
   const viewport = page.viewportSize() ?? desktop;
   const [other, own] = viewport.width < 2 * phone.width ? [desktop, phone] : [phone, desktop];
-  const folder = process.env.HEARTH_SCREENSHOTS;
   await page.getByText("Loading …").first().waitFor({ state: "hidden" });
   const found: string[] = [];
   for (const size of [other, own]) {
-    const isThorough = size === own || isLong || !!folder;
+    const isThorough = size === own || isLong || !!screenshots;
     await page.setViewportSize(size);
     if (isThorough) await page.emulateMedia({ colorScheme: size === phone ? "dark" : "light" });
     if (await scrollsSideways(page)) found.push(`it scrolls sideways at ${size.width} px`);
     if (isThorough) found.push(...(await findings(page)));
-    if (folder) await page.screenshot({ path: join(folder, `${name}-${size.width}.png`) });
+    if (screenshots)
+      await page.screenshot({ path: join(screenshots, `${name}-${size.width}.png`) });
   }
   await page.setViewportSize(viewport);
   assert.deepEqual(found, [], name);

@@ -17,6 +17,7 @@ import {
   site,
   until,
 } from "./browser";
+import { longTest } from "./suite";
 
 const address = "http://127.0.0.1:24378";
 const page = await open(site.login, phone, true);
@@ -132,7 +133,8 @@ test("skipping long credits counts the episode as watched", async () => {
   await says(page, "2 unwatched");
 });
 
-test("a screen offers the same, to its own keys and to the phone", async () => {
+// This repeats the evening for another output.
+longTest("a screen offers the same, to its own keys and to the phone", async () => {
   const tv = await open(`${address}/tv`, { width: 1280, height: 720 });
   const offers = (text: string) => tv.locator("#offer", { hasText: text }).waitFor();
   await tv.locator("#code").waitFor();

@@ -22,6 +22,7 @@ import {
   site,
   until,
 } from "./browser";
+import { longTest } from "./suite";
 
 const pc = await logIn();
 const titles = (page: Page) => page.locator("main .virtual .title").allTextContents();
@@ -191,21 +192,33 @@ test("an import names what is not in the library, which can then be removed", as
   await shows(mia, ["Dawn", sunrise]);
 });
 
-test("a large file is imported in pieces, and editing its long playlist loses nothing", async () => {
-  const names = Array.from({ length: 1200 }, (_, at) => `Song ${at}`);
-  const items = names.map((title) => ({ title, artist: "歌".repeat(80), album: "é".repeat(120) }));
-  const file = { format: "hearth personal data", version: 1, playlists: [{ name: "Long", items }] };
-  const text = JSON.stringify(file);
-  assert.ok(Buffer.byteLength(text) > 512 * 1024);
-  await importText(pc, text);
-  await says(pc, "1,000 more items did not fit here.");
-  await openPlaylist(pc, "Long");
-  await choose(pc, "Song 1", "Remove from playlist");
-  await button(pc, "More for Song 1").waitFor({ state: "hidden" });
-  const { playlists } = JSON.parse(await exported(pc)) as PersonalFile;
-  const kept = playlists?.find(({ name }) => name === "Long")?.items?.map(({ title }) => title);
-  assert.deepEqual(kept, ["Song 0", ...names.slice(2)]);
-});
+// This is the import above with a large volume.
+longTest(
+  "a large file is imported in pieces, and editing its long playlist loses nothing",
+  async () => {
+    const names = Array.from({ length: 1200 }, (_, at) => `Song ${at}`);
+    const items = names.map((title) => ({
+      title,
+      artist: "歌".repeat(80),
+      album: "é".repeat(120),
+    }));
+    const file = {
+      format: "hearth personal data",
+      version: 1,
+      playlists: [{ name: "Long", items }],
+    };
+    const text = JSON.stringify(file);
+    assert.ok(Buffer.byteLength(text) > 512 * 1024);
+    await importText(pc, text);
+    await says(pc, "1,000 more items did not fit here.");
+    await openPlaylist(pc, "Long");
+    await choose(pc, "Song 1", "Remove from playlist");
+    await button(pc, "More for Song 1").waitFor({ state: "hidden" });
+    const { playlists } = JSON.parse(await exported(pc)) as PersonalFile;
+    const kept = playlists?.find(({ name }) => name === "Long")?.items?.map(({ title }) => title);
+    assert.deepEqual(kept, ["Song 0", ...names.slice(2)]);
+  },
+);
 
 test("a person's folders are changed, and their name cannot be added twice", async () => {
   await go(pc, "#/settings/persons");

@@ -16,7 +16,7 @@ import {
   site,
   until,
 } from "./browser";
-import { longTest } from "./suite";
+import { longTest, sweep } from "./suite";
 
 const page = await logIn({ width: 390, height: 800 });
 const main = page.getByRole("main");
@@ -155,7 +155,8 @@ test("a playlist is reordered by keys, by the mouse and by a finger", async () =
   await tools.detach();
 });
 
-test("a drag scrolls to the end of a long playlist, and Escape cancels one", async () => {
+// It takes seconds to scroll that far.
+longTest("a drag scrolls to the end of a long playlist, and Escape cancels one", async () => {
   const { x, y } = await middleOf(2);
   await page.mouse.move(x, y);
   await page.mouse.down();
@@ -183,7 +184,9 @@ test("several entries are removed, and an edit of a stale list is refused", asyn
   await button(main, "Select").click();
   for (const name of entries(3, 1)) await main.getByRole("checkbox", { name, exact: true }).click();
   await inspect(page, "household-playlist-selection");
-  await saved(() => button(selection, "Remove").click(), entries(4, 5, 6));
+  // In the long command, the drag has taken Entry 2 to the end.
+  const left = sweep(entries(2, 4, 5), entries(4, 5, 6));
+  await saved(() => button(selection, "Remove").click(), left);
   await button(other, "Move Entry 3").press("ArrowDown");
   await says(other, "The playlist was changed elsewhere");
   await button(other, "Move Entry 3").waitFor({ state: "hidden" });

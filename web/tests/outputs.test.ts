@@ -5,6 +5,7 @@ import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { button, find, go, heading, inspect, logIn, open } from "./browser";
 import { playback, plays, says, site, until } from "./browser";
+import { longTest } from "./suite";
 
 const page = await logIn();
 const tv = await open(new URL("/tv", site.login).href);
@@ -159,7 +160,8 @@ test("several tracks of the queue are removed at once", async () => {
   await button(player(), "Close the player").click();
 });
 
-test("a film moves to the screen, where every Play then goes, and back", async () => {
+// A song moves both ways above, and a clip plays on the screen below.
+longTest("a film moves to the screen, where every Play then goes, and back", async () => {
   await go(page, "#/series");
   await page.getByRole("link", { name: /Tide Tables/ }).click();
   await page.getByRole("link", { name: "Play S1 E1" }).click();

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { button, confirm, find, go, heading, inspect, logIn, says, site } from "./browser";
+import { longTest } from "./suite";
 
 const page = await logIn();
 const dialog = page.getByRole("dialog");
@@ -36,7 +37,8 @@ test("a wrong match is undone and corrected on the film's page", async () => {
   await page.locator(".plot", { hasText: "Fog over a factory." }).waitFor();
 });
 
-test("the page follows a series that gets another title", async () => {
+// This repeats the correction for a series.
+longTest("the page follows a series that gets another title", async () => {
   await go(page, "#/series");
   await page.locator("main a", { hasText: "Harbour Lights" }).first().click();
   await button(page, "Change the match").click();

@@ -17,6 +17,7 @@ import {
   says,
   site,
 } from "./browser";
+import { longTest } from "./suite";
 
 const pc = await logIn();
 await go(pc, "#/settings/phone");
@@ -38,7 +39,8 @@ test("a QR code signs one browser in, once", async () => {
   await late.context().close();
 });
 
-test("a short code is approved on the phone, and revoking it stops the music", async () => {
+// family.test.ts approves a code and revokes its login at the LAN address.
+longTest("a short code is approved on the phone, and revoking it stops the music", async () => {
   const tablet = await open(site.url);
   await tablet.getByLabel("Name of this device").fill("Tablet");
   await button(tablet, "Show a code").click();
@@ -62,7 +64,8 @@ test("a short code is approved on the phone, and revoking it stops the music", a
   await tablet.context().close();
 });
 
-test("a share link plays without a login, until it is revoked", async () => {
+// first_run.test.ts and family.test.ts play and end links at the LAN address.
+longTest("a share link plays without a login, until it is revoked", async () => {
   await find(own, "First Light");
   await button(own, "More for First Light").click();
   await button(own, "Share a link").click();
@@ -109,7 +112,8 @@ test("an app password opens the Subsonic API, until it is revoked", async () => 
   assert.match(await ping(), /status="failed"/);
 });
 
-test("a gateway gives a new person an app password for the home's own address", async () => {
+// family.test.ts does this on the page of the home itself.
+longTest("a gateway gives a new person an app password for the home's own address", async () => {
   await go(pc, "#/settings/apps");
   await pc.getByLabel("For whom").selectOption("new");
   await pc.getByLabel("Name", { exact: true }).fill("Mia");

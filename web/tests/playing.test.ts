@@ -13,6 +13,7 @@ import {
   says,
   until,
 } from "./browser";
+import { longTest } from "./suite";
 
 const page = await logIn();
 const bar = page.getByRole("region", { name: "Player" });
@@ -68,7 +69,8 @@ test("a format that the browser lacks is converted, and seeks", async () => {
   assert.match((await plays(page)).source, /startMs=30000/);
 });
 
-test("music resumes at its position after the connection was lost", async () => {
+// music.test.ts loses the connection too, in a joined track.
+longTest("music resumes at its position after the connection was lost", async () => {
   await find(page, "Uncompressed");
   await isOn("Uncompressed");
   await plays(page);
@@ -131,7 +133,8 @@ test("a film silences the music, seeks, and resumes where it was left", async ()
   assert.ok((await plays(page, 0.1, "video")).time < 8);
 });
 
-test("a series marks what is watched, and offers the next episode", async () => {
+// evening.test.ts goes through a series too.
+longTest("a series marks what is watched, and offers the next episode", async () => {
   await go(page, "#/series");
   await link(/Tide Tables/).click();
   await link("Play S1 E1").click();

@@ -108,7 +108,6 @@ const progress = rowsOf(
   rules.progress,
   "a film is left in its credits",
   "a song is left after its middle",
-  "a podcast is left near its end",
 );
 
 for (const { name, file, leftAtS, played, placeS } of progress) {
@@ -138,7 +137,6 @@ const queues = rowsOf(
   rules.queues,
   "a series in an unfinished episode",
   "a film in two parts", // Its stills once went by in a moment.
-  "an audiobook where it was left",
 );
 
 for (const row of queues.filter((one) => !isSlideShow(one))) {

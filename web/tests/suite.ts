@@ -7,7 +7,7 @@ export const isLong = process.env.HEARTH_LONG === "1";
 /** The deadline of every wait. It guards against a hang, and is no check. */
 export const patienceMs = 1000 * Number(process.env.HEARTH_PATIENCE ?? 120);
 
-/** A test for `./dev test --long`. No other test may need the state that it leaves. */
+/** A test for `./dev test --long`. Later tests must pass with and without it. */
 export function longTest(name: string, steps: () => void | Promise<void>): void {
   if (isLong) test(name, steps);
 }

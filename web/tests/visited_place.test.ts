@@ -4,10 +4,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Playback } from "../src/api/types";
 import { button, find, go, inspect, logIn, playback, plays, says, until } from "./browser";
+import { longTest } from "./suite";
 
 const page = await logIn();
 
-test("a renderer takes over the queue, and is controlled from the page", async () => {
+// outputs.test.ts does this with a screen.
+longTest("a renderer takes over the queue, and is controlled from the page", async () => {
   await find(page, "First Light");
   await button(page, /^Sunrise & Dew/).click();
   await plays(page);

@@ -11,6 +11,7 @@ from cluster import MEDIA, Cluster, free_port, wait_for
 from outputs.dlna_site import write_track
 from outputs.friends_lan import LAPTOP, LanTest, end, ip
 from servers.serve_test import Machine
+from suite import long_only
 from web.page_music_library import song
 from web.page_test import login_link, run_steps
 
@@ -33,6 +34,7 @@ class FirstRunTest(LanTest):
         run_steps("first_run", login=started.group(1), invitation=invitation.group(),
                   url=f"http://{LAPTOP}:24378")
 
+    @long_only  # The first run again, at another address.
     def test_from_another_computer(self):
         started = self.pc.start("home", "--standalone", "--admin", "127.0.0.1:0",
                                 until=r"another computer in this network, open (http://\S+)\n")
@@ -47,6 +49,7 @@ class FirstRunTest(LanTest):
                                 until=r"Open (http://\S+)\n")
         run_steps("manage", login=started.group(1), media=disk)
 
+    @long_only  # The switch and the sign-in of the LAN again, at another address.
     def test_a_vpn_is_turned_on_in_the_settings(self):
         ip("link add tailscale0 type veth peer name tailnet", "link set tailscale0 up",
            "link set tailnet up", "addr add 100.101.102.103/32 dev tailscale0")
