@@ -18,7 +18,7 @@ from access.model_media import BALLAST
 from access.model_users import App, Screen
 from suite import sweep
 
-STEPS = 30
+STEPS = sweep(12, 30)
 
 
 class AccessModelTest(unittest.TestCase):

@@ -11,7 +11,7 @@ import unittest
 
 from cluster import Cluster, MEDIA, PROGRAM, media_files, wait_for
 from people import AUTH, NOT_FOUND, OK, USAGE, Person, Waiting
-from suite import PATIENCE, sweep
+from suite import PATIENCE, long_only, sweep
 
 
 class SharesTest(unittest.TestCase):
@@ -71,6 +71,7 @@ class SharesTest(unittest.TestCase):
         self.assertEqual(done.returncode, OK, done.stderr)
         return json.loads(done.stdout)["items"]
 
+    @long_only  # access_test and setup_test share, use and revoke too.
     def test_a_folder_is_shared_used_and_taken_back(self):
         words = self.bob.json("account", "show")["words"]
         wait_for("the scan", lambda: self.ann.run("share", "create", "Attic:Films", "--to", "bob",

@@ -19,7 +19,7 @@ import urllib.request
 
 from cluster import Cluster, EdgeCluster, alive, free_port, wait_for
 from home.https_site import Home, Http2Client, make_certificate, plain_request, tls_socket
-from suite import PATIENCE
+from suite import PATIENCE, long_only
 
 PAGE = {"Hearth-Page": "1"}
 BINDING_KEY = "k" * 64
@@ -172,6 +172,7 @@ class AcmeTest(unittest.TestCase):
             pebble.send_signal(signal.SIGCONT)
             self.assertIn(f"{self.url.geturl()}/#/signin/", invite.stdout.read())
 
+    @long_only  # It waits for a certificate to age. Another case renews early.
     def test_renewal_drops_no_connection_and_another_ca_is_asked_at_once(self):
         _, root = self.start_pebble(lifetime_s=24)
         first = self.start_home("--https").wait_until("ready")

@@ -2,6 +2,7 @@
 
 import datetime
 import pathlib
+import re
 import shutil
 import struct
 import subprocess
@@ -33,7 +34,8 @@ class DailyTest(HomeTest):
         pc.said("backup.made")
         first, = (pc.data / "backups").iterdir()
         self.assertEqual(first.stat().st_mode & 0o777, 0o600)
-        self.assertRegex(pc.admin("/metrics"), r"hearth_backup_timestamp_seconds [1-9]")
+        wait_for("the metric",
+                 lambda: re.search(r"hearth_backup_timestamp_seconds [1-9]", pc.admin("/metrics")))
         pc.up().scanned().stop()
         self.assertNotIn("backup.", pc.log())
 
@@ -69,7 +71,8 @@ class DailyTest(HomeTest):
             self.assertIn("connect its disk", wait_for("doctor", lambda: pc.finding("backup"),
                                                        pause=0.3))
         pc.said("health.failed.*daily backup has failed")
-        self.assertIn('hearth_health_check_ok{check="backup"} 0', pc.admin("/metrics"))
+        wait_for("the metric",
+                 lambda: 'hearth_health_check_ok{check="backup"} 0' in pc.admin("/metrics"))
         self.assertEqual(list(disk.iterdir()), [])
 
         (self.work / "unplugged").replace(disk)
@@ -179,7 +182,7 @@ class RestoreTest(HomeTest):
                     pc.add_playlist("Late")
                 pc.stop()
                 seen.append(is_done)
-            if ended.returncode == 0:
+            if ended.returncode == 0 or len(seen) == sweep(4, None):
                 break
         self.assertEqual(seen[:4], [False, True, True, True])
 

@@ -15,7 +15,7 @@ import unittest
 from cluster import wait_for
 from home.backup_site import HomeTest, amid_rows, contents, flip, flip_text
 from servers.serve_test import NOT_FOUND
-from suite import sweep
+from suite import long_only, sweep
 
 COMMAND = r"run `hearth (backup restore[^`]*)`"
 KINDS = ("log/*.sst", "log/*.log", "log/MANIFEST-*", "log/CURRENT", "log/OPTIONS-*", "log/IDENTITY",
@@ -62,6 +62,7 @@ class DamageTest(HomeTest):
         flip_text(pc.data, b"Second/30 copy.mp3", bytes.index)
         return pc
 
+    @long_only  # It needs a dozen starts. A backup meets the same damage below.
     def test_damage_that_a_compaction_meets_is_repaired(self):
         pc = self.with_damage_that_no_start_reads()
         for _ in range(30):  # Each start writes a table, and twelve are compacted.

@@ -10,6 +10,7 @@ import unittest
 
 from cluster import wait_for
 from home.backup_site import HomeTest
+from suite import long_only
 
 
 class FullDiskTest(HomeTest):
@@ -61,7 +62,8 @@ class FullDiskTest(HomeTest):
         pc = self.live()
         self.fill()
         self.assert_only_plays()
-        self.assertIn('hearth_health_check_ok{check="disk"} 0', pc.admin("/metrics"))
+        wait_for("the metric",
+                 lambda: 'hearth_health_check_ok{check="disk"} 0' in pc.admin("/metrics"))
         self.assertEqual(pc.log().count("node.ready"), 1)
         self.assert_recovers()
 
@@ -86,6 +88,7 @@ class FullDiskTest(HomeTest):
         pc.up(*flags).said("home.disk_full")
         self.assert_only_plays()
 
+    @long_only  # A joined home does the same, and more.
     def test_a_standalone_home_starts(self):
         self.assert_starts_on_a_full_disk("--standalone", "--lan", "off")
         self.assert_recovers()

@@ -51,6 +51,7 @@ class HomeCommandsTest(unittest.TestCase):
         """Returns the commands below `words`, with a value for each argument that they need."""
         text = cls.typist.run(*words, "--help")
         if below := listed_under("Subcommands", text):
+            below = sweep(below[:1], below)
             return [command for name in below for command in cls.leaves([*words, name])]
         for name in re.findall(r"^  (\S+) .*REQUIRED", text, re.M):
             words = [*words, name.split(",")[-1], "1"] if name[0] == "-" else [*words, "1"]
@@ -60,7 +61,7 @@ class HomeCommandsTest(unittest.TestCase):
         return json.loads(self.typist.run(*words, "--data", (home or self.named).data, "--json"))
 
     def test_each_takes_both_flags_and_prints_json(self):
-        self.assertGreater(len(self.commands), 50)
+        self.assertGreater(len(self.commands), sweep(10, 50))
         for words in self.commands:
             with self.subTest(words):
                 done = self.typist.attempt(*words, "--data", self.named.data, "--json")
@@ -71,8 +72,7 @@ class HomeCommandsTest(unittest.TestCase):
                 (self.typist.folder / "1").unlink(missing_ok=True)
 
     def test_none_falls_back_on_another_home(self):
-        one_of_each_group = {words[0]: words for words in self.commands}.values()
-        for words in sweep(one_of_each_group, self.commands):
+        for words in self.commands:
             if words[0] not in WORK_WHILE_STOPPED:
                 with self.subTest(words):
                     said = self.typist.run(*words, "--data", self.stopped.data, code=UNREACHABLE)

@@ -17,7 +17,7 @@ import unittest
 from cluster import free_port, padded_film, resident_bytes, sha256, timed, wait_for
 from home.https_site import (PING, RST_STREAM, Home, Http2Client, make_certificate, plain_request,
                              tls_socket)
-from suite import PATIENCE
+from suite import PATIENCE, sweep
 
 FILM_MIB = 24
 PAGE = {"Hearth-Page": "1"}
@@ -204,7 +204,8 @@ class OwnCertificateTest(unittest.TestCase):
     def test_ordinary_use_hits_no_limit(self):
         refused = self.home.metric("hearth_https_refused_total")
         with concurrent.futures.ThreadPoolExecutor(60) as pool:
-            self.assertEqual(set(pool.map(self.read_range, range(300))), {self.film[:10000]})
+            answers = set(pool.map(self.read_range, range(sweep(60, 300))))
+        self.assertEqual(answers, {self.film[:10000]})
         self.assertEqual(self.home.metric("hearth_https_refused_total"), refused)
 
     def test_a_listener_plays_and_gets_in_during_a_flood_from_the_same_address(self):
@@ -224,9 +225,10 @@ class OwnCertificateTest(unittest.TestCase):
 
         with concurrent.futures.ThreadPoolExecutor(8) as pool:
             try:
-                for _ in range(8):
+                for _ in range(sweep(2, 8)):
                     pool.submit(flood)
-                self.assertEqual({self.read_range() for _ in range(10)}, {self.film[:10000]})
+                self.assertEqual({self.read_range() for _ in range(sweep(3, 10))},
+                                 {self.film[:10000]})
                 listener.grant(film, len(self.film))
                 listener.read_until(lambda: film in listener.ends)
             finally:

@@ -19,7 +19,7 @@ import urllib.parse
 import wave
 
 from cluster import PROGRAM, Cluster, alive, freeze, in_background, sha256, wait_for
-from suite import PATIENCE, long_only
+from suite import IS_LONG, PATIENCE, long_only
 
 CUE = "1\n00:00:00,500 --> 00:00:01,500\n{}\n\n"
 CUT = (http.client.IncompleteRead, ConnectionResetError)
@@ -254,6 +254,11 @@ class LocalTest(ContentCases, unittest.TestCase):
 
 class RelayedTest(ContentCases, unittest.TestCase):
     site_type = Relayed
+
+    if not IS_LONG:  # LocalTest has these, and the other cases send as much through the relay.
+        test_a_leased_file_waits_and_blocks_no_other = None
+        test_a_transcode_is_chunked_or_ends_with_the_connection = None
+        test_ranges_of_any_size_follow_each_other_on_one_connection = None
 
     def streams_of(self, relay):
         status = self.site.run("node", "status", "--data", relay["data"], "--json")

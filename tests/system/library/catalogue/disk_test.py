@@ -17,7 +17,7 @@ import urllib.request
 from cluster import MEDIA, PROGRAM, Refused, freeze, padded_film, timed, wait_for
 from library.catalogue.content_test import Relayed, Standalone
 from releases.compat_site import HOUSEHOLDS, MEDIA_PATH, SERVERS, Site
-from suite import PATIENCE, sweep
+from suite import PATIENCE, long_only, sweep
 
 GOLDEN = pathlib.Path(__file__).resolve().parents[3] / "golden/folders/87576f2"
 SAMPLES = {".jpg": "Photos/2021 Été à Zürich/IMG_0001.jpg", ".mp4": "Films/Upright.mp4",
@@ -383,6 +383,7 @@ class DiskTest(unittest.TestCase):
         self.cluster.stop()
         self.assertEqual(self.cluster.process.returncode, 0)
 
+    @long_only  # compat_test upgrades a share, and lost_access_test moves its folder.
     def test_a_share_of_87576f2_follows_its_folder_but_not_its_files(self):
         site = self.enterContext(Site(self.work, PROGRAM))
         run("tar", "-xf", f"{GOLDEN}.tar.xz", "--no-same-owner", "-C", self.work)

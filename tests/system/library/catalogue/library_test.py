@@ -9,6 +9,7 @@ import struct
 import unittest
 
 from cluster import Cluster, ClusterTest, media_files, sha256, wait_for
+from suite import long_only, sweep
 
 IN_OPEN = 0x20
 IN_ISDIR = 0x40000000
@@ -39,6 +40,8 @@ class Opened:
 
 
 class LibraryTest(ClusterTest):
+    regions = sweep("eu", ClusterTest.regions)
+
     def test_every_file_comes_through_unchanged(self):
         on_disk = sorted(sha256(path.read_bytes()) for path in media_files(self.folder))
         items = self.cluster.media_items()
@@ -125,6 +128,8 @@ class LibraryTest(ClusterTest):
 class ChangesTest(ClusterTest):
     """Files come, go, change and misbehave."""
 
+    regions = sweep("eu", ClusterTest.regions)
+
     def rescan(self):
         done = self.cluster.run("library", "rescan", "--json")
         self.assertEqual(done.returncode, 0, done.stderr)
@@ -189,6 +194,7 @@ class ChangesTest(ClusterTest):
                 line for line in self.cluster.log().splitlines() if not line.startswith("home")))
 
 
+@long_only  # ScannerTest and moves_test see that nothing is opened again.
 class RestartTest(ClusterTest):
     def test_a_restart_opens_no_unchanged_file_and_keeps_ids(self):
         ids = sorted(item["id"] for item in self.cluster.items())

@@ -9,6 +9,7 @@ import unittest
 import zlib
 
 from library.catalogue.prober_client import ART, JPEG, SRT, WEBVTT, Prober
+from suite import long_only, sweep
 
 AUDIO, VIDEO, IMAGE = 1, 2, 3
 TONE = "sine=440:d=2:r=48000"
@@ -191,6 +192,7 @@ class ProberTest(unittest.TestCase):
         for name in names:
             self.expect(name, conductor="Abbado", keywords="")
 
+    @long_only  # It repeats other cases for rarer formats.
     def test_lists_rarer_audio(self):
         names = self.make(TONE, "a.caf", "a.ac3", "a.eac3", "a.mp2", "a.w64", "a.au", "a.voc",
                           "a.aifc", "a.ra", "-strict -2 a.dts", "-ar 8000 a.gsm", "a.webm",
@@ -296,6 +298,7 @@ class ProberTest(unittest.TestCase):
             self.expect(name, ms=2000, width=176)
             self.thumbnail(name, 48, 39)
 
+    @long_only  # It repeats other cases for rarer formats.
     def test_lists_and_pictures_films(self):
         for name in self.make(CLIP, "a.mts", "a.vob", "a.mxf", "a.rm", "-f vob a.mod", "a.avi",
                               "a.wmv", "a.flv", "a.ogv", "a.m2v", "a.h264", "-c:v h264 a.3gp",
@@ -321,6 +324,7 @@ class ProberTest(unittest.TestCase):
     def test_lists_and_shrinks_pictures(self):
         plain = ("jpg", "png", "gif", "webp", "bmp", "jxl", "jp2", "tga", "pcx", "ppm", "exr",
                  "qoi", "sgi", "avif", "tif", "pfm", "xwd")
+        plain = sweep(plain[:4], plain)
         names = self.make(FLAG, *(f"a.{e}" for e in plain), "-pix_fmt rgb48le b.tiff")
         stray = self.get("a.jpg").replace(b"\xff\xdb", b"\0\0\xff\xdb", 1)
         names.append(self.put("stray.jpg", stray))

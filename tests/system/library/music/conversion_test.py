@@ -191,6 +191,7 @@ class LocalTest(BothPaths, unittest.TestCase):
         self.assertEqual(self.converted("Lossy", "format=mp3"),
                          (FOLDER / "Shore/CD2/01.mp3").read_bytes())
 
+    @long_only  # The next case runs sixteen.
     def test_eight_downloads_all_begin_and_a_ninth_song_plays_meanwhile(self):
         url = self.url("Long", "format=lpcm")
         downloads = [self.enterContext(self.site.begin(url)) for _ in range(8)]

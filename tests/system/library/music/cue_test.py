@@ -14,6 +14,7 @@ from ffmpeg_tools import decode, make, output_of
 from library.catalogue.content_test import Relayed, Standalone, scratch_folder, with_query
 from library.music.conversion_test import encode, pcm_of, tags_of, write_wave
 from library.music.subsonic_site import App
+from suite import long_only
 
 FRAME = 588 * 4  # Bytes of a CD's frame.
 SOUND = random.Random(2).randbytes(FRAME * 302)
@@ -147,6 +148,7 @@ class SheetsTest(CueSite):
         self.assertEqual([(each["title"], each["durationMs"]) for each in self.tracks("Block")],
                          [("Track 1", 600_000), ("Track 2", 1000)])
 
+    @long_only  # ProtocolsTest does this for FLAC.
     def test_the_tracks_are_the_image_sample_for_sample(self):
         self.assert_cut_exactly("wv")
         self.assert_cut_exactly("Sides", [*PARTS, PARTS[0], PARTS[1] + PARTS[2]])

@@ -9,6 +9,7 @@ import urllib.parse
 from cluster import EdgeCluster, timed, wait_for
 from ffmpeg_tools import output_of, pitch_of, probe, samples_of
 from library.music.subsonic_site import ODD_TITLE, SONGS, TITLES, App, SubsonicSite, names
+from suite import long_only
 
 UNKNOWN = "ab" * 16
 NO_TOKEN = {"t": None, "s": None}
@@ -218,6 +219,7 @@ class SubsonicTest(SubsonicSite):
         self.assertEqual((file["readonly"], self.app.error("deletePlaylist", id=file["id"])),
                          (True, 50))
 
+    @long_only  # Large volumes.
     def test_the_longest_lists_are_saved_by_get(self):
         songs = [self.songs["Anchor"]] * 10_000
         body = self.app.raw("createPlaylist", f="json", name="Long", songId=songs)[2]

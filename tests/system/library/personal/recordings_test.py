@@ -7,7 +7,7 @@ import unittest
 
 from access.family_site import FamilySite, ffmpeg, make_song, retag, titles
 from servers.serve_test import CONFLICT, USAGE
-from suite import sweep
+from suite import long_only, sweep
 
 TAGS = {"artist": "Ann", "album": "First"}
 
@@ -100,13 +100,14 @@ class RecordingsTest(FamilySite):
         self.assertEqual(titles(self.entries("Mix")), ["One"])
         self.assertEqual(sorted(titles(self.view("favourites"))), ["One", "Zed"])
 
+    @long_only  # Other cases make each of these changes.
     def test_random_changes_to_files_and_folders_lose_nothing(self):
         chance = random.Random(35)
         names = ["A", "B", "C", "D"]
         files, away = dict(zip(names, self.songs(*names), strict=True)), {}
         self.start_with_playlist()
         make_song(self.media / "stays.mp3", 2000)  # An emptied media folder counts as unplugged.
-        for step in range(sweep(8, 24)):
+        for step in range(24):
             name = chance.choice(names)
             file, place = files[name], self.media / f"{chance.choice('xyz')}/{step}.mp3"
             place.parent.mkdir(exist_ok=True)
