@@ -9,7 +9,7 @@ import urllib.parse
 from cluster import EdgeCluster, timed, wait_for
 from ffmpeg_tools import output_of, pitch_of, probe, samples_of
 from library.music.subsonic_site import ODD_TITLE, SONGS, TITLES, App, SubsonicSite, names
-from suite import long_only
+from suite import long_only, sweep
 
 UNKNOWN = "ab" * 16
 NO_TOKEN = {"t": None, "s": None}
@@ -186,6 +186,9 @@ class SubsonicTest(SubsonicSite):
         body = self.app.raw("stream", id=song, format="opus", timeOffset=2.5)[2]
         self.assertEqual(probe(body)["audio"]["codec_name"], "opus")
         self.assertEqual(pitch_of(samples_of(body)), 1000)
+
+    @long_only  # It encodes a whole film. The case of HLS scales one segment.
+    def test_a_film_is_streamed_in_a_smaller_size(self):
         (film,) = self.app.get("getVideos")["video"]
         body = self.gateway_app.raw("stream", id=film["id"], size="160x90")[2]
         self.assertLessEqual(probe(body)["video"]["width"], 160)
@@ -210,8 +213,9 @@ class SubsonicTest(SubsonicSite):
             self.assertIsNotNone(self.app.error("updatePlaylist", playlistId=made["id"], **bad))
         kept = self.app.get("getPlaylist", id=made["id"])
         self.assertEqual((kept["name"], names(kept["entry"])), ("<Mix> & more", ["Buoy", "Cliff"]))
-        long = self.app.call("createPlaylist", playlistId=made["id"], songId=[anchor] * 10_000)
-        self.assertEqual(len(long["playlist"]["entry"]), 10_000)
+        count = sweep(600, 10_000)
+        long = self.app.call("createPlaylist", playlistId=made["id"], songId=[anchor] * count)
+        self.assertEqual(len(long["playlist"]["entry"]), count)
         self.app.call("deletePlaylist", id=made["id"])
         (file,) = self.app.get("getPlaylists")["playlist"]
         self.assertEqual(names(self.app.get("getPlaylist", id=file["id"])["entry"]),
