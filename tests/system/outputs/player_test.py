@@ -190,15 +190,12 @@ class OutputTests:
         wait_for(title, lambda: self.output.title() == title)
 
     def follow_until(self, state):
-        now = {"version": 0, "state": None}
-
         def follow():
-            nonlocal now
-            now = self.call(f"?after={now['version']}")
-            return now["state"] == state
+            answers.append(self.call(f"?after={answers[-1]['version']}"))
+            return answers[-1]["state"] == state and answers[-1]
 
-        wait_for(state, follow, pause=0)
-        return now
+        answers = [{"version": 0}]
+        return wait_for(state, follow, pause=0)
 
     def test_a_list_starts_at_its_index_and_place(self):
         now = self.call("/play", "POST", home=self.home_id, index=1, positionMs=40_000,

@@ -10,6 +10,7 @@ from outputs import busy_tv
 from outputs import upnp
 from outputs.friends_lan import PHONE, TV, LanTest, end
 from people import NOT_FOUND, TRY_AGAIN, UNREACHABLE, USAGE
+from suite import long_only
 
 TRACKS = [("Short", "One.mp3", 0.2), ("Short", "Two.flac", 1), ("Short", "Intro.mp3", 1),
           ("Long", "Intro.mp3", 100), ("Long", "Ballad.wma", 100),
@@ -97,15 +98,22 @@ class RendererTest(GmediarenderTest):
         self.assertEqual(self.hearth("renderer", "volume", "-5"), {"volume": 35})
 
         self.assertTrue(self.hearth("renderer", "next")["transcoded"])
-        whole = upnp.request(self.transport("GetPositionInfo")["TrackURI"]).body
         self.hearth("renderer", "seek", "1:00")
-        rest = upnp.request(self.transport("GetPositionInfo")["TrackURI"]).body
-        self.assertAlmostEqual(len(rest) / len(whole), 0.4, delta=0.02)
         self.device_reaches("0:00:01")
         self.reaches("playing", 61_000)
         self.fails(NOT_FOUND, "last track", "renderer", "next")
         self.fails(USAGE, "past the end", "renderer", "seek", "+5:00")
         self.assertEqual(self.hearth("renderer", "previous")["index"], 0)
+
+    @long_only  # renderer_habits_test.py measures a converted film after a seek.
+    def test_a_seek_in_a_converted_track_gives_the_device_its_rest(self):
+        self.addCleanup(self.run_hearth, "renderer", "stop")
+        self.hearth("play", "Long", "--on", TV)
+        self.assertTrue(self.hearth("renderer", "next")["transcoded"])
+        whole = upnp.request(self.transport("GetPositionInfo")["TrackURI"]).body
+        self.hearth("renderer", "seek", "1:00")
+        rest = upnp.request(self.transport("GetPositionInfo")["TrackURI"]).body
+        self.assertAlmostEqual(len(rest) / len(whole), 0.4, delta=0.02)
 
     def test_the_queue_halts_when_somebody_else_uses_the_device(self):
         self.hearth("play", "Long/", "--on", TV)

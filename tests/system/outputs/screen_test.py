@@ -16,7 +16,7 @@ from cluster import MEDIA, EdgeCluster, free_port, padded_film, timed, wait_for
 from outputs import upnp
 from outputs.dlna_site import Home, scanned_server
 from outputs.tv_site import FILES, ScriptedRenderer, make_library
-from suite import PATIENCE
+from suite import PATIENCE, sweep
 
 SHORT_LIFE_S = 20  # Of a screen that must begin to play before it expires, also on a busy machine.
 ABILITIES = {"mimes": ["video/mp4", "audio/flac"],
@@ -249,7 +249,7 @@ class ScreenTest(ScreenSite):
 class EdgeTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = EdgeCluster([MEDIA / "Music"], regions="eu,us")
+        cls.cluster = EdgeCluster([MEDIA / "Music"], regions=sweep("eu", "eu,us"))
         cls.addClassCleanup(cls.cluster.close)
         cls.cluster.start()
         host, port = cls.cluster.edge["address"].rsplit(":", 1)

@@ -9,7 +9,7 @@ from cluster import MEDIA, Cluster, media_files, padded_film, wait_for
 from outputs import upnp
 from outputs.friends_lan import LAPTOP, PHONE, TV, LanTest, ip
 from people import CONFLICT, NOT_FOUND, USAGE, Person, Waiting
-from suite import PATIENCE
+from suite import PATIENCE, long_only
 
 ALBUM = ["Dawn", "Sunrise & Dew", "Noon <live>"]
 SILENCE_S = 1  # No byebye may come for so long, which a slow machine cannot fail.
@@ -141,6 +141,7 @@ class VisitTest(LanTest):
             ip("neigh replace 10.77.0.1 lladdr 02:00:00:00:00:02 dev wlan0")
         self.expect_end("network_changed", tv.location)
 
+    @long_only  # The unit tests of a visit's rules end it by a revocation.
     def test_it_ends_with_its_share_or_its_gateway(self):
         def manage(person, *arguments):
             with self.namespace(self.laptop):

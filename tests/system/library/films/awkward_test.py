@@ -183,6 +183,8 @@ def file_faults(film, path):
 
 class GeneratedFilms(AwkwardSite):
     films = tuple(map(film_of, SEEDS))
+    # The fixed films have the other two ways. Who names the seeds gets all three.
+    ways = WAYS if {"HEARTH_SEED", "HEARTH_ROUNDS"} & set(os.environ) else sweep(("screen",), WAYS)
 
     def test_every_film_plays_in_step_and_to_its_end(self):
         for seed, film in zip(SEEDS, self.films, strict=True):

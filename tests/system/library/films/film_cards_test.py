@@ -11,7 +11,7 @@ from access.family_site import FamilySite, ffmpeg, titles
 from cluster import wait_for
 from ffmpeg_tools import decode, pitch_of, probe, samples_of, tone
 from home.lan_test import ORIGIN
-from suite import sweep
+from suite import long_only, sweep
 
 BROWSER = {"mimes": ["video/mp4"], "codecs": [{"codec": "h264"}, {"codec": "aac"}]}
 CUE = "1\n00:00:01,000 --> 00:00:02,000\n{}\n"
@@ -164,6 +164,7 @@ class FilmCardsTest(FamilySite):
                          [800, 800])
         self.assertEqual(len(self.view("extras")), 1)
 
+    @long_only  # The quick command plays a sound file that is replaced, and one on a TV.
     def test_a_sound_file_plays_with_its_film(self):
         self.film("Low Tide (2015)/Low Tide (2015).mp4", 400, seconds=12)
         dub = ("-f", "lavfi", "-i", tone("if(lt(t,6),800,1200)", 12))

@@ -41,10 +41,10 @@ class Dubbed(Film):
 
 class FilmsInSeveralFiles(awkward_test.AwkwardSite):
     # A TV's seek in MP4 parts can miss its key frame, so the quick command has those.
-    films = (Parts("Reels", "mp4", sound="aac", jumps=((10, 0),)), Dubbed("Dub"),
-             *sweep((), (Parts("Halves", jumps=((10, 0),)),
+    films = (Parts("Reels", "mp4", sound="aac", jumps=((10, 0),)),
+             *sweep((), (Dubbed("Dub"), Parts("Halves", jumps=((10, 0),)),
                          Parts("Clips", "m2ts", jumps=((6, 0), (14, 0))))))
-    ways = sweep(("player", "tv"), awkward_test.WAYS)
+    ways = sweep(("tv",), awkward_test.WAYS)
 
     def test_they_play_in_step(self):
         for film in self.films:

@@ -13,7 +13,7 @@ from pathlib import Path
 from cluster import Cluster, wait_for
 from ffmpeg_tools import decode, make, output_of, pitch_of, probe, samples_of, tone
 from library.films.picture_subtitles import write_pgs
-from suite import sweep
+from suite import long_only, sweep
 
 BROWSER = {"mimes": ["video/mp4", "video/x-matroska"],
            "codecs": [{"codec": "h264", "bitDepthMax": 8}, {"codec": "aac"}]}
@@ -27,6 +27,7 @@ FRAME_SUMS = "-an -fps_mode passthrough -f framecrc"
 BARS = ("color=white:s=160x90:d=1,drawbox=x=80:c=red:t=fill,format=gbrp,"
         "zscale=tin=bt709:pin=bt709:t={0}:p=bt2020:m=bt2020nc:r=tv:npl=203,format=yuv420p10le")
 HDR_TAGS = "-color_primaries bt2020 -colorspace bt2020nc -color_trc {0}"
+CANVAS = sweep((640, 360), (1920, 1080))  # Of picture subtitles. Scaling it is most of their cost.
 SUBTITLED = {"silent.mkv": "-an -c:s copy", "lossless.mkv": "-c:a truehd -c:s copy",
              **sweep({}, {"dvd.mkv": "-c:a ac3 -c:s dvdsub", "bluray.m2ts": "-c:a dca -c:s copy"})}
 
@@ -64,12 +65,12 @@ def make_library(folder, work):
     make(work / "disc.mkv", ["color=black:s=160x66:d=12", tone(500, 12)],
          "-g 50 -c:a dca -ac 6 -strict -2")
     remux("-map 0 -map 1 -c copy -disposition:s forced", work / "disc.mkv",
-          write_pgs(work / "lines.sup", [(1, 7)]), folder / "disc.mkv")
+          write_pgs(work / "lines.sup", [(1, 7)], *CANVAS), folder / "disc.mkv")
     # A DVD subtitle needs a duration, which PGS lacks and -fix_sub_duration supplies.
     for name, codecs in SUBTITLED.items():
         output_of(["ffmpeg", "-v", "error", "-i", work / "disc.mkv",
                    *["-fix_sub_duration"] * ("dvdsub" in codecs),
-                   "-i", write_pgs(work / "quick.sup", quick_cues(name)),
+                   "-i", write_pgs(work / "quick.sup", quick_cues(name), *CANVAS),
                    *f"-map 0 -map 1 -t 6 -c:v copy -ac 2 -strict -2 {codecs}".split(),
                    folder / name])
     make(folder / "pq.mp4", [BARS.format("smpte2084")],
@@ -203,6 +204,7 @@ class FilmPlaybackTest(unittest.TestCase):
                 self.assertAlmostEqual(probe(segment)["audio"]["times"][0],
                                        start_s + FIRST_TIMESTAMP_S, delta=0.022)
 
+    @long_only  # transcode_test.py joins converted segments, and film_truth_test.py cuts alike.
     def test_a_lower_quality_is_cut_at_the_same_times_and_loses_no_frame(self):
         url = self.plan("two", BROWSER)["url"]
         best = urllib.parse.urljoin(url, self.get(url).decode().splitlines()[3])

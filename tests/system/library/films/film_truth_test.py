@@ -11,6 +11,7 @@ from library.films.awkward_test import APPLE, AwkwardSite
 from library.films.film_playback_test import BROWSER, colours, remux
 from library.films.picture_subtitles import write_pgs
 from outputs import upnp
+from suite import sweep
 
 HEVC = "-c:v libx265 -preset ultrafast -x265-params log-level=none:pools=none"
 # The middle third is much heavier than the rest.
@@ -107,8 +108,8 @@ class FilmTruthTest(AwkwardSite):
                 sum(bits) / cuts[-1] / int(variant["AVERAGE-BANDWIDTH"]))
 
     def test_a_copy_states_the_rates_of_the_tracks_that_are_sent(self):
-        for name, player in (("Dubs", APPLE), ("Dubs", {**APPLE, "sound": 1}),
-                             ("Dubs", {**BROWSER, "sound": 1}), ("Twin", APPLE)):
+        for name, player in (("Dubs", {**APPLE, "sound": 1}), ("Twin", APPLE),
+                             *sweep((), (("Dubs", APPLE), ("Dubs", {**BROWSER, "sound": 1})))):
             with self.subTest(name=name, player=player):
                 for share in self.measured(self.variants(self.plan(name, player)["url"])[0]):
                     self.assertAlmostEqual(share, 1, delta=0.1)

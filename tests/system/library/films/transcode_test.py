@@ -96,8 +96,9 @@ class TranscodeTest(unittest.TestCase):
         wait_for("every job to end", lambda: not self.jobs(), pause=0.2)
 
     def test_audio_formats_are_stereo_without_the_cover_and_start_at_the_time_asked_for(self):
-        for codec, container, mime in (("mp3", "mp3", "audio/mpeg"), ("aac", "aac", "audio/aac"),
-                                       ("opus", "ogg", "audio/ogg")):
+        formats = (("mp3", "mp3", "audio/mpeg"), ("aac", "aac", "audio/aac"),
+                   ("opus", "ogg", "audio/ogg"))
+        for codec, container, mime in sweep(formats[2:], formats):
             with self.subTest(codec):
                 answer = self.open("scale", format=codec, startMs=5000, maxBitrateKbps=64)
                 data = self.body(answer)
@@ -119,6 +120,7 @@ class TranscodeTest(unittest.TestCase):
         self.assertEqual(len(data), 48000 * 4)
         self.assertEqual(pitch_of(samples_of(data, "-f s16be -ar 48000 -ac 2")), 600)
 
+    @long_only  # film_playback_test.py compares the frames of copied streams too.
     def test_a_remux_keeps_every_pixel(self):
         pixels = "-fps_mode passthrough -f rawvideo"
         original = output_of(["ffmpeg", "-i", self.folder / "plain.mp4", *pixels.split(), "-"])
@@ -130,7 +132,7 @@ class TranscodeTest(unittest.TestCase):
         self.assertEqual(pitch_of(samples[4800:43200]), 700)
 
     def test_a_transcoded_film_seeks_to_the_frame(self):
-        for title, pitch_hz in (("old", 1000), ("camera", 400)):
+        for title, pitch_hz in (("old", 1000), *sweep((), [("camera", 400)])):
             with self.subTest(title):
                 data = self.get(title, startMs=6000, maxHeight=72)
                 self.assertAlmostEqual(frame_numbers(data)[0], 144, delta=2)
@@ -162,7 +164,7 @@ class TranscodeTest(unittest.TestCase):
                 for line in self.body(open_url(url)).decode().splitlines() if line[0] != "#"]
 
     def test_hls_segments_join_without_a_gap_or_an_overlap(self):
-        for title in sweep(("camera", "grain"), ("camera", "old", "grain")):
+        for title in sweep(("camera",), ("camera", "old", "grain")):
             with self.subTest(title):
                 segments = self.segments(title)
                 # The picture of "grain" is copied, and copied segments are longer.
@@ -184,6 +186,7 @@ class TranscodeTest(unittest.TestCase):
         peaks = [max(samples[i:i + 120]) for i in range(0, len(samples), 120)]
         self.assertGreater(min(peaks), max(peaks) * 0.8)
 
+    @long_only  # Browsers play it in the quick command.
     def test_a_player_plays_the_hls_playlist(self):
         pixels = output_of(["env", "no_proxy=*", "ffmpeg", "-i", self.items["plain"]["hlsUrl"],
                             *"-fps_mode passthrough -s 2x2 -f rawvideo -".split()])
