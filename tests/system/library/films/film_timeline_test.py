@@ -23,7 +23,8 @@ def sums_of(data):
 
 
 class TimelineTest(AwkwardSite):
-    films = (Film("Plain", length=44), CASES["OpenGop"])
+    # AAC is copied, which costs much less, and its tests look only at pictures and packets.
+    films = (Film("Plain", sound=sweep("aac", "ac3"), length=44), CASES["OpenGop"])
 
     @classmethod
     def make_media(cls, media):
