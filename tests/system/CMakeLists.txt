@@ -51,12 +51,13 @@ set_property(TEST system_subsonic_clients_test APPEND PROPERTY FIXTURES_REQUIRED
 # The tools of the browser tests, likewise installed by a fixture.
 add_test(NAME system_web_tools COMMAND "${CMAKE_SOURCE_DIR}/dev" web-tools)
 set_tests_properties(system_web_tools PROPERTIES LABELS system FIXTURES_SETUP web_tools)
-set(pages system_page_import_test
-  system_page_test system_page_account_test system_page_lan_test system_page_music_test
-  system_page_versions_test
-  system_page_household_test system_page_outputs_test system_household_tv_test
-  system_page_evening_test system_page_outside_test system_page_timeline_test)
-set_property(TEST ${pages} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
-# Chromium keeps about a core busy, so one runs at a time, and their chain begins first.
-set_tests_properties(${pages} PROPERTIES RESOURCE_LOCK chromium COST 96)
+list(FILTER files INCLUDE REGEX "^web/|household_tv")
+set(chain 0)
+foreach(file IN LISTS files)
+  cmake_path(GET file STEM stem)
+  set_property(TEST system_${stem} APPEND PROPERTY FIXTURES_REQUIRED web_tools)
+  # Chromium keeps about a core busy, so these run in two chains, beside tests that wait.
+  math(EXPR chain "1 - ${chain}")
+  set_tests_properties(system_${stem} PROPERTIES RESOURCE_LOCK chromium_${chain} COST 96)
+endforeach()
 set_tests_properties(system_demo_library system_web_tools PROPERTIES COST 100)
