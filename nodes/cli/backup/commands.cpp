@@ -112,6 +112,9 @@ Result<void> list_home_backups(const BackupFlags& flags, const fs::path& data) {
     return Error{ErrorCode::not_found,
                  data.string() + " is not the data folder of a home: name it with --data"};
   }
+  if (auto known = backup::check_backup_folder(data); !known) {
+    return known;
+  }
   const auto folder = backup::backup_folder(data).string();
   std::vector<std::string> rows;
   for (const auto& [path, header] : backup::backups_of(data)) {

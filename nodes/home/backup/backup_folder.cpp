@@ -52,8 +52,18 @@ std::vector<ListedBackup> list_backups(const std::vector<fs::path>& folders) {
   return listed;
 }
 
+Result<void> check_backup_folder(const fs::path& data) {
+  if (read_choice(data / backup_folder_file)) {
+    return {};
+  }
+  return Error{ErrorCode::not_found,
+               "the home cannot tell where its backups are, because the file backup_folder in its "
+               "data folder cannot be used: name a backup file or folder to `hearth backup "
+               "restore`, and look in the data folder's backups/ too"};
+}
+
 std::vector<ListedBackup> backups_of(const fs::path& data) {
-  if (!read_choice(data / backup_folder_file)) {
+  if (!check_backup_folder(data)) {
     return {};  // The newest may be in the folder that it named.
   }
   std::vector<fs::path> folders{data / "backups"};

@@ -35,6 +35,8 @@ struct ListedBackup {
 [[nodiscard]] std::vector<ListedBackup> list_backups(
     const std::vector<std::filesystem::path>& folders);
 
+/// Errors: `not_found` if the remembered folder of the backups is damaged or unreadable.
+[[nodiscard]] Result<void> check_backup_folder(const std::filesystem::path& data);
 /// Likewise for the home in `data`, with those that it made before another folder was chosen.
 [[nodiscard]] std::vector<ListedBackup> backups_of(const std::filesystem::path& data);
 

@@ -90,6 +90,9 @@ Result<Backup> find_backup(const RestoreWish& wish, const std::optional<NodeId>&
   if (std::error_code ignored; !wish.source.empty() && !fs::is_directory(wish.source, ignored)) {
     return read_backup(wish.source);
   }
+  if (const auto known = check_backup_folder(wish.data); !known && wish.source.empty()) {
+    return known.error();
+  }
   auto folders = entries_of(wish.source);
   std::erase_if(folders,
                 [](const auto& each) { return !each.filename().native().starts_with("home-"); });

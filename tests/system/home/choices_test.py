@@ -50,6 +50,11 @@ class ChoicesTest(HomeTest):
             saved = {key: value for kind, key, value in read_entries(pc.back_up()) if kind == FILE}
             self.assertEqual(saved[b"screens.json"], NEWER)
             self.assertNotIn(b"replaced-dlna", saved)
+        with self.subTest("no command claims that there is no backup"):
+            pc.stop()
+            for command in ("ls", "restore"):
+                self.assertIn("cannot tell where its backups are",
+                              pc.attempt("backup", command, "--data", pc.data).stderr)
 
     def test_a_restore_mends_picks_but_grants_nothing(self):
         picks = b'{"picks":{"film/up/2009/":14160},"version":1}\n'
