@@ -7,7 +7,7 @@ import threading
 import time
 import unittest
 
-from cluster import measured
+from cluster import ALBUM, measured
 from drills.drill_test import LiveTest
 from suite import PATIENCE, long_only
 
@@ -73,6 +73,7 @@ class Witness(threading.Thread):
 class OutageTest(LiveTest):
     options = ["--drills"]
     regions = "eu"
+    quick_media = ALBUM  # `stream.open_p99` sees an outage only if a track ends during it.
 
     def expect_calibrated(self, seconds):
         (self.cluster.work / "outage.toml").write_text(drill(seconds))

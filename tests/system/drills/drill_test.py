@@ -35,10 +35,11 @@ class LiveTest(unittest.TestCase):
 
     options = None
     regions = "eu,us"
+    quick_media = FILMS
 
     @classmethod
     def setUpClass(cls):
-        media = sweep(FILMS, MEDIA)
+        media = sweep(cls.quick_media, MEDIA)
         cls.cluster = Cluster([media], regions=cls.regions, options=cls.options).start()
         cls.cluster.scanned(len(media_files(media)))
         for drill in DRILLS.glob("*.toml"):
