@@ -3,6 +3,7 @@
 #include "nodes/common/support/config/home_choices.hpp"
 #include "nodes/common/support/config/repeated_flag.hpp"
 #include "nodes/common/support/files/files.hpp"
+#include "nodes/common/support/program/exit_code.hpp"
 #include "nodes/common/support/text/terminal.hpp"
 
 #include <fmt/format.h>

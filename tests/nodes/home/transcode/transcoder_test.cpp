@@ -76,9 +76,8 @@ class Transcoding : public ::testing::Test {
 };
 
 TEST_F(Transcoding, ASecondRunResumesWithTheSameBytes) {
-  const auto formats = hearth::suite::sweep<std::vector<RenditionFormat>>(
-      {RenditionFormat::mp3},
-      {RenditionFormat::mp3, RenditionFormat::opus, RenditionFormat::mpegts});
+  std::vector formats{RenditionFormat::mp3, RenditionFormat::opus, RenditionFormat::mpegts};
+  formats.resize(suite::sweep(1U, 3U));
   for (const auto format : formats) {
     const auto whole = read_rest(*transcoder_.open(request({format})));
     ASSERT_GT(whole.size(), 20'001U);
