@@ -42,7 +42,7 @@ elif "person" in OLD_COMMANDS:
 def title_of(node):
     while isinstance(node, dict):  # A Subsonic bookmark has its title in its entry.
         node = node.get("title") or node.get("name") or node.get("entry", "")
-    return node
+    return str(node)
 
 
 def comparable(node):
@@ -158,7 +158,7 @@ class MixedVersionsTest(unittest.TestCase):
     def test_an_old_gateway_plays_from_a_new_home(self):
         self.play(old=["gateway"])
 
-    @unittest.skipUnless(PINNED == "e1f06621", "earlier releases know no parts of a film")
+    @unittest.skipUnless(PINNED == "e1f06621", "only that release plays a film part by part")
     def test_an_old_gateway_plays_a_film_part_by_part(self):
         site, content = self.play(old=["gateway"])
         for part, pitch in ((1, 400), (2, 800)):
@@ -250,8 +250,9 @@ class ServedVersionsTest(unittest.TestCase):
         work = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         site = self.enterContext(PinnedSite(work, PROGRAM))
         site.programs.update(dict.fromkeys(old, OLD_PROGRAM))
+        folders = ["site/media", "site/disk"] if PINNED == "0d02da35" else ["site/media"]
         site.add_media = lambda: run("tar", "-xf", GOLDEN / f"{PINNED}.tar.xz", "-C", work,
-                                     "site/media")
+                                     *folders)
         site.found()
         site.populate()
         site.report()  # This uses each grant, as the recorded run did.
