@@ -9,7 +9,7 @@ import struct
 import unittest
 import zipfile
 
-from cluster import sha256, wait_for
+from cluster import Refused, sha256, wait_for
 from ffmpeg_tools import decode, make, output_of
 from library.catalogue.content_test import Relayed, Standalone, scratch_folder, with_query
 from library.music.conversion_test import encode, pcm_of, tags_of, write_wave
@@ -70,7 +70,12 @@ class CueSite(unittest.TestCase):
 
     def tracks(self, album):
         found = [each for each in self.items("views/albums") if each["title"] == album]
-        return self.items(f"items?parent={found[0]['id']}") if found else []
+        try:
+            return self.items(f"items?parent={found[0]['id']}") if found else []
+        except Refused as refused:
+            if refused.status != 404:
+                raise
+            return []  # The scan removed the album between the two requests.
 
     def titles(self, album):
         return [track["title"] for track in self.tracks(album)]
