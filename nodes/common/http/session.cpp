@@ -7,6 +7,8 @@
 #include <boost/asio/buffer.hpp>
 #include <ctime>
 #include <fmt/format.h>
+#include <poll.h>
+#include <sys/socket.h>
 #include <utility>
 
 namespace hearth::http {
@@ -17,6 +19,7 @@ namespace asio = boost::asio;
 using ErrorCodeOf = boost::system::error_code;
 
 constexpr auto linger_time = 2s;
+constexpr Millis hang_up_check_period{200};
 /// More than the largest body, so that who sends one that is a little too large can read why.
 constexpr std::size_t linger_bytes_max = 1U << 20U;
 constexpr std::string_view interim = "HTTP/1.1 100 Continue\r\n\r\n";
@@ -204,6 +207,9 @@ void Session::dispatch(Request request) {
 
 void Session::send_head(std::string head, bool keep_alive) {
   head_ = std::move(head);
+  if (std::exchange(head_made_, Head::whole) == Head::first_byte_sent) {
+    head_.erase(0, 1);
+  }
   keep_alive_ = keep_alive;
 }
 
@@ -269,6 +275,7 @@ void Session::write(std::function<void()> done) {
 
 void Session::exchange_over() {
   is_lent_ = false;
+  head_made_ = Head::none;
   reset_on_close(false);
   gone_ = nullptr;
   transport_->rest();
@@ -299,6 +306,29 @@ void Session::watch(std::function<void()> gone) {
   } else if (!std::exchange(watching_, true)) {
     watch_for_reset();
   }
+  if (socket_.is_open() && phase_ == Phase::answering && head_made_ == Head::none) {
+    watch_for_hang_up();
+  }
+}
+
+/// A client that gives up before its first byte sends a FIN and no reset. So does one that has only
+/// shut down its sending side, and still waits. Every answer begins with the "H" of "HTTP", so that
+/// byte is sent ahead: the first client answers it with a reset, and the second one reads on.
+void Session::watch_for_hang_up() {
+  deadline_ = context_->loop.after(hang_up_check_period, [weak = weak_from_this()] {
+    const auto self = weak.lock();
+    if (!self || self->head_made_ != Head::none) {
+      return;
+    }
+    pollfd peer{self->socket_.native_handle(), POLLRDHUP, 0};
+    if (::poll(&peer, 1, 0) <= 0) {
+      self->watch_for_hang_up();
+    } else if (!self->transport_->is_plain()) {
+      self->close();  // TLS 1.2 has no half-closed connections, and HTTP clients make none in 1.3.
+    } else if (::send(peer.fd, "H", 1, MSG_DONTWAIT | MSG_NOSIGNAL) == 1) {
+      self->head_made_ = Head::first_byte_sent;
+    }
+  });
 }
 
 void Session::watch_for_reset() {

@@ -45,6 +45,8 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
 
  private:
   enum class Phase { fresh, idle, head, body, answering, closing };
+  /// How much of the answer's head exists.
+  enum class Head { none, first_byte_sent, whole };
 
   void next_request();
   void send_interim();
@@ -59,6 +61,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   void exchange_over();
   void linger();
   void watch_for_reset();
+  void watch_for_hang_up();
 
   std::shared_ptr<Transport> transport_;
   Socket& socket_;  ///< The transport's.
@@ -72,6 +75,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   std::function<void()> gone_;
   std::shared_ptr<void> deadline_;
   Phase phase_ = Phase::fresh;
+  Head head_made_ = Head::none;
   Instant since_;
   bool keep_alive_ = true;
   bool sending_interim_ = false;  ///< Nothing else may be sent meanwhile.

@@ -283,6 +283,36 @@ TEST_F(HttpServer, TellsTheProducerThatTheClientIsGone) {
   kept.clear();
 }
 
+TEST_F(HttpServer, TellsTheProducerOfAClientThatLeftBeforeTheAnswer) {
+  std::promise<void> gone;
+  ExchangePtr kept;
+  start([&gone, &kept](const ExchangePtr& exchange) {
+    exchange->on_client_gone([&gone] { gone.set_value(); });
+    kept = exchange;
+  });
+  auto client = connect();
+  client.send("GET / HTTP/1.1\r\nHost: " + host() + "\r\n\r\n");
+  client.socket().close();
+  EXPECT_EQ(gone.get_future().wait_for(suite::patience()), std::future_status::ready);
+  loop_.stop();
+}
+
+TEST_F(HttpServer, AnswersAClientThatHasOnlyFinishedSending) {
+  ExchangePtr kept;
+  start([&kept](const ExchangePtr& exchange) {
+    exchange->on_client_gone([] {});
+    kept = exchange;
+  });
+  auto client = connect();
+  client.send("GET /late HTTP/1.1\r\nHost: " + host() + "\r\n\r\n");
+  client.socket().finish_sending();
+  ASSERT_TRUE(client.socket().ready(POLLIN));
+  loop_.post([&kept] { greet(kept); });
+  const auto answer = client.rest().value_or("");
+  EXPECT_TRUE(answer.starts_with("HTTP/1.1 200 ") && answer.ends_with("GET /late ")) << answer;
+  loop_.stop();
+}
+
 TEST_F(HttpServer, AnAbortedAnswerDoesNotLookComplete) {
   start([](const ExchangePtr& exchange) {
     exchange->begin({}, 1'000'000);
