@@ -41,8 +41,8 @@ class Clocks:
     def now(self):
         return time.monotonic() + self.ahead_ms / 1000
 
-    def step(self):
-        self.ahead_ms += STEP_MS
+    def step(self, ms=STEP_MS):
+        self.ahead_ms += ms
         with self.file.open("r+b") as offsets:
             offsets.write(struct.pack("3q", *[self.ahead_ms] * 3))
         time.sleep(PAUSE_S)

@@ -4,6 +4,8 @@
 # random, and clash seldom.
 set -euo pipefail
 PATH+=:/usr/sbin  # An ordinary user may lack it, and it has nft.
+# A home that plays would keep this machine awake through these.
+export DBUS_SYSTEM_BUS_ADDRESS=disabled: DBUS_SESSION_BUS_ADDRESS=disabled:
 
 unshare=(unshare --net)
 [[ $EUID -eq 0 ]] || unshare+=(--user --map-current-user --keep-caps)

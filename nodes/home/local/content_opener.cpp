@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <mutex>
 #include <utility>
 #include <vector>
 
@@ -36,6 +37,40 @@ Result<OpenedContent> as_original(const ContentOrder& order,
   }
   return OpenedContent{std::move(header), file};
 }
+
+bool is_sound_or_film(const ContentOrder& order) {
+  const auto kind = order.source.item.kind;
+  const auto format = order.request.rendition.format;
+  return (kind == ItemKind::audio || kind == ItemKind::video) &&
+         order.request.part == StreamPart::media &&
+         (format == RenditionFormat::original || media::is_transcoded(format));
+}
+
+/// StreamUse notes which contents are open. Any thread may call it.
+class StreamUse {
+ public:
+  void add(const std::shared_ptr<StreamContent>& content) {
+    const std::lock_guard lock(mutex_);
+    forget_closed();
+    contents_.push_back(content);
+  }
+
+  /// Whether any has been open since the last call.
+  bool take() {
+    const std::lock_guard lock(mutex_);
+    const bool was_used = !contents_.empty();
+    forget_closed();
+    return was_used;
+  }
+
+ private:
+  void forget_closed() {
+    std::erase_if(contents_, [](const auto& content) { return content.expired(); });
+  }
+
+  std::mutex mutex_;
+  std::vector<std::weak_ptr<StreamContent>> contents_;
+};
 
 }  // namespace
 
@@ -89,6 +124,7 @@ class ContentOpener::Impl {
   }
 
   [[nodiscard]] std::size_t transcodes_running() const { return transcoder_.jobs_running(); }
+  [[nodiscard]] const std::shared_ptr<StreamUse>& use() const { return use_; }
 
  private:
   /// `self` may be gone, and is used only through the mailbox.
@@ -118,6 +154,7 @@ class ContentOpener::Impl {
     }
   }
 
+  std::shared_ptr<StreamUse> use_ = std::make_shared<StreamUse>();
   Disks disks_;
   std::shared_ptr<Extractor> extractor_;
   MusicOpener music_;
@@ -138,7 +175,19 @@ std::size_t ContentOpener::transcodes_running() const {
   return impl_->transcodes_running();
 }
 
+bool ContentOpener::has_streamed() {
+  return impl_->use()->take();
+}
+
 std::shared_ptr<const void> ContentOpener::open(ContentOrder order) {
+  if (is_sound_or_film(order)) {
+    order.done = [use = impl_->use(), done = std::move(order.done)](Result<OpenedContent> opened) {
+      if (opened && opened.value().content) {
+        use->add(opened.value().content);
+      }
+      done(std::move(opened));
+    };
+  }
   auto held = std::make_shared<const ContentOrder>(std::move(order));
   impl_->open(held);
   return held;

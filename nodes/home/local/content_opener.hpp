@@ -30,6 +30,9 @@ class ContentOpener final {
   /// waits for a sleeping disk, and for another process to give up its lease on the file.
   [[nodiscard]] std::shared_ptr<const void> open(ContentOrder order);
 
+  /// Whether sound or a film has been open at any time since the last call.
+  [[nodiscard]] bool has_streamed();
+
   /// The number of FFmpeg processes.
   [[nodiscard]] std::size_t transcodes_running() const;
 

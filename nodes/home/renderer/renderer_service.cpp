@@ -2,6 +2,8 @@
 
 #include "messages/base/names.hpp"
 
+#include <algorithm>
+
 namespace hearth::renderer {
 
 std::vector<Player*> RendererService::screens_of(const Listener& listener) {
@@ -112,6 +114,18 @@ void RendererService::search_again(const Listener& listener, const std::string& 
   if (players_.contains(id)) {
     find_in_lan(listener, id, [](const Result<Player*>& /*found*/) {});
   }
+}
+
+bool RendererService::is_playing() {
+  const auto plays = [](const Player& player) {
+    return player.queue().state() == PlayState::playing && !player.is_gone();
+  };
+  return std::ranges::any_of(players_,
+                             [&](const auto& each) { return plays(each.second.player); }) ||
+         std::ranges::any_of(screens_, [&](const auto& screen) {
+           const auto player = screen.first.lock();
+           return player && plays(*player);
+         });
 }
 
 void RendererService::stop_lan(bool of_local_token) {

@@ -36,6 +36,8 @@ class RendererService final {
   [[nodiscard]] Player* known_player(const Listener& listener, const std::string& id);
   /// Looks for a renderer that has gone, and lets its player follow it to another address or port.
   void search_again(const Listener& listener, const std::string& id);
+  /// Whether any renderer or screen plays. One that is paused or has gone does not.
+  [[nodiscard]] bool is_playing();
   /// Stops what the holder of the local token plays in the LAN.
   void stop_all() { stop_lan(true); }
 

@@ -28,6 +28,7 @@
 #include "nodes/home/roles/home_screens.hpp"
 #include "nodes/home/roles/index_port.hpp"
 #include "nodes/home/roles/lan_services.hpp"
+#include "nodes/home/roles/sleep_inhibitor.hpp"
 #include "nodes/home/scan/scanner.hpp"
 
 #include <future>
@@ -325,6 +326,9 @@ class HomeNode::Impl {
     if (auto started = https_->start(api_->public_handler()); !started) {
       return started;
     }
+    awake_.emplace(loop_, [this] {
+      return streams_->content().has_streamed() || lan_->renderers().is_playing();
+    });
     api_->serve();
     loop_.start();
     loop_runs_ = true;
@@ -451,6 +455,7 @@ class HomeNode::Impl {
   std::unique_ptr<gateway::ApiServer> api_;
   std::optional<lan::LanFront> phones_;
   std::optional<HomeHttps> https_;
+  std::optional<SleepInhibitor> awake_;
 };
 
 HomeNode::HomeNode(HomeOptions options, StopSource& stop, HomeObserver observer,

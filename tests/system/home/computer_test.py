@@ -11,6 +11,7 @@ import sys
 import tempfile
 import time
 import unittest
+import urllib.request
 
 from clocks import Clocks
 from cluster import MEDIA, PROGRAM, timed, wait_for
@@ -21,6 +22,7 @@ from suite import PATIENCE
 NOT_FOUND = 3
 SECCOMP_ALLOW, SECCOMP_ERRNO = 0x7FFF0000, 0x50000
 SWEEP_PERIOD_S = 30
+AWAKE_S = 600
 
 
 def forbid(call, error):
@@ -104,6 +106,27 @@ class ComputerTest(unittest.TestCase):
                 wait_for("the sweep", lambda: len(page.items("view=tracks")) == 2)
             tracer.terminate()
         self.assertIn(str(share), calls.read_text())
+
+    def test_the_computer_stays_awake_for_a_while_after_a_stream(self):
+        def locks():
+            return {each.name for each in held.iterdir()}
+
+        # No test has a logind, so this stands in for its client. It runs the command that it gets.
+        held, inhibit = self.work / "held", self.work / "systemd-inhibit"
+        held.mkdir()
+        inhibit.write_text(f'#!/bin/sh\nlock="{held}/${{1#--what=}}"\nshift 3\n'
+                           'touch "$lock"\n"$@"\nrm "$lock"\n')
+        inhibit.chmod(0o755)
+        clocks = Clocks(self.work)
+        self.pc.environment.update(clocks.environment, PATH=f"{self.work}:{os.environ['PATH']}",
+                                   DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={self.work}/bus")
+        page = self.start("--standalone", "--media", self.music)
+        (track,) = wait_for("the scan", lambda: page.items("view=tracks"))
+        self.assertEqual(locks(), set())
+        for end in (lambda: clocks.step(AWAKE_S * 1000), self.pc.process.kill):
+            urllib.request.urlopen(track["mediaUrl"], timeout=PATIENCE).read()
+            wait_for("the locks", lambda: locks() == {"sleep", "idle"})
+            wait_for("their release", lambda end=end: end() or not locks(), pause=0.5)
 
     def join(self):
         server = Machine(self.work / "server")

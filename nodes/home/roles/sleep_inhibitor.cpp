@@ -1,0 +1,110 @@
+#include "nodes/home/roles/sleep_inhibitor.hpp"
+
+#include "nodes/common/sandbox/find_program.hpp"
+#include "nodes/common/support/monitoring/logging.hpp"
+
+#include <array>
+#include <chrono>
+#include <cstdlib>
+#include <fcntl.h>
+#include <string>
+#include <string_view>
+#include <unistd.h>
+#include <utility>
+
+namespace hearth::cli {
+
+namespace {
+
+constexpr Millis use_check_period{1000};
+/// A player fetches a whole song at once, and is then silent towards the home while it plays.
+constexpr Millis awake_after_use = std::chrono::minutes(10);
+
+using InhibitCommand = std::vector<std::string>;
+
+/// `usual` is the bus's socket if the variable does not name one.
+bool has_bus(const char* variable, const char* usual) {
+  const char* address = std::getenv(variable);
+  return address != nullptr ? std::string_view(address).starts_with("unix:")
+                            : ::access(usual, F_OK) == 0;
+}
+
+/// No single lock holds everywhere. Polkit gives a service without a session only the one for
+/// `idle`. GNOME suspends in spite of the locks that its own user has taken from logind.
+std::vector<InhibitCommand> inhibit_commands() {
+  const std::string why = "Music or a film is playing";
+  std::vector<InhibitCommand> commands;
+  if (has_bus("DBUS_SYSTEM_BUS_ADDRESS", "/run/dbus/system_bus_socket")) {
+    for (const auto* what : {"--what=sleep", "--what=idle"}) {
+      commands.push_back({"systemd-inhibit", what, "--who=Hearth", "--why=" + why, "cat"});
+    }
+  }
+  if (has_bus("DBUS_SESSION_BUS_ADDRESS", "")) {
+    commands.push_back({"gnome-session-inhibit", "--inhibit", "suspend", "--app-id", "Hearth",
+                        "--reason", why, "cat"});
+  }
+  return commands;
+}
+
+std::vector<std::string> inhibit_environment() {
+  std::vector<std::string> environment;
+  for (const auto* name : {"PATH", "DBUS_SYSTEM_BUS_ADDRESS", "DBUS_SESSION_BUS_ADDRESS"}) {
+    if (const char* value = std::getenv(name)) {
+      environment.push_back(std::string(name) + "=" + value);
+    }
+  }
+  return environment;
+}
+
+}  // namespace
+
+SleepInhibitor::SleepInhibitor(http::EventLoop& loop, std::function<bool()> was_used)
+    : loop_(loop), was_used_(std::move(was_used)) {
+  timer_ = loop_.after(use_check_period, [this] { check(); });
+}
+
+void SleepInhibitor::check() {
+  timer_ = loop_.after(use_check_period, [this] { check(); });
+  reap_holders();
+  const auto now = http::EventLoop::now();
+  if (was_used_()) {
+    if (!std::exchange(held_until_, now + awake_after_use)) {
+      take_locks();
+    }
+  } else if (held_until_ && now >= *held_until_) {
+    held_until_.reset();
+    pipe_.reset();
+  }
+}
+
+void SleepInhibitor::take_locks() {
+  const auto commands = inhibit_commands();
+  std::array<int, 2> ends{};
+  if (commands.empty() || ::pipe2(ends.data(), O_CLOEXEC) != 0) {
+    return;
+  }
+  const UniqueFd read_end(ends[0]);
+  pipe_ = UniqueFd(ends[1]);
+  for (auto command : commands) {
+    command.front() = sandbox::find_program(command.front());
+    if (command.front().empty()) {
+      continue;
+    }
+    if (auto holder = sandbox::ChildProcess::spawn(std::move(command), {.input = read_end.get()},
+                                                   inhibit_environment())) {
+      holders_.push_back(std::move(holder.value()));
+    }
+  }
+}
+
+void SleepInhibitor::reap_holders() {
+  const auto ended =
+      std::erase_if(holders_, [](const auto& holder) { return holder->exit_status().has_value(); });
+  if (ended != 0 && holders_.empty() && held_until_) {
+    logs::warning("home.may_sleep",
+                  "the system refuses to stay awake while the home plays: turn automatic suspend "
+                  "off in the computer's power settings");
+  }
+}
+
+}  // namespace hearth::cli
