@@ -74,7 +74,8 @@ class AccessMachine::Impl {
     const auto& rights = step.caller.rights;
     const bool signs_out = action == AccessAction::revoke && question.grant == step.caller.grant &&
                            rights.kind == UserKind::person;
-    if (!rights.manages_grants() && !signs_out) {
+    if (!rights.manages_grants() && !signs_out &&
+        !continues_on_wifi(log_.find(step.caller.grant), question)) {
       return false;
     }
     if (!rights.is_owner() && action != AccessAction::list &&
@@ -159,6 +160,7 @@ class AccessMachine::Impl {
             .device = from.device,
             .created_at_ms = step.now_ms(),
             .is_lan_only = is_in_lan(step),
+            .person = creator != nullptr ? creator->person : "",
             .creators = std::move(creators)};
   }
 
@@ -351,9 +353,9 @@ class AccessMachine::Impl {
     }
     const auto& from = invitation.value();
     auto login = draft(GrantKind::login, {from.account, from.device, from.id}, step);
-    login.person = from.person;
     const auto named = give_name(step.question.name, login);
-    const auto added = named ? add(login, step, {from.id}) : named.error();
+    const auto replaced = replaced_by(from, log_.of(from.account, GrantKind::login));
+    const auto added = named ? add(login, step, replaced) : named.error();
     return added ? with_secret(added.value()) : added;
   }
 

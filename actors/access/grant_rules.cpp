@@ -12,6 +12,19 @@
 
 namespace hearth::home {
 
+namespace {
+
+bool is_persons_login(const Grant& grant) {
+  return grant.kind == GrantKind::login && !grant.person.empty();
+}
+
+/// Whether `grant` is the twin of `login`, or the invitation to become it.
+bool is_twin_of(const Grant& grant, const Grant& login) {
+  return is_persons_login(login) && std::ranges::count(grant.creators, login.id) != 0;
+}
+
+}  // namespace
+
 std::size_t grants_max(GrantKind kind) {
   switch (kind) {
     case GrantKind::link: return 1000;
@@ -152,6 +165,24 @@ Result<Grant> amended(Grant link, const ManageAccess& question) {
   return link;
 }
 
+bool continues_on_wifi(const Grant* asking, const ManageAccess& question) {
+  return asking != nullptr && is_persons_login(*asking) && !asking->is_lan_only &&
+         question.action == AccessAction::create && question.grant_kind == GrantKind::invitation &&
+         question.in_lan;
+}
+
+std::vector<GrantId> replaced_by(const Grant& invitation, const std::vector<Grant>& logins) {
+  std::vector<GrantId> replaced{invitation.id};
+  const auto inviter = std::ranges::find_if(
+      logins, [&invitation](const Grant& login) { return is_twin_of(invitation, login); });
+  for (const auto& login : logins) {
+    if (inviter != logins.end() && is_twin_of(login, *inviter)) {
+      replaced.push_back(login.id);
+    }
+  }
+  return replaced;
+}
+
 bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* revoked) {
   if (revoked != nullptr && revoked->kind == GrantKind::person) {
     return grant.person == revoked->person;
@@ -159,6 +190,9 @@ bool ends_with(const Grant& grant, const ManageAccess& question, const Grant* re
   if (grant.kind == GrantKind::invitation && !grant.creators.empty() &&
       grant.creators.back() == question.grant) {
     return true;  // No list shows it, so nobody would know that it still signs a browser in.
+  }
+  if (revoked != nullptr && is_twin_of(grant, *revoked)) {
+    return true;
   }
   return question.with_created && std::ranges::count(grant.creators, question.grant) != 0;
 }

@@ -52,6 +52,12 @@ inline constexpr Millis grant_use_period = std::chrono::hours(1);
 [[nodiscard]] bool manages_links(const ManageAccess& question);
 /// The link with the name and the lifetime that the question gives it, and without its secret.
 [[nodiscard]] Result<Grant> amended(Grant link, const ManageAccess& question);
+/// Whether a person's login asks to sign its browser in at the LAN address too. The login that
+/// comes of this is its twin. It has one at most, so that it cannot use up the account's logins.
+[[nodiscard]] bool continues_on_wifi(const Grant* asking, const ManageAccess& question);
+/// Returns what ends when `invitation` is redeemed: itself, and an earlier twin among `logins`.
+[[nodiscard]] std::vector<GrantId> replaced_by(const Grant& invitation,
+                                               const std::vector<Grant>& logins);
 /// Whether `grant` ends with the grant that `question` revokes. `revoked` is that one, or null if
 /// it has ended before.
 [[nodiscard]] bool ends_with(const Grant& grant, const ManageAccess& question,
