@@ -53,4 +53,9 @@ bool Capabilities::opens(std::string_view capability, const MediaName& name, Wal
          hour_of(now) < get_le<std::uint32_t>(end.data());
 }
 
+std::string Capabilities::proof_of(std::string_view challenge) const {
+  const auto text = "hearth wifi proof 1 " + std::string(challenge);
+  return to_text(seal::mac(secret_, Bytes(text.begin(), text.end())));
+}
+
 }  // namespace hearth::gateway

@@ -27,6 +27,8 @@ class Capabilities {
   /// Hexadecimal digits: end of validity, HMAC.
   [[nodiscard]] std::string make(const MediaName& name, WallTime now) const;
   [[nodiscard]] bool opens(std::string_view capability, const MediaName& name, WallTime now) const;
+  /// Returns a text that only this home can derive from `challenge`. It opens nothing.
+  [[nodiscard]] std::string proof_of(std::string_view challenge) const;
 
  private:
   seal::SecretKey secret_;

@@ -4,6 +4,7 @@
 #include "nodes/home/api/audience.hpp"
 #include "nodes/home/api/grant_routes.hpp"
 #include "nodes/home/api/media_routes.hpp"
+#include "nodes/home/api/receiver_urls.hpp"
 #include "nodes/home/api/session_routes.hpp"
 #include "nodes/home/api/shared_routes.hpp"
 
@@ -46,6 +47,7 @@ GrantApi::GrantApi(http::EventLoop& loop, const ApiContext& base, const NodeId& 
   add_api_routes(router_, context);
   add_grant_routes(router_, context, grant.id);
   add_login_session_routes(router_, context, home, grant);
+  add_wifi_routes(router_, context, home);
 }
 
 http::Response GrantApi::session() const {

@@ -1,11 +1,14 @@
 #include "nodes/home/api/receiver_urls.hpp"
 
+#include "actors/access/credentials.hpp"
 #include "nodes/common/http/problem.hpp"
+#include "nodes/common/http/uri.hpp"
 #include "nodes/home/api/amended_exchange.hpp"
 #include "nodes/home/api/media_routes.hpp"
 #include "nodes/home/media/grant_source.hpp"
 
 #include <memory>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 namespace hearth::gateway {
@@ -13,18 +16,85 @@ namespace hearth::gateway {
 namespace {
 
 constexpr std::size_t login_digits = 2 * home::GrantId::size;
+constexpr std::string_view proof_path = "/cast/proof/";
 
 /// A Cast receiver is a web page of Google's, which reads playlists, segments and subtitles by
 /// script. Source: "CORS requirements" in the Google Cast documentation.
 void allow_any_page(const http::Request& /*request*/, http::Response& response) {
   response.fields.set("access-control-allow-origin", "*");
   response.fields.set("access-control-allow-methods", "GET, HEAD, OPTIONS");
-  response.fields.set("access-control-allow-headers", "Content-Type, Accept-Encoding, Range");
-  response.fields.set("access-control-expose-headers", "Content-Length, Content-Range");
+  response.fields.set("access-control-allow-headers",
+                      "Content-Type, Accept-Encoding, Range, If-Range");
+  response.fields.set("access-control-expose-headers",
+                      "Content-Length, Content-Range, Accept-Ranges, ETag");
   response.fields.set("x-robots-tag", "noindex");
 }
 
+/// No URL of a login is signed for a cover, so this name is free to stand for all items.
+MediaName every_item(const NodeId& home, const home::GrantId& login) {
+  return {home, {}, home::StreamPart::art, login};
+}
+
+bool is_signed(const ApiContext& context, const MediaRequest& wanted, bool is_lan) {
+  const auto opens = [&](const MediaName& name) {
+    return context.capabilities.opens(wanted.capability.substr(login_digits), name, context.now());
+  };
+  return opens(wanted.name) || (is_lan && opens(every_item(wanted.name.home, wanted.name.login)));
+}
+
+std::string lan_url_of(const ApiContext& context) {
+  return context.lan_url ? context.lan_url() : "";
+}
+
+http::Response lan_off() {
+  return http::problem(409, "lan_off", "The home has no address in its own network.");
+}
+
+http::Response wifi_way(const ApiContext& context, const NodeId& home,
+                        const http::Request& request) {
+  const auto url = lan_url_of(context);
+  if (url.empty()) {
+    return ok(nlohmann::ordered_json::object());
+  }
+  const auto query = http::Query::parse(request.query);
+  const auto challenge = query ? query->find("challenge").value_or("") : "";
+  const auto key = context.capabilities.make(every_item(home, context.login), context.now());
+  return ok({{"url", url},
+             {"proof", context.capabilities.proof_of(challenge)},
+             {"key", to_text(context.login) + key}});
+}
+
+void invite_to_wifi(const ApiContext& context, const NodeId& home,
+                    const http::ExchangePtr& exchange) {
+  const auto url = lan_url_of(context);
+  if (url.empty()) {
+    exchange->respond(lan_off());
+    return;
+  }
+  const auto answer = [exchange, url](const Result<home::AccessShown>& made) {
+    exchange->respond(
+        made ? ok({{"url", url + "/#/signin/" + home::token_of(made.value().grants.at(0))}})
+             : http::problem_of(made.error()));
+  };
+  context.library.manage(home,
+                         {.action = home::AccessAction::create,
+                          .grant_kind = home::GrantKind::invitation,
+                          .in_lan = true},
+                         answer);
+}
+
 }  // namespace
+
+void add_wifi_routes(http::Router& router, const ApiContext& context, const NodeId& home) {
+  router.add({"GET", "/api/v1/wifi"},
+             [context, home](const auto& exchange, const auto& /*values*/) {
+               exchange->respond(wifi_way(context, home, exchange->request()));
+             });
+  router.add({"POST", "/api/v1/wifi/invitation"},
+             [context, home](const auto& exchange, const auto& /*values*/) {
+               invite_to_wifi(context, home, exchange);
+             });
+}
 
 MediaUrls for_receiver(MediaUrls urls, const home::GrantId& login, const ItemId& item) {
   urls.origin += receiver_path.substr(0, receiver_path.size() - 1);
@@ -45,6 +115,13 @@ void serve_receiver(http::EventLoop& loop, const ApiContext& context,
     with_cors(nullptr)->respond({.status = 204, .fields = {}, .body = {}});
     return;
   }
+  // At the public address, a stranger on another wifi could fetch the proof and pass it on.
+  if (const auto& request = exchange->request();
+      request.is_lan && request.path.starts_with(proof_path)) {
+    const auto challenge = request.path.substr(proof_path.size());
+    with_cors(nullptr)->respond(ok({{"proof", context.capabilities.proof_of(challenge)}}));
+    return;
+  }
   auto wanted = media_request(exchange->request(), receiver_path);
   const auto login =
       wanted ? home::GrantId::parse(wanted->capability.substr(0, login_digits)) : std::nullopt;
@@ -53,8 +130,7 @@ void serve_receiver(http::EventLoop& loop, const ApiContext& context,
   }
   // With the login zero, a URL of the local API would pass.
   if (!wanted || !login || login->is_zero() ||
-      !context.capabilities.opens(wanted->capability.substr(login_digits), wanted->name,
-                                  context.now())) {
+      !is_signed(context, *wanted, exchange->request().is_lan)) {
     with_cors(nullptr)->respond(over);
     return;
   }

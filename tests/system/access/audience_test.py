@@ -216,6 +216,44 @@ class AudienceTest(unittest.TestCase):
                 served["renderers"] &= user.kind != "guest"
                 self.assertEqual((session["kind"], session["can"]), (user.kind, served), name)
 
+    def test_a_key_for_the_wifi_opens_its_logins_media_only_there_until_that_login_ends(self):
+        login = self.sign_in(self.call("POST", "~/logins/invitations", {"person": "Ben"}))
+        way = self.call("GET", "wifi?challenge=abc", None, "public", login)
+
+        def proof(challenge):
+            return json.loads(self.send("lan", "", "GET", f"/cast/proof/{challenge}")[2])["proof"]
+
+        def status(address, item):
+            return self.send(address, "", "GET", f"/cast/media/{way['key']}/{self.home}/{item}")[0]
+
+        self.assertEqual(urllib.parse.urlsplit(way["url"]).port, self.ports["lan"])
+        self.assertEqual((proof("abc") == way["proof"], proof("abd") == way["proof"]),
+                         (True, False))
+        self.assertEqual(self.send("public", "", "GET", "/cast/proof/abc")[0], 403)
+        rhyme = self.find("Rhyme")["id"]
+        self.assertEqual(
+            [status("lan", rhyme), status("lan", self.private), status("public", rhyme)],
+            [200, 404, 403])
+        self.call("DELETE", "session", address="public", secret=login)
+        self.assertEqual(status("lan", rhyme), 403)
+
+    def test_a_persons_login_has_one_twin_on_the_wifi_that_ends_with_it(self):
+        def make_twin():
+            token = last_part(self.call("POST", "wifi/invitation", None, "public", login)["url"])
+            head = self.send("lan", "", "POST", "/api/v1/session", {"invitation": token})[1]
+            return re.search(r"=(\w+);", head["set-cookie"])[1]
+
+        def person(address, secret):
+            return self.call("GET", "session", None, address, secret).get("login", {}).get("person")
+
+        login = self.sign_in(self.call("POST", "~/logins/invitations", {"person": "Ben"}))
+        first, second = make_twin(), make_twin()
+        self.assertEqual([person("lan", first), person("lan", second), person("public", second)],
+                         [None, "Ben", None])
+        self.assertEqual(self.send("lan", second, "POST", "/api/v1/wifi/invitation")[0], 403)
+        self.call("DELETE", "session", address="public", secret=login)
+        self.assertIsNone(person("lan", second))
+
     def test_the_flags_of_earlier_releases_keep_their_values(self):
         flags = {"account", "renderers", "screens", "visits", "setup", "https", "lan", "logins",
                  "persons", "links", "scan"}

@@ -7,6 +7,7 @@
 #include "nodes/home/api/page/built_files.hpp"
 
 #include <algorithm>
+#include <string>
 #include <utility>
 
 namespace hearth::page {
@@ -20,16 +21,21 @@ const File& file_at(std::string_view path) {
   return *found;
 }
 
-http::Response response_with_policy(std::string_view type, const char* caching) {
+/// The page at the public address may fetch media from the LAN address. The policy cannot name that
+/// address, because a phone keeps its copy of the page while the address changes.
+http::Response response_with_policy(std::string_view type, const char* caching,
+                                    bool is_public = false) {
+  const std::string wifi = is_public ? " http://*:*/cast/" : "";
   http::Response response;
   response.fields.add("content-type", std::string{type});
   response.fields.add("cache-control", caching);
   // hls.js hands its MediaSource to the video element as a blob: URL. Avatars are blobs too,
   // because fetching one needs a header.
   response.fields.add("content-security-policy",
-                      "default-src 'self'; media-src 'self' blob:; object-src 'none'; "
-                      "img-src 'self' blob:; "
-                      "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
+                      "default-src 'self'; connect-src 'self'" + wifi +
+                          "; media-src 'self' blob:" + wifi +
+                          "; object-src 'none'; img-src 'self' blob:; "
+                          "base-uri 'none'; form-action 'none'; frame-ancestors 'none'");
   response.fields.add("referrer-policy", "no-referrer");
   response.fields.add("cross-origin-opener-policy", "same-origin");
   return response;
@@ -66,7 +72,8 @@ http::Response file_response(const http::Request& request, std::string_view path
   const bool compresses = !file.gzip.empty() && accepts_gzip(request);
   const bool has_hashed_name = path.starts_with("/assets/");
   auto response = response_with_policy(
-      file.type, has_hashed_name ? "public, max-age=31536000, immutable" : "no-cache");
+      file.type, has_hashed_name ? "public, max-age=31536000, immutable" : "no-cache",
+      request.is_secure);
   const auto etag = '"' + std::string{file.digest} + (compresses ? "-gzip\"" : "\"");
   response.fields.add("etag", etag);
   response.fields.add("vary", "accept-encoding");
