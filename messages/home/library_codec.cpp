@@ -209,6 +209,7 @@ void Codec<Rendition>::write(Wire::Builder to, const Rendition& from) {
   to.setHasOtherLanguages(from.has_other_languages);
   to.setNeedsLength(from.needs_length);
   to.setHasExactRate(from.has_exact_rate);
+  to.setIsBackground(from.is_background);
 }
 
 Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
@@ -235,6 +236,7 @@ Rendition Codec<Rendition>::read(Wire::Reader from, FieldReader& in) {
       .starts_at_key_frame = from.getStartsAtKeyFrame(),
       .has_other_languages = from.getHasOtherLanguages(),
       .has_exact_rate = from.getHasExactRate(),
+      .is_background = from.getIsBackground(),
   };
 }
 

@@ -57,6 +57,8 @@ struct Rendition {
   /// Music is converted to `sample_rate_hz` itself, if its format has that rate. An older home
   /// ignores this.
   bool has_exact_rate = false;
+  /// Nobody is listening yet, so its conversion gives way to others. An older home ignores this.
+  bool is_background = false;
   friend bool operator==(const Rendition&, const Rendition&) = default;
 };
 

@@ -310,6 +310,7 @@ struct Rendition $Codec.handWritten {
   startsAtKeyFrame @16 :Bool;
   hasOtherLanguages @17 :Bool;
   hasExactRate @18 :Bool;
+  isBackground @19 :Bool;
 }
 
 enum SortField {

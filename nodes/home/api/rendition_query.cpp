@@ -122,6 +122,7 @@ void read_stream(QueryReader& in, const home::Item& item, home::Rendition& rendi
   rendition.burnt_subtitle = in.track("burn", item.details.picture_subtitles.size());
   rendition.surround = static_cast<home::Surround>(in.word("surround", surround_names));
   rendition.starts_at_key_frame = in.number("keyFrame", 0, 1) == 1;
+  rendition.is_background = in.number("background", 0, 1) == 1;
   const auto copies = in.word("copy", copy_names);
   rendition.copies_video = copies % 2 == 1;
   rendition.copies_audio = copies >= 2;
@@ -150,6 +151,7 @@ home::Rendition planned_for_h264(const home::Item& film, const home::Rendition& 
   auto rendition = media::plan_playback(film, player, choices).rendition;
   rendition.start_ms = asked.start_ms;
   rendition.length_ms = asked.length_ms;
+  rendition.is_background = asked.is_background;
   return rendition;
 }
 
@@ -203,6 +205,7 @@ std::string film_query(const home::Rendition& rendition) {
   add("copy",
       copy_names.at((rendition.copies_video ? 1U : 0U) + (rendition.copies_audio ? 2U : 0U)), true);
   add("keyFrame", 1, rendition.starts_at_key_frame);
+  add("background", 1, rendition.is_background);
   add("container", "mp4",
       rendition.format == RenditionFormat::hls_fragment && rendition.length_ms == 0);
   add("sound", rendition.sound.value_or(0), rendition.sound.has_value());

@@ -176,6 +176,7 @@ bool Job::wants_turn() const {
 
 TurnClaim Job::claim() const {
   auto claim = claim_;
+  claim.is_background = request_.rendition.is_background;
   claim.is_awaited = wants_turn() || (is_reading_ && has_readers());
   return claim;
 }

@@ -32,6 +32,10 @@ bool is_film(const Job& job) {
   return !media::is_music(job.request().rendition.format);
 }
 
+bool is_background(const Job& job) {
+  return job.request().rendition.is_background;
+}
+
 Error replaced_error() {
   return {ErrorCode::in_use, "a newer request of the same listener replaced this stream"};
 }
@@ -184,9 +188,12 @@ std::shared_ptr<Job> JobTable::continue_or_replace(const Request& segment) {
 
 void JobTable::start_waiting_jobs() {
   std::array<bool, 2> is_full{};  // For music, and for films.
-  for (auto& [id, entry] : entries_) {
-    auto& is_hopeless = is_full.at(is_film(*entry.job) ? 1 : 0);
-    if (entry.job->is_waiting() && !is_hopeless) {
+  for (const bool downloads : {false, true}) {
+    for (auto& [id, entry] : entries_) {
+      auto& is_hopeless = is_full.at(is_film(*entry.job) ? 1 : 0);
+      if (!entry.job->is_waiting() || is_background(*entry.job) != downloads || is_hopeless) {
+        continue;
+      }
       is_hopeless = !make_room(*entry.job);
       if (!is_hopeless) {
         start(*entry.job);
@@ -208,8 +215,17 @@ bool JobTable::make_room(const Job& job) {
   if (running.size() < options_.jobs_max * (is_film(job) ? 1 : songs_per_job)) {
     return true;
   }
-  const auto unheard = std::ranges::find_if(
-      entries_, [&runs](const auto& entry) { return entry.second.is_lingering && runs(entry); });
+  // A film that plays lingers between its segments, so a download takes only a download's place.
+  const auto unheard = std::ranges::find_if(entries_, [&](const auto& entry) {
+    return entry.second.is_lingering && runs(entry) &&
+           (!is_background(job) || is_background(*entry.second.job));
+  });
+  const auto download = std::ranges::find_if(
+      entries_, [&](const auto& entry) { return runs(entry) && is_background(*entry.second.job); });
+  if (download != entries_.end() && !is_background(job)) {
+    download->second.job->fail({ErrorCode::overloaded, "this download gave way: ask again"});
+    return true;
+  }
   const bool has_room = unheard != entries_.end();
   remove(unheard);
   return has_room;

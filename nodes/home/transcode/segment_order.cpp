@@ -31,7 +31,8 @@ home::Rendition variant_of(const home::Item& item, home::Rendition segment) {
 
 bool is_same_playing(const Request& one, const Request& other) {
   return one.listener == other.listener && one.item.id == other.item.id &&
-         one.item.version == other.item.version && one.item.duration_ms == other.item.duration_ms;
+         one.item.version == other.item.version && one.item.duration_ms == other.item.duration_ms &&
+         one.rendition.is_background == other.rendition.is_background;
 }
 
 bool is_next_segment(const Request& first, const home::Rendition& last, const Request& next) {

@@ -22,8 +22,13 @@ std::vector<std::size_t> choose_turns(const std::vector<TurnClaim>& claims, std:
                                       Instant now) {
   std::vector<std::size_t> chosen;
   std::vector<std::size_t> songs;
+  const auto is_busy = [now](const TurnClaim& claim) {
+    return claim.is_awaited || now < claim.served_at + turn_kept_for;
+  };
+  const bool is_playing = std::ranges::any_of(
+      claims, [&](const TurnClaim& claim) { return !claim.is_background && is_busy(claim); });
   for (std::size_t i = 0; i < claims.size(); ++i) {
-    if (claims[i].is_awaited || now < claims[i].served_at + turn_kept_for) {
+    if (is_busy(claims[i]) && !(is_playing && claims[i].is_background)) {
       (claims[i].is_film ? chosen : songs).push_back(i);
     }
   }

@@ -37,6 +37,16 @@ TEST(Turns, AListenerWhoPausesGivesUpTheTurn) {
   EXPECT_EQ(choose_turns({paused, song_with(20)}, 1, turn_time + turn_kept_for), Turns{1});
 }
 
+TEST(Turns, BackgroundJobsWorkOnlyWhileNoOtherDoes) {
+  const TurnClaim kept_film{.is_film = true, .is_awaited = true, .is_background = true};
+  const TurnClaim kept_song{.is_awaited = true, .is_background = true};
+  auto played = song_with(20);
+  EXPECT_EQ(choose_turns({kept_film, kept_song, played}, 4, turn_time), Turns{2});
+  played.is_awaited = false;
+  EXPECT_EQ(choose_turns({kept_film, kept_song, played}, 4, turn_time + turn_kept_for),
+            (Turns{0, 1}));
+}
+
 TEST(Turns, FilmsAlwaysWorkAndLeaveSongsOnePlace) {
   const TurnClaim film{.is_film = true, .is_awaited = true};
   EXPECT_EQ(choose_turns({song_with(20), song_with(20), film, film}, 2, turn_time),
