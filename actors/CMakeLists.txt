@@ -53,6 +53,7 @@ hearth_layer(machines FOLDER actors
     library/personal/import_index.cpp library/personal/known_items.cpp
     library/personal/marked_lists.cpp library/personal/personal_budget.cpp
     library/personal/personal_data.cpp library/personal/personal_import.cpp
+    library/personal/change_stamps.cpp library/personal/late_changes.cpp
     library/personal/personal_library.cpp library/personal/personal_log.cpp
     library/personal/playlist_files.cpp library/personal/playlist_lists.cpp
     library/personal/recording.cpp library/personal/recording_index.cpp
@@ -148,6 +149,7 @@ hearth_layer(machines FOLDER actors
     library/personal/import_index.hpp library/personal/import_limits.hpp
     library/personal/known_items.hpp library/personal/marked_lists.hpp
     library/personal/personal_budget.hpp library/personal/personal_data.hpp
+    library/personal/change_stamps.hpp library/personal/late_changes.hpp
     library/personal/personal_library.hpp library/personal/personal_log.hpp
     library/personal/playlist_files.hpp library/personal/playlist_lists.hpp
     library/personal/recording.hpp library/personal/recording_index.hpp

@@ -48,6 +48,27 @@ struct Playlist {
 /// id of a file, and the file's version as its name. All other accounts are hashes or zero.
 inline constexpr AccountId playlist_files_account{{'p', 'l', 'a', 'y', 'l', 'i', 's', 't', 's'}};
 
+/// What is changed independently of an item's other marks. Numbers are stored: append only.
+enum class MarkAspect : std::uint8_t {
+  favourite = 0,
+  rating = 1,
+  position = 2,  ///< Also of the queue.
+  watched = 3,
+  play = 4,  ///< The subject is the id of a change that has counted a play.
+};
+
+/// When an aspect of `subject` was last changed, and by which change.
+struct ChangeStamp {
+  MarkAspect aspect = MarkAspect::favourite;
+  ItemId subject = {};
+  std::int64_t at_ms = 0;
+  ChangeId change = {};
+  friend bool operator==(const ChangeStamp&, const ChangeStamp&) = default;
+};
+
+/// Of one account. A record that marks the largest container as watched has so many too.
+inline constexpr std::size_t change_stamps_max = 2 * playlist_items_max;
+
 /// A record of the stream "personal".
 struct PersonalChanged {
   AccountId account = {};  ///< Zero: the home's owner.
@@ -60,6 +81,7 @@ struct PersonalChanged {
   bool sets_languages = false;            ///< To those of `change`.
   bool erases = false;                    ///< All that the account has stored.
   Playlist followed = {};  ///< Replaces the playlist with its id, or without items removes it.
+  std::vector<ChangeStamp> stamps = {};
   friend bool operator==(const PersonalChanged&, const PersonalChanged&) = default;
 };
 
@@ -80,6 +102,7 @@ struct PersonalAccount {
   std::vector<ChangeId> recent_changes = {};
   std::uint64_t revision = 0;
   Languages languages = {};
+  std::vector<ChangeStamp> stamps = {};
   friend bool operator==(const PersonalAccount&, const PersonalAccount&) = default;
 };
 

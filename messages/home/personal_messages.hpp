@@ -15,7 +15,7 @@ namespace hearth::home {
 enum class PersonalAction : std::uint8_t {
   favourite = 0,         ///< `item`
   unfavourite = 1,       ///< `item`
-  count_play = 2,        ///< `item`, `keeps_position`, and `at_ms` if it was earlier
+  count_play = 2,        ///< `item`, `keeps_position`
   set_position = 3,      ///< `item`, `position_ms`, and `keeps_position` for a mere bookmark
   create_playlist = 4,   ///< `name`, `items`, `edit`
   rename_playlist = 5,   ///< `item`, `edit`, and `name` unless that stays
@@ -40,6 +40,8 @@ enum class PersonalAction : std::uint8_t {
 inline constexpr std::size_t imported_items_max = 200;  ///< In one change.
 
 using ChangeId = FixedBytes<struct ChangeIdTag, 16>;
+/// Changes whose ids agree in so many first bytes come from one device, in the order it made them.
+inline constexpr std::size_t change_device_bytes = 8;
 
 /// What has no value stays as it is.
 struct PlaylistEdit {
@@ -69,6 +71,7 @@ struct ChangePersonal {
   /// As `ListOptions::for_export` described them, perhaps at another home.
   std::vector<Item> imported = {};
   std::uint32_t offset = 0;  ///< Of the first of `imported` in its list.
+  /// When a mark or the queue was changed, if that was earlier. It then gives way to later changes.
   std::int64_t at_ms = 0;
   Languages languages = {};
   PlaylistEdit edit = {};

@@ -61,6 +61,13 @@ struct Relink {
   to @1 :Data $Codec.id("ItemId");
 }
 
+struct ChangeStamp {
+  aspect @0 :UInt8 $Codec.type("home::MarkAspect");
+  subject @1 :Data $Codec.idOrEmpty("ItemId");
+  atMs @2 :Int64;
+  change @3 :Data $Codec.idOrEmpty("home::ChangeId");
+}
+
 struct PersonalChanged $Codec.record {
   account @0 :Data $Codec.idOrEmpty("AccountId");
   atMs @1 :Int64;
@@ -71,6 +78,7 @@ struct PersonalChanged $Codec.record {
   setsLanguages @6 :Bool;
   erases @7 :Bool;
   followed @8 :Playlist $Codec.omitEmpty;
+  stamps @9 :List(ChangeStamp) $Codec.max("home::change_stamps_max") $Codec.omitEmpty;
 }
 
 struct Playlist {
@@ -106,6 +114,7 @@ struct PersonalAccount {
   recentChanges @4 :List(Data) $Codec.id("home::ChangeId") $Codec.max("home::recent_changes_max");
   revision @5 :UInt64;
   languages @6 :Library.Languages;
+  stamps @7 :List(ChangeStamp) $Codec.max("home::change_stamps_max") $Codec.omitEmpty;
 }
 
 struct PersonalSnapshot $Codec.record {

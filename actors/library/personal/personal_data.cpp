@@ -139,6 +139,7 @@ PersonalData::PersonalData(PersonalAccount stored)
       recent_changes_(std::move(stored.recent_changes)),
       revision_(stored.revision),
       taste_revision_(stored.revision) {
+  stamps_.add(stored.stamps);
   for (const auto& [item, marked] : stored.marks) {
     marks_.emplace(item, marked);
   }
@@ -150,6 +151,7 @@ PersonalData::PersonalData(PersonalAccount stored)
 
 PersonalAccount PersonalData::snapshot(const AccountId& account) const {
   PersonalAccount stored{account, {}, {}, queue_, recent_changes_, revision_, languages_};
+  stored.stamps = stamps_.all();
   for (const auto& [item, marked] : marks_) {
     stored.marks.push_back({item, marked});
   }
@@ -160,7 +162,8 @@ PersonalAccount PersonalData::snapshot(const AccountId& account) const {
 }
 
 bool PersonalData::has_applied(const ChangePersonal& change) const {
-  return std::ranges::find(recent_changes_, change.id) != recent_changes_.end();
+  return std::ranges::find(recent_changes_, change.id) != recent_changes_.end() ||
+         stamps_.find(MarkAspect::play, ItemId{change.id.bytes}) != nullptr;
 }
 
 Result<void> PersonalData::check(const ChangePersonal& change) const {
@@ -310,6 +313,7 @@ void PersonalData::apply(const PersonalChanged& event) {
     *this = PersonalData(PersonalAccount{.revision = revision_ + 1});
     return;
   }
+  stamps_.add(event.stamps);
   if (!event.followed.id.is_zero()) {
     ++revision_;
     playlists_.erase(event.followed.id);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "actors/library/personal/change_stamps.hpp"
 #include "messages/base/result.hpp"
 #include "messages/home/personal_events.hpp"
 
@@ -16,7 +17,7 @@ class PersonalData {
   PersonalData() = default;
   explicit PersonalData(PersonalAccount stored);
 
-  /// Whether `change` is one of the latest changes that were applied.
+  /// Whether `change` is one of the latest changes or plays that were applied.
   [[nodiscard]] bool has_applied(const ChangePersonal& change) const;
   /// Errors: `item_unknown` for a playlist that the account does not have, `value_invalid`.
   [[nodiscard]] Result<void> check(const ChangePersonal& change) const;
@@ -33,6 +34,7 @@ class PersonalData {
   [[nodiscard]] const std::map<ItemId, Playlist>& playlists() const { return playlists_; }
   [[nodiscard]] const PlayQueue& queue() const { return queue_; }
   [[nodiscard]] const Languages& languages() const { return languages_; }
+  [[nodiscard]] const ChangeStamps& stamps() const { return stamps_; }
   /// The number of changes so far, except positions, which change all the time during playback.
   [[nodiscard]] std::uint64_t revision() const { return revision_; }
   /// The `revision` after the last change of what the rules of smart playlists can read.
@@ -49,6 +51,7 @@ class PersonalData {
   PlayQueue queue_;
   Languages languages_;
   std::vector<ChangeId> recent_changes_;
+  ChangeStamps stamps_;
   std::uint64_t revision_ = 0;
   std::uint64_t taste_revision_ = 0;
 };

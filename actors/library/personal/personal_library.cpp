@@ -3,6 +3,7 @@
 #include "actors/library/films/film_marks.hpp"
 #include "actors/library/personal/followed_files.hpp"
 #include "actors/library/personal/import_index.hpp"
+#include "actors/library/personal/late_changes.hpp"
 #include "actors/library/personal/playlist_lists.hpp"
 #include "actors/library/personal/smart_lists.hpp"
 #include "actors/library/views/container_files.hpp"
@@ -45,14 +46,11 @@ void keep_unseen_entries(ChangePersonal& change, const LibraryItems& items) {
   }
 }
 
-/// An audiobook has one place, so a position in one of its files ends those in the others. Files
-/// with neither an album nor a number may be several books in one folder.
+/// An audiobook has one place, so a position in one of its files ends those in the others.
 void leave_other_files(PersonalChanged& event, const LibraryItems& items) {
   const auto& store = items.store();
   const auto file = store.find(event.change.item);
-  const bool is_part = file != no_slot && store.at(file).is_audiobook &&
-                       (store.at(file).album != TextId::empty || store.at(file).track != 0);
-  const auto book = is_part ? items.groups().group_of(file) : no_slot;
+  const auto book = book_of(items, event.change.item);
   const auto& all = items.view().personal().marks();
   for (const auto other : book == no_slot ? std::vector<Slot>() : items.groups().files(book)) {
     if (const auto found = all.find(store.at(other).id);
@@ -91,7 +89,8 @@ Result<void> complete_edit(ChangePersonal& change, const LibraryCaller& caller,
 }
 
 /// Rewrites an action that earlier releases do not know as a record that they pass over.
-Result<void> rewrite_later_action(PersonalChanged& event, const LibraryItems& items) {
+Result<void> rewrite_later_action(PersonalChanged& event, ChangeOrder& order,
+                                  const LibraryItems& items) {
   const auto wanted = event.change;
   if (wanted.action == PersonalAction::set_position && wanted.position_ms != 0 &&
       !wanted.keeps_position) {
@@ -125,15 +124,18 @@ Result<void> rewrite_later_action(PersonalChanged& event, const LibraryItems& it
     return files.error();
   }
   for (const auto& id : files.value()) {
-    auto& marks = add(id);
-    marks.position_ms = 0;
-    if (wanted.action == PersonalAction::set_unwatched) {
-      marks.play_count = 0;
-      marks.played_at_ms = 0;
-    } else if (marks.play_count == 0) {
-      marks.play_count = 1;
-      marks.played_at_ms = event.at_ms;
+    if (!order.claim(MarkAspect::watched, id)) {
+      continue;
     }
+    auto& marks = add(id);
+    const bool is_unwatched = wanted.action == PersonalAction::set_unwatched;
+    if (order.claim(MarkAspect::position, id)) {
+      marks.position_ms = 0;
+      if (is_unwatched || marks.play_count == 0) {
+        marks.played_at_ms = is_unwatched ? 0 : event.at_ms;
+      }
+    }
+    marks.play_count = is_unwatched ? 0 : std::max(marks.play_count, 1U);
   }
   return {};
 }
@@ -203,12 +205,13 @@ Result<ItemsPage> PersonalLibrary::change(const ChangePersonal& wanted, const Li
     PersonalChanged event{caller.account, caller.now.time_since_epoch().count(), wanted};
     event.change.items = std::move(files.value());
     event.change.imported.clear();
-    if (wanted.action == PersonalAction::count_play && wanted.at_ms > 0) {
-      event.at_ms = std::min(event.at_ms, wanted.at_ms);
+    ChangeOrder order(wanted, event, items);
+    if (!order.admit()) {
+      return step.index.show({subject_of(wanted)}, view);
     }
     keep_unseen_entries(event.change, items);
     const auto completed = complete_edit(event.change, caller, items);
-    const auto rewritten = completed ? rewrite_later_action(event, items) : completed;
+    const auto rewritten = completed ? rewrite_later_action(event, order, items) : completed;
     spread_marks(event, items);
     if (const auto recorded = rewritten ? record(event, items, step) : rewritten; !recorded) {
       return recorded.error();

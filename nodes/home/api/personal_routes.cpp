@@ -7,6 +7,8 @@
 #include "nodes/home/api/json_body.hpp"
 #include "nodes/home/api/library_arguments.hpp"
 
+#include <algorithm>
+#include <limits>
 #include <nlohmann/json.hpp>
 #include <string>
 #include <utility>
@@ -112,6 +114,29 @@ Result<home::ChangePersonal> change_in(const nlohmann::json& body) {
   return change;
 }
 
+/// An app that sends a change again, or late, gives its id and age. An age needs no right clock.
+Result<home::ChangePersonal> with_id_and_time(home::ChangePersonal change,
+                                              const http::Request& request, WallTime now) {
+  const auto query = http::Query::parse(request.query);
+  if (!query) {
+    return Error{ErrorCode::value_invalid, "the query is not percent-encoded properly"};
+  }
+  if (const auto text = query->find("changeId")) {
+    change.id = home::ChangeId::parse(*text).value_or(home::ChangeId{});
+    if (change.id.is_zero()) {
+      return Error{ErrorCode::value_invalid, "changeId must be 32 random hexadecimal digits"};
+    }
+  }
+  const auto age_ms = number_in(*query, "ageMs", 0, std::numeric_limits<std::uint32_t>::max());
+  if (!age_ms) {
+    return age_ms.error();
+  }
+  if (query->find("ageMs")) {
+    change.at_ms = std::max<std::int64_t>(now.time_since_epoch().count() - age_ms.value(), 1);
+  }
+  return change;
+}
+
 http::Response change_response(const Result<home::ItemsPage>& page, PersonalAction action,
                                const MediaUrls& urls) {
   if (!page) {
@@ -132,6 +157,9 @@ void record_change(const ApiContext& context, const PersonalRoute& route,
   const auto item = values.contains("item") ? item_of(values.at("item")) : ItemId{};
   const auto body = json_body(exchange->request(), route.members);
   auto change = body ? change_in(body.value()) : body.error();
+  if (change) {
+    change = with_id_and_time(std::move(change.value()), exchange->request(), context.now());
+  }
   if (!home || !item || !change) {
     exchange->respond(http::problem_of(!home   ? home.error()
                                        : !item ? item.error()

@@ -110,7 +110,9 @@ void MediaSource::show_to_play(const NodeId& home, const ItemId& item, Reply<hom
 
 void MediaSource::record(const NodeId& home, home::ChangePersonal change,
                          Reply<home::ItemsPage> reply) {
-  change.id = seal::random_id<home::ChangeId>();
+  if (change.id.is_zero()) {
+    change.id = seal::random_id<home::ChangeId>();
+  }
   ask(home, std::move(change), expecting(std::move(reply)));
 }
 

@@ -122,7 +122,7 @@ class MediaSource {
   void start_scan(const NodeId& home, Reply<home::ScanShown> reply);
   void show_scan(const NodeId& home, Reply<home::ScanShown> reply);
 
-  /// Gives the change its id, and replies when it is durable.
+  /// Gives the change an id unless it has one, and replies when it is durable.
   void record(const NodeId& home, home::ChangePersonal change, Reply<home::ItemsPage> reply);
   /// Gives the question its nonce, and replies when what it changes is durable.
   void manage(const NodeId& home, home::ManageAccess question, Reply<home::AccessShown> reply);

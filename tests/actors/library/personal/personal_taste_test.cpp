@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace hearth::home {
@@ -43,6 +44,14 @@ class PersonalTaste : public ::testing::Test {
   Result<ItemsPage> change(ChangePersonal wanted) {
     wanted.id.bytes[0] = ++changes;
     return ask(wanted);
+  }
+  /// Sends a change that `device` made `age` ago.
+  ChangePersonal send_late(std::uint8_t device, Millis age, ChangePersonal wanted) {
+    wanted.id.bytes[1] = device;
+    wanted.id.bytes.back() = ++changes;
+    wanted.at_ms = (caller.now - age).time_since_epoch().count();
+    EXPECT_TRUE(ask(wanted));
+    return wanted;
   }
   void rate(const ItemId& item, std::uint32_t stars) {
     ASSERT_TRUE(change({.action = PersonalAction::set_rating, .item = item, .index = stars}));
@@ -122,6 +131,64 @@ TEST_F(PersonalTaste, TheRecordsReplayAndHoldNoActionThatAReleaseRefuses) {
   const PersonalData restored(snapshot.value().accounts.at(0));
   EXPECT_EQ(restored.marks(), (std::map<ItemId, PersonalMarks>{{id("a"), shown(id("a")).marks}}));
   EXPECT_EQ(restored.languages(), languages);
+}
+
+TEST_F(PersonalTaste, ALateChangeGivesWayToALaterOneAndReplacesAnEarlierOne) {
+  rate(id("a"), 2);
+  caller.now += Millis(1000);
+  ASSERT_TRUE(change({PersonalAction::unfavourite, id("a")}));
+  ASSERT_TRUE(change({.action = PersonalAction::set_position, .item = id("a"), .position_ms = 7}));
+  const Millis age(500);
+  send_late(1, age, {.action = PersonalAction::set_rating, .item = id("a"), .index = 5});
+  send_late(1, age, {PersonalAction::favourite, id("a")});
+  send_late(1, age, {.action = PersonalAction::set_position, .item = id("a"), .position_ms = 3});
+  send_late(1, age, {PersonalAction::set_watched, id("a")});
+  const auto marks = shown(id("a")).marks;
+  EXPECT_EQ(marks.rating, 5);
+  EXPECT_EQ(marks.favourite_at_ms, 0);
+  EXPECT_EQ(marks.position_ms, 7U);
+  EXPECT_EQ(marks.play_count, 1U);
+}
+
+TEST_F(PersonalTaste, ADeviceKeepsItsOwnOrderThoughItsClockGoesBack) {
+  send_late(1, Millis(10), {PersonalAction::favourite, id("a")});
+  send_late(1, Millis(90'000), {PersonalAction::unfavourite, id("a")});
+  EXPECT_EQ(shown(id("a")).marks.favourite_at_ms, 0);
+}
+
+TEST_F(PersonalTaste, ALatePlayDoesNotUndoALaterUnwatchedMark) {
+  ASSERT_TRUE(change({PersonalAction::set_unwatched, id("a")}));
+  send_late(1, Millis(500), {PersonalAction::count_play, id("a")});
+  EXPECT_EQ(shown(id("a")).marks.play_count, 0U);
+}
+
+TEST_F(PersonalTaste, APlayIsRecognisedAfterManyOtherChangesAndInASnapshot) {
+  const auto play = send_late(1, Millis(500), {PersonalAction::count_play, id("a")});
+  for (std::size_t count = 0; count <= recent_changes_max; ++count) {
+    send_late(static_cast<std::uint8_t>(2 + count / 100), {}, {PersonalAction::favourite, id("b")});
+  }
+  ASSERT_TRUE(ask(play));
+  EXPECT_EQ(shown(id("a")).marks.play_count, 1U);
+  PersonalData replayed;
+  for (const auto& record : records) {
+    replayed.apply(decode<PersonalChanged>(record).value());
+  }
+  const auto snapshot = decode<PersonalSnapshot>(encode(PersonalSnapshot{{replayed.snapshot({})}}));
+  EXPECT_TRUE(PersonalData(snapshot.value().accounts.at(0)).has_applied(play));
+}
+
+TEST(ChangeStamps, AboveTheLimitTheOlderHalfIsForgotten) {
+  std::vector<ChangeStamp> many;
+  for (std::int64_t at_ms = 0; std::cmp_less_equal(at_ms, change_stamps_max); ++at_ms) {
+    const ItemId subject{
+        {static_cast<std::uint8_t>(at_ms), static_cast<std::uint8_t>(at_ms / 256)}};
+    many.push_back({MarkAspect::rating, subject, at_ms});
+  }
+  ChangeStamps stamps;
+  stamps.add(many);
+  EXPECT_EQ(stamps.all().size(), change_stamps_max / 2);
+  EXPECT_EQ(stamps.find(MarkAspect::rating, many.front().subject), nullptr);
+  EXPECT_NE(stamps.find(MarkAspect::rating, many.back().subject), nullptr);
 }
 
 TEST_F(PersonalTaste, TopSongsAreTheMostPlayedAndThenTheBestRated) {

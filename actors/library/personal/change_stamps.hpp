@@ -1,0 +1,24 @@
+#pragma once
+
+#include "messages/home/personal_events.hpp"
+
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace hearth::home {
+
+/// ChangeStamps remembers when an account's marks were last changed, so that a change which
+/// arrives late does not undo a later one. Above `change_stamps_max` it forgets its older half.
+class ChangeStamps {
+ public:
+  void add(const std::vector<ChangeStamp>& stamps);
+  /// Null if that aspect of `subject` has not changed as far as is remembered.
+  [[nodiscard]] const ChangeStamp* find(MarkAspect aspect, const ItemId& subject) const;
+  [[nodiscard]] std::vector<ChangeStamp> all() const;
+
+ private:
+  std::map<std::pair<MarkAspect, ItemId>, ChangeStamp> stamps_;
+};
+
+}  // namespace hearth::home
