@@ -149,7 +149,7 @@ void SpoolMachine::on(const TelemetryEvent& event, Instant now, Effects& out) {
   }
   if (status_.events() == 0) {
     status_.oldest = stamp.at;
-    put_due_ = now + limits_.flush_interval;
+    put_due_ = next_due(now);
   }
   ++status_.next;
   ++status_.accepted;
@@ -184,14 +184,22 @@ void SpoolMachine::on(const PutEnded& ended, Instant now, Effects& out) {
   status_.is_refusing = false;
   sealed_end_ = 0;
   write(std::move(shipped), out);
+  // Flushes and backlogs do not wait, and must not make later events wait longer than the spacing.
+  burst_refilled_at_ = std::min(std::max(burst_refilled_at_, now) + limits_.object_spacing,
+                                now + burst_objects * limits_.object_spacing);
   // After an outage the backlog goes out at once.
   if (std::exchange(retry_pause_, retry_first) != retry_first) {
     due_end_ = status_.next;
   }
-  put_due_ = status_.head < due_end_ ? now : now + limits_.flush_interval;
+  put_due_ = status_.head < due_end_ ? now : next_due(now);
   if (const auto found = find_oldest(); !found) {
     out.stop = found.error();
   }
+}
+
+Instant SpoolMachine::next_due(Instant now) const {
+  return std::max(now + limits_.flush_interval,
+                  burst_refilled_at_ - (burst_objects - 1) * limits_.object_spacing);
 }
 
 void SpoolMachine::ship(Instant now, Effects& out) {

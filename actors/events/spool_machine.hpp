@@ -17,6 +17,9 @@ struct SpoolLimits {
   std::uint64_t bytes = std::uint64_t{4} << 30U;
   Millis age = std::chrono::hours(48);
   Millis flush_interval{5000};  ///< How long an event waits for others to share its object.
+  /// After a burst of `SpoolMachine::burst_objects`, events wait longer, so that there is one
+  /// object in this time on average. Zero: they never do.
+  Millis object_spacing{0};
 };
 
 /// Asks to ship everything now. `SpoolStatus::flush_ended` answers it.
@@ -72,6 +75,7 @@ class SpoolMachine {
   /// The pause after a failed put doubles from the first to the last.
   static constexpr Millis retry_first{1000};
   static constexpr Millis retry_last{15'000};
+  static constexpr int burst_objects = 60;
 
   /// `clock` and the log outlive the machine.
   SpoolMachine(Source source, const WallClock& clock, SpoolLimits limits = {});
@@ -92,6 +96,8 @@ class SpoolMachine {
   void on(const PutEnded& ended, Instant now, Effects& out);
 
   [[nodiscard]] bool is_full(std::size_t line_bytes) const;
+  /// When an object is due that begins now.
+  [[nodiscard]] Instant next_due(Instant now) const;
   /// Orders a put if one is due, or sets the timer for it.
   void ship(Instant now, Effects& out);
   /// Nothing while the oldest event is still on its way to the disk.
@@ -112,6 +118,7 @@ class SpoolMachine {
   std::uint64_t flush_end_ = 0;
   bool is_putting_ = false;
   Instant put_due_{};
+  Instant burst_refilled_at_{};  ///< A token bucket: each object puts it off by `object_spacing`.
   Millis retry_pause_ = retry_first;
   std::optional<Instant> timer_at_;
   std::uint32_t timer_ = 0;  ///< Earlier timers are ignored.

@@ -23,6 +23,10 @@ constexpr Millis stall_patience{3000};
 constexpr Millis order_flush_patience{5000};
 constexpr Millis stop_flush_patience{20'000};
 
+/// An object in a folder takes two inodes. At this pace, a busy server's three processes add 2,160
+/// files a day, and a default ext4 file system of 25 GB holds eight times their retention.
+constexpr Millis folder_object_spacing = std::chrono::minutes(4);
+
 /// The spool shares its disk with the event log, whose node stops when that is full.
 events::SpoolLimits spool_limits_of(const NodeOptions& options) {
   events::SpoolLimits limits;
@@ -31,6 +35,9 @@ events::SpoolLimits spool_limits_of(const NodeOptions& options) {
   limits.bytes = error ? options.events.spool_bytes
                        : std::min<std::uint64_t>(options.events.spool_bytes, space.available / 2);
   limits.flush_interval = options.events.flush_interval;
+  if (options.store->location().starts_with('/') && !options.events.is_interval_chosen) {
+    limits.object_spacing = folder_object_spacing;
+  }
   return limits;
 }
 

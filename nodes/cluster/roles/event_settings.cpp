@@ -49,7 +49,8 @@ Result<EventOptions> event_options(const Settings& settings) {
     return setting_error(settings, "events.spool_size",
                          "write a size of at least 1 kB, such as 500MB or 4GiB");
   }
-  return EventOptions{retention.value(), interval.value(), *bytes};
+  return EventOptions{retention.value(), interval.value(), *bytes,
+                      settings.origin("events.flush_interval") != "default"};
 }
 
 }  // namespace hearth::cli

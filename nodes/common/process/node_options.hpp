@@ -23,6 +23,7 @@ struct EventOptions {
   Millis retention{0};
   Millis flush_interval{0};
   std::uint64_t spool_bytes = 0;
+  bool is_interval_chosen = false;  ///< By the operator, so it holds however busy the server is.
 };
 
 /// What every role is started with.

@@ -105,6 +105,25 @@ TEST_F(EventSpool, GathersEventsForTheFlushIntervalAndThenForgetsThem) {
   EXPECT_EQ(disk.log.row(SpoolMachine::stream, "e0000000000000001").value(), std::nullopt);
 }
 
+TEST_F(EventSpool, SpacesTheObjectsOfABusyServerAndNotThoseOfAQuietOne) {
+  limits.object_spacing = 4min;
+  boot();
+  for (int i = 0; i < 720; ++i) {  // An event every 5 s for an hour.
+    emit();
+    pass(5s);
+    if (put) {
+      end_put();
+    }
+  }
+  EXPECT_NEAR(static_cast<double>(stored.size()), SpoolMachine::burst_objects + 15, 1);
+  ship_all();
+  EXPECT_EQ(status.shipped, 720U) << "a flush does not wait";
+  pass(4min);
+  emit();
+  pass(5s);
+  EXPECT_TRUE(put);
+}
+
 TEST_F(EventSpool, RepeatsTheSameObjectAfterACrashDuringItsPut) {
   boot();
   emit();
