@@ -8,13 +8,14 @@
 #include "nodes/cluster/admin/member_change.hpp"
 #include "nodes/cluster/admin/server_files.hpp"
 #include "nodes/cluster/admin/service_findings.hpp"
+#include "nodes/cluster/events/event_dump.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
+#include "nodes/common/process/disk_health.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/support/files/data_folder.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/json_text.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/launch/disk_reserve.hpp"
 
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
@@ -171,8 +172,10 @@ Result<ExitCode> check(const ClusterFlags& flags) {
   if (known) {
     add_address_problems(known.value().nodes.list, others, warnings);
   }
-  const auto server = exports::server_above(client.value().folders().front());
-  if (const auto full = server ? disk_problem(*server) : std::nullopt) {
+  const auto folder = client.value().folders().front();
+  const auto store = ask_event_store(folder);
+  if (const auto full = disk_problem(exports::server_above(folder).value_or(folder),
+                                     store ? store.value() : "")) {
     others.push_back(*full);
   }
   if (const auto finding = exports::export_finding(exported, now)) {

@@ -3,8 +3,6 @@
 // keeps a file of up to 64 MiB in its data folder, which it gives up when the disk is full.
 
 #include <filesystem>
-#include <optional>
-#include <string>
 
 namespace hearth::cli {
 
@@ -13,8 +11,5 @@ void refill_disk_reserve(const std::filesystem::path& server);
 
 /// Frees half of the reserve if the disk is full. The rest is for later starts.
 void draw_on_disk_reserve(const std::filesystem::path& server);
-
-/// What to tell the operator, if the disk of `server` has less room than a whole reserve.
-[[nodiscard]] std::optional<std::string> disk_problem(const std::filesystem::path& server);
 
 }  // namespace hearth::cli

@@ -3,6 +3,7 @@
 #include "nodes/cli/node_status.hpp"
 #include "nodes/cluster/admin/cluster_client.hpp"
 #include "nodes/common/account/own_device.hpp"
+#include "nodes/common/process/disk_health.hpp"
 #include "nodes/common/process/operator_socket.hpp"
 #include "nodes/common/process/running_nodes.hpp"
 #include "nodes/common/process/system_clock.hpp"
@@ -11,7 +12,6 @@
 #include "nodes/common/support/config/node_list_expiry.hpp"
 #include "nodes/common/support/files/files.hpp"
 #include "nodes/common/support/text/time_text.hpp"
-#include "nodes/launch/disk_reserve.hpp"
 
 #include <algorithm>
 #include <fmt/format.h>

@@ -8,6 +8,7 @@
 #include "nodes/common/link/tcp_link.hpp"
 #include "nodes/common/process/actor_system.hpp"
 #include "nodes/common/process/connection_tracking.hpp"
+#include "nodes/common/process/disk_health.hpp"
 #include "nodes/common/process/edge_finder_actor.hpp"
 #include "nodes/common/process/link_health.hpp"
 #include "nodes/common/process/log_options.hpp"
@@ -388,6 +389,8 @@ Result<void> NodeProcess::start(std::vector<NodeActor> actors) {
   auto& state = *state_;
   if (state.is_server()) {
     watch(std::make_shared<ConnectionTracking>(state.room ? state.room->sessions : 0));
+    const auto& store = state.options.store;
+    watch(std::make_shared<DiskHealth>(data(), store ? store->location() : ""));
   }
   AdminOptions admin;
   admin.listen = state.options.admin;

@@ -157,6 +157,28 @@ class ServerMachineTest(unittest.TestCase):
         self.serve()
         self.assertEqual((self.server.data / "reserve").stat().st_size, 8 << 20)
 
+    def test_it_reports_a_store_that_runs_out_of_inodes(self):
+        disk = self.work / "disk"
+        subprocess.run(["mount", "--mkdir", "-t", "tmpfs", "-o", "nr_inodes=400", "tmpfs", disk],
+                       check=True)
+        self.addCleanup(subprocess.run, ["umount", "--lazy", disk], check=True)
+        for number in range(360):
+            (disk / f"filler{number}").touch()
+        self.serve("--public", "localhost", "--store", disk)
+        admin = (self.server.data / "super-peer/admin").read_text()
+
+        def check_is(value):
+            with urllib.request.urlopen(f"http://{admin}/metrics", timeout=PATIENCE) as answer:
+                return b'hearth_health_check_ok{check="disk"} %d' % value in answer.read()
+
+        wait_for("the check to fail", lambda: check_is(0))
+        for command in (("cluster", "check"), ("doctor",)):
+            self.assertIn("running out of inodes",
+                          self.server.attempt(*command, "--data", self.server.data).stdout)
+        for filler in disk.glob("filler*"):
+            filler.unlink()
+        wait_for("the check to pass", lambda: check_is(1))
+
 
 if __name__ == "__main__":
     if "HEARTH_OWN_MOUNTS" not in os.environ and os.geteuid() == 0:
