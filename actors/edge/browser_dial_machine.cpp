@@ -2,6 +2,7 @@
 
 #include "actors/runtime/answer_header.hpp"
 #include "messages/envelope/codec.hpp"
+#include "messages/relay/relay_messages.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -105,6 +106,9 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const PeerDown& down, Insta
   if (server != servers_.end() && server->second.session == down.session) {
     if (takes_parked(server->second)) {
       out.commands.emplace_back(link::ParkingWish{down.node, {}});
+    }
+    if (server->second.role == Role::super_peer) {  // One that drains still carries them.
+      out.commands.emplace_back(WindDownBrowsers{down.node});
     }
     servers_.erase(server);
     keep_directories(out);
@@ -227,6 +231,14 @@ BrowserDialMachine::Effects BrowserDialMachine::step(const Delivered& message, I
 
 Result<Envelope> BrowserDialMachine::take_order(const Delivered& message, Effects& out) const {
   const auto header = header_of(message.envelope);
+  if (header && header.value().kind == MessageKind::leave_relay) {
+    const auto leave = unpack<relay::LeaveRelay>(message.envelope);
+    if (!leave) {
+      return leave.error();
+    }
+    out.commands.emplace_back(WindDownBrowsers{message.from, leave.value().pair});
+    return pack(answer_header(header.value()), Accepted{});
+  }
   auto order = header ? unpack<OrderBrowserDial>(message.envelope) : header.error();
   if (!order) {
     return order.error();

@@ -38,13 +38,21 @@ struct DialBrowser {
   OrderBrowserDial order;
 };
 
+/// These browsers' connections are to end once their running answers have, so that the next
+/// requests take another way.
+struct WindDownBrowsers {
+  NodeId super_peer;
+  std::uint64_t pair = 0;  ///< Zero: all that came through it.
+};
+
 /// BrowserDialMachine is the actor "browsers" of a home. While it is enabled, it asks directories
 /// for the service's domain and takes the super-peers' orders to dial. It uses the sessions that
 /// the home machine keeps, and stores nothing.
 class BrowserDialMachine {
  public:
   using External = std::variant<EnableBrowsers, Vouch, TakeName, CertificateOrder>;
-  using Command = std::variant<EdgeService, DialBrowser, link::ParkingWish, CertificatePolicy>;
+  using Command = std::variant<EdgeService, DialBrowser, link::ParkingWish, CertificatePolicy,
+                               WindDownBrowsers>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "browsers";
 

@@ -238,7 +238,9 @@ void EdgeEngineMachine::on(const SuperPeerLost& lost, Instant now, EdgeEffects& 
   out.emplace_back(link::ParkingWish{lost.super_peer, {}});
   std::vector<ConnectionId> stranded;
   for (const auto& [id, browser] : browsers_) {
-    if (browser.super_peer == lost.super_peer) {
+    // What a super-peer has sent in full must still reach a slow browser.
+    const bool has_finished = browser.upstream != 0 && browser.drained == browser.upstream;
+    if (browser.super_peer == lost.super_peer && !has_finished) {
       stranded.push_back(id);
     }
   }

@@ -50,6 +50,8 @@ EdgeMachine::Effects EdgeMachine::step(const External& input, Instant now) {
   Effects out;
   if (const auto* wanted = std::get_if<NameWanted>(&input)) {
     look_up(*wanted, out);
+  } else if (std::holds_alternative<EdgeLeaving>(input)) {
+    is_leaving_ = true;
   } else {
     config_.permit = std::get<NewPermit>(input).permit;
   }
@@ -127,9 +129,10 @@ void EdgeMachine::introduce(Instant now, Effects& out) {
     const bool is_wanted = !server.is_ready || server.info.role == Role::super_peer;
     if (is_wanted && server.introduction == 0 && now >= server.introduce_at) {
       server.introduction = ++last_token_;
-      out.asks.push_back({.token = server.introduction,
-                          .to = id,
-                          .envelope = pack(header_to(server.info), IntroduceEdge{config_.permit})});
+      out.asks.push_back(
+          {.token = server.introduction,
+           .to = id,
+           .envelope = pack(header_to(server.info), IntroduceEdge{config_.permit, is_leaving_})});
     }
   }
 }
@@ -299,8 +302,8 @@ const EdgeMachine::Server* EdgeMachine::best_super_peer(const Route& route,
                                                         const RouteWanted& wanted,
                                                         Instant now) const {
   const auto rank = [&route, now](const Server& server) {
-    return std::pair(server.info.node == route.failed && now - route.failed_at < failure_memory,
-                     server.info.round_trip);
+    return std::tuple(server.info.node == route.failed && now - route.failed_at < failure_memory,
+                      server.is_draining, server.info.round_trip);
   };
   const Server* best = nullptr;
   for (const auto& id : route.super_peers) {

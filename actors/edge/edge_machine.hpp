@@ -41,12 +41,15 @@ struct NewPermit {
   Bytes permit;
 };
 
+/// The edge drains. Super-peers hear of it with each introduction, and pass it on to the homes.
+struct EdgeLeaving {};
+
 /// EdgeMachine is the actor "edge". It keeps a session with every directory and super-peer, shows
 /// them its permit, and tells the engine through which super-peer a home can be reached. It stores
 /// nothing.
 class EdgeMachine {
  public:
-  using External = std::variant<RouteWanted, NewPermit, NameWanted>;
+  using External = std::variant<RouteWanted, NewPermit, NameWanted, EdgeLeaving>;
   using Command = std::variant<EdgeCommand, EdgeStatus, NameFound>;
   using Effects = hearth::Effects<Command>;
   static constexpr const char* name = "edge";
@@ -131,6 +134,7 @@ class EdgeMachine {
   std::uint64_t last_token_ = 0;
   EdgeStatus shown_;
   EdgeService agreed_;
+  bool is_leaving_ = false;
   bool is_confirmed_ = false;  ///< By a directory that heard a majority.
 };
 

@@ -75,6 +75,7 @@ constexpr std::array table{
     Permission{Role::home, relay, MessageKind::vouch_for_pair},
     Permission{Role::home, relay, MessageKind::describe_edge},
     Permission{Role::super_peer, browsers, MessageKind::order_browser_dial},
+    Permission{Role::super_peer, browsers, MessageKind::leave_relay},
 
     // A super-peer or edge that joins by token is a client until then. The machine checks it.
     Permission{Role::client, "fleet", MessageKind::change_fleet},

@@ -21,6 +21,7 @@ std::vector<PairId> BrowserPairs::add(PairId pair, Opened opened) {
 void BrowserPairs::dialled(PairId pair, Instant now) {
   if (const auto found = pairs_.find(pair); found != pairs_.end()) {
     found->second.new_until = now + first_request_time;
+    found->second.used_until = now + unused_patience;
   }
 }
 
@@ -55,12 +56,20 @@ directory::UsageBytes BrowserPairs::charge(const PairMetered& metered) {
   return {metered.to_client - waived, 0};
 }
 
+void BrowserPairs::note_use(const PairMetered& metered, Instant now) {
+  const auto found = pairs_.find(metered.pair);
+  if (found != pairs_.end() && metered.to_client + metered.to_home >= use_bytes_min) {
+    found->second.used_until = now + unused_patience;
+  }
+}
+
 void BrowserPairs::end(PairId pair, Instant now) {
   const auto found = pairs_.find(pair);
   if (found == pairs_.end()) {
     return;
   }
   unlist(pair);
+  released_.erase(pair);
   if (found->second.is_vouched) {
     pairs_.erase(found);
   } else {
@@ -87,8 +96,35 @@ void BrowserPairs::abandon(const NodeId& node, bool spares_new) {
   }
 }
 
+void BrowserPairs::release_home(const NodeId& home) {
+  for (const auto& [id, pair] : pairs_) {
+    if (!pair.is_over && pair.opened.home == home) {
+      released_.insert(id);
+    }
+  }
+}
+
+std::vector<PairId> BrowserPairs::release_edge(const NodeId& edge, Instant now) {
+  std::vector<PairId> released;
+  for (const auto& [id, pair] : pairs_) {
+    const bool is_new = pair.new_until == Instant{} || now < pair.new_until;
+    if (!pair.is_over && pair.opened.edge == edge && !is_new && released_.insert(id).second) {
+      released.push_back(id);
+    }
+  }
+  return released;
+}
+
 std::vector<PairId> BrowserPairs::take_overdue(Instant now) {
   std::vector<PairId> overdue;
+  for (const auto id : released_) {
+    if (pairs_.at(id).used_until <= now) {
+      overdue.push_back(id);
+    }
+  }
+  for (const auto id : overdue) {
+    released_.erase(id);
+  }
   while (!abandoned_.empty() && abandoned_.begin()->first <= now) {
     overdue.push_back(abandoned_.extract(abandoned_.begin()).mapped());
   }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,6 +35,11 @@ class BrowserPairs {
   /// Browsers repeat a request that meets the end of a used connection, but not that of a new one.
   /// A new pair therefore lasts this long even if its home moves to another super-peer.
   static constexpr Millis first_request_time{5000};
+  /// A drain waits this long for a released pair that carries nothing, as under a paused player.
+  /// A slow download can look the same for many seconds, while it empties the buffers behind us.
+  static constexpr Millis unused_patience{60'000};
+  /// Fewer bytes in one report are pings or keep-alives, and not use.
+  static constexpr std::uint64_t use_bytes_min = 1024;
 
   struct Opened {
     NodeId edge;
@@ -58,12 +64,18 @@ class BrowserPairs {
   [[nodiscard]] Vouched vouch(PairId pair, const NodeId& home);
   /// The part of `metered` that the account pays now. For a pair of no browser, that is all.
   [[nodiscard]] directory::UsageBytes charge(const PairMetered& metered);
+  void note_use(const PairMetered& metered, Instant now);
   void end(PairId pair, Instant now);
 
   [[nodiscard]] bool has(PairId pair) const { return pairs_.contains(pair); }
   [[nodiscard]] bool has_listeners(const NodeId& home) const;
   /// Makes the open pairs of a home or an edge overdue: at once, or new ones after their time.
   void abandon(const NodeId& node, bool spares_new);
+  /// Releases the open pairs of a home: each is overdue once it is unused for `unused_patience`.
+  void release_home(const NodeId& home);
+  /// Likewise for an edge, but only pairs that are no longer new, because their homes must have
+  /// them by now. Returns those that were not released before.
+  [[nodiscard]] std::vector<PairId> release_edge(const NodeId& edge, Instant now);
   /// Returns each overdue pair once.
   [[nodiscard]] std::vector<PairId> take_overdue(Instant now);
 
@@ -73,7 +85,8 @@ class BrowserPairs {
     directory::UsageBytes unpaid = {};
     bool is_vouched = false;
     bool is_over = false;
-    Instant new_until{};
+    Instant new_until{};  ///< Zero until the home has accepted the order to dial.
+    Instant used_until{};
   };
   struct Home {
     SourceTable strangers;
@@ -87,6 +100,7 @@ class BrowserPairs {
   std::map<PairId, Pair> pairs_;
   std::map<NodeId, Home> homes_;
   SourceTable strangers_;
+  std::set<PairId> released_;
   std::multimap<Instant, PairId> abandoned_;      ///< By the time at which they are overdue.
   std::deque<std::pair<Instant, PairId>> ended_;  ///< Strangers' pairs, the oldest first.
 };

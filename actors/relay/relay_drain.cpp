@@ -1,6 +1,7 @@
 // The part of the relay machine that empties it for its operator. Homes are asked to attach
 // elsewhere and leave; their clients follow them, and streams move when their last ticket that
-// names this super-peer ends. Whoever is still here is served: a home that finds no other place
+// names this super-peer ends. A browser's connection cannot move, so it outlasts its home's session
+// until its answers have ended. Whoever is still here is served: a home that finds no other place
 // stays reachable until the operator's patience ends. An ejected super-peer asks the same, but
 // refuses and cuts nobody.
 
@@ -33,8 +34,9 @@ constexpr Millis line_test_period{5000};
 
 void RelayMachine::on(const DrainAsked& asked, Instant now, Effects& out) {
   const bool wanted = asked.draining.value_or(draining_);
-  if (asked.draining && wanted) {
+  if (asked.draining) {
     drain_ends_ = now + asked.within;
+    streams_cut_ = 0;
   }
   if (wanted != draining_) {
     draining_ = wanted;
@@ -127,7 +129,22 @@ void RelayMachine::tell_to_leave(const NodeId& id, Peer& peer, Instant now, Effe
                        .envelope = pack(header_to(id, actor), LeaveRelay{})});
 }
 
+/// Only a home can tell when a connection is between two answers.
+void RelayMachine::release_edge(const NodeId& edge, Instant now, Effects& out) {
+  for (const auto pair : browsers_.release_edge(edge, now)) {
+    const auto& home = pairs_.at(pair).parties.home;
+    const auto* peer = attached(home);
+    if (peer != nullptr && (peer->info.features & link::feature_wind_down) != 0) {
+      out.tells.push_back({.to = home,
+                           .traffic = link::TrafficClass::command,
+                           .envelope = pack(header_to(home, "browsers"), LeaveRelay{pair})});
+    }
+  }
+}
+
 void RelayMachine::cut_what_stayed(Effects& out) {
+  // It runs at every tick, and a pair is listed until the engine has ended it.
+  streams_cut_ = std::max(streams_cut_, pairs_.size());
   HEARTH_PROBE(!pairs_.empty(), "relay: streams are cut when a drain's time is over");
   if (!pairs_.empty()) {
     CutPairs cut{{}, ErrorCode::stopping};

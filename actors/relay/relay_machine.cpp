@@ -163,8 +163,13 @@ void RelayMachine::forget_session(const NodeId& node, Instant now, Effects& out)
     out.commands.emplace_back(RemoveKey{seal::data_key(peer.info.exported).name});
   }
   note_departure(node, peer);
-  // No ticket ends a browser's pair. The browser connects again, perhaps by another super-peer.
-  browsers_.abandon(node, peer.certified_until.has_value());
+  if (draining_ && peer.info.role == Role::home) {
+    // It still answers its browsers, also after it has called again and been turned away.
+    browsers_.release_home(node);
+  } else {
+    // No ticket ends a browser's pair. The browser connects again, perhaps by another super-peer.
+    browsers_.abandon(node, peer.certified_until.has_value());
+  }
   cut(browsers_.take_overdue(now), ErrorCode::unreachable, out);
   edges_.forget(node, peer.info.session);
   // The link ends tunnels together with their session: only our own list is left to clear.
@@ -215,6 +220,7 @@ RelayCounts RelayMachine::counts() const {
   counts.restless_homes = restless_homes_;
   counts.streams = pairs_.size();
   counts.bills = usage_.open_bills();
+  counts.streams_cut = streams_cut_;
   counts.is_ejected = is_ejected_;
   counts.suspended_accounts = suspended_.accounts();
   return counts;
@@ -236,7 +242,7 @@ RelayMachine::Effects RelayMachine::step(const Delivered& message, Instant now) 
   } else if (header.value().kind == MessageKind::present_ticket) {
     done = present_ticket(message, now, out);
   } else if (header.value().kind == MessageKind::introduce_edge) {
-    done = introduce_edge(message, out);
+    done = introduce_edge(message, now, out);
   } else if (header.value().kind == MessageKind::vouch_for_pair) {
     done = take_vouch(message, out);
   } else if (header.value().kind == MessageKind::describe_edge) {
@@ -314,9 +320,12 @@ Result<void> RelayMachine::present_ticket(const Delivered& message, Instant now,
   return home != nullptr && fetches_objects ? check_quota(*home) : Result<void>();
 }
 
-Result<void> RelayMachine::introduce_edge(const Delivered& message, Effects& out) {
+Result<void> RelayMachine::introduce_edge(const Delivered& message, Instant now, Effects& out) {
   const bool is_repeated = edges_.has(message.from, message.session);
   auto introduced = edges_.introduce(message, admission_.nodes());
+  if (introduced && unpack<edge::IntroduceEdge>(message.envelope).value().is_leaving) {
+    release_edge(message.from, now, out);
+  }
   if (introduced && is_repeated) {
     return draining_ || is_ejected_ ? Error{ErrorCode::stopping, {}} : introduced;
   }

@@ -139,7 +139,7 @@ class RelayMachine {
   Result<void> offer_tunnel(const Delivered& message, const Header& header, Instant now,
                             Effects& out);
   Result<void> present_ticket(const Delivered& message, Instant now, Effects& out);
-  Result<void> introduce_edge(const Delivered& message, Effects& out);
+  Result<void> introduce_edge(const Delivered& message, Instant now, Effects& out);
   Result<void> take_name(const Delivered& message);
   void review_names(Effects& out);
   Result<void> take_vouch(const Delivered& message, Effects& out);
@@ -183,6 +183,7 @@ class RelayMachine {
   [[nodiscard]] std::uint16_t load() const;
   void tell_load(Effects& out);
   void relieve(Instant now, Effects& out);
+  void release_edge(const NodeId& edge, Instant now, Effects& out);
   void cut_what_stayed(Effects& out);
   void detach(const NodeId& home, Peer& peer, Effects& out);
   void note_departure(const NodeId& home, const Peer& peer);
@@ -223,6 +224,7 @@ class RelayMachine {
   bool draining_ = false;
   bool are_directories_older_ = false;  ///< Those that are connected all lack `feature_names`.
   Instant drain_ends_{};  ///< Then what has not moved is cut. After a restart nothing is left.
+  std::size_t streams_cut_ = 0;
   std::uint16_t load_told_ = 0;
   std::size_t restless_homes_ = 0;
   Instant overdue_at_{};  ///< No ticket ends before, and certificates are looked at again.

@@ -64,6 +64,7 @@ struct RelayCounts {
   std::size_t restless_homes = 0;  ///< See `RelayLimits`.
   bool is_ejected = false;         ///< See `Ejection`.
   std::size_t suspended_accounts = 0;
+  std::size_t streams_cut = 0;  ///< By the last drain, when its time was over.
 };
 
 /// Answered with `DrainShown`.

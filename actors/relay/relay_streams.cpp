@@ -135,10 +135,11 @@ void RelayMachine::on(const DialOrder& order, const Answered& answer, Instant no
   }
 }
 
-void RelayMachine::on(const PairsMetered& metered, Instant, Effects& out) {
+void RelayMachine::on(const PairsMetered& metered, Instant now, Effects& out) {
   std::vector<PairId> over_quota;  // A browser keeps one connection for all that it plays.
   for (const auto& pair : metered.pairs) {
     charge(pair);
+    browsers_.note_use(pair, now);
     const auto open = pairs_.find(pair.pair);
     if (open != pairs_.end() && browsers_.has(pair.pair) &&
         usage_.has_used_up(open->second.account, this_month())) {
@@ -254,6 +255,7 @@ void RelayMachine::note_verdict(const ClientAndHome& parties, const Answered& an
 void RelayMachine::detach(const NodeId& home, Peer& peer, Effects& out) {
   note_departure(home, peer);
   peer.certified_until.reset();
+  browsers_.abandon(home, false);  // Even a drain does not keep them.
   out.link.emplace_back(DropPeer{home, peer.info.session});
 }
 

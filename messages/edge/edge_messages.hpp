@@ -23,6 +23,7 @@ inline constexpr std::size_t address_bytes_max = 45;
 struct IntroduceEdge {
   static constexpr MessageKind kind = MessageKind::introduce_edge;
   Bytes permit;
+  bool is_leaving = false;  ///< The edge drains, and exits with its last connection.
   friend bool operator==(const IntroduceEdge&, const IntroduceEdge&) = default;
 };
 

@@ -58,6 +58,8 @@ inline constexpr std::uint64_t feature_erase = 32'768;  ///< `home::AccessAction
 inline constexpr std::uint64_t feature_playlists = 65'536;  ///< See `home::needs_playlists`.
 /// A client plays `Item::parts` and `Item::versions`. They came with the same version.
 inline constexpr std::uint64_t feature_cards = feature_playlists;
+/// A home takes `relay::LeaveRelay` for one browser's connection.
+inline constexpr std::uint64_t feature_wind_down = 16'777'216;
 /// Super-peers report short addresses with their presence.
 inline constexpr std::uint64_t feature_names = 1'048'576;
 inline constexpr std::uint64_t feature_agreement = 2'097'152;  ///< `directory::CompareService`.

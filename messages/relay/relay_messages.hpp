@@ -62,9 +62,10 @@ struct PresentTicket {
 
 /// By a super-peer that drains, to "home" and "client": go on elsewhere. A home attaches to others
 /// first and then leaves; a client begins nothing new here where another one will do. Said again
-/// while they stay.
+/// while they stay. To a home's "browsers", it asks to wind down one connection, whose edge drains.
 struct LeaveRelay {
   static constexpr MessageKind kind = MessageKind::leave_relay;
+  std::uint64_t pair = 0;  ///< Of that connection.
   friend bool operator==(const LeaveRelay&, const LeaveRelay&) = default;
 };
 

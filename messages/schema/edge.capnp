@@ -9,6 +9,7 @@ $Codec.include("edge/edge_messages.hpp");
 
 struct IntroduceEdge $Codec.message {
   permit @0 :Data $Codec.max("limits::ticket_bytes_max");  # Signed by a listed node. Opaque here.
+  isLeaving @1 :Bool;
 }
 
 struct LocateHome $Codec.message {

@@ -41,6 +41,7 @@ struct PresentTicket $Codec.message {
 }
 
 struct LeaveRelay $Codec.message {
+  pair @0 :UInt64;  # Only to "browsers".
 }
 
 # ---- the one frame of a data connection ----

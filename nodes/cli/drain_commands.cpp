@@ -114,6 +114,11 @@ void drain(const DrainFlags& flags, bool draining, Invocation& invocation) {
     return;
   }
   fmt::print("{}\n", flags.json ? to_json(shown.value()) : text_of(shown.value()));
+  if (flags.wait && is_in_use(folder.value().parent_path() / "edge")) {
+    fmt::print(stderr,
+               "The edge of this server still runs. Stopping it ends the browsers' connections "
+               "that it passes to other super-peers.\n");
+  }
 }
 
 }  // namespace

@@ -122,7 +122,10 @@ std::string text_of(const relay::DrainShown& shown) {
                         ? std::string("empty")
                         : fmt::format("homes {}, tunnels {}, streams {}, bills {}", counts.homes,
                                       counts.tunnels, counts.streams, counts.bills);
-  return (shown.draining ? "drains: " : "takes homes: ") + load;
+  const auto cut = counts.streams_cut == 0 ? std::string()
+                                           : fmt::format("; streams cut when the time was over: {}",
+                                                         counts.streams_cut);
+  return (shown.draining ? "drains: " : "takes homes: ") + load + cut;
 }
 
 std::string to_json(const relay::DrainShown& shown) {
@@ -133,7 +136,8 @@ std::string to_json(const relay::DrainShown& shown) {
                       {"clients", std::to_string(counts.clients)},
                       {"tunnels", std::to_string(counts.tunnels)},
                       {"streams", std::to_string(counts.streams)},
-                      {"bills", std::to_string(counts.bills)}});
+                      {"bills", std::to_string(counts.bills)},
+                      {"cut", std::to_string(counts.streams_cut)}});
 }
 
 std::string to_json(const NodeStatus& status) {

@@ -92,6 +92,16 @@ TEST(Golden, ShortAddressesHaveTheBytesTheyAlwaysHad) {
   EXPECT_EQ(unpack<directory::ReportPresence>(packed).value(), report);
 }
 
+TEST(Golden, AnEdgesDrainHasTheBytesItAlwaysHad) {
+  const edge::IntroduceEdge leaving{{1, 2}, true};
+  const auto introduction = pack(usual_header(), leaving);
+  golden("messages/introduce_edge_leaving", introduction.bytes());
+  EXPECT_EQ(unpack<edge::IntroduceEdge>(introduction).value(), leaving);
+  const auto leave = pack(usual_header(), relay::LeaveRelay{7});
+  golden("messages/leave_relay_with_pair", leave.bytes());
+  EXPECT_EQ(unpack<relay::LeaveRelay>(leave).value().pair, 7U);
+}
+
 TEST(Golden, EveryEventHasTheBytesItAlwaysHad) {
   expect_golden("recorded_event", usual<directory::RecordedEvent>());
   expect_golden("account_state", usual<directory::AccountState>());

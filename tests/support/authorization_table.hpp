@@ -133,6 +133,7 @@ inline const Standings outside_households{Standing::stranger, Standing::super_pe
       {Role::home, "relay", vouch_for_pair, everybody},
       {Role::home, "relay", describe_edge, everybody},
       {Role::super_peer, "browsers", order_browser_dial, {super_peer}},
+      {Role::super_peer, "browsers", leave_relay, {super_peer}},
       {Role::client, "fleet", change_fleet, everybody},  // With a token: fleet_machine_test.cpp.
   };
   return table;

@@ -5,6 +5,7 @@
 #include "messages/edge/edge_messages.hpp"
 #include "messages/home/access_messages.hpp"
 #include "messages/home/path_messages.hpp"
+#include "messages/relay/relay_messages.hpp"
 #include "tests/support/filler.hpp"
 
 namespace hearth::test {
@@ -12,6 +13,8 @@ namespace hearth::test {
 inline void fill(Filler& f, edge::IntroduceEdge& to) {
   f.bytes(to.permit, limits::ticket_bytes_max);
 }
+
+inline void fill(Filler& /*f*/, relay::LeaveRelay& /*to*/) {}
 
 inline void fill(Filler& f, edge::LocateHome& to) {
   f.id(to.label);

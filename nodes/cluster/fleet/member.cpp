@@ -140,6 +140,7 @@ void FleetMember::begin_departure(Instant now) {
   readiness_->set_leaving();
   const auto time = options_.drain_time;
   if (role_ != Role::super_peer) {
+    edge_.begin_drain();
     departure_.emplace(std::min(edge_linger, time), time, now);
     return;
   }

@@ -20,8 +20,9 @@ namespace hearth::cli {
 /// start and serve; `detach`; stop the process; `leave`.
 class FleetMember final : public StopSource {
  public:
-  /// What only an edge has. Both are called on the thread of `serve`.
+  /// What only an edge has. All are called on the thread of `serve`.
   struct EdgeHooks {
+    std::function<void()> begin_drain;
     std::function<bool()> is_idle;
     std::function<void(Bytes)> take_permit;
   };

@@ -140,7 +140,8 @@ Result<void> serve_edge(NodeProcess& process, FleetMember& member, const EdgeOpt
   auto machine = std::make_shared<edge::EdgeMachine>(edge::EdgeMachine::Config{
       process.identity().id, std::move(permit), process.membership().nodes});
   const auto is_idle = [&engine] { return engine.counters().connections == 0; };
-  member.attach(process, {is_idle, [&input](Bytes renewed) {
+  const auto begin_drain = [&input] { input.post(edge::EdgeLeaving{}); };
+  member.attach(process, {begin_drain, is_idle, [&input](Bytes renewed) {
                             input.post(edge::NewPermit{std::move(renewed)});
                           }});
   auto outcome =

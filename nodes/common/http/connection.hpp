@@ -42,6 +42,8 @@ class Connection {
   virtual void close() = 0;
   /// Its budget is spent: it finishes the requests that have begun, and then ends.
   virtual void retire() = 0;
+  /// Its route is going away: like `retire`, but a new connection still serves its first request.
+  virtual void wind_down() = 0;
   /// No request is being answered: may be closed for a newer connection.
   [[nodiscard]] virtual bool waiting() const = 0;
 };

@@ -28,6 +28,7 @@ class DeliveryWindow {
   /// Always true for a client that has never acknowledged a PING.
   [[nodiscard]] bool is_open() const;
   [[nodiscard]] bool is_acknowledged(std::uint64_t number) const { return number <= last_acked_; }
+  [[nodiscard]] bool awaits_ack() const { return !pings_.empty(); }
 
  private:
   struct Mark {

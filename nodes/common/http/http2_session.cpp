@@ -339,6 +339,7 @@ void Http2Session::sweep() {
   } else if (streams_.empty()) {
     transport_->rest();
   }
+  continue_winding_down();
   for (const auto& [id, stream] : streams_) {
     if (stream->deadline && now >= *stream->deadline) {
       if (stream->phase == StreamPhase::receiving) {
@@ -355,6 +356,20 @@ void Http2Session::sweep() {
     }
   });
   pump();
+}
+
+/// The graceful shutdown of RFC 9113, 6.8. The first GOAWAY sends new requests elsewhere. The
+/// second waits until the client has read its answers, since a PING's acknowledgement that met a
+/// closed socket would reset the connection, and lose what relays still hold.
+void Http2Session::continue_winding_down() {
+  if (!is_winding_down_ || nghttp2_session_get_last_proc_stream_id(nghttp2_.get()) == 0) {
+    return;
+  }
+  if (!std::exchange(has_announced_end_, true)) {
+    nghttp2_submit_shutdown_notice(nghttp2_.get());
+  } else if (streams_.empty() && !window_.awaits_ack()) {
+    retire();
+  }
 }
 
 void Http2Session::retire() {

@@ -29,6 +29,7 @@ class Http2Session final : public Connection, public std::enable_shared_from_thi
   void start() override;
   void close() override;
   void retire() override;
+  void wind_down() override { is_winding_down_ = true; }
   [[nodiscard]] bool waiting() const override { return streams_.empty(); }
 
   // For exchanges. They do nothing on a stream that is over.
@@ -65,6 +66,7 @@ class Http2Session final : public Connection, public std::enable_shared_from_thi
   void forget_stream(std::int32_t id);
   void run_deferred();
   void sweep();
+  void continue_winding_down();
   void linger();
 
   std::shared_ptr<TlsTransport> transport_;
@@ -80,6 +82,8 @@ class Http2Session final : public Connection, public std::enable_shared_from_thi
   std::optional<Instant> flushing_since_;
   std::size_t batch_bytes_;
   bool is_woken_ = false;
+  bool is_winding_down_ = false;
+  bool has_announced_end_ = false;
   bool is_retired_ = false;
   bool is_ending_ = false;  ///< Nothing more is read or sent.
 };

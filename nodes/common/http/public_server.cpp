@@ -34,16 +34,16 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
     return listener_->port();
   }
 
-  void adopt(int descriptor, const std::string& peer, std::function<void()> authenticated) {
+  WindDown adopt(int descriptor, const std::string& peer, std::function<void()> authenticated) {
     Transport::Socket socket(context_->loop.context());
     boost::system::error_code error;
     socket.assign(boost::asio::ip::tcp::v4(), descriptor, error);
     if (error) {
       ::close(descriptor);
-      return;
+      return {};
     }
     socket.set_option(boost::asio::ip::tcp::no_delay(true), error);
-    welcome(std::move(socket), peer, std::move(authenticated));
+    return welcome(std::move(socket), peer, std::move(authenticated));
   }
 
   void close() {
@@ -64,6 +64,8 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
     std::string source;
     bool is_proxy = false;  ///< It speaks for many sources, so only the totals limit it.
     bool is_stranger = true;
+    bool is_winding_down = false;
+    std::shared_ptr<const std::function<void()>> wind_down;
     std::function<void()> authenticated;
     std::shared_ptr<Transport> transport;
     std::shared_ptr<Connection> session;  ///< Null during the handshake.
@@ -82,8 +84,8 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
     };
   }
 
-  void welcome(Transport::Socket socket, const std::string& peer,
-               std::function<void()> authenticated) {
+  WindDown welcome(Transport::Socket socket, const std::string& peer,
+                   std::function<void()> authenticated) {
     limit_unsent_bytes(socket.native_handle());
     const auto address =
         AddressRange::parse(peer.substr(0, peer.find('%'))).value_or(AddressRange());
@@ -93,6 +95,8 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
     client.is_proxy = context_->site->is_proxy(address.address());
     client.authenticated = std::move(authenticated);
     client.lifetime = context_->loop.after(limits_.lifetime, bound(&Impl::retire, number));
+    client.wind_down = std::make_shared<std::function<void()>>(bound(&Impl::wind_down, number));
+    WindDown handle = client.wind_down;
     strangers_.add(number, client.source);
     const auto source = client.source;
     const auto per_source_max = client.is_proxy ? SIZE_MAX : limits_.per_source_max;
@@ -108,6 +112,7 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
       context_->count_refusal("stranger_evicted");
       drop(strangers_.oldest_of(*crowd));
     }
+    return handle;
   }
 
   std::shared_ptr<ConnectionBudget> budget_for(std::uint64_t number) {
@@ -143,7 +148,18 @@ class PublicServer::Impl : public std::enable_shared_from_this<PublicServer::Imp
       client.session = std::make_shared<Session>(client.transport, context_, closed);
     }
     const auto session = client.session;  // It may close at once.
+    if (client.is_winding_down) {
+      session->wind_down();
+    }
     session->start();
+  }
+
+  // NOLINTNEXTLINE(readability-convert-member-functions-to-static): it is a `Step`.
+  void wind_down(std::uint64_t /*number*/, Client& client) {
+    client.is_winding_down = true;
+    if (const auto session = client.session) {
+      session->wind_down();
+    }
   }
 
   void retire(std::uint64_t number, Client& client) {
@@ -251,8 +267,9 @@ Result<std::uint16_t> PublicServer::listen(const std::string& host, std::uint16_
   return impl_->listen(host, port);
 }
 
-void PublicServer::adopt(int socket, const std::string& peer, std::function<void()> authenticated) {
-  impl_->adopt(socket, peer, std::move(authenticated));
+WindDown PublicServer::adopt(int socket, const std::string& peer,
+                             std::function<void()> authenticated) {
+  return impl_->adopt(socket, peer, std::move(authenticated));
 }
 
 void PublicServer::replace_certificate(std::shared_ptr<const TlsCertificate> certificate) {

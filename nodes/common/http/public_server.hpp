@@ -23,6 +23,10 @@ struct PublicServerOptions {
   ServerObserver observer = {};
 };
 
+/// Calling it asks a connection to end without failing a request: it finishes its running answers,
+/// or serves its first one. It expires with the connection.
+using WindDown = std::weak_ptr<const std::function<void()>>;
+
 /// PublicServer serves HTTP/1.1 and HTTP/2 over TLS to the internet.
 ///
 /// A connection is a stranger until a request on it calls `Exchange::mark_authenticated`. A
@@ -45,7 +49,7 @@ class PublicServer final {
   [[nodiscard]] Result<std::uint16_t> listen(const std::string& host, std::uint16_t port);
   /// Takes over the connected `socket` of the client at the IP address `peer`. `authenticated` may
   /// be empty, and is called at most once.
-  void adopt(int socket, const std::string& peer, std::function<void()> authenticated);
+  WindDown adopt(int socket, const std::string& peer, std::function<void()> authenticated);
   /// New connections use it. Those that are open stay.
   void replace_certificate(std::shared_ptr<const TlsCertificate> certificate);
 

@@ -64,6 +64,13 @@ void Session::retire() {
   }
 }
 
+void Session::wind_down() {
+  is_winding_down_ = true;
+  if (phase_ == Phase::idle) {
+    linger();
+  }
+}
+
 void Session::count(unsigned status) const {
   if (context_->observer.answered) {
     context_->observer.answered(status);
@@ -285,7 +292,9 @@ void Session::exchange_over() {
   }
   // Posted, so that a client's pipelined requests do not nest.
   context_->loop.post([self = shared_from_this()] {
-    if (self->socket_.is_open()) {
+    if (self->socket_.is_open() && self->is_winding_down_) {
+      self->linger();
+    } else if (self->socket_.is_open()) {
       self->next_request();
     }
   });

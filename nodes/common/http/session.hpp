@@ -24,6 +24,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   void start() override;
   void close() override;
   void retire() override;
+  void wind_down() override;
   [[nodiscard]] bool waiting() const override { return phase_ != Phase::answering; }
   [[nodiscard]] Instant waiting_since() const { return since_; }
 
@@ -40,6 +41,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   void send_chunk(Bytes chunk, bool last, std::function<void()> taken);
   void watch(std::function<void()> gone);
   void count(unsigned status) const;
+  [[nodiscard]] bool is_winding_down() const { return is_winding_down_; }
   /// Null unless the server is public.
   [[nodiscard]] ConnectionBudget* budget() const { return transport_->budget(); }
 
@@ -79,6 +81,7 @@ class Session final : public Connection, public std::enable_shared_from_this<Ses
   Instant since_;
   bool keep_alive_ = true;
   bool sending_interim_ = false;  ///< Nothing else may be sent meanwhile.
+  bool is_winding_down_ = false;
   bool watching_ = false;
   bool is_lent_ = false;
   bool discards_body_ = false;

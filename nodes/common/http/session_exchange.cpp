@@ -83,7 +83,8 @@ void SessionExchange::queue_head(Response& response, std::uint64_t length) {
       PublicSite::finish(response);
     }
     budget->count_response(bodiless(response.status) || length == length_unknown ? 0 : length);
-    request_.keep_alive = request_.keep_alive && !budget->is_spent();
+    request_.keep_alive =
+        request_.keep_alive && !budget->is_spent() && !session_->is_winding_down();
   }
   const bool closes = response.closes || (length == length_unknown && request_.http_1_0);
   is_chunked_ = length == length_unknown && !closes;

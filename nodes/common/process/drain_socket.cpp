@@ -57,10 +57,14 @@ Result<relay::DrainShown> read_answer(std::string_view text) {
     return json.is_object() ? json.value(name, std::size_t{0}) : 0;
   };
   if (json.is_object() && json.contains("draining") && json["draining"].is_boolean()) {
-    return relay::DrainShown{
-        0,
-        json["draining"].get<bool>(),
-        {count("homes"), count("clients"), count("tunnels"), count("streams"), count("bills")}};
+    return relay::DrainShown{0,
+                             json["draining"].get<bool>(),
+                             {.homes = count("homes"),
+                              .clients = count("clients"),
+                              .tunnels = count("tunnels"),
+                              .streams = count("streams"),
+                              .bills = count("bills"),
+                              .streams_cut = count("cut")}};
   }
   const auto error = json.is_object() ? text_at(json, "error") : std::string{};
   return refused(error.empty() ? "the super-peer answers something else" : error);
@@ -93,9 +97,9 @@ void DrainSocket::answer(const relay::DrainShown& shown) {
   desk_->answer(
       shown.id,
       fmt::format(
-          R"({{"draining":{},"homes":{},"clients":{},"tunnels":{},"streams":{},"bills":{}}})",
+          R"({{"draining":{},"homes":{},"clients":{},"tunnels":{},"streams":{},"bills":{},"cut":{}}})",
           shown.draining, counts.homes, counts.clients, counts.tunnels, counts.streams,
-          counts.bills));
+          counts.bills, counts.streams_cut));
 }
 
 Result<relay::DrainShown> ask_super_peer(const std::filesystem::path& data,

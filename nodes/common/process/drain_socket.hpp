@@ -2,7 +2,8 @@
 // Where `hearth node` finds a super-peer: its `OrderDesk`, at which orders and answers are JSON.
 //
 //   {"order":"drain","within_ms":300000}   {"order":"undrain"}   {"order":"status"}
-//   {"draining":true,"homes":3,"clients":2,"tunnels":4,"streams":1,"bills":2}   or {"error":"..."}
+//   {"draining":true,"homes":3,"clients":2,"tunnels":4,"streams":1,"bills":2,"cut":0}
+//   or {"error":"..."}
 
 #include "actors/relay/relay_ports.hpp"
 #include "messages/base/result.hpp"

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <utility>
+#include <vector>
 
 namespace hearth::edge {
 
@@ -46,6 +47,16 @@ struct BrowserDialler::State : std::enable_shared_from_this<State> {
 
   void carry_out(const link::ParkingWish& wish) const { pool.want(wish); }
 
+  void carry_out(const WindDownBrowsers& order) const {
+    for (const auto& [route, weak] : connections) {
+      const bool is_meant =
+          route.super_peer == order.super_peer && (order.pair == 0 || route.pair == order.pair);
+      if (const auto wind_down = is_meant ? weak.lock() : nullptr) {
+        (*wind_down)();
+      }
+    }
+  }
+
   void carry_out(const DialBrowser& order) {
     if (dials.size() >= dials_max) {
       finish(dials.begin()->first);
@@ -70,8 +81,10 @@ struct BrowserDialler::State : std::enable_shared_from_this<State> {
     allow_stalls(socket.get());
     const auto& [pair, address, is_acme] = order.order;
     const Vouch vouch{order.super_peer, pair};
-    ports.accepted(
+    auto wind_down = ports.accepted(
         {std::move(socket), address, is_acme, guarded([this, vouch] { input.post(vouch); })});
+    std::erase_if(connections, [](const auto& each) { return each.second.expired(); });
+    connections.emplace_back(vouch, std::move(wind_down));
   }
 
   /// Returns whether the dial was still under way.
@@ -88,6 +101,7 @@ struct BrowserDialler::State : std::enable_shared_from_this<State> {
   Ports ports;
   cli::ActorInput<BrowserDialMachine> input;
   std::map<std::uint64_t, DataPool::Job> dials;
+  std::vector<std::pair<Vouch, http::WindDown>> connections;
   std::uint64_t last_dial = 0;
 };
 

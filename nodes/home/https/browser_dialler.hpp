@@ -5,6 +5,7 @@
 #include "messages/edge/certificate_policy.hpp"
 #include "messages/edge/home_name.hpp"
 #include "nodes/common/http/event_loop.hpp"
+#include "nodes/common/http/public_server.hpp"
 #include "nodes/common/support/files/unique_fd.hpp"
 
 #include <functional>
@@ -37,7 +38,7 @@ class BrowserDialler final {
     /// A directory has answered, after `set_enabled(true)` and then now and again. An empty domain
     /// means that the service runs no edge at present.
     std::function<void(const EdgeService&)> service;
-    std::function<void(BrowserConnection)> accepted;
+    std::function<http::WindDown(BrowserConnection)> accepted;
     /// The operator's policy has changed. It comes before the `service` of the same answer.
     std::function<void(const CertificatePolicy&)> policy = [](const CertificatePolicy&) {};
   };

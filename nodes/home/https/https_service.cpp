@@ -136,13 +136,13 @@ void HttpsService::on_edge_url(const std::string& url) {
   update();
 }
 
-void HttpsService::on_browser(UniqueFd socket, const std::string& address,
-                              std::function<void()> vouch) {
+http::WindDown HttpsService::on_browser(UniqueFd socket, const std::string& address,
+                                        std::function<void()> vouch) {
   if (server_ && !is_own()) {
-    server_->adopt(socket.release(), address, std::move(vouch));
-  } else {
-    count_refusal("no_certificate");
+    return server_->adopt(socket.release(), address, std::move(vouch));
   }
+  count_refusal("no_certificate");
+  return {};
 }
 
 void HttpsService::on_challenge(UniqueFd socket) {

@@ -47,7 +47,8 @@ class HttpsService final {
   /// The home's URL at the edge, as a directory has just told it. Empty: there is no edge.
   void on_edge_url(const std::string& url);
   void on_policy(const edge::CertificatePolicy& policy) { policy_ = policy; }
-  void on_browser(UniqueFd socket, const std::string& address, std::function<void()> vouch);
+  http::WindDown on_browser(UniqueFd socket, const std::string& address,
+                            std::function<void()> vouch);
   void on_challenge(UniqueFd socket);
 
  private:

@@ -115,13 +115,14 @@ class HomeHttps::Impl {
                                                    : edge::url_of(process_.identity().id, edges));
       }
     };
-    const auto on_accepted = [this](edge::BrowserConnection connection) {
+    const auto on_accepted = [this](edge::BrowserConnection connection) -> http::WindDown {
       if (service_ && connection.is_acme) {
         service_->on_challenge(std::move(connection.socket));
       } else if (service_) {
-        service_->on_browser(std::move(connection.socket), connection.address,
-                             std::move(connection.vouch));
+        return service_->on_browser(std::move(connection.socket), connection.address,
+                                    std::move(connection.vouch));
       }
+      return {};
     };
     const auto on_policy = [this](const edge::CertificatePolicy& policy) {
       if (service_) {

@@ -231,6 +231,13 @@ TEST_F(EdgeEngine, ResetsTheBrowsersOfALostSuperPeerOnly) {
   EXPECT_TRUE(open.empty() && was_aborted[browser]);
 }
 
+TEST_F(EdgeEngine, KeepsAFinishedAnswerWhenItsSuperPeerExits) {
+  const auto browser = listen();
+  apply(machine.drained(upstream_of[browser], now));
+  apply(machine.order(edge::SuperPeerLost{first}, now));
+  EXPECT_TRUE(open.contains(browser));
+}
+
 TEST_F(EdgeEngine, LetsTheLastBytesOfAFinishedHomeArrive) {
   const auto browser = listen();
   apply(machine.drained(upstream_of[browser], now));

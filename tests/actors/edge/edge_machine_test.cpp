@@ -56,6 +56,31 @@ TEST_F(EdgeRoutes, AsksOnceForManyBrowsers) {
   EXPECT_TRUE(ordered<edge::RouteFound>() == 1 && last.asks.empty());
 }
 
+TEST_F(EdgeRoutes, TakesADrainingSuperPeerLast) {
+  auto list = nodes();
+  auto far = *list.find(far_directory.id);
+  far.role = Role::super_peer;
+  std::ranges::replace(list.nodes.edit(), *list.find(far_directory.id), far);
+  static_cast<void>(machine.step(NodesListed{list}, now));
+  connect(directory, Role::directory);
+  connect(far_directory, Role::super_peer, 80ms);
+  connect(self, Role::super_peer);
+  for (const auto& asked : machine.step(TimerFired{1}, now += 2s).asks) {
+    if (asked.to == self.id) {
+      last = machine.step(Answered{asked.token, Error{ErrorCode::stopping, ""}}, now);
+    }
+  }
+  const auto chosen = [this] {
+    return only<edge::RouteFound>(only<edge::EdgeCommand>(last.commands)).at(0).super_peer;
+  };
+  want();
+  const edge::HomeLocated both{home.id, {self.id, far_directory.id}};
+  last = machine.step(Answered{last.asks.at(0).token, envelope(directory, both)}, now);
+  EXPECT_EQ(chosen(), far_directory.id);
+  want({far_directory.id});
+  EXPECT_EQ(chosen(), self.id);
+}
+
 TEST_F(EdgeRoutes, AnswersANameOnceWhateverTheDirectoriesSay) {
   const auto outcome = [this] { return only<edge::NameFound>(last.commands); };
   last = machine.step(edge::NameWanted{7, "ann"}, now);

@@ -18,13 +18,26 @@ class RelayBrowsers : public RelayTest {
     limits.browsers = {.strangers = 8, .strangers_per_home = 3, .vouched_per_home = 2};
     boot(limits);
     auto info = peer(home, Role::home);
-    info.features = link::feature_edge;
+    info.features = link::feature_edge | link::feature_wind_down;
     bench->step(PeerUp{info});
     ASSERT_EQ(attach(), ErrorCode::none);
     up(client, Role::client);
+    introduce(false);
+  }
+
+  void introduce(bool is_leaving) {
     const edge::IntroduceEdge introduction{
-        seal::sign_edge_permit(client.id, {"homes.test"}, far_directory)};
+        seal::sign_edge_permit(client.id, {"homes.test"}, far_directory), is_leaving};
     ASSERT_EQ(ask(client, Role::client, introduction), ErrorCode::none);
+  }
+  PairId connect() {
+    const auto out = open_from(client, "192.0.2.1");
+    bench->step(Answered{out.asks.at(0).token, pack({}, Accepted{})});
+    return only<relay::ExpectLeg>(out.commands).at(0).pair;
+  }
+  void tick_after(Millis time) {
+    bench->now += time;
+    note_cuts(bench->step(TimerFired{1}));
   }
 
   Effects open_from(const seal::Identity& sender, const std::string& source) {
@@ -131,11 +144,6 @@ TEST_F(RelayBrowsers, CutsBrowsersWhenTheirHomeGoes) {
 }
 
 TEST_F(RelayBrowsers, LetsANewConnectionFinishItsFirstRequestWhenTheHomeGoes) {
-  const auto connect = [this] {
-    const auto out = open_from(client, "192.0.2.1");
-    bench->step(Answered{out.asks.at(0).token, pack({}, Accepted{})});
-    return only<relay::ExpectLeg>(out.commands).at(0).pair;
-  };
   const auto older = connect();
   bench->now += relay::BrowserPairs::first_request_time;
   const auto newer = connect();
@@ -145,6 +153,73 @@ TEST_F(RelayBrowsers, LetsANewConnectionFinishItsFirstRequestWhenTheHomeGoes) {
   bench->now += relay::BrowserPairs::first_request_time;
   note_cuts(bench->step(TimerFired{1}));
   EXPECT_EQ(cut, (std::vector{older, newer}));
+}
+
+TEST_F(RelayBrowsers, KeepsOnlyConnectionsInUseWhenAHomeLeavesItsDrain) {
+  const auto download = connect();
+  const auto idle = connect();
+  bench->step(RelayExternal(relay::DrainAsked{1, true}));
+  note_cuts(bench->step(PeerDown{home.id, 1}));
+  for (int i = 0; i < 4; ++i) {
+    tick_after(relay::BrowserPairs::unused_patience / 2);
+    meter(download, 100'000, 0);
+    meter(idle, 39, 39);
+  }
+  EXPECT_EQ(cut, std::vector{idle});
+}
+
+TEST_F(RelayBrowsers, KeepsADownloadWhenItsHomeCallsAgainDuringTheDrain) {
+  connect();
+  bench->step(RelayExternal(relay::DrainAsked{1, true}));
+  note_cuts(bench->step(PeerDown{home.id, 1}));
+  up(home, Role::home);
+  ASSERT_EQ(attach(), ErrorCode::stopping);
+  note_cuts(bench->step(PeerDown{home.id, 1}));
+  tick_after(relay::BrowserPairs::first_request_time);
+  EXPECT_TRUE(cut.empty());
+}
+
+TEST_F(RelayBrowsers, CutsAndCountsADownloadThatOutlastsTheDrain) {
+  const auto download = connect();
+  bench->step(RelayExternal(relay::DrainAsked{1, true, Millis{10'000}}));
+  note_cuts(bench->step(PeerDown{home.id, 1}));
+  tick_after(Millis{9000});
+  EXPECT_TRUE(cut.empty());
+  EXPECT_EQ(bench->machine().counts().streams, 1U);
+  tick_after(Millis{1000});
+  EXPECT_EQ(cut, std::vector{download});
+  bench->step(RelayExternal(relay::PairEnded{{download}, ErrorCode::stopping}));
+  tick_after(Millis{500});
+  EXPECT_EQ(bench->machine().counts().streams_cut, 1U);
+  bench->step(RelayExternal(relay::DrainAsked{2, false}));
+  EXPECT_EQ(bench->machine().counts().streams_cut, 0U);
+}
+
+TEST_F(RelayBrowsers, TellsTheHomeOnceOfEachConnectionOfALeavingEdgeWhenItIsNoLongerNew) {
+  const auto pair = connect();
+  introduce(true);
+  EXPECT_TRUE(bench->effects.tells.empty());
+  bench->now += relay::BrowserPairs::first_request_time;
+  introduce(false);
+  EXPECT_TRUE(bench->effects.tells.empty());
+  introduce(true);
+  EXPECT_EQ(unpack<relay::LeaveRelay>(bench->effects.tells.at(0).envelope).value().pair, pair);
+  introduce(true);
+  EXPECT_TRUE(bench->effects.tells.empty());
+}
+
+TEST_F(RelayBrowsers, EndsAnOlderHomesIdleConnectionItselfWhenTheEdgeLeaves) {
+  auto older = peer(home, Role::home);
+  older.features = link::feature_edge;
+  bench->step(PeerUp{older});
+  ASSERT_EQ(attach(), ErrorCode::none);
+  const auto idle = connect();
+  tick_after(relay::BrowserPairs::unused_patience);
+  EXPECT_TRUE(cut.empty());
+  introduce(true);
+  EXPECT_TRUE(bench->effects.tells.empty()) << "it would end the session";
+  tick_after(Millis{500});
+  EXPECT_EQ(cut, std::vector{idle});
 }
 
 TEST_F(RelayBrowsers, CutsAnOpenConnectionWhenTheQuotaIsUsedUp) {

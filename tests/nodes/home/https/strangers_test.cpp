@@ -44,7 +44,7 @@ class Strangers : public ::testing::Test {
     EXPECT_EQ(::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()), 0);
     std::promise<void> adopted;
     loop.post([&] {
-      server->adopt(ends[0], peer, [this] { ++vouches; });
+      wind_downs.push_back(server->adopt(ends[0], peer, [this] { ++vouches; }));
       adopted.set_value();
     });
     adopted.get_future().wait();
@@ -84,8 +84,24 @@ class Strangers : public ::testing::Test {
   PublicServerOptions options{{{"home.example"}}, {}};
   std::optional<PublicServer> server;
   std::vector<ExchangePtr> hanging;
+  std::vector<WindDown> wind_downs;
   std::atomic<int> vouches = 0;
 };
+
+TEST_F(Strangers, WindingDownClosesAnIdleConnectionAndLetsANewOneAskOnce) {
+  start();
+  const auto idle = connect("192.0.2.1");
+  ASSERT_TRUE(is_served(idle, "/login"));
+  const auto fresh = connect("192.0.2.1");
+  loop.post([this] {
+    for (const auto& each : wind_downs) {
+      (*each.lock())();
+    }
+  });
+  EXPECT_EQ(bytes_until_end(idle), 0U);
+  EXPECT_TRUE(is_served(fresh, "/login"));
+  EXPECT_EQ(bytes_until_end(fresh), 0U);
+}
 
 TEST_F(Strangers, TheOldestOfASourceGivesWayAndNeverAnAuthenticatedOne) {
   options.strangers.per_source_max = 2;
