@@ -17,6 +17,9 @@ namespace hearth::drill {
 /// A chart for each probe that changed in `run`, with its own faults and means.
 [[nodiscard]] std::string run_charts(const Report& report, const RunOutcome& run);
 
+/// A chart of the offered and the useful work for each role of `run`.
+[[nodiscard]] std::string work_charts(const RunOutcome& run);
+
 /// Faults, phases and recovery of one run.
 [[nodiscard]] std::string timeline(const RunOutcome& run);
 

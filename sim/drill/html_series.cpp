@@ -118,18 +118,55 @@ std::string heading(const SteadyStateResult& result) {
       part("during", result, result.during), part("after", result, result.after));
 }
 
-std::string chart(const Frame& frame, const SteadyStateResult& result) {
-  const auto scale = scale_of(result);
+/// `head` and `shapes` are HTML.
+std::string card(const std::string& head, const std::string& subject, const std::string& shapes,
+                 ProbeUnit unit, const Scale& scale, Millis length) {
   return fmt::format(
       R"(<section class="card">{}<div class="plot low"><svg viewBox="0 0 100 100" )"
       R"(preserveAspectRatio="none" role="img" aria-label="{}">{}</svg>)"
       R"(<span class="y top">{}</span><span class="y bottom">{}</span>{}</div></section>
 )",
-      heading(result), escaped(result.state.probe + " over time"), drawing(frame, scale, result),
-      shown(result.unit, scale.high), shown(result.unit, scale.low), time_axis(frame.length));
+      head, escaped(subject + " over time"), shapes, shown(unit, scale.high),
+      shown(unit, scale.low), time_axis(length));
+}
+
+std::string chart(const Frame& frame, const SteadyStateResult& result) {
+  const auto scale = scale_of(result);
+  return card(heading(result), result.state.probe, drawing(frame, scale, result), result.unit,
+              scale, frame.length);
+}
+
+std::string work_chart(const Frame& frame, const WorkSeries& work) {
+  Scale scale;
+  for (const auto& second : work.samples) {
+    scale.high = std::max(scale.high, static_cast<double>(std::max(second.offered, second.useful)));
+  }
+  const auto line = [&](std::uint64_t WorkSample::*count) {
+    std::string out;
+    for (const auto& second : work.samples) {
+      out += fmt::format("{:.2f},{:.2f} ", x_of(second.at, frame.length),
+                         scale.y(static_cast<double>(second.*count)));
+    }
+    return out;
+  };
+  const auto lines =
+      fmt::format(R"({}<polyline class="odd" points="{}"/><polyline class="mid" points="{}"/>)",
+                  shades(frame), line(&WorkSample::offered), line(&WorkSample::useful));
+  return card(fmt::format("<p>{}</p>", escaped(work_text(work))),
+              fmt::format("{} work", name_of(work.role)), lines, ProbeUnit::count, scale,
+              frame.length);
 }
 
 }  // namespace
+
+std::string work_charts(const RunOutcome& run) {
+  std::string charts;
+  for (const auto& work : run.work) {
+    const auto length = work.samples.empty() ? Millis{0} : work.samples.back().at;
+    charts += work_chart({run, std::max(length, Millis{1})}, work);
+  }
+  return charts;
+}
 
 std::string series_chart(const Report& report, const SteadyStateResult& result) {
   return chart({report.worst_run(), report.length()}, result);

@@ -113,6 +113,7 @@ struct RunOutcome {
   std::vector<Violation> violations;
   std::vector<std::string> waiting_for;  ///< Who waits for what, where the run did not converge.
   std::optional<ServerLoad> servers;     ///< Nothing: a live run, or one that never began.
+  std::vector<WorkSeries> work;          ///< Of a simulated run, for each role that was called.
   std::vector<FaultBand> faults;
   std::vector<PhaseSpan> phases;
   std::map<std::string, std::uint64_t> counters;  ///< Messages, frames, syncs, ...

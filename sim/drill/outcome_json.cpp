@@ -1,14 +1,27 @@
 #include "sim/drill/outcome_json.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <fmt/format.h>
+#include <functional>
 
 namespace hearth::drill {
 namespace {
 
 constexpr Phase phases[] = {Phase::inject, Phase::detect, Phase::reroute, Phase::reconnect,
                             Phase::converge};
+
+/// In the order of `Wait::Kind`.
+constexpr std::array<std::string_view, 5> wait_kind_names{"page", "command", "opening", "gap",
+                                                          "edge"};
+
+Json json_of(const LongestWait& longest) {
+  return {{"user", longest.user},
+          {"for", wait_kind_names.at(static_cast<std::size_t>(longest.kind))},
+          {"home", longest.home ? Json(*longest.home) : Json(nullptr)},
+          {"fromMs", longest.since.count()}};
+}
 
 Json json_of(const LostEvent& event) {
   return {{"stream", event.stream},
@@ -130,7 +143,23 @@ void read_outages(JsonReader& reader, RunOutcome& run) {
   reader.read("idleWorkload", run.idle_workload);
 }
 
-/// Older reports lack the member.
+LongestWait read_longest_wait(JsonReader entry) {
+  LongestWait longest;
+  std::string kind;
+  entry.read("user", longest.user);
+  entry.read("for", kind);
+  entry.read("home", longest.home);
+  entry.read("fromMs", longest.since);
+  if (const auto* found = std::ranges::find(wait_kind_names, kind);
+      found != wait_kind_names.end()) {
+    longest.kind = static_cast<Wait::Kind>(found - wait_kind_names.begin());
+  } else {
+    entry.wrong("for", "page, command, opening, gap or edge");
+  }
+  return longest;
+}
+
+/// Older reports lack the member, or its `byKind` and `longest`.
 void read_users(JsonReader& reader, RunOutcome& run) {
   if (const auto* found = reader.find("users"); found == nullptr || found->is_null()) {
     return;
@@ -142,6 +171,14 @@ void read_users(JsonReader& reader, RunOutcome& run) {
   entry.read("longestWaitMs", users.longest_wait);
   entry.read("medianWaitMs", users.median_wait);
   entry.read("unserved", users.unserved);
+  for (std::size_t i = 0; entry.find("byKind") != nullptr && i < user_kinds.size(); ++i) {
+    auto count = entry.object("byKind").object(user_kinds.at(i));
+    count.read("affected", users.by_kind.at(i).affected);
+    count.read("total", users.by_kind.at(i).total);
+  }
+  if (const auto* longest = entry.find("longest"); longest != nullptr && !longest->is_null()) {
+    users.longest = read_longest_wait(entry.object("longest"));
+  }
 }
 
 void read_trace_hash(JsonReader& reader, std::uint64_t& hash) {
@@ -205,11 +242,30 @@ Json json_of(const std::optional<Users>& users) {
   if (!users) {
     return nullptr;
   }
+  Json by_kind;
+  for (std::size_t i = 0; i < user_kinds.size(); ++i) {
+    const auto& count = users->by_kind.at(i);
+    by_kind[user_kinds.at(i)] = {{"affected", count.affected}, {"total", count.total}};
+  }
   return {{"affected", users->affected},
           {"total", users->total},
           {"longestWaitMs", users->longest_wait.count()},
           {"medianWaitMs", json_of(users->median_wait)},
-          {"unserved", users->unserved}};
+          {"unserved", users->unserved},
+          {"byKind", by_kind},
+          {"longest", users->longest ? json_of(*users->longest) : Json(nullptr)}};
+}
+
+Json json_of(const std::vector<WorkSeries>& work) {
+  auto list = Json::array();
+  for (const auto& series : work) {
+    auto samples = Json::array();
+    for (const auto& second : series.samples) {
+      samples.push_back({second.at.count(), second.offered, second.useful});
+    }
+    list.push_back({{"role", name_of(series.role)}, {"samples", std::move(samples)}});
+  }
+  return list;
 }
 
 Json json_of(const std::vector<ProbeSeries>& probes, Samples samples) {
@@ -255,6 +311,7 @@ Json json_of(const RunOutcome& run, Samples samples) {
   json["counters"] = Json(run.counters);
   if (samples == Samples::with) {
     json["covered"] = run.covered;
+    json["work"] = json_of(run.work);
   }
   json["simulatedMs"] = run.simulated.count();
   return json;
@@ -272,6 +329,34 @@ std::vector<ProbeSeries> read_probes(JsonReader& reader) {
     probes.push_back(std::move(series));
   });
   return probes;
+}
+
+/// Only the worst seed of a report has the member, and none in the reports of earlier releases.
+std::vector<WorkSeries> read_work(JsonReader& reader) {
+  std::vector<WorkSeries> work;
+  if (reader.find("work") == nullptr) {
+    return work;
+  }
+  reader.objects("work", [&work](JsonReader entry) {
+    std::string name;
+    entry.read("role", name);
+    const auto role = role_from(name);
+    if (!role || !is_server(*role)) {
+      return entry.wrong("role", "directory, super-peer or edge");
+    }
+    auto& samples = work.emplace_back(WorkSeries{*role, {}}).samples;
+    const auto* list = entry.list_of("samples");
+    for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
+      const auto& row = (*list)[i];
+      if (!row.is_array() || row.size() != 3 ||
+          !std::all_of(row.begin(), row.end(), std::mem_fn(&Json::is_number_unsigned))) {
+        return entry.wrong("samples", "lists of three whole numbers from 0");
+      }
+      samples.push_back({Millis(row[0].get<std::int64_t>()), row[1].get<std::uint64_t>(),
+                         row[2].get<std::uint64_t>()});
+    }
+  });
+  return work;
 }
 
 RunOutcome read_outcome(JsonReader& reader) {
@@ -302,6 +387,7 @@ RunOutcome read_outcome(JsonReader& reader) {
   }
   reader.read("simulatedMs", run.simulated);
   run.probes = read_probes(reader);
+  run.work = read_work(reader);
   read_users(reader, run);
   read_losses(reader, run);
   read_outages(reader, run);

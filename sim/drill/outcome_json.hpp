@@ -14,9 +14,11 @@ enum class Samples : std::uint8_t { with, without };
 [[nodiscard]] Json json_of(std::optional<Millis> duration);
 [[nodiscard]] Json json_of(const std::optional<Users>& users);
 [[nodiscard]] Json json_of(const std::vector<ProbeSeries>& probes, Samples samples);
+[[nodiscard]] Json json_of(const std::vector<WorkSeries>& work);
 [[nodiscard]] Json json_of(const RunOutcome& run, Samples samples);
 
 [[nodiscard]] std::vector<ProbeSeries> read_probes(JsonReader& reader);
+[[nodiscard]] std::vector<WorkSeries> read_work(JsonReader& reader);
 [[nodiscard]] RunOutcome read_outcome(JsonReader& reader);
 
 }  // namespace hearth::drill

@@ -137,17 +137,17 @@ void ProbeMeter::ended(const Wait& wait, Instant at, std::optional<Millis> took)
 /// A drill's bounds may tolerate long waits, but its users are affected all the same.
 void ProbeMeter::tell_users(const Wait& wait, UserWaits::Span span, bool is_served) {
   if (is_served) {
-    users_.waited(wait.client, span, usual_deadline(wait.kind));
+    users_.waited(wait, span, usual_deadline(wait.kind));
     users_.served(wait.client, home_of(wait), span.until);
   } else {
-    users_.failed(wait.client, home_of(wait), span);
+    users_.failed(wait, home_of(wait), span);
   }
 }
 
 UserWaits ProbeMeter::users_at(Instant now) const {
   auto users = users_;
   for (const auto& [wait, since] : waiting_) {
-    users.still_waits(wait.client, {since, now}, usual_deadline(wait.kind));
+    users.still_waits(wait, {since, now}, usual_deadline(wait.kind));
   }
   return users;
 }
@@ -174,7 +174,7 @@ void ProbeMeter::stream_starved(std::uint64_t stream, Instant at) {
       open.starved_since = at;
     }
     open.starved_at = at;
-    users_.suffered(open.client, {open.starved_since, at});
+    users_.suffered({Kind::gap, open.client, stream}, {open.starved_since, at});
   }
 }
 

@@ -5,7 +5,6 @@
 #include "sim/drill/reading.hpp"
 #include "sim/drill/user_waits.hpp"
 
-#include <compare>
 #include <cstdint>
 #include <deque>
 #include <map>
@@ -16,19 +15,6 @@
 #include <vector>
 
 namespace hearth::drill {
-
-/// Wait identifies something that a user waits for.
-struct Wait {
-  /// An `opening` lasts until a stream's first byte, a `gap` until the next byte of an open stream.
-  /// With `edge`, a phone or a screen waits for its home's answer.
-  enum class Kind : std::uint8_t { page, command, opening, gap, edge };
-
-  Kind kind = Kind::page;
-  std::uint64_t client = 0;   ///< The user, numbered as `UserWaits` says.
-  std::uint64_t subject = 0;  ///< The number of the home, of the command or of the stream.
-
-  friend auto operator<=>(const Wait&, const Wait&) = default;
-};
 
 /// ProbeMeter turns what users experience into the probes, for simulated and live runs alike. Each
 /// `began` is followed by `ended` or `dropped`. It keeps observations for the longest window of the

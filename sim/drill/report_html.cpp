@@ -53,8 +53,9 @@ std::string users_cards(const Report& report) {
   std::string cards;
   for (const auto& line : users_lines(report)) {
     cards += fmt::format(R"(<section class="card"><div class="eyebrow">{}</div>)"
-                         R"(<p class="users">{}.</p></section>)",
-                         escaped(line.run), escaped(line.text));
+                         R"(<p class="users">{}.</p><p class="soft">{}</p></section>)",
+                         escaped(line.run), escaped(line.text),
+                         escaped(fmt::to_string(fmt::join(line.details, " "))));
   }
   return cards.empty() ? cards : R"(<div class="grid" style="margin-top:16px">)" + cards + "</div>";
 }
@@ -316,6 +317,20 @@ std::string peak_load(const Report& report) {
                  R"(<section class="card">)" + list_of(lines, "plain") + "</section>");
 }
 
+std::string offered_and_useful_work(const Report& report) {
+  const auto& run = report.worst_run();
+  if (run.work.empty()) {
+    return {};
+  }
+  return section(
+      fmt::format("Offered and useful work in seed {}", run.seed),
+      "Calls a second at all servers of a role. A call is useful if its handshake finishes, or if "
+      "an edge routes its browser.",
+      R"(<div><ul class="keys" style="margin:0 0 14px"><li class="kmax">offered</li>)"
+      R"(<li class="kmid">useful</li><li class="kfault">fault</li></ul><div class="grid">)" +
+          work_charts(run) + "</div></div>");
+}
+
 std::string coverage(const Report& report) {
   const auto all = report.covered.size() + report.not_covered.size();
   if (all == 0) {
@@ -347,8 +362,8 @@ std::string to_html(const Report& report) {
   out += head(report) + users_cards(report) + failures(report) + opening_timeline(report);
   out += steady_state(report);
   out += objectives(report) + worst_seed(report) + violations(report) + lost_events(report);
-  out += peak_load(report) + promise_table(report) + live_part(report) + coverage(report) +
-         facts(report);
+  out += peak_load(report) + offered_and_useful_work(report) + promise_table(report);
+  out += live_part(report) + coverage(report) + facts(report);
   return out +
          "<footer>How to read this page: docs/drills/report.md. The same numbers for programs "
          "are in report.json beside it.</footer>\n</main></body></html>\n";

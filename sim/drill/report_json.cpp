@@ -66,6 +66,10 @@ Json users_of(const std::vector<RunOutcome>& runs) {
   }
   auto json = json_of(run->users);
   json["seed"] = run->seed;
+  auto& most = json["mostAffected"] = Json::object();
+  for (const auto& [kind, count, in] : most_affected(runs)) {
+    most[kind] = {{"affected", count.affected}, {"total", count.total}, {"seed", in->seed}};
+  }
   return json;
 }
 
@@ -136,7 +140,8 @@ Json worst_of(const Report& report) {
           {"verdict", name_of(report.verdicts[report.worst])},
           {"failures", failures_of(report.input.drill, run)},
           {"replay", replay_command(report.input.source, run.seed)},
-          {"probes", json_of(run.probes, Samples::with)}};
+          {"probes", json_of(run.probes, Samples::with)},
+          {"work", json_of(run.work)}};
 }
 
 Json speed_of(const ReportInput& input) {

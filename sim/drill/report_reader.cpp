@@ -88,6 +88,7 @@ void read_samples(JsonReader& root, Report& report) {
   });
   auto worst = root.object("worst");
   report.input.runs[report.worst].probes = read_probes(worst);
+  report.input.runs[report.worst].work = read_work(worst);
 }
 
 }  // namespace

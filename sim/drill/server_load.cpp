@@ -37,6 +37,22 @@ std::string standby_text(const ServerLoad& load) {
 
 }  // namespace
 
+std::string work_text(const WorkSeries& work) {
+  WorkSample all;
+  WorkSample most;
+  for (const auto& second : work.samples) {
+    all.offered += second.offered;
+    all.useful += second.useful;
+    most.offered = std::max(most.offered, second.offered);
+    most.useful = std::max(most.useful, second.useful);
+  }
+  const auto* const edges_or_super_peers = work.role == Role::edge ? "Edges" : "Super-peers";
+  return fmt::format(
+      "{}: {} of {} calls were useful. The busiest second brought {}, and the best finished {}.",
+      work.role == Role::directory ? "Directories" : edges_or_super_peers, all.useful, all.offered,
+      most.offered, most.useful);
+}
+
 std::vector<std::string> server_load_text(const std::vector<RunOutcome>& runs) {
   std::optional<ServerLoad> most;
   for (const auto& run : runs) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "messages/base/types.hpp"
+#include "sim/drill/nodes.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -23,6 +24,26 @@ struct ServerLoad {
   /// The longest time until every home had two again. Nothing: some still lacked one at the end.
   std::optional<Millis> standby_restored_after = Millis{0};
 };
+
+/// WorkSample is the work of all servers of one role in the second that ends `at`.
+struct WorkSample {
+  Millis at{0};
+  std::uint64_t offered = 0;  ///< Calls that reached a server.
+  std::uint64_t useful = 0;   ///< Handshakes that finished, or browsers that an edge routed.
+
+  friend bool operator==(const WorkSample&, const WorkSample&) = default;
+};
+
+struct WorkSeries {
+  Role role = Role::directory;
+  std::vector<WorkSample> samples;  ///< One a second.
+
+  friend bool operator==(const WorkSeries&, const WorkSeries&) = default;
+};
+
+/// "Super-peers: 800 of 4400 calls were useful. The busiest second brought 148, and the best
+/// finished 30."
+[[nodiscard]] std::string work_text(const WorkSeries& work);
 
 struct RunOutcome;
 

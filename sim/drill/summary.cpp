@@ -3,6 +3,7 @@
 #include "sim/drill/words.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -40,11 +41,32 @@ struct LateRuns {
   }
 };
 
+/// "a", "a and b", "a, b and c"
+std::string enumerated(const std::vector<std::string>& parts) {
+  return parts.size() == 1
+             ? parts.front()
+             : fmt::format("{} and {}", fmt::join(parts.begin(), parts.end() - 1, ", "),
+                           parts.back());
+}
+
+std::string count_text(const UserCount& count, std::string_view kind) {
+  return fmt::format("{} of {} {}{}", count.affected, count.total, kind,
+                     count.total == 1 ? "" : "s");
+}
+
 std::string users_text(const Users& users) {
-  const auto* noun = users.total == 1 ? "user" : "users";
+  std::vector<std::string> counts;
+  for (std::size_t i = 0; i < user_kinds.size(); ++i) {
+    if (users.by_kind.at(i).total > 0) {
+      counts.push_back(count_text(users.by_kind.at(i), user_kinds.at(i)));
+    }
+  }
+  if (counts.empty()) {  // Reports of earlier releases do not tell the kinds apart.
+    counts.push_back(count_text({users.affected, users.total}, "user"));
+  }
   if (users.affected == 0) {
-    return fmt::format("0 of {} {} were affected, and nobody waited more than {}", users.total,
-                       noun, spoken(users.longest_wait));
+    return fmt::format("{} were affected, and nobody waited more than {}", enumerated(counts),
+                       spoken(users.longest_wait));
   }
   const auto median = users.affected > 1 && users.median_wait
                           ? fmt::format(" (median {})", spoken(*users.median_wait))
@@ -52,9 +74,43 @@ std::string users_text(const Users& users) {
   const auto unserved = users.unserved > 0
                             ? fmt::format("; {} still waited when the run ended", users.unserved)
                             : std::string{};
-  return fmt::format("{} of {} {} {} affected, and waited up to {}{}{}", users.affected,
-                     users.total, noun, users.affected == 1 ? "was" : "were",
+  return fmt::format("{} {} affected, and waited up to {}{}{}", enumerated(counts),
+                     users.affected == 1 && counts.size() == 1 ? "was" : "were",
                      spoken(users.longest_wait), median, unserved);
+}
+
+std::string longest_text(const LongestWait& longest) {
+  // In the order of `Wait::Kind`.
+  constexpr std::array awaited{"a page", "an account command", "a stream's first byte",
+                               "a stream to go on", "an answer through an edge"};
+  return fmt::format("The longest wait began at {}, when {} waited for {}{}.",
+                     spoken(longest.since), longest.user,
+                     awaited.at(static_cast<std::size_t>(longest.kind)),
+                     longest.home ? " from " + *longest.home : "");
+}
+
+std::string run_name(const RunOutcome& run, const std::vector<RunOutcome>& runs, bool is_live) {
+  return is_live ? fmt::format("live run {}", &run - runs.data() + 1)
+                 : fmt::format("seed {}", run.seed);
+}
+
+std::vector<std::string> users_details(const Users& users, const std::vector<RunOutcome>& runs,
+                                       bool is_live) {
+  std::vector<std::string> details;
+  if (users.longest) {
+    details.push_back(longest_text(*users.longest));
+  }
+  std::vector<std::string> most;
+  for (const auto& [kind, count, run] : most_affected(runs)) {
+    if (count.affected > 0) {
+      most.push_back(
+          fmt::format("{} ({})", count_text(count, kind), run_name(*run, runs, is_live)));
+    }
+  }
+  if (runs.size() > 1 && !most.empty()) {
+    details.push_back(fmt::format("The most affected in any run: {}.", enumerated(most)));
+  }
+  return details;
 }
 
 }  // namespace
@@ -66,6 +122,23 @@ const RunOutcome* longest_waiting(const std::vector<RunOutcome>& runs) {
   return worst != runs.end() && worst->users ? &*worst : nullptr;
 }
 
+std::vector<MostAffected> most_affected(const std::vector<RunOutcome>& runs) {
+  std::vector<MostAffected> kinds;
+  for (std::size_t i = 0; i < user_kinds.size(); ++i) {
+    MostAffected most{user_kinds.at(i), {}};
+    for (const auto& run : runs) {
+      const auto count = run.users ? run.users->by_kind.at(i) : UserCount{};
+      if (count.total > 0 && (most.run == nullptr || count.affected > most.count.affected)) {
+        most = {most.kind, count, &run};
+      }
+    }
+    if (most.run != nullptr) {
+      kinds.push_back(most);
+    }
+  }
+  return kinds;
+}
+
 std::vector<UsersLine> users_lines(const Report& report) {
   std::vector<UsersLine> lines;
   const bool is_live_first = featured_run(report).is_live;
@@ -75,12 +148,12 @@ std::vector<UsersLine> users_lines(const Report& report) {
     if (run == nullptr) {
       continue;
     }
-    auto name = is_live ? fmt::format("live run {}", run - runs.data() + 1)
-                        : fmt::format("seed {}", run->seed);
+    auto name = run_name(*run, runs, is_live);
     if (runs.size() > 1) {
       name += fmt::format(", the longest wait among {} runs", runs.size());
     }
-    lines.push_back({std::move(name), users_text(run->users.value_or(Users{}))});
+    const auto users = run->users.value_or(Users{});
+    lines.push_back({std::move(name), users_text(users), users_details(users, runs, is_live)});
   }
   return lines;
 }

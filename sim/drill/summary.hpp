@@ -4,6 +4,7 @@
 #include "sim/drill/report.hpp"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace hearth::drill {
@@ -17,10 +18,22 @@ namespace hearth::drill {
 /// The run in which a user waited longest, or null if none counted users.
 [[nodiscard]] const RunOutcome* longest_waiting(const std::vector<RunOutcome>& runs);
 
+/// MostAffected is the run that affected the most users of one kind. It points into the runs.
+struct MostAffected {
+  std::string_view kind;  ///< Of `user_kinds`.
+  UserCount count;
+  const RunOutcome* run = nullptr;
+};
+
+/// One for each kind of user that the runs had.
+[[nodiscard]] std::vector<MostAffected> most_affected(const std::vector<RunOutcome>& runs);
+
 /// UsersLine says how many users one run affected, and how long they waited.
 struct UsersLine {
-  std::string run;   ///< "seed 7, the longest wait of 20", or "live run 1"
-  std::string text;  ///< "3 of 30 users were affected, and waited up to 2 s (median 1.5 s)"
+  std::string run;   ///< "seed 7, the longest wait among 20 runs", or "live run 1"
+  std::string text;  ///< "3 of 30 clients were affected, and waited up to 2 s (median 1.5 s)"
+  /// Sentences on who waited longest, and on the most affected in any run.
+  std::vector<std::string> details;
 };
 
 /// One line for the seeds and one for the live runs, if they counted users. That of the featured

@@ -2,9 +2,31 @@
 
 #include <algorithm>
 #include <chrono>
+#include <fmt/format.h>
 #include <vector>
 
 namespace hearth::drill {
+namespace {
+
+/// Returns an index of `user_kinds`.
+std::size_t kind_of_user(std::uint64_t user) {
+  return std::min(user, UserWaits::first_phone) / UserWaits::first_screen;
+}
+
+LongestWait longest_wait_of(const Wait& wait, Millis since, const UserWaits::NodeNames& names) {
+  const auto kind = kind_of_user(wait.client);
+  const auto number = wait.client % UserWaits::first_screen;
+  LongestWait longest{fmt::format("{} {}", user_kinds.at(kind), number + 1), wait.kind, {}, since};
+  if (names && kind == 0) {
+    longest.user = names(wait.client);
+  }
+  if (names && (wait.kind == Wait::Kind::page || wait.kind == Wait::Kind::edge)) {
+    longest.home = names(wait.subject);
+  }
+  return longest;
+}
+
+}  // namespace
 
 UserWaits::Request UserWaits::request_of(std::uint64_t user, std::uint64_t home) {
   return {std::min(user, first_phone), home};
@@ -17,42 +39,47 @@ void UserWaits::count_from(Instant from) {
 
 void UserWaits::restart(Instant now) {
   for (auto& [request, waiting] : failed_) {
-    for (auto& [user, since] : waiting) {
-      since = now;
+    for (auto& [user, begun] : waiting) {
+      begun.since = now;
     }
   }
 }
 
-void UserWaits::waited(std::uint64_t user, Span span, Millis deadline) {
+void UserWaits::waited(const Wait& wait, Span span, Millis deadline) {
   if (span.until < from_) {
     return;
   }
-  const auto wait = std::chrono::duration_cast<Millis>(span.until - std::max(span.since, from_));
-  auto& one = users_[user];
-  one.longest_wait = std::max(one.longest_wait, wait);
-  one.is_affected = one.is_affected || wait > deadline;
-}
-
-void UserWaits::still_waits(std::uint64_t user, Span span, Millis deadline) {
-  waited(user, span, deadline);
-  if (span.until >= from_ &&
-      std::chrono::duration_cast<Millis>(span.until - std::max(span.since, from_)) > deadline) {
-    users_[user].is_unserved = true;
+  const auto since = std::max(span.since, from_);
+  const auto took = std::chrono::duration_cast<Millis>(span.until - since);
+  auto& one = users_[wait.client];
+  one.longest_wait = std::max(one.longest_wait, took);
+  one.is_affected = one.is_affected || took > deadline;
+  if (took > longest_wait_) {
+    longest_wait_ = took;
+    longest_ = {wait, since};
   }
 }
 
-void UserWaits::failed(std::uint64_t user, std::uint64_t home, Span span) {
+void UserWaits::still_waits(const Wait& wait, Span span, Millis deadline) {
+  waited(wait, span, deadline);
+  if (span.until >= from_ &&
+      std::chrono::duration_cast<Millis>(span.until - std::max(span.since, from_)) > deadline) {
+    users_[wait.client].is_unserved = true;
+  }
+}
+
+void UserWaits::failed(const Wait& wait, std::uint64_t home, Span span) {
   if (span.until >= from_) {
-    suffered(user, span);
-    failed_[request_of(user, home)].try_emplace(user, span.since);
+    suffered(wait, span);
+    failed_[request_of(wait.client, home)].try_emplace(wait.client, Begun{wait, span.since});
   }
 }
 
 void UserWaits::served(std::uint64_t user, std::uint64_t home, Instant at) {
   for (const auto awaited : {home, any_home}) {
     if (const auto ended = failed_.extract(request_of(user, awaited))) {
-      for (const auto& [waiter, since] : ended.mapped()) {
-        suffered(waiter, {since, at});
+      for (const auto& [waiter, begun] : ended.mapped()) {
+        suffered(begun.wait, {begun.since, at});
       }
     }
   }
@@ -74,23 +101,34 @@ void UserWaits::merge(const UserWaits& other) {
             ours.is_affected || theirs.is_affected, ours.is_unserved || theirs.is_unserved};
   }
   failed_.insert(other.failed_.begin(), other.failed_.end());
+  if (other.longest_wait_ > longest_wait_) {
+    longest_wait_ = other.longest_wait_;
+    longest_ = other.longest_;
+  }
 }
 
-Users UserWaits::sum(Instant now) const {
+Users UserWaits::sum(Instant now, Instant zero, const NodeNames& names) const {
   auto settled = *this;
   for (const auto& [request, waiting] : failed_) {
-    for (const auto& [user, since] : waiting) {
-      settled.still_waits(user, {since, now}, Millis::min());
+    for (const auto& [user, begun] : waiting) {
+      settled.still_waits(begun.wait, {begun.since, now}, Millis::min());
     }
   }
   Users all;
   std::vector<Millis> waits;
   for (const auto& [number, user] : settled.users_) {
-    all.longest_wait = std::max(all.longest_wait, user.longest_wait);
+    auto& count = all.by_kind.at(kind_of_user(number));
+    ++count.total;
     all.unserved += user.is_unserved ? 1 : 0;
     if (user.is_affected) {
+      ++count.affected;
       waits.push_back(user.longest_wait);
     }
+  }
+  all.longest_wait = settled.longest_wait_;
+  if (all.longest_wait > Millis{0}) {
+    const auto& [wait, since] = settled.longest_;
+    all.longest = longest_wait_of(wait, std::chrono::duration_cast<Millis>(since - zero), names);
   }
   all.total = settled.users_.size();
   all.affected = waits.size();

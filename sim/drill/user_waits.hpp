@@ -2,12 +2,50 @@
 
 #include "messages/base/types.hpp"
 
+#include <array>
+#include <compare>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <utility>
 
 namespace hearth::drill {
+
+/// Wait identifies something that a user waits for.
+struct Wait {
+  /// An `opening` lasts until a stream's first byte, a `gap` until the next byte of an open stream.
+  /// With `edge`, a phone or a screen waits for its home's answer.
+  enum class Kind : std::uint8_t { page, command, opening, gap, edge };
+
+  Kind kind = Kind::page;
+  std::uint64_t client = 0;   ///< The user, numbered as `UserWaits` says.
+  std::uint64_t subject = 0;  ///< The number of the home, of the command or of the stream.
+
+  friend auto operator<=>(const Wait&, const Wait&) = default;
+};
+
+/// The kinds of users, in the order of their numbers.
+inline constexpr std::array<std::string_view, 3> user_kinds{"client", "screen", "phone"};
+
+struct UserCount {
+  std::uint64_t affected = 0;
+  std::uint64_t total = 0;
+
+  friend bool operator==(const UserCount&, const UserCount&) = default;
+};
+
+/// LongestWait says who waited longest, for what, and from when.
+struct LongestWait {
+  std::string user;
+  Wait::Kind kind = Wait::Kind::page;
+  std::optional<std::string> home;  ///< Known for pages and edges, in simulated runs.
+  Millis since{0};                  ///< In the drill's time.
+
+  friend bool operator==(const LongestWait&, const LongestWait&) = default;
+};
 
 /// Users sums up what a run did to its clients, phones and screens, from the first fault on.
 struct Users {
@@ -16,6 +54,9 @@ struct Users {
   std::uint64_t unserved = 0;  ///< Of the affected, those who still waited when the run ended.
   Millis longest_wait{0};      ///< Of anybody, affected or not.
   std::optional<Millis> median_wait = {};  ///< Of the affected users' longest waits.
+  /// In the order of `user_kinds`. All are 0 in the reports of earlier releases.
+  std::array<UserCount, user_kinds.size()> by_kind = {};
+  std::optional<LongestWait> longest = {};
 
   friend bool operator==(const Users&, const Users&) = default;
 };
@@ -36,21 +77,26 @@ class UserWaits final {
     Instant until;
   };
 
+  /// Returns the name of the client or home that has this number.
+  using NodeNames = std::function<std::string(std::uint64_t)>;
+
   /// Forgets all. Time before `from`, which may lie ahead, is no part of any wait.
   void count_from(Instant from);
   /// Time before `now` does not count towards the waits in progress.
   void restart(Instant now);
+  /// The drill's time stood still while the clock leapt by that much.
+  void leapt(Millis by) { longest_.since += by; }
   /// Counts a user who may never ask for anything.
   void add(std::uint64_t user) { users_.try_emplace(user); }
 
   /// The user is affected if the wait exceeds `deadline`.
-  void waited(std::uint64_t user, Span span, Millis deadline);
+  void waited(const Wait& wait, Span span, Millis deadline);
   /// The same for a wait that is not over when the run ends.
-  void still_waits(std::uint64_t user, Span span, Millis deadline);
+  void still_waits(const Wait& wait, Span span, Millis deadline);
   /// The user is affected, however short the wait was.
-  void suffered(std::uint64_t user, Span span) { waited(user, span, Millis::min()); }
+  void suffered(const Wait& wait, Span span) { waited(wait, span, Millis::min()); }
 
-  void failed(std::uint64_t user, std::uint64_t home, Span span);
+  void failed(const Wait& wait, std::uint64_t home, Span span);
   void served(std::uint64_t user, std::uint64_t home, Instant at);
   /// The user died or lost the right to be served, and no longer waits after any failure.
   void excuse(std::uint64_t user, std::uint64_t home = any_home);
@@ -59,7 +105,8 @@ class UserWaits final {
 
   /// Adds what another meter saw of the same users.
   void merge(const UserWaits& other);
-  [[nodiscard]] Users sum(Instant now) const;
+  /// The drill's time counts from `zero`. Without `names`, clients go by their numbers.
+  [[nodiscard]] Users sum(Instant now, Instant zero, const NodeNames& names = {}) const;
 
  private:
   struct User {
@@ -67,13 +114,19 @@ class UserWaits final {
     bool is_affected = false;
     bool is_unserved = false;
   };
+  struct Begun {
+    Wait wait;
+    Instant since;
+  };
   using Request = std::pair<std::uint64_t, std::uint64_t>;  ///< A user, or all phones, and a home.
 
   [[nodiscard]] static Request request_of(std::uint64_t user, std::uint64_t home);
 
   Instant from_ = Instant::max();
   std::map<std::uint64_t, User> users_;
-  std::map<Request, std::map<std::uint64_t, Instant>> failed_;  ///< Who waits, and since when.
+  std::map<Request, std::map<std::uint64_t, Begun>> failed_;  ///< The waits, by their users.
+  Begun longest_;
+  Millis longest_wait_{0};
 };
 
 }  // namespace hearth::drill

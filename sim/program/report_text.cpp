@@ -91,6 +91,15 @@ void tell_timeline(const drill::Report& report) {
   }
 }
 
+void tell_work(const drill::RunOutcome& run) {
+  if (!run.work.empty()) {
+    fmt::print("  offered and useful work in seed {}:\n", run.seed);
+  }
+  for (const auto& work : run.work) {
+    fmt::print("    {}\n", drill::work_text(work));
+  }
+}
+
 std::uint64_t counter_of(const drill::RunOutcome& run, const char* name) {
   const auto found = run.counters.find(name);
   return found == run.counters.end() ? 0 : found->second;
@@ -139,6 +148,9 @@ void tell(const drill::Report& report) {
              report.verdict == drill::Verdict::held ? "held, " : "", drill::tally_text(report));
   for (const auto& line : drill::users_lines(report)) {
     fmt::print("  {}: {}\n", line.run, line.text);
+    for (const auto& detail : line.details) {
+      fmt::print("    {}\n", mask_controls(detail));
+    }
   }
   const auto probes = drill::failed_probes(report);
   for (const auto& failed : probes) {
@@ -153,6 +165,7 @@ void tell(const drill::Report& report) {
   if (const auto load = drill::server_load_text(runs); !load.empty()) {
     fmt::print("  servers' peak load:\n    {}\n", fmt::join(load, "\n    "));
   }
+  tell_work(report.worst_run());
   tell_losses(report);
   tell_live(report);
   std::size_t told = 0;

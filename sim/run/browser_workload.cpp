@@ -153,6 +153,7 @@ class BrowserWorkload::Browser final {
       is_reused_ = true;
       finish(true);
     } else {
+      people_.record().count(browsers_routed_counter);
       all_.certificates_->is_valid(home_) ? send(request_) : give_up();
     }
   }
@@ -220,13 +221,13 @@ BrowserWorkload::Target BrowserWorkload::draw_target(bool is_screen) {
   auto& world = people_.world();
   const auto place = people_.random().below(world.households().size());
   const auto& home = *people_.pick(world.households()[place].homes);
-  const auto [number, is_new] = numbers_.try_emplace(&home, targets_.size());
+  const auto [index, is_new] = indexes_.try_emplace(&home, targets_.size());
   if (is_new) {
     const auto host =
         world.network().add_host("phone." + host_name_of(home.spec()), home.spec().region, true);
-    targets_.push_back({&home, number->second, host, place % 2 == 0});
+    targets_.push_back({&home, people_.record().number_of(home.id()), host, place % 2 == 0});
   }
-  auto target = targets_[number->second];
+  auto target = targets_[index->second];
   target.signs_in = target.signs_in || is_screen;
   if (target.signs_in) {
     people_.scene().homes_with_logins.insert(home.id());

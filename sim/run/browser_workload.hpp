@@ -12,6 +12,9 @@
 
 namespace hearth::sim {
 
+/// The record's counter of the connections on which a home has answered a browser's ClientHello.
+inline constexpr const char* browsers_routed_counter = "browser calls routed";
+
 /// BrowserWorkload connects to homes through the edges, and expects each home to echo its bytes.
 /// Browsers sign in at every other home. The rest get only strangers, for whom nobody is charged.
 /// In a world without edges it does nothing.
@@ -31,7 +34,7 @@ class BrowserWorkload final {
   class Browser;
   struct Target {
     const SimNode* home = nullptr;
-    std::uint64_t number = 0;  ///< Its index in `targets_`.
+    std::uint64_t number = 0;  ///< The home's, in the record.
     HostId host = {};          ///< Of its browsers, in its region.
     bool signs_in = false;
   };
@@ -44,8 +47,8 @@ class BrowserWorkload final {
   People& people_;
   std::optional<GeoDns> dns_;
   std::optional<Certificates> certificates_;
-  std::vector<Target> targets_;  ///< The homes that browsers have asked.
-  std::map<const SimNode*, std::uint64_t> numbers_;
+  std::vector<Target> targets_;                    ///< The homes that browsers have asked.
+  std::map<const SimNode*, std::size_t> indexes_;  ///< In `targets_`.
   std::uint64_t phones_seen_ = 0;
   std::list<std::unique_ptr<Browser>> phones_;  ///< The oldest first.
   std::list<std::unique_ptr<Browser>> screens_;

@@ -293,7 +293,7 @@ class Run final {
     const auto read = [this](const drill::SteadyState& bound) {
       return town_.record().read(bound.probe, bound.window);
     };
-    LoadWatch load(town_.record().scene());
+    LoadWatch load(town_.record());
     while (since_zero() < drill::duration_of(drill_)) {
       for (int look = 0; look < looks_per_sample; ++look) {
         town_.world().run_for(sampled_.every / looks_per_sample);
@@ -308,6 +308,7 @@ class Run final {
       }
     }
     sampled_.users = town_.record().users();
+    outcome_.work = load.work();
     return true;
   }
 

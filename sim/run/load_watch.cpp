@@ -1,5 +1,8 @@
 #include "sim/run/load_watch.hpp"
 
+#include "sim/run/browser_workload.hpp"
+#include "sim/world/sim_edge.hpp"
+
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -31,9 +34,12 @@ std::size_t homes_short_of(std::size_t wanted, Scene& scene) {
   return static_cast<std::size_t>(std::ranges::count_if(world.nodes(drill::Role::home), is_short));
 }
 
-LoadWatch::LoadWatch(Scene& scene) : scene_(scene) {
+LoadWatch::LoadWatch(Record& record) : record_(record), scene_(record.scene()) {
+  for (const auto role : {drill::Role::directory, drill::Role::super_peer, drill::Role::edge}) {
+    work_.push_back({{role, {}}, work_so_far(role)});
+  }
   for (const auto role : {drill::Role::directory, drill::Role::super_peer}) {
-    for (const auto* server : scene.world().nodes(role)) {
+    for (const auto* server : scene_.world().nodes(role)) {
       seen_.emplace(server, handshakes_of(*server));
     }
   }
@@ -58,12 +64,50 @@ void LoadWatch::look() {
       raise(peak_.streams, counts.streams);
     }
   }
-  look_at_standbys();
+  // The times count from the drill's beginning, which a leap in time moves.
+  const auto now = std::chrono::duration_cast<Millis>(scene_.now() - scene_.zero);
+  look_at_work(now);
+  look_at_standbys(now);
 }
 
-/// The times count from the drill's beginning, which a leap in time moves.
-void LoadWatch::look_at_standbys() {
-  const auto now = std::chrono::duration_cast<Millis>(scene_.now() - scene_.zero);
+drill::WorkSample LoadWatch::work_so_far(drill::Role role) const {
+  const bool is_edge = role == drill::Role::edge;
+  auto& world = scene_.world();
+  drill::WorkSample total;
+  for (const auto* server : world.nodes(role)) {
+    auto& calls = world.network().backlog_of(server->host()).calls;
+    total.offered += calls[is_edge ? edge_port : control_port];
+    total.useful += server->link_counters().of(link::LinkCount::proven);
+  }
+  if (is_edge) {
+    const auto routed = record_.counters().find(browsers_routed_counter);
+    total.useful = routed == record_.counters().end() ? 0 : routed->second;
+  }
+  return total;
+}
+
+/// A link also counts the few handshakes of its own calls to other servers, which nobody offered.
+void LoadWatch::look_at_work(Millis now) {
+  for (auto& [series, seen, unfinished] : work_) {
+    const auto before = std::exchange(seen, work_so_far(series.role));
+    const auto offered = seen.offered - before.offered;
+    const auto useful = std::min(seen.useful - before.useful, unfinished + offered);
+    unfinished = unfinished + offered - useful;
+    series.samples.push_back({now, offered, useful});
+  }
+}
+
+std::vector<drill::WorkSeries> LoadWatch::work() const {
+  std::vector<drill::WorkSeries> called;
+  for (const auto& each : work_) {
+    if (std::ranges::any_of(each.series.samples, [](const auto& one) { return one.offered > 0; })) {
+      called.push_back(each.series);
+    }
+  }
+  return called;
+}
+
+void LoadWatch::look_at_standbys(Millis now) {
   const std::uint64_t short_homes = homes_short_of(2, scene_);
   peak_.homes_without_standby = std::max(peak_.homes_without_standby, short_homes);
   if (short_homes > 0) {

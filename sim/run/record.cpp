@@ -67,6 +67,7 @@ void Record::leapt(Millis by) {
   scene_->zero += by;
   scene_->accounts.leapt(now());
   presence_->leapt();
+  meter_.users().leapt(by);
   forget_windows();
 }
 
@@ -273,6 +274,13 @@ void Record::node_failed(const std::string& node, const Error& why) {
 }
 
 // ---- users ----
+
+drill::Users Record::users() const {
+  return meter_.users_at(now()).sum(now(), zero(), [this](std::uint64_t number) {
+    const auto has_it = [number](const auto& each) { return each.second == number; };
+    return scene_->name_of(std::ranges::find_if(numbers_, has_it)->first);
+  });
+}
 
 std::vector<std::pair<NodeId, NodeId>> Record::take_retries() {
   std::vector<Pair> due;

@@ -93,7 +93,9 @@ class Record final : public Observer {
 
   /// Counts `client` as a user even if it asks for nothing.
   void add_user(const NodeId& client) { meter_.users().add(number_of(client)); }
-  [[nodiscard]] drill::Users users() const { return meter_.users_at(now()).sum(now()); }
+  [[nodiscard]] drill::Users users() const;
+  /// The number by which the meter knows a client or a home.
+  [[nodiscard]] std::uint64_t number_of(const NodeId& node);
   /// The clients that should ask a home again after a failure. Answer each with `retried`.
   [[nodiscard]] std::vector<std::pair<NodeId, NodeId>> take_retries();
   void retried(const NodeId& client, const NodeId& home, bool is_served);
@@ -117,7 +119,6 @@ class Record final : public Observer {
   void note(const NodeId& node, std::string_view kind, ErrorCode error);
   /// Whether the probes count what `client` asks of `home`: others may rightly be refused.
   [[nodiscard]] bool is_entitled(const NodeId& client, const NodeId& home) const;
-  [[nodiscard]] std::uint64_t number_of(const NodeId& node);
   [[nodiscard]] drill::Wait wait_of(const Playback& playback);
 
   World* world_ = nullptr;

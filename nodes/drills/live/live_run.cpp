@@ -329,7 +329,7 @@ class LiveRun final {
     outcome_.simulated = sampled_.end;
     auto users = record_.users_at(steady_now());
     users.merge(accounts_.users_at(steady_now()));
-    sampled_.users = users.sum(steady_now());
+    sampled_.users = users.sum(steady_now(), zero_);
     const auto status = status_of(setting_.cluster);
     for (const auto& process : status ? status.value().processes : std::vector<LiveProcess>{}) {
       if (!process.serves && !outcome_.aborted) {

@@ -75,7 +75,14 @@ RunOutcome made_up_run(const Drill& drill, std::uint64_t seed, MadeUp how, Draw&
   const auto rto_s = goal_s * (0.22 + 0.12 * draw() + worst * tail);
   run.rto = seconds(rto_s);
   run.rto_from_detection = seconds(std::max(rto_s - 1.5, 0.1));
-  run.users = {3, 30, 0, drill.objectives.longest_wait.value_or(seconds(rto_s)), seconds(1.2)};
+  run.users = {3,
+               30,
+               0,
+               drill.objectives.longest_wait.value_or(seconds(rto_s)),
+               seconds(1.2),
+               {{{2, 24}, {}, {1, 6}}},
+               LongestWait{"client/7", Wait::Kind::page, "home/4", seconds(fault_s)}};
+  run.work = {{Role::super_peer, {{seconds(1), 148, 30}, {seconds(2), 90, 12}}}};
   run.staleness = seconds(5 + 8 * draw());
   run.sessions_resumed_ratio = 1 - 0.0008 * tail;
   run.commands_delay = drill.objectives.commands_delay;

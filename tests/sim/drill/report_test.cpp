@@ -145,6 +145,26 @@ TEST(ReportJson, BeginsWithDrillAndVerdict) {
   EXPECT_EQ(run["lostEvents"][0]["kind"], "device_enrolled");
 }
 
+TEST(ReportJson, OfAnEarlierReleaseLacksTheKindsOfUsersAndTheWork) {
+  auto document = json::parse(to_json(report_of(MadeUp::all_held)));
+  document["worst"].erase("work");
+  for (auto& run : document["runs"]) {
+    run["users"].erase("byKind");
+    run["users"].erase("longest");
+  }
+  EXPECT_THAT(schema_errors(document, schema()), IsEmpty());
+  EXPECT_THAT(to_html(report_from_json(document.dump()).value()),
+              testing::AllOf(HasSubstr("3 of 30 users were"), Not(HasSubstr("useful"))));
+}
+
+TEST(ReportPage, DrawsOfferedAndUsefulWork) {
+  const auto page = to_html(report_of(MadeUp::all_held));
+  EXPECT_THAT(page, HasSubstr("Super-peers: 42 of 238 calls were useful. The busiest second "
+                              "brought 148, and the best finished 30."));
+  EXPECT_THAT(page, HasSubstr(R"(class="odd" points="50.00,4.00 100.00,40.05 ")"));
+  EXPECT_THAT(page, HasSubstr(R"(class="mid" points="50.00,77.35 100.00,88.54 ")"));
+}
+
 TEST(ReportJson, SurvivesTextThatIsNotUtf8) {
   auto input = made_up_runs(shipped("poison-event"), 1, MadeUp::all_held);
   input.runs[0].waiting_for = {"home \xff\xfe"};
@@ -169,6 +189,7 @@ TEST(ReportPage, EscapesEveryTextThatItShows) {
   run.violations = {{"P5", 1s, evil, evil}};
   run.waiting_for = run.covered = {evil};
   run.counters = {{evil, 1}};
+  run.users = {1, 1, 0, 1h, 1h, {}, LongestWait{evil, Wait::Kind::page, evil, 1s}};
   run.faults = {{evil, 1s, std::nullopt}};
   input.drill.steady_state[0].probe = evil;
   run.probes[0].probe = evil;

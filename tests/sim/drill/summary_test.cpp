@@ -111,6 +111,28 @@ TEST(Summary, NamesTheUsersOfTheLongestWaits) {
   EXPECT_EQ(lines[1].text, "1 of 4 users was affected, and waited up to 1.5 s");
 }
 
+TEST(Summary, SaysWhoWaitedLongestAndWhichSeedsAffectedMost) {
+  auto input = runs_that_recover_after(5s);
+  input.runs[0].users = {17, 415, 0, 2s, 2s, {{{1, 15}, {0, 3}, {16, 397}}}};
+  input.runs[1].users = {8,
+                         418,
+                         0,
+                         4s,
+                         2s,
+                         {{{2, 15}, {0, 3}, {6, 400}}},
+                         LongestWait{"client/7", Wait::Kind::page, "home/2", 31s}};
+  input.runs[2].users.reset();
+  const auto line = users_lines(report_from_json(to_json(make_report(input))).value()).at(0);
+  EXPECT_EQ(line.text,
+            "2 of 15 clients, 0 of 3 screens and 6 of 400 phones were affected, and waited up to 4 "
+            "s (median 2 s)");
+  EXPECT_THAT(
+      line.details,
+      testing::ElementsAre(
+          "The longest wait began at 31 s, when client/7 waited for a page from home/2.",
+          "The most affected in any run: 2 of 15 clients (seed 2) and 16 of 397 phones (seed 1)."));
+}
+
 TEST(Summary, FeaturesTheSeedThatMissesTheWaitByMost) {
   auto input = runs_that_recover_after(5s);
   input.drill.objectives.longest_wait = 3s;

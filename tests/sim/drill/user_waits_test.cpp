@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
 #include <cstdint>
 #include <optional>
 
@@ -32,8 +33,13 @@ class CountedUsers : public testing::Test {
     meter.began(wait, at(since));
     meter.ended(wait, at(until), std::nullopt);
   }
-  [[nodiscard]] Users users() const { return meter.users_at(at(60s)).sum(at(60s)); }
+  [[nodiscard]] Users in_detail() const { return meter.users_at(at(60s)).sum(at(60s), zero); }
+  [[nodiscard]] Users users() const {
+    const auto all = in_detail();
+    return {all.affected, all.total, all.unserved, all.longest_wait, all.median_wait};
+  }
 
+  Instant zero = at(0s);
   ProbeMeter meter;
 };
 
@@ -45,6 +51,40 @@ TEST_F(CountedUsers, CountsEachUserOnceByTheLongestWait) {
   serve({Wait::Kind::command, 4, 1}, 30s, 32s);
   meter.users().add(5);
   EXPECT_EQ(users(), (Users{3, 5, 0, 4s, 3s}));
+}
+
+TEST_F(CountedUsers, CountsClientsScreensAndPhonesApart) {
+  serve(page(1), 10s, 12s);
+  serve(page(2), 10s, 10s);
+  serve({Wait::Kind::edge, UserWaits::first_screen, 0}, 11s, 11s);
+  for (const auto number : {1U, 2U, 3U}) {
+    serve(phone(number), 10s, 10s + (number * 1s));
+  }
+  EXPECT_EQ(in_detail().by_kind, (std::array<UserCount, 3>{{{1, 2}, {0, 1}, {2, 3}}}));
+}
+
+TEST_F(CountedUsers, NamesTheFailedRequestThatBeganTheLongestWait) {
+  serve(page(1), 10s, 13s);
+  fail({Wait::Kind::opening, 4, 9}, 20s, 21s);
+  serve(page(4), 24s, 25s);
+  EXPECT_EQ(in_detail().longest, (LongestWait{"client 5", Wait::Kind::opening, {}, 20s}));
+}
+
+TEST_F(CountedUsers, DatesTheLongestWaitByTheDrillsTimeAfterALeap) {
+  serve(phone(0), 12s, 15s);
+  meter.users().leapt(30s);
+  zero += 30s;
+  EXPECT_EQ(in_detail().longest, (LongestWait{"phone 1", Wait::Kind::edge, {}, 12s}));
+}
+
+TEST_F(CountedUsers, TakesTheLongestWaitOfAMergedMeter) {
+  serve({Wait::Kind::command, 0, 1}, 30s, 34s);
+  UserWaits pages;
+  pages.count_from(at(10s));
+  pages.waited(page(0), {at(10s), at(12s)}, 1s);
+  pages.merge(meter.users());
+  EXPECT_EQ(pages.sum(at(60s), zero).longest,
+            (LongestWait{"client 1", Wait::Kind::command, {}, 30s}));
 }
 
 TEST_F(CountedUsers, IgnoresTheTimeBeforeTheFirstFault) {

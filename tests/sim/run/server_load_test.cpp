@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdint>
 #include <fmt/format.h>
 #include <optional>
 #include <string>
@@ -88,9 +89,15 @@ TEST(ServerLoad, TheSurvivorsOfARegionTakeAllHomesBeforeItReturns) {
 }
 
 TEST(ServerLoad, WithTwoRegionsHomesLackAStandbyUntilTheLostOneReturns) {
-  const auto load = run_dormant_loss(R"(["us", "eu"])").servers.value();
+  const auto outcome = run_dormant_loss(R"(["us", "eu"])");
+  const auto load = outcome.servers.value();
   EXPECT_EQ(load.homes_without_standby, 16U);
   EXPECT_GE(load.standby_restored_after.value(), 40s);
+  std::uint64_t useful_after_return = 0;
+  for (const auto& second : outcome.work.at(1).samples) {
+    useful_after_return += second.at > 45s ? second.useful : 0;
+  }
+  EXPECT_GE(useful_after_return, 16U);
 }
 
 TEST(ServerLoad, IsReportedAsTheHighestOfAllRunsAndSurvivesJson) {

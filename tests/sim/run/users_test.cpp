@@ -60,6 +60,22 @@ TEST(SimulatedUsers, WaitUntilGeographicDnsDropsTheRegion) {
   EXPECT_GT(users_in(drill_of_users(phones_lose_a_region)).longest_wait, 5s);
 }
 
+TEST(SimulatedUsers, AreNoUsefulWorkForAnEdgeWhileTheirHomesAreDown) {
+  const auto drill = drill_of_users(R"([workload]
+browsers_per_s = 12
+[[method]]
+at = "5s"
+fault = "process.kill"
+nodes = ["home/1", "home/2", "home/3"]
+for = "10s"
+)");
+  const auto edges = run_drill(drill, 1).outcome.work.at(2);
+  ASSERT_EQ(edges.role, drill::Role::edge);
+  EXPECT_GT(edges.samples.at(3).useful, 0U);
+  EXPECT_GT(edges.samples.at(10).offered, 0U);
+  EXPECT_EQ(edges.samples.at(10).useful, 0U);
+}
+
 /// About 25 phones are in their handshake with an edge that dies, because their homes stand still.
 TEST(SimulatedUsers, RepeatAHandshakeThatBreaks) {
   const auto users = users_in(drill_of_users(R"(edges_per_region = 2
@@ -94,6 +110,10 @@ for = "20s"
   EXPECT_EQ(users.unserved, 0U);
   EXPECT_GT(users.longest_wait, 10s);
   EXPECT_LT(users.longest_wait, 26s);
+  const auto longest = users.longest.value_or(drill::LongestWait{});
+  EXPECT_THAT(longest.user, testing::StartsWith("client/"));
+  EXPECT_EQ(longest.home, "home/1");
+  EXPECT_THAT(longest.since, testing::AllOf(testing::Ge(5s), testing::Lt(25s)));
 }
 
 TEST(SimulatedUsers, KeepTheirKeysInAFileAndItsControl) {
